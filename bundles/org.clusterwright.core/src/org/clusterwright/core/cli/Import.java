@@ -1,29 +1,32 @@
 package org.clusterwright.core.cli;
 
-import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterwright.core.files.OutputFile;
 import org.clusterwright.core.imports.DesignImport;
 import org.clusterwright.core.imports.ImportRefused;
 import org.clusterwright.core.imports.ImportSources;
 import org.clusterwright.core.imports.ImportedDesign;
+import org.clusterwright.core.imports.SshSource;
 import org.clusterwright.core.write.SecretFile;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.formats.imports.FoundFile;
-import org.clusterwright.formats.imports.ImportNote;
-import org.clusterwright.model.findings.Finding;
+import org.clusterwright.remote.SshConnection;
+import org.clusterwright.remote.SshHost;
 
 /** Creates a design from the files of an existing cluster. */
 final class Import implements Verb {
 	private static final String JSON = "--json";
+	private static final String REPORT = "--report";
 	private static final String SECRETS = "--secrets";
 
 	private final Supplier<ClusterLanguage> language;
@@ -39,7 +42,7 @@ final class Import implements Verb {
 
 	@Override
 	public String synopsis() {
-		return "SOURCE... [-o FILE] [--secrets FILE] [--json]";
+		return "SOURCE... [-o FILE] [--secrets FILE] [--report] [--json]";
 	}
 
 	@Override
@@ -50,92 +53,83 @@ final class Import implements Verb {
 	@Override
 	public String details() {
 		return """
-				SOURCE is a configuration file with any name; a folder with the root or etc of a node, or of several nodes; or a tar archive of such a folder, such as a
-				sosreport. Write NODE=SOURCE if a source does not name its node. The files are turned into a design; whatever the language cannot express is kept as raw text.
+				SOURCE is a configuration file with any name; a folder with the root or /etc of one or more nodes; a tar archive of such a folder (a sosreport, a crm
+				report, a bundle); or ssh://[user@]host[:port], which is only read. Write NODE=SOURCE if a source does not say which node it is from.
+				Whatever the language cannot express is kept as raw text. Conflicts, and lines that the design would drop or add, are listed on standard error.
 				  -o FILE         write the design to FILE instead of standard output
-				  --secrets FILE  also write the passwords found, for use with generate --secrets; the design only contains their names
-				  --json          print the notes and the findings for the design as one JSON object
-				""";
+				  --secrets FILE  save the passwords in a new file with mode 0600, for generate --secrets; the design contains only their names
+				  --report        list what became of every line
+				  --json          print the report and the design's findings as one JSON object
+				""" + NodeLogin.HOST_DETAILS;
 	}
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(words, Set.of(Arguments.OUTPUT, SECRETS), Set.of(JSON));
+		Set<String> flags = Stream.concat(Stream.of(JSON, REPORT), NodeLogin.PLAIN.stream()).collect(Collectors.toSet());
+		Arguments arguments = Arguments.parse(words, Set.of(Arguments.OUTPUT, SECRETS, "-F", "--password-file"), flags);
 		if (arguments.operands().isEmpty()) {
 			throw new UsageException("specify what to import");
 		}
 		Optional<Path> file = arguments.file();
 		Optional<Path> secrets = arguments.value(SECRETS).map(Path::of);
-		List<FoundFile> found = new ArrayList<>();
-		List<String> sources = new ArrayList<>();
-		for (String source : arguments.operands()) {
-			found.addAll(ImportSources.read(source));
-			sources.add(ImportSources.path(source).toAbsolutePath().normalize().toString());
+		if (file.isPresent() && secrets.map(s -> s.toAbsolutePath().normalize()).equals(Optional.of(file.get().toAbsolutePath().normalize()))) {
+			throw new UsageException("the design and the secrets need separate files");
 		}
-		ImportedDesign design = design(found, sources);
+		ImportedDesign design = design(arguments, streams);
+		if (file.isPresent()) {
+			refuseSource(file.get(), arguments, design);
+		}
 		if (secrets.isPresent()) {
 			SecretFile.create(secrets.get(), design.passwords());
 		}
 		if (file.isPresent()) {
-			OutputFile.write(file.get(), design.text().getBytes(StandardCharsets.UTF_8)).ifPresent(k -> streams.warn(file.get() + " had been edited; the edited version is kept as " + k));
+			OutputFile.write(file.get(), design.text().getBytes(StandardCharsets.UTF_8)).ifPresent(k -> streams.warn(file.get() + " existed; its previous content is kept as " + k));
 		} else if (!arguments.has(JSON)) {
 			streams.out().write(design.text());
 		}
-		List<Finding> findings = language.get().validate(design.text()).findings();
+		ImportPrinter printer = new ImportPrinter(design, file, streams);
 		if (arguments.has(JSON)) {
-			FindingReport report = new FindingReport();
-			report.add(file.map(Path::toString).orElse(DesignInput.STANDARD_INPUT), findings);
-			report.printJson(streams, json -> notes(json, design, file));
+			printer.json();
 		} else {
-			design.notes().forEach(n -> streams.err().line(n.file() + ":" + n.place().line() + ":" + n.place().column() + ": " + word(n) + " " + n.text()));
-			summary(design, findings, file, secrets.isPresent(), streams);
+			printer.text(arguments.has(REPORT), secrets.isPresent());
 		}
 		return OK;
 	}
 
-	private ImportedDesign design(List<FoundFile> found, List<String> sources) throws IOException {
+	private ImportedDesign design(Arguments arguments, Streams streams) throws UsageException, IOException {
+		List<FoundFile> found = new ArrayList<>();
+		List<String> local = new ArrayList<>();
+		for (String source : arguments.operands()) {
+			List<FoundFile> files = SshSource.isRemote(source) ? fetch(source, arguments, streams) : ImportSources.read(source);
+			if (files.isEmpty() && arguments.operands().size() > 1) {
+				streams.warn("no cluster configuration found in " + source);
+			}
+			if (!SshSource.isRemote(source)) {
+				local.add(ImportSources.path(source).toAbsolutePath().normalize().toString());
+			}
+			found.addAll(files);
+		}
 		try {
-			return new DesignImport(language.get()).read(found, sources);
+			return new DesignImport(language.get()).read(found, local);
 		} catch (ImportRefused e) {
-			throw new IOException(e.getMessage(), e);
+			throw new IOException(ImportPrinter.printable(e.getMessage()), e);
 		}
 	}
 
-	/** {@code kept-raw}, {@code missing}. */
-	private static String word(ImportNote note) {
-		return note.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
-	}
-
-	private static void notes(JsonWriter json, ImportedDesign design, Optional<Path> file) throws IOException {
-		json.name("notes").beginArray();
-		for (ImportNote note : design.notes()) {
-			json.beginObject().name("file").value(note.file()).name("line").value(note.place().line()).name("column").value(note.place().column());
-			json.name("kind").value(word(note)).name("message").value(note.text()).endObject();
-		}
-		json.endArray();
-		if (file.isEmpty()) {
-			json.name("design").value(design.text());
-		}
-		FindingReport.texts(json, "files", file.stream().map(Path::toString).toList());
-	}
-
-	private static void summary(ImportedDesign design, List<Finding> findings, Optional<Path> file, boolean written, Streams streams) {
-		int masked = design.secrets().size() - design.passwords().size();
-		if (masked > 0) {
-			List<String> names = design.secrets().keySet().stream().filter(n -> !design.passwords().containsKey(n)).toList();
-			streams.note(count(masked, "password") + " masked in the source: supply the values of " + String.join(", ", names) + " yourself");
-		}
-		if (!design.passwords().isEmpty() && !written) {
-			streams.note("the design names " + count(design.passwords().size(), "password") + " but does not contain the values; use " + SECRETS + " FILE to save them");
-		}
-		long errors = findings.stream().filter(Finding::isError).count();
-		long others = findings.size() - errors;
-		if (!findings.isEmpty()) {
-			streams.note("the design has " + count(errors, "error") + " and " + count(others, "remark") + file.map(f -> ": clusterwright validate " + f).orElse(""));
+	private static List<FoundFile> fetch(String source, Arguments arguments, Streams streams) throws UsageException, IOException {
+		SshHost host = NodeLogin.adjusted(SshSource.host(source, NodeLogin.config(arguments)), arguments);
+		try (SshConnection connection = new SshConnection(host, NodeLogin.questions(new LocalTerminal(streams), arguments))) {
+			connection.connect();
+			return SshSource.read(source, connection);
 		}
 	}
 
-	private static String count(long number, String word) {
-		return number + " " + word + (number == 1 ? "" : "s");
+	private static void refuseSource(Path output, Arguments arguments, ImportedDesign design) throws UsageException, IOException {
+		for (String name : Stream.concat(arguments.operands().stream(), design.files().stream().map(f -> f.file().name())).toList()) {
+			Path source = ImportSources.path(name);
+			if (Files.exists(output) && Files.exists(source) && Files.isSameFile(output, source)) {
+				throw new UsageException(output + " is one of the sources; write the design to another file");
+			}
+		}
 	}
 }

@@ -24,6 +24,12 @@ import org.clusterwright.remote.SshQuestions;
 final class NodeLogin {
 	static final Set<String> VALUED = Set.of("-F", "--practice", "--password-file", "--user", "--network");
 	static final Set<String> PLAIN = Set.of("--el6");
+	/** The options for hosts that are named directly rather than by a design. */
+	static final String HOST_DETAILS = """
+			  -F CONFIG       read this instead of ~/.ssh/config
+			  --password-file FILE  log in with the password in the first line of FILE (mode 0600)
+			  --el6           allow the legacy algorithms of EL6's sshd
+			""";
 	static final String DETAILS = """
 			Connections follow your ~/.ssh/config; without an entry there, they go to root at the node's address on the cluster network. known_hosts, keys, the agent and ProxyJump work as they do with ssh.
 			  -F CONFIG      read this instead of ~/.ssh/config
@@ -68,12 +74,7 @@ final class NodeLogin {
 		if (practice.filter(p -> !Files.isRegularFile(p)).isPresent()) {
 			throw new UsageException("--practice: there is no file " + practice.get() + "; specify the ssh_config of the practice cluster");
 		}
-		Optional<Path> own = arguments.value("-F").map(Path::of);
-		if (own.filter(f -> !Files.isReadable(f)).isPresent()) {
-			// Without it the nodes would be looked for where nobody meant.
-			throw new UsageException("-F: " + own.get() + " cannot be read");
-		}
-		SshConfig config = practice.map(SshConfig::alone).or(() -> own.map(f -> SshConfig.ofUser().in(f))).orElse(SshConfig.ofUser());
+		SshConfig config = practice.isPresent() ? SshConfig.alone(practice.get()) : config(arguments);
 		ClusterLogin login = new ClusterLogin(practice.isPresent() ? Place.PRACTICE : Place.SITE, config, network, Map.of(), List.of());
 		List<SshHost> hosts = new ArrayList<>();
 		for (DesignNode node : DesignNode.of(cluster)) {
@@ -81,13 +82,26 @@ final class NodeLogin {
 				// One with fewer nodes is still good to practise on.
 				continue;
 			}
-			SshHost host = login.host(node);
-			SshHost as = arguments.value("--user").map(host::as).orElse(host);
-			hosts.add(arguments.has("--el6") ? as.withEl6() : as);
+			hosts.add(adjusted(login.host(node), arguments));
 		}
 		if (hosts.isEmpty()) {
 			throw new UsageException("--practice: " + practice.get() + " contains none of the nodes of the design");
 		}
 		return hosts;
+	}
+
+	static SshConfig config(Arguments arguments) throws UsageException {
+		Optional<Path> own = arguments.value("-F").map(Path::of);
+		if (own.filter(f -> !Files.isReadable(f)).isPresent()) {
+			// Carrying on without it could reach the wrong machines.
+			throw new UsageException("-F: " + own.get() + " cannot be read");
+		}
+		return own.map(SshConfig.ofUser()::in).orElse(SshConfig.ofUser());
+	}
+
+	/** The host with the user and algorithms that the options ask for. */
+	static SshHost adjusted(SshHost host, Arguments arguments) {
+		SshHost as = arguments.value("--user").map(host::as).orElse(host);
+		return arguments.has("--el6") ? as.withEl6() : as;
 	}
 }

@@ -2,17 +2,15 @@ package org.clusterwright.core.cli;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import org.clusterwright.core.write.SecretInsertion;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.dsl.ide.ParsedDesign;
-import org.clusterwright.model.design.SecretValue;
+import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
-import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.nodemodel.ICompositeNode;
 import org.eclipse.xtext.nodemodel.util.NodeModelUtils;
 
@@ -42,14 +40,10 @@ final class SecretFindings {
 
 	private static Map<String, Place> places(ParsedDesign design) {
 		Map<String, Place> places = new HashMap<>();
-		if (design.root().isPresent()) {
-			for (Iterator<EObject> all = design.root().get().eAllContents(); all.hasNext();) {
-				if (all.next() instanceof SecretValue secret && secret.getSecret() != null && !places.containsKey(secret.getSecret())) {
-					ICompositeNode node = NodeModelUtils.findActualNodeFor(secret);
-					places.put(secret.getSecret(), node == null ? Place.START : Place.in(design.text(), node.getOffset(), node.getLength()));
-				}
-			}
-		}
+		design.root().map(Secrets::usedIn).orElse(Map.of()).forEach((name, element) -> {
+			ICompositeNode node = NodeModelUtils.findActualNodeFor(element);
+			places.put(name, node == null ? Place.START : Place.in(design.text(), node.getOffset(), node.getLength()));
+		});
 		return places;
 	}
 }

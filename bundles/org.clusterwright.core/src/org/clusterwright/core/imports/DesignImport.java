@@ -1,68 +1,153 @@
 package org.clusterwright.core.imports;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterwright.core.imports.ImportedLine.Outcome;
+import org.clusterwright.core.plan.Plan;
+import org.clusterwright.core.trace.TraceIndex;
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.ClusterLanguage;
+import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.TextLimits;
 import org.clusterwright.formats.imports.DesignDraft;
+import org.clusterwright.formats.imports.FileOwners;
 import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.formats.imports.ImportNote;
+import org.clusterwright.formats.imports.ImportNote.Kind;
 import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.stack.Stacks;
 
-/** Makes one design of the files of one cluster. */
+/** Makes one design from the files of one cluster. */
 public final class DesignImport {
 	/** The parameter that names the files that a design was made from. */
 	static final String SOURCES = "imported-from";
+	private static final Map<Outcome, Kind> NOTED = Map.of(Outcome.KEPT_RAW, Kind.KEPT_RAW, Outcome.CONTRADICTED, Kind.CONTRADICTED, Outcome.LEFT_OUT, Kind.LEFT_OUT);
 
+	private final ClusterLanguage language;
 	private final ClusterEditor editor;
+	private final List<ImportableFormat> formats = NativeFormats.importable(Stacks.usual());
 
 	public DesignImport(ClusterLanguage language) {
+		this.language = language;
 		editor = new ClusterEditor(language);
 	}
 
 	/**
-	 * The design; {@code sources} are where the files come from, by their paths.
-	 *
-	 * @throws ImportRefused when no design can be made of the files, with the reason for the user
+	 * @param sources the absolute paths of the local sources, where a later comparison finds the passwords
+	 * @throws ImportRefused if no design can be made from the files
 	 */
 	public ImportedDesign read(List<FoundFile> files, List<String> sources) {
-		DesignDraft draft = draft(files);
-		if (!draft.secrets().isEmpty()) {
+		DesignDraft draft = new DesignDraft(editor::isParameterName);
+		Map<ImportableFormat, List<FoundFile>> read = fill(draft, files);
+		Map<String, String> secrets = new LinkedHashMap<>(draft.secrets());
+		secrets.keySet().retainAll(Secrets.usedIn(draft.design()).keySet());
+		if (!secrets.values().stream().allMatch(DesignDraft::isMasked) && !sources.isEmpty()) {
 			draft.design().getStatements().add(0, Parameters.setting(SOURCES, sources.stream().map(Parameters::text).toList()));
 		}
-		String text = editor.print(draft.design(), draft::comments);
+		ParsedDesign design = checked(editor.print(draft.design(), draft::comments));
+		EffectiveCluster cluster = Stacks.effective(design.root().orElseThrow());
+		TraceIndex trace = TraceIndex.of(design, new Plan(cluster.name().value(), List.of()));
+		List<ImportedFile> imported = new ArrayList<>();
+		List<ImportNote> notes = new ArrayList<>(draft.notes());
+		read.forEach((format, own) -> {
+			LineReport report = new LineReport(format, own, new GeneratedFacts(format, cluster, secrets), trace);
+			imported.addAll(report.files(draft.notes()));
+			notes.addAll(report.additions());
+		});
+		imported.forEach(file -> notes.addAll(notes(file, draft.notes())));
+		notes.sort(Comparator.comparing(ImportNote::file).thenComparingInt(n -> n.place().line()));
+		return new ImportedDesign(design.text(), secrets, notes, imported, design.findings());
+	}
+
+	private ParsedDesign checked(String text) {
 		TextLimits.check(text).ifPresent(f -> {
 			throw new ImportRefused("too much for one design: " + f.message());
 		});
-		return new ImportedDesign(text, draft.secrets(), draft.notes());
+		ParsedDesign design = language.validate(text);
+		design.syntaxError().ifPresent(f -> {
+			throw new ImportRefused("the files contain something that a design cannot hold: " + f.message());
+		});
+		return design;
 	}
 
-	private DesignDraft draft(List<FoundFile> files) {
-		Map<ImportableFormat, List<FoundFile>> known = new LinkedHashMap<>();
-		List<ImportableFormat> formats = NativeFormats.importable(Stacks.usual());
-		formats.forEach(f -> known.put(f, new ArrayList<>()));
-		for (FoundFile file : files) {
-			formats.stream().filter(f -> f.recognises(file)).findFirst().ifPresent(f -> known.get(f).add(file));
-		}
-		known.values().removeIf(List::isEmpty);
-		DesignDraft draft = new DesignDraft(editor::isParameterName);
-		known.forEach((format, own) -> format.read(own, draft));
-		// The last first: fence devices are led back to the hardware that the list of hosts names.
-		List.copyOf(known.keySet()).reversed().forEach(format -> format.finish(known.get(format), draft));
-		draft.refusal().ifPresent(why -> {
-			throw new ImportRefused(why);
-		});
-		if (draft.design().getStatements().isEmpty() && draft.design().getName() == null) {
-			throw new ImportRefused("nothing found that could be imported" + draft.notes().stream().findFirst().map(n -> ": " + n.text()).orElse(""));
+	/** Returns the files that each format read. */
+	private Map<ImportableFormat, List<FoundFile>> fill(DesignDraft draft, List<FoundFile> found) {
+		Map<String, ImportableFormat> kinds = new HashMap<>();
+		found.forEach(file -> formatOf(file, draft).ifPresent(format -> kinds.put(file.name(), format)));
+		// The first format lists the nodes, and the others need to know whose files they read.
+		ImportableFormat first = formats.getFirst();
+		read(first, found.stream().filter(f -> kinds.get(f.name()) == first).toList(), draft);
+		Set<List<Object>> seen = new HashSet<>();
+		List<FoundFile> files = FileOwners.assign(found, draft).stream().filter(f -> seen.add(List.of(f.node(), f.path(), f.text()))).toList();
+		SequencedMap<ImportableFormat, List<FoundFile>> read = new LinkedHashMap<>();
+		formats.forEach(format -> read.put(format, files.stream().filter(f -> kinds.get(f.name()) == format).toList()));
+		formats.stream().skip(1).forEach(format -> read(format, read.get(format), draft));
+		read.values().removeIf(List::isEmpty);
+		read.reversed().forEach((format, own) -> format.finish(own, draft));
+		stopIfRefused(draft);
+		if (read.isEmpty()) {
+			throw new ImportRefused(draft.notes().stream().findFirst().map(n -> n.file() + ": " + n.text())
+					.orElse("no cluster configuration found; choose a node's root or /etc, a sosreport, or single configuration files"));
 		}
 		if (draft.design().getName() == null) {
 			draft.design().setName("imported");
 		}
-		return draft;
+		return read;
+	}
+
+	private static void read(ImportableFormat format, List<FoundFile> files, DesignDraft draft) {
+		if (!files.isEmpty()) {
+			format.read(files, draft);
+		}
+		stopIfRefused(draft);
+	}
+
+	private static void stopIfRefused(DesignDraft draft) {
+		draft.refusal().ifPresent(why -> {
+			throw new ImportRefused(why);
+		});
+	}
+
+	/** In a tree both the path and the content must fit; for a file that the user named, the path only breaks ties. */
+	private Optional<ImportableFormat> formatOf(FoundFile file, DesignDraft draft) {
+		if (file.problem().isPresent()) {
+			draft.note(file, 0, 0, Kind.LEFT_OUT, file.problem().get());
+			return Optional.empty();
+		}
+		Optional<ImportableFormat> format = Stream.concat(formats.stream().filter(f -> f.wants(file.path())), formats.stream().filter(f -> file.alone()))
+				.filter(f -> f.recognises(file)).findFirst();
+		if (format.isEmpty() && file.alone()) {
+			draft.note(file, 0, 0, Kind.LEFT_OUT, file.text().isBlank() ? "the file is empty" : "not a kind of configuration file that can be imported");
+		}
+		return format;
+	}
+
+	/** One note for each run of lines with the same explanation, unless the importer has made one already. */
+	private static List<ImportNote> notes(ImportedFile file, List<ImportNote> made) {
+		Set<List<Object>> known = made.stream().filter(n -> n.file().equals(file.file().name())).map(n -> List.<Object>of(n.kind(), n.place().line())).collect(Collectors.toSet());
+		List<ImportNote> notes = new ArrayList<>();
+		String previous = "";
+		for (ImportedLine line : file.lines()) {
+			Kind kind = NOTED.get(line.outcome());
+			if (kind != null && !line.explanation().equals(previous) && !known.contains(List.<Object>of(kind, line.place().line()))) {
+				notes.add(new ImportNote(file.file().name(), line.place(), kind, line.explanation()));
+			}
+			previous = line.explanation();
+		}
+		return notes;
 	}
 }

@@ -4,20 +4,31 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.ImportNote;
+import org.clusterwright.model.findings.Finding;
 
-/** A design made from files. {@code secrets} are the values of its secrets, which its text does not have; {@code notes} what became of pieces that it does not say in its own words. */
-public record ImportedDesign(String text, Map<String, String> secrets, List<ImportNote> notes) {
+/**
+ * A design made from existing files.
+ *
+ * @param secrets  the values of its secrets, which its text does not contain
+ * @param notes    what the user should look at: raw text, conflicts, and where the generated files would differ from the sources
+ * @param files    what became of each line
+ * @param findings those of the design
+ */
+public record ImportedDesign(String text, Map<String, String> secrets, List<ImportNote> notes, List<ImportedFile> files, List<Finding> findings) {
 	public ImportedDesign {
 		Objects.requireNonNull(text);
 		secrets = new LinkedHashMap<>(secrets);
 		notes = List.copyOf(notes);
+		files = List.copyOf(files);
+		findings = List.copyOf(findings);
 	}
 
-	/** The secrets whose values are known: sosreport writes stars in place of some. */
+	/** The secrets whose values are known: sosreport replaces some with asterisks. */
 	public Map<String, String> passwords() {
 		Map<String, String> known = new LinkedHashMap<>(secrets);
-		known.values().removeIf(v -> v.matches("\\*+"));
+		known.values().removeIf(DesignDraft::isMasked);
 		return known;
 	}
 }

@@ -1,4 +1,5 @@
 /**
- * Creates a design from existing files: {@link SourceText} reads them in any encoding, each format of the stack picks its own files, and {@link DesignImport} writes the design.
+ * Creates a design from existing files. {@link ImportSources} and {@link SshSource} collect them, each format of the stack adds its own to a draft, {@link DesignImport} prints the
+ * design, and {@link LineReport} checks it against the sources line by line.
  */
 package org.clusterwright.core.imports;

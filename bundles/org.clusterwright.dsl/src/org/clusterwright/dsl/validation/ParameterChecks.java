@@ -5,6 +5,7 @@ import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignPackage;
+import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.SecretValue;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Setting;
@@ -66,10 +67,15 @@ public class ParameterChecks extends DslChecks {
 				continue;
 			}
 			List<?> values = attribute.isMany() ? (List<?>) element.eGet(attribute) : List.of(element.eGet(attribute));
-			if (values.stream().anyMatch(v -> v instanceof String text && text.contains(Secrets.MARK))) {
+			if (values.stream().anyMatch(v -> v instanceof String text && text.contains(Secrets.MARK)) && !isRawWithPasswords(element, attribute)) {
 				report(Code.SECRET_AS_TEXT, element, attribute);
 			}
 		}
+	}
+
+	/** A file with a secret is readable only by root, which /etc/hosts must not be. */
+	private static boolean isRawWithPasswords(EObject element, EAttribute attribute) {
+		return element instanceof Raw raw && attribute == DesignPackage.Literals.RAW__TEXT && !"/etc/hosts".equals(raw.getPath()) && Secrets.onlyAsPasswords(raw.getText());
 	}
 
 	@Check

@@ -2,6 +2,7 @@ package org.clusterwright.formats.clusterconf;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.clusterwright.formats.EditableFormat;
 import org.clusterwright.formats.NativeChange;
 import org.clusterwright.formats.NativeFile;
@@ -10,6 +11,8 @@ import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportableFormat;
+import org.clusterwright.formats.imports.NativeFact;
+import org.clusterwright.formats.imports.Probe;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 
@@ -18,6 +21,7 @@ public final class ClusterConf implements EditableFormat, ImportableFormat {
 	/** How fragments of a design call the file. */
 	static final String NAME = "cluster.conf";
 	public static final NativePath PATH = new NativePath("/etc/cluster/cluster.conf");
+	private static final Pattern FILE_NAME = Pattern.compile("/cluster\\.conf(?:\\.v?[0-9]+)?$");
 
 	@Override
 	public String id() {
@@ -37,6 +41,26 @@ public final class ClusterConf implements EditableFormat, ImportableFormat {
 	@Override
 	public List<NativeChange> changes(EffectiveCluster cluster, EffectiveNode node, NativeFile file, String edited) {
 		return new ClusterConfEdits(cluster, file, edited).changes();
+	}
+
+	@Override
+	public boolean wants(String path) {
+		return FILE_NAME.matcher(path).find();
+	}
+
+	@Override
+	public List<Probe> probes() {
+		return List.of(Probe.files(PATH.text()));
+	}
+
+	@Override
+	public List<NativeFact> facts(String path, String text) {
+		return ClusterConfImport.facts(text);
+	}
+
+	@Override
+	public String precedence(FoundFile used, FoundFile other) {
+		return ClusterConfImport.version(used) > ClusterConfImport.version(other) ? "its config_version is higher" : "it was read first and has the same config_version";
 	}
 
 	@Override

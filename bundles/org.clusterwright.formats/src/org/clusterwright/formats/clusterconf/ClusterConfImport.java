@@ -9,9 +9,11 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.clusterwright.formats.ReadResult;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportNote.Kind;
+import org.clusterwright.formats.imports.NativeFact;
 import org.clusterwright.formats.imports.Redundancy;
 import org.clusterwright.formats.xml.XmlParser;
 import org.clusterwright.formats.xml.XmlTree;
@@ -61,33 +63,31 @@ final class ClusterConfImport {
 			draft.refuse("the files belong to several clusters, " + String.join(", ", clusters) + "; import each one separately");
 			return;
 		}
-		FoundFile file = part(newest(files, draft));
+		FoundFile file = files.stream().max(Comparator.comparingLong(ClusterConfImport::version)).orElseThrow();
 		if (file.text().chars().filter(c -> c == '<').count() > MOST_TAGS) {
 			draft.refuse(file.name() + " has more than " + MOST_TAGS + " tags, too many for one design");
 			return;
 		}
-		root(new XmlParser().read(file.text()).tree()).ifPresentOrElse(r -> new ClusterConfImport(draft, file, r).read(), () -> draft.note(file, 0, 0, Kind.LEFT_OUT, "there is no <cluster> element"));
+		ReadResult<XmlTree> xml = parse(file.text());
+		root(xml.tree()).ifPresentOrElse(r -> new ClusterConfImport(draft, file, r).read(xml), () -> draft.refuse(file.name() + " has no complete <cluster> tag"));
 	}
 
-	/** The file, or the part of it that is a cluster.conf: in a page or a script it stands among other things. */
-	private static FoundFile part(FoundFile file) {
-		Matcher start = ROOT.matcher(file.text());
-		if (root(new XmlParser().read(file.text()).tree()).isPresent() || !start.find()) {
-			return file;
+	static List<NativeFact> facts(String text) {
+		return root(parse(text).tree()).map(ClusterConfFacts::of).orElse(List.of());
+	}
+
+	/** If the configuration is embedded in a page or a script, the text around it is blanked, so that places stay right. */
+	private static ReadResult<XmlTree> parse(String text) {
+		ReadResult<XmlTree> whole = new XmlParser().read(text);
+		Matcher start = ROOT.matcher(text);
+		if (root(whole.tree()).isPresent() || !start.find()) {
+			return whole;
 		}
-		int end = file.text().indexOf("</cluster>", start.start());
-		return new FoundFile(file.name(), file.path(), file.node(), file.text().substring(start.start(), end < 0 ? file.text().length() : end + "</cluster>".length()), file.alone());
+		int end = text.indexOf("</cluster>", start.start());
+		return new XmlParser().read(" ".repeat(start.start()) + text.substring(start.start(), end < 0 ? text.length() : end + "</cluster>".length()));
 	}
 
-	/** The one with the highest version: the nodes of a cluster have the same, and older ones are backups. */
-	private static FoundFile newest(List<FoundFile> files, DesignDraft draft) {
-		FoundFile newest = files.stream().max(Comparator.comparingLong(ClusterConfImport::version)).orElseThrow();
-		files.stream().filter(f -> !f.text().equals(newest.text())).forEach(f -> draft.note(f, 0, 0, Kind.CONTRADICTED, "it differs from " + newest.name() + ", which was used: its version is "
-				+ version(newest) + ", this one's " + version(f)));
-		return newest;
-	}
-
-	private static long version(FoundFile file) {
+	static long version(FoundFile file) {
 		Matcher version = VERSION.matcher(file.text());
 		return version.find() ? Long.parseLong(version.group(1)) : 0;
 	}
@@ -96,15 +96,14 @@ final class ClusterConfImport {
 		return tree.stream().filter(t -> t instanceof Element e && e.name().equals("cluster")).map(Element.class::cast).findFirst();
 	}
 
-	private void read() {
-		new XmlParser().read(file.text()).errors().forEach(e -> draft.note(file, e.place().offset(), e.place().length(), Kind.LEFT_OUT, e.message()));
+	private void read(ReadResult<XmlTree> xml) {
+		xml.errors().forEach(e -> draft.note(file, e.place().offset(), e.place().length(), Kind.LEFT_OUT, e.message()));
 		ElementToDesign elements = new ElementToDesign(draft, file);
 		new ClusterConfToDesign(elements).read(root);
-		elements.commented(new XmlParser().read(file.text()).tree(), root, design);
+		elements.commented(xml.tree(), root, design);
 		quorum();
 		definitions();
 		shape();
-		compare().others().forEach(o -> draft.note(file, root.offset(), 0, Kind.LEFT_OUT, "the design generates it differently: " + o));
 	}
 
 	/** The file that the draft makes beside the one that was read. */
@@ -138,7 +137,7 @@ final class ClusterConfImport {
 			list(section, ClusterConfShape.LEAVE_OUT, found.attributesToo());
 			list(section, ClusterConfShape.KEEP_EMPTY, found.emptyElements());
 			Insertions.put(design, section);
-			draft.comment(section, List.of("The file as it was: what it lacks, and what it has though it is empty. Without this section it says the same."));
+			draft.comment(section, List.of("Keeps cluster.conf as it was imported: the attributes it omits and its empty elements."));
 		}
 		Statements.all(design, Section.class).stream().filter(s -> s.getStatements().isEmpty() && !s.getName().equals("quorumd")).forEach(design.getStatements()::remove);
 	}

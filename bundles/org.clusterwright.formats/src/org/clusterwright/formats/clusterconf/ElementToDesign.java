@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportNote.Kind;
@@ -19,9 +20,7 @@ import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Option;
-import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Statement;
-import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.stack.Stacks;
@@ -90,18 +89,9 @@ final class ElementToDesign {
 			return;
 		}
 		List<XmlTree.Element> ordered = elements.stream().sorted(Comparator.comparingInt(XmlTree.Element::offset)).toList();
-		Raw raw = DesignFactory.eINSTANCE.createRaw();
-		raw.setPath(ClusterConf.NAME);
-		anchor.ifPresent(raw::setAnchor);
-		if (ordered.size() == 1 && ordered.get(0).source().indexOf('\n') < 0) {
-			raw.setText(ordered.get(0).source());
-		} else {
-			StringBuilder text = new StringBuilder("\n");
-			ordered.forEach(e -> text.append(indent(e)).append(e.source().replace("\r", "")).append('\n'));
-			raw.setText(text.toString());
-		}
-		Insertions.put(block, raw);
-		ordered.forEach(e -> draft.note(file, e.offset(), e.open().length(), Kind.KEPT_RAW, "<" + e.name() + "> is kept as it is"));
+		boolean oneLine = ordered.size() == 1 && ordered.get(0).source().indexOf('\n') < 0;
+		String text = oneLine ? ordered.get(0).source() : ordered.stream().map(e -> indent(e) + e.source()).collect(Collectors.joining("\n", "\n", "\n"));
+		draft.raw(block, ClusterConf.NAME, anchor, text);
 	}
 
 	private String indent(XmlTree.Element element) {

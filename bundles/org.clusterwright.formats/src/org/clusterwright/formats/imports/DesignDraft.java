@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -100,17 +101,23 @@ public final class DesignDraft {
 
 	/** Keeps a file as it is. */
 	public void whole(Block owner, String path, FoundFile file) {
-		Raw raw = DesignFactory.eINSTANCE.createRaw();
-		raw.setPath(path);
-		raw.setAnchor(WholeTexts.ANCHOR);
-		raw.setText("\n" + file.text().replace("\r\n", "\n").replaceAll("[\\x00-\\x08\\x0b-\\x1f]", ""));
-		Insertions.put(owner, raw);
-		note(file, 0, 0, Kind.KEPT_RAW, "the file is kept as it is");
+		raw(owner, path, Optional.of(WholeTexts.ANCHOR), "\n" + file.text());
 	}
 
-	/** Lines of comment above a statement. */
+	/** Adds a raw block. Passwords in the text become secrets. */
+	public Raw raw(Block owner, String path, Optional<String> anchor, String text) {
+		String printable = text.replaceAll("[\\x00-\\x08\\x0b-\\x1f]", "");
+		Raw raw = DesignFactory.eINSTANCE.createRaw();
+		raw.setPath(path);
+		anchor.ifPresent(raw::setAnchor);
+		raw.setText(path.equals("/etc/hosts") ? NativePasswords.masked(printable)
+				: NativePasswords.replaced(printable, (name, value) -> Secrets.placeholder(secret(name.toLowerCase(Locale.ROOT), value))));
+		return Insertions.put(owner, raw);
+	}
+
+	/** Adds comment lines above a statement. Commented-out settings often contain passwords, which are masked. */
 	public void comment(Statement statement, List<String> lines) {
-		comments.computeIfAbsent(statement, k -> new ArrayList<>()).addAll(lines);
+		comments.computeIfAbsent(statement, k -> new ArrayList<>()).addAll(lines.stream().map(NativePasswords::masked).toList());
 	}
 
 	public List<String> comments(Statement statement) {
@@ -126,7 +133,7 @@ public final class DesignDraft {
 		String safe = wanted.replaceAll("[^A-Za-z0-9_.-]", "_").replaceFirst("^[^A-Za-z0-9]+", "");
 		String base = safe.isEmpty() ? "password" : safe;
 		String name = base;
-		for (int i = 2; !secrets.getOrDefault(name, text).equals(text); i++) {
+		for (int i = 2; secrets.containsKey(name) && (isMasked(text) || !secrets.get(name).equals(text)); i++) {
 			name = base + "_" + i;
 		}
 		secrets.put(name, text);
@@ -136,6 +143,11 @@ public final class DesignDraft {
 	/** The values of the design's secrets by their names; stars are what a report put in a password's place. */
 	public Map<String, String> secrets() {
 		return Collections.unmodifiableMap(secrets);
+	}
+
+	/** Whether a report replaced a password with asterisks. Two such passwords need not be the same. */
+	public static boolean isMasked(String value) {
+		return value.matches("\\*{3,}");
 	}
 
 	/** Says why no design can be made of the files. */

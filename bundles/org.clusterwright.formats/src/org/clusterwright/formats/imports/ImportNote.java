@@ -12,6 +12,8 @@ public record ImportNote(String file, Place place, Kind kind, String text) {
 		LEFT_OUT,
 		/** Two files say different things; one was taken. */
 		CONTRADICTED,
+		/** The design generates it although the file does not say it. */
+		ADDED,
 		/** The design needs it and no file says it. */
 		MISSING
 	}

@@ -5,20 +5,45 @@ import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.model.effective.EffectiveCluster;
 
-/** A format whose files can become a design. */
+/** A format whose files can become a design. No method throws on bad text. */
 public interface ImportableFormat extends NativeFormat {
-	/** Whether a file is one of this format, by what it says; its name may be any. */
+	/** Whether a file in a folder or archive is worth reading, judging by its path on the node. */
+	default boolean wants(String path) {
+		return path.matches(".*/(?:drbd\\.conf|[^/]+\\.res|global_common\\.conf|hosts|(?:ifcfg|route)-[^/~]+|lvm\\.conf)");
+	}
+
+	/** What to fetch from a running node. */
+	default List<Probe> probes() {
+		return List.of();
+	}
+
+	/** Whether a file is in this format, judging by its content. */
 	boolean recognises(FoundFile file);
 
-	/** Adds what the files say to the draft. Never throws on bad text. */
+	/** Adds what the files say to the draft. */
 	void read(List<FoundFile> files, DesignDraft draft);
 
-	/** The files as they are compared with those that exist: whole ones, also of a format that only changes what a node has. */
+	/** Does what has to wait until all formats have read their files. Called in reverse order. */
+	default void finish(List<FoundFile> files, DesignDraft draft) {
+	}
+
+	/** The files to compare with existing ones. They are whole files, even if the format normally patches what a node has. */
 	default List<NativeFile> compared(EffectiveCluster cluster) {
 		return generate(cluster);
 	}
 
-	/** Says shorter or keeps what could only be judged when all formats had read their files. */
-	default void finish(List<FoundFile> files, DesignDraft draft) {
+	/** Everything that a file says. The import report compares the facts of the sources with those of {@link #compared}. */
+	default List<NativeFact> facts(String path, String text) {
+		return List.of();
+	}
+
+	/** Whether a fact needs no place in the design, because installing the design leaves it as it is. */
+	default boolean leftAlone(NativeFact fact) {
+		return false;
+	}
+
+	/** Why one of two conflicting files was used; follows "because". */
+	default String precedence(FoundFile used, FoundFile other) {
+		return "it was read first";
 	}
 }

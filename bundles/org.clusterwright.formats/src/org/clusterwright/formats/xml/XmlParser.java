@@ -172,7 +172,7 @@ public final class XmlParser implements NativeReader<XmlTree> {
 	}
 
 	/** An attribute's value: white space is a blank unless it is written as a reference. */
-	private static String value(String raw) {
+	public static String value(String raw) {
 		String blanks = raw.replace("\r\n", " ").replace('\n', ' ').replace('\r', ' ').replace('\t', ' ');
 		return blanks.indexOf('&') < 0 ? blanks : ENTITY.matcher(blanks).replaceAll(m -> Matcher.quoteReplacement(character(m)));
 	}

@@ -1,9 +1,15 @@
 package org.clusterwright.model.effective;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.design.SecretValue;
+import org.eclipse.emf.ecore.EObject;
 
 /** Placeholders of secrets in generated text, {@code @SECRET(name)@}, and the names of what should be one. */
 public final class Secrets {
@@ -11,7 +17,7 @@ public final class Secrets {
 	public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]*");
 	public static final Pattern PLACEHOLDER = Pattern.compile("@SECRET\\(([A-Za-z0-9][A-Za-z0-9_.-]*)\\)@");
 
-	/** What every placeholder begins with, and no text of a design may hold. */
+	/** What every placeholder begins with. In a design only raw text may contain it, as the value of a password. */
 	public static final String MARK = "@SECRET(";
 
 	/**
@@ -20,6 +26,8 @@ public final class Secrets {
 	 */
 	public static final String PASSWORD = "(?i:(?<![a-z0-9])(?:pass|passwd|password|passphrase|secret|community|session_auth|psk|rootpw|(?-i:KEY|key(?=[0-9])|(?<=[_-])key)[0-9]?)(?:[_-](?!script|file|mgmt)[\\w-]*)?)";
 	private static final Pattern PASSWORD_NAME = Pattern.compile("(?:.*[^A-Za-z0-9])?" + PASSWORD);
+
+	private static final Pattern AS_PASSWORD = Pattern.compile("(?<![\\w-])([\\w-]{3,60}+)\\s*+=?\\s*+\"" + PLACEHOLDER + "\"");
 
 	private Secrets() {
 	}
@@ -40,5 +48,23 @@ public final class Secrets {
 			names.add(m.group(1));
 		}
 		return names;
+	}
+
+	/** Whether every placeholder in a native text is the double-quoted value of a password, the only place where it can be filled in safely. */
+	public static boolean onlyAsPasswords(String text) {
+		return !AS_PASSWORD.matcher(text).replaceAll(m -> isPassword(m.group(1)) ? " " : "$0").contains(MARK);
+	}
+
+	/** The secrets of a design by name, each with the first element that uses it. */
+	public static Map<String, EObject> usedIn(Cluster design) {
+		Map<String, EObject> used = new LinkedHashMap<>();
+		design.eAllContents().forEachRemaining(element -> {
+			if (element instanceof SecretValue secret && secret.getSecret() != null) {
+				used.putIfAbsent(secret.getSecret(), secret);
+			} else if (element instanceof Raw raw && raw.getText() != null) {
+				namesIn(raw.getText()).forEach(name -> used.putIfAbsent(name, raw));
+			}
+		});
+		return used;
 	}
 }

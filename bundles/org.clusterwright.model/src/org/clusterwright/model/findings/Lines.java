@@ -29,4 +29,10 @@ public final class Lines {
 		int line = found >= 0 ? found : -found - 2;
 		return new Place(start, Math.max(0, Math.min(length, this.length - start)), line + 1, start - starts[line] + 1);
 	}
+
+	/** A whole line, counted from 1, without its line feed. */
+	public Place line(int number) {
+		int start = starts[number - 1];
+		return new Place(start, (number < starts.length ? starts[number] - 1 : length) - start, number, 1);
+	}
 }

@@ -171,7 +171,7 @@ class DesignImportTest {
 		ImportedDesign design = read(Designs.root().resolve("testdata/import/nfs-and-web/cluster.conf"));
 		assertFalse(design.text().contains("s3cret"));
 		assertEquals("s3cret & more", design.secrets().get("ilo"));
-		assertTrue(design.notes().stream().anyMatch(n -> n.kind() == ImportNote.Kind.KEPT_RAW && n.text().contains("glusterfs")), design.notes().toString());
+		assertTrue(design.notes().stream().anyMatch(n -> n.kind() == ImportNote.Kind.KEPT_RAW && design.files().get(0).file().text().substring(n.place().offset()).strip().startsWith("<glusterfs")), design.notes().toString());
 	}
 
 	@Test

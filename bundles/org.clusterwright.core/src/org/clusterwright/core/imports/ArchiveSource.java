@@ -1,0 +1,74 @@
+package org.clusterwright.core.imports;
+
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.compressors.CompressorStreamFactory;
+
+/** Reads a tar archive, compressed or not, without unpacking it. */
+final class ArchiveSource {
+	/** Enough for {@code xz -9}. */
+	private static final int DECOMPRESSOR_KIB = 80 << 10;
+	/** Logs and core dumps have to be decompressed just to skip them. */
+	private static final long MAX_UNPACKED_BYTES = 4L << 30;
+
+	private ArchiveSource() {
+	}
+
+	static boolean isArchive(byte[] content) {
+		String start = new String(content, 0, Math.min(content.length, 512), StandardCharsets.ISO_8859_1);
+		return start.startsWith("\u001f\u008b") || start.startsWith("BZh") || start.startsWith("\u00fd7zXZ") || start.startsWith("ustar", 257);
+	}
+
+	/** A damaged archive yields the files before the damage, and a note. */
+	static void read(Path archive, String prefix, SourceTree tree) throws IOException {
+		try (InputStream in = new BufferedInputStream(Files.newInputStream(archive)); TarArchiveInputStream tar = new TarArchiveInputStream(decompressed(in))) {
+			entries(tar, prefix, tree);
+		} catch (SourceTree.Aborted e) {
+			throw e;
+		} catch (IOException | IllegalArgumentException e) {
+			tree.skip(prefix, "truncated, damaged or not a tar archive; files may be missing");
+		}
+	}
+
+	private static void entries(TarArchiveInputStream tar, String prefix, SourceTree tree) throws IOException {
+		Map<String, byte[]> contents = new HashMap<>();
+		for (TarArchiveEntry member = tar.getNextEntry(); member != null; member = tar.getNextEntry()) {
+			String entry = prefix + "/" + member.getName().replaceFirst("^(?:\\.?/)++", "");
+			if (tar.getBytesRead() + member.getSize() > MAX_UNPACKED_BYTES) {
+				tree.skip(prefix, "only the first " + (MAX_UNPACKED_BYTES >> 30) + " GiB were read; unpack the archive and import the folder");
+				return;
+			}
+			boolean wanted = tree.wants(entry) && !member.isDirectory();
+			if (wanted && member.isLink() && contents.containsKey(member.getLinkName())) {
+				tree.add(entry, tree.read(new ByteArrayInputStream(contents.get(member.getLinkName()))));
+			} else if (member.isLink() || member.isSymbolicLink()) {
+				// A sosreport has shortcuts to its own files at the top.
+				if (wanted && !member.getLinkName().startsWith("sos_commands/")) {
+					tree.skip(entry, "a link to " + member.getLinkName() + ", which was not followed");
+				}
+			} else if (wanted || entry.contains("/sysconfig/networking/")) {
+				// system-config-network keeps hard links there, and tar stores the content under whichever name comes first.
+				contents.put(member.getName(), tree.read(tar));
+				if (wanted) {
+					tree.add(entry, contents.get(member.getName()));
+				}
+			}
+		}
+	}
+
+	private static InputStream decompressed(InputStream in) throws IOException {
+		in.mark(16);
+		boolean compressed = isArchive(in.readNBytes(16));
+		in.reset();
+		return compressed ? new CompressorStreamFactory(true, DECOMPRESSOR_KIB).createCompressorInputStream(in) : in;
+	}
+}

@@ -1,0 +1,130 @@
+package org.clusterwright.core.imports;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.clusterwright.dsl.ide.TextLimits;
+import org.clusterwright.formats.imports.FileOwners;
+import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.formats.imports.ImportableFormat;
+import org.clusterwright.formats.stacks.NativeFormats;
+import org.clusterwright.model.stack.Stacks;
+
+/** Collects the configuration files of a folder, an archive or a running node, and works out where each machine's root is. Entries are paths inside the source, starting with a slash. */
+final class SourceTree {
+	/** The same limit as for a design. */
+	static final int MAX_FILE_BYTES = TextLimits.MAX_BYTES;
+	static final String TOO_LARGE = "larger than " + (MAX_FILE_BYTES >> 20) + " MiB, which is too large for a configuration file";
+	/** Directories of a root that hold samples and chroots rather than the machine's configuration. */
+	static final Set<String> NOT_CONFIGURATION = Set.of("usr", "var", "opt", "home", "root", "tmp", "mnt", "media", "srv", "lib", "lib64", "sys", "dev", "run", "boot");
+
+	private static final int MAX_TOTAL_BYTES = 16 << 20;
+	private static final int MOST_FILES = 10_000;
+	private static final int MOST_ENTRIES = 1_000_000;
+	private static final int LONGEST_PATH = 4096;
+	private static final List<String> TOP_DIRECTORIES = List.of("/.clusterwright/", "/sos_commands/", "/etc/", "/proc/", "/shared/", "/sbin/");
+	private static final Pattern ETC_DIRECTORY = Pattern.compile("(?s)/(?:sysconfig|drbd\\.d|lvm|udev|modprobe\\.d|libvirt)/|/cluster/[^/]*$|/[^/]*$");
+	private static final Pattern COPY = Pattern.compile("(?:~|\\.(?:bak|orig|old|rpmnew|rpmorig|rpmsave|swp|augnew|augtmp))$|/\\.clusterwright-|/\\._|/sysconfig/networking/");
+
+	/** The source is too large, or the user cancelled: unlike a damaged file, this ends the import. */
+	static final class Aborted extends IOException {
+		private static final long serialVersionUID = 1L;
+
+		Aborted(String message) {
+			super(message);
+		}
+	}
+
+	private record Location(String root, String path) {
+	}
+
+	private final List<ImportableFormat> formats = NativeFormats.importable(Stacks.usual());
+	private final String source;
+	private final Optional<String> node;
+	/** Sorted, so that a folder and its archive give the same design. */
+	private final SortedMap<String, FoundFile> files = new TreeMap<>();
+	private int entries;
+	private long bytes;
+
+	SourceTree(String source, Optional<String> node) {
+		this.source = source.equals("/") ? "" : source;
+		this.node = node;
+	}
+
+	/** Call this once for each entry. */
+	boolean wants(String entry) throws Aborted {
+		if (Thread.currentThread().isInterrupted()) {
+			throw new Aborted("cancelled");
+		}
+		if (++entries > MOST_ENTRIES) {
+			throw tooMuch();
+		}
+		if (entry.length() > LONGEST_PATH || COPY.matcher(entry).find()) {
+			return false;
+		}
+		String path = locate(entry).path();
+		return FileOwners.namesTheMachine(path) || formats.stream().anyMatch(f -> f.wants(path));
+	}
+
+	/** Reads a file, up to one byte more than is allowed. */
+	byte[] read(InputStream in) throws IOException {
+		byte[] content = in.readNBytes(MAX_FILE_BYTES + 1);
+		bytes += content.length;
+		if (bytes > MAX_TOTAL_BYTES) {
+			throw tooMuch();
+		}
+		return content;
+	}
+
+	void add(String entry, byte[] content) throws Aborted {
+		if (content.length > MAX_FILE_BYTES) {
+			skip(entry, TOO_LARGE);
+		} else {
+			put(entry, SourceText.of(content), Optional.empty());
+		}
+	}
+
+	/** Records that an entry could not be read; an empty entry stands for the source itself. */
+	void skip(String entry, String why) throws Aborted {
+		put(entry, "", Optional.of(why));
+	}
+
+	List<FoundFile> files() {
+		Set<String> roots = files.values().stream().filter(f -> f.name().startsWith(f.root() + "/etc/")).map(FoundFile::root).collect(Collectors.toSet());
+		return files.values().stream().filter(f -> roots.stream().noneMatch(root -> isSample(f, root + "/"))).toList();
+	}
+
+	private static boolean isSample(FoundFile file, String root) {
+		return file.name().startsWith(root) && NOT_CONFIGURATION.contains(file.name().substring(root.length()).split("/", 2)[0]);
+	}
+
+	private void put(String entry, String text, Optional<String> problem) throws Aborted {
+		if (files.size() == MOST_FILES) {
+			throw tooMuch();
+		}
+		Location location = locate(entry);
+		files.put(entry, new FoundFile(source + entry, location.path(), node, text, false, source + location.root(), problem));
+	}
+
+	private Aborted tooMuch() {
+		return new Aborted(source + " holds more than one cluster's worth of files; import only the /etc of each node");
+	}
+
+	/** A file outside the usual top directories is taken to be in a copy of /etc. */
+	private static Location locate(String entry) {
+		for (String directory : TOP_DIRECTORIES) {
+			int at = entry.indexOf(directory);
+			if (at >= 0) {
+				return new Location(entry.substring(0, at), entry.substring(at));
+			}
+		}
+		int at = ETC_DIRECTORY.matcher(entry).results().mapToInt(m -> m.start()).findFirst().orElse(0);
+		return new Location(entry.substring(0, at), "/etc" + entry.substring(at));
+	}
+}
