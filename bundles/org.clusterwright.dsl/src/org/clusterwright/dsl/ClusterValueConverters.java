@@ -89,6 +89,11 @@ public class ClusterValueConverters extends AbstractDeclarativeValueConverterSer
 		return text(false, "ResourceType");
 	}
 
+	@ValueConverter(rule = "AgentKey")
+	public IValueConverter<String> agentKey() {
+		return text(false, "AgentKey");
+	}
+
 	@ValueConverter(rule = "DiskKey")
 	public IValueConverter<String> diskKey() {
 		return text(false, "DiskKey");
@@ -141,12 +146,12 @@ public class ClusterValueConverters extends AbstractDeclarativeValueConverterSer
 
 	@ValueConverter(rule = "Cidr")
 	public IValueConverter<Cidr> cidr() {
-		return value(Cidr::parse, Cidr::toString);
+		return value(Cidr::parseAny, ClusterValueConverters::addressWord);
 	}
 
 	@ValueConverter(rule = "Address")
 	public IValueConverter<Address> address() {
-		return value(Address::parse, Address::toString);
+		return value(Address::parseAny, ClusterValueConverters::addressWord);
 	}
 
 	@ValueConverter(rule = "Percent")
@@ -227,5 +232,10 @@ public class ClusterValueConverters extends AbstractDeclarativeValueConverterSer
 				return print.apply(value);
 			}
 		};
+	}
+
+	/** A word cannot begin with a colon, so ::1 is written as 0::1. */
+	private static String addressWord(Object address) {
+		return address.toString().replaceFirst("^:", "0:");
 	}
 }

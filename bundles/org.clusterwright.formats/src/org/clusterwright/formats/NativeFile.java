@@ -40,7 +40,8 @@ public sealed interface NativeFile {
 	record Patch(NativePath target, TracedText content, Optional<EffectiveNode> node) implements NativeFile {
 		public static final String DIRECTORY = "/.clusterwright/patches";
 		/** Files that a node may lack and that are then made from nothing, with their modes; install.sh knows the same. All others come with their packages. */
-		private static final Map<String, Integer> MADE_ANEW = Map.of("/etc/sysconfig/iptables", 0600, "/etc/sysctl.conf", 0644);
+		private static final Map<String, Integer> MADE_ANEW = Map.of("/etc/sysconfig/iptables", 0600, "/etc/sysconfig/ip6tables", 0600,
+				"/etc/sysctl.conf", 0644, "/etc/multipath.conf", 0600);
 
 		/** The mode of a target that is made where there is none; absent where it must be there. */
 		public Optional<Integer> modeOfNewTarget() {

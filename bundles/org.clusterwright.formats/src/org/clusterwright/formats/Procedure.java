@@ -13,13 +13,14 @@ public final class Procedure {
 	public static final String LVM_ACTIVATE = "40-lvm-3-activate.sh";
 	public static final String FILE_SYSTEMS = "41-gfs2-1-create.sh";
 	public static final String MOUNT_POINTS = "41-gfs2-2-mount.sh";
+	public static final String SERVICE_FILE_SYSTEMS = "42-service-file-systems.sh";
 
 	private Procedure() {
 	}
 
-	/** {@code disk} is a name such as sda. */
+	/** {@code disk} is a name such as sda or cciss/c0d0. */
 	public static String partition(String disk) {
-		return "20-partition-" + disk + ".sh";
+		return "20-partition-" + disk.replace('/', '-') + ".sh";
 	}
 
 	/** {@code array} is a name such as md0. */

@@ -3,6 +3,8 @@ package org.clusterwright.core.diagram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+
 import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.diagram.Shape.Link;
 import org.clusterwright.core.diagram.Shape.LinkKind;
@@ -90,7 +92,7 @@ final class NodeCard {
 
 	private List<Floor> floors(List<EffectiveNetwork> networks) {
 		return networks.stream().map(n -> {
-			String address = cluster.networks().address(node, n).map(a -> " " + a.value()).orElse("");
+			String address = cluster.networks().addresses(node, n).stream().map(a -> " " + a.value()).collect(Collectors.joining());
 			boolean bridged = n.design().getBridge() != null;
 			String label = n.name().value() + (bridged ? " " + n.device().value() : "") + address;
 			List<EffectiveGuest> guests = !bridged ? List.<EffectiveGuest> of()
@@ -267,7 +269,7 @@ final class NodeCard {
 
 	private static List<String> networkTip(EffectiveNetwork network) {
 		List<String> tip = new ArrayList<>(List.of(network.label().value()));
-		network.subnet().ifPresent(s -> tip.add(s.value().toString()));
+		network.subnets().forEach(s -> tip.add(s.value().toString()));
 		network.design().getRoles().forEach(r -> tip.add("carries " + r.getLiteral()));
 		return tip;
 	}

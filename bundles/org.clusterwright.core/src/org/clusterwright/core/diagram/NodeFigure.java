@@ -130,10 +130,8 @@ final class NodeFigure {
 				put(member, FIRST_COLUMN, row + 2 * i);
 				link(member.element(), FIRST_COLUMN + member.width() - 1, row + 2 * i, trunk, row + 2 * i, trunk, row, device, row);
 			}
-			put(group.device(), device, row);
-			sourceRows.put(group.device().label(), row);
-			sourceEnds.put(group.device().label(), device + group.device().width());
-			usesEnd = Math.max(usesEnd, device + group.device().width());
+			put(group.device().item(), device, row);
+			use(group.device(), device, row);
 			int branch = device + INSIDE;
 			int at = row;
 			for (Slice slice : group.slices()) {
@@ -150,6 +148,11 @@ final class NodeFigure {
 		int column = branch + BRANCH;
 		put(slice.item(), column, row);
 		link(slice.item().element(), branch, from, branch, row, column, row);
+		use(slice, column, row);
+	}
+
+	/** Draws what a slice is used for, and notes where a chain can start from it. */
+	private void use(Slice slice, int column, int row) {
 		int end = column + slice.item().width();
 		if (slice.use().isPresent()) {
 			Item use = slice.use().get();
@@ -198,6 +201,7 @@ final class NodeFigure {
 		if (chain.lvm().isPresent()) {
 			most = Math.max(most, BRANCH + chain.lvm().get().width() + 2 + chain.replica().map(r -> r.width() + 2).orElse(0));
 		}
+		most = Math.max(most, chain.mount().map(m -> m.width() + USE + headWidth(chain) - INSIDE).orElse(0));
 		most = Math.max(most, chain.group().map(g -> g.width() - INSIDE).orElse(0));
 		for (Volume volume : chain.volumes()) {
 			int line = chain.isStraight() ? Math.max(volume.item().width() - INSIDE, BRANCH + volume.usersWidth() - USE) : BRANCH + volume.width();
@@ -207,11 +211,16 @@ final class NodeFigure {
 		return Math.max(most, chain.bond().filter(b -> chain.replica().isPresent()).map(b -> BRANCH + INSIDE + BRANCH + b.width() + AROUND_PORT).orElse(0));
 	}
 
+	/** The columns from the start of a chain's first box to its lane. */
+	private static int headWidth(Chain chain) {
+		return Math.max(2 + chain.replica().or(chain::lvm).orElseThrow().width(), chain.bond().map(b -> INSIDE + BRANCH + b.width()).orElse(0));
+	}
+
 	/** Draws a chain from its first row on; returns the last one. */
 	private int chain(Chain chain, int lane, int row) {
 		int trunk = lane - need(chain);
 		Item first = chain.replica().or(chain::lvm).orElseThrow();
-		int column = Math.min(lane - 2 - first.width(), lane - chain.bond().map(b -> INSIDE + BRANCH + b.width()).orElse(0));
+		int column = lane - headWidth(chain);
 		link(first.element(), sourceEnds.get(chain.source()) - 1, sourceRows.get(chain.source()), lane, sourceRows.get(chain.source()), lane, row, column + first.width() - 1, row);
 		put(first, column, row);
 		int last = row;
@@ -223,6 +232,10 @@ final class NodeFigure {
 			shapes.subList(before, shapes.size()).forEach(s -> hanging.put(s, new int[] { column, first.width() }));
 			last = row + 2;
 		}
+		chain.mount().ifPresent(mount -> {
+			put(mount, column - USE - mount.width(), row);
+			link(mount.element(), column - USE - 1, row, column, row);
+		});
 		if (chain.lvm().isEmpty()) {
 			return last;
 		}

@@ -25,22 +25,23 @@ record StorageStack(EffectiveNode node, List<Group> groups, List<Chain> chains) 
 	}
 
 	/** A disk or array: what it is made of, itself, and the parts that it is cut into. */
-	record Group(List<Item> members, Item device, List<Slice> slices) {
+	record Group(List<Item> members, Slice device, List<Slice> slices) {
 		Group {
 			members = List.copyOf(members);
 			slices = List.copyOf(slices);
 		}
 	}
 
-	/** A partition and what it is for; what feeds a chain is found by its path. */
+	/** A device or partition and what it is for; what feeds a chain is found by its path. */
 	record Slice(Item item, String path, Optional<Item> use) {
 	}
 
 	/**
 	 * What is built on one partition: {@code replica} is the DRBD device with the bond it replicates over, then LVM down to the volumes. {@code source}
-	 * is the path below; {@code volumes} are told at the group's first physical volume only.
+	 * is the path below; {@code volumes} are told at the group's first physical volume only. {@code mount} is a file system directly on the replica.
 	 */
-	record Chain(String source, Optional<Item> replica, Optional<Item> bond, Optional<Item> lvm, Optional<Item> physicalVolume, Optional<Item> group, List<Volume> volumes) {
+	record Chain(String source, Optional<Item> replica, Optional<Item> bond, Optional<Item> lvm, Optional<Item> physicalVolume, Optional<Item> group, List<Volume> volumes,
+			Optional<Item> mount) {
 		Chain {
 			volumes = List.copyOf(volumes);
 		}

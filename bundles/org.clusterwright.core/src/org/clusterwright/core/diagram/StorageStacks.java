@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+
 import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.diagram.StorageStack.Chain;
 import org.clusterwright.core.diagram.StorageStack.Group;
@@ -27,9 +29,11 @@ import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.PlannedPartition;
 import org.clusterwright.model.effective.ReplicaDisk;
 import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.model.effective.ServiceFileSystem;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.effective.StorageLayout;
 import org.clusterwright.model.values.Size;
+import org.eclipse.emf.ecore.EObject;
 
 /** Gathers from a design what each node's storage is made of. */
 final class StorageStacks {
@@ -38,10 +42,12 @@ final class StorageStacks {
 
 	private final EffectiveCluster cluster;
 	private final boolean sizes;
+	private final List<ServiceFileSystem> fileSystems;
 
 	StorageStacks(EffectiveCluster cluster, boolean sizes) {
 		this.cluster = cluster;
 		this.sizes = sizes;
+		this.fileSystems = ServiceFileSystem.all(cluster);
 	}
 
 	StorageStack of(EffectiveNode node) {
@@ -51,8 +57,9 @@ final class StorageStacks {
 		layout.arrays().forEach(a -> groups.add(group(a)));
 		List<Chain> chains = chains(node);
 		for (Chain chain : chains) {
-			if (groups.stream().noneMatch(g -> g.device().label().equals(chain.source()) || g.slices().stream().anyMatch(s -> s.path().equals(chain.source())))) {
-				groups.add(new Group(List.of(), Item.of(Kind.DEVICE, chain.source(), chain.replica().or(chain::group).map(Item::element).orElseThrow(), "not described in the design"), List.of()));
+			if (groups.stream().noneMatch(g -> g.device().path().equals(chain.source()) || g.slices().stream().anyMatch(s -> s.path().equals(chain.source())))) {
+				Item device = Item.of(Kind.DEVICE, chain.source(), chain.replica().or(chain::group).map(Item::element).orElseThrow(), "not described in the design");
+				groups.add(new Group(List.of(), new Slice(device, chain.source(), Optional.empty()), List.of()));
 			}
 		}
 		return new StorageStack(node, groups, chains);
@@ -60,17 +67,18 @@ final class StorageStacks {
 
 	private Group group(PlannedDisk disk) {
 		long members = disk.design() instanceof Disk d ? Statements.first(d, HardwareRaid.class).filter(r -> r.getMembers() != null).map(HardwareRaid::getMembers).orElse(1L) : 1L;
-		String raid = disk.design() instanceof Disk d ? Statements.first(d, HardwareRaid.class).map(r -> "hardware RAID " + r.getLevel()).orElse("a single disk") : "";
+		String raid = disk.design() instanceof Disk d ? Statements.first(d, HardwareRaid.class).map(r -> "hardware RAID " + r.getLevel()).orElse(disk.shared().value() ? "the same disk on all nodes" : "a single disk") : "";
 		List<Item> disks = new ArrayList<>();
 		for (long i = 1; i <= Math.min(members, 64); i++) {
-			disks.add(Item.of(Kind.DISK, "disk " + i, disk.design(), raid));
+			disks.add(Item.of(Kind.DISK, (disk.shared().value() ? "shared " : "") + "disk " + i, disk.design(), raid));
 		}
-		return new Group(disks, device(disk, raid), slices(disk));
+		return new Group(disks, new Slice(device(disk, raid), disk.device(), mount(f -> f.device().value().equals(disk.device()))), slices(disk));
 	}
 
 	private Group group(PlannedArray array) {
 		List<Item> members = array.members().stream().map(m -> Item.of(Kind.DISK, m.value(), array.design(), "member of " + array.device())).toList();
-		return new Group(members, device(array.disk(), "software RAID " + array.level().value()), slices(array.disk()));
+		Optional<Item> use = systemUse(array.design(), array.design().getMountPoint(), array.design().isSwap());
+		return new Group(members, new Slice(device(array.disk(), "software RAID " + array.level().value()), array.device(), use), slices(array.disk()));
 	}
 
 	private Item device(PlannedDisk disk, String tip) {
@@ -97,9 +105,18 @@ final class StorageStacks {
 		if (partition.isPlaced()) {
 			tip.add("sectors " + partition.start().get().value() + " to " + partition.end().get().value() + ", " + Sizes.exact(bytes.get()));
 		}
-		Optional<Item> use = design.getMountPoint() != null ? Optional.of(Item.of(Kind.MOUNT, design.getMountPoint(), design, "mounted at " + design.getMountPoint()))
-				: design.isSwap() ? Optional.of(Item.of(Kind.SWAP, "<swap>", design, "swap space")) : Optional.empty();
+		Optional<Item> use = systemUse(design, design.getMountPoint(), design.isSwap()).or(() -> mount(f -> f.device().value().equals(partition.device())));
 		return new Slice(new Item(Kind.PARTITION, sized(partition.device(), bytes), false, design, tip), partition.device(), use);
+	}
+
+	private static Optional<Item> systemUse(EObject design, String mountPoint, boolean swap) {
+		return mountPoint != null ? Optional.of(Item.of(Kind.MOUNT, mountPoint, design, "mounted at " + mountPoint))
+				: swap ? Optional.of(Item.of(Kind.SWAP, "<swap>", design, "swap space")) : Optional.empty();
+	}
+
+	private Optional<Item> mount(Predicate<ServiceFileSystem> which) {
+		return fileSystems.stream().filter(which).findFirst()
+				.map(f -> Item.of(Kind.MOUNT, f.mountPoint().value(), f.resource().design(), f.type().value() + ", mounted where its service runs"));
 	}
 
 	/** Bytes outside all partitions, as far as everything is placed. */
@@ -139,7 +156,8 @@ final class StorageStacks {
 		for (EffectiveVolumeGroup group : cluster.volumes().groups()) {
 			for (EffectivePhysicalVolume volume : group.physicalVolumes()) {
 				if (volume.resource().isEmpty() && group.nodes().contains(node)) {
-					chains.add(new Chain(Partitions.devicePath(volume.device().value()), Optional.empty(), Optional.empty(), Optional.of(lvm(group)), Optional.of(physical(volume)), Optional.of(item(group)), volumes(node, group, volume)));
+					chains.add(new Chain(Partitions.devicePath(volume.device().value()), Optional.empty(), Optional.empty(), Optional.of(lvm(group)), Optional.of(physical(volume)), Optional.of(item(group)),
+							volumes(node, group, volume), Optional.empty()));
 				}
 			}
 		}
@@ -159,11 +177,13 @@ final class StorageStacks {
 		for (EffectiveVolumeGroup group : cluster.volumes().groups()) {
 			for (EffectivePhysicalVolume volume : group.physicalVolumes()) {
 				if (volume.resource().filter(r -> r == resource.design()).isPresent() && group.nodes().contains(node)) {
-					return Optional.of(new Chain(Partitions.devicePath(disk.disk().get().value()), Optional.of(replica), bond, Optional.of(lvm(group)), Optional.of(physical(volume)), Optional.of(item(group)), volumes(node, group, volume)));
+					return Optional.of(new Chain(Partitions.devicePath(disk.disk().get().value()), Optional.of(replica), bond, Optional.of(lvm(group)), Optional.of(physical(volume)), Optional.of(item(group)),
+							volumes(node, group, volume), Optional.empty()));
 				}
 			}
 		}
-		return Optional.of(new Chain(Partitions.devicePath(disk.disk().get().value()), Optional.of(replica), bond, Optional.empty(), Optional.empty(), Optional.empty(), List.of()));
+		return Optional.of(new Chain(Partitions.devicePath(disk.disk().get().value()), Optional.of(replica), bond, Optional.empty(), Optional.empty(), Optional.empty(), List.of(),
+				mount(f -> f.replica().filter(r -> r == resource).isPresent())));
 	}
 
 	private Item lvm(EffectiveVolumeGroup group) {

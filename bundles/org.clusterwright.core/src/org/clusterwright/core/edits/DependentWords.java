@@ -2,8 +2,10 @@ package org.clusterwright.core.edits;
 
 import java.util.List;
 import java.util.Optional;
+
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Disk;
+import org.clusterwright.model.design.Network;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EStructuralFeature;
 
@@ -14,6 +16,8 @@ public final class DependentWords {
 	}
 
 	private static final List<Behind> BEHIND = List.of(
+			new Behind(DesignPackage.Literals.NETWORK__SUBNET, DesignPackage.Literals.NETWORK__SECOND_SUBNET, "Enter the first subnet before the second."),
+			new Behind(DesignPackage.Literals.SERVICE__PER_NODE, DesignPackage.Literals.SERVICE__PATTERN, "Only a service that runs on every node has a name pattern."),
 			new Behind(DesignPackage.Literals.PLUGGED__SWITCH, DesignPackage.Literals.PLUGGED__SWITCH_PORT, "Choose the switch first; a port is said of a switch."),
 			new Behind(DesignPackage.Literals.NIC__BOND, DesignPackage.Literals.NIC__LINK, "Choose the bond first; a link is said of a bond."),
 			new Behind(DesignPackage.Literals.FENCE_DEVICE__PER_NODE, DesignPackage.Literals.FENCE_DEVICE__PATTERN, "Make it one for each node first; the names of those have a pattern."),
@@ -36,6 +40,11 @@ public final class DependentWords {
 			owner.eUnset(DesignPackage.Literals.NETWORK__NIC);
 		} else if (feature == DesignPackage.Literals.NETWORK__NIC) {
 			owner.eUnset(DesignPackage.Literals.NETWORK__BOND);
+		} else if (feature == DesignPackage.Literals.SERVICE__PER_NODE && owner.eIsSet(feature)) {
+			owner.eUnset(DesignPackage.Literals.SERVICE__DOMAIN);
+		} else if (feature == DesignPackage.Literals.SERVICE__DOMAIN) {
+			owner.eUnset(DesignPackage.Literals.SERVICE__PER_NODE);
+			owner.eUnset(DesignPackage.Literals.SERVICE__PATTERN);
 		} else if (feature == DesignPackage.Literals.LOGICAL_VOLUME__FILE_SYSTEM) {
 			owner.eUnset(DesignPackage.Literals.LOGICAL_VOLUME__GFS2);
 		} else if (feature == DesignPackage.Literals.LOGICAL_VOLUME__GFS2) {
@@ -45,6 +54,9 @@ public final class DependentWords {
 
 	/** After a feature was erased: what is said only behind it goes. */
 	public static void erased(EObject owner, EStructuralFeature feature) {
+		if (feature == DesignPackage.Literals.NETWORK__SUBNET && owner instanceof Network network) {
+			network.setSubnet(network.getSecondSubnet());
+		}
 		BEHIND.stream().filter(b -> b.needed() == feature && b.dependent().getEContainingClass().isInstance(owner)).forEach(b -> owner.eUnset(b.dependent()));
 	}
 }

@@ -5,12 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.DrbdPeer;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.RaidArray;
+import org.clusterwright.model.design.TextValue;
+import org.clusterwright.model.effective.DeviceNames;
 import org.eclipse.emf.ecore.EAttribute;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
@@ -33,7 +36,7 @@ final class DeviceReferences {
 
 	/** The device of a partition. */
 	String device(long number) {
-		return device() + (device().matches(".*[0-9]") ? "p" : "") + number;
+		return DeviceNames.partition(device(), number);
 	}
 
 	/** In the order of the text. */
@@ -45,6 +48,9 @@ final class DeviceReferences {
 	/** Lets all follow to other devices. */
 	void rename(Map<String, String> devices) {
 		for (EObject element : candidates()) {
+			if (element instanceof TextValue value && String.valueOf(value.getText()).startsWith("/dev/")) {
+				value.setText(next(value.getText(), devices));
+			}
 			for (EAttribute attribute : DEVICES) {
 				if (attribute.getEContainingClass().isInstance(element) && element.eGet(attribute) instanceof String device && devices.containsKey(bare(device))) {
 					element.eSet(attribute, next(device, devices));

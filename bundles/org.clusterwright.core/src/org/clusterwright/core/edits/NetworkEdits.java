@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.Bonds;
@@ -18,9 +19,11 @@ import org.clusterwright.model.design.Switch;
 import org.clusterwright.model.design.SwitchPort;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
+import org.clusterwright.model.effective.AddressOwners;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
-import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
+import org.clusterwright.model.values.IpVersion;
 import org.eclipse.emf.ecore.EObject;
 
 /** New networks, bonds, switches and what else is cabled. */
@@ -124,9 +127,10 @@ public final class NetworkEdits {
 			throw new RefusedEdit("Give the network a subnet first; a route goes through a router in it.");
 		}
 		Route route = MAKE.createRoute();
-		route.setDestination(Cidr.parse("192.0.2.0/24"));
-		route.setGateway(org.clusterwright.model.effective.Settings.parsed(network, "gateway", Address::parse).map(e -> e.value())
-				.orElseGet(() -> new Address(network.getSubnet().broadcast().bits() - 1)));
+		IpVersion version = network.getSubnet().version();
+		route.setDestination(version == IpVersion.V4 ? DOCUMENTATION : Cidr.parseAny("2001:db8::/64"));
+		route.setGateway(Settings.list(network, "gateway").stream().flatMap(g -> AddressOwners.address(g.value()).stream()).filter(g -> g.version() == version).findFirst()
+				.orElseGet(network.getSubnet()::usualGateway));
 		return Insertions.put(network, beside, route);
 	}
 }

@@ -89,7 +89,7 @@ public final class NodeEdits {
 	/** Whether an address that follows from the node's id is somebody else's. */
 	private static boolean clashes(Cluster cluster, Node made, Set<Address> taken) {
 		EffectiveCluster effective = Stacks.effective(cluster);
-		return effective.node(made).stream().flatMap(n -> effective.networks().all().stream().flatMap(w -> effective.networks().address(n, w).stream())).anyMatch(a -> taken.contains(a.value()));
+		return effective.node(made).stream().flatMap(n -> effective.networks().all().stream().flatMap(w -> effective.networks().addresses(n, w).stream())).anyMatch(a -> taken.contains(a.value()));
 	}
 
 	/** Gives a copy what no two nodes can share. */
@@ -143,7 +143,7 @@ public final class NodeEdits {
 	private static Address next(Address address, Set<Address> taken) {
 		Address free = address;
 		while (taken.contains(free)) {
-			free = new Address(free.bits() + 1);
+			free = free.plus(1);
 		}
 		taken.add(free);
 		return free;

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.dsl.ide.Renaming;
 import org.clusterwright.dsl.validation.Wording;
@@ -13,6 +14,7 @@ import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.RaidArray;
+import org.clusterwright.model.edit.Names;
 import org.clusterwright.model.effective.Statements;
 
 /** Gives elements new names. References follow by themselves, since they are written by the name that their target has then. */
@@ -47,7 +49,7 @@ public final class Renames {
 			return Optional.of("This needs a name.");
 		}
 		boolean taken = element.eContainer() != null
-				&& element.eContainer().eContents().stream().anyMatch(e -> e != element && e.eClass() == element.eClass() && name.equals(((Named) e).getName()));
+				&& element.eContainer().eContents().stream().anyMatch(e -> Names.compete(e, element) && name.equals(((Named) e).getName()));
 		return taken ? Optional.of("There is another " + Wording.kind(element.eClass()) + " called '" + name + "'.") : Optional.empty();
 	}
 }

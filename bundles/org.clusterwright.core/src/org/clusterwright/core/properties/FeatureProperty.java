@@ -101,9 +101,9 @@ public record FeatureProperty(EAttribute feature, boolean isOptional, Optional<D
 		}
 		return switch (feature.getEType().getName()) {
 			case "Count" -> Counts.parse(text);
-			case "Address" -> Address.parse(text);
+			case "Address" -> Address.parseAny(text);
 			case "Mac" -> Mac.parse(text);
-			case "Cidr" -> Cidr.parse(text);
+			case "Cidr" -> Cidr.parseAny(text);
 			case "Size" -> Size.parse(text);
 			case "Percent" -> Percent.parse(text);
 			case "EBoolean" -> YesNo.parse(text);

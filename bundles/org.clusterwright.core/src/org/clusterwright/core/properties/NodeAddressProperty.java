@@ -3,6 +3,7 @@ package org.clusterwright.core.properties;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+
 import org.clusterwright.core.edits.ReferenceCandidates;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.dsl.ide.Regions;
@@ -17,17 +18,24 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.values.Address;
+import org.clusterwright.model.values.IpVersion;
 import org.eclipse.emf.ecore.EObject;
 
 /** A node's address on one network: written at the node where it does not follow the network's rule. */
-public record NodeAddressProperty(String network) implements Property {
+public record NodeAddressProperty(String network, IpVersion version) implements Property {
 	public NodeAddressProperty {
 		Objects.requireNonNull(network);
 	}
 
+	/** The IPv4 address. */
+	public NodeAddressProperty(String network) {
+		this(network, IpVersion.V4);
+	}
+
 	private Optional<NodeAddress> statement(EObject owner) {
 		return owner instanceof Node node
-				? Statements.all(node, NodeAddress.class).stream().filter(a -> a.getNetwork() != null && network.equals(a.getNetwork().getName())).findFirst()
+				? Statements.all(node, NodeAddress.class).stream().filter(a -> a.getNetwork() != null && network.equals(a.getNetwork().getName()))
+						.filter(a -> version == (a.getAddress() == null ? IpVersion.V4 : a.getAddress().version())).findFirst()
 				: Optional.empty();
 	}
 
@@ -39,7 +47,7 @@ public record NodeAddressProperty(String network) implements Property {
 	@Override
 	public Optional<Effective<String>> effective(EffectiveCluster cluster, EObject owner) {
 		return cluster.networks().all().stream().filter(n -> network.equals(n.design().getName())).findFirst()
-				.flatMap(n -> owner instanceof Node node ? cluster.node(node).flatMap(e -> cluster.networks().address(e, n)) : Optional.empty()).map(e -> e.map(Address::toString));
+				.flatMap(n -> owner instanceof Node node ? cluster.node(node).flatMap(e -> cluster.networks().address(e, n, version)) : Optional.empty()).map(e -> e.map(Address::toString));
 	}
 
 	@Override
@@ -68,9 +76,9 @@ public record NodeAddressProperty(String network) implements Property {
 		return place;
 	}
 
-	private static Address parse(String text) {
+	private Address parse(String text) {
 		try {
-			return Address.parse(text.strip());
+			return version.parse(text.strip());
 		} catch (IllegalArgumentException e) {
 			throw new RefusedEdit(e.getMessage());
 		}
@@ -84,7 +92,7 @@ public record NodeAddressProperty(String network) implements Property {
 	@Override
 	public Optional<String> complaint(EObject owner, String text) {
 		try {
-			Address.parse(text.strip());
+			version.parse(text.strip());
 			return Optional.empty();
 		} catch (IllegalArgumentException e) {
 			return Optional.of(e.getMessage());

@@ -70,9 +70,11 @@ final class Disks {
 		out.text("The scripts create what is missing and leave existing partitions alone. If the disk or a partition is not as planned, they stop before they write."
 				+ (byHand().findAny().isPresent() ? " [[" + BY_HAND + "]] has the same steps for `fdisk`." : ""));
 		layouts.forEach((layout, nodes) -> {
-			layout.disks().stream().filter(PlannedDisk::isPlanned).forEach(d -> disk(layout, d, nodes, Procedure.partition(d.name())));
+			layout.disks().stream().filter(d -> d.isPlanned() && !d.shared().value()).forEach(d -> disk(layout, d, nodes, Procedure.partition(d.name())));
 			layout.arrays().forEach(a -> array(layout, a, nodes));
 		});
+		StorageLayout common = site.cluster().partitions().common();
+		common.disks().stream().filter(d -> d.isPlanned() && d.shared().value()).forEach(d -> disk(common, d, site.nodes(), Procedure.partition(d.name())));
 		reread();
 	}
 
@@ -88,7 +90,12 @@ final class Disks {
 			out.text("The installer of the system has made all of its partitions. There is nothing to add.");
 		}
 		boolean script = !installed && nodes.stream().anyMatch(n -> site.step(n, step).isPresent());
-		out.run(site.on(nodes), (script ? "sh " + ShellWords.quote("steps/" + step) + "\n" : "") + (disk.isGpt() ? "parted " + device + " unit s print" : "fdisk -lu " + device));
+		boolean shared = disk.shared().value() && nodes.size() > 1;
+		if (shared) {
+			out.text("This disk is shared, so only " + RunbookCluster.code(site.first()) + " writes to it. On the other nodes the script checks the table and loads it.");
+		}
+		String where = shared ? "On " + RunbookCluster.code(site.first()) + " first, then on " + RunbookCluster.names(nodes.subList(1, nodes.size())) + ":" : site.on(nodes);
+		out.run(where, (script ? "sh " + ShellWords.quote("steps/" + step) + "\n" : "") + (disk.isGpt() ? "parted " + device + " unit s print" : "fdisk -lu " + device));
 		table(disk);
 		out.check(RunbookCluster.boxes(nodes), "this table, to the sector");
 	}
@@ -100,7 +107,8 @@ final class Disks {
 				Partitions for data should begin on a 64 KiB boundary, which is (64 x 1024) / 512 = 128 sectors of 512 bytes. To find the next boundary, take the first free sector, add 127, divide by 128, drop the fraction, and multiply
 				by 128. LVM's extents are multiples of 64 KiB, so everything above stays aligned. Where the design has another boundary the sums below use that.
 				""");
-		layouts.forEach((layout, nodes) -> byHand(layout).forEach(d -> typed(layout, d, nodes)));
+		layouts.forEach((layout, nodes) -> byHand(layout).filter(d -> !d.shared().value() || nodes.contains(site.first()))
+				.forEach(d -> typed(layout, d, d.shared().value() ? List.of(site.first()) : nodes)));
 	}
 
 	private void typed(StorageLayout layout, PlannedDisk disk, List<EffectiveNode> nodes) {
@@ -194,7 +202,7 @@ final class Disks {
 	}
 
 	private void reread() {
-		List<String> disks = byHand().map(d -> ShellWords.quote(d.device())).distinct().toList();
+		List<String> disks = byHand().filter(d -> !d.isMultipath() && !d.shared().value()).map(d -> ShellWords.quote(d.device())).distinct().toList();
 		if (disks.isEmpty()) {
 			return;
 		}

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.NativeFile;
@@ -14,6 +15,8 @@ import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Firewall.Opening;
+import org.clusterwright.model.effective.Networks;
+import org.clusterwright.model.values.IpVersion;
 
 /** Bridges, bonds and NICs; how to see that they work; names without DNS; the firewall. */
 final class NetworkChapter {
@@ -42,13 +45,16 @@ final class NetworkChapter {
 		}
 		hosts();
 		firewall();
+		if (site.cluster().networks().usesIpv6()) {
+			ipv6();
+		}
 	}
 
 	private void plan() {
 		List<EffectiveNetwork> networks = site.cluster().networks().all();
 		out.section("The plan");
-		out.table(List.of("Network", "Subnet", "Device", "Runs over", "Suffix in /etc/hosts"), networks.stream().map(n -> List.of(RichText.plain(n.label().value()), n.subnet()
-				.map(s -> String.valueOf(s.value())).orElse(RunbookCluster.NOTHING),
+		out.table(List.of("Network", "Subnet", "Device", "Runs over", "Suffix in /etc/hosts"), networks.stream().map(n -> List.of(RichText.plain(n.label().value()), n.subnets().stream()
+				.map(s -> String.valueOf(s.value())).reduce((a, b) -> a + ", " + b).orElse(RunbookCluster.NOTHING),
 				n.device().value().isEmpty() ? RunbookCluster.NOTHING : RunbookCluster.code(n.device()), n.link().value().equals(n.device().value()) || n.link().value().isEmpty() ? RunbookCluster.NOTHING
 						: RunbookCluster.code(n.link()),
 				"." + RichText.plain(site.cluster().networks().suffix(n).value()))).toList());
@@ -145,6 +151,21 @@ final class NetworkChapter {
 			out.text("Packets of the guests must not pass the host's firewall. `/etc/sysctl.conf` sees to that, now that the bridges exist:");
 			out.run(site.onAll(), "sysctl -p");
 		}
+	}
+
+	private void ipv6() {
+		out.section("IPv6");
+		List<Opening> openings = site.cluster().firewall().ipv6Openings();
+		if (site.cluster().firewall().managed().value() && !openings.isEmpty()) {
+			out.text("IPv6 has its own firewall. The bundle has opened these ports in `/etc/sysconfig/ip6tables`:");
+			out.table(List.of("For", "Protocol", "Ports", "From"), openings.stream().map(NetworkChapter::row).toList());
+			out.run(site.onAll(), "/etc/init.d/ip6tables restart");
+		}
+		Networks networks = site.cluster().networks();
+		List<String> lines = new ArrayList<>(List.of("ip -6 addr"));
+		networks.all().forEach(n -> site.nodes().forEach(to -> networks.address(to, n, IpVersion.V6).ifPresent(a -> lines.add("ping6 -c 3 " + a.value()))));
+		out.run(site.onAll(), RunbookCluster.lines(lines));
+		out.check(site.boxes(), "no address is `tentative` or `dadfailed`, and every node answers");
 	}
 
 	private static List<String> row(Opening o) {

@@ -114,7 +114,7 @@ record RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat format) 
 	}
 
 	String address(EffectiveNode node, EffectiveNetwork network) {
-		return cluster.networks().address(node, network).map(a -> String.valueOf(a.value())).orElse(NOTHING);
+		return cluster.networks().addresses(node, network).stream().map(a -> String.valueOf(a.value())).reduce((a, b) -> a + ", " + b).orElse(NOTHING);
 	}
 
 	/** Seconds of a daemon's parameter, written or its default; absent where it has neither. */

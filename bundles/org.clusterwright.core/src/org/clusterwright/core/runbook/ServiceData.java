@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.Procedure;
@@ -14,22 +15,40 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.model.effective.ServiceFileSystem;
 
 /** The file systems that services bring along are empty at first, and a database does not start on an empty directory: they are filled once, by hand. */
 final class ServiceData {
 	private final RunbookCluster site;
 	private final DocumentBuilder out;
+	private final List<ServiceFileSystem> direct;
 	private final Set<String> done = new LinkedHashSet<>();
 
 	private ServiceData(RunbookCluster site, DocumentBuilder out) {
 		this.site = site;
 		this.out = out;
+		this.direct = ServiceFileSystem.all(site.cluster());
 	}
 
 	static void write(RunbookCluster site, DocumentBuilder out) {
 		ServiceData data = new ServiceData(site, out);
+		data.create();
 		site.cluster().services().all().stream().filter(s -> !s.isVm()).forEach(data::write);
 		data.configuration();
+	}
+
+	private void create() {
+		if (direct.isEmpty()) {
+			return;
+		}
+		out.section("File systems of the services");
+		out.table(List.of("Device", "Type", "Mount point"),
+				direct.stream().map(f -> List.of(RunbookCluster.code(f.device()), RunbookCluster.code(f.type()), RunbookCluster.code(f.mountPoint()))).toList());
+		out.text("The script checks that each device is blank and asks before it writes. Do not add these to `/etc/fstab`: `rgmanager` mounts them.");
+		if (site.hasDrbd() && !site.hasStep(Procedure.LVM_CREATE)) {
+			out.run(site.on(Software.drbdNodes(site)), "/etc/init.d/drbd start");
+		}
+		site.withStep(Procedure.SERVICE_FILE_SYSTEMS).forEach(n -> out.run("Once, on " + RunbookCluster.code(n) + ":", "sh steps/" + Procedure.SERVICE_FILE_SYSTEMS));
 	}
 
 	private void write(EffectiveService service) {
@@ -41,7 +60,7 @@ final class ServiceData {
 				if (done.size() == 1) {
 					out.section("Data of the services");
 					out.text("The file systems of the services are still empty. Fill each once, before `rgmanager` uses it.");
-					if (site.hasDrbd() && !site.hasStep(Procedure.LVM_CREATE)) {
+					if (site.hasDrbd() && !site.hasStep(Procedure.LVM_CREATE) && !site.hasStep(Procedure.SERVICE_FILE_SYSTEMS)) {
 						out.run(site.on(Software.drbdNodes(site)), "/etc/init.d/drbd start");
 					}
 				}
@@ -60,12 +79,17 @@ final class ServiceData {
 		Optional<SoleUse> group = site.cluster().volumes().at(device).flatMap(site.cluster().volumes()::groupOf).map(g -> new SoleUse(site.cluster(), g));
 		drbd.ifPresent(r -> lines.add("drbdadm primary " + ShellWords.quote(r.name().value())));
 		group.ifPresent(g -> lines.addAll(g.take()));
-		if (site.cluster().volumes().at(device).flatMap(v -> v.fileSystem()).isEmpty()) {
+		if (site.cluster().volumes().at(device).flatMap(v -> v.fileSystem()).isEmpty() && direct.stream().noneMatch(f -> f.device().value().equals(device))) {
 			lines.add("mkfs -t " + ShellWords.quote(type) + " " + ShellWords.quote(device));
 		}
 		lines.add("mkdir -p " + ShellWords.quote(point));
 		lines.add("mount -t " + ShellWords.quote(type) + " " + ShellWords.quote(device) + " " + ShellWords.quote(point));
-		if (service.all().stream().anyMatch(r -> r.type().equals("mysql"))) {
+		List<String> programs = site.cluster().servicePrograms().of(service).stream().map(u -> u.program().script()).toList();
+		if (programs.contains("postgresql")) {
+			postgresData(service, point).ifPresent(data -> lines.addAll(List.of("install -d -o postgres -g postgres -m 700 " + data, "restorecon -R " + ShellWords.quote(point),
+					"su postgres -c " + ShellWords.quote("initdb -A ident -D " + data))));
+		}
+		if (programs.contains("mysqld")) {
 			lines.add("mysql_install_db --user=mysql --datadir=" + ShellWords.quote(point));
 		}
 		EffectiveNode node = Placement.nodes(site, service).stream().findFirst().orElse(site.first());
@@ -76,11 +100,19 @@ final class ServiceData {
 		out.run("Copy its data to " + RichText.value(point) + ", then:", RunbookCluster.lines(after));
 	}
 
+	/** PostgreSQL's data directory as a shell word, if it is below the mount point. It is where postgresql.conf is. */
+	private Optional<String> postgresData(EffectiveService service, String point) {
+		String data = service.all().stream().filter(r -> r.type().equals("postgres-8")).flatMap(r -> text(site.cluster().services().definition(r), "config-file").stream())
+				.findFirst().map(f -> f.replaceFirst("/[^/]*$", "")).orElse("/var/lib/pgsql/data");
+		return Optional.of(data).filter(d -> d.startsWith(point + "/")).map(ShellWords::quote);
+	}
+
 	/** Files outside of the shared storage, which must be the same wherever a service runs. */
 	private void configuration() {
 		Set<String> files = new LinkedHashSet<>();
 		site.cluster().services().all().stream().flatMap(s -> s.all().stream()).map(site.cluster().services()::definition)
 				.forEach(r -> text(r, "config-file").ifPresent(f -> files.add(f.startsWith("/") ? f : text(r, "server-root").map(d -> d + "/" + f).orElse(f))));
+		files.removeIf(f -> direct.stream().anyMatch(d -> f.startsWith(d.mountPoint().value() + "/")));
 		if (!files.isEmpty() && site.nodes().size() > 1) {
 			out.text("Configuration files are not shared. Keep " + RunbookCluster.listed(files.stream().map(RichText::value).toList()) + " the same on " + site.all() + ".");
 		}

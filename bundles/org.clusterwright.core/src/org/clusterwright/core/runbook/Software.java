@@ -1,7 +1,9 @@
 package org.clusterwright.core.runbook;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.core.facts.SizeTexts;
@@ -37,12 +39,24 @@ final class Software {
 		if (Disks.any(site)) {
 			out.text("Create only the partitions that the system itself needs, without LVM unless the design has it there, and leave the rest of the disk free. [[" + Disks.TITLE + "]] has the sizes.");
 		}
+		arrays(site, out);
 		List<EffectiveVolume> volumes = site.cluster().volumes().all().stream().filter(site.cluster().volumes()::isInstalled).toList();
 		if (!volumes.isEmpty()) {
 			out.text("Create these logical volumes in the installer too. Those below DRBD get no file system and no mount point.");
 			out.table(List.of("Volume", "Size", "For"), volumes.stream().map(v -> List.of(RunbookCluster.code(v.device()), size(v), use(site, v))).toList());
 		}
 		out.run(site.onAll(), "uname -n");
+	}
+
+	private static void arrays(RunbookCluster site, DocumentBuilder out) {
+		List<List<String>> rows = site.nodes().stream().map(site.cluster().partitions()::of).flatMap(l -> l.arrays().stream().filter(l.system()::isOn))
+				.map(a -> List.of(RichText.value(a.device()), RichText.plain(a.level().value()), RunbookCluster.listed(a.members().stream().map(RunbookCluster::code).toList()),
+						a.use().map(RichText::value).orElse(RunbookCluster.NOTHING), Optional.ofNullable(a.design().getFileSystem()).map(RichText::plain).orElse(RunbookCluster.NOTHING)))
+				.distinct().toList();
+		if (!rows.isEmpty()) {
+			out.text("Create these RAID arrays in the installer too:");
+			out.table(List.of("Array", "Level", "Members", "For", "File system"), rows);
+		}
 	}
 
 	private static String size(EffectiveVolume volume) {

@@ -36,8 +36,8 @@ import org.eclipse.xtext.nodemodel.util.NodeModelUtils;
 
 /** What is proposed beside the grammar's keywords and the names in scope: parameters and sections of the block, with the catalogue's help, and their values. */
 class DesignProposals extends IdeContentProposalProvider {
-	private static final Set<String> WORD_RULES = Set.of("Name", "LooseKey", "DiskKey", "ResourceType");
-	private static final Set<String> PARAMETER_RULES = Set.of("Setting", "LooseSetting", "DiskSetting");
+	private static final Set<String> WORD_RULES = Set.of("Name", "LooseKey", "DiskKey", "AgentKey", "ResourceType");
+	private static final Set<String> PARAMETER_RULES = Set.of("Setting", "LooseSetting", "DiskSetting", "AgentSetting");
 	private static final int PARAMETER = 600;
 	private static final int SECTION = 500;
 	private static final int VALUE = 700;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Disk;
@@ -16,6 +17,7 @@ import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.RaidArray;
 import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.design.VolumeGroup;
+import org.clusterwright.model.effective.DeviceNames;
 import org.eclipse.emf.common.util.EList;
 import org.eclipse.emf.ecore.EAttribute;
 import org.eclipse.emf.ecore.EObject;
@@ -59,8 +61,8 @@ final class DevicePaths {
 	private static Optional<Pattern> pattern(Named element) {
 		String name = Pattern.quote(element.getName());
 		return Optional.ofNullable(switch (element) {
-			case Disk d -> "(|/dev/)" + name + "(" + infix(d.getName()) + "[0-9]+(?:\\[.*)?|)";
-			case RaidArray a -> "(|/dev/)" + name + "(" + infix(a.getName()) + "[0-9]+(?:\\[.*)?|)";
+			case Disk d -> "(|/dev/)" + name + "(" + DeviceNames.infix(d.getName()) + "[0-9]+(?:\\[.*)?|)";
+			case RaidArray a -> "(|/dev/)" + name + "(" + DeviceNames.infix(a.getName()) + "[0-9]+(?:\\[.*)?|)";
 			case DrbdResource r -> "(/dev/drbd/by-res/)" + name + "(/.*|)";
 			case VolumeGroup g -> "(/dev/)" + name + "(/.*)";
 			case LogicalVolume v -> v.eContainer() instanceof VolumeGroup g && g.getName() != null ? "(/dev/" + Pattern.quote(g.getName()) + "/)" + name + "()" : null;
@@ -68,12 +70,7 @@ final class DevicePaths {
 		}).map(Pattern::compile);
 	}
 
-	/** The kernel puts a p between a name that ends in a digit and the number of a partition. */
-	private static String infix(String name) {
-		return name.matches(".*[0-9]") ? "p" : "";
-	}
-
 	private static String rest(Named element, String name, String rest) {
-		return (element instanceof Disk || element instanceof RaidArray) && !rest.isEmpty() ? infix(name) + rest.replaceFirst("^p", "") : rest;
+		return (element instanceof Disk || element instanceof RaidArray) && !rest.isEmpty() ? DeviceNames.infix(name) + rest.replaceFirst("^(p|-part)", "") : rest;
 	}
 }

@@ -4,9 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+
+import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.edit.Names;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EStructuralFeature;
 
@@ -47,7 +50,7 @@ public record ElementPath(List<Step> steps) {
 			}
 			EObject owner = element;
 			List<EObject> candidates = step.name().isPresent()
-					? contents(owner, feature).stream().filter(e -> e.eClass().getName().equals(step.type()) && name(e).equals(step.name())).toList()
+					? contents(owner, feature).stream().filter(e -> e.eClass().getName().equals(step.type()) && isCalled(e, step.name().get())).toList()
 					: nameless(owner, feature, step.type());
 			boolean unique = step.name().isEmpty() ? step.place() < candidates.size() : candidates.size() == 1;
 			if (!unique) {
@@ -56,6 +59,11 @@ public record ElementPath(List<Step> steps) {
 			element = candidates.get(step.place());
 		}
 		return Optional.of(element);
+	}
+
+	private static boolean isCalled(EObject element, String name) {
+		// The cheap test first: name() looks at all siblings.
+		return (!(element instanceof Named named) || name.endsWith(String.valueOf(named.getName()))) && name(element).filter(name::equals).isPresent();
 	}
 
 	private static List<EObject> nameless(EObject owner, EStructuralFeature feature, String type) {
@@ -69,9 +77,16 @@ public record ElementPath(List<Step> steps) {
 
 	private static Optional<String> name(EObject element) {
 		return switch (element) {
+			case Named named when sharesName(named) -> Optional.of(Names.variant(named) + " " + named.getName());
 			case Named named -> Optional.ofNullable(named.getName());
 			case Setting setting -> Optional.ofNullable(setting.getKey());
 			default -> Optional.empty();
 		};
+	}
+
+	/** Resources of different types may have the same name; the type is part of the path only then, so that changing it does not lose the element. */
+	private static boolean sharesName(Named element) {
+		return !Names.variant(element).isEmpty() && element.getName() != null && element.eContainer() instanceof Block block
+				&& block.getStatements().stream().anyMatch(s -> s != element && s.eClass() == element.eClass() && element.getName().equals(((Named) s).getName()));
 	}
 }

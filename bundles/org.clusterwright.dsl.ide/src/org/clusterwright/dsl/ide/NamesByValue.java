@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Disk;
@@ -19,7 +20,11 @@ import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.design.TextValue;
+import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.NodePattern;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 import org.eclipse.xtext.EcoreUtil2;
@@ -28,7 +33,7 @@ import org.eclipse.xtext.nodemodel.util.NodeModelUtils;
 
 /**
  * Names that mean the same thing without being references: all resources of a type and name in services, with their definition and, for a clusterfs, the GFS2 file
- * system; a disk of all nodes with what some nodes have otherwise of it; and values with the name of something in them.
+ * system, for a drbd, the DRBD resource; a disk of all nodes with what some nodes have otherwise of it; and values with the name of something in them.
  */
 final class NamesByValue {
 	private static final String CLUSTERFS = "clusterfs";
@@ -78,6 +83,7 @@ final class NamesByValue {
 			case ServiceResource r -> Optional.ofNullable(r.getType());
 			case ResourceDefinition r -> Optional.ofNullable(r.getType());
 			case Gfs2 g -> Optional.of(CLUSTERFS);
+			case DrbdResource r -> Optional.of("drbd");
 			default -> Optional.empty();
 		};
 	}
@@ -88,7 +94,7 @@ final class NamesByValue {
 		List<EObject> used = new ArrayList<>();
 		for (EObject other : EcoreUtil2.eAllContents(EcoreUtil.getRootContainer(element))) {
 			if (type(other).filter(type::equals).isPresent() && name(other).filter(name::equals).isPresent()) {
-				(other instanceof Gfs2 ? files : other instanceof ResourceDefinition ? definitions : used).add(other);
+				(other instanceof Gfs2 || other instanceof DrbdResource ? files : other instanceof ResourceDefinition ? definitions : used).add(other);
 			}
 		}
 		files.addAll(definitions);
@@ -111,16 +117,29 @@ final class NamesByValue {
 			return found;
 		}
 		for (EObject other : EcoreUtil2.eAllContents(cluster)) {
-			if (other instanceof Setting setting && key.equals(setting.getKey())) {
+			if (other instanceof Setting setting && key.equals(setting.getKey()) && element instanceof Service service && service.isPerNode()) {
+				found.addAll(instanceNames(cluster, service, setting));
+			} else if (other instanceof Setting setting && (key.equals(setting.getKey()) || element instanceof DrbdResource && "resource".equals(setting.getKey()))) {
 				setting.getValues().stream().filter(v -> v instanceof TextValue t && (prefix + name(element).orElse("")).equals(t.getText())).forEach(v -> found.add(new NamedValue(v, DesignPackage.Literals.TEXT_VALUE__TEXT, 0, prefix.length(), n -> prefix + n)));
 			}
 		}
 		return found;
 	}
 
+	/** The values of {@code depend} that name an instance of a per-node service by the usual pattern. */
+	private static List<NamedValue> instanceNames(Cluster cluster, Service service, Setting depend) {
+		String prefix = "service:";
+		List<String> ids = Stream.concat(Stream.of(prefix + NodePattern.usual(service.getName())),
+				Stacks.effective(cluster).services().instances(service).stream().map(EffectiveService::id)).toList();
+		return depend.getValues().stream().filter(v -> service.getPattern() == null && service.getName() != null && ids.contains(Settings.text(v))).map(v -> {
+			String suffix = Settings.text(v).substring((prefix + service.getName()).length());
+			return new NamedValue(v, DesignPackage.Literals.TEXT_VALUE__TEXT, 0, prefix.length(), n -> prefix + n + suffix);
+		}).toList();
+	}
+
 	/** Gives all of them the name. */
 	static void rename(EObject element, String name) {
-		values(element).forEach(v -> v.rename(name));
+		values(together(element).getFirst() instanceof DrbdResource resource ? resource : element).forEach(v -> v.rename(name));
 		for (EObject each : together(element)) {
 			if (each instanceof Gfs2 gfs2) {
 				gfs2.setName(name);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.LogicalVolume;
@@ -15,6 +15,7 @@ import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.VolumeGroup;
+import org.clusterwright.model.edit.Names;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
@@ -32,8 +33,6 @@ public final class Renaming {
 		EMPTY, SAME, INVALID, DUPLICATE
 	}
 
-	/** As the rule of names has it: what every native format, path and script can carry unquoted. */
-	private static final Pattern SAFE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.+:@-]{0,63}");
 	/** Kinds that references find anywhere in the file, so that a second one of a name would never be meant. */
 	private static final Set<EClass> REFERENCED = referenced();
 
@@ -62,7 +61,7 @@ public final class Renaming {
 		if (name.equals(symbol.name())) {
 			return Optional.of(Problem.SAME);
 		}
-		if (!SAFE.matcher(name).matches()) {
+		if (!Names.isSafe(design.root().flatMap(symbol.path()::find).orElse(null), name)) {
 			return Optional.of(Problem.INVALID);
 		}
 		return isTaken(name) ? Optional.of(Problem.DUPLICATE) : Optional.empty();
@@ -79,7 +78,7 @@ public final class Renaming {
 		}
 		EObject scope = REFERENCED.contains(renamed.eClass()) && !(renamed instanceof LogicalVolume) ? design.root().get() : renamed.eContainer();
 		for (EObject other : scope == null ? List.<EObject> of() : EcoreUtil2.eAllContents(scope)) {
-			if (other != renamed && other.eClass() == renamed.eClass() && other instanceof Named named && name.equals(named.getName())) {
+			if (Names.compete(other, renamed) && other instanceof Named named && name.equals(named.getName())) {
 				return true;
 			}
 		}

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+
 import org.clusterwright.dsl.validation.DeviceUses.Kind;
 import org.clusterwright.dsl.validation.DeviceUses.Use;
 import org.clusterwright.model.design.Cluster;
@@ -20,8 +20,10 @@ import org.clusterwright.model.design.DrbdPeer;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.PartitionKind;
+import org.clusterwright.model.design.RaidArray;
 import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.effective.BlockDevice;
+import org.clusterwright.model.effective.DeviceNames;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.PlannedPartition;
@@ -37,7 +39,6 @@ public class DeviceChecks extends DslChecks {
 	/** What scripts, drbd.conf and mdadm can all carry. */
 	private static final Pattern PATH = Pattern.compile("/dev(/[A-Za-z0-9_:%+@-][A-Za-z0-9_.:%+@-]*)++");
 	private static final String PARTS = "*";
-	private static final Pattern PARTITION = Pattern.compile("(/dev/(?:sd|hd|vd|xvd)[a-z]+)[0-9]+|(/dev/(?:cciss/c[0-9]+d[0-9]+|md[0-9]+))p[0-9]+");
 
 	@Check
 	public void devicesAreThereAndUsedOnce(Cluster cluster) {
@@ -82,7 +83,7 @@ public class DeviceChecks extends DslChecks {
 		});
 	}
 
-	private static boolean isOfEachNode(Use use) {
+	static boolean isOfEachNode(Use use) {
 		return switch (use.kind()) {
 			case ARRAY, REPLICA, META_DATA -> true;
 			case GROUP -> ((VolumeGroup) use.element().eContainer()).isLocal();
@@ -97,12 +98,14 @@ public class DeviceChecks extends DslChecks {
 
 	/** The disk that a partition is on, for disks that the design does not describe. */
 	private static Stream<String> wholeDisk(String device) {
-		Matcher partition = PARTITION.matcher(device);
-		return partition.matches() ? Stream.of(partition.group(1) == null ? partition.group(2) : partition.group(1)) : Stream.empty();
+		return DeviceNames.diskOf(device).stream();
 	}
 
 	/** Why nothing may lie on a device; absent where it may. Arrays and volume groups may well be the system's own. */
 	private static Optional<String> unfit(BlockDevice device, StorageLayout layout, Kind user) {
+		if (device.design() instanceof RaidArray array && (array.isSwap() || array.getMountPoint() != null)) {
+			return Optional.of(array.isSwap() ? "swap" : "mounted at " + array.getMountPoint());
+		}
 		if (device.partition().isEmpty()) {
 			boolean divided = layout.partitioned().anyMatch(d -> d.device().equals(device.path()) && !d.partitions().isEmpty());
 			return divided ? Optional.of("divided into partitions") : Optional.empty();

@@ -1,10 +1,12 @@
 package org.clusterwright.dsl.validation;
 
-import com.google.inject.Inject;
+import java.util.Arrays;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
+import org.clusterwright.model.design.Service;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
@@ -20,6 +22,8 @@ import org.eclipse.xtext.service.OperationCanceledManager;
 import org.eclipse.xtext.util.IResourceScopeCache;
 import org.eclipse.xtext.validation.AbstractDeclarativeValidator;
 import org.eclipse.xtext.validation.EValidatorRegistrar;
+
+import com.google.inject.Inject;
 
 /** What the rules of every theme share. A theme's class holds {@code @Check} methods and is named in {@link ClusterDslValidator}. */
 public class DslChecks extends AbstractDeclarativeValidator {
@@ -81,6 +85,9 @@ public class DslChecks extends AbstractDeclarativeValidator {
 	private void report(Code code, Severity severity, EObject element, EStructuralFeature written, int index, Object... args) {
 		// What a parameter says may also be passed through by an option, which has the same features.
 		EStructuralFeature feature = written == null ? null : element.eClass().getEStructuralFeature(written.getName());
+		if (repeatsForInstance(code, element, feature, index)) {
+			return;
+		}
 		String[] texts = Stream.of(args).map(String::valueOf).toArray(String[]::new);
 		String message = FindingTexts.message(code, java.util.List.of(texts));
 		String[] data = Stream.of(args).map(Arg::packed).toArray(String[]::new);
@@ -89,5 +96,11 @@ public class DslChecks extends AbstractDeclarativeValidator {
 			case WARNING -> warning(message, element, feature, index, code.id(), data);
 			case INFO -> info(message, element, feature, index, code.id(), data);
 		}
+	}
+
+	/** The rules see each instance of a per-node service, but the mistake was made only once. */
+	private boolean repeatsForInstance(Code code, EObject element, EStructuralFeature feature, int index) {
+		Service service = EcoreUtil2.getContainerOfType(element, Service.class);
+		return service != null && service.isPerNode() && getContext().put(Arrays.asList(code, element, feature, index), true) != null;
 	}
 }

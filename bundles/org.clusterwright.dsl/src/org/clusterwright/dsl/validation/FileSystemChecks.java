@@ -155,7 +155,8 @@ public class FileSystemChecks extends DslChecks {
 	@Check
 	public void fileSystemIsPossible(LogicalVolume design) {
 		String type = design.getFileSystem();
-		if (type != null && design.getGfs2() == null && !TYPES.contains(type)) {
+		boolean systemSwap = "swap".equals(type) && effective(design).volumes().of(design).filter(effective(design).volumes()::isInstalled).isPresent();
+		if (type != null && design.getGfs2() == null && !systemSwap && !TYPES.contains(type)) {
 			report(Code.FILE_SYSTEM_TYPE, design, DesignPackage.Literals.LOGICAL_VOLUME__FILE_SYSTEM, Arg.of("type", type), String.join(", ", TYPES));
 		} else if (type != null && design.getGfs2() != null && !type.equals("gfs2")) {
 			report(Code.FILE_SYSTEM_TYPE, design, DesignPackage.Literals.LOGICAL_VOLUME__FILE_SYSTEM, Arg.of("type", type), "gfs2 for this volume");
@@ -183,8 +184,7 @@ public class FileSystemChecks extends DslChecks {
 	public void fileSystemsDiffer(Cluster cluster) {
 		Map<String, List<LogicalVolume>> tables = new HashMap<>();
 		Map<String, List<LogicalVolume>> points = new HashMap<>();
-		Set<String> ofSystem = effective(cluster).nodes().stream().flatMap(n -> effective(cluster).partitions().of(n).partitioned()).flatMap(d -> d.partitions().stream())
-				.map(p -> String.valueOf(p.design().getMountPoint())).collect(Collectors.toSet());
+		Set<String> ofSystem = effective(cluster).nodes().stream().flatMap(n -> effective(cluster).partitions().of(n).mounts().keySet().stream()).collect(Collectors.toSet());
 		for (EffectiveVolume volume : effective(cluster).volumes().all()) {
 			volume.mount().map(m -> m.point().value()).filter(ofSystem::contains)
 					.ifPresent(p -> report(Code.MOUNT_POINT_TWICE, volume.design(), DesignPackage.Literals.LOGICAL_VOLUME__MOUNT_POINT, p));

@@ -4,8 +4,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.Option;
+import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -14,6 +18,7 @@ import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
+import org.eclipse.xtext.EcoreUtil2;
 import org.eclipse.xtext.validation.Check;
 
 /** Addresses that services carry from node to node: nobody else's, and in a network where the nodes have addresses themselves. */
@@ -26,7 +31,7 @@ public class FloatingAddressChecks extends DslChecks {
 		if (floating.isEmpty()) {
 			return;
 		}
-		List<Cidr> subnets = effective.networks().all().stream().flatMap(n -> n.subnet().stream()).map(Effective::value).toList();
+		List<Cidr> subnets = effective.networks().all().stream().flatMap(n -> n.subnets().stream()).map(Effective::value).toList();
 		Map<Address, String> seen = new HashMap<>();
 		floating.forEach((ip, address) -> {
 			String written = ip.name().value();
@@ -36,9 +41,16 @@ public class FloatingAddressChecks extends DslChecks {
 					.or(() -> Optional.ofNullable(other).filter(o -> !o.equals("ip " + written)));
 			if (owner.isPresent()) {
 				report(Code.FLOATING_ADDRESS_TAKEN, ip.design(), Literals.NAMED__NAME, Arg.of("address", address), owner.get());
-			} else if (!subnets.isEmpty() && subnets.stream().noneMatch(s -> s.isHost(address) && (!written.contains("/") || written.endsWith("/" + s.prefix())))) {
+			} else if (!subnets.isEmpty() && !(address.isIpv6() && hasUnplannedIpv6(cluster))
+					&& subnets.stream().noneMatch(s -> s.isHost(address) && (!written.contains("/") || written.endsWith("/" + s.prefix())))) {
 				report(Code.FLOATING_ADDRESS_NOWHERE, ip.design(), Literals.NAMED__NAME, written, Wording.list(subnets));
 			}
 		});
+	}
+
+	/** Options and raw text can give the nodes IPv6 addresses in subnets that the design does not know. */
+	private static boolean hasUnplannedIpv6(Cluster cluster) {
+		return EcoreUtil2.getAllContentsOfType(cluster, Statement.class).stream()
+				.anyMatch(s -> s instanceof Option o && String.valueOf(o.getKey()).startsWith("IPV6") || s instanceof Raw r && String.valueOf(r.getText()).contains("IPV6"));
 	}
 }

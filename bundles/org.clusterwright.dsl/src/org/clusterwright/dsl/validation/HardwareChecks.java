@@ -168,7 +168,8 @@ public class HardwareChecks extends DslChecks {
 			return;
 		}
 		Networks networks = effective.networks();
-		List<AddressOwners.Owner> devices = effective.addressOwners().all().stream().filter(o -> o.kind() == AddressOwners.Kind.BMC || o.kind() == AddressOwners.Kind.PDU).toList();
+		List<AddressOwners.Owner> devices = effective.addressOwners().all().stream().filter(o -> o.kind() == AddressOwners.Kind.BMC || o.kind() == AddressOwners.Kind.PDU)
+				.filter(o -> !o.address().isIpv6()).toList();
 		List<AddressOwners.Owner> far = devices.stream().filter(d -> !networks.isNear(d.address())).toList();
 		List<AddressOwners.Owner> cutOff = networks.clusterNetwork().filter(n -> networks.gateway(n).isEmpty()).map(n -> beyondTheMask(effective, n, far)).orElse(List.of());
 		for (AddressOwners.Owner device : devices) {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.Cluster;
@@ -33,6 +34,7 @@ import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.values.Address;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EStructuralFeature;
 import org.eclipse.xtext.validation.Check;
@@ -129,7 +131,7 @@ public class InterfaceChecks extends DslChecks {
 				node.hostName().value(), node.hostName().value().length()));
 	}
 
-	/** A name in /etc/hosts has one address, and is nothing but a name: no blank, line break or comment sign can follow it. */
+	/** A name in /etc/hosts has one address for each IP version, and is nothing but a name: no blank, line break or comment sign can follow it. */
 	@Check
 	public void hostNames(Cluster cluster) {
 		Optional<Effective<String>> domain = effective(cluster).domain().filter(d -> !HOST.matcher(d.value()).matches());
@@ -137,20 +139,21 @@ public class InterfaceChecks extends DslChecks {
 			report(Code.HOST_NAME_UNSAFE, domain.get().origin().element(), feature(domain.get().origin()), printable(domain.get().value()));
 			return; // all names end in it
 		}
-		Map<String, Set<String>> addresses = new HashMap<>();
+		Map<String, Set<Address>> addresses = new HashMap<>();
 		List<Effective<String>> names = new ArrayList<>();
 		for (HostNames.Group group : effective(cluster).hostNames().groups()) {
 			for (HostNames.Line line : group.lines()) {
 				for (Effective<String> name : line.names()) {
 					names.add(name);
-					addresses.computeIfAbsent(name.value(), k -> new TreeSet<>()).add(line.address().value().toString());
+					addresses.computeIfAbsent(name.value(), k -> new TreeSet<>()).add(line.address().value());
 				}
 			}
 		}
 		Set<String> reported = new TreeSet<>();
 		for (Effective<String> name : names) {
-			if (addresses.get(name.value()).size() > 1 && reported.add(name.value())) {
-				report(Code.HOST_NAME_TWICE, name.origin().element(), feature(name.origin()), printable(name.value()), String.join(", ", addresses.get(name.value())));
+			Set<Address> same = addresses.get(name.value());
+			if (same.size() > same.stream().map(Address::version).distinct().count() && reported.add(name.value())) {
+				report(Code.HOST_NAME_TWICE, name.origin().element(), feature(name.origin()), printable(name.value()), same.stream().map(String::valueOf).collect(Collectors.joining(", ")));
 			}
 			if (!HOST.matcher(name.value()).matches() && reported.add(name.value())) {
 				report(Code.HOST_NAME_UNSAFE, name.origin().element(), feature(name.origin()), printable(name.value()));

@@ -125,8 +125,7 @@ public class MountChecks extends DslChecks {
 		EffectiveCluster effective = effective(cluster);
 		Map<String, String> devices = new HashMap<>();
 		Map<String, String> types = new HashMap<>();
-		effective.nodes().forEach(n -> effective.partitions().of(n).partitioned().flatMap(d -> d.partitions().stream()).filter(p -> p.design().getMountPoint() != null)
-				.forEach(p -> devices.put(p.design().getMountPoint(), p.device())));
+		effective.nodes().forEach(n -> devices.putAll(effective.partitions().of(n).mounts()));
 		effective.volumes().all().forEach(v -> v.mount().ifPresent(m -> devices.put(m.point().value(), v.device().value())));
 		for (EffectiveResource resource : effective.services().defined()) {
 			if (!MOUNTS.contains(resource.type())) {

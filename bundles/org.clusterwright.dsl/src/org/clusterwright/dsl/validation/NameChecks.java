@@ -4,41 +4,32 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Network;
-import org.clusterwright.model.design.ResourceDefinition;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.Statement;
+import org.clusterwright.model.edit.Names;
 import org.clusterwright.model.findings.Code;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
 
 /** Names: what they may hold, and that one name means one thing of a kind. */
 public class NameChecks extends DslChecks {
-	/** What every native format, path and shell script can carry unquoted. */
-	private static final java.util.regex.Pattern SAFE = java.util.regex.Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.+:@-]{0,63}");
-
 	@Check
 	public void nameIsSafe(Named element) {
 		String name = element.getName();
-		if (name != null && isFloatingAddress(element)) {
-			name = name.replaceFirst("/[0-9]{1,3}$", ""); // it may come with its prefix length
-		}
 		if (name != null && name.isBlank()) {
 			report(Code.EMPTY_NAME, element, DesignPackage.Literals.NAMED__NAME, Wording.kind(element.eClass()));
-		} else if (name != null && !SAFE.matcher(name).matches()) {
+		} else if (name != null && !Names.isSafe(element, name)) {
 			report(Code.UNSAFE_NAME, element, DesignPackage.Literals.NAMED__NAME, name.replaceAll("[\\x00-\\x1f\\x7f]", "?"));
 		}
-	}
-
-	private static boolean isFloatingAddress(Named element) {
-		return "ip".equals(element instanceof ServiceResource r ? r.getType() : element instanceof ResourceDefinition d ? d.getType() : null);
 	}
 
 	/** Sections too: a second {@code totem} block would be two answers to one question. */
@@ -76,9 +67,7 @@ public class NameChecks extends DslChecks {
 
 	private static void add(Map<String, List<Named>> seen, Named element) {
 		if (element.getName() != null) {
-			// rgmanager tells resources apart by type and name.
-			String type = element instanceof ResourceDefinition d ? d.getType() + " " : "";
-			seen.computeIfAbsent(kind(element) + " " + type + element.getName(), k -> new ArrayList<>()).add(element);
+			seen.computeIfAbsent(kind(element) + " " + Names.variant(element) + " " + element.getName(), k -> new ArrayList<>()).add(element);
 		}
 	}
 

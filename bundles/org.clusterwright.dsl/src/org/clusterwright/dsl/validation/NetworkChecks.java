@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Named;
@@ -31,6 +33,7 @@ import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
+import org.clusterwright.model.values.IpVersion;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EStructuralFeature;
 import org.eclipse.xtext.EcoreUtil2;
@@ -39,19 +42,17 @@ import org.eclipse.xtext.validation.Check;
 /** Networks: subnets, roles, gateways and routes, and what a network stands on. */
 public class NetworkChecks extends DslChecks {
 	private static final List<NetworkRole> INNER = List.of(NetworkRole.CLUSTER, NetworkRole.REPLICATION, NetworkRole.RING1);
+	/** IPv6 routers are often known by such an address, which is valid on every link. */
+	private static final Cidr LINK_LOCAL = Cidr.parseAny("fe80::/10");
 
 	@Check
 	public void subnetsAreApart(Cluster cluster) {
-		List<EffectiveNetwork> networks = effective(cluster).networks().all().stream().filter(n -> n.subnet().isPresent()).toList();
-		for (int i = 0; i < networks.size(); i++) {
-			for (int j = 0; j < i; j++) {
-				Cidr one = networks.get(j).subnet().get().value();
-				Cidr other = networks.get(i).subnet().get().value();
-				if (one.overlaps(other)) {
-					report(Code.SUBNETS_OVERLAP, networks.get(i).design(), DesignPackage.Literals.NETWORK__SUBNET, networks.get(j).name().value(), networks.get(i).name().value(), one,
-							other);
-					break; // one finding for each network, not for each pair
-				}
+		Map<Cidr, String> earlier = new LinkedHashMap<>();
+		for (EffectiveNetwork network : effective(cluster).networks().all()) {
+			for (Effective<Cidr> subnet : network.subnets()) {
+				earlier.keySet().stream().filter(subnet.value()::overlaps).findFirst().ifPresent(
+						o -> report(Code.SUBNETS_OVERLAP, network.design(), feature(subnet.origin()), earlier.get(o), network.name().value(), o, Arg.of("subnet", subnet.value())));
+				earlier.putIfAbsent(subnet.value(), network.name().value());
 			}
 		}
 	}
@@ -60,16 +61,16 @@ public class NetworkChecks extends DslChecks {
 	public void nodesHaveValidAddresses(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
 		for (EffectiveNetwork network : effective.networks().all()) {
-			if (network.subnet().isPresent()) {
-				effective.nodes().forEach(n -> checkAddress(effective, n, network, network.subnet().get().value()));
+			for (Effective<Cidr> subnet : network.subnets()) {
+				effective.nodes().forEach(n -> checkAddress(effective, n, network, subnet.value()));
 			}
 		}
 	}
 
 	private void checkAddress(EffectiveCluster cluster, EffectiveNode node, EffectiveNetwork network, Cidr subnet) {
-		Optional<Effective<Address>> address = cluster.networks().address(node, network);
+		Optional<Effective<Address>> address = cluster.networks().address(node, network, subnet.version());
 		if (address.isEmpty()) {
-			Optional<Effective<String>> rule = Settings.text(network.design(), "addresses");
+			Optional<Effective<String>> rule = cluster.networks().addressRule(network, subnet.version());
 			String why = rule.isPresent() ? "the rule " + rule.get().value() + " gives no address for id " + node.id().value()
 					: "the id " + node.id().value() + " is too large for " + subnet;
 			report(Code.NO_NODE_ADDRESS, node.design(), DesignPackage.Literals.NAMED__NAME, node.name().value(), network.name().value(), why);
@@ -151,7 +152,7 @@ public class NetworkChecks extends DslChecks {
 			return;
 		}
 		Networks networks = cluster.networks();
-		networks.gateway(network).ifPresent(g -> {
+		networks.gateways(network).forEach(g -> {
 			checkGateway(network, g.value(), g.origin().element(), DesignPackage.Literals.SETTING__VALUES);
 			boolean another = networks.all().stream().anyMatch(n -> n != network && n.subnet().isPresent());
 			if (another && design.getRoles().stream().anyMatch(INNER::contains) && !ReplicationLinkChecks.isForUsers(cluster, network)) {
@@ -163,7 +164,7 @@ public class NetworkChecks extends DslChecks {
 				checkGateway(network, route.getGateway(), route, DesignPackage.Literals.ROUTE__GATEWAY);
 			}
 		}
-		networks.defaultRoute(network).filter(d -> d.value() && networks.gateway(network).isEmpty())
+		networks.defaultRoute(network).filter(d -> d.value() && networks.gateways(network).isEmpty())
 				.ifPresent(d -> report(Code.DEFAULT_ROUTE_WITHOUT_GATEWAY, d.origin().element(), null, network.name().value()));
 		if (networks.dns(network).size() > 3) {
 			Setting setting = Settings.find(design, "dns").orElseThrow();
@@ -172,10 +173,10 @@ public class NetworkChecks extends DslChecks {
 	}
 
 	private void checkGateway(EffectiveNetwork network, Address gateway, EObject element, EStructuralFeature feature) {
-		if (network.subnet().isEmpty()) {
+		if (network.subnet(gateway.version()).isEmpty() || LINK_LOCAL.contains(gateway)) {
 			return;
 		}
-		Cidr subnet = network.subnet().get().value();
+		Cidr subnet = network.subnet(gateway.version()).get().value();
 		if (!subnet.contains(gateway)) {
 			report(Code.GATEWAY_OUTSIDE_SUBNET, element, feature, gateway, Arg.of("subnet", subnet), network.name().value());
 		} else if (!subnet.isHost(gateway)) {
@@ -185,8 +186,11 @@ public class NetworkChecks extends DslChecks {
 
 	@Check
 	public void thereIsOneDefaultRoute(Cluster cluster) {
-		Networks networks = effective(cluster).networks();
-		List<EffectiveNetwork> all = networks.all().stream().filter(n -> networks.gateway(n).isPresent() && networks.defaultRoute(n).map(Effective::value).orElse(false))
+		Stream.of(IpVersion.values()).forEach(v -> oneDefaultRoute(effective(cluster).networks(), v));
+	}
+
+	private void oneDefaultRoute(Networks networks, IpVersion version) {
+		List<EffectiveNetwork> all = networks.all().stream().filter(n -> networks.gateway(n, version).isPresent() && networks.defaultRoute(n).map(Effective::value).orElse(false))
 				.toList();
 		if (all.size() > 1) {
 			String names = all.stream().map(n -> n.name().value()).collect(Collectors.joining(", "));
@@ -202,7 +206,8 @@ public class NetworkChecks extends DslChecks {
 		effective.hostNames().groups().forEach(g -> g.lines().forEach(l -> users.computeIfAbsent(l.address().value(), k -> new LinkedHashMap<>())
 				.putIfAbsent(l.names().get(0).value(), l.address().origin())));
 		for (EffectiveNetwork network : effective.networks().all()) {
-			effective.networks().gateway(network).ifPresent(g -> users.computeIfAbsent(g.value(), k -> new LinkedHashMap<>())
+			effective.networks().gateways(network).stream().filter(g -> !LINK_LOCAL.contains(g.value()))
+					.forEach(g -> users.computeIfAbsent(g.value(), k -> new LinkedHashMap<>())
 					.putIfAbsent("the gateway of " + network.name().value(), g.origin()));
 		}
 		users.forEach((address, same) -> {

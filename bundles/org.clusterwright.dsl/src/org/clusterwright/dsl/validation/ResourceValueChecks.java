@@ -31,7 +31,6 @@ public class ResourceValueChecks extends DslChecks {
 	private static final String MASK = "([12]?[0-9]|3[0-2]|((255\\.){3}(255|254|252|248|240|224|192|128|0)|(255\\.){2}(254|252|248|240|224|192|128|0)\\.0|255\\.(254|252|248|240|224|192|128|0)\\.0\\.0"
 			+ "|(254|252|248|240|224|192|128|0)\\.0\\.0\\.0))";
 	private static final String IPV6 = "[0-9A-Fa-f:]*:[0-9A-Fa-f:.]*(/[0-9]{1,3})?";
-	private static final Pattern FLOATING = Pattern.compile(IPV4 + "(/([12]?[0-9]|3[0-2]))?|" + IPV6);
 	private static final String NAME = "[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?";
 	private static final Pattern HOST = Pattern.compile(IPV4 + "|" + IPV6 + "|(?![0-9.]+$)" + NAME + "(\\." + NAME + "){0,126}\\.?");
 	/** exports(5): a host, a network, a netgroup, or names with wildcards. */
@@ -41,8 +40,8 @@ public class ResourceValueChecks extends DslChecks {
 	public void valuesArePossible(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
 		for (EffectiveResource resource : effective.services().defined()) {
-			if (resource.type().equals("ip") && !FLOATING.matcher(resource.name().value()).matches()) {
-				reportValue(Code.BAD_VALUE, Severity.ERROR, resource.name(), resource.design(), Arg.of("parameter", "ip"), "'" + resource.name().value() + "' is not an address like 10.1.0.5 or 10.1.0.5/24");
+			if (resource.type().equals("ip") && !isFloatingAddress(resource.name().value())) {
+				reportValue(Code.BAD_VALUE, Severity.ERROR, resource.name(), resource.design(), Arg.of("parameter", "ip"), "'" + resource.name().value() + "' is not an address like 10.1.0.5, 10.1.0.5/24 or 2001:db8::5/64");
 			}
 			if (MOUNTS.contains(resource.type())) {
 				// Those of a volume are checked there.
@@ -142,5 +141,11 @@ public class ResourceValueChecks extends DslChecks {
 			report(Code.EXPORT_WITHOUT_PATH, resource.design(), Literals.NAMED__NAME, resource.text(), around.get().get(0));
 		}
 		resource.children().forEach(c -> path(cluster, resource.type(), c));
+	}
+
+	private static boolean isFloatingAddress(String text) {
+		String[] parts = text.split("/", 2);
+		return AddressOwners.address(parts[0])
+				.filter(a -> parts.length == 1 || parts[1].matches("0|[1-9][0-9]{0,2}") && Integer.parseInt(parts[1]) <= a.version().width()).isPresent();
 	}
 }

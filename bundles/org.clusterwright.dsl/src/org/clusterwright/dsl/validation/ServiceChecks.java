@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.DomainMember;
@@ -12,12 +13,16 @@ import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.edit.Names;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Parameter;
+import org.clusterwright.model.effective.Services;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.eclipse.emf.ecore.EAttribute;
 import org.eclipse.xtext.validation.Check;
 
 /** rgmanager's failover domains, services and guests: where they may run and what happens when they fail. */
@@ -78,6 +83,23 @@ public class ServiceChecks extends DslChecks {
 	}
 
 	@Check
+	public void instancesHaveTheirOwnNames(Service design) {
+		if (!design.isPerNode()) {
+			return;
+		}
+		Services services = effective(design).services();
+		EAttribute place = design.getPattern() == null ? DesignPackage.Literals.NAMED__NAME : DesignPackage.Literals.SERVICE__PATTERN;
+		for (EffectiveService instance : services.instances(design)) {
+			String name = instance.name().value();
+			if (!Names.isSafe(design, name)) {
+				report(Code.SERVICE_INSTANCE_NAME, design, place, name.replaceAll("\\p{Cntrl}", "?"), "is not a valid name");
+			} else if (services.all().stream().anyMatch(s -> s != instance && s.id().equals(instance.id()))) {
+				report(Code.SERVICE_INSTANCE_NAME, design, place, name, "another service has too");
+			}
+		}
+	}
+
+	@Check
 	public void clientsReachTheProgram(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
 		for (EffectiveService service : effective.services().all()) {
@@ -99,8 +121,9 @@ public class ServiceChecks extends DslChecks {
 			case VmService v -> v.getDomain();
 			default -> null;
 		};
-		if (domain != null && domain.isRestricted() && Statements.all(domain, DomainMember.class).size() == 1) {
-			report(Code.RELOCATE_NOWHERE, recovery.get().value().origin().element(), DesignPackage.Literals.SETTING__VALUES, domain.getName());
+		boolean perNode = service.design() instanceof Service s && s.isPerNode();
+		if (perNode || domain != null && domain.isRestricted() && Statements.all(domain, DomainMember.class).size() == 1) {
+			report(Code.RELOCATE_NOWHERE, recovery.get().value().origin().element(), DesignPackage.Literals.SETTING__VALUES, service.domain().map(Effective::value).orElse(""));
 		}
 	}
 }

@@ -6,12 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.PartitionKind;
 import org.clusterwright.model.design.PercentAmount;
 import org.clusterwright.model.design.PercentBase;
+import org.clusterwright.model.design.RaidArray;
 import org.clusterwright.model.design.RestAmount;
 import org.clusterwright.model.effective.BlockDevice;
 import org.clusterwright.model.effective.Effective;
@@ -113,6 +115,7 @@ public class StorageChecks extends DslChecks {
 	}
 
 	private void array(StorageLayout layout, PlannedArray array) {
+		mount(layout, array);
 		Map<String, Integer> disks = new HashMap<>();
 		List<Long> sizes = new ArrayList<>();
 		for (Effective<String> member : array.members()) {
@@ -129,6 +132,25 @@ public class StorageChecks extends DslChecks {
 					report(Code.ARRAY_ON_ONE_DISK, array.design(), Literals.RAID_ARRAY__MEMBERS, array.name(), disk);
 				}
 			});
+		}
+	}
+
+	private void mount(StorageLayout layout, PlannedArray array) {
+		RaidArray design = array.design();
+		String point = design.getMountPoint();
+		if ((point != null || design.isSwap()) && !array.disk().partitions().isEmpty()) {
+			report(Code.DEVICE_UNFIT, design, Literals.NAMED__NAME, array.device(), "divided into partitions");
+		} else if (point != null && design.isSwap()) {
+			report(Code.SWAP_WITH_MOUNT, design, Literals.RAID_ARRAY__MOUNT_POINT, point);
+		} else if (point != null && !array.device().equals(layout.mounts().get(point))) {
+			report(Code.MOUNT_POINT_TWICE, design, Literals.RAID_ARRAY__MOUNT_POINT, point);
+		} else if (point != null && !MountPoints.isOfSystem(point)) {
+			MountPoints.complaint(point, true).ifPresent(c -> report(Code.MOUNT_POINT, design, Literals.RAID_ARRAY__MOUNT_POINT, MountPoints.shown(point), c));
+		}
+		boolean boots = array.device().equals(layout.mounts().getOrDefault("/boot", layout.mounts().get("/")));
+		boolean readable = array.level().value().equals("1") && !(array.metadata().isSet() && array.metadata().value().matches("1\\.[12]"));
+		if (boots && !readable) {
+			report(Code.ARRAY_NOT_BOOTABLE, design, Literals.RAID_ARRAY__MOUNT_POINT, array.name());
 		}
 	}
 

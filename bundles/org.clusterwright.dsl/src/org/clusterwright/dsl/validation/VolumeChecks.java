@@ -226,7 +226,8 @@ public class VolumeChecks extends DslChecks {
 		for (EffectivePhysicalVolume volume : group.physicalVolumes()) {
 			if (group.local() && volume.resource().isPresent()) {
 				report(Code.VOLUME_GROUP_LOCAL_DRBD, design, DesignPackage.Literals.VOLUME_GROUP__LOCAL, design.getName(), volume.device().value());
-			} else if (!group.local() && volume.resource().isEmpty() && cluster.nodes().size() > 1 && !volume.device().value().matches("/dev/(mapper|disk/by-id)/.*")) {
+			} else if (!group.local() && volume.resource().isEmpty() && cluster.nodes().size() > 1 && !volume.device().value().matches("/dev/(mapper|disk/by-id)/.*")
+					&& !cluster.partitions().isShared(volume.device().value())) {
 				report(Code.PHYSICAL_VOLUME_NOT_SHARED, volume.design(), DesignPackage.Literals.PHYSICAL_VOLUME__DEVICE, volume.device().value());
 			}
 		}

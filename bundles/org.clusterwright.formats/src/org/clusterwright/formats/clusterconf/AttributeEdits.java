@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.formats.DesignWords;
 import org.clusterwright.formats.NativeChange.DesignChange;
 import org.clusterwright.formats.NativeChange.Reach;
@@ -21,7 +22,9 @@ import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceDevice;
@@ -144,6 +147,8 @@ final class AttributeEdits {
 				long version = Counts.parse(is);
 				yield List.of(new DesignChange(Reach.HERE, where, () -> design.setVersion(version)));
 			}
+			case Block block when name.equals("domain") && (block instanceof Service || block instanceof VmService) ->
+				List.of(new DesignChange(Reach.HERE, where, feature(block, block.eClass().getEStructuralFeature(name), is)));
 			case FailoverDomain domain -> List.of();
 			case FenceMethod method -> List.of();
 			case Cluster design when SECTIONS.containsKey(element.name()) -> List.of(new DesignChange(Reach.HERE, SECTIONS.get(element.name()) + ": " + what,

@@ -76,5 +76,6 @@ public final class ClusterConf implements EditableFormat, ImportableFormat {
 	@Override
 	public void finish(List<FoundFile> files, DesignDraft draft) {
 		new FencingByHardware(draft).find();
+		new ServiceFolding(draft).fold();
 	}
 }

@@ -3,6 +3,8 @@ package org.clusterwright.formats.clusterconf;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+
 import org.clusterwright.formats.DesignWords;
 import org.clusterwright.formats.NativeChange;
 import org.clusterwright.formats.NativeChange.DesignChange;
@@ -21,6 +23,7 @@ import org.eclipse.emf.ecore.EObject;
 
 /** One edit of a cluster.conf: attributes and elements that differ, and how the design could say them. */
 final class ClusterConfEdits {
+	private final EffectiveCluster cluster;
 	private final NativeFile file;
 	private final String edited;
 	private final Lines places;
@@ -29,6 +32,7 @@ final class ClusterConfEdits {
 	private final List<NativeChange> changes = new ArrayList<>();
 
 	ClusterConfEdits(EffectiveCluster cluster, NativeFile file, String edited) {
+		this.cluster = cluster;
 		this.file = file;
 		this.edited = edited;
 		this.places = new Lines(edited);
@@ -44,7 +48,13 @@ final class ClusterConfEdits {
 			String why = now.errors().stream().findFirst().map(ReadError::message).orElse("there is no <cluster> element");
 			return List.of(NativeChange.of(place, List.of(), "The text is not understood: " + why + ".", Optional.empty()));
 		}
-		compare(root(new XmlParser().read(file.content().text())).orElseThrow(), root.get());
+		Element before = root(new XmlParser().read(file.content().text())).orElseThrow();
+		PerNodeEdits perNode = new PerNodeEdits(cluster, before, root.get());
+		Optional<DesignChange> preparation = perNode.preparation();
+		compare(before, root.get(), e -> preparation.isEmpty() && perNode.isRepeat(e));
+		if (preparation.isPresent() && !changes.isEmpty()) {
+			return List.of(NativeChange.of(changes.get(0).place(), List.of(preparation.get()), "The service is the same on every node.", Optional.empty()));
+		}
 		if (changes.isEmpty() && !edited.equals(file.content().text())) {
 			int at = 0;
 			while (at < Math.min(edited.length(), file.content().text().length()) && edited.charAt(at) == file.content().text().charAt(at)) {
@@ -59,7 +69,10 @@ final class ClusterConfEdits {
 		return read.tree().stream().filter(t -> t instanceof Element e && e.name().equals("cluster")).map(Element.class::cast).findFirst();
 	}
 
-	private void compare(Element before, Element now) {
+	private void compare(Element before, Element now, Predicate<Element> skipped) {
+		if (skipped.test(before)) {
+			return;
+		}
 		for (Attribute is : now.attributes()) {
 			Optional<Attribute> was = before.attributes().stream().filter(a -> a.name().equals(is.name())).findFirst();
 			if (was.isEmpty()) {
@@ -72,7 +85,7 @@ final class ClusterConfEdits {
 				.forEach(a -> add(now.offset(), now.open().length(), a.name() + " follows from the design and cannot be left out here.", a.offset(), () -> attributes.removed(before, a)));
 		for (ElementPairs.Pair pair : ElementPairs.of(before.elements(), now.elements()).pairs()) {
 			if (pair.before().isPresent() && pair.now().isPresent()) {
-				compare(pair.before().get(), pair.now().get());
+				compare(pair.before().get(), pair.now().get(), skipped);
 			} else if (pair.now().isPresent()) {
 				Element added = pair.now().get();
 				Optional<Element> previous = pair.previous().flatMap(p -> before.elements().stream().filter(b -> b.source().equals(p.source())).findFirst());

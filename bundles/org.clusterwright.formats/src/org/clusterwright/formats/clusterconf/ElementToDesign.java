@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportNote.Kind;
@@ -20,6 +21,8 @@ import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Option;
+import org.clusterwright.model.design.ResourceDefinition;
+import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Parameter;
@@ -57,7 +60,7 @@ final class ElementToDesign {
 		Optional<SettingSpec> spec = block instanceof Cluster || block instanceof Node ? Optional.empty()
 				: catalog.specs(block).stream().filter(s -> Parameter.nativeName(s.key()).equals(name)).findFirst();
 		Optional<String> said = spec.flatMap(s -> AttributeNames.designText(element, s, text));
-		if (said.isPresent() && draft.isParameterName(spec.get().key())) {
+		if (said.isPresent() && (block instanceof ResourceDefinition || block instanceof ServiceResource || draft.isParameterName(spec.get().key()))) {
 			block.getStatements().add(Parameters.setting(spec.get().key(), List.of(draft.value(name, said.get(), secret))));
 		} else {
 			Option option = DesignFactory.eINSTANCE.createOption();

@@ -74,7 +74,7 @@ final class ServicesToDesign {
 
 	/** Adds one element to a design that is there: {@code block} makes its parent. */
 	boolean add(EffectiveCluster there, Element parent, Block block, Element element) {
-		there.services().domains().forEach(d -> domains.put(d.name().value(), d.design()));
+		Statements.all(cluster, FailoverDomain.class).forEach(d -> domains.put(d.getName(), d));
 		there.services().shared().forEach(r -> defined.add(r.type() + " " + r.name().value()));
 		Statements.all(cluster, Guest.class).forEach(g -> guests.put(g.getName(), g));
 		return switch (parent.name()) {
@@ -129,7 +129,7 @@ final class ServicesToDesign {
 	private boolean definition(Element parent, Element element) {
 		Optional<ResourceAgent> agent = agents.of(element.name());
 		Optional<String> name = agent.flatMap(a -> element.attribute(a.primary())).filter(n -> !n.isEmpty() && element.elements().isEmpty() && !element.hasText());
-		if (name.isEmpty() || !elements.draft().isParameterName(element.name()) || !defined.add(element.name() + " " + name.get())) {
+		if (name.isEmpty() || !defined.add(element.name() + " " + name.get())) {
 			return false;
 		}
 		ResourceDefinition definition = MAKE.createResourceDefinition();
@@ -158,7 +158,7 @@ final class ServicesToDesign {
 
 	private boolean resource(Element parent, Block block, Element element) {
 		Optional<ResourceAgent> agent = agents.of(element.name());
-		if (agent.isEmpty() || element.hasText() || !elements.draft().isParameterName(element.name())) {
+		if (agent.isEmpty() || element.hasText()) {
 			return false;
 		}
 		Optional<String> ref = element.attribute("ref");

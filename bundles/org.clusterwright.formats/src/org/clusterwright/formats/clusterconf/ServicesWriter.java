@@ -3,6 +3,7 @@ package org.clusterwright.formats.clusterconf;
 import org.clusterwright.formats.clusterconf.ClusterConfTree.Element;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignPackage;
+import org.clusterwright.model.design.DomainMember;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveDomain;
@@ -47,7 +48,7 @@ final class ServicesWriter {
 		Element domain = new Element(d.name().origin(), "failoverdomain").set("name", d.name()).set("ordered", bit(d.ordered())).set("restricted", bit(d.restricted()))
 				.set("nofailback", bit(d.noFailback()));
 		for (EffectiveDomain.Member m : d.members()) {
-			Origin origin = new Origin.Set(m.design(), DesignPackage.Literals.DOMAIN_MEMBER__NODE);
+			Origin origin = m.design() instanceof DomainMember ? new Origin.Set(m.design(), DesignPackage.Literals.DOMAIN_MEMBER__NODE) : d.name().origin();
 			Element member = new Element(origin, "failoverdomainnode").set("name", new Effective<>(m.node().hostName().value(), origin));
 			m.priority().ifPresent(p -> member.set("priority", p));
 			domain.add(member);

@@ -130,7 +130,7 @@ final class HostsEdits {
 		List<String> said = new ArrayList<>();
 		try {
 			if (!was.address().text().equals(is.address().text())) {
-				Address address = Address.parse(is.address().text());
+				Address address = Address.parseAny(is.address().text());
 				said.add(address(origin, address, changes) + ": address " + address + " instead of " + was.address().text());
 			}
 			List<String> names = texts(was);
@@ -172,7 +172,7 @@ final class HostsEdits {
 	private Consumer<Address> nodeAddress(Origin derived) {
 		for (EffectiveNode node : cluster.nodes()) {
 			for (EffectiveNetwork network : cluster.networks().all()) {
-				if (cluster.networks().address(node, network).filter(a -> a.origin() == derived).isPresent()) {
+				if (cluster.networks().addresses(node, network).stream().anyMatch(a -> a.origin() == derived)) {
 					return address -> {
 						NodeAddress made = DesignFactory.eINSTANCE.createNodeAddress();
 						made.setNetwork(network.design());
@@ -270,7 +270,7 @@ final class HostsEdits {
 		if (entry != null) {
 			refusal = "A host of your own stands below the title \u2039" + OTHERS + "\u203a at the end of the file";
 			try {
-				Address address = Address.parse(entry.address().text());
+				Address address = Address.parseAny(entry.address().text());
 				ways.add(new DesignChange(Reach.HERE, "host " + entry.names().get(0).text() + " with the address " + address, () -> host(address, texts(entry))));
 				refusal += ", behind an empty line, with its names from column 17.";
 			} catch (IllegalArgumentException e) {

@@ -4,12 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+
 import org.clusterwright.formats.EditableFormat;
 import org.clusterwright.formats.NativeChange;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativePath;
-import org.clusterwright.formats.RawFragments;
 import org.clusterwright.formats.NativeSyntax;
+import org.clusterwright.formats.RawFragments;
 import org.clusterwright.formats.TracedWriter;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
@@ -22,6 +23,7 @@ import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.values.IpVersion;
 
 /** The ifcfg and route files of EL6's network scripts: one ifcfg for each interface, a route file for each device with static routes. */
 public final class Ifcfg implements EditableFormat, ImportableFormat {
@@ -45,7 +47,9 @@ public final class Ifcfg implements EditableFormat, ImportableFormat {
 				printer.print(device, out);
 				raw.append(out, path, Optional.of(node));
 				files.add(new NativeFile.Whole(path, 0644, NativeSyntax.IFCFG, out.finish(), Optional.of(node)));
-				device.network().flatMap(n -> routes(n, raw, node)).ifPresent(files::add);
+				for (IpVersion version : IpVersion.values()) {
+					device.network().flatMap(n -> routes(n, version, raw, node)).ifPresent(files::add);
+				}
 			}
 		}
 		return files;
@@ -62,9 +66,10 @@ public final class Ifcfg implements EditableFormat, ImportableFormat {
 				.map(d -> new IfcfgEdits(cluster, node, file, d, edited).changes()).orElse(List.of());
 	}
 
-	private static Optional<NativeFile> routes(EffectiveNetwork network, RawFragments raw, EffectiveNode node) {
-		NativePath path = NativePath.of(DIRECTORY, "route-" + network.device().value());
-		List<Route> routes = Statements.all(network.design(), Route.class).stream().filter(r -> r.getDestination() != null && r.getGateway() != null).toList();
+	private static Optional<NativeFile> routes(EffectiveNetwork network, IpVersion version, RawFragments raw, EffectiveNode node) {
+		NativePath path = NativePath.of(DIRECTORY, (version == IpVersion.V4 ? "route-" : "route6-") + network.device().value());
+		List<Route> routes = Statements.all(network.design(), Route.class).stream()
+				.filter(r -> r.getDestination() != null && r.getDestination().version() == version && r.getGateway() != null).toList();
 		if (routes.isEmpty() && raw.of(path, Optional.of(node)).isEmpty()) {
 			return Optional.empty();
 		}

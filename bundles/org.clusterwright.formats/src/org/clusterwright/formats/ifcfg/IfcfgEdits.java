@@ -156,6 +156,9 @@ final class IfcfgEdits {
 		if (STRUCTURE.containsKey(is.name())) {
 			return change(place, List.of(), structure(is.name()), Optional.of(origin.element()));
 		}
+		if (is.name().equals("IPV6INIT") && is.value().equals("yes") && device.nic().isEmpty() && assignments.values().stream().anyMatch(a -> a.name().equals("IPV6ADDR"))) {
+			return change(place, raw, "IPV6INIT follows from the IPv6 subnet of the network, which is the same on every node.", Optional.empty());
+		}
 		NativeChange said = attempt(place, is.name() + " cannot be " + quoted(is.value()) + ": ", origin, () -> ways.add(is.name(), is.value()), () -> ways.shared(is.name()));
 		List<DesignChange> found = new ArrayList<>(said.ways());
 		found.addAll(raw);

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.TracedWriter;
 import org.clusterwright.model.design.Block;
@@ -12,8 +13,8 @@ import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.effective.Bonding;
 import org.clusterwright.model.effective.Effective;
-import org.clusterwright.model.effective.EffectiveBond.DriverOption;
 import org.clusterwright.model.effective.EffectiveBond;
+import org.clusterwright.model.effective.EffectiveBond.DriverOption;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveInterface;
 import org.clusterwright.model.effective.EffectiveNetwork;
@@ -22,7 +23,9 @@ import org.clusterwright.model.effective.Networks;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.values.Cidr;
 import org.clusterwright.model.values.Duration;
+import org.clusterwright.model.values.IpVersion;
 import org.clusterwright.model.values.YesNo;
 import org.eclipse.emf.ecore.EObject;
 
@@ -137,7 +140,17 @@ final class IfcfgPrinter {
 		for (int i = 0; i < dns.size(); i++) {
 			value("DNS" + (i + 1), dns.get(i));
 		}
-		networks.defaultRoute(network).ifPresent(d -> value("DEFROUTE", d.map(yes -> yes ? "yes" : "no")));
+		networks.defaultRoute(network).filter(d -> d.isSet() || networks.gateway(network).isPresent()).ifPresent(d -> value("DEFROUTE", d.map(yes -> yes ? "yes" : "no")));
+		network.subnet(IpVersion.V6).ifPresent(s -> ipv6(network, s));
+	}
+
+	private void ipv6(EffectiveNetwork network, Effective<Cidr> subnet) {
+		Networks networks = cluster.networks();
+		value("IPV6INIT", Effective.derived("yes", network.design(), "the network's IPv6 subnet", subnet.origin()));
+		networks.address(node, network, IpVersion.V6).ifPresent(a -> value("IPV6ADDR", a.map(address -> address + "/" + subnet.value().prefix())));
+		// ifup-ipv6 ignores DEFROUTE, so a gateway that is not the default route must be left out.
+		networks.gateway(network, IpVersion.V6).filter(g -> networks.defaultRoute(network).map(Effective::value).orElse(true))
+				.ifPresent(g -> value("IPV6_DEFAULTGW", g.map(String::valueOf)));
 	}
 
 	/** Native parameters of the design, which replace ours; in a bond's block those in lower case are the bonding driver's. */

@@ -4,9 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+
 import org.clusterwright.formats.DesignWords;
-import org.clusterwright.formats.NativeChange.Reach;
 import org.clusterwright.formats.NativeChange.DesignChange;
+import org.clusterwright.formats.NativeChange.Reach;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.DesignPackage;
@@ -16,6 +17,7 @@ import org.clusterwright.model.design.NodeAddress;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.edit.Insertions;
+import org.clusterwright.model.edit.NetworkValues;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveInterface;
@@ -27,6 +29,7 @@ import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
 import org.clusterwright.model.values.Counts;
+import org.clusterwright.model.values.IpVersion;
 import org.clusterwright.model.values.Mac;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
@@ -50,6 +53,9 @@ final class IfcfgToDesign {
 		if (name.equals("BONDING_OPTS") && device.bond().isPresent() && !isOption(origin)) {
 			return new BondingToDesign(cluster, node, device.bond().get()).change(was, is);
 		}
+		if (name.equals("IPV6ADDR") && !isOption(origin) && ipv6().isPresent()) {
+			return List.of(ipv6().get().address(is));
+		}
 		return switch (origin) {
 			case Origin.Set set -> List.of(here(set, name, was, is));
 			case Origin.Derived derived -> override(name, was, is);
@@ -67,7 +73,7 @@ final class IfcfgToDesign {
 			case Nic nic when set.feature() == DesignPackage.Literals.NIC__MAC -> () -> nic.setMac(null);
 			case Setting setting -> {
 				List<String> texts = Parameters.texts(setting.getValues());
-				int index = name.matches("DNS[1-9]") ? name.charAt(3) - '1' : -1;
+				int index = index(name, texts);
 				yield index >= 0 && texts.size() > 1 ? () -> {
 					texts.remove(index);
 					Parameters.set(setting.getValues(), texts);
@@ -121,14 +127,14 @@ final class IfcfgToDesign {
 				Mac mac = Mac.parse(is);
 				yield () -> nic.setMac(mac);
 			}
-			case Network network when set.feature() == DesignPackage.Literals.NETWORK__SUBNET -> {
-				Cidr subnet = subnet(network.getSubnet(), is);
-				yield () -> network.setSubnet(subnet);
+			case Network network when network.eGet(set.feature()) instanceof Cidr old -> {
+				Cidr subnet = subnet(old, is);
+				yield () -> NetworkValues.setSubnet(network, subnet);
 			}
 			case Option option -> () -> Parameters.set(option.getValues(), List.of(is));
 			case Setting setting -> {
 				List<String> texts = Parameters.texts(setting.getValues());
-				int index = name.matches("DNS[1-9]") ? name.charAt(3) - '1' : 0;
+				int index = Math.max(0, index(name, texts));
 				if (index >= texts.size()) {
 					throw new IllegalArgumentException("the design has only " + texts.size() + " values there");
 				}
@@ -146,9 +152,15 @@ final class IfcfgToDesign {
 		String wide = network.map(n -> "network " + n.name().value()).orElse("");
 		switch (name) {
 			case "IPADDR" -> network.ifPresent(n -> ways.add(address(n, was, Address.parse(is))));
-			case "GATEWAY", "MTU" -> network.ifPresent(n -> ways.add(setting(n.design(), name.toLowerCase(Locale.ROOT), checked(name, is), wide)));
+			case "IPV6ADDR" -> ipv6().ifPresent(v -> ways.add(v.address(is)));
+			case "IPV6_DEFAULTGW" -> ipv6().filter(v -> !is.contains("%")).ifPresent(v -> ways.add(v.gateway(is)));
+			case "GATEWAY" -> network.ifPresent(n -> {
+				Address gateway = Address.parse(is);
+				ways.add(new DesignChange(Reach.WIDER, wide + ": gateway " + gateway + " on every node", () -> NetworkValues.setGateway(n.design(), gateway)));
+			});
+			case "MTU" -> network.ifPresent(n -> ways.add(setting(n.design(), "mtu", checked(name, is), wide)));
 			case "DEFROUTE" -> network.ifPresent(n -> ways.add(setting(n.design(), "default-route", checked(name, is), wide)));
-			case "DNS1", "DNS2", "DNS3" -> network.ifPresent(n -> dns(n.design(), Address.parse(is).toString()).ifPresent(ways::add));
+			case "DNS1", "DNS2", "DNS3" -> network.ifPresent(n -> dns(n.design(), Address.parseAny(is).toString()).ifPresent(ways::add));
 			case "DELAY", "STP", "BRIDGING_OPTS" -> {
 				if (device.kind() == Kind.BRIDGE) {
 					String key = name.equals("BRIDGING_OPTS") ? "multicast-snooping" : name.toLowerCase(Locale.ROOT);
@@ -161,10 +173,26 @@ final class IfcfgToDesign {
 				// a variable that the design knows only as an option
 			}
 		}
-		if (!name.equals("IPADDR") && !name.equals("NETMASK") && ways.stream().noneMatch(w -> w.reach() == Reach.HERE)) {
+		// As an option of a bond or network, an address would be on every node.
+		boolean address = name.equals("IPADDR") || name.equals("NETMASK") || name.equals("IPV6ADDR") && device.kind() != Kind.NIC;
+		if (!address && ways.stream().noneMatch(w -> w.reach() == Reach.HERE)) {
 			option(name, is).ifPresent(w -> ways.add(w.reach() == Reach.HERE ? 0 : ways.size(), w));
 		}
 		return ways;
+	}
+
+	/** Absent on the networks that the cluster itself uses. */
+	private Optional<Ipv6ToDesign> ipv6() {
+		return device.network().filter(n -> n.design().getRoles().isEmpty()).map(n -> new Ipv6ToDesign(cluster, node, n));
+	}
+
+	/** Which value of a list parameter a variable holds; -1 if the parameter is not a list. */
+	private static int index(String name, List<String> texts) {
+		return switch (name) {
+			case "GATEWAY" -> texts.stream().map(IpVersion::of).toList().indexOf(IpVersion.V4);
+			case "IPV6_DEFAULTGW" -> texts.stream().map(IpVersion::of).toList().indexOf(IpVersion.V6);
+			default -> name.matches("DNS[1-9]") ? name.charAt(3) - '1' : -1;
+		};
 	}
 
 	private DesignChange address(EffectiveNetwork network, String was, Address is) {
@@ -215,7 +243,9 @@ final class IfcfgToDesign {
 			case "DELAY" -> Counts.parse(value) + "s";
 			case "STP", "DEFROUTE" -> flag(value, old);
 			case "MTU" -> String.valueOf(Counts.parse(value));
-			case "GATEWAY", "DNS1", "DNS2", "DNS3" -> Address.parse(value).toString();
+			case "GATEWAY" -> Address.parse(value).toString();
+			case "IPV6_DEFAULTGW" -> IpVersion.V6.parse(value).toString();
+			case "DNS1", "DNS2", "DNS3" -> Address.parseAny(value).toString();
 			case "BRIDGING_OPTS" -> switch (value) {
 				case "multicast_snooping=0" -> flag("no", old);
 				case "multicast_snooping=1" -> flag("yes", old);

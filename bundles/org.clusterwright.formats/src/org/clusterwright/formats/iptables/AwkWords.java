@@ -1,12 +1,12 @@
 package org.clusterwright.formats.iptables;
 
 /** Strings of POSIX awk. */
-final class AwkWords {
+public final class AwkWords {
 	private AwkWords() {
 	}
 
 	/** A line of text as an awk string in double quotes. */
-	static String quote(String line) {
+	public static String quote(String line) {
 		return "\"" + escape(line) + "\"";
 	}
 

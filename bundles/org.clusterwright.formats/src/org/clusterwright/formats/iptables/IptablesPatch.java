@@ -21,6 +21,7 @@ import org.clusterwright.model.effective.Origin;
  */
 public final class IptablesPatch implements NativeFormat {
 	private static final NativePath TARGET = new NativePath("/etc/sysconfig/iptables");
+	private static final NativePath IPV6_TARGET = new NativePath("/etc/sysconfig/ip6tables");
 
 	/** Puts lines of block() where they belong; what an earlier run wrote goes first, so that running it again changes nothing. */
 	private static final String PROGRAM = """
@@ -107,23 +108,26 @@ public final class IptablesPatch implements NativeFormat {
 		RawFragments raw = new RawFragments(cluster);
 		List<NativeFile> files = new ArrayList<>();
 		for (EffectiveNode node : cluster.nodes()) {
-			files.add(new NativeFile.Patch(TARGET, patch(cluster, node, raw), Optional.of(node)));
+			files.add(new NativeFile.Patch(TARGET, patch(cluster, TARGET, cluster.firewall().openings(node), raw.of(TARGET, Optional.of(node))), Optional.of(node)));
+		}
+		if (cluster.networks().usesIpv6()) {
+			files.add(new NativeFile.Patch(IPV6_TARGET, patch(cluster, IPV6_TARGET, cluster.firewall().ipv6Openings(), List.of()), Optional.empty()));
 		}
 		return files;
 	}
 
-	private static TracedText patch(EffectiveCluster cluster, EffectiveNode node, RawFragments raw) {
+	private static TracedText patch(EffectiveCluster cluster, NativePath target, List<Opening> openings, List<Raw> raws) {
 		Origin fixed = new Origin.Default(cluster.design(), "iptables-restore(8): EL6's firewall has one file");
 		TracedWriter out = new TracedWriter();
 		out.put(fixed, """
-				# Opens the cluster's ports in /etc/sysconfig/iptables, before the first rule of INPUT that turns packets away.
+				# Opens the cluster's ports in %s, before the first rule of INPUT that turns packets away.
 				# An empty file becomes a filter table that lets all in. Run again, it changes nothing: awk -f THIS < FILE > NEW
 
 				function block() {
 					print BEGINNING
-				""");
-		cluster.firewall().openings(node).forEach(o -> rule(o, out));
-		for (Raw text : raw.of(TARGET, Optional.of(node))) {
+				""".formatted(target.text()));
+		openings.forEach(o -> rule(o, out));
+		for (Raw text : raws) {
 			text.getText().lines().filter(l -> !l.isBlank()).forEach(l -> out.line(RawFragments.origin(text), "\tprint " + AwkWords.quote(l)));
 		}
 		out.put(fixed, "\tprint ENDING\n}\n\n" + PROGRAM);

@@ -47,7 +47,7 @@ final class ArrayStep {
 		array.bytes().ifPresent(b -> out.line(b.origin(), "# Planned size: " + b.value() / 512 + " sectors of 512 bytes; mdadm has the last word. If it differs, write the true one to the array: sectors N"));
 		out.line(fixed, "array=" + ShellWords.quote(array.device()));
 		out.line(membersOrigin, "members=" + ShellWords.quote(members));
-		out.put(fixed, REMEMBER).put(fixed, MAKE);
+		out.put(fixed, REMEMBER).put(fixed, members.matches(".*/dev/\\S*/.*") ? MAKE.replace("${member##*/}", PartitionStep.kernelName("member")) : MAKE);
 		out.line(fixed, "# shellcheck disable=SC2086  # a list of paths without blanks");
 		out.put(fixed, "mdadm --create \"$array\" --run --metadata=").put(array.metadata()).put(fixed, " --level=").put(array.level());
 		out.put(membersOrigin, " --raid-devices=" + array.active());

@@ -8,11 +8,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.StepScript;
 import org.clusterwright.formats.TracedWriter;
 import org.clusterwright.model.design.Partition;
+import org.clusterwright.model.effective.DeviceNames;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.InstalledSystem;
@@ -96,12 +98,12 @@ final class PartitionStep {
 			# Whether the kernel has every partition of the plan.
 			known() {
 				for number in $planned; do
-					[ -e "/sys/class/block/${disk##*/}$infix$number" ] || return 1
+					[ -e "@PARTITION@" ] || return 1
 				done
 			}
 			reread() {
 				[ -b "$disk" ] || return 0
-				partprobe "$disk" || true
+				@REREAD@
 				known || say "The kernel still uses the old table: reboot before the next step. If the cluster runs here, stop it first: service rgmanager stop; service cman stop"
 			}
 			""";
@@ -118,13 +120,16 @@ final class PartitionStep {
 				exit 0
 			fi
 
+			""";
+
+	private static final String PREPARE = """
 			# Nothing may use what is about to be written.
 			if [ -b "$disk" ]; then
 				for number in $missing; do
-					[ ! -e "/sys/class/block/${disk##*/}$infix$number" ] || die "the kernel knows a partition $number that is not in the table; reboot first"
+					[ ! -e "@PARTITION@" ] || die "the kernel knows a partition $number that is not in the table; reboot first"
 				done
 				if [ "$blank" = yes ]; then
-					[ -z "$(ls "/sys/class/block/${disk##*/}/holders")" ] || die "$disk is in use; nothing is changed"
+					[ -z "$(ls "/sys/class/block/@KERNEL_NAME@/holders")" ] || die "$disk is in use; nothing is changed"
 					if grep "^$disk " /proc/mounts /proc/swaps; then die "$disk is in use; nothing is changed"; fi
 					must_be_blank "$disk"
 				fi
@@ -150,11 +155,14 @@ final class PartitionStep {
 
 	private final PlannedDisk disk;
 	private final InstalledSystem system;
+	/** The only node that may write to a shared disk. */
+	private final Optional<EffectiveNode> writer;
 	private final Origin fixed;
 
-	PartitionStep(PlannedDisk disk, InstalledSystem system) {
+	PartitionStep(PlannedDisk disk, InstalledSystem system, Optional<EffectiveNode> firstNode) {
 		this.disk = disk;
 		this.system = system;
+		this.writer = firstNode.filter(n -> disk.shared().value());
 		this.fixed = new Origin.Default(disk.design(), "the tutorial's partitioning, with parted(8) of EL6");
 	}
 
@@ -166,8 +174,9 @@ final class PartitionStep {
 		out.put(fixed, "sectors=").put(disk.sectors().orElseThrow()).line(fixed, "");
 		out.put(fixed, "sector=").put(disk.sectorSize()).line(fixed, "");
 		out.put(fixed, "label=").put(disk.label()).line(fixed, "");
-		out.line(fixed, "infix=" + (disk.name().matches(".*[0-9]") ? "p" : "''"));
-		out.put(fixed, GATE);
+		out.line(fixed, "infix=" + ShellWords.quote(DeviceNames.infix(disk.name())));
+		out.put(fixed, forDevice(GATE));
+		disk.wwid().ifPresent(w -> checkWwid(w, out));
 		out.line(fixed, "verify() {");
 		for (PlannedPartition p : disk.partitions()) {
 			out.put(of(p), (system.isOn(p) ? "\tsystem " : "\twant ") + p.number() + " ").put(p.start().orElseThrow()).put(fixed, " ").put(p.end().orElseThrow())
@@ -176,6 +185,8 @@ final class PartitionStep {
 		out.line(fixed, "}");
 		out.line(fixed, "verify");
 		out.put(fixed, USE);
+		writer.ifPresent(n -> onlyOn(n, out));
+		out.put(fixed, forDevice(PREPARE));
 		disk.id().filter(i -> !disk.isGpt()).ifPresent(i -> identifier(i, out));
 		List<PlannedPartition> ours = disk.partitions().stream().filter(p -> !system.isOn(p)).toList();
 		for (PlannedPartition p : ours) {
@@ -193,6 +204,31 @@ final class PartitionStep {
 		return script.finish(name);
 	}
 
+	/** Devices in subdirectories of /dev have other names in sysfs (cciss!c0d0, dm-3), and udev creates their partitions' paths. */
+	private String forDevice(String script) {
+		boolean plain = !disk.name().contains("/");
+		String reread = (disk.isMultipath() ? "kpartx -a -p p" : "partprobe") + " \"$disk\" || true";
+		return script.replace("@PARTITION@", plain ? "/sys/class/block/${disk##*/}$infix$number" : "$disk$infix$number")
+				.replace("@KERNEL_NAME@", plain ? "${disk##*/}" : kernelName("disk"))
+				.replace("@REREAD@", plain ? reread : reread + "\n\tudevadm settle || true");
+	}
+
+	/** A shell expression for the name in sysfs of the device in a variable. */
+	static String kernelName(String variable) {
+		return "$(readlink -f \"$" + variable + "\" | sed 's|^/dev/||; s|/|!|g')";
+	}
+
+	private static void checkWwid(Effective<String> wwid, TracedWriter out) {
+		out.line(wwid.origin(), "wwid=" + ShellWords.quote(wwid.value()));
+		out.line(wwid.origin(), "[ ! -b \"$disk\" ] || [ \"$(dmsetup info -c --noheadings -o uuid \"${disk##*/}\")\" = \"mpath-$wwid\" ] ||");
+		out.line(wwid.origin(), "\tdie \"$disk is not the disk with the WWID $wwid; nothing is changed\"");
+	}
+
+	private void onlyOn(EffectiveNode node, TracedWriter out) {
+		out.line(node.hostName().origin(), "writer=" + ShellWords.quote(node.hostName().value()));
+		out.line(disk.shared().origin(), "[ ! -b \"$disk\" ] || [ \"$(uname -n)\" = \"$writer\" ] || die \"$disk is shared: run this script on $writer first; nothing is changed\"");
+	}
+
 	/** Four bytes before the first entry of an msdos table, the lowest first. parted has no word for them and keeps them. */
 	private void identifier(Effective<String> id, TracedWriter out) {
 		Matcher bytes = IDENTIFIER.matcher(id.value());
@@ -203,7 +239,9 @@ final class PartitionStep {
 	}
 
 	private List<String> head() {
-		List<String> lines = new ArrayList<>(List.of("Makes the partitions of " + disk.device() + " that are not there yet. Run it on every node that has this disk, before DRBD.",
+		String where = writer.map(n -> "The disk is shared: run this on " + n.name().value() + " first. On the other nodes it only loads the new table.")
+				.orElse("Run it on every node that has this disk, before DRBD.");
+		List<String> lines = new ArrayList<>(List.of("Makes the partitions of " + disk.device() + " that are not there yet. " + where,
 				"Partitions that exist are compared with the plan and never changed: if one differs, nothing is written."));
 		if (disk.partitions().stream().anyMatch(system::isOn)) {
 			lines.add("Those of the operating system are the installer's: they must be there.");

@@ -29,24 +29,25 @@ public final class PartitionSteps implements NativeFormat {
 	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		Partitions partitions = cluster.partitions();
+		Optional<EffectiveNode> first = cluster.nodes().stream().findFirst();
 		if (cluster.nodes().stream().noneMatch(partitions::isOwn)) {
-			return files(partitions.common(), Optional.empty(), cluster.nodes());
+			return files(partitions.common(), Optional.empty(), cluster.nodes(), first);
 		}
 		List<NativeFile> files = new ArrayList<>();
-		cluster.nodes().forEach(n -> files.addAll(files(partitions.of(n), Optional.of(n), List.of(n))));
+		cluster.nodes().forEach(n -> files.addAll(files(partitions.of(n), Optional.of(n), List.of(n), first)));
 		return files;
 	}
 
-	private static List<NativeFile> files(StorageLayout layout, Optional<EffectiveNode> node, List<EffectiveNode> nodes) {
+	private static List<NativeFile> files(StorageLayout layout, Optional<EffectiveNode> node, List<EffectiveNode> nodes, Optional<EffectiveNode> first) {
 		List<NativeFile> files = new ArrayList<>();
 		InstalledSystem system = layout.system();
-		layout.disks().stream().filter(d -> hasWork(d, system)).forEach(d -> files.add(new PartitionStep(d, system).write(Procedure.partition(d.name()), node, nodes)));
+		layout.disks().stream().filter(d -> hasWork(d, system)).forEach(d -> files.add(new PartitionStep(d, system, first).write(Procedure.partition(d.name()), node, nodes)));
 		for (PlannedArray array : layout.arrays()) {
 			if (!system.isOn(array)) {
 				files.add(ArrayStep.write(array, node, nodes));
 			}
 			if (hasWork(array.disk(), system)) {
-				files.add(new PartitionStep(array.disk(), system).write(Procedure.partitionArray(array.name()), node, nodes));
+				files.add(new PartitionStep(array.disk(), system, first).write(Procedure.partitionArray(array.name()), node, nodes));
 			}
 		}
 		return files;

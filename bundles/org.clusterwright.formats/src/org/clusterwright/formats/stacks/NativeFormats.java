@@ -1,12 +1,14 @@
 package org.clusterwright.formats.stacks;
 
 import java.util.List;
+
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.clusterconf.ClusterConf;
 import org.clusterwright.formats.drbd.DrbdConf;
 import org.clusterwright.formats.drbd.DrbdSteps;
 import org.clusterwright.formats.fencepeer.FencePeer;
 import org.clusterwright.formats.gfs2.FileSystemSteps;
+import org.clusterwright.formats.gfs2.ServiceFileSystemStep;
 import org.clusterwright.formats.guests.LibvirtDomains;
 import org.clusterwright.formats.guests.ProvisionScripts;
 import org.clusterwright.formats.hosts.Hosts;
@@ -18,6 +20,7 @@ import org.clusterwright.formats.lvm.LvmSteps;
 import org.clusterwright.formats.netboot.BondingAliases;
 import org.clusterwright.formats.netboot.NetworkHost;
 import org.clusterwright.formats.netboot.PersistentNetRules;
+import org.clusterwright.formats.partitions.MultipathAliases;
 import org.clusterwright.formats.partitions.PartitionSteps;
 import org.clusterwright.formats.services.NfsPorts;
 import org.clusterwright.formats.services.ServiceSteps;
@@ -32,9 +35,9 @@ public final class NativeFormats {
 			// the cluster
 			new ClusterConf(),
 			// storage
-			new PartitionSteps(), new DrbdConf(), new FencePeer(), new DrbdSteps(), new LvmConf(), new LvmSteps(), new FileSystemSteps(),
+			new MultipathAliases(), new PartitionSteps(), new DrbdConf(), new FencePeer(), new DrbdSteps(), new LvmConf(), new LvmSteps(), new FileSystemSteps(),
 			// guests and services
-			new LibvirtDomains(), new ProvisionScripts(), new ServiceSteps(), new NfsPorts());
+			new LibvirtDomains(), new ProvisionScripts(), new ServiceFileSystemStep(), new ServiceSteps(), new NfsPorts());
 
 	private NativeFormats() {
 	}

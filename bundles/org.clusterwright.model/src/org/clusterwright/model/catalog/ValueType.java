@@ -188,15 +188,19 @@ public sealed interface ValueType {
 		}
 	}
 
-	record Ip() implements ValueType {
+	record Ip(boolean allowsIpv6) implements ValueType {
 		@Override
 		public void check(String text) {
-			Address.parse(text);
+			if (allowsIpv6) {
+				Address.parseAny(text);
+			} else {
+				Address.parse(text);
+			}
 		}
 
 		@Override
 		public String describe() {
-			return "an IPv4 address";
+			return allowsIpv6 ? "an IPv4 or IPv6 address" : "an IPv4 address";
 		}
 	}
 
@@ -272,7 +276,8 @@ public sealed interface ValueType {
 
 	ValueType TEXT = new Text();
 	ValueType FLAG = new Flag();
-	ValueType IP = new Ip();
+	ValueType IP = new Ip(false);
+	ValueType ANY_IP = new Ip(true);
 	ValueType PATH = new Path();
 	ValueType WRITTEN = new Written();
 	ValueType PORTS = new Ports();

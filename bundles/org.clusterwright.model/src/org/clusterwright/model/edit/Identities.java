@@ -89,10 +89,10 @@ final class Identities {
 
 	/** Whether services run on the members alone: they do without a word where all nodes are members, until there is another node. */
 	private static Stream<PlacedValue<FailoverDomain, Boolean>> domains(EffectiveCluster cluster) {
-		return cluster.services().domains().stream().map(d -> {
+		return cluster.services().domains().stream().filter(d -> d.design() instanceof FailoverDomain).map(d -> {
 			Set<Node> members = d.members().stream().map(m -> m.node().design()).collect(Collectors.toSet());
 			boolean all = members.size() == cluster.nodes().size();
-			return new PlacedValue<>(d.design(), all, State.of(d.restricted().value(), !all), Map.of(d.design(), members));
+			return new PlacedValue<>((FailoverDomain) d.design(), all, State.of(d.restricted().value(), !all), Map.of(d.design(), members));
 		});
 	}
 

@@ -116,15 +116,13 @@ public final class NextFree {
 	/** The first host address of a subnet behind the one given, else the first at all. */
 	public Optional<Address> address(Cidr subnet, Address behind) {
 		Set<Address> used = addresses();
-		long last = subnet.broadcast().bits();
-		LongStream above = LongStream.rangeClosed(behind.bits() + 1, Math.min(last, behind.bits() + used.size() + 2));
-		LongStream fromStart = LongStream.rangeClosed(subnet.network().bits(), Math.min(last, subnet.network().bits() + used.size() + 2));
-		return LongStream.concat(above, fromStart).mapToObj(Address::new).filter(a -> subnet.isHost(a) && !used.contains(a)).findFirst();
+		return Stream.of(behind.plus(1), subnet.network()).flatMap(from -> LongStream.rangeClosed(0, used.size() + 2).mapToObj(from::plus))
+				.filter(a -> subnet.isHost(a) && !used.contains(a)).findFirst();
 	}
 
 	/** The network whose subnet holds an address. */
 	public Optional<EffectiveNetwork> networkOf(Address address) {
-		return effective.networks().all().stream().filter(n -> n.subnet().filter(s -> s.value().contains(address)).isPresent()).findFirst();
+		return effective.networks().all().stream().filter(n -> n.subnet(address.version()).filter(s -> s.value().contains(address)).isPresent()).findFirst();
 	}
 
 	/** All addresses that anything has, written or not. */
@@ -132,7 +130,7 @@ public final class NextFree {
 		if (addresses == null) {
 			addresses = all(EObject.class).flatMap(NextFree::addressesOf).collect(Collectors.toCollection(HashSet::new));
 			effective.hostNames().groups().forEach(g -> g.lines().forEach(l -> addresses.add(l.address().value())));
-			effective.networks().all().forEach(n -> effective.networks().gateway(n).ifPresent(g -> addresses.add(g.value())));
+			effective.networks().all().forEach(n -> effective.networks().gateways(n).forEach(g -> addresses.add(g.value())));
 			addresses.addAll(effective.services().floatingAddresses().values());
 		}
 		return addresses;
@@ -232,6 +230,9 @@ public final class NextFree {
 
 	/** A subnet of the same size that overlaps none, of the same private range. */
 	public Optional<Cidr> subnet(Cidr like) {
+		if (like.network().isIpv6()) {
+			return Optional.empty(); // prefixes are assigned to a site; we cannot pick one
+		}
 		Cidr range = PRIVATE.stream().filter(p -> p.prefix() <= like.prefix() && p.contains(like.network())).findFirst().orElse(PRIVATE.get(0));
 		long step = like.broadcast().bits() - like.network().bits() + 1;
 		long size = range.broadcast().bits() - range.network().bits() + 1;

@@ -49,8 +49,8 @@ public final class AddressOwners {
 			}
 		}
 		for (EffectiveNetwork network : cluster.networks().all()) {
-			cluster.networks().gateway(network)
-					.ifPresent(g -> owners.putIfAbsent(g.value(), new Owner(Kind.GATEWAY, network.design(), Optional.empty(), network.name().value(), g.value())));
+			cluster.networks().gateways(network)
+					.forEach(g -> owners.putIfAbsent(g.value(), new Owner(Kind.GATEWAY, network.design(), Optional.empty(), network.name().value(), g.value())));
 		}
 	}
 
@@ -87,7 +87,7 @@ public final class AddressOwners {
 	/** The text as an address; absent where it is a name. */
 	public static Optional<Address> address(String text) {
 		try {
-			return Optional.of(Address.parse(text.strip()));
+			return Optional.of(Address.parseAny(text.strip()));
 		} catch (IllegalArgumentException e) {
 			return Optional.empty();
 		}

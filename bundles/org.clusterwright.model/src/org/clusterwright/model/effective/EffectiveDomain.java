@@ -2,14 +2,15 @@ package org.clusterwright.model.effective;
 
 import java.util.List;
 import java.util.Optional;
-import org.clusterwright.model.design.DomainMember;
-import org.clusterwright.model.design.FailoverDomain;
 
-/** A failover domain and its members in the author's order. */
-public record EffectiveDomain(FailoverDomain design, Effective<String> name, Effective<Boolean> ordered, Effective<Boolean> restricted, Effective<Boolean> noFailback,
+import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.Statement;
+
+/** A failover domain and its members in the author's order. For a domain that is derived for a per-node service, {@code design} is that service. */
+public record EffectiveDomain(Block design, Effective<String> name, Effective<Boolean> ordered, Effective<Boolean> restricted, Effective<Boolean> noFailback,
 		List<Member> members) {
 	/** A member; in an ordered domain it always has a priority, 1 being the most preferred. */
-	public record Member(DomainMember design, EffectiveNode node, Optional<Effective<Long>> priority) {
+	public record Member(Statement design, EffectiveNode node, Optional<Effective<Long>> priority) {
 	}
 
 	public EffectiveDomain {

@@ -1,13 +1,26 @@
 package org.clusterwright.model.effective;
 
+import java.util.List;
 import java.util.Optional;
+
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.values.Cidr;
+import org.clusterwright.model.values.IpVersion;
 
 /**
  * A network with what follows for it. {@code link} is the bond, or the NIC where there is no bond; {@code carrier} is the same with the VLAN, if the
  * network has one ({@code bond0.100}); {@code device} is the interface that holds the nodes' addresses: the bridge if there is one, else the carrier.
+ * {@code subnets} has at most one for each IP version, IPv4 first.
  */
-public record EffectiveNetwork(Network design, Effective<String> name, Effective<String> label, Optional<Effective<Cidr>> subnet, Effective<String> link,
+public record EffectiveNetwork(Network design, Effective<String> name, Effective<String> label, List<Effective<Cidr>> subnets, Effective<String> link,
 		Effective<String> carrier, Effective<String> device) {
+
+	/** The IPv4 subnet, which is the one that the cluster's own traffic can use. */
+	public Optional<Effective<Cidr>> subnet() {
+		return subnet(IpVersion.V4);
+	}
+
+	public Optional<Effective<Cidr>> subnet(IpVersion version) {
+		return subnets.stream().filter(s -> s.value().version() == version).findFirst();
+	}
 }

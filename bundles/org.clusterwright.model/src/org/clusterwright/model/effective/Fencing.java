@@ -98,9 +98,8 @@ public final class Fencing {
 			return Effective.set(written, device, DesignPackage.Literals.NAMED__NAME);
 		}
 		EffectiveNode n = node.get();
-		String pattern = device.getPattern() == null ? written + "_{short}" : device.getPattern();
-		String name = pattern.replace("{short}", n.shortName().value()).replace("{node}", n.name().value()).replace("{id}", String.valueOf(n.id().value())).replace("{name}",
-				written);
+		String pattern = device.getPattern() == null ? NodePattern.usual(written) : device.getPattern();
+		String name = NodePattern.expand(pattern, written, n);
 		return Effective.derived(name, device, "one device for each node, named by the pattern " + pattern, n.shortName().origin());
 	}
 

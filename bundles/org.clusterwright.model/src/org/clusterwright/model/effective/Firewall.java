@@ -10,8 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Section;
+import org.clusterwright.model.values.IpVersion;
 import org.clusterwright.model.values.PortRange;
 
 /** The ports that each node opens to the cluster's networks, and to anybody. */
@@ -61,14 +63,26 @@ public final class Firewall {
 				: programs.stream().filter(u -> u.program().listens() && !(u.program().packages().isEmpty() && u.addresses().isEmpty())).findFirst();
 	}
 
-	/** What a node lets in, in a stable order. */
+	/** What a node lets in over IPv4, in a stable order. */
 	public List<Opening> openings(EffectiveNode node) {
 		List<Opening> found = new ArrayList<>(cluster.stack().openings(cluster));
 		migration(found);
 		replication(node, found);
 		cluster.networks().clusterNetwork().ifPresent(n -> tcp("ssh", 22, 22, n, found));
 		fenceXvm(found);
+		found.addAll(forClients(IpVersion.V4));
+		return List.copyOf(found);
+	}
+
+	/** What every node lets in over IPv6. The cluster's own traffic never uses it. */
+	public List<Opening> ipv6Openings() {
+		return cluster.networks().usesIpv6() ? forClients(IpVersion.V6) : List.of();
+	}
+
+	private List<Opening> forClients(IpVersion version) {
+		List<Opening> found = new ArrayList<>();
 		services(found);
+		found.removeIf(o -> o.destination().filter(d -> IpVersion.of(d.value()) != version).isPresent());
 		section.ifPresent(s -> {
 			written(s, "allow-tcp", Protocol.TCP, found);
 			written(s, "allow-udp", Protocol.UDP, found);

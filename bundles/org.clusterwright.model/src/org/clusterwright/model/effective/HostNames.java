@@ -5,12 +5,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Host;
 import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.Switch;
-import org.clusterwright.model.findings.Lines;
 import org.clusterwright.model.values.Address;
 import org.eclipse.emf.ecore.EObject;
 
@@ -88,7 +88,7 @@ public final class HostNames {
 		bmcName(node).ifPresent(n -> lines.add(new Line(Effective.set(bmc.get().getAddress(), bmc.get(), DesignPackage.Literals.BMC__ADDRESS), List.of(n))));
 		for (EffectiveNetwork network : cluster.networks().all()) {
 			if (own.isEmpty() || network != own.get()) {
-				cluster.networks().address(node, network).ifPresent(a -> lines.add(new Line(a, List.of(name(node, network)))));
+				cluster.networks().addresses(node, network).forEach(a -> lines.add(new Line(a, List.of(name(node, network)))));
 			}
 		}
 		return lines;

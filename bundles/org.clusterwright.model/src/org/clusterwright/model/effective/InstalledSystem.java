@@ -27,7 +27,9 @@ public final class InstalledSystem {
 		List<VolumeGroup> local = all.stream().filter(VolumeGroup::isLocal).toList();
 		partitions().filter(InstalledSystem::isDirect).forEach(p -> devices.add(p.device()));
 		local.stream().filter(InstalledSystem::hasRoot).forEach(this::add);
-		rootKnown = !groups.isEmpty() || partitions().anyMatch(p -> "/".equals(p.design().getMountPoint()));
+		arrays.stream().filter(a -> a.design().isSwap() || a.design().getMountPoint() != null).forEach(a -> devices.add(a.device()));
+		rootKnown = !groups.isEmpty() || arrays.stream().anyMatch(a -> "/".equals(a.design().getMountPoint()))
+				|| partitions().anyMatch(p -> "/".equals(p.design().getMountPoint()));
 		if (!rootKnown) {
 			hiddenRoot(local);
 		}
@@ -72,7 +74,7 @@ public final class InstalledSystem {
 		return Stream.concat(disks.stream(), arrays.stream().map(PlannedArray::disk)).flatMap(d -> d.partitions().stream());
 	}
 
-	private static boolean isDirect(PlannedPartition p) {
+	static boolean isDirect(PlannedPartition p) {
 		return p.design().isBoot() || p.design().isSwap() || p.design().getMountPoint() != null;
 	}
 

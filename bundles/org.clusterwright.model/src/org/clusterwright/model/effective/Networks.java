@@ -1,10 +1,13 @@
 package org.clusterwright.model.effective;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Network;
@@ -14,10 +17,15 @@ import org.clusterwright.model.design.Route;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
 import org.clusterwright.model.values.Counts;
+import org.clusterwright.model.values.IpVersion;
+import org.eclipse.emf.ecore.EAttribute;
 
 /** Networks and the nodes' addresses on them. */
 public final class Networks {
-	private record Key(EffectiveNode node, Network network) {
+	/** Nodes are numbered from here in an IPv6 subnet, because ::1 is nearly always the router. */
+	private static final long IPV6_NODES = 0x100;
+
+	private record Key(EffectiveNode node, Network network, IpVersion version) {
 	}
 
 	private final EffectiveCluster cluster;
@@ -89,25 +97,51 @@ public final class Networks {
 		return networks.stream().filter(n -> n.design().getBridge() != null && n.design().getBridge().getName() != null).toList();
 	}
 
+	/** The IPv4 gateway. */
 	public Optional<Effective<Address>> gateway(EffectiveNetwork network) {
-		return Settings.parsed(network.design(), "gateway", Address::parse);
+		return gateway(network, IpVersion.V4);
+	}
+
+	public Optional<Effective<Address>> gateway(EffectiveNetwork network, IpVersion version) {
+		return setting(network, "gateway", version).flatMap(g -> AddressOwners.address(g.value()).map(a -> new Effective<>(a, g.origin())));
+	}
+
+	/** At most one for each IP version, IPv4 first. */
+	public List<Effective<Address>> gateways(EffectiveNetwork network) {
+		return Stream.of(IpVersion.values()).flatMap(v -> gateway(network, v).stream()).toList();
+	}
+
+	/** The pattern for the nodes' addresses, if the design has one. */
+	public Optional<Effective<String>> addressRule(EffectiveNetwork network, IpVersion version) {
+		return setting(network, "addresses", version);
+	}
+
+	/** An option of the same name takes precedence over the list. */
+	private static Optional<Effective<String>> setting(EffectiveNetwork network, String key, IpVersion version) {
+		return Stream.concat(Settings.text(network.design(), key).stream(), Settings.list(network.design(), key).stream())
+				.filter(t -> IpVersion.of(t.value()) == version).findFirst();
+	}
+
+	/** Whether a network has an IPv6 subnet or a service has an IPv6 address. */
+	public boolean usesIpv6() {
+		return networks.stream().anyMatch(n -> n.subnet(IpVersion.V6).isPresent()) || cluster.services().floatingAddresses().values().stream().anyMatch(Address::isIpv6);
 	}
 
 	/** Whether the default route goes through the network; absent where nothing says so: the network has no gateway. */
 	public Optional<Effective<Boolean>> defaultRoute(EffectiveNetwork network) {
 		return Settings.flag(network.design(), "default-route")
-				.or(() -> gateway(network).map(g -> Effective.derived(Boolean.TRUE, network.design(), "the network has a gateway", g.origin())));
+				.or(() -> gateways(network).stream().findFirst().map(g -> Effective.derived(Boolean.TRUE, network.design(), "the network has a gateway", g.origin())));
 	}
 
 	/** Whether the nodes have an address in the same subnet, or a route that is written; the default route leads anywhere else. */
 	public boolean isNear(Address address) {
-		return networks.stream().anyMatch(n -> n.subnet().filter(s -> s.value().contains(address)).isPresent()
+		return networks.stream().anyMatch(n -> n.subnet(address.version()).filter(s -> s.value().contains(address)).isPresent()
 				|| Statements.all(n.design(), Route.class).stream().anyMatch(r -> r.getDestination() != null && r.getDestination().contains(address)));
 	}
 
 	/** Whether any packet to the address can leave a node. */
 	public boolean isReached(Address address) {
-		return isNear(address) || networks.stream().anyMatch(n -> gateway(n).isPresent());
+		return isNear(address) || networks.stream().anyMatch(n -> gateway(n, address.version()).isPresent());
 	}
 
 	/** Name servers, in the order they are asked. */
@@ -132,41 +166,54 @@ public final class Networks {
 				.orElseGet(() -> Effective.byDefault(otherwise, network.design(), "brctl(8): a forward delay or spanning tree would break the cluster's start"));
 	}
 
-	/** The node's address on the network: written at the node, else the network's rule with the node's id. Absent where the network has no subnet. */
+	/** The node's IPv4 address on the network. */
 	public Optional<Effective<Address>> address(EffectiveNode node, EffectiveNetwork network) {
-		return addresses.computeIfAbsent(new Key(node, network.design()), k -> computeAddress(node, network));
+		return address(node, network, IpVersion.V4);
 	}
 
-	private Optional<Effective<Address>> computeAddress(EffectiveNode node, EffectiveNetwork network) {
-		Optional<NodeAddress> written = Statements.all(node.design(), NodeAddress.class).stream().filter(a -> a.getNetwork() == network.design()).findFirst();
-		if (written.isPresent() && written.get().getAddress() != null) {
-			return Optional.of(Effective.set(written.get().getAddress(), written.get(), DesignPackage.Literals.NODE_ADDRESS__ADDRESS));
+	/** Written at the node, else the network's rule with the node's id. Absent where the network has no subnet of that version. */
+	public Optional<Effective<Address>> address(EffectiveNode node, EffectiveNetwork network, IpVersion version) {
+		return addresses.computeIfAbsent(new Key(node, network.design(), version),
+				k -> written(k).or(() -> network.subnet(version).flatMap(s -> derived(node, network, s))));
+	}
+
+	/** At most one for each IP version, IPv4 first. */
+	public List<Effective<Address>> addresses(EffectiveNode node, EffectiveNetwork network) {
+		return Stream.of(IpVersion.values()).flatMap(v -> address(node, network, v).stream()).toList();
+	}
+
+	private static Optional<Effective<Address>> written(Key key) {
+		return Statements.all(key.node().design(), NodeAddress.class).stream()
+				.filter(a -> a.getNetwork() == key.network() && a.getAddress() != null && a.getAddress().version() == key.version()).findFirst()
+				.map(a -> Effective.set(a.getAddress(), a, DesignPackage.Literals.NODE_ADDRESS__ADDRESS));
+	}
+
+	private Optional<Effective<Address>> derived(EffectiveNode node, EffectiveNetwork network, Effective<Cidr> subnet) {
+		Optional<Effective<String>> rule = addressRule(network, subnet.value().version());
+		if (rule.isPresent()) {
+			return AddressOwners.address(rule.get().value().replace("{id}", String.valueOf(node.id().value())))
+					.map(a -> Effective.derived(a, network.design(), "the network's address rule with the node's id", rule.get().origin(), node.id().origin()));
 		}
-		if (network.subnet().isEmpty()) {
-			return Optional.empty();
-		}
-		Effective<Cidr> subnet = network.subnet().get();
-		Optional<Effective<String>> pattern = Settings.text(network.design(), "addresses");
-		if (pattern.isPresent()) {
-			String text = pattern.get().value().replace("{id}", String.valueOf(node.id().value()));
-			try {
-				return Optional.of(Effective.derived(Address.parse(text), network.design(), "the network's address rule with the node's id", pattern.get().origin(),
-						node.id().origin()));
-			} catch (IllegalArgumentException e) {
-				return Optional.empty();
+		Address first = subnet.value().network();
+		String how = (first.isIpv6() ? "::100 in the subnet" : "first address of the subnet") + " plus the node's id";
+		return Optional.of(first.plus((first.isIpv6() ? IPV6_NODES : 0) + node.id().value())).filter(subnet.value()::contains)
+				.map(a -> Effective.derived(a, node.design(), how, subnet.origin(), node.id().origin()));
+	}
+
+	private static List<Effective<Cidr>> subnets(Network network) {
+		Map<IpVersion, Effective<Cidr>> subnets = new EnumMap<>(IpVersion.class);
+		for (EAttribute feature : List.of(DesignPackage.Literals.NETWORK__SUBNET, DesignPackage.Literals.NETWORK__SECOND_SUBNET)) {
+			if (network.eGet(feature) instanceof Cidr subnet) {
+				subnets.putIfAbsent(subnet.version(), Effective.set(subnet, network, feature));
 			}
 		}
-		Address address = new Address(subnet.value().network().bits() + node.id().value());
-		return subnet.value().contains(address)
-				? Optional.of(Effective.derived(address, node.design(), "first address of the subnet plus the node's id", subnet.origin(), node.id().origin()))
-				: Optional.empty();
+		return List.copyOf(subnets.values());
 	}
 
 	private EffectiveNetwork effective(Network network) {
 		Effective<String> name = Effective.set(network.getName() == null ? "" : network.getName(), network, DesignPackage.Literals.NAMED__NAME);
 		Effective<String> label = network.getLabel() == null ? Effective.derived(name.value(), network, "the network's name", name.origin())
 				: Effective.set(network.getLabel(), network, DesignPackage.Literals.NETWORK__LABEL);
-		Optional<Effective<Cidr>> subnet = Optional.ofNullable(network.getSubnet()).map(s -> Effective.set(s, network, DesignPackage.Literals.NETWORK__SUBNET));
 		Effective<String> link = network.getBond() != null && network.getBond().getName() != null
 				? Effective.set(network.getBond().getName(), network, DesignPackage.Literals.NETWORK__BOND)
 				: network.getNic() != null ? Effective.set(network.getNic(), network, DesignPackage.Literals.NETWORK__NIC)
@@ -175,6 +222,6 @@ public final class Networks {
 		Effective<String> device = network.getBridge() != null && network.getBridge().getName() != null
 				? Effective.set(network.getBridge().getName(), network.getBridge(), DesignPackage.Literals.NAMED__NAME)
 				: carrier;
-		return new EffectiveNetwork(network, name, label, subnet, link, carrier, device);
+		return new EffectiveNetwork(network, name, label, subnets(network), link, carrier, device);
 	}
 }

@@ -68,7 +68,7 @@ final class PartitionPlanner {
 	private void place(Partition partition, OptionalLong last) {
 		long number = partition.getNumber() == null ? planned.size() + 1L : partition.getNumber();
 		PartitionKind kind = kind(partition, gpt);
-		String device = "/dev/" + facts.name() + (facts.name().matches(".*[0-9]") ? "p" : "") + number;
+		String device = "/dev/" + DeviceNames.partition(facts.name(), number);
 		List<String> steps = new ArrayList<>();
 		Optional<Effective<Long>> start = kind == PartitionKind.LOGICAL && extended.isEmpty() ? Optional.empty() : Optional.of(start(partition, kind, steps));
 		OptionalLong areaEnd = start.isPresent() && last.isPresent() ? OptionalLong.of(areaEnd(partition, kind, start.get().value(), last.getAsLong())) : OptionalLong.empty();

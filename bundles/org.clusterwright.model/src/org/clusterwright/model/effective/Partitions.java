@@ -51,6 +51,11 @@ public final class Partitions {
 		return layouts.computeIfAbsent(node, n -> isOwn(n.design()) ? layout(Optional.of(n.design())) : common);
 	}
 
+	/** Whether the design describes a device as a shared disk or a partition of one. */
+	public boolean isShared(String device) {
+		return common.diskOf(device).filter(d -> d.shared().value()).isPresent();
+	}
+
 	/** Device paths that volume groups of the design are on. */
 	public Set<String> physicalVolumes() {
 		return Set.copyOf(physicalVolumes);

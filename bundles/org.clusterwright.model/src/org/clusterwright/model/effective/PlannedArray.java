@@ -22,4 +22,9 @@ public record PlannedArray(RaidArray design, String name, Effective<String> leve
 	public long active() {
 		return Math.max(0, members.size() - spares.value());
 	}
+
+	/** The mount point or "swap", if the operating system uses the whole array. */
+	public Optional<String> use() {
+		return design.isSwap() ? Optional.of("swap") : Optional.ofNullable(design.getMountPoint());
+	}
 }

@@ -2,6 +2,9 @@ package org.clusterwright.model.effective;
 
 import java.util.List;
 import java.util.Optional;
+
+import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Named;
 
 /**
@@ -17,6 +20,23 @@ public record PlannedDisk(Named design, String name, Optional<Effective<Long>> s
 
 	public String device() {
 		return "/dev/" + name;
+	}
+
+	public boolean isMultipath() {
+		return DeviceNames.mapName(name).isPresent();
+	}
+
+	/** Whether all nodes see this very disk, as on a SAN, instead of each having one like it. */
+	public Effective<Boolean> shared() {
+		boolean system = partitions.stream().anyMatch(InstalledSystem::isDirect);
+		return Settings.flag((Block) design, "shared").orElseGet(() -> isMultipath() && design.eContainer() instanceof Cluster && !system
+				? Effective.derived(true, design, "a multipath disk is on a SAN")
+				: Effective.byDefault(false, design, "each node has its own disks"));
+	}
+
+	/** The identifier by which multipathd knows the disk. */
+	public Optional<Effective<String>> wwid() {
+		return Settings.text((Block) design, "wwid");
 	}
 
 	public boolean isGpt() {

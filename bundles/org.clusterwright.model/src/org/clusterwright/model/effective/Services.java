@@ -36,6 +36,7 @@ public final class Services {
 
 	private final EffectiveCluster cluster;
 	private final ResourceAgents agents;
+	private final EnclosingDevices enclosingDevices;
 	private final Map<Key, EffectiveResource> shared = new LinkedHashMap<>();
 	private final List<EffectiveDomain> domains;
 	private final List<EffectiveService> services;
@@ -44,6 +45,7 @@ public final class Services {
 	Services(EffectiveCluster cluster) {
 		this.cluster = cluster;
 		this.agents = cluster.catalog().resourceAgents();
+		this.enclosingDevices = new EnclosingDevices(cluster);
 		for (ResourceDefinition d : Statements.all(cluster.design(), ResourceDefinition.class)) {
 			if (d.getType() != null && d.getName() != null) {
 				Effective<String> name = Effective.set(d.getName(), d, DesignPackage.Literals.NAMED__NAME);
@@ -52,7 +54,7 @@ public final class Services {
 				shared.put(new Key(d.getType(), d.getName()), new EffectiveResource(d, d.getType(), primary(d.getType()), name, false, parameters, List.of()));
 			}
 		}
-		domains = Statements.all(cluster.design(), FailoverDomain.class).stream().map(this::effective).toList();
+		domains = NodeDomains.complete(cluster, Statements.all(cluster.design(), FailoverDomain.class).stream().map(this::effective).toList());
 		services = services();
 		services.forEach(s -> s.inStartOrder().stream().map(this::definition).filter(r -> r.type().equals("fs") || r.type().equals("clusterfs"))
 				.forEach(r -> r.parameter("device").flatMap(d -> cluster.volumes().at(d.value().value())).ifPresent(v -> mounted.add(v.design()))));
@@ -77,22 +79,22 @@ public final class Services {
 		return Stream.concat(shared.values().stream(), services.stream().flatMap(s -> s.all().stream()).filter(r -> !r.isReference())).toList();
 	}
 
-	/** The addresses that move with services, with their resources. IPv6 is left out: the design has no networks of it. */
+	/** The addresses that move with services, with their resources. */
 	public Map<EffectiveResource, Address> floatingAddresses() {
 		Map<EffectiveResource, Address> floating = new LinkedHashMap<>();
-		defined().stream().filter(r -> r.type().equals("ip")).forEach(ip -> {
-			try {
-				floating.put(ip, Address.parse(ip.name().value().replaceFirst("/[0-9]+$", "")));
-			} catch (IllegalArgumentException e) {
-				// no IPv4 address
-			}
-		});
+		defined().stream().filter(r -> r.type().equals("ip"))
+				.forEach(ip -> AddressOwners.address(ip.name().value().replaceFirst("/[0-9]+$", "")).ifPresent(a -> floating.put(ip, a)));
 		return floating;
 	}
 
 	/** Services and guests in the author's order. */
 	public List<EffectiveService> all() {
 		return services;
+	}
+
+	/** What a statement becomes: one service for each node if it is per node, otherwise one. */
+	public List<EffectiveService> instances(Block design) {
+		return services.stream().filter(s -> s.design() == design).toList();
 	}
 
 	/** What holds for a resource in the tree of a service: the definition that it names, or itself. */
@@ -108,7 +110,9 @@ public final class Services {
 	private List<EffectiveService> services() {
 		List<EffectiveService> all = new ArrayList<>();
 		for (var statement : cluster.design().getStatements()) {
-			if (statement instanceof Service s) {
+			if (statement instanceof Service s && s.isPerNode()) {
+				cluster.nodes().forEach(n -> all.add(instance(s, n)));
+			} else if (statement instanceof Service s) {
 				Effective<String> name = Effective.set(s.getName() == null ? "" : s.getName(), s, DesignPackage.Literals.NAMED__NAME);
 				List<EffectiveResource> tree = tree(s);
 				all.add(new EffectiveService(s, false, name, reference(s.getDomain(), s, DesignPackage.Literals.SERVICE__DOMAIN), nodes(s.getDomain()),
@@ -120,6 +124,19 @@ public final class Services {
 			}
 		}
 		return List.copyOf(all);
+	}
+
+	private EffectiveService instance(Service service, EffectiveNode node) {
+		String written = service.getName() == null ? "" : service.getName();
+		String pattern = service.getPattern() == null ? NodePattern.usual(written) : service.getPattern();
+		Effective<String> name = Effective.derived(NodePattern.expand(pattern, written, node), service, "one instance on each node, named by the pattern " + pattern,
+				node.shortName().origin());
+		Optional<Effective<String>> domain = NodeDomains.of(domains, node)
+				.map(d -> Effective.derived(d.name().value(), service, "the restricted failover domain of the node", d.name().origin()));
+		List<Parameter> parameters = Parameter.written(cluster.catalog(), service).stream()
+				.map(p -> p.key().equals("depend") ? new Parameter(p.key(), p.type(), p.value().map(d -> NodePattern.expand(d, written, node))) : p).toList();
+		List<EffectiveResource> tree = tree(service);
+		return new EffectiveService(service, false, name, domain, List.of(node), Optional.of(node), parameters, tree, inStartOrder(tree));
 	}
 
 	private List<EffectiveResource> inStartOrder(List<EffectiveResource> tree) {
@@ -203,6 +220,7 @@ public final class Services {
 		return switch (type) {
 			case "script" -> List.of(new Parameter("file", Optional.of(ValueType.PATH), Effective.derived(cluster.stack().programs().scripts().get(0) + name, at, "a script is the init script of its name")));
 			case "clusterfs" -> clusterfs(name, at);
+			case "fs" -> enclosingDevices.of(name).map(d -> new Parameter("device", Optional.of(ValueType.PATH), d)).stream().toList();
 			case "drbd" -> cluster.replication().resources().stream().filter(r -> r.name().value().equals(name)).limit(1)
 					.map(r -> new Parameter("resource", Optional.of(ValueType.TEXT), Effective.derived(name, at, "the DRBD resource of that name", r.name().origin()))).toList();
 			default -> List.of();

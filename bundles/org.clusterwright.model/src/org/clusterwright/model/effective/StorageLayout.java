@@ -49,6 +49,22 @@ public final class StorageLayout {
 	public boolean knowsNothingOf(String written) {
 		String path = Partitions.devicePath(written);
 		return partitioned().noneMatch(d -> path.equals(d.device())
-				|| !d.partitions().isEmpty() && path.startsWith(d.device()) && path.substring(d.device().length()).matches("p?[0-9]+"));
+				|| !d.partitions().isEmpty() && path.startsWith(d.device()) && path.substring(d.device().length()).matches("(p|-part)?[0-9]+"));
+	}
+
+	/** The disk that a device is, or is a partition of. */
+	public Optional<PlannedDisk> diskOf(String written) {
+		String path = Partitions.devicePath(written);
+		return disks.stream().filter(d -> path.equals(d.device()) || path.startsWith(d.device()) && path.substring(d.device().length()).matches(DeviceNames.infix(d.name()) + "[0-9]+"))
+				.findFirst();
+	}
+
+	/** The devices of partitions and arrays that the operating system mounts, by their mount points. */
+	public Map<String, String> mounts() {
+		Map<String, String> mounts = new HashMap<>();
+		partitioned().flatMap(d -> d.partitions().stream()).forEach(p -> mounts.putIfAbsent(p.design().getMountPoint(), p.device()));
+		arrays.forEach(a -> mounts.putIfAbsent(a.design().getMountPoint(), a.device()));
+		mounts.remove(null);
+		return mounts;
 	}
 }

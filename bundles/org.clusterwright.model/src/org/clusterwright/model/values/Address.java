@@ -1,10 +1,23 @@
 package org.clusterwright.model.values;
 
+import java.util.Comparator;
 import java.util.regex.Pattern;
 
-/** An IPv4 address. {@code bits} is unsigned, 0 to 2^32-1. */
-public record Address(long bits) implements Comparable<Address> {
+/** An IP address. For IPv4, {@code bits} is 0 to 2^32-1 and {@code high} is 0; for IPv6 they are the lower and the upper 64 bits. */
+public record Address(IpVersion version, long high, long bits) implements Comparable<Address> {
 	private static final Pattern FORM = Pattern.compile("(0|[1-9][0-9]{0,2})(\\.(0|[1-9][0-9]{0,2})){3}");
+	private static final Comparator<Address> ORDER = Comparator.comparing(Address::version).thenComparing(Address::high, Long::compareUnsigned)
+			.thenComparing(Address::bits, Long::compareUnsigned);
+
+	/** An IPv4 address. */
+	public Address(long bits) {
+		this(IpVersion.V4, 0, bits);
+	}
+
+	/** @throws IllegalArgumentException with a message for the user when the text is neither an IPv4 nor an IPv6 address */
+	public static Address parseAny(String text) {
+		return IpVersion.of(text).parse(text);
+	}
 
 	/** @throws IllegalArgumentException with a message for the user when the text is no IPv4 address */
 	public static Address parse(String text) {
@@ -27,18 +40,26 @@ public record Address(long bits) implements Comparable<Address> {
 		return text.matches("[0-9A-Fa-f:.]+(/[0-9]+)?") && (text.contains("::") || text.chars().filter(c -> c == ':').count() == 7);
 	}
 
-	/** cman, DRBD and the rules know IPv4 only; the nodes may well speak IPv6 to their users. */
 	static String ipv6(String text) {
-		return "'" + text + "' is IPv6, and only IPv4 can be planned here; pass IPv6 settings through to the ifcfg files with option \"IPV6ADDR\"";
+		return "'" + text + "' is IPv6, but only IPv4 is supported here";
+	}
+
+	public boolean isIpv6() {
+		return version == IpVersion.V6;
+	}
+
+	/** The address that many places further on. Callers check that it is still in their subnet. */
+	public Address plus(long offset) {
+		return new Address(version, high, bits + offset);
 	}
 
 	@Override
 	public int compareTo(Address other) {
-		return Long.compare(bits, other.bits);
+		return ORDER.compare(this, other);
 	}
 
 	@Override
 	public String toString() {
-		return (bits >> 24 & 255) + "." + (bits >> 16 & 255) + "." + (bits >> 8 & 255) + "." + (bits & 255);
+		return isIpv6() ? Ipv6Text.print(this) : (bits >> 24 & 255) + "." + (bits >> 16 & 255) + "." + (bits >> 8 & 255) + "." + (bits & 255);
 	}
 }

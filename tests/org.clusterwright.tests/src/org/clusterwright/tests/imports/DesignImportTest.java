@@ -182,7 +182,7 @@ class DesignImportTest {
 			Files.writeString(file, made);
 			ImportedDesign design = read(file);
 			assertEquals(Meaning.ofXml(made), Meaning.ofXml(made(design, "/etc/cluster/cluster.conf").orElseThrow()));
-			assertTrue(design.text().contains("service storage_n01 in only_n01 {\n        recovery restart\n"), design.text());
+			assertTrue(design.text().contains("service storage per node {\n        recovery restart\n"), design.text());
 		} finally {
 			Files.delete(file);
 		}

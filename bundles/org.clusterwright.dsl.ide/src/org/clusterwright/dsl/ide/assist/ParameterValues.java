@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.clusterwright.model.edit.NextFree;
+
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Cluster;
@@ -18,9 +18,9 @@ import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Psu;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
-import org.clusterwright.model.values.Address;
 import org.eclipse.emf.ecore.EObject;
 
 /** What a parameter could be set to, where that follows from the design or from a fence agent rather than from the parameter's type alone. */
@@ -55,8 +55,9 @@ public final class ParameterValues {
 			case FenceDevice device -> fence(null, agent(device), key, found);
 			case DrbdResource r -> replica(cluster, key, found);
 			case DrbdPeer p -> replica(cluster, key, found);
-			case Network network when key.equals("gateway") && network.getSubnet() != null && network.getSubnet().prefix() < 31 ->
-				found.add(Suggestion.of(new Address(network.getSubnet().broadcast().bits() - 1), "last address of the subnet"));
+			case Network network when key.equals("gateway") -> Stream.of(network.getSubnet(), network.getSecondSubnet())
+					.filter(s -> s != null && s.prefix() < s.version().width() - 1)
+					.forEach(s -> found.add(Suggestion.of(s.usualGateway(), (s.network().isIpv6() ? "first" : "last") + " address of the subnet")));
 			case Service s when key.equals("depend") -> dependencies(cluster, found);
 			case VmService s when key.equals("depend") -> dependencies(cluster, found);
 			case null, default -> {
@@ -100,7 +101,7 @@ public final class ParameterValues {
 	}
 
 	private static void dependencies(Cluster cluster, List<Suggestion> found) {
-		Statements.all(cluster, Service.class).stream().filter(s -> s.getName() != null).forEach(s -> found.add(Suggestion.of("service:" + s.getName(), "")));
+		Stacks.effective(cluster).services().all().stream().filter(s -> !s.isVm() && !s.name().value().isEmpty()).forEach(s -> found.add(Suggestion.of(s.id(), "")));
 		Statements.all(cluster, VmService.class).stream().filter(v -> v.getGuest() != null && v.getGuest().getName() != null)
 				.forEach(v -> found.add(Suggestion.of("vm:" + v.getGuest().getName(), "")));
 	}

@@ -80,7 +80,7 @@ public final class Templates {
 			case "Node" -> List.of(new NodeTemplate(cluster, free, indent).node());
 			case "Nic" -> List.of(new NodeTemplate(cluster, free, indent).nic());
 			case "FenceMethod" -> new FenceTemplates(cluster, indent).methods();
-			case "Disk" -> List.of(disk());
+			case "Disk" -> List.of(disk(), sanDisk());
 			case "Partition" -> List.of(partition());
 			case "Drbd" -> List.of(drbd());
 			case "DrbdResource" -> List.of(resource());
@@ -88,7 +88,7 @@ public final class Templates {
 			case "LogicalVolume" -> List.of(volume());
 			case "Guest" -> List.of(guest());
 			case "FailoverDomain" -> List.of(domain());
-			case "Service" -> List.of(service());
+			case "Service" -> new ServiceTemplates(free, indent).all();
 			case "VmService" -> List.of(vm());
 			default -> List.of();
 		};
@@ -217,13 +217,11 @@ public final class Templates {
 		return t.text(" }").as("failover-domain …", "all nodes, the first preferred");
 	}
 
-	private Suggestion service() {
-		String domain = Statements.all(cluster, FailoverDomain.class).stream().map(FailoverDomain::getName).filter(Objects::nonNull).findFirst().orElse("domain1");
-		String fileSystem = effective.volumes().all().stream().flatMap(v -> v.gfs2().stream()).map(g -> g.name().value()).findFirst().orElse("shared");
-		TemplateText t = new TemplateText(indent).text("service ").hole(next("storage", Statements.all(cluster, org.clusterwright.model.design.Service.class).stream().map(s -> s.getName())))
-				.text(" in ").hole(domain).open();
-		t.line().text("recovery restart").line().text("start script drbd { start script " + effective.stack().programs().volumeLocks() + " { start clusterfs ").hole(fileSystem).text(" } }");
-		return t.close().as("service …", "storage for one node");
+	private Suggestion sanDisk() {
+		String name = next("mapper/san1", Statements.all(cluster, Disk.class).stream().map(Disk::getName).filter(n -> n != null && n.startsWith("mapper/")));
+		TemplateText t = new TemplateText(indent).text("disk ").hole(name).text(" size ").hole("500GiB").open();
+		t.line().text("shared yes").line().text("partition 1 primary rest");
+		return t.close().as("disk mapper/…", "a multipath disk that all nodes share");
 	}
 
 	private Suggestion vm() {

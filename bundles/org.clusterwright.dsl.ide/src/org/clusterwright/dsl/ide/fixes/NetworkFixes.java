@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+
+import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.Bridge;
@@ -23,7 +25,9 @@ import org.clusterwright.model.design.Route;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.design.Switch;
+import org.clusterwright.model.edit.NetworkValues;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.Statements;
@@ -49,7 +53,8 @@ final class NetworkFixes {
 				n.getRoles().remove(NetworkRole.REPLICATION);
 				Statements.all((Cluster) n.eContainer(), Network.class).stream().filter(o -> p.arg("other").equals(o.getName())).findFirst().ifPresent(o -> o.getRoles().add(NetworkRole.REPLICATION));
 			})),
-			of(Code.SUBNETS_OVERLAP, p -> p.at(Network.class).stream().flatMap(n -> p.free().subnet(n.getSubnet()).stream().flatMap(s -> p.change(n, "Change to " + s, x -> x.setSubnet(s))))),
+			of(Code.SUBNETS_OVERLAP, p -> p.at(Network.class).stream().flatMap(n -> p.free().subnet(Cidr.parseAny(p.arg("subnet"))).stream()
+					.flatMap(s -> p.change(n, "Change to " + s, x -> NetworkValues.setSubnet(x, s))))),
 			of(Code.NETWORK_WITHOUT_SUBNET, p -> p.free().subnet(p.effective().networks().all().stream().flatMap(n -> n.subnet().stream()).map(Effective::value).findFirst().orElse(Cidr.parse("10.10.0.0/16")))
 					.stream().flatMap(s -> p.change(Network.class, "Give it the subnet " + s, n -> n.setSubnet(s)))),
 			of(Code.NETWORK_WITHOUT_DEVICE, NetworkFixes::unusedBonds),
@@ -89,13 +94,13 @@ final class NetworkFixes {
 
 	/** Whatever has an address there gets the next one that nobody has. */
 	private static Stream<Cure> nextFree(Problem problem) {
-		Address address = Stream.of(problem.arg("address")).filter(a -> a.matches("[0-9.]+")).map(Address::parse).findFirst().orElse(null);
+		Address address = AddressOwners.address(problem.arg("address")).orElse(null);
 		EObject element = problem.at(Statement.class).orElse(null);
 		if (address == null || element == null) {
 			return Stream.empty();
 		}
-		Optional<Cidr> subnet = element instanceof NodeAddress own && own.getNetwork() != null && own.getNetwork().getSubnet() != null ? Optional.of(own.getNetwork().getSubnet())
-				: problem.free().networkOf(address).flatMap(EffectiveNetwork::subnet).map(Effective::value);
+		Optional<EffectiveNetwork> network = element instanceof NodeAddress own ? problem.effective().networks().of(own.getNetwork()) : problem.free().networkOf(address);
+		Optional<Cidr> subnet = network.flatMap(n -> n.subnet(address.version())).map(Effective::value);
 		Optional<Address> free = subnet.flatMap(s -> problem.free().address(s, s.contains(address) ? address : s.network()));
 		return free.stream().flatMap(a -> setter(element, a).stream().flatMap(s -> problem.change(element, "Change to " + a, s)));
 	}
@@ -108,7 +113,7 @@ final class NetworkFixes {
 			case Host x -> Optional.of(e -> ((Host) e).setAddress(address));
 			case NodeAddress x -> Optional.of(e -> ((NodeAddress) e).setAddress(address));
 			case Route x -> Optional.of(e -> ((Route) e).setGateway(address));
-			case Setting x when "gateway".equals(x.getKey()) -> Optional.of(e -> Parameters.set((Setting) e, address.toString()));
+			case Setting x when "gateway".equals(x.getKey()) -> Optional.of(e -> NetworkValues.setGateway((Block) e.eContainer(), address));
 			default -> Optional.empty();
 		};
 	}
@@ -119,16 +124,14 @@ final class NetworkFixes {
 				n -> n.setBond(EObjects.all((org.clusterwright.model.design.Cluster) n.eContainer(), Bond.class).filter(x -> x.getName().equals(b.getName())).findFirst().orElseThrow())));
 	}
 
-	/** As the tutorial has it: the last address before the broadcast address. */
 	private static Stream<Cure> lastHost(Problem problem) {
-		Cidr subnet = Cidr.parse(problem.arg("subnet"));
-		Address last = new Address(subnet.broadcast().bits() - (subnet.prefix() >= 31 ? 0 : 1));
+		Address last = Cidr.parseAny(problem.arg("subnet")).usualGateway();
 		return problem.at(Statement.class).stream().flatMap(e -> setter(e, last).stream().flatMap(s -> problem.change((EObject) e, "Change to " + last, s)));
 	}
 
 	private static Stream<Cure> addGateway(Problem problem) {
-		return problem.at(Network.class).filter(n -> n.getSubnet() != null && n.getSubnet().prefix() < 31).stream().flatMap(n -> {
-			Address last = new Address(n.getSubnet().broadcast().bits() - 1);
+		return problem.at(Network.class).filter(n -> n.getSubnet() != null && n.getSubnet().prefix() < n.getSubnet().version().width() - 1).stream().flatMap(n -> {
+			Address last = n.getSubnet().usualGateway();
 			return problem.change(n, "Write 'gateway " + last + "'", x -> Parameters.set(x, "gateway", last.toString()));
 		});
 	}

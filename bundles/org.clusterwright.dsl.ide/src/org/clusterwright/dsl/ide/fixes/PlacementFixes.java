@@ -11,8 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterwright.model.edit.Insertions;
-import org.clusterwright.model.edit.NextFree;
+
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
@@ -25,14 +24,18 @@ import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.edit.Insertions;
+import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveDomain;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.Services;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.effective.StorageStart;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
@@ -62,7 +65,8 @@ final class PlacementFixes {
 	}
 
 	private static Stream<Block> services(Cluster cluster, Set<String> names) {
-		return Stream.concat(Statements.all(cluster, Service.class).stream().filter(s -> names.contains(s.getName())),
+		Services services = Stacks.effective(cluster).services();
+		return Stream.concat(Statements.all(cluster, Service.class).stream().filter(s -> services.instances(s).stream().anyMatch(i -> names.contains(i.name().value()))),
 				Statements.all(cluster, VmService.class).stream().filter(v -> v.getGuest() != null && names.contains(v.getGuest().getName())));
 	}
 
@@ -181,7 +185,7 @@ final class PlacementFixes {
 	/** Another failover domain of the same nodes, which prefers the one given. */
 	private static Stream<Cure> prefer(Problem problem, Optional<EffectiveNode> node) {
 		VmService vm = problem.at(VmService.class).orElse(null);
-		List<EffectiveDomain> domains = problem.effective().services().domains();
+		List<EffectiveDomain> domains = problem.effective().services().domains().stream().filter(d -> d.design() instanceof FailoverDomain).toList();
 		Optional<EffectiveDomain> now = domains.stream().filter(d -> vm != null && d.design() == vm.getDomain()).findFirst();
 		return now.stream().flatMap(n -> domains.stream().filter(d -> d.preferred().equals(node) && new HashSet<>(d.nodes()).equals(new HashSet<>(n.nodes()))))
 				.flatMap(d -> problem.change(vm, "Put it in '" + d.name().value() + "'", v -> v.setDomain((FailoverDomain) counterpart(v, d.design()))));

@@ -84,10 +84,10 @@ final class ResourceFixes {
 
 	/** The next free address of the network, wherever the design names the old one as this resource. What listens there follows it. */
 	private static Stream<Cure> nextAddress(Problem problem) {
-		Address taken = Address.parse(problem.arg("address"));
+		Address taken = Address.parseAny(problem.arg("address"));
 		String name = problem.at(Named.class).map(Named::getName).orElse("");
-		return problem.free().networkOf(taken).flatMap(n -> problem.free().address(n.subnet().get().value(), taken)).stream().flatMap(a -> problem.change(problem.cluster(), "Change to " + a, c -> {
-			addresses(c).filter(r -> name.equals(r.getName())).toList().forEach(r -> r.setName(name.replace(taken.toString(), a.toString())));
+		return problem.free().networkOf(taken).flatMap(n -> problem.free().address(n.subnet(taken.version()).get().value(), taken)).stream().flatMap(a -> problem.change(problem.cluster(), "Change to " + a, c -> {
+			addresses(c).filter(r -> name.equals(r.getName())).toList().forEach(r -> r.setName(name.replaceFirst("^[^/]*", a.toString())));
 			if (addresses(c).noneMatch(r -> r.getName().replaceFirst("/.*", "").equals(taken.toString()))) {
 				EObjects.all(c, Setting.class).filter(s -> "listen-address".equals(s.getKey()) && s.getValues().size() == 1 && taken.toString().equals(Settings.text(s.getValues().get(0)))).toList()
 						.forEach(s -> Parameters.set(s, a.toString()));

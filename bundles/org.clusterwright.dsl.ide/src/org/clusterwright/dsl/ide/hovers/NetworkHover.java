@@ -3,6 +3,7 @@ package org.clusterwright.dsl.ide.hovers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.Bonds;
@@ -20,6 +21,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.values.IpVersion;
 
 /** Networks, what they stand on, and what is plugged into switches and PDUs. */
 final class NetworkHover {
@@ -28,13 +30,13 @@ final class NetworkHover {
 
 	static String network(Network design, EffectiveCluster cluster, HoverCardBuilder facts) {
 		cluster.networks().of(design).ifPresent(network -> {
-			facts.add("Title", network.label()).add("Subnet", network.subnet()).add("Device", network.device());
+			facts.add("Title", network.label()).add("Subnet", network.subnet()).add("IPv6 subnet", network.subnet(IpVersion.V6)).add("Device", network.device());
 			facts.add("Roles", design.getRoles().stream().map(r -> r.getLiteral()).collect(Collectors.joining(", ")));
 			facts.add("Ring", cluster.networks().isRing(network) ? "corosync speaks here" : "");
 			for (EffectiveNode node : cluster.nodes()) {
-				facts.add(node.name().value(), cluster.networks().address(node, network));
+				cluster.networks().addresses(node, network).forEach(a -> facts.add(node.name().value(), a));
 			}
-			facts.add("Gateway", cluster.networks().gateway(network));
+			cluster.networks().gateways(network).forEach(g -> facts.add("Gateway", g));
 			cluster.networks().defaultRoute(network).ifPresent(d -> facts.add("Default route", d.value() ? "yes" : "no", d.origin()));
 			facts.add("Name servers", cluster.networks().dns(network).stream().map(d -> d.value()).collect(Collectors.joining(", ")));
 			facts.add("MTU", cluster.networks().mtu(network)).add("Host names", cluster.networks().suffix(network).map(s -> "NODE." + s));

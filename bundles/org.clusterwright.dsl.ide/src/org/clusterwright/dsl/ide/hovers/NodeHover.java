@@ -1,6 +1,7 @@
 package org.clusterwright.dsl.ide.hovers;
 
 import java.util.stream.Collectors;
+
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Node;
@@ -10,6 +11,7 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNic;
+import org.clusterwright.model.values.IpVersion;
 
 /** A node and what is in it. */
 final class NodeHover {
@@ -20,7 +22,7 @@ final class NodeHover {
 		cluster.node(design).ifPresent(node -> {
 			facts.add("Host name", node.hostName()).add("Id", node.id()).add("Votes", node.votes()).add("Short name", node.shortName());
 			for (EffectiveNetwork network : cluster.networks().all()) {
-				facts.add("On " + network.name().value(), cluster.networks().address(node, network));
+				cluster.networks().addresses(node, network).forEach(a -> facts.add("On " + network.name().value(), a));
 			}
 			cluster.hardware().bmc(node).filter(b -> b.getAddress() != null)
 					.ifPresent(b -> facts.add("BMC", b.getAddress().toString(), cluster.hostNames().bmcName(node).map(n -> n.value()).orElse("")));
@@ -61,9 +63,10 @@ final class NodeHover {
 	}
 
 	static String address(NodeAddress design, EffectiveCluster cluster, HoverCardBuilder facts) {
+		IpVersion version = design.getAddress() == null ? IpVersion.V4 : design.getAddress().version();
 		if (design.eContainer() instanceof Node owner) {
 			cluster.node(owner).ifPresent(node -> cluster.networks().of(design.getNetwork()).ifPresent(network -> {
-				facts.add("Address", cluster.networks().address(node, network)).add("Subnet", network.subnet()).add("Name", name(cluster.hostNames().name(node, network)));
+				facts.add("Address", cluster.networks().address(node, network, version)).add("Subnet", network.subnet(version)).add("Name", name(cluster.hostNames().name(node, network)));
 			}));
 		}
 		return "The node's own address on a network, instead of the one that the network's rule gives";

@@ -1,8 +1,11 @@
 package org.clusterwright.dsl.ide.hovers;
 
+import java.util.List;
 import java.util.stream.Collectors;
+
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.FailoverDomain;
+import org.clusterwright.model.design.Service;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
@@ -26,12 +29,17 @@ final class ServiceHover {
 	}
 
 	static String service(Block design, EffectiveCluster cluster, HoverCardBuilder facts) {
-		cluster.services().all().stream().filter(s -> s.design() == design).findFirst().ifPresent(service -> about(service, facts));
+		List<EffectiveService> instances = cluster.services().instances(design);
+		if (design instanceof Service service && service.isPerNode()) {
+			instances.forEach(s -> facts.add("On " + s.nodes().get(0).name().value(), s.id() + s.domain().map(d -> " in " + d.value()).orElse("")));
+		} else {
+			instances.forEach(s -> facts.add("Failover domain", s.domain()));
+		}
+		instances.stream().findFirst().ifPresent(s -> about(s, facts));
 		return design instanceof org.clusterwright.model.design.VmService ? "A guest under the control of " + cluster.stack().programs().services() : "A service of " + cluster.stack().programs().services();
 	}
 
 	private static void about(EffectiveService service, HoverCardBuilder facts) {
-		facts.add("Failover domain", service.domain());
 		service.parameters().forEach(p -> facts.add(p.key(), p.value()));
 		facts.add("Starts, in this order", service.inStartOrder().stream().map(EffectiveResource::text).collect(Collectors.joining(", ")));
 	}

@@ -36,6 +36,7 @@ final class StorageHover {
 
 	private static void about(PlannedDisk disk, HoverCardBuilder facts) {
 		facts.add("Device", disk.device());
+		facts.add("Shared", Optional.of(disk.shared()).filter(Effective::value).map(s -> s.map(yes -> "by all nodes"))).add("WWID", disk.wwid());
 		disk.sectors().ifPresent(s -> facts.add("Size", HoverCardBuilder.bytes(s.value() * disk.sectorSize().value())).add("Sectors", s));
 		facts.add("Sector size", disk.sectorSize()).add("Partition table", disk.label());
 		disk.partitions().forEach(p -> facts.add(p.device(), size(p, disk)));
@@ -55,6 +56,7 @@ final class StorageHover {
 		layouts(cluster).flatMap(l -> l.arrays().stream()).filter(a -> a.design() == design).findFirst().ifPresent(array -> {
 			facts.add("Device", array.device()).add("Level", array.level()).add("Members", array.members().stream().map(Effective::value).collect(Collectors.joining(", ")));
 			facts.add("Spares", array.spares()).add("Metadata", array.metadata()).add("Bitmap", array.bitmap());
+			array.use().ifPresent(u -> facts.add("Used for", u, "created by the installer"));
 			array.bytes().ifPresent(b -> facts.add("Usable", HoverCardBuilder.bytes(b.value()), b.origin()));
 		});
 		return "A software RAID array";

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.effective.Effective;
@@ -13,6 +14,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveMount;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.ServicePrograms;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
@@ -36,6 +38,9 @@ final class InitScripts implements BootServices {
 		Map<String, Service> services = new LinkedHashMap<>();
 		add(services, "network", on(design), "");
 		add(services, "iptables", on(design), "");
+		if (cluster.networks().usesIpv6()) {
+			add(services, "ip6tables", on(design), "");
+		}
 		add(services, "ntpd", on(design), "Logs of several nodes can be compared only if their clocks agree.");
 		add(services, "ricci", on(design), "");
 		add(services, "modclusterd", on(design), "");
@@ -78,7 +83,10 @@ final class InitScripts implements BootServices {
 		Stream<String> drbd = cluster.replication().resources().stream().flatMap(r -> r.volumes().stream()).flatMap(v -> v.disks().stream()).flatMap(d -> d.disk().stream())
 				.map(Effective::value).filter(d -> d.startsWith("/dev/mapper/mpath"));
 		Stream<String> quorum = cluster.daemons().value("quorumd", "device").stream().map(Effective::value);
-		return Stream.of(volumes, drbd, quorum).flatMap(s -> s).anyMatch(d -> d.startsWith("/dev/mapper/"));
+		Stream<String> disks = cluster.nodes().stream().flatMap(n -> cluster.partitions().of(n).disks().stream()).map(PlannedDisk::device);
+		Stream<String> mounted = cluster.services().defined().stream().flatMap(r -> r.parameter("device").stream()).map(p -> p.value().value())
+				.filter(d -> d.startsWith("/dev/mapper/mpath"));
+		return Stream.of(volumes, drbd, quorum, disks, mounted).flatMap(s -> s).anyMatch(d -> d.startsWith("/dev/mapper/"));
 	}
 
 	/** What services of rgmanager offer: it starts them itself, or needs them running. */

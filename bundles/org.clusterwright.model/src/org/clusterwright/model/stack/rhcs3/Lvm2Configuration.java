@@ -161,7 +161,8 @@ final class Lvm2Configuration implements LvmConfiguration {
 
 	/** DRBD may lie on a volume of a group that the design does not describe: /dev/GROUP/VOLUME. */
 	private boolean mayBeVolume(String device) {
-		return device.indexOf('/', "/dev/".length()) > 0 && cluster.volumes().all().stream().noneMatch(v -> v.device().value().equals(device));
+		return device.indexOf('/', "/dev/".length()) > 0 && cluster.nodes().stream().allMatch(n -> cluster.partitions().of(n).diskOf(device).isEmpty())
+				&& cluster.volumes().all().stream().noneMatch(v -> v.device().value().equals(device));
 	}
 
 	private List<Effective<String>> behindDrbd() {

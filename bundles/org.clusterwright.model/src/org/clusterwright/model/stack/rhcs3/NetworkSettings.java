@@ -21,14 +21,15 @@ final class NetworkSettings {
 
 	private static List<SettingSpec> network() {
 		return List.of(
-				SettingSpec.of("gateway", ValueType.IP, "The router that the nodes reach other networks through.", "ifcfg GATEWAY; " + INITSCRIPTS),
-				SettingSpec.of("dns", ValueType.IP, "The name servers in the order they are asked; resolv.conf(5) takes three.", "ifcfg DNS1 to DNS3; " + INITSCRIPTS).many(),
+				SettingSpec.of("gateway", ValueType.ANY_IP, "The router that the nodes reach other networks through; at most one for each IP version.",
+						"ifcfg GATEWAY, IPV6_DEFAULTGW; " + INITSCRIPTS).many(),
+				SettingSpec.of("dns", ValueType.ANY_IP, "The name servers in the order they are asked; resolv.conf(5) takes three.", "ifcfg DNS1 to DNS3; " + INITSCRIPTS).many(),
 				SettingSpec.of("default-route", ValueType.FLAG, "Whether the default route goes through this network; without it, a network with a gateway has it.",
 						"ifcfg DEFROUTE; " + INITSCRIPTS),
 				SettingSpec.of("mtu", ValueType.number(68, 65_535), "Largest packet in bytes, on every device of the network; without it the driver's, mostly 1500.",
 						"ifcfg MTU; " + INITSCRIPTS),
-				SettingSpec.of("addresses", ValueType.TEXT, "The rule for the nodes' addresses, with {id} for the node's id: \"10.20.0.{id}\". Without it: the subnet's first address plus the id.",
-						"tutorial, Network"),
+				SettingSpec.of("addresses", ValueType.TEXT, "The rule for the nodes' addresses, with {id} for the node's id: \"10.20.0.{id}\"; one for each IP version. "
+						+ "Without it: the subnet's first address plus the id, for IPv6 counted from ::100.", "tutorial, Network").many(),
 				SettingSpec.of("suffix", ValueType.TEXT, "What follows the dot in the nodes' names on this network, as in an-node01.sn; without it the network's name.",
 						"tutorial, Updating /etc/hosts"));
 	}

@@ -2,9 +2,12 @@ package org.clusterwright.model.stack.rhcs3;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveInterface;
 import org.clusterwright.model.effective.RequiredPackage;
+import org.clusterwright.model.effective.ServiceFileSystem;
 import org.clusterwright.model.effective.ServicePrograms;
 
 /** The RPM packages that a design needs on its nodes, and where EL6 has them: the tutorial's lists, and what it leaves out. */
@@ -45,8 +48,12 @@ public final class Packages {
 		if (cluster.lvmConfiguration().clustered()) {
 			needed.add(new RequiredPackage("lvm2-cluster", RESILIENT_STORAGE, "clustered volume groups (clvmd)"));
 		}
-		if (cluster.volumes().all().stream().anyMatch(v -> v.gfs2().isPresent())) {
+		if (cluster.volumes().all().stream().anyMatch(v -> v.gfs2().isPresent()) || ServiceFileSystem.all(cluster).stream().anyMatch(ServiceFileSystem::isGfs2)) {
 			needed.add(new RequiredPackage("gfs2-utils", RESILIENT_STORAGE, "GFS2"));
+		}
+		if (Stream.concat(cluster.volumes().all().stream().flatMap(v -> v.fileSystem().stream()), ServiceFileSystem.all(cluster).stream().map(ServiceFileSystem::type))
+				.anyMatch(t -> t.value().equals("xfs"))) {
+			needed.add(new RequiredPackage("xfsprogs", "Scalable File System add-on", "XFS"));
 		}
 		if (!cluster.guests().all().isEmpty()) {
 			needed.add(new RequiredPackage("qemu-kvm", BASE, "guests"));

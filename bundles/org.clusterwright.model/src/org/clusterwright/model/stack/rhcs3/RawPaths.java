@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Nic;
@@ -15,6 +16,7 @@ import org.clusterwright.model.effective.DrbdRaw;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveInterface;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.values.IpVersion;
 import org.eclipse.emf.ecore.EObject;
 
 /** Which files take {@code raw} text, by where the text stands in the design. In a block whose text all goes to one file, DRBD's or a guest's, the path says nothing. */
@@ -61,6 +63,7 @@ final class RawPaths {
 			for (EffectiveInterface device : cluster.interfaces().of(node)) {
 				paths.add(SCRIPTS + "ifcfg-" + device.device().value());
 				device.network().ifPresent(n -> paths.add(SCRIPTS + "route-" + n.device().value()));
+				device.network().filter(n -> n.subnet(IpVersion.V6).isPresent()).ifPresent(n -> paths.add(SCRIPTS + "route6-" + n.device().value()));
 			}
 		}
 	}

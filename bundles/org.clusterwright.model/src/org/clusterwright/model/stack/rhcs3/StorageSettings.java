@@ -13,6 +13,9 @@ final class StorageSettings {
 
 	static final Map<String, List<SettingSpec>> BLOCKS = Map.of(
 			"disk", List.of(
+					SettingSpec.of("shared", ValueType.FLAG, "Whether all nodes see this very disk, as on a SAN; it is then partitioned once. The default is yes for a "
+							+ "multipath disk without system partitions, otherwise no.", "Red Hat Cluster Administration, shared storage"),
+					SettingSpec.of("wwid", ValueType.TEXT, "The WWID of a multipath disk, as multipath -ll shows it. It gives the disk the same name on every node.", "multipath.conf(5)"),
 					SettingSpec.of("id", ValueType.TEXT, "The disk identifier of an msdos label, eight hexadecimal digits as in 0x00056856, for a table that is made anew.", SFDISK),
 					SettingSpec.of("model", ValueType.TEXT, "The disk's model, for people.", "the tutorial's hardware"),
 					SettingSpec.of("serial", ValueType.TEXT, "The disk's serial number, for people.", "the tutorial's hardware"),

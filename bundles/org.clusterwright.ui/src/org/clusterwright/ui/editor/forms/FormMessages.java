@@ -243,6 +243,7 @@ public final class FormMessages extends NLS {
 	public static String network_separate;
 	public static String network_short;
 	public static String network_subnet;
+	public static String network_secondSubnet;
 	public static String network_suffix;
 	public static String network_switchPorts;
 	public static String network_switches;
@@ -342,6 +343,9 @@ public final class FormMessages extends NLS {
 	public static String services_guestParameters;
 	public static String services_guests;
 	public static String services_inDomain;
+	public static String services_perNode;
+	public static String services_pattern;
+	public static String services_everyNode;
 	public static String services_install;
 	public static String services_maxRestarts;
 	public static String services_members;
@@ -401,6 +405,8 @@ public final class FormMessages extends NLS {
 	public static String storage_fs;
 	public static String storage_geometry;
 	public static String storage_id;
+	public static String storage_shared;
+	public static String storage_wwid;
 	public static String storage_kind;
 	public static String storage_label;
 	public static String storage_level;

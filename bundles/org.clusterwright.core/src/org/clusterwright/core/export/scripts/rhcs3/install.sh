@@ -99,7 +99,7 @@ check_host() {
 # What would be written where a file to be patched is not there: $from, or nothing.
 absent_target() { # path
 	case $1 in
-		/etc/sysconfig/iptables) from=/dev/null; mode=0600 ;;
+		/etc/sysconfig/iptables | /etc/sysconfig/ip6tables | /etc/multipath.conf) from=/dev/null; mode=0600 ;;
 		/etc/sysctl.conf) from=/dev/null; mode=0644 ;;
 		*) from= ;;
 	esac
@@ -399,6 +399,7 @@ next_steps() {
 	[ -z "$missing" ] || say "  - install the missing packages:$missing (see packages.txt)"
 	case "$touched" in *" /etc/sysconfig/network"* | *" /etc/udev/"*) say "  - the network has not been restarted: reboot, or run at the console: service network restart" ;; esac
 	case "$touched" in *" /etc/sysconfig/iptables "*) say "  - the firewall keeps the old rules until you run: service iptables restart" ;; esac
+	case "$touched" in *" /etc/sysconfig/ip6tables "*) say "  - the IPv6 firewall keeps the old rules until you run: service ip6tables restart" ;; esac
 	case "$touched" in *" /etc/sysctl.conf "*) say "  - the kernel keeps the old settings until you run: sysctl -p" ;; esac
 	case "$touched" in *" /etc/sysconfig/nfs "*) say "  - NFS keeps its old ports until you run: service nfslock restart; service nfs restart" ;; esac
 	if [ -n "${cman-}" ]; then

@@ -232,5 +232,6 @@ done
 if [ -z "$root" ]; then
 	case "$touched" in *" /etc/sysconfig/network"* | *" /etc/udev/"*) say "The network has not been restarted: reboot, or run at the console: service network restart" ;; esac
 	case "$touched" in *" /etc/sysconfig/iptables "*) say "The firewall keeps the present rules until you run: service iptables restart" ;; esac
+	case "$touched" in *" /etc/sysconfig/ip6tables "*) say "The IPv6 firewall keeps the present rules until you run: service ip6tables restart" ;; esac
 fi
 [ "$status" -eq 0 ]

@@ -4,6 +4,7 @@ import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK__BON
 import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK__BRIDGE;
 import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK__LABEL;
 import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK__NIC;
+import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK__SECOND_SUBNET;
 import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK__SUBNET;
 import static org.clusterwright.model.design.DesignPackage.Literals.NETWORK__VLAN;
 import static org.clusterwright.model.design.DesignPackage.Literals.ROUTE__DESTINATION;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+
 import org.clusterwright.core.edits.NetworkEdits;
 import org.clusterwright.core.properties.ContainedNameProperty;
 import org.clusterwright.core.properties.FeatureProperty;
@@ -76,6 +78,7 @@ final class NetworkSections {
 		section.text("network-name", FormMessages.network_name, FeatureProperty.name());
 		section.text("label", FormMessages.network_label, FeatureProperty.of(NETWORK__LABEL).derivedBy((c, o) -> of(c, o).map(EffectiveNetwork::label)));
 		section.text("subnet", FormMessages.network_subnet, FeatureProperty.of(NETWORK__SUBNET));
+		section.text("second-subnet", FormMessages.network_secondSubnet, FeatureProperty.of(NETWORK__SECOND_SUBNET));
 		section.text("vlan", FormMessages.network_vlan, FeatureProperty.of(NETWORK__VLAN));
 		section.choice("bond", FormMessages.network_onBond, ReferenceProperty.of(NETWORK__BOND));
 		section.text("nic", FormMessages.network_onNic, FeatureProperty.of(NETWORK__NIC));

@@ -17,6 +17,8 @@ import static org.clusterwright.model.design.DesignPackage.Literals.PSU__PDU;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+
 import org.clusterwright.core.edits.NodeEdits;
 import org.clusterwright.core.properties.ChildProperty;
 import org.clusterwright.core.properties.Derivation;
@@ -33,11 +35,12 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Statements;
-import org.clusterwright.ui.editor.forms.FormHost;
+import org.clusterwright.model.values.IpVersion;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.ElementActions;
 import org.clusterwright.ui.editor.forms.ElementColumn;
 import org.clusterwright.ui.editor.forms.ElementTree;
+import org.clusterwright.ui.editor.forms.FormHost;
 import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.editor.forms.FormSection;
 import org.eclipse.emf.ecore.EObject;
@@ -142,9 +145,14 @@ public final class NodesPage extends DesignFormPage {
 		section.note(FormMessages.network_addressesNote);
 		ElementTree.table(section, "addresses", 4, s -> Statements.all(s.cluster(), Node.class)).columnsFrom(state -> {
 			List<ElementColumn> columns = new ArrayList<>(List.of(ElementColumn.shown(FormMessages.network_columnNode, 14, e -> String.valueOf(((Node) e).getName()))));
-			state.effective().networks().all().stream().map(EffectiveNetwork::name).map(Effective::value).distinct()
-					.forEach(n -> columns.add(ElementColumn.of(n, 16, new NodeAddressProperty(n))));
+			state.effective().networks().all().stream().flatMap(NodesPage::addressesOn).distinct().forEach(a -> columns
+					.add(a.version() == IpVersion.V4 ? ElementColumn.of(a.network(), 16, a) : ElementColumn.of(a.network() + " " + a.version(), 22, a)));
 			return columns;
 		});
+	}
+
+	private static Stream<NodeAddressProperty> addressesOn(EffectiveNetwork network) {
+		Stream<IpVersion> versions = network.subnets().isEmpty() ? Stream.of(IpVersion.V4) : network.subnets().stream().map(s -> s.value().version());
+		return versions.map(v -> new NodeAddressProperty(network.name().value(), v));
 	}
 }

@@ -3,12 +3,15 @@ package org.clusterwright.ui.editor.forms.pages;
 import static org.clusterwright.model.design.DesignPackage.Literals.RESOURCE_DEFINITION__TYPE;
 import static org.clusterwright.model.design.DesignPackage.Literals.SERVICE_RESOURCE__TYPE;
 import static org.clusterwright.model.design.DesignPackage.Literals.SERVICE__DOMAIN;
+import static org.clusterwright.model.design.DesignPackage.Literals.SERVICE__PATTERN;
+import static org.clusterwright.model.design.DesignPackage.Literals.SERVICE__PER_NODE;
 import static org.clusterwright.model.design.DesignPackage.Literals.VM_SERVICE__DOMAIN;
 import static org.clusterwright.model.design.DesignPackage.Literals.VM_SERVICE__GUEST;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+
 import org.clusterwright.core.edits.ServiceEdits;
 import org.clusterwright.core.properties.FeatureProperty;
 import org.clusterwright.core.properties.Property;
@@ -24,6 +27,8 @@ import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.NodePattern;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
@@ -58,6 +63,8 @@ final class ServiceSections {
 		service = page.section(column, FormMessages.services_service, only(Service.class));
 		service.text("service-name", FormMessages.services_name, FeatureProperty.name());
 		service.choice("service-domain", FormMessages.services_inDomain, ReferenceProperty.of(SERVICE__DOMAIN));
+		service.check("service-per-node", FormMessages.services_perNode, FeatureProperty.of(SERVICE__PER_NODE));
+		service.text("service-pattern", FormMessages.services_pattern, FeatureProperty.of(SERVICE__PATTERN).derivedBy((c, o) -> pattern((Service) o)));
 		common(service, "service");
 		vm = page.section(column, FormMessages.services_vm, only(VmService.class));
 		vm.choice("vm-guest", FormMessages.services_vmGuest, ReferenceProperty.required(VM_SERVICE__GUEST));
@@ -75,6 +82,13 @@ final class ServiceSections {
 		return cluster.getStatements().stream().filter(s -> s instanceof Service || s instanceof VmService).toList();
 	}
 
+	private static Optional<Effective<?>> pattern(Service service) {
+		if (service.getPattern() != null) {
+			return Optional.of(Effective.set(service.getPattern(), service, SERVICE__PATTERN));
+		}
+		return Optional.of(service).filter(Service::isPerNode).map(s -> Effective.derived(NodePattern.usual(s.getName()), s, "the service's name and the node's short name"));
+	}
+
 	private static Property type(FeatureProperty feature) {
 		return new WordProperty(feature, o -> List.copyOf(Stacks.catalog(o).resourceAgents().types()));
 	}
@@ -89,6 +103,7 @@ final class ServiceSections {
 
 	private static String domain(EObject element) {
 		return switch (element) {
+			case Service s when s.isPerNode() -> FormMessages.services_everyNode;
 			case Service s -> ReferenceProperty.of(SERVICE__DOMAIN).written(s).orElse("");
 			case VmService v -> ReferenceProperty.of(VM_SERVICE__DOMAIN).written(v).orElse("");
 			default -> "";

@@ -16,14 +16,18 @@ import static org.clusterwright.model.design.DesignPackage.Literals.PARTITION__N
 import static org.clusterwright.model.design.DesignPackage.Literals.PARTITION__START;
 import static org.clusterwright.model.design.DesignPackage.Literals.PARTITION__SWAP;
 import static org.clusterwright.model.design.DesignPackage.Literals.PARTITION__TYPE_CODE;
+import static org.clusterwright.model.design.DesignPackage.Literals.RAID_ARRAY__FILE_SYSTEM;
 import static org.clusterwright.model.design.DesignPackage.Literals.RAID_ARRAY__LEVEL;
 import static org.clusterwright.model.design.DesignPackage.Literals.RAID_ARRAY__MEMBERS;
+import static org.clusterwright.model.design.DesignPackage.Literals.RAID_ARRAY__MOUNT_POINT;
+import static org.clusterwright.model.design.DesignPackage.Literals.RAID_ARRAY__SWAP;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+
 import org.clusterwright.core.edits.StorageEdits;
 import org.clusterwright.core.facts.StorageFacts;
 import org.clusterwright.core.properties.AmountProperty;
@@ -49,12 +53,12 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.PlannedPartition;
 import org.clusterwright.model.effective.Statements;
-import org.clusterwright.ui.editor.forms.FormHost;
 import org.clusterwright.ui.editor.forms.CopyText;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.ElementActions;
 import org.clusterwright.ui.editor.forms.ElementColumn;
 import org.clusterwright.ui.editor.forms.ElementTree;
+import org.clusterwright.ui.editor.forms.FormHost;
 import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.editor.forms.FormSection;
 import org.clusterwright.ui.editor.forms.FormState;
@@ -166,6 +170,8 @@ public final class StoragePage extends DesignFormPage {
 				FeatureProperty.of(DISK__SECTOR_SIZE).derivedBy((c, o) -> StorageFacts.planned(c, o).map(PlannedDisk::sectorSize)));
 		section.choice("label", FormMessages.storage_label, label());
 		section.text("disk-id", FormMessages.storage_id, SettingProperty.of("id"));
+		section.choice("shared", FormMessages.storage_shared, SettingProperty.of("shared").derivedBy((c, o) -> StorageFacts.planned(c, o).map(PlannedDisk::shared)));
+		section.text("wwid", FormMessages.storage_wwid, SettingProperty.of("wwid"));
 		section.text("raid-level", FormMessages.storage_raidLevel, new ChildProperty(HARDWARE_RAID, FeatureProperty.required(HARDWARE_RAID__LEVEL), true));
 		section.text("raid-members", FormMessages.storage_raidMembers, new ChildProperty(HARDWARE_RAID, FeatureProperty.of(HARDWARE_RAID__MEMBERS), false));
 		section.text("model", FormMessages.storage_model, SettingProperty.of("model"));
@@ -183,6 +189,9 @@ public final class StoragePage extends DesignFormPage {
 		section.text("array-name", FormMessages.storage_name, FeatureProperty.name());
 		section.choice("level", FormMessages.storage_level, new WordProperty(FeatureProperty.required(RAID_ARRAY__LEVEL), o -> List.of("0", "1", "4", "5", "6", "10")));
 		section.text("members", FormMessages.storage_members, new WordsProperty(RAID_ARRAY__MEMBERS));
+		section.check("array-swap", FormMessages.storage_swap, FeatureProperty.of(RAID_ARRAY__SWAP));
+		section.text("array-mount", FormMessages.storage_mount, FeatureProperty.of(RAID_ARRAY__MOUNT_POINT));
+		section.text("array-fs", FormMessages.storage_fs, FeatureProperty.of(RAID_ARRAY__FILE_SYSTEM));
 		section.fact("array-bytes", FormMessages.storage_bytes, StorageFacts::size);
 		section.fact("array-free", FormMessages.storage_freeEnd, StorageFacts::free);
 	}

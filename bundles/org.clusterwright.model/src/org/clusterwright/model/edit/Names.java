@@ -1,0 +1,40 @@
+package org.clusterwright.model.edit;
+
+import java.util.regex.Pattern;
+
+import org.clusterwright.model.design.Disk;
+import org.clusterwright.model.design.Host;
+import org.clusterwright.model.design.ResourceDefinition;
+import org.clusterwright.model.design.ServiceResource;
+import org.eclipse.emf.ecore.EObject;
+
+/** What a name may contain, and which elements must not share one. */
+public final class Names {
+	/** What every native format, path and shell script can carry unquoted. */
+	private static final Pattern SAFE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.+:@-]{0,63}");
+
+	private Names() {
+	}
+
+	/** Whether the element may have this name. A floating address may have a prefix length, and a disk may be in a subdirectory of /dev. */
+	public static boolean isSafe(EObject element, String name) {
+		String plain = element instanceof Disk ? name.replaceFirst("^(cciss|ida|rd|mapper|disk/by-id|disk/by-path)/", "")
+				: variant(element).equals("ip") ? name.replaceFirst("/[0-9]{1,3}$", "") : name;
+		return SAFE.matcher(plain).matches();
+	}
+
+	/** What tells apart elements of one class with the same name: the type of a resource, the IP version of a host. Empty for all others. */
+	public static String variant(EObject element) {
+		return switch (element) {
+			case ResourceDefinition d -> String.valueOf(d.getType());
+			case ServiceResource r -> String.valueOf(r.getType());
+			case Host h when h.getAddress() != null -> h.getAddress().version().toString();
+			case null, default -> "";
+		};
+	}
+
+	/** Whether two elements need different names. */
+	public static boolean compete(EObject one, EObject other) {
+		return one != other && one.eClass() == other.eClass() && variant(one).equals(variant(other));
+	}
+}

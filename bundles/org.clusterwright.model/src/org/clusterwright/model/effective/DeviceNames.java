@@ -1,0 +1,40 @@
+package org.clusterwright.model.effective;
+
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** How EL6 names disks and their partitions. Devices may be written with or without /dev/. */
+public final class DeviceNames {
+	private static final String MAPPER = "/dev/mapper/";
+	private static final Pattern PARTITION = Pattern
+			.compile("(/dev/(?:sd|hd|vd|xvd)[a-z]+)[0-9]+|(/dev/(?:(?:cciss|ida|rd)/c[0-9]+d[0-9]+|md[0-9]+|nvme[0-9]+n[0-9]+|mapper/mpath[a-z0-9]+))p[0-9]+|(/dev/disk/.+)-part[0-9]+");
+
+	private DeviceNames() {
+	}
+
+	/**
+	 * What comes between a disk and a partition number. The kernel adds a p after a digit (cciss/c0d0p1, nvme0n1p1), EL6's udev rules always run
+	 * {@code kpartx -p p} on multipath devices (mapper/mpathap1), and the links in /dev/disk end in -part1.
+	 */
+	public static String infix(String disk) {
+		return Partitions.devicePath(disk).startsWith("/dev/disk/") ? "-part" : mapName(disk).isPresent() || disk.matches(".*[0-9]") ? "p" : "";
+	}
+
+	public static String partition(String disk, long number) {
+		return disk + infix(disk) + number;
+	}
+
+	/** The device-mapper name of a device in /dev/mapper. */
+	public static Optional<String> mapName(String device) {
+		return Optional.of(Partitions.devicePath(device)).filter(p -> p.startsWith(MAPPER)).map(p -> p.substring(MAPPER.length()));
+	}
+
+	/** The path of the disk that a partition is on, where the name alone tells. */
+	public static Optional<String> diskOf(String partition) {
+		Matcher name = PARTITION.matcher(Partitions.devicePath(partition));
+		return name.matches() ? Stream.of(name.group(1), name.group(2), name.group(3)).filter(Objects::nonNull).findFirst() : Optional.empty();
+	}
+}
