@@ -213,8 +213,8 @@ public class HardwareChecks extends DslChecks {
 	@Check
 	public void suppliesHaveTwoFeeds(Node node) {
 		List<Psu> supplies = Statements.all(node, Psu.class).stream().filter(p -> p.getPdu() != null).toList();
-		boolean choice = Statements.all((Cluster) node.eContainer(), Pdu.class).size() > 1;
-		if (choice && supplies.size() > 1 && supplies.stream().map(Psu::getPdu).distinct().count() == 1) {
+		boolean oneFeed = supplies.size() > 1 && supplies.stream().map(Psu::getPdu).distinct().count() == 1;
+		if (oneFeed && Statements.all((Cluster) node.eContainer(), Pdu.class).size() > 1) {
 			report(Code.SUPPLIES_ON_ONE_PDU, supplies.get(1), DesignPackage.Literals.PSU__PDU, node.getName(), supplies.get(0).getPdu().getName());
 		}
 	}
