@@ -73,7 +73,7 @@ final class Replacement {
 	}
 
 	private boolean onSystemDisk(ReplicaDisk disk) {
-		return parent(disk).stream().flatMap(d -> d.partitions().stream()).anyMatch(p -> "/".equals(p.design().getMountPoint()));
+		return parent(disk).stream().flatMap(d -> d.partitions().stream()).anyMatch(site.cluster().partitions().of(disk.host().node()).system()::isOn);
 	}
 
 	private void node() {

@@ -37,17 +37,26 @@ final class ServiceData {
 		data.configuration();
 	}
 
+	private void begin() {
+		out.section("Data of the services");
+		out.text("The file systems of the services are still empty. Fill each once, before `rgmanager` uses it.");
+	}
+
+	private void startDrbd() {
+		if (site.hasDrbd() && !site.hasStep(Procedure.LVM_CREATE)) {
+			out.run(site.on(Software.drbdNodes(site)), "/etc/init.d/drbd start");
+		}
+	}
+
 	private void create() {
 		if (direct.isEmpty()) {
 			return;
 		}
-		out.section("File systems of the services");
+		begin();
 		out.table(List.of("Device", "Type", "Mount point"),
 				direct.stream().map(f -> List.of(RunbookCluster.code(f.device()), RunbookCluster.code(f.type()), RunbookCluster.code(f.mountPoint()))).toList());
-		out.text("The script checks that each device is blank and asks before it writes. Do not add these to `/etc/fstab`: `rgmanager` mounts them.");
-		if (site.hasDrbd() && !site.hasStep(Procedure.LVM_CREATE)) {
-			out.run(site.on(Software.drbdNodes(site)), "/etc/init.d/drbd start");
-		}
+		out.text("These must be created first. The script checks that each device is blank and asks before it writes. Do not add these to `/etc/fstab`: `rgmanager` mounts them.");
+		startDrbd();
 		site.withStep(Procedure.SERVICE_FILE_SYSTEMS).forEach(n -> out.run("Once, on " + RunbookCluster.code(n) + ":", "sh steps/" + Procedure.SERVICE_FILE_SYSTEMS));
 	}
 
@@ -57,12 +66,9 @@ final class ServiceData {
 			Optional<String> device = text(fs, "device");
 			Optional<String> point = text(fs, "mountpoint");
 			if (fs.type().equals("fs") && device.isPresent() && point.isPresent() && done.add(device.get())) {
-				if (done.size() == 1) {
-					out.section("Data of the services");
-					out.text("The file systems of the services are still empty. Fill each once, before `rgmanager` uses it.");
-					if (site.hasDrbd() && !site.hasStep(Procedure.LVM_CREATE) && !site.hasStep(Procedure.SERVICE_FILE_SYSTEMS)) {
-						out.run(site.on(Software.drbdNodes(site)), "/etc/init.d/drbd start");
-					}
+				if (done.size() == 1 && direct.isEmpty()) {
+					begin();
+					startDrbd();
 				}
 				fill(service, device.get(), point.get(), text(fs, "fstype").orElse("ext4"));
 			}
@@ -89,7 +95,7 @@ final class ServiceData {
 			postgresData(service, point).ifPresent(data -> lines.addAll(List.of("install -d -o postgres -g postgres -m 700 " + data, "restorecon -R " + ShellWords.quote(point),
 					"su postgres -c " + ShellWords.quote("initdb -A ident -D " + data))));
 		}
-		if (programs.contains("mysqld")) {
+		if (programs.contains("mysqld") && point.equals("/var/lib/mysql") || service.all().stream().anyMatch(r -> r.type().equals("mysql"))) {
 			lines.add("mysql_install_db --user=mysql --datadir=" + ShellWords.quote(point));
 		}
 		EffectiveNode node = Placement.nodes(site, service).stream().findFirst().orElse(site.first());

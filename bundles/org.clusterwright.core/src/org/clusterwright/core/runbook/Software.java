@@ -66,7 +66,7 @@ final class Software {
 
 	private static String use(RunbookCluster site, EffectiveVolume volume) {
 		return site.cluster().replication().resources().stream().filter(r -> DrbdChapter.isOn(site, r, volume)).findFirst().map(r -> "DRBD resource " + RunbookCluster.code(r.name()))
-				.or(() -> volume.mount().map(m -> RunbookCluster.code(m.point()))).orElse(volume.name().value().contains("swap") ? "swap" : "");
+				.or(() -> volume.mount().map(m -> RunbookCluster.code(m.point()))).orElse(volume.isSwap() ? "swap" : "");
 	}
 
 	private static void packages(RunbookCluster site, DocumentBuilder out, List<RequiredPackage> needed) {

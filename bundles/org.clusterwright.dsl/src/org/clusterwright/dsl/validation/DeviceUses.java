@@ -134,7 +134,7 @@ final class DeviceUses {
 	private void volume(EffectiveVolume volume, List<Use> uses) {
 		Optional<String> guest = cluster.guests().all().stream().filter(g -> g.disks().stream().anyMatch(d -> d.volume().filter(v -> v.design() == volume.design()).isPresent())).findFirst()
 				.map(g -> "guest " + g.name().value());
-		boolean swap = guest.isEmpty() && volume.name().value().contains("swap") && cluster.volumes().isInstalled(volume);
+		boolean swap = guest.isEmpty() && volume.isSwap() && cluster.volumes().isInstalled(volume);
 		Optional<String> user = guest.or(() -> volume.fileSystem().map(f -> f.value() + " " + Volumes.fileSystemName(volume))).or(() -> Optional.of("the nodes' swap").filter(s -> swap));
 		String device = volume.device().value();
 		user.ifPresent(u -> volume.nodes()

@@ -93,9 +93,9 @@ public class PlacementChecks extends DslChecks {
 		return cluster.volumes().groupOf(volume).filter(g -> g.local() && g.physicalVolumes().stream().noneMatch(p -> p.resource().isPresent())).isPresent();
 	}
 
-	/** A local volume, or a partition beside those of the operating system. */
+	/** A local volume or disk, or a partition beside those of the operating system. */
 	private static boolean isLocal(EffectiveCluster cluster, String device) {
-		return cluster.volumes().at(device).filter(v -> isLocal(cluster, v)).isPresent()
+		return cluster.volumes().at(device).filter(v -> isLocal(cluster, v)).isPresent() || cluster.partitions().isUnshared(device)
 				|| cluster.nodes().stream().flatMap(n -> cluster.partitions().of(n).partitioned()).anyMatch(d -> d.partitions().stream().anyMatch(p -> p.device().equals(device))
 						&& d.partitions().stream().anyMatch(p -> p.design().isBoot() || p.design().isSwap() || "/".equals(p.design().getMountPoint())));
 	}

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
@@ -27,6 +28,7 @@ import org.clusterwright.model.effective.EffectivePhysicalVolume;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.LvmConfiguration;
+import org.clusterwright.model.effective.Partitions;
 import org.clusterwright.model.effective.ReplicaVolume;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Settings;
@@ -226,8 +228,7 @@ public class VolumeChecks extends DslChecks {
 		for (EffectivePhysicalVolume volume : group.physicalVolumes()) {
 			if (group.local() && volume.resource().isPresent()) {
 				report(Code.VOLUME_GROUP_LOCAL_DRBD, design, DesignPackage.Literals.VOLUME_GROUP__LOCAL, design.getName(), volume.device().value());
-			} else if (!group.local() && volume.resource().isEmpty() && cluster.nodes().size() > 1 && !volume.device().value().matches("/dev/(mapper|disk/by-id)/.*")
-					&& !cluster.partitions().isShared(volume.device().value())) {
+			} else if (!group.local() && volume.resource().isEmpty() && cluster.nodes().size() > 1 && !seemsShared(cluster.partitions(), volume.device().value())) {
 				report(Code.PHYSICAL_VOLUME_NOT_SHARED, volume.design(), DesignPackage.Literals.PHYSICAL_VOLUME__DEVICE, volume.device().value());
 			}
 		}
@@ -243,6 +244,10 @@ public class VolumeChecks extends DslChecks {
 			report(Code.VOLUME_GROUP_PREFERENCE, design, DesignPackage.Literals.VOLUME_GROUP__PREFERS, design.getName(), design.getPrefers().getName());
 		}
 		powerOfTwo(design, "extent-size");
+	}
+
+	private static boolean seemsShared(Partitions partitions, String device) {
+		return partitions.isShared(device) || device.matches("/dev/(mapper|disk/by-id)/.*") && !partitions.isUnshared(device);
 	}
 
 	@Check

@@ -81,7 +81,7 @@ final class ServiceFolding {
 	}
 
 	private boolean replace(List<Service> run, String pattern, String before) {
-		String name = pattern.replaceFirst("[-_.]?\\{\\w+}", "").replaceFirst("^[-_.]+", "");
+		String name = pattern.replaceFirst("([-_.][A-Za-z0-9]*)?\\{\\w+}", "").replaceFirst("^[-_.]+", "");
 		if (name.isEmpty() || Statements.all(design, Service.class).stream().anyMatch(s -> name.equals(s.getName()))) {
 			return false;
 		}

@@ -15,4 +15,9 @@ public record EffectiveVolume(LogicalVolume design, Effective<String> name, Effe
 	public boolean takesRest() {
 		return design.getAmount() != null && size.value().equals(VolumeSize.ofFree(100));
 	}
+
+	/** Whether it is declared as swap space, or named like it. */
+	public boolean isSwap() {
+		return fileSystem.map(f -> f.value().equals("swap")).orElse(name.value().contains("swap"));
+	}
 }

@@ -56,6 +56,11 @@ public final class Partitions {
 		return common.diskOf(device).filter(d -> d.shared().value()).isPresent();
 	}
 
+	/** Whether the design says explicitly that each node has its own disk under this name. */
+	public boolean isUnshared(String device) {
+		return common.diskOf(device).map(PlannedDisk::shared).filter(s -> s.isSet() && !s.value()).isPresent();
+	}
+
 	/** Device paths that volume groups of the design are on. */
 	public Set<String> physicalVolumes() {
 		return Set.copyOf(physicalVolumes);

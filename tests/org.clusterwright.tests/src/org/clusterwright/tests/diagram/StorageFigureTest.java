@@ -8,15 +8,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.diagram.NetworkScene;
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape;
 import org.clusterwright.core.diagram.StorageScene;
 import org.clusterwright.core.diagram.TextFigure;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.Sample;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -130,5 +133,14 @@ class StorageFigureTest {
 				assertTrue(!FigureCheck.of(new Scene(whole.title(), whole.width(), whole.height(), true, broken)).isEmpty(), link.points().toString());
 			}
 		}
+	}
+
+	@Test
+	void mountsOnArraysReplicasAndSharedDisksAreDrawn() {
+		Map.of("databases-on-drbd", List.of("/boot", "<swap>", "/var/lib/pgsql"), "shared-disks", List.of("shared_disk_1", "/srv/mail")).forEach((name, labels) -> {
+			Scene scene = StorageScene.of(Designs.effective(Designs.read("testdata/findings/right/" + name + ".cluster")), true);
+			assertEquals(List.of(), FigureCheck.of(scene));
+			labels.forEach(l -> Sample.assertHas(TextFigure.of(scene), "[_" + l + "_]"));
+		});
 	}
 }

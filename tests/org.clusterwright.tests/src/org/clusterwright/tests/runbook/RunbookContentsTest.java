@@ -82,7 +82,7 @@ class RunbookContentsTest {
 		assertTrue(text.contains("drbdadm -- --overwrite-data-of-peer primary my\nclusvcadm -e service:s\n"), text);
 		assertFalse(tutorial().runbook().markdown().contains("Refusing to be Primary"), "both nodes are primary there");
 		String bare = of("system", head + "drbd0" + rest + "start fs data } }\n}\n").runbook().markdown();
-		assertTrue(bare.contains("/etc/init.d/drbd start\n```\n\nFor `service:s`"), bare);
+		assertTrue(bare.contains("/etc/init.d/drbd start\n```\n\nOnce, on `a`:\n\n```sh\nsh steps/42-service-file-systems.sh\n```\n\nFor `service:s`"), bare);
 		for (String book : List.of(text, bare)) {
 			assertFalse(book.contains("mount -t ext4 /dev/vg_sys/lv_root"), book);
 			assertFalse(book.contains("Who mounts / from now on"), book);
@@ -297,7 +297,8 @@ class RunbookContentsTest {
 		assertTrue(databases.contains("mount -t ext4 /dev/san/mysql /var/lib/mysql\nmysql_install_db --user=mysql --datadir=/var/lib/mysql\n"), databases);
 		assertTrue(databases.contains("`/etc/my.cnf` and `/etc/httpd/conf/httpd.conf`"), databases);
 		String nfs = section(of("", Designs.read("testdata/findings/right/nfs-by-scripts.cluster")).runbook().markdown(), "Data of the services");
-		assertTrue(nfs.contains("/etc/init.d/drbd start\n") && nfs.contains("drbdadm primary nfs\nmkfs -t ext4 /dev/drbd0\n") && nfs.contains("umount /export\ndrbdadm secondary nfs\n"), nfs);
+		assertTrue(nfs.contains("/etc/init.d/drbd start\n") && nfs.contains("sh steps/42-service-file-systems.sh\n")
+				&& nfs.contains("drbdadm primary nfs\nmkdir -p /export\nmount -t ext4 /dev/drbd0 /export\n") && nfs.contains("umount /export\ndrbdadm secondary nfs\n"), nfs);
 	}
 
 	/** DRBD's own program of that version understands every command, split brain and all. */

@@ -80,7 +80,7 @@ public final class Templates {
 			case "Node" -> List.of(new NodeTemplate(cluster, free, indent).node());
 			case "Nic" -> List.of(new NodeTemplate(cluster, free, indent).nic());
 			case "FenceMethod" -> new FenceTemplates(cluster, indent).methods();
-			case "Disk" -> List.of(disk(), sanDisk());
+			case "Disk" -> HeadProposals.above(here, Node.class) == null ? List.of(disk(), sanDisk()) : List.of(disk());
 			case "Partition" -> List.of(partition());
 			case "Drbd" -> List.of(drbd());
 			case "DrbdResource" -> List.of(resource());
