@@ -4,10 +4,12 @@ import java.util.List;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 
-/** A format of which an edited file can be led back to the design. */
+/** A format with its own rules for leading an edited file back to the design. Files without such rules are edited by their trace. */
 public interface EditableFormat extends NativeFormat {
-	/** Whether files of this path are among those that can be edited. */
-	boolean edits(NativePath path);
+	/** Whether the rules apply to this file of the format. */
+	default boolean edits(NativePath path) {
+		return true;
+	}
 
 	/**
 	 * What an author changed in a file, and how the design could say it, in the order of the edited text; empty where nothing is different. Never throws

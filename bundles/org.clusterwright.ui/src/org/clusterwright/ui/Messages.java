@@ -262,7 +262,6 @@ public final class Messages extends NLS {
 	public static String native_proposalWindow;
 	public static String native_raw;
 	public static String native_closed;
-	public static String native_readOnly;
 	public static String native_refusedJust;
 	public static String native_refusedTitle;
 	public static String native_respell;

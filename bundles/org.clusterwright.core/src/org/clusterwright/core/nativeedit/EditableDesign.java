@@ -1,6 +1,7 @@
 package org.clusterwright.core.nativeedit;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,9 +28,9 @@ import org.clusterwright.formats.NativeChange;
 import org.clusterwright.formats.NativeChange.Reach;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativePath;
+import org.clusterwright.formats.edits.FileEditors;
 import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.model.effective.EffectiveCluster;
-import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.model.stack.Stacks;
@@ -41,13 +42,14 @@ import org.clusterwright.model.stack.Stacks;
 public final class EditableDesign {
 	/** Longer texts are no configuration files of ours. */
 	private static final int LONGEST = 200_000;
-	private static final int MOST_LINES = 1_000;
+	private static final int MOST_ADDED_LINES = 1_000;
 
 	private final ClusterLanguage language;
 	private final String text;
 	private final ParsedDesign parsed;
 	private final Optional<EffectiveCluster> effective;
 	private final Optional<Plan> plan;
+	private final Map<String, EditableFormat> editors = new HashMap<>();
 
 	public EditableDesign(ClusterLanguage language, String text) {
 		this.language = Objects.requireNonNull(language);
@@ -55,15 +57,6 @@ public final class EditableDesign {
 		this.parsed = language.validate(text);
 		this.effective = parsed.root().map(Stacks::effective);
 		this.plan = effective.flatMap(e -> plan(e, parsed));
-	}
-
-	/** Whether a stack's files of a path can be edited at all. */
-	public static boolean isEditable(Stack stack, NativePath path) {
-		return format(stack, path).isPresent();
-	}
-
-	private static Optional<EditableFormat> format(Stack stack, NativePath path) {
-		return NativeFormats.of(stack).stream().filter(EditableFormat.class::isInstance).map(EditableFormat.class::cast).filter(f -> f.edits(path)).findFirst();
 	}
 
 	/** As {@link #propose(String, NativePath, String)} for a text that was edited when the file was {@code base}: what the design has changed in it since is put together with the edit. */
@@ -86,10 +79,6 @@ public final class EditableDesign {
 	/** What to do in the design so that a node's file becomes {@code pasted}, whatever ends its lines. */
 	public NativeEdit propose(String node, NativePath path, String pasted) {
 		String edited = withLineFeeds(pasted);
-		Optional<EditableFormat> format = effective.flatMap(e -> format(e.stack(), path));
-		if (format.isEmpty()) {
-			return refused(Place.START, "Files of this format cannot be edited here yet; edit the design.");
-		}
 		if (plan.isEmpty()) {
 			Optional<Finding> error = parsed.findings().stream().filter(Finding::isError).findFirst();
 			return new Refused(Place.START, "The design has an error; fix it first: " + error.map(Finding::message).orElse("it cannot be read"), error.map(Finding::place), List.of());
@@ -102,14 +91,16 @@ public final class EditableDesign {
 		if (file.get().content().text().equals(edited)) {
 			return new Unchanged();
 		}
-		if (edited.length() > LONGEST || edited.lines().limit(MOST_LINES + 1L).count() > MOST_LINES) {
+		if (edited.length() > LONGEST || edited.lines().count() > file.get().content().text().lines().count() + MOST_ADDED_LINES) {
 			return refused(Place.START, "The text is too long for this file.");
 		}
-		List<NativeChange> changes = format.get().changes(effective.orElseThrow(), tree.get().node(), file.get(), edited);
+		EffectiveCluster cluster = effective.orElseThrow();
+		EditableFormat format = editors.computeIfAbsent(node + path, k -> FileEditors.of(NativeFormats.of(cluster.stack()), cluster, tree.get().name(), path));
+		List<NativeChange> changes = format.changes(cluster, tree.get().node(), file.get(), edited);
 		String before = file.get().content().text();
-		Search search = new Search(tree.get().name(), path, edited, changes, new ReverseSearch(language, format.get(), text, tree.get().name(), path, before, edited, changes));
+		Search search = new Search(tree.get().name(), path, edited, changes, new ReverseSearch(language, format, text, tree.get().name(), path, before, edited, changes));
 		NativeEdit result = search.result();
-		return result instanceof Refused refused && refused.offers().stream().noneMatch(o -> o.kind() == OfferKind.RAW) ? withCommentsAtTheEnd(refused, format.get(), tree.get(), file.get(), edited) : result;
+		return result instanceof Refused refused && refused.offers().stream().noneMatch(o -> o.kind() == OfferKind.RAW) ? withCommentsAtTheEnd(refused, format, tree.get(), file.get(), edited) : result;
 	}
 
 	/** A comment of the author's own, wherever it was put, can be kept as raw text behind the file's lines. */
@@ -194,9 +185,14 @@ public final class EditableDesign {
 			if (has(Reach.RAW)) {
 				Stream.of(ChangeSelection.PARTLY_RAW, ChangeSelection.RAW).map(attempts::run).flatMap(a -> a instanceof Attempt.Made made ? proposal(made, edited).stream() : Stream.empty()).findFirst()
 						.ifPresent(p -> offers.add(new Offer(OfferKind.RAW, p, edited)));
+				// Raw text has a fixed place in the file, which may not be where it was typed.
+				if (offers.isEmpty() && attempts.run(ChangeSelection.PARTLY_RAW) instanceof Attempt.Respelled moved) {
+					proposal(moved.made(), moved.text()).ifPresent(p -> offers.add(new Offer(OfferKind.RESPELLED, p, moved.text())));
+				}
 			}
 			if (reason == null) {
-				reason = changes.isEmpty() ? new Attempt.Failed(Place.START, "The text does not differ in anything that the design says.", Optional.empty()) : attempts.refused(changes.get(0));
+				reason = changes.isEmpty() ? new Attempt.Failed(Place.START, "The text does not differ in anything that the design says.", Optional.empty())
+						: attempts.refused(changes.stream().filter(c -> !c.spelling()).findFirst().orElse(changes.getFirst()));
 			}
 			return new Refused(reason.place(), reason.reason(), reason.design(), offers);
 		}

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.clusterwright.core.diff.TextLines;
 import org.clusterwright.dsl.ide.ClusterEditor;
@@ -71,12 +72,21 @@ final class ReverseSearch {
 		private final ChangeSelection choice;
 		private final List<String> said = new ArrayList<>();
 		private final Set<String> seen = new HashSet<>();
+		private Optional<Supplier<Attempt>> firstRound = Optional.empty();
+		private boolean settled;
 
 		Try(ChangeSelection choice) {
 			this.choice = choice;
 		}
 
+		/** If a value appears twice and only one was edited, later rounds flip it back and forth. The first round then did what the user meant. */
 		Attempt run() {
+			Attempt last = rounds();
+			return last instanceof Attempt.Made || settled && last instanceof Attempt.Respelled ? last
+					: firstRound.map(Supplier::get).filter(Attempt.Respelled.class::isInstance).orElse(last);
+		}
+
+		private Attempt rounds() {
 			String design = text;
 			List<Replacement> replacements = List.of();
 			Optional<NativeFile> made = Optional.empty();
@@ -85,6 +95,7 @@ final class ReverseSearch {
 				Round round = new Round(choice);
 				EditResult result = editor.edit(design, round);
 				if (round.applied.isEmpty()) {
+					settled = true;
 					break;
 				}
 				switch (result) {
@@ -106,8 +117,13 @@ final class ReverseSearch {
 				if (made.isEmpty()) {
 					return failed("The design would not make this file any more.");
 				}
-				if (made.get().content().text().equals(edited)) {
-					return new Attempt.Made(parsed, replacements, said);
+				String generated = made.get().content().text();
+				Attempt.Made outcome = new Attempt.Made(parsed, replacements, said);
+				if (generated.equals(edited)) {
+					return outcome;
+				}
+				if (i == 0) {
+					firstRound = Optional.of(() -> otherwise(generated, outcome));
 				}
 			}
 			return made.isEmpty() ? failed("The design cannot say this.") : otherwise(made.get().content().text(), new Attempt.Made(parsed, replacements, said));
@@ -177,6 +193,6 @@ final class ReverseSearch {
 	}
 
 	private Optional<NativeFile> file(EffectiveCluster cluster) {
-		return format.generate(cluster).stream().filter(f -> f.path().equals(path) && f.node().map(n -> n.name().value().equals(node)).orElse(true)).findFirst();
+		return format.file(cluster, node, path);
 	}
 }

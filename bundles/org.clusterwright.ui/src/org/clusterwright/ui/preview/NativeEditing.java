@@ -1,7 +1,6 @@
 package org.clusterwright.ui.preview;
 
 import java.util.Optional;
-import org.clusterwright.core.nativeedit.EditableDesign;
 import org.clusterwright.core.plan.FileRef;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.dsl.ide.EditResult;
@@ -58,16 +57,15 @@ final class NativeEditing {
 	/** Says what can be done with the shown file. */
 	void refresh() {
 		Optional<GeneratedPane.Shown> shown = pane.shown();
-		boolean editable = shown.flatMap(s -> s.snapshot().effective().filter(c -> EditableDesign.isEditable(c.stack(), s.file().path()))).isPresent();
 		boolean open = pane.edited().isPresent();
-		text.viewer().setEditable(editable && open && !working);
+		text.viewer().setEditable(shown.isPresent() && open && !working);
 		if (shown.isEmpty()) {
 			bar.hide();
 			return;
 		}
 		Optional<NativeDrafts.Draft> draft = current();
 		String generated = shown.get().file().content().text();
-		String state = draft.map(d -> d.base().equals(generated) ? Messages.native_edited : Messages.native_editedOld).orElse(!editable ? Messages.native_readOnly : open ? Messages.native_hint : Messages.native_closed);
+		String state = draft.map(d -> d.base().equals(generated) ? Messages.native_edited : Messages.native_editedOld).orElse(open ? Messages.native_hint : Messages.native_closed);
 		bar.show(working ? Messages.native_working : note != null && draft.isPresent() ? note : state, draft.isPresent(), !working);
 	}
 

@@ -14,10 +14,10 @@ import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.dsl.ide.AutoClose;
 import org.clusterwright.dsl.ide.BlockComments;
-import org.clusterwright.dsl.ide.JumpTarget;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.Folding;
 import org.clusterwright.dsl.ide.Highlighting;
+import org.clusterwright.dsl.ide.JumpTarget;
 import org.clusterwright.dsl.ide.Outline;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.Proposals;
@@ -28,10 +28,8 @@ import org.clusterwright.dsl.ide.fixes.QuickFix;
 import org.clusterwright.dsl.ide.fixes.QuickFixes;
 import org.clusterwright.dsl.ide.hovers.Hovers;
 import org.clusterwright.formats.NativeFile;
-import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
-import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.forms.EditLaw;
 import org.clusterwright.tests.fuzz.Laws.Subject;
@@ -123,7 +121,7 @@ final class EditLaws {
 			return;
 		}
 		NodeTree tree = plan.trees().get(random.nextInt(plan.trees().size()));
-		List<NativeFile> files = tree.files().stream().filter(f -> EditableDesign.isEditable(Stacks.named(StackName.RHCS3), f.path())).toList();
+		List<NativeFile> files = tree.files();
 		if (files.isEmpty()) {
 			return;
 		}

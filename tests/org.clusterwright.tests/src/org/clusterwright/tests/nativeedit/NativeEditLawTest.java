@@ -25,14 +25,13 @@ import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.plan.Planner;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.Replacement;
+import org.clusterwright.formats.EditableFormat;
 import org.clusterwright.formats.NativeFile;
-import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.formats.clusterconf.ClusterConf;
 import org.clusterwright.formats.drbd.DrbdConf;
 import org.clusterwright.formats.hosts.Hosts;
 import org.clusterwright.formats.ifcfg.Ifcfg;
-import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
@@ -49,7 +48,7 @@ class NativeEditLawTest {
 	private static final Pattern MAC = Pattern.compile("([0-9A-F]{2}:){5}[0-9A-F]{2}");
 	private static final Pattern NUMBER = Pattern.compile("([0-9]+)(?=[^0-9]*$)");
 
-	private static final List<NativeFormat> FORMATS = List.of(new Ifcfg(), new Hosts(), new DrbdConf(), new ClusterConf());
+	private static final List<EditableFormat> FORMATS = List.of(new Ifcfg(), new Hosts(), new DrbdConf(), new ClusterConf());
 	/** What was tried on a kind of file, and what became of it. */
 	private static final class Tally {
 		private int proposed;
@@ -75,7 +74,7 @@ class NativeEditLawTest {
 		for (NodeTree tree : plan.trees()) {
 			for (NativeFile file : tree.files()) {
 				// a file of the whole cluster is edited once
-				if (!EditableDesign.isEditable(Stacks.named(StackName.RHCS3), file.path()) || file.node().isEmpty() && !wide.add(file.path().text())) {
+				if (FORMATS.stream().noneMatch(f -> f.edits(file.path())) || file.node().isEmpty() && !wide.add(file.path().text())) {
 					continue;
 				}
 				boolean representative = file.node().isEmpty() || tree.name().equals(first);

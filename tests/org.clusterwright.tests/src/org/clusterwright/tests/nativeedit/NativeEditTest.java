@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterwright.core.diff.TextLines;
 import org.clusterwright.core.nativeedit.EditableDesign;
 import org.clusterwright.core.nativeedit.NativeEdit;
 import org.clusterwright.core.nativeedit.NativeEdit.Offer;
@@ -15,13 +16,11 @@ import org.clusterwright.core.nativeedit.NativeEdit.OfferKind;
 import org.clusterwright.core.nativeedit.NativeEdit.Proposal;
 import org.clusterwright.core.nativeedit.NativeEdit.Refused;
 import org.clusterwright.core.nativeedit.NativeEdit.Unchanged;
-import org.clusterwright.core.diff.TextLines;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.plan.Planner;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.formats.NativePath;
-import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
@@ -329,10 +328,7 @@ class NativeEditTest {
 	}
 
 	@Test
-	void otherFormatsAndBrokenDesignsAreRefused() {
-		assertEquals(false, EditableDesign.isEditable(Stacks.named(StackName.RHCS3), new NativePath("/etc/drbd.d/global_common.conf")));
-		assertEquals(true, EditableDesign.isEditable(Stacks.named(StackName.RHCS3), new NativePath(HOSTS)));
-		refused(On.tutorial("an-node01", "/etc/drbd.d/global_common.conf").replace("20M", "30M"), "cannot be edited here yet");
+	void brokenDesignsAreRefused() {
 		refused(new EditableDesign(Designs.LANGUAGE, TUTORIAL.replace("id 2", "id 1")).propose("an-node01", new NativePath(HOSTS), "x"), "The design has an error");
 		refused(DESIGN.propose("nobody", new NativePath(HOSTS), "x"), "does not make /etc/hosts for nobody");
 		for (String text : List.of("", "\n", "\0", "\ud800", "}".repeat(5000), "\n".repeat(100_000), "x".repeat(300_000), "'''")) {

@@ -251,11 +251,10 @@ class NativeEditingTest {
 	}
 
 	@Test
-	void otherFormatsSayThatTheyAreReadOnly() {
-		select("an-node01", "/etc/drbd.d/global_common.conf");
-		assertTrue(state().startsWith("Read-only: edit the design"), state());
-		assertFalse(pane.viewer().getTextWidget().getEditable());
-		assertFalse(button("native.apply").isVisible());
+	void scriptsCanBeEditedToo() {
+		select("an-node01", "/shared/provision/vm1.sh");
+		type("--ram 2048", "--ram 4096");
+		assertTrue(Workbench.until(() -> state().startsWith("Edited")), this::state);
 	}
 
 	@Test
