@@ -23,7 +23,8 @@ public final class WholeFiles {
 		return files;
 	}
 
-	private static NativeSyntax syntax(String path) {
+	/** The syntax that a path suggests. */
+	public static NativeSyntax syntax(String path) {
 		String name = path.substring(path.lastIndexOf('/') + 1);
 		return path.contains("/drbd") ? NativeSyntax.DRBD : name.startsWith("ifcfg-") ? NativeSyntax.IFCFG : name.equals("hosts") ? NativeSyntax.HOSTS : NativeSyntax.PLAIN;
 	}

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.clusterwright.core.files.IoMessages;
 
 /** Keeps the detail of an unexpected failure in a file, so that the user sees one line and a developer everything. */
 final class FaultLog {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.model.catalog.StackName;
 

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.function.Supplier;
+import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.remote.SshConnection;
 import org.clusterwright.remote.SshHost;

@@ -21,9 +21,9 @@ import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Secrets;
 
 /** The facts in the files that a design generates in one format, each with its origin. */
-final class GeneratedFacts {
+public final class GeneratedFacts {
 	/** {@code value} has the real passwords where the fact has placeholders. */
-	record Generated(NativeFact fact, String value, NativeFile file) {
+	public record Generated(NativeFact fact, String value, NativeFile file) {
 		/** Prefers what is written in the design to what is derived, and that to defaults. */
 		Origin origin() {
 			Origin best = file.content().spans().getFirst().origin();
@@ -55,7 +55,7 @@ final class GeneratedFacts {
 	private final Map<NativeFile, List<Generated>> byFile = new IdentityHashMap<>();
 	private final Map<Optional<String>, Map<String, List<Generated>>> byNode = new HashMap<>();
 
-	GeneratedFacts(ImportableFormat format, EffectiveCluster cluster, Map<String, String> secrets) {
+	public GeneratedFacts(ImportableFormat format, EffectiveCluster cluster, Map<String, String> secrets) {
 		this.format = format;
 		this.cluster = cluster;
 		this.secrets = secrets;
@@ -63,15 +63,15 @@ final class GeneratedFacts {
 	}
 
 	/** What a node's files say under a key; what any node's files say if the node is not known. */
-	List<Generated> of(Optional<String> node, String key) {
+	public List<Generated> of(Optional<String> node, String key) {
 		return byNode.computeIfAbsent(node, n -> filesOf(n).flatMap(f -> in(f).stream()).collect(Collectors.groupingBy(g -> g.fact().key()))).getOrDefault(key, List.of());
 	}
 
-	List<Generated> in(NativeFile file) {
+	public List<Generated> in(NativeFile file) {
 		return byFile.computeIfAbsent(file, f -> format.facts(f.path().text(), f.content().text()).stream().map(fact -> new Generated(fact, filled(fact.value()), f)).toList());
 	}
 
-	private Stream<NativeFile> filesOf(Optional<String> name) {
+	public Stream<NativeFile> filesOf(Optional<String> name) {
 		List<EffectiveNode> named = cluster.nodes().stream().filter(n -> name.filter(g -> g.equals(n.name().value()) || g.equals(n.hostName().value())).isPresent()).toList();
 		List<EffectiveNode> nodes = named.isEmpty() ? cluster.nodes() : named;
 		List<NativeFile> whole = nodes.isEmpty() ? WholeFiles.of(cluster, Optional.empty()) : nodes.stream().flatMap(n -> WholeFiles.of(cluster, Optional.of(n)).stream()).toList();

@@ -45,6 +45,15 @@ public final class ClusterEditor {
 	 * would do to others without saying so is written down as it was ({@link KeptValues}).
 	 */
 	public EditResult edit(String text, Consumer<Cluster> change) {
+		return editExactly(text, root -> {
+			KeptValues kept = new KeptValues(root);
+			change.accept(root);
+			return kept.restore();
+		});
+	}
+
+	/** As {@link #edit(String, Consumer)}, for a change that applies {@link KeptValues} itself and returns what it affects. */
+	public EditResult editExactly(String text, Function<Cluster, List<AffectedSpace>> change) {
 		ParsedDesign parsed = language.parse(text);
 		Optional<UnreadableValues> unreadable = parsed.resource().flatMap(UnreadableValues::of);
 		if (parsed.root().isEmpty() || unreadable.isEmpty()) {
@@ -52,10 +61,8 @@ public final class ClusterEditor {
 		}
 		Cluster root = parsed.root().get();
 		DesignDiff diff = new DesignDiff(text, root, unreadable.get(), grammar(), converters());
-		KeptValues kept = new KeptValues(root);
 		try {
-			change.accept(root);
-			List<AffectedSpace> affected = kept.restore();
+			List<AffectedSpace> affected = change.apply(root);
 			return new EditResult.Edited(diff.edits(), affected);
 		} catch (DesignDiff.Unsayable | RefusedEdit e) {
 			return new EditResult.Rejected(List.of(), e.getMessage());

@@ -1,4 +1,4 @@
-package org.clusterwright.core.cli;
+package org.clusterwright.core.files;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -6,11 +6,11 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 
 /** Failures of reading and writing, in plain words. */
-final class IoMessages {
+public final class IoMessages {
 	private IoMessages() {
 	}
 
-	static String of(IOException failure) {
+	public static String of(IOException failure) {
 		if (failure instanceof NoSuchFileException e) {
 			return e.getFile() + ": there is no such file";
 		}

@@ -1,0 +1,126 @@
+package org.clusterwright.tests.imports;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterwright.core.imports.DesignImport;
+import org.clusterwright.core.merge.DesignMerge;
+import org.clusterwright.core.merge.Difference;
+import org.clusterwright.core.plan.ComparedFiles;
+import org.clusterwright.core.plan.NodeTree;
+import org.clusterwright.dsl.ide.EditResult;
+import org.clusterwright.dsl.ide.RefusedEdit;
+import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.tests.Designs;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+
+/** The "site" is the tutorial's design after some change; its generated files are imported into the unchanged design. */
+class DesignMergeTest {
+
+	private static final String DESIGN = Designs.tutorial();
+	private static final String ALL = "";
+
+	/** The files whose names contain a match of {@code only}, as they would be on the nodes. */
+	private static List<FoundFile> files(String site, String only) {
+		List<FoundFile> files = new ArrayList<>();
+		for (NodeTree tree : ComparedFiles.plan(Designs.effective(site)).trees()) {
+			tree.files().forEach(f -> files.add(new FoundFile(tree.name() + f.path().text(), f.path().text(), Optional.of(tree.name()),
+					Secrets.PLACEHOLDER.matcher(f.content().text()).replaceAll("hush-$1"), false)));
+		}
+		return files.stream().filter(f -> Pattern.compile(only).matcher(f.name()).find()).toList();
+	}
+
+	private static DesignMerge merge(String design, List<FoundFile> files) {
+		return new DesignMerge(Designs.LANGUAGE, design, new DesignImport(Designs.LANGUAGE).read(files, List.of()));
+	}
+
+	private static String site(String from, String to) {
+		assertTrue(DESIGN.contains(from), from);
+		return DESIGN.replace(from, to);
+	}
+
+	private static List<String> titles(DesignMerge merge) {
+		return merge.differences().stream().map(Difference::title).toList();
+	}
+
+	private static String takeAll(DesignMerge merge) {
+		return merge.take(merge.differences()).text();
+	}
+
+	@Test
+	void anUnchangedClusterHasNoDifferencesWhicheverFilesAreImported() {
+		for (String only : List.of(ALL, "an-node02/", "cluster.conf", "r1.res", "global_common", "an-node01.*ifcfg-bond0", "/hosts", "lvm.conf")) {
+			assertEquals(List.of(), titles(merge(DESIGN, files(DESIGN, only))), only);
+		}
+		String three = Designs.read("examples/three-nodes.cluster");
+		assertEquals(List.of(), titles(merge(three, files(three, ALL))));
+	}
+
+	@TestFactory
+	Stream<DynamicTest> oneChangeIsOneDifferenceAndChangesNothingElseInTheText() {
+		return Stream.of(List.of("post-join-delay 30s", "post-join-delay 45s", ALL),
+				List.of("login root", "login admin", "cluster.conf"),
+				List.of("call pdu2 port 2", "call pdu2 port 7", "cluster.conf"),
+				List.of("    vm vm4 in primary_n02 { recovery restart  autostart no }\n", "", "cluster.conf"))
+				.map(c -> DynamicTest.dynamicTest(c.get(0), () -> {
+					String site = site(c.get(0), c.get(1));
+					DesignMerge merge = merge(DESIGN, files(site, c.get(2)));
+					assertEquals(1, titles(merge).size(), titles(merge).toString());
+					assertEquals(site, takeAll(merge));
+				}));
+	}
+
+	@Test
+	void eachDifferenceIsTakenOrLeftOnItsOwn() {
+		DesignMerge merge = merge(DESIGN, files(site("version 8", "version 9").replace("delay 30s", "delay 45s"), "cluster.conf"));
+		assertEquals(Set.of(site("version 8", "version 9"), site("delay 30s", "delay 45s")),
+				merge.differences().stream().map(d -> merge.take(List.of(d)).text()).collect(Collectors.toSet()));
+		assertEquals(DESIGN, merge.take(List.of()).text());
+	}
+
+	@Test
+	void aDifferenceThatNeedsAnotherIsRefusedAlone() {
+		DesignMerge merge = merge(DESIGN, files(DESIGN.replaceAll(".*primary_n02.*\n", ""), "cluster.conf"));
+		assertEquals("Remove failover domain primary_n02", titles(merge).getLast());
+		assertInstanceOf(EditResult.Rejected.class, merge.take(List.of(merge.differences().getLast())).edit());
+		assertFalse(takeAll(merge).contains("primary_n02"));
+	}
+
+	@Test
+	void aNewPasswordGetsASecretOfItsOwnAndIsNeverShown() {
+		String site = site("    fence-device pdu2", "    fence-device pdu agent fence_wti { ipaddr 10.20.2.9  passwd topsecret }\n    fence-device pdu2");
+		DesignMerge merge = merge(site("secret pdu", "secret wti"), files(site, "cluster.conf"));
+		assertEquals(Map.of("wti_2", "topsecret"), merge.take(merge.differences()).passwords());
+		assertFalse(takeAll(merge).contains("topsecret"));
+		assertFalse(merge.differences().stream().flatMap(d -> d.mismatches().stream()).anyMatch(m -> m.found().equals(Optional.of("topsecret"))));
+	}
+
+	@Test
+	void aNewNodeUsesThePerNodeFenceDevice() {
+		String site = site("    quorum two-node\n", "")
+				.replace("    // Storage,", "node an-node03 id 3 short an03 { bmc 10.20.1.3  method ipmi { call ipmi } }\n//");
+		String merged = takeAll(merge(DESIGN, files(site, "cluster.conf")));
+		assertTrue(merged.contains("node an-node03 id 3 short an03"), merged);
+		assertFalse(merged.contains("ipmi_an03") || merged.contains("ordered restricted"), merged);
+	}
+
+	@Test
+	void aBrokenDesignIsRefusedWithItsLine() {
+		RefusedEdit refusal = assertThrows(RefusedEdit.class, () -> merge("cluster c {\n node }", files(DESIGN, "cluster.conf")));
+		assertTrue(refusal.getMessage().startsWith("Fix line 2"), refusal.getMessage());
+	}
+}
