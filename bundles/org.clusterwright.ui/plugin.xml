@@ -1,6 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <?eclipse version="3.4"?>
 <plugin>
+  <extension-point id="remoteReader" name="Reads running nodes for the import wizard"/>
+
   <!-- ===== the design: content type, editor, documents ===== -->
   <extension point="org.eclipse.core.contenttype.contentTypes">
     <content-type id="org.clusterwright.ui.design" name="%contentType.design" base-type="org.eclipse.core.runtime.text" file-extensions="cluster" priority="high" default-charset="UTF-8"/>
@@ -144,6 +146,8 @@
     <command id="org.clusterwright.ui.configureProject" name="%command.configureProject" description="%command.configureProject.description" categoryId="org.clusterwright.ui.commands"/>
     <command id="org.clusterwright.ui.toggleBeside" name="%command.toggleBeside" description="%command.toggleBeside.description" categoryId="org.clusterwright.ui.commands"/>
     <command id="org.clusterwright.ui.generate" name="%command.generate" description="%command.generate.description" categoryId="org.clusterwright.ui.commands"/>
+    <command id="org.clusterwright.ui.import" name="%command.import" description="%command.import.description" categoryId="org.clusterwright.ui.commands"
+        defaultHandler="org.clusterwright.ui.imports.ImportHandler"/>
     <command id="org.clusterwright.ui.exportBundles" name="%command.export" description="%command.export.description" categoryId="org.clusterwright.ui.commands"/>
     <command id="org.clusterwright.ui.openOrigin" name="%command.openOrigin" description="%command.openOrigin.description" categoryId="org.clusterwright.ui.commands"/>
     <command id="org.clusterwright.ui.nextMade" name="%command.nextMade" description="%command.nextMade.description" categoryId="org.clusterwright.ui.commands"/>
@@ -433,6 +437,7 @@
     </menuContribution>
   </extension>
   <extension point="org.eclipse.ui.commandImages">
+    <image commandId="org.clusterwright.ui.import" icon="icons/import.svg"/>
     <image commandId="org.clusterwright.ui.toggleOccurrences" icon="icons/occurrences.svg"/>
     <image commandId="org.clusterwright.ui.findReferences" icon="icons/reference.svg"/>
   </extension>
@@ -444,6 +449,7 @@
   </extension>
   <extension point="org.eclipse.ui.bindings">
     <key sequence="M1+M3+B" commandId="org.clusterwright.ui.toggleBeside" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
+    <key sequence="M1+M3+I" commandId="org.clusterwright.ui.import" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
     <key sequence="M1+M3+E" commandId="org.clusterwright.ui.exportBundles" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
     <key sequence="M1+M3+W" commandId="org.clusterwright.ui.generate" contextId="org.eclipse.ui.contexts.window" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
     <key sequence="F3" commandId="org.clusterwright.ui.openOrigin" contextId="org.clusterwright.ui.generatedText" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>

@@ -1,5 +1,6 @@
 package org.clusterwright.rcp;
 
+import org.clusterwright.ui.imports.ImportHandler;
 import org.eclipse.jface.action.GroupMarker;
 import org.eclipse.jface.action.ICoolBarManager;
 import org.eclipse.jface.action.IMenuManager;
@@ -61,6 +62,7 @@ final class Menus extends ActionBarAdvisor {
 		add(menu, ActionFactory.SAVE, ActionFactory.SAVE_AS, ActionFactory.SAVE_ALL, ActionFactory.REVERT);
 		menu.add(new GroupMarker(IWorkbenchActionConstants.SAVE_EXT));
 		add(menu, ActionFactory.EXPORT);
+		menu.insertBefore(ActionFactory.EXPORT.getId(), command(ImportHandler.COMMAND, "I"));
 		add(menu, ActionFactory.RENAME, ActionFactory.REFRESH, ActionFactory.PROPERTIES);
 		menu.add(new GroupMarker(IWorkbenchActionConstants.MB_ADDITIONS));
 		menu.add(new Separator());
@@ -133,7 +135,13 @@ final class Menus extends ActionBarAdvisor {
 	}
 
 	private CommandContributionItem command(String id) {
-		return new CommandContributionItem(new CommandContributionItemParameter(window, null, id, CommandContributionItem.STYLE_PUSH));
+		return command(id, null);
+	}
+
+	private CommandContributionItem command(String id, String mnemonic) {
+		CommandContributionItemParameter item = new CommandContributionItemParameter(window, null, id, CommandContributionItem.STYLE_PUSH);
+		item.mnemonic = mnemonic;
+		return new CommandContributionItem(item);
 	}
 
 	@Override

@@ -1,6 +1,8 @@
 package org.clusterwright.rcp;
 
 import org.clusterwright.ui.design.ActiveDesign;
+import org.clusterwright.ui.imports.FileDrop;
+import org.eclipse.swt.dnd.FileTransfer;
 import org.eclipse.swt.graphics.Point;
 import org.eclipse.ui.IPerspectiveDescriptor;
 import org.eclipse.ui.IWorkbenchPage;
@@ -48,6 +50,8 @@ class WindowAdvisor extends WorkbenchWindowAdvisor {
 		window.setShowProgressIndicator(true);
 		window.setShowPerspectiveBar(true);
 		window.setTitle(Application.NAME);
+		window.addEditorAreaTransfer(FileTransfer.getInstance());
+		window.configureEditorAreaDropListener(FileDrop.into(window.getWindow()));
 	}
 
 	/** Our own Open File links the file into a project, so that it has problems and a place in the explorer; the platform's does not. A reset of the perspective brings it back. */
@@ -70,6 +74,7 @@ class WindowAdvisor extends WorkbenchWindowAdvisor {
 		if (window.getActivePage() != null) {
 			window.getActivePage().hideActionSet(OPEN_FILES);
 		}
+		FileDrop.into(window).listenOn(window.getShell());
 		ExpandedProblems.keep(window);
 	}
 

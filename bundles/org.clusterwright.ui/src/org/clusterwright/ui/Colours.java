@@ -1,10 +1,12 @@
 package org.clusterwright.ui;
 
+import org.clusterwright.dsl.ide.Highlighting;
 import org.clusterwright.dsl.ide.Highlighting.Kind;
 import org.eclipse.jface.resource.ColorRegistry;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.jface.text.TextAttribute;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.custom.StyleRange;
 import org.eclipse.swt.graphics.Color;
 
 /** The colours of kinds of words. They are defined in plugin.xml, differ by theme and are the user's to change in the preferences. */
@@ -39,6 +41,11 @@ public final class Colours {
 
 	public static int style(Kind kind) {
 		return kind == Kind.KEYWORD || kind == Kind.NAME ? SWT.BOLD : SWT.NORMAL;
+	}
+
+	/** The styles of a design's text outside an editor. */
+	public static StyleRange[] ofDesign(String text) {
+		return Highlighting.lexical(text).stream().map(r -> new StyleRange(r.offset(), r.length(), of(r.kind()), null, style(r.kind()))).toArray(StyleRange[]::new);
 	}
 
 	public static TextAttribute attribute(Kind kind) {

@@ -52,6 +52,11 @@ final class FocusHelp {
 		return switch (id) {
 			case DesignContexts.SOURCE -> "language";
 			case OURS + "generated" -> "files";
+			case OURS + "import_sources" -> "import#Sources";
+			case OURS + "import_files" -> "import#Files";
+			case OURS + "import_review" -> "import#Review";
+			case OURS + "import_save" -> "import#Saving";
+			case OURS + "import_differences" -> "import#Differences";
 			case "org.eclipse.ui.problem_view_context" -> HelpChapters.FINDINGS;
 			case OPERATE + "terminals" -> "running#Terminals";
 			case OPERATE + "logs" -> "running#Logs";

@@ -4,13 +4,13 @@ import org.clusterwright.ui.Colours;
 import org.eclipse.swt.graphics.Color;
 
 /** The colours of lines: what the selection makes, what it has a share in, what the last edit changed. Defined in plugin.xml like those of words. */
-final class PaneColours {
+public final class PaneColours {
 	private static final String PREFIX = "org.clusterwright.ui.colour.";
 
 	private PaneColours() {
 	}
 
-	static Color made() {
+	public static Color made() {
 		return Colours.registry().get(PREFIX + "made");
 	}
 
@@ -23,12 +23,12 @@ final class PaneColours {
 	}
 
 	/** Of a line that an edit adds to the design. */
-	static Color added() {
+	public static Color added() {
 		return Colours.registry().get(PREFIX + "diffAdded");
 	}
 
 	/** Of a line that an edit takes out of the design. */
-	static Color removed() {
+	public static Color removed() {
 		return Colours.registry().get(PREFIX + "diffRemoved");
 	}
 

@@ -1,11 +1,8 @@
 package org.clusterwright.ui.preview;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.clusterwright.core.nativeedit.NativeEdit;
-import org.clusterwright.core.diff.TextLines;
 import org.clusterwright.core.plan.FileRef;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.AreaDialog;
@@ -17,7 +14,6 @@ import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyledText;
-import org.eclipse.swt.graphics.Color;
 import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Label;
@@ -26,7 +22,6 @@ import org.eclipse.swt.widgets.Shell;
 /** Shows what an edited file changes in the design, line by line, and which other files change with it. */
 final class ProposalDialog extends AreaDialog {
 	private static final int WIDTH = 640;
-	private static final int CONTEXT = 2;
 	private static final int MOST_LINES = 16;
 	private static final int MOST_FILES = 6;
 
@@ -48,7 +43,7 @@ final class ProposalDialog extends AreaDialog {
 		setTitle(Messages.native_proposalTitle);
 		setMessage(NLS.bind(Messages.native_proposal, file.path(), file.node()), offer.isPresent() ? IMessageProvider.WARNING : IMessageProvider.NONE);
 		label(area, proposal.changes().stream().map(c -> "\u2022 " + c).collect(Collectors.joining("\n")), "native.changes");
-		difference(area, lines(before, proposal.design()), "native.difference");
+		difference(area);
 		// Lines may stand elsewhere than the author put them.
 		if (offer.isPresent()) {
 			label(area, Messages.native_afterwards, "native.afterwards");
@@ -86,40 +81,10 @@ final class ProposalDialog extends AreaDialog {
 		return text;
 	}
 
-	/** The changed lines with some around them; null stands where lines are left out. */
-	private static List<TextLines.Line> lines(String before, String after) {
-		List<TextLines.Line> shown = new ArrayList<>();
-		for (List<TextLines.Line> hunk : TextLines.hunks(TextLines.compare(before, after), CONTEXT)) {
-			if (!shown.isEmpty()) {
-				shown.add(null);
-			}
-			shown.addAll(hunk);
-		}
-		return shown;
-	}
-
-	private static void difference(Composite area, List<TextLines.Line> lines, String id) {
-		String words = lines.stream().map(l -> l == null ? "   \u22ee" : String.format("%4d %s %s", l.number(), sign(l), l.text().stripTrailing())).collect(Collectors.joining("\n"));
-		StyledText text = text(area, words, MOST_LINES, id);
-		((GridData) text.getLayoutData()).grabExcessVerticalSpace = true;
-		for (int i = 0; i < lines.size(); i++) {
-			Color colour = lines.get(i) == null ? null : switch (lines.get(i).kind()) {
-				case SAME -> null;
-				case ADDED -> PaneColours.added();
-				case REMOVED -> PaneColours.removed();
-			};
-			if (colour != null) {
-				text.setLineBackground(i, 1, colour);
-			}
-		}
-	}
-
-	private static String sign(TextLines.Line line) {
-		return switch (line.kind()) {
-			case SAME -> " ";
-			case ADDED -> "+";
-			case REMOVED -> "-";
-		};
+	private void difference(Composite area) {
+		StyledText text = text(area, "", MOST_LINES, "native.difference");
+		DiffText.show(text, before, proposal.design());
+		((GridData) text.getLayoutData()).heightHint = text.getLineHeight() * (Math.min(MOST_LINES, text.getLineCount()) + 1);
 	}
 
 	private static String said(NativeEdit.OtherFile other) {

@@ -1,11 +1,13 @@
 package org.clusterwright.ui.start;
 
+import java.util.List;
 import java.util.Map;
 import org.clusterwright.core.help.HelpChapters;
 import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.help.GuideView;
 import org.clusterwright.ui.help.HelpView;
+import org.clusterwright.ui.imports.ImportWizard;
 import org.clusterwright.ui.wizards.Example;
 import org.clusterwright.ui.wizards.ExamplesWizard;
 import org.eclipse.core.runtime.CoreException;
@@ -156,6 +158,7 @@ public final class WelcomePart extends IntroPart {
 	private void start(Composite column) {
 		first = entry(column, "design", "newDesign", Messages.welcome_newDesign, Messages.welcome_newDesignText,
 				() -> WelcomeActions.command("org.eclipse.ui.newWizard", Map.of("newWizardId", "org.clusterwright.ui.newDesign"), window()));
+		entry(column, "import", "import", Messages.welcome_import, Messages.welcome_importText, () -> ImportWizard.open(window(), List.of()));
 		entry(column, "cluster", "tutorial", Messages.welcome_tutorial, Messages.welcome_tutorialText, () -> open(Example.TUTORIAL));
 		entry(column, "cluster", "threeNodes", Messages.welcome_threeNodes, Messages.welcome_threeNodesText, () -> open(Example.THREE_NODES));
 		entry(column, "file", "openFile", Messages.welcome_openFile, Messages.welcome_openFileText, () -> WelcomeActions.command("org.clusterwright.rcp.openFile", Map.of(), window()));

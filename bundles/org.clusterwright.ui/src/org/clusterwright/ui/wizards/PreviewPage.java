@@ -4,11 +4,10 @@ import java.util.Comparator;
 import java.util.List;
 import org.clusterwright.core.start.NewDesignReview;
 import org.clusterwright.core.start.NewDesignReview.Remark;
-import org.clusterwright.dsl.ide.Highlighting;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.ui.Colours;
 import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.Messages;
-import org.clusterwright.ui.Colours;
 import org.eclipse.jface.dialogs.IMessageProvider;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -17,7 +16,6 @@ import org.eclipse.jface.wizard.WizardPage;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.SashForm;
-import org.eclipse.swt.custom.StyleRange;
 import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Table;
@@ -88,7 +86,7 @@ final class PreviewPage extends WizardPage {
 		if (!review.text().equals(text.getText())) {
 			int top = text.getTopIndex();
 			text.setText(review.text());
-			text.setStyleRanges(Highlighting.lexical(review.text()).stream().map(r -> new StyleRange(r.offset(), r.length(), Colours.of(r.kind()), null, Colours.style(r.kind()))).toArray(StyleRange[]::new));
+			text.setStyleRanges(Colours.ofDesign(review.text()));
 			if (top > 0) {
 				text.setTopIndex(top);
 			}

@@ -28,6 +28,7 @@ public final class Messages extends NLS {
 	public static String host_badUser;
 	public static String host_el6;
 	public static String host_el6Warning;
+	public static String import_legacy;
 	public static String host_jump;
 	public static String host_key;
 	public static String host_message;

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.remote.SecretRequest;
 import org.clusterwright.remote.SshHost;
@@ -23,8 +24,15 @@ final class UserQuestions implements SshQuestions {
 
 	private final Place place;
 	private final StoredPasswords stored;
+	private final Supplier<Shell> parent;
 
 	UserQuestions(Place place) {
+		this(place, () -> Optional.ofNullable(PlatformUI.getWorkbench().getActiveWorkbenchWindow()).map(IWorkbenchWindow::getShell).orElse(null));
+	}
+
+	/** @param parent called on the UI thread */
+	UserQuestions(Place place, Supplier<Shell> parent) {
+		this.parent = parent;
 		this.place = place;
 		this.stored = new StoredPasswords(place);
 	}
@@ -56,7 +64,7 @@ final class UserQuestions implements SshQuestions {
 	}
 
 	/** Opens a dialog and waits for its end; absent when the answer is no longer wanted. */
-	private static <T extends Dialog> Optional<T> ask(Function<Shell, T> made) {
+	private <T extends Dialog> Optional<T> ask(Function<Shell, T> made) {
 		try {
 			ASKING.lockInterruptibly();
 			try {
@@ -70,13 +78,12 @@ final class UserQuestions implements SshQuestions {
 		}
 	}
 
-	private static <T extends Dialog> T open(Function<Shell, T> made) throws InterruptedException {
+	private <T extends Dialog> T open(Function<Shell, T> made) throws InterruptedException {
 		Display display = PlatformUI.getWorkbench().getDisplay();
 		CompletableFuture<T> dialog = new CompletableFuture<>();
 		CountDownLatch closed = new CountDownLatch(1);
 		display.asyncExec(() -> {
-			IWorkbenchWindow window = PlatformUI.getWorkbench().getActiveWorkbenchWindow();
-			T opening = made.apply(window == null ? null : window.getShell());
+			T opening = made.apply(parent.get());
 			// Not complete when the answer is no longer wanted.
 			if (dialog.complete(opening)) {
 				opening.open();

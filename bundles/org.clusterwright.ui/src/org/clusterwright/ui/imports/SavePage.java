@@ -1,0 +1,99 @@
+package org.clusterwright.ui.imports;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.clusterwright.core.imports.ImportedDesign;
+import org.clusterwright.formats.NativePath;
+import org.clusterwright.model.findings.Finding;
+import org.clusterwright.ui.Icons;
+import org.clusterwright.ui.design.DesignFiles;
+import org.eclipse.core.runtime.CoreException;
+import org.eclipse.osgi.util.NLS;
+import org.eclipse.swt.SWT;
+import org.eclipse.swt.layout.GridData;
+import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Label;
+import org.eclipse.swt.widgets.Table;
+import org.eclipse.ui.IWorkbenchPage;
+
+/** Where the new design and its passwords go, and what is left to do in it. */
+final class SavePage extends ImportPage {
+
+	private static final String EXTENSION = "." + DesignFiles.EXTENSION;
+	private static final int MOST_FINDINGS = 500;
+
+	private NewFile target;
+	private PasswordsRow passwords;
+	private Label secrets;
+	private Label verdict;
+	private Table findings;
+
+	SavePage(ImportModel model) {
+		super("save", Messages.save_title, Messages.save_description, model);
+	}
+
+	@Override
+	void fill(Composite area) {
+		Composite grid = NewFile.grid(area);
+		new Label(grid, SWT.NONE).setText(Messages.save_design);
+		target = new NewFile(grid, "target", () -> {
+			passwords.offer(model.design().passwords(), target.file());
+			validate();
+		});
+		passwords = new PasswordsRow(grid, this::validate);
+		secrets = paragraph(area, "secrets");
+		verdict = paragraph(area, "verdict");
+		((GridData) verdict.getLayoutData()).verticalIndent = convertHeightInCharsToPixels(1);
+		findings = table(area, SWT.SINGLE, "findings");
+		column(findings, Messages.column_problem, 1);
+		column(findings, Messages.column_line, 0);
+	}
+
+	@Override
+	void enter() {
+		ImportedDesign design = model.design();
+		String name = NativePath.isSegment(model.reading.cluster()) ? model.reading.cluster() : "imported";
+		target.suggest(NewFile.expanded("~/" + name).getPath(), EXTENSION);
+		passwords.offer(design.passwords(), target.file());
+		Set<String> masked = new LinkedHashSet<>(design.secrets().keySet());
+		masked.removeAll(design.passwords().keySet());
+		say(secrets, ImportTexts.format(Messages.save_secrets, design.passwords().size())
+				+ (masked.isEmpty() ? "" : " " + NLS.bind(Messages.save_masked, String.join(", ", masked))));
+		say(verdict, design.findings().isEmpty() ? Messages.save_sound : Messages.save_findings);
+		findings.removeAll();
+		findings.setVisible(!design.findings().isEmpty());
+		design.findings().stream().sorted(Comparator.comparing(Finding::severity)).limit(MOST_FINDINGS)
+				.forEach(f -> row(findings, f, f.message(), String.valueOf(f.place().line())).setImage(Icons.of(f.severity())));
+		validate();
+		target.setFocus();
+	}
+
+	private void validate() {
+		Optional<String> problem = target.file().getName().endsWith(EXTENSION) ? target.problem().or(passwords::problem) : Optional.of(Messages.save_extension);
+		setErrorMessage(problem.orElse(null));
+		setPageComplete(problem.isEmpty());
+	}
+
+	/** Writes both files or neither, and opens the design. */
+	boolean finish(IWorkbenchPage page) throws IOException, CoreException {
+		validate();
+		if (!isPageComplete()) {
+			return false;
+		}
+		Path file = Files.createFile(target.file().toPath());
+		try {
+			Files.writeString(file, model.design().text());
+			passwords.save();
+		} catch (IOException e) {
+			Files.delete(file);
+			throw e;
+		}
+		DesignFiles.open(file, page);
+		return true;
+	}
+}

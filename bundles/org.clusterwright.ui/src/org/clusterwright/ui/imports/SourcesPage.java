@@ -1,0 +1,217 @@
+package org.clusterwright.ui.imports;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterwright.core.imports.ImportedFile;
+import org.clusterwright.core.imports.SshSource;
+import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.model.findings.Severity;
+import org.clusterwright.ui.Icons;
+import org.clusterwright.ui.design.EditedDesign;
+import org.eclipse.jface.dialogs.InputDialog;
+import org.eclipse.jface.layout.GridDataFactory;
+import org.eclipse.jface.layout.GridLayoutFactory;
+import org.eclipse.jface.window.Window;
+import org.eclipse.osgi.util.NLS;
+import org.eclipse.swt.SWT;
+import org.eclipse.swt.layout.GridData;
+import org.eclipse.swt.widgets.Button;
+import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.DirectoryDialog;
+import org.eclipse.swt.widgets.FileDialog;
+import org.eclipse.swt.widgets.Label;
+import org.eclipse.swt.widgets.Shell;
+import org.eclipse.swt.widgets.Table;
+import org.eclipse.swt.widgets.TableItem;
+import org.eclipse.swt.widgets.Text;
+
+/** What to import, whose files they are, and where they go. Each source is read as soon as it is added. */
+final class SourcesPage extends ImportPage {
+
+	private final List<String> dropped;
+	private Text location;
+	private Button add;
+	private Button assign;
+	private Button remove;
+	private Button legacy;
+	private Table table;
+	private Label summary;
+
+	SourcesPage(ImportModel model, List<String> dropped) {
+		super("sources", Messages.sources_title, Messages.sources_description, model);
+		this.dropped = dropped;
+	}
+
+	@Override
+	void fill(Composite area) {
+		Composite grid = stretched(new Composite(area, SWT.NONE));
+		GridLayoutFactory.fillDefaults().numColumns(3).applyTo(grid);
+		locationRow(grid);
+		sourceTable(grid);
+		buttons(grid);
+		summary = paragraph(area, "summary");
+		legacy = button(area, SWT.CHECK, Messages.sources_legacy, "legacy", this::retryHosts);
+		model.open.ifPresent(design -> targets(area, design));
+		FileDrop.accept(area, paths -> later(() -> add(paths)));
+		show();
+		later(() -> add(dropped));
+	}
+
+	private void locationRow(Composite grid) {
+		new Label(grid, SWT.NONE).setText(Messages.sources_location);
+		location = identified(new Text(grid, SWT.BORDER), "location");
+		location.setMessage(Messages.sources_hint);
+		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).hint(1, SWT.DEFAULT).applyTo(location);
+		location.addListener(SWT.Modify, e -> enable());
+		location.addListener(SWT.Traverse, e -> {
+			if (e.detail == SWT.TRAVERSE_RETURN && add.isEnabled()) {
+				e.doit = false;
+				later(this::addTyped);
+			}
+		});
+		add = button(grid, SWT.PUSH, Messages.sources_add, "add", this::addTyped);
+	}
+
+	private void sourceTable(Composite grid) {
+		table = table(grid, SWT.MULTI, "sources");
+		((GridData) table.getParent().getLayoutData()).horizontalSpan = 2;
+		column(table, Messages.column_source, 5);
+		column(table, Messages.column_node, 3);
+		column(table, Messages.column_found, 2);
+		table.addListener(SWT.Selection, e -> enable());
+		table.addListener(SWT.MouseDoubleClick, e -> assign());
+		table.addListener(SWT.KeyDown, e -> {
+			if (e.keyCode == SWT.DEL) {
+				remove();
+			} else if (e.keyCode == SWT.F2) {
+				assign();
+			}
+		});
+	}
+
+	private void buttons(Composite grid) {
+		Composite column = new Composite(grid, SWT.NONE);
+		GridLayoutFactory.fillDefaults().applyTo(column);
+		GridDataFactory.fillDefaults().applyTo(column);
+		button(column, SWT.PUSH, Messages.sources_folder, "folder", () -> add(Stream.ofNullable(new DirectoryDialog(getShell()).open()).toList()));
+		button(column, SWT.PUSH, Messages.sources_files, "browse", this::browse);
+		assign = button(column, SWT.PUSH, Messages.sources_assign, "assign", this::assign);
+		remove = button(column, SWT.PUSH, Messages.sources_remove, "remove", this::remove);
+	}
+
+	private void targets(Composite area, EditedDesign design) {
+		GridDataFactory.fillDefaults().applyTo(new Label(area, SWT.SEPARATOR | SWT.HORIZONTAL));
+		button(area, SWT.RADIO, Messages.sources_new, "new", () -> setMerging(false)).setSelection(true);
+		button(area, SWT.RADIO, NLS.bind(Messages.sources_merge, design.name().replace("&", "&&")), "merge", () -> setMerging(true));
+	}
+
+	private void setMerging(boolean merging) {
+		model.merging = merging;
+		getContainer().updateButtons();
+	}
+
+	@Override
+	void enter() {
+		location.setFocus();
+	}
+
+	private void browse() {
+		FileDialog dialog = new FileDialog(getShell(), SWT.OPEN | SWT.MULTI);
+		if (dialog.open() != null) {
+			add(Stream.of(dialog.getFileNames()).map(name -> Path.of(dialog.getFilterPath()).resolve(name).toString()).toList());
+		}
+	}
+
+	private void addTyped() {
+		String typed = location.getText().strip();
+		if (add(List.of(SshSource.isRemote(typed) ? typed : NewFile.expanded(typed).getAbsolutePath()))) {
+			location.setText("");
+		}
+		location.setFocus();
+	}
+
+	private void retryHosts() {
+		add(model.reading.sources().stream().filter(s -> s.problem().isPresent()).map(Source::location).filter(SshSource::isRemote).toList());
+	}
+
+	/** Adding a source again reads it again. */
+	private boolean add(List<String> locations) {
+		Map<String, Source> sources = new LinkedHashMap<>();
+		model.reading.sources().forEach(source -> sources.put(source.location(), source));
+		boolean allowLegacy = legacy.getSelection();
+		Shell shell = getShell();
+		return !locations.isEmpty() && read(NLS.bind(Messages.sources_reading, String.join(", ", locations)), () -> {
+			locations.forEach(l -> sources.merge(l, Source.read(l, allowLegacy, shell), (old, fresh) -> fresh.ownedBy(old.node())));
+			return List.copyOf(sources.values());
+		});
+	}
+
+	private void assign() {
+		List<Source> selected = selected();
+		if (selected.isEmpty()) {
+			return;
+		}
+		InputDialog dialog = new InputDialog(getShell(), Messages.assign_title, Messages.assign_message, selected.getFirst().node().orElse(""),
+				name -> name.strip().matches("([A-Za-z0-9][A-Za-z0-9._-]*)?") ? null : Messages.assign_invalid);
+		if (dialog.open() == Window.OK) {
+			Optional<String> owner = Optional.of(dialog.getValue().strip()).filter(name -> !name.isEmpty());
+			read(Messages.sources_importing, model.reading.sources().stream().map(s -> selected.contains(s) ? s.ownedBy(owner) : s)::toList);
+		}
+	}
+
+	private void remove() {
+		List<Source> selected = selected();
+		read(Messages.sources_importing, model.reading.sources().stream().filter(s -> !selected.contains(s))::toList);
+	}
+
+	private List<Source> selected() {
+		return Stream.of(table.getSelection()).map(item -> (Source) item.getData()).toList();
+	}
+
+	private boolean read(String task, Supplier<List<Source>> sources) {
+		Optional<Reading> result = inBackground(task, () -> Reading.of(sources.get()));
+		result.ifPresent(reading -> {
+			model.reading = reading;
+			show();
+		});
+		return result.isPresent();
+	}
+
+	private void show() {
+		Reading reading = model.reading;
+		table.removeAll();
+		reading.sources().forEach(this::show);
+		table.select(table.getItemCount() - 1);
+		say(summary, reading.design().isPresent() ? summary(reading) : Messages.sources_empty);
+		setMessage(null);
+		setErrorMessage(reading.refusal().map(why -> NLS.bind(Messages.sources_refused, why)).orElse(null));
+		setPageComplete(reading.design().isPresent());
+		enable();
+	}
+
+	private void show(Source source) {
+		List<FoundFile> files = model.reading.design().map(d -> source.filesIn(d).stream().map(ImportedFile::file).toList()).orElse(source.files());
+		String nodes = source.node().orElseGet(() -> files.stream().flatMap(f -> f.node().stream()).distinct().collect(Collectors.joining(", ")));
+		String found = source.problem().isPresent() ? Messages.sources_unreadable : ImportTexts.format(Messages.sources_count, files.size());
+		TableItem item = row(table, source, source.location(), nodes.isEmpty() && !files.isEmpty() ? Messages.sources_noNode : nodes, found);
+		if (files.isEmpty() || source.files().stream().anyMatch(f -> f.problem().isPresent())) {
+			item.setImage(Icons.of(source.problem().isPresent() ? Severity.ERROR : Severity.WARNING));
+		}
+	}
+
+	private static String summary(Reading reading) {
+		return ImportTexts.format(Messages.sources_summary, reading.cluster(), reading.nodes().size(), String.join(", ", reading.nodes()));
+	}
+
+	private void enable() {
+		add.setEnabled(!location.getText().isBlank());
+		assign.setEnabled(table.getSelectionCount() > 0);
+		remove.setEnabled(table.getSelectionCount() > 0);
+	}
+}

@@ -1,0 +1,2 @@
+/** The import wizard. {@link ImportModel} holds what its pages share; the work is done by {@code core.imports} and {@code core.merge}. */
+package org.clusterwright.ui.imports;
