@@ -2,6 +2,7 @@ package org.clusterwright.ui.imports;
 
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.clusterwright.dsl.ide.Highlighting;
 import org.clusterwright.formats.NativeSyntax;
@@ -27,6 +28,8 @@ final class CodePane {
 	/** Laying out or colouring more would block the UI thread. */
 	private static final int LONGEST_LINE = 1_000;
 	private static final int MOST_COLOURED = 200_000;
+	/** Shown at half its width: eight spaces for each level would fill half the pane. */
+	private static final Pattern INDENT = Pattern.compile("(?m)^ +");
 
 	private final StyledText text;
 	private IntFunction<Color> background = line -> null;
@@ -61,7 +64,7 @@ final class CodePane {
 
 	/** Masks the passwords. */
 	void showFile(FoundFile file) {
-		if (show(NativePasswords.masked(file.text()))) {
+		if (show(INDENT.matcher(NativePasswords.masked(file.text())).replaceAll(m -> " ".repeat(m.group().length() / 2)))) {
 			NativeSyntax syntax = file.text().stripLeading().startsWith("<") ? NativeSyntax.XML : WholeFiles.syntax(file.path());
 			TextPresentation.applyTextPresentation(NativeColouring.of(syntax, text.getText()), text);
 		}
@@ -85,7 +88,7 @@ final class CodePane {
 		int digits = String.valueOf(text.getLineCount()).length();
 		style.metrics = new GlyphMetrics(0, 0, (digits + 2) * text.getLineHeight() / 2);
 		text.setLineBullet(0, text.getLineCount(), new Bullet(ST.BULLET_NUMBER, style));
-		text.setWrapIndent(style.metrics.width + 3 * text.getLineHeight());
+		text.setWrapIndent(style.metrics.width + 4 * text.getLineHeight());
 	}
 
 	void highlight(IntFunction<Color> colours) {

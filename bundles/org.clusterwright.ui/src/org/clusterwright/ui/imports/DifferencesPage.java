@@ -106,6 +106,8 @@ final class DifferencesPage extends ImportPage {
 		if (compared != model.reading) {
 			setPageComplete(false);
 			later(this::compare);
+		} else {
+			later(table::setFocus);
 		}
 	}
 
@@ -135,7 +137,7 @@ final class DifferencesPage extends ImportPage {
 			stack.topControl = content;
 			content.getParent().layout();
 			select(table.getItem(0));
-			table.setFocus();
+			later(table::setFocus);
 		}
 		tick(false);
 	}
@@ -241,6 +243,7 @@ final class DifferencesPage extends ImportPage {
 		}
 		passwords.save();
 		DocumentEdit.apply(document, edit.replacements());
+		model.open.map(EditedDesign::part).ifPresent(editor -> editor.getSite().getPage().activate(editor));
 		return true;
 	}
 }

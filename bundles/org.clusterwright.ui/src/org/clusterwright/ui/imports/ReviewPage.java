@@ -89,7 +89,7 @@ final class ReviewPage extends ImportPage {
 		Optional<Integer> target = line.flatMap(ImportedLine::design).map(Place::line);
 		target.ifPresent(design::reveal);
 		highlight(Set.of(number), target.orElse(0));
-		say(explanation, line.map(l -> ImportTexts.of(l.outcome()) + ": " + l.explanation()).orElse(Messages.review_noSetting));
+		say(explanation, line.map(l -> ImportTexts.of(l.outcome()) + " \u2013 " + l.explanation()).orElse(Messages.review_noSetting));
 	}
 
 	private void fromDesign(int number) {

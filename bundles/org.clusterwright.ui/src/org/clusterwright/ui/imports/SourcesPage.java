@@ -53,10 +53,11 @@ final class SourcesPage extends ImportPage {
 		Composite grid = stretched(new Composite(area, SWT.NONE));
 		GridLayoutFactory.fillDefaults().numColumns(3).applyTo(grid);
 		locationRow(grid);
+		legacy = button(grid, SWT.CHECK, Messages.sources_legacy, "legacy", this::retryHosts);
+		((GridData) legacy.getLayoutData()).horizontalSpan = 3;
 		sourceTable(grid);
 		buttons(grid);
 		summary = paragraph(area, "summary");
-		legacy = button(area, SWT.CHECK, Messages.sources_legacy, "legacy", this::retryHosts);
 		model.open.ifPresent(design -> targets(area, design));
 		FileDrop.accept(area, paths -> later(() -> add(paths)));
 		show();
@@ -188,7 +189,7 @@ final class SourcesPage extends ImportPage {
 		table.removeAll();
 		reading.sources().forEach(this::show);
 		table.select(table.getItemCount() - 1);
-		say(summary, reading.design().isPresent() ? summary(reading) : Messages.sources_empty);
+		say(summary, reading.design().isPresent() ? summary(reading) : reading.refusal().orElse(Messages.sources_empty));
 		setMessage(null);
 		setErrorMessage(reading.refusal().map(why -> NLS.bind(Messages.sources_refused, why)).orElse(null));
 		setPageComplete(reading.design().isPresent());
