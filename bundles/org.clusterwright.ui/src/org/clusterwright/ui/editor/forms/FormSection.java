@@ -35,6 +35,7 @@ public final class FormSection {
 		this.target = target;
 		section = toolkit().createSection(column, ExpandableComposite.TITLE_BAR | ExpandableComposite.TWISTIE | ExpandableComposite.EXPANDED);
 		section.setText(title);
+		FlatTitleBar.install(section);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(section);
 		grid = toolkit().createComposite(section);
 		GridLayoutFactory.fillDefaults().numColumns(COLUMNS).spacing(4, 5).extendedMargins(2, 2, 4, 8).applyTo(grid);
