@@ -38,5 +38,6 @@ cli_make_archive() {
 # cli_main_job FLAG...   The second generate finds the files of the first, as most do.
 cli_main_job() {
   cli_java -XX:-CreateCoredumpOnCrash "-XX:ErrorFile=$cli_work/error.log" "$@" org.clusterwright.core.cli.StartupTraining export "$root/examples/an-clusterA.cluster" -o "$cli_work/bundles" \
-    then generate "$root/examples/an-clusterA.cluster" -o "$cli_work/out" then generate "$root/examples/an-clusterA.cluster" -o "$cli_work/out" >/dev/null 2>&1 </dev/null
+    then generate "$root/examples/an-clusterA.cluster" -o "$cli_work/out" then import "$cli_work/out" -o "$cli_work/imported.cluster" \
+    then generate "$root/examples/an-clusterA.cluster" -o "$cli_work/out" >/dev/null 2>&1 </dev/null
 }
