@@ -8,7 +8,8 @@
       <groupId>org.eclipse.tycho</groupId><artifactId>tycho-surefire-plugin</artifactId><version>${tycho.version}</version>
       <configuration>
         <trimStackTrace>false</trimStackTrace>
-        <argLine>-Xms1g -Xmx1g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED "-Dclusterwright.root=${clusterwright.root}"</argLine>
+        <!-- The optimising compiler would take as much processor time as the tests themselves. -->
+        <argLine>-Xms1g -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m --enable-native-access=ALL-UNNAMED "-Dclusterwright.root=${clusterwright.root}"</argLine>
       </configuration>
     </plugin>
   </plugins></build>

@@ -3,15 +3,17 @@ package org.clusterwright.ui.tests;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.DesignFiles;
 import org.clusterwright.ui.design.OpenDesign;
+import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.preview.GeneratedPane;
 import org.clusterwright.ui.wizards.Example;
 import org.clusterwright.ui.wizards.ExamplesWizard;
@@ -39,6 +41,9 @@ import org.eclipse.ui.ide.IDE;
 final class Workbench {
 	private static final int PATIENCE_MILLIS = 60_000;
 	private static final int STEP_MILLIS = 20;
+	/** More than any one test uses. Older ones are deleted, or every test would pay for redrawing the problems of all tests before it. */
+	private static final int KEPT_PROJECTS = 5;
+	private static final Deque<IProject> PROJECTS = new ArrayDeque<>();
 
 	static {
 		// A first start shows the welcome page over everything else.
@@ -110,6 +115,11 @@ final class Workbench {
 	private static IProject fresh(String name) throws CoreException {
 		IProject project = ResourcesPlugin.getWorkspace().getRoot().getProject(name);
 		project.delete(true, true, new NullProgressMonitor());
+		PROJECTS.remove(project);
+		PROJECTS.add(project);
+		while (PROJECTS.size() > KEPT_PROJECTS && page().getEditorReferences().length == 0) {
+			PROJECTS.remove().delete(true, true, new NullProgressMonitor());
+		}
 		DesignFiles.newProject(project, Optional.empty(), new NullProgressMonitor());
 		return project;
 	}
