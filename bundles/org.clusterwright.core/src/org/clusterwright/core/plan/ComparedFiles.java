@@ -1,6 +1,7 @@
 package org.clusterwright.core.plan;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,10 +38,12 @@ public final class ComparedFiles {
 	public static Plan plan(EffectiveCluster cluster) {
 		Planner planner = new Planner(stack -> NativeFormats.importable(stack).stream().<NativeFormat>map(Compared::new).toList());
 		Plan plan = (Plan) planner.plan(cluster, List.of());
-		return plan.trees().isEmpty() ? new Plan(plan.cluster(), List.of(everywhere(cluster))) : plan;
+		Set<String> names = new HashSet<>();
+		List<NodeTree> trees = plan.trees().stream().filter(t -> NativePath.isSegment(t.name()) && names.add(t.name())).toList();
+		return new Plan(plan.cluster(), trees.isEmpty() ? List.of(everywhere(cluster)) : trees);
 	}
 
-	/** A design without nodes has files too: they stand in a directory of the cluster's name. */
+	/** If no node has a name that a directory can have, the files go into one named after the cluster. */
 	private static NodeTree everywhere(EffectiveCluster cluster) {
 		List<NativeFile> files = new ArrayList<>(WholeFiles.of(cluster, Optional.empty()));
 		Set<NativePath> whole = files.stream().map(NativeFile::path).collect(Collectors.toSet());

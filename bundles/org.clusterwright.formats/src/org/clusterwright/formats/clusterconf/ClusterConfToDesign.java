@@ -164,7 +164,7 @@ final class ClusterConfToDesign {
 	}
 
 	private boolean fenceDevice(Element parent, Element element) {
-		Optional<String> name = element.attribute("name").filter(n -> element.name().equals("fencedevice") && element.elements().isEmpty() && !element.hasText() && !devices.containsKey(n));
+		Optional<String> name = element.attribute("name").filter(n -> element.name().equals("fencedevice") && !n.isEmpty() && element.elements().isEmpty() && !element.hasText() && !devices.containsKey(n));
 		Optional<String> agent = element.attribute("agent").filter(a -> !a.isEmpty());
 		if (name.isEmpty() || agent.isEmpty()) {
 			return false;
@@ -188,7 +188,7 @@ final class ClusterConfToDesign {
 		List<String> names = parent.elements("clusternode").stream().flatMap(n -> n.attribute("name").stream()).toList();
 		Optional<String> domain = domain(names);
 		domain.ifPresent(d -> Parameters.set(cluster, "domain", d));
-		emptyFences = parent.elements("clusternode").stream().allMatch(n -> n.element("fence").isPresent());
+		emptyFences = parent.elements("clusternode").stream().allMatch(n -> n.elements("fence").size() == 1);
 		elements.elements(parent, cluster, Optional.of("clusternodes"), e -> {
 			Optional<String> name = e.attribute("name").filter(n -> e.name().equals("clusternode") && !n.isEmpty() && !e.hasText() && !nodes.containsKey(n));
 			name.ifPresent(n -> node(parent, e, n, domain.map(d -> n.substring(0, n.length() - d.length() - 1)).orElse(n)));
@@ -241,7 +241,7 @@ final class ClusterConfToDesign {
 		}
 		List<Statement> methods = new ArrayList<>();
 		for (Element element : fence.elements()) {
-			Optional<String> name = element.attribute("name").filter(n -> element.name().equals("method") && element.attributes().size() == 1 && !element.hasText());
+			Optional<String> name = element.attribute("name").filter(n -> element.name().equals("method") && !n.isEmpty() && element.attributes().size() == 1 && !element.hasText());
 			Optional<List<FenceCall>> calls = calls(element);
 			if (name.isEmpty() || calls.isEmpty()) {
 				return false;

@@ -108,7 +108,10 @@ final class ClusterConfWriter {
 		ring1Name(n).ifPresent(name -> node.add(new Element(name.origin(), "altname").set("name", name)));
 		Element fence = new Element(n.name().origin(), "fence");
 		cluster.fencing().methods(n).forEach(m -> fence.add(method(m)));
-		shape.add(node, fence);
+		// fenced reads only the first <fence>, so an empty one must not hide the one in raw text.
+		if (!fence.isEmpty() || raws.of(n.design()).stream().noneMatch(r -> verbatim(r).text().contains("<fence"))) {
+			shape.add(node, fence);
+		}
 		List<EffectiveFenceCall> calls = cluster.fencing().unfence(n);
 		if (!calls.isEmpty()) {
 			Element unfence = new Element(n.name().origin(), "unfence");
@@ -162,7 +165,7 @@ final class ClusterConfWriter {
 	private Element quorumDisk() {
 		Element disk = daemon("quorumd", "quorumd");
 		cluster.quorum().diskVotes().filter(v -> !disk.attributes().containsKey("votes")).ifPresent(v -> disk.set("votes", v));
-		cluster.daemons().section("quorumd").ifPresent(s -> Statements.all(s, Heuristic.class).forEach(h -> disk.add(heuristic(h))));
+		cluster.daemons().section("quorumd").ifPresent(s -> disk.children().addAll(0, Statements.all(s, Heuristic.class).stream().map(this::heuristic).toList()));
 		return disk;
 	}
 

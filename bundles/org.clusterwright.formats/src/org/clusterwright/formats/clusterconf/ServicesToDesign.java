@@ -90,7 +90,7 @@ final class ServicesToDesign {
 	}
 
 	private boolean domain(Element parent, Element element) {
-		Optional<String> name = element.attribute("name").filter(n -> element.name().equals("failoverdomain") && !domains.containsKey(n) && !element.hasText());
+		Optional<String> name = element.attribute("name").filter(n -> element.name().equals("failoverdomain") && !n.isEmpty() && !domains.containsKey(n) && !element.hasText());
 		Set<String> flags = Set.of("name", "ordered", "restricted", "nofailback");
 		List<DomainMember> members = new ArrayList<>();
 		if (name.isEmpty() || element.attributes().stream().anyMatch(a -> !flags.contains(a.name()) || !a.name().equals("name") && !BITS.contains(a.value()))
@@ -128,7 +128,7 @@ final class ServicesToDesign {
 
 	private boolean definition(Element parent, Element element) {
 		Optional<ResourceAgent> agent = agents.of(element.name());
-		Optional<String> name = agent.flatMap(a -> element.attribute(a.primary())).filter(n -> !n.isEmpty() && element.elements().isEmpty() && !element.hasText());
+		Optional<String> name = agent.flatMap(a -> element.attribute(a.primary())).filter(n -> !n.isEmpty() && !element.hasText());
 		if (name.isEmpty() || !defined.add(element.name() + " " + name.get())) {
 			return false;
 		}
@@ -138,11 +138,12 @@ final class ServicesToDesign {
 		Insertions.put(cluster, definition);
 		elements.commented(parent, element, definition);
 		elements.attributes(definition, element, Set.of(agent.get().primary()), name.get());
+		elements.raw(definition, Optional.empty(), element.elements());
 		return true;
 	}
 
 	private boolean service(Element parent, Element element) {
-		Optional<String> name = element.attribute("name").filter(n -> !n.isEmpty());
+		Optional<String> name = element.attribute("name").or(() -> element.attribute("ref")).filter(n -> !n.isEmpty());
 		if (name.isEmpty()) {
 			return false;
 		}
@@ -180,7 +181,7 @@ final class ServicesToDesign {
 	}
 
 	private boolean vm(Element parent, Element element) {
-		Optional<String> name = element.attribute("name").filter(n -> !n.isEmpty() && element.elements().isEmpty() && !guests.containsKey(n));
+		Optional<String> name = element.attribute("name").filter(n -> !n.isEmpty() && !guests.containsKey(n));
 		name.ifPresent(n -> {
 			Guest guest = MAKE.createGuest();
 			guest.setName(n);
@@ -192,6 +193,7 @@ final class ServicesToDesign {
 			Insertions.put(cluster, vm);
 			elements.commented(parent, element, vm);
 			elements.attributes(vm, element, vm.getDomain() == null ? Set.of("name") : Set.of("name", "domain"), n);
+			elements.raw(vm, Optional.empty(), element.elements());
 		});
 		return name.isPresent();
 	}

@@ -57,7 +57,9 @@ final class ServicesWriter {
 	}
 
 	private Element service(EffectiveService s) {
-		Element service = new Element(s.name().origin(), s.isVm() ? "vm" : "service").set("name", s.name());
+		// A service can be declared among the shared resources and only be referred to here.
+		boolean reference = s.parameters().stream().anyMatch(p -> p.key().equals("ref") && p.value().value().equals(s.name().value()));
+		Element service = new Element(s.name().origin(), s.isVm() ? "vm" : "service").set(reference ? "ref" : "name", s.name());
 		s.domain().ifPresent(d -> service.set("domain", d));
 		AttributeNames.set(service, s.parameters());
 		s.resources().forEach(r -> service.add(resource(r)));

@@ -25,8 +25,8 @@ class ImportTest {
 		Path secrets = directory.resolve("web.secrets");
 		CommandLine read = CommandLine.run("import", source.toString(), "-o", design.toString(), "--secrets", secrets.toString());
 		assertEquals(0, read.exit(), read.err());
-		assertTrue(read.err().contains("whatever.txt:67:4: kept-raw <glusterfs> is kept as it is\n"), read.err());
-		assertTrue(read.err().contains("supply the values of apc yourself"), read.err());
+		assertTrue(read.err().contains("whatever.txt:67: kept-raw: "), read.err());
+		assertTrue(read.err().contains("you will have to supply apc"), read.err());
 		assertEquals("ilo=s3cret & more\n", Files.readString(secrets));
 		assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(secrets)));
 		assertEquals(2, CommandLine.run("import", source.toString(), "--secrets", secrets.toString()).exit(), "a file of secrets is never replaced");
@@ -47,7 +47,7 @@ class ImportTest {
 		Path file = Files.writeString(directory.resolve("x"), "hello");
 		CommandLine run = CommandLine.run("import", file.toString());
 		assertEquals(2, run.exit());
-		assertTrue(run.err().contains("nothing found that could be imported"), run.err());
+		assertTrue(run.err().contains("x: not a kind of configuration file that can be imported"), run.err());
 		assertEquals(2, CommandLine.run("import").exit());
 		assertEquals(2, CommandLine.run("import", directory.resolve("nowhere").toString()).exit());
 	}

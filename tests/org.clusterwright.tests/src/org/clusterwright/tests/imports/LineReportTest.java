@@ -21,9 +21,9 @@ class LineReportTest {
 	private static final String CONF = """
 			<cluster name="db" config_version="3">
 			<totem token="20000"/>
-			<clusternodes>
-			<clusternode name="a" nodeid="1"/>
-			</clusternodes>
+			<rm>
+			<service name="idle"/>
+			</rm>
 			<fencedevices>
 			<!-- <fencedevice name="old" agent="fence_ilo" passwd="hunter1"/> -->
 			<fencedevice name="ilo" agent="fence_ilo" passwd="hunter2"/>

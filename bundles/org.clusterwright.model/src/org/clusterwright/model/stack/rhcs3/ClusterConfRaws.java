@@ -11,10 +11,12 @@ import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.design.ResourceDefinition;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Statement;
+import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.Statements;
 
 /**
@@ -39,7 +41,7 @@ public final class ClusterConfRaws {
 				byAnchor.computeIfAbsent(raw.getAnchor() == null ? "cluster" : raw.getAnchor(), k -> new ArrayList<>()).add(raw);
 			} else if (statement instanceof Section section && SECTIONS.containsKey(section.getName())) {
 				ours(section).forEach(r -> byAnchor.computeIfAbsent(SECTIONS.get(section.getName()), k -> new ArrayList<>()).add(r));
-			} else if (statement instanceof Node || statement instanceof Service) {
+			} else if (statement instanceof Node || statement instanceof Service || statement instanceof VmService || statement instanceof ResourceDefinition) {
 				gather((Block) statement);
 			}
 		}

@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.ResourceDefinition;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Service;
+import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.DrbdRaw;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveInterface;
@@ -50,6 +51,8 @@ final class RawPaths {
 			case Section section when section.eContainer() instanceof Network -> network(cluster, cluster.nodes(), paths);
 			case Section section when section.eContainer() instanceof Cluster && !"lvm".equals(section.getName()) -> paths.addAll(ClusterConfRaws.PATHS);
 			case Service service -> paths.addAll(ClusterConfRaws.PATHS);
+			case VmService vm -> paths.addAll(ClusterConfRaws.PATHS);
+			case ResourceDefinition definition -> paths.addAll(ClusterConfRaws.PATHS);
 			case null, default -> {
 				// a file of its own
 			}
