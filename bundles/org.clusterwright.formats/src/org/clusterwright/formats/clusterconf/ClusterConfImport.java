@@ -102,8 +102,8 @@ final class ClusterConfImport {
 		new ClusterConfToDesign(elements).read(root);
 		elements.commented(xml.tree(), root, design);
 		quorum();
-		definitions();
 		shape();
+		definitions();
 	}
 
 	/** The file that the draft makes beside the one that was read. */
