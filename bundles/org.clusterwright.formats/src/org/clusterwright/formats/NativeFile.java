@@ -50,6 +50,11 @@ public sealed interface NativeFile {
 
 		@Override
 		public NativePath path() {
+			return pathFor(target);
+		}
+
+		/** Where the patch for a file lies. */
+		public static NativePath pathFor(NativePath target) {
 			return NativePath.of(DIRECTORY, target.text().substring(1).replace('/', '-') + ".awk");
 		}
 

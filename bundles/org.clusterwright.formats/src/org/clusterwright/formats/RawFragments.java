@@ -42,11 +42,23 @@ public final class RawFragments {
 		return found;
 	}
 
+	/** Whether there is any text for a file. */
+	public boolean has(NativePath path) {
+		return everywhere.containsKey(path.text()) || differs(path);
+	}
+
+	private boolean differs(NativePath path) {
+		return byNode.values().stream().anyMatch(m -> m.containsKey(path.text()));
+	}
+
+	/** Who needs a version of a file: each node if some have their own text for it, otherwise all of them together. */
+	public List<Optional<EffectiveNode>> versions(NativePath path) {
+		return differs(path) ? cluster.nodes().stream().map(Optional::of).toList() : List.of(Optional.empty());
+	}
+
 	/** A whole file that is the same on every node, unless a node has raw text of its own for it: then one for each node. */
 	public List<NativeFile> files(NativePath path, NativeSyntax syntax, Consumer<TracedWriter> body) {
-		boolean same = byNode.values().stream().noneMatch(m -> m.containsKey(path.text()));
-		List<Optional<EffectiveNode>> nodes = same ? List.of(Optional.empty()) : cluster.nodes().stream().map(Optional::of).toList();
-		return nodes.stream().map(n -> {
+		return versions(path).stream().map(n -> {
 			TracedWriter out = new TracedWriter();
 			body.accept(out);
 			append(out, path, n);

@@ -40,7 +40,7 @@ final class NetworkFiles {
 			if (kind == Kind.BOND && !some.isEmpty()) {
 				options();
 			}
-			some.forEach(i -> site.file(node, DIRECTORY + "ifcfg-" + i.device().value())
+			some.forEach(i -> site.file(node, DIRECTORY + "ifcfg-" + i.fileSuffix())
 					.ifPresent(f -> out.file(RichText.value(f.path().text()) + " on " + RunbookCluster.code(node) + ", " + RichText.plain(i.title().value()) + ":", RunbookCluster.shown(f))));
 		}
 		site.paths(node, DIRECTORY + "route-").forEach(p -> site.list(out, p));

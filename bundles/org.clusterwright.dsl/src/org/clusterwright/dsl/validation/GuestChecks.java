@@ -8,7 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.parsers.ParserConfigurationException;
@@ -194,15 +195,15 @@ public class GuestChecks extends DslChecks {
 	/** A fragment that is not whole elements could close the ones around it. */
 	@Check
 	public void fragmentIsWholeElements(Raw raw) {
-		if (!(raw.eContainer() instanceof Guest) || raw.getText() == null) {
+		if (!(raw.eContainer() instanceof Guest guest) || raw.getText() == null) {
 			return;
 		}
 		EStructuralFeature text = DesignPackage.Literals.RAW__TEXT;
 		if (!"libvirt".equals(raw.getPath())) {
 			report(Code.GUEST_FRAGMENT, raw, DesignPackage.Literals.RAW__PATH, "a guest's fragments are of its libvirt definition; write raw libvirt");
 		}
-		if (raw.getAnchor() != null && !new TreeSet<>(List.of("devices", "domain")).contains(raw.getAnchor())) {
-			report(Code.GUEST_FRAGMENT, raw, DesignPackage.Literals.RAW__ANCHOR, "it goes at devices or at domain");
+		if (raw.getAnchor() != null && !anchors(guest).contains(raw.getAnchor())) {
+			report(Code.GUEST_FRAGMENT, raw, DesignPackage.Literals.RAW__ANCHOR, "it goes at one of " + String.join(", ", anchors(guest)));
 		}
 		try {
 			SAXParserFactory factory = SAXParserFactory.newInstance();
@@ -213,5 +214,9 @@ public class GuestChecks extends DslChecks {
 		} catch (ParserConfigurationException | IOException e) {
 			throw new IllegalStateException(e);
 		}
+	}
+
+	private Set<String> anchors(Guest guest) {
+		return effective(guest).guests().of(guest).map(EffectiveGuest::anchors).orElse(Set.of());
 	}
 }

@@ -2,6 +2,7 @@ package org.clusterwright.dsl.validation;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.Cluster;
@@ -21,6 +21,7 @@ import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.SecretValue;
 import org.clusterwright.model.design.Section;
+import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.effective.Bonding;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -46,6 +47,10 @@ public class InterfaceChecks extends DslChecks {
 	private static final int LONGEST_HOST_NAME = 64;
 	private static final Pattern DEVICE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]*");
 	private static final Pattern HOST = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,254}");
+	private static final Pattern FILE_SUFFIX = Pattern.compile("[A-Za-z0-9_.+@%=,-]{1,190}");
+	/** What can happen if an ifcfg file lacks the variable. */
+	private static final Map<String, String> IMPORTANT = Map.of("HWADDR", "another card could get this name", "ONBOOT", "the device may stay down at boot",
+			"NM_CONTROLLED", "NetworkManager may take it over", "DELAY", "the bridge forwards nothing for its first 15 seconds");
 	private static final Pattern DRIVER_OPTION = Pattern.compile("[a-z][a-z0-9_]*");
 	private static final Pattern DRIVER_VALUE = Pattern.compile("[A-Za-z0-9_.,:+-]+");
 
@@ -55,6 +60,9 @@ public class InterfaceChecks extends DslChecks {
 		for (EffectiveNode node : effective.nodes()) {
 			Map<String, List<EffectiveInterface>> seen = new LinkedHashMap<>();
 			effective.interfaces().of(node).forEach(i -> seen.computeIfAbsent(i.device().value(), k -> new ArrayList<>()).add(i));
+			Set<String> files = new HashSet<>();
+			seen.values().stream().map(same -> same.getFirst().fileSuffix()).filter(f -> !files.add(f))
+					.forEach(f -> report(Code.DEVICE_NAME_TWICE, node.design(), DesignPackage.Literals.NAMED__NAME, node.name().value(), f));
 			seen.values().stream().filter(same -> same.size() > 1 && same.stream().map(EffectiveInterface::kind).distinct().count() > 1)
 					.forEach(same -> report(Code.DEVICE_NAME_TWICE, node.design(), DesignPackage.Literals.NAMED__NAME, node.name().value(), same.get(0).device().value()));
 		}
@@ -159,6 +167,43 @@ public class InterfaceChecks extends DslChecks {
 				report(Code.HOST_NAME_UNSAFE, name.origin().element(), feature(name.origin()), printable(name.value()));
 			}
 		}
+	}
+
+	@Check
+	public void fileParameters(Setting setting) {
+		if (!(setting.eContainer() instanceof Block block) || setting.getKey() == null || !(block instanceof Cluster) && !ofNetworkFiles(block)) {
+			return;
+		}
+		List<String> values = setting.getValues().stream().map(Settings::text).toList();
+		switch (setting.getKey()) {
+			case "leave-out" -> leftOut(setting, values.stream().filter(IMPORTANT::containsKey).toList());
+			case "localhost-names", "localhost6-names" -> values.stream().filter(v -> !HOST.matcher(v).matches())
+					.forEach(v -> report(Code.HOST_NAME_UNSAFE, setting, DesignPackage.Literals.SETTING__VALUES, printable(v)));
+			case "file-suffix" -> values.stream().filter(v -> !FILE_SUFFIX.matcher(v).matches())
+					.forEach(v -> report(Code.DEVICE_NAME_UNSAFE, setting, DesignPackage.Literals.SETTING__VALUES, printable(v)));
+			case "names" -> nodeNames(setting);
+			default -> {
+				// checked against the catalogue
+			}
+		}
+	}
+
+	private void leftOut(Setting setting, List<String> important) {
+		if (!important.isEmpty()) {
+			report(Code.INTERFACE_VARIABLE_LEFT_OUT, setting, DesignPackage.Literals.SETTING__KEY, Arg.of("variables", String.join(", ", important)),
+					important.stream().map(IMPORTANT::get).collect(Collectors.joining("; ")));
+		}
+	}
+
+	private void nodeNames(Setting names) {
+		EffectiveCluster cluster = effective(names);
+		if (cluster.networks().clusterNetwork().filter(n -> n.design() == names.eContainer()).isEmpty()) {
+			return;
+		}
+		Set<String> known = cluster.hostNames().groups().stream().flatMap(g -> g.lines().stream()).flatMap(l -> l.names().stream()).map(Effective::value)
+				.collect(Collectors.toSet());
+		cluster.nodes().stream().map(n -> n.hostName().value()).filter(n -> !known.contains(n)).findFirst()
+				.ifPresent(n -> report(Code.NODE_NAME_NOT_IN_HOSTS, names, DesignPackage.Literals.SETTING__KEY, n));
 	}
 
 	@Check

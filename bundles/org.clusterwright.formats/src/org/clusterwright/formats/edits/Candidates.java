@@ -11,8 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterwright.formats.DesignWords;
+import org.clusterwright.formats.NativeLine;
 import org.clusterwright.formats.NativeValues;
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.SettingSpec;
@@ -27,6 +29,7 @@ import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Option;
+import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Route;
 import org.clusterwright.model.design.SecretValue;
 import org.clusterwright.model.design.Setting;
@@ -102,6 +105,7 @@ final class Candidates {
 			case Setting setting -> values(setting, setting.getValues(), type(catalog, setting));
 			case Option option -> values(option, option.getValues(), ValueType.TEXT);
 			case Route route when after.isEmpty() -> removal(route);
+			case Raw raw -> rawLines(raw);
 			case Amount amount -> amount(amount);
 			default -> {
 				element.eContents().stream().filter(Amount.class::isInstance).forEach(this::element);
@@ -139,6 +143,24 @@ final class Candidates {
 		}
 	}
 
+	private void rawLines(Raw raw) {
+		List<NativeLine> lines = NativeLine.split(raw.getText());
+		for (NativeLine line : lines.stream().filter(l -> !l.source().isBlank() && WordChange.words(before).containsAll(WordChange.words(l.source()))).toList()) {
+			Stream<String> guesses = after.isEmpty() ? Stream.of("")
+					: Stream.concat(Spellings.edited(line.source().strip(), before, after).map(g -> g + "\n"), Spellings.edited(line.source(), word.before(), word.after()));
+			guesses.forEach(guess -> add(raw, (guess.isEmpty() ? "remove " : guess.strip() + " instead of ") + line.shown(), m -> replace(m.get(raw), line, guess)));
+		}
+	}
+
+	private static void replace(Raw raw, NativeLine line, String instead) {
+		String text = NativeLine.split(raw.getText()).stream().map(l -> l.source().equals(line.source()) ? instead : l.source()).collect(Collectors.joining());
+		if (text.isBlank()) {
+			EcoreUtil.remove(raw);
+		} else {
+			raw.setText(text);
+		}
+	}
+
 	private void removal(Statement statement) {
 		found.add(new Candidate("remove " + DesignWords.title(statement), m -> EcoreUtil.remove(m.get(statement))));
 	}
@@ -156,7 +178,7 @@ final class Candidates {
 
 	private static Optional<Object> parsed(EAttribute attribute, String text) {
 		Map<Class<?>, Function<String, Object>> parsers = Map.of(String.class, t -> t, Long.class, Counts::parse, Size.class, Size::parse,
-				Mac.class, Mac::parse, Cidr.class, Cidr::parse, Address.class, Address::parse, Percent.class, Percent::parse);
+				Mac.class, Mac::parse, Cidr.class, Cidr::parseAny, Address.class, Address::parseAny, Percent.class, Percent::parse);
 		return Optional.ofNullable(parsers.get(attribute.getEType().getInstanceClass())).flatMap(p -> NativeValues.parsed(text, p));
 	}
 

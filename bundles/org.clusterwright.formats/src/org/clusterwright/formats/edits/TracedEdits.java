@@ -20,6 +20,7 @@ import org.clusterwright.formats.NativeLine;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.formats.RawRegions;
 import org.clusterwright.formats.TracedSpan;
+import org.clusterwright.formats.TracedText;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Setting;
@@ -48,6 +49,9 @@ public final class TracedEdits {
 	private final List<NativeLine> after;
 	private final Lines places;
 	private final RawRegions raw;
+	private Function<NativeLine, String> meaning = NativeLine::key;
+	private final Map<NativeLine, String> meanings = new HashMap<>();
+	private Function<NativeLine, List<DesignChange>> fallback = line -> List.of();
 	private int trials;
 
 	/** {@code format} generated {@code file}; the other arguments are those of {@link EditableFormat#changes}. */
@@ -59,7 +63,20 @@ public final class TracedEdits {
 		this.before = NativeLine.split(file.content().text());
 		this.after = NativeLine.split(edited);
 		this.places = new Lines(edited);
-		this.raw = new RawRegions(file.content(), before);
+		// A patch wraps raw lines in awk, so they cannot be copied back as they are.
+		this.raw = new RawRegions(file instanceof NativeFile.Patch ? new TracedText("", List.of()) : file.content(), before);
+	}
+
+	/** For formats in which a line has several spellings: lines with the same {@code normalForm} count as the same line. */
+	public TracedEdits comparing(Function<NativeLine, String> normalForm) {
+		meaning = normalForm;
+		return this;
+	}
+
+	/** Sets what to do with an added or changed line that the trace cannot explain. */
+	public TracedEdits otherwise(Function<NativeLine, List<DesignChange>> ways) {
+		fallback = ways;
+		return this;
 	}
 
 	public List<NativeChange> changes() {
@@ -130,7 +147,8 @@ public final class TracedEdits {
 				List<Origin> origins = a.previous().map(p -> origins(p, 0)).orElse(List.of());
 				Candidates candidates = new Candidates(cluster.catalog(), "", a.after().source(), new WordChange(-1, "", a.after().key()));
 				List<DesignChange> ways = first(candidates.at(origins), made -> gains(made, a.after()) && isCloser(made));
-				yield List.of(change(a, ways, "Nothing in the design generates a line like \u2039" + a.after().shown() + "\u203a here.", List.of()));
+				yield List.of(change(a, ways.isEmpty() ? fallback.apply(a.after()) : ways,
+						"Nothing in the design generates a line like \u2039" + a.after().shown() + "\u203a here.", List.of()));
 			}
 		};
 	}
@@ -142,7 +160,7 @@ public final class TracedEdits {
 			List<Origin> origins = origins(line.before(), word.column(was));
 			List<Candidate> candidates = trials < MOST_TRIALS ? new Candidates(cluster.catalog(), was, line.after().source(), word).at(origins) : List.of();
 			List<DesignChange> ways = first(candidates, made -> gains(made, line.after()) || hasWord(made, before.indexOf(line.before()), word));
-			changes.add(change(line, ways, refusal(word, origins.getFirst()), origins));
+			changes.add(change(line, ways.isEmpty() && changes.isEmpty() ? fallback.apply(line.after()) : ways, refusal(word, origins.getFirst()), origins));
 		}
 		return changes.isEmpty() ? List.of(NativeChange.spelling(place(line), "This line is always written as \u2039" + line.before().shown() + "\u203a.")) : changes;
 	}
@@ -157,8 +175,12 @@ public final class TracedEdits {
 		return count(made, line) > count(before, line);
 	}
 
-	private static long count(List<NativeLine> lines, NativeLine line) {
-		return lines.stream().filter(l -> line.key().isEmpty() ? l.source().equals(line.source()) : l.key().equals(line.key())).count();
+	private long count(List<NativeLine> lines, NativeLine line) {
+		return lines.stream().map(this::meaning).filter(meaning(line)::equals).count();
+	}
+
+	private String meaning(NativeLine line) {
+		return line.key().isEmpty() ? line.source() : meanings.computeIfAbsent(line, meaning);
 	}
 
 	private boolean isCloser(List<NativeLine> made) {

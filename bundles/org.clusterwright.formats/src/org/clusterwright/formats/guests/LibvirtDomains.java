@@ -1,28 +1,39 @@
 package org.clusterwright.formats.guests;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.clusterwright.formats.EditableFormat;
+import org.clusterwright.formats.NativeChange;
+import org.clusterwright.formats.NativeChange.DesignChange;
+import org.clusterwright.formats.NativeChange.Reach;
 import org.clusterwright.formats.NativeFile;
-import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.formats.NativeSyntax;
-import org.clusterwright.formats.TracedWriter;
-import org.clusterwright.model.design.DesignPackage;
-import org.clusterwright.model.design.Raw;
-import org.clusterwright.model.effective.Effective;
+import org.clusterwright.formats.ReadError;
+import org.clusterwright.formats.ReadResult;
+import org.clusterwright.formats.edits.TracedEdits;
+import org.clusterwright.formats.imports.DesignDraft;
+import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.formats.imports.ImportableFormat;
+import org.clusterwright.formats.imports.NativeFact;
+import org.clusterwright.formats.imports.Probe;
+import org.clusterwright.formats.xml.XmlParser;
+import org.clusterwright.formats.xml.XmlTree;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
-import org.clusterwright.model.effective.Origin;
-import org.clusterwright.model.effective.Secrets;
-import org.clusterwright.model.effective.Statements;
-import org.clusterwright.model.values.Size;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.findings.Place;
+import org.clusterwright.model.stack.Stacks;
+import org.eclipse.emf.ecore.util.EcoreUtil;
 
-/** The guests' definitions on the shared file system, in the elements that libvirt 0.8 and 0.9 of EL6 know. rgmanager's vm resources start guests from them. */
-public final class LibvirtDomains implements NativeFormat {
-	/** What a raw fragment of a guest names as its file, and where it may go. */
-	public static final String RAW_PATH = "libvirt";
-	public static final List<String> RAW_ANCHORS = List.of("devices", "domain");
+/** The guests' definitions on the shared file system. rgmanager's vm resources start guests from them. */
+public final class LibvirtDomains implements EditableFormat, ImportableFormat {
+	/** What a raw fragment of a guest names as its file. */
+	static final String RAW_PATH = "libvirt";
 
 	@Override
 	public String id() {
@@ -31,172 +42,103 @@ public final class LibvirtDomains implements NativeFormat {
 
 	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
-		String directory = cluster.guests().definitions().value();
-		List<NativeFile> files = new ArrayList<>();
-		for (EffectiveGuest guest : cluster.guests().all()) {
-			files.add(new NativeFile.Whole(NativePath.of(directory, guest.name().value() + ".xml"), 0644, NativeSyntax.XML, new Domain(guest).print(), Optional.empty()));
-		}
-		return files;
+		return cluster.guests().all().stream().map(g -> print(cluster, g)).toList();
 	}
 
-	/** Prints one domain. */
-	private static final class Domain {
-		private final EffectiveGuest guest;
-		private final TracedWriter out = new TracedWriter();
-		private final Origin fixed;
+	/** Guests that only cluster.conf mentions have no known definition. */
+	@Override
+	public List<NativeFile> compared(EffectiveCluster cluster) {
+		return cluster.guests().all().stream().filter(g -> !g.design().getStatements().isEmpty() && NativePath.isSegment(g.name().value() + ".xml"))
+				.map(g -> print(cluster, g)).toList();
+	}
 
-		Domain(EffectiveGuest guest) {
-			this.guest = guest;
-			this.fixed = new Origin.Default(guest.design(), "libvirt 0.9, domain XML");
-		}
+	private static NativeFile print(EffectiveCluster cluster, EffectiveGuest guest) {
+		return new NativeFile.Whole(path(cluster, guest), 0644, NativeSyntax.XML, DomainPrinter.print(guest), Optional.empty());
+	}
 
-		org.clusterwright.formats.TracedText print() {
-			line("<domain type='kvm'>");
-			element("  ", "name", guest.name());
-			element("  ", "uuid", guest.uuid());
-			guest.setting("description").ifPresent(d -> element("  ", "description", d));
-			// In KiB: the attribute unit came with libvirt 0.9.11.
-			element("  ", "memory", guest.memory().map(m -> m.bytes() / Size.KIB));
-			element("  ", "currentMemory", guest.memory().map(m -> m.bytes() / Size.KIB));
-			element("  ", "vcpu", guest.cpus());
-			os();
-			line("  <features>").line("    <acpi/>").line("    <apic/>").line("    <pae/>").line("  </features>");
-			cpu();
-			attributed("  ", "clock", "offset", guest.settingOrDefault("clock"));
-			element("  ", "on_poweroff", guest.settingOrDefault("on-poweroff"));
-			element("  ", "on_reboot", guest.settingOrDefault("on-reboot"));
-			element("  ", "on_crash", guest.settingOrDefault("on-crash"));
-			line("  <devices>").line("    <emulator>/usr/libexec/qemu-kvm</emulator>");
-			guest.disks().forEach(this::disk);
-			guest.nics().forEach(this::nic);
-			console();
-			raw("devices");
-			line("  </devices>");
-			raw("domain");
-			line("</domain>");
-			return out.finish();
-		}
+	private static NativePath path(EffectiveCluster cluster, EffectiveGuest guest) {
+		return NativePath.of(cluster.guests().definitions().value(), guest.name().value() + ".xml");
+	}
 
-		private void os() {
-			line("  <os>");
-			out.put(fixed, "    <type arch='x86_64'");
-			guest.setting("machine").ifPresent(m -> attribute("machine", m));
-			line(">hvm</type>");
-			guest.boot().forEach(b -> attributed("    ", "boot", "dev", b));
-			line("  </os>");
+	/** Changed values follow their trace. Anything else, such as a new disk, is read like an imported file. */
+	@Override
+	public List<NativeChange> changes(EffectiveCluster cluster, EffectiveNode node, NativeFile file, String edited) {
+		ReadResult<XmlTree> read = new XmlParser().read(edited);
+		if (!read.errors().isEmpty()) {
+			ReadError error = read.errors().getFirst();
+			return List.of(NativeChange.of(error.place(), List.of(), "This is not well-formed XML: " + error.message() + ".", Optional.empty()));
 		}
+		Guest guest = cluster.guests().all().stream().filter(g -> path(cluster, g).equals(file.path())).findFirst().orElseThrow().design();
+		Place place = Place.in(edited, Math.max(0, Arrays.mismatch(edited.toCharArray(), file.content().text().toCharArray())), 0);
+		Optional<FoundElement> domain = FoundElement.domain(read.tree()).filter(d -> d.value("name").filter(guest.getName()::equals).isPresent());
+		if (domain.isEmpty()) {
+			return List.of(NativeChange.of(place, List.of(), "This file defines the guest " + guest.getName() + "; rename or remove it in the design.", Optional.of(guest)));
+		}
+		Cluster copy = EcoreUtil.copy(cluster.design());
+		Guest trial = (Guest) copy.getStatements().get(cluster.design().getStatements().indexOf(guest));
+		Reach reach = update(trial, domain.get()) ? Reach.RAW : Reach.HERE;
+		if (DomainPrinter.print(Stacks.effective(copy).guests().of(trial).orElseThrow()).text().equals(file.content().text())) {
+			return List.of(NativeChange.spelling(place, "Only the layout differs, and the design does not hold that."));
+		}
+		boolean sameLines = edited.lines().count() == file.content().text().lines().count();
+		List<NativeChange> traced = sameLines ? new TracedEdits(this, cluster, node, file, edited).changes() : List.of();
+		Optional<NativeChange> untraced = traced.stream().filter(c -> c.ways().isEmpty()).findFirst();
+		if (sameLines && untraced.isEmpty()) {
+			return traced;
+		}
+		DesignChange way = new DesignChange(reach, "guest " + guest.getName() + ": match the edited definition", () -> update(guest, domain.get()));
+		String refusal = "The guest has no parameter for this. Disks must be volumes of the design, and interfaces must be on its bridges.";
+		return List.of(NativeChange.of(place, List.of(way), untraced.map(NativeChange::refusal).orElse(refusal), Optional.of(guest)));
+	}
 
-		private void cpu() {
-			Optional<Effective<String>> model = guest.setting("cpu-model");
-			Optional<Effective<String>> sockets = guest.setting("sockets");
-			Optional<Effective<String>> cores = guest.setting("cores");
-			Optional<Effective<String>> threads = guest.setting("threads");
-			boolean topology = sockets.isPresent() || cores.isPresent() || threads.isPresent();
-			if (model.isEmpty() && !topology) {
-				return;
-			}
-			line(model.isPresent() ? "  <cpu match='exact'>" : "  <cpu>");
-			model.ifPresent(m -> element("    ", "model", m));
-			if (topology) {
-				Effective<String> one = Effective.byDefault("1", guest.design(), "one of each that is not written");
-				out.put(fixed, "    <topology");
-				attribute("sockets", sockets.orElse(one));
-				attribute("cores", cores.orElse(one));
-				attribute("threads", threads.orElse(one));
-				line("/>");
-			}
-			line("  </cpu>");
-		}
+	/** Returns whether it took more than parameters. */
+	private static boolean update(Guest guest, FoundElement domain) {
+		DesignDraft draft = new DesignDraft((Cluster) guest.eContainer(), name -> true);
+		DomainToDesign change = new DomainToDesign(draft, draft.effective(), guest, domain);
+		change.statements();
+		return change.overrides(draft.effective(), true);
+	}
 
-		private void disk(EffectiveGuest.Disk disk) {
-			Origin origin = disk.device().origin();
-			out.line(origin, "    <disk type='block' device='disk'>");
-			out.put(origin, "      <driver name='qemu' type='raw'");
-			attribute("cache", guest.settingOrDefault("cache"));
-			attribute("io", guest.settingOrDefault("io"));
-			out.line(origin, "/>");
-			out.put(origin, "      <source");
-			attribute("dev", disk.device());
-			out.line(origin, "/>").put(origin, "      <target");
-			attribute("dev", disk.target());
-			attribute("bus", guest.settingOrDefault("disk-bus"));
-			out.line(origin, "/>").line(origin, "    </disk>");
-		}
+	@Override
+	public boolean wants(String path) {
+		return path.matches("(?:/etc|/shared|.*/definitions|.*/libvirt/qemu)/[^/]+\\.xml|.*/virsh_[^/]*dumpxml[^/]*");
+	}
 
-		private void nic(EffectiveGuest.Nic nic) {
-			Origin origin = nic.bridge().origin();
-			out.line(origin, "    <interface type='bridge'>").put(origin, "      <mac");
-			attribute("address", nic.mac().map(m -> m.lowerCase()));
-			out.line(origin, "/>").put(origin, "      <source");
-			attribute("bridge", nic.bridge());
-			out.line(origin, "/>").put(origin, "      <model");
-			attribute("type", guest.settingOrDefault("nic-model"));
-			out.line(origin, "/>").line(origin, "    </interface>");
-		}
+	@Override
+	public List<Probe> probes() {
+		return List.of(Probe.files("/shared/definitions/*.xml"), Probe.files("/etc/libvirt/qemu/*.xml"));
+	}
 
-		private void console() {
-			Effective<Boolean> serial = guest.flag("serial");
-			if (serial.value()) {
-				out.put(serial.origin(), """
-						    <serial type='pty'>
-						      <target port='0'/>
-						    </serial>
-						    <console type='pty'>
-						      <target type='serial' port='0'/>
-						    </console>
-						""");
-			}
-			Effective<Boolean> vnc = guest.flag("vnc");
-			if (vnc.value()) {
-				if (guest.flag("tablet").value()) {
-					out.line(guest.flag("tablet").origin(), "    <input type='tablet' bus='usb'/>");
-				}
-				line("    <input type='mouse' bus='ps2'/>");
-				Optional<Effective<String>> port = guest.setting("vnc-port");
-				out.put(vnc.origin(), "    <graphics type='vnc'");
-				attribute("port", port.orElseGet(() -> Effective.byDefault("-1", guest.design(), "the first free port")));
-				out.put(vnc.origin(), port.isPresent() ? " autoport='no'" : " autoport='yes'");
-				attribute("listen", guest.settingOrDefault("vnc-listen"));
-				attribute("keymap", guest.settingOrDefault("keymap"));
-				out.line(vnc.origin(), "/>").line(vnc.origin(), "    <video>").put(vnc.origin(), "      <model");
-				attribute("type", guest.settingOrDefault("video"));
-				out.line(vnc.origin(), " vram='9216' heads='1'/>").line(vnc.origin(), "    </video>");
-			}
-			line("    <memballoon model='virtio'/>");
-		}
+	@Override
+	public boolean recognises(FoundFile file) {
+		return file.text().contains("<domain") && FoundElement.domain(new XmlParser().read(file.text()).tree()).isPresent();
+	}
 
-		private void raw(String anchor) {
-			for (Raw raw : Statements.all(guest.design(), Raw.class)) {
-				if (raw.getText() != null && anchor.equals(raw.getAnchor() == null ? "devices" : raw.getAnchor())) {
-					out.line(new Origin.Set(raw, DesignPackage.Literals.RAW__TEXT), raw.getText().strip());
-				}
-			}
-		}
+	@Override
+	public void read(List<FoundFile> files, DesignDraft draft) {
+		// Guests refer to volumes, which are only complete once the storage formats have finished.
+	}
 
-		private Domain line(String line) {
-			out.line(fixed, line);
-			return this;
-		}
+	@Override
+	public void finish(List<FoundFile> files, DesignDraft draft) {
+		new DomainImport(draft).read(files);
+	}
 
-		private void element(String indent, String name, Effective<?> value) {
-			out.put(value.origin(), indent + "<" + name + ">" + escape(String.valueOf(value.value())) + "</" + name + ">\n");
-		}
+	@Override
+	public List<NativeFact> facts(String path, String text) {
+		List<NativeFact> facts = new ArrayList<>();
+		FoundElement.domain(new XmlParser().read(text).tree())
+				.ifPresent(d -> d.facts("guest " + d.value("name").filter(NativePath::isSegment).orElse("without a name"), facts));
+		return facts;
+	}
 
-		private void attributed(String indent, String name, String attribute, Effective<?> value) {
-			out.put(value.origin(), indent + "<" + name);
-			attribute(attribute, value);
-			out.put(value.origin(), "/>\n");
-		}
+	@Override
+	public boolean leftAlone(NativeFact fact) {
+		return fact.value().equals(FoundElement.RUNTIME);
+	}
 
-		private void attribute(String name, Effective<?> value) {
-			String text = String.valueOf(value.value());
-			// libvirt's own quotes; but a secret's value is escaped for double ones.
-			String quote = Secrets.namesIn(text).isEmpty() ? "'" : "\"";
-			out.put(value.origin(), " " + name + "=" + quote + escape(text) + quote);
-		}
-
-		private static String escape(String text) {
-			return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("'", "&apos;").replace("\"", "&quot;");
-		}
+	@Override
+	public String precedence(FoundFile used, FoundFile other) {
+		return DomainImport.isLocalCopy(used) == DomainImport.isLocalCopy(other) ? "it was read first" : "rgmanager starts the guest from it";
 	}
 }

@@ -7,9 +7,9 @@ import java.util.stream.Collectors;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.NativePath;
+import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.StepScript;
-import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.formats.TracedText;
 import org.clusterwright.formats.TracedWriter;
 import org.clusterwright.model.design.DesignPackage;
@@ -106,7 +106,7 @@ public final class ProvisionScripts implements NativeFormat {
 			out.put(fixed, "\t--nonetworks \\\n");
 		}
 		graphics(out, guest, fixed);
-		for (Option option : Statements.all(guest.design(), Option.class)) {
+		for (Option option : Statements.all(guest.design(), Option.class).stream().filter(o -> !EffectiveGuest.isAttribute(o.getKey())).toList()) {
 			Origin origin = new Origin.Set(option, DesignPackage.Literals.OPTION__KEY);
 			out.put(origin, "\t" + ShellWords.quote(String.valueOf(option.getKey())));
 			option.getValues().forEach(v -> out.put(origin, " " + ShellWords.quote(Settings.text(v))));

@@ -31,5 +31,8 @@ public sealed interface HostsTree {
 
 	/** A line that is blank, a comment or not understood. */
 	record Verbatim(int offset, String source) implements HostsTree {
+		public boolean isMalformed() {
+			return !source.isBlank() && !source.stripLeading().startsWith("#");
+		}
 	}
 }

@@ -1,77 +1,135 @@
 package org.clusterwright.formats.ifcfg;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.clusterwright.formats.NativePath;
+import org.clusterwright.formats.NativeValues;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
+import org.clusterwright.model.values.IpVersion;
 
-/** A network device as its ifcfg file has it: {@code title} is the comment above, {@code variables} what the shell makes of the rest. */
-record FoundDevice(String name, String title, Map<String, String> variables, FoundFile file) {
-	private static final Pattern LINK = Pattern.compile("(?i)link ([0-9]{1,2})");
+/** A network device as its ifcfg file describes it. {@code suffix} is what follows {@code ifcfg-} in the name of the file. */
+record FoundDevice(String name, String suffix, ShellVariables variables, FoundFile file) {
+	static final List<String> ADDRESSES = List.of("IPADDR", "IPADDR0");
+	static final List<String> MASKS = List.of("PREFIX", "PREFIX0", "NETMASK", "NETMASK0");
+	static final List<String> GATEWAYS = List.of("GATEWAY", "GATEWAY0");
+	static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,99}");
+	private static final Pattern VLAN = Pattern.compile(NAME + "\\.[1-9][0-9]{0,3}");
+	/** The comment at the top of the tutorial's files and ours. */
+	private static final Pattern TITLE = Pattern.compile("(.{1,100}) - (?:Bond|Bridge|VLAN [0-9]+|Link ([1-9][0-9]?))");
+	private static final int LONGEST_FILE = 20_000;
 
 	static FoundDevice of(FoundFile file) {
-		Map<String, String> variables = new LinkedHashMap<>();
-		String title = "";
-		for (IfcfgTree piece : new IfcfgParser().read(file.text()).tree()) {
-			if (piece instanceof IfcfgTree.Assignment a) {
-				variables.put(a.name(), a.value());
-			} else if (piece instanceof IfcfgTree.Verbatim v && v.isComment() && title.isEmpty() && variables.isEmpty()) {
-				title = v.source().strip().replaceFirst("^#+\\s*", "");
-			}
-		}
-		String name = variables.getOrDefault("DEVICE", "");
-		return new FoundDevice(name.isEmpty() ? file.fileName().replaceFirst("^ifcfg-", "") : name, title, variables, file);
+		ShellVariables variables = ShellVariables.of(file.text());
+		String suffix = suffix(file.fileName(), variables);
+		return new FoundDevice(variables.literal("DEVICE").filter(d -> !d.isEmpty()).orElse(suffix), suffix, variables, file);
+	}
+
+	/** A file that is not named like an ifcfg file is named after its device. */
+	static String suffix(String fileName, ShellVariables variables) {
+		return Stream.of(Optional.of(fileName).filter(n -> n.startsWith("ifcfg-")).map(n -> n.substring("ifcfg-".length())), variables.literal("DEVICE"),
+				variables.literal("NAME")).flatMap(Optional::stream).filter(s -> !s.isEmpty() && NativePath.isSegment("ifcfg-" + s)).findFirst().orElse("unnamed");
+	}
+
+	String path() {
+		return Ifcfg.DIRECTORY + "/ifcfg-" + suffix;
 	}
 
 	Optional<String> get(String variable) {
-		return Optional.ofNullable(variables.get(variable)).filter(v -> !v.isEmpty());
+		return variables.literal(variable).filter(v -> !v.isEmpty());
+	}
+
+	boolean has(String variable) {
+		return variables.assignments().containsKey(variable);
+	}
+
+	/** The bond or bridge that a variable names. */
+	Optional<String> device(String variable) {
+		return get(variable).filter(d -> NAME.matcher(d).matches() && !d.equals(name));
 	}
 
 	boolean isBridge() {
-		return get("TYPE").filter("bridge"::equalsIgnoreCase).isPresent();
+		return isType("bridge");
+	}
+
+	boolean isVlan() {
+		return !isBridge() && VLAN.matcher(name).matches() && (isYes("VLAN") || isType("vlan") || has("ETHERDEVICE"));
 	}
 
 	boolean isBond() {
-		return variables.containsKey("BONDING_OPTS") || get("TYPE").filter("bond"::equalsIgnoreCase).isPresent() || name.matches("bond[0-9]+");
+		return !isBridge() && !isVlan() && (has("BONDING_OPTS") && !has("MASTER") || isType("bond") || isYes("BONDING_MASTER") || isBondName(name));
 	}
 
-	/** Whether it is one of the kinds that the design has words for. */
-	boolean isPlain() {
-		return !name.contains(".") && !name.contains(":") && get("VLAN").filter("yes"::equalsIgnoreCase).isEmpty() && get("BOOTPROTO").filter(b -> b.matches("(?i)dhcp|bootp|ibft")).isEmpty()
-				&& get("TYPE").filter(t -> !t.matches("(?i)ethernet|bridge|bond")).isEmpty();
+	static boolean isBondName(String name) {
+		return name.matches("bond[0-9]+");
+	}
+
+	/** Aliases, tunnels, VLANs that are not named after their link, and files with shell code have no statement. */
+	boolean hasStatement() {
+		boolean card = !isYes("VLAN") && (get("TYPE").isEmpty() || isType(file.alone() ? "ethernet|wireless|infiniband|qeth|ctc" : "ethernet"));
+		return !variables.isScript() && file.text().length() <= LONGEST_FILE && !name.equals("lo") && !suffix.matches(".*(?::|-range).*")
+				&& (isVlan() || NAME.matcher(name).matches() && (isBridge() || isBond() || card));
+	}
+
+	private boolean isType(String types) {
+		return get("TYPE").filter(t -> t.toLowerCase(Locale.ROOT).matches(types)).isPresent();
+	}
+
+	private boolean isYes(String variable) {
+		return get(variable).filter("yes"::equalsIgnoreCase).isPresent();
+	}
+
+	/** The first of these variables that has a value. */
+	Optional<String> variable(List<String> alternatives) {
+		return alternatives.stream().filter(v -> get(v).isPresent()).findFirst();
 	}
 
 	Optional<Address> address() {
-		return get("IPADDR").or(() -> get("IPADDR0")).flatMap(FoundDevice::parsed);
+		return address(ADDRESSES);
+	}
+
+	Optional<Address> address(List<String> alternatives) {
+		return variable(alternatives).flatMap(this::get).flatMap(a -> NativeValues.parsed(a, Address::parse));
 	}
 
 	Optional<Cidr> subnet() {
-		Optional<Integer> prefix = get("PREFIX").or(() -> get("PREFIX0")).filter(p -> p.matches("[0-9]|[12][0-9]|3[0-2]")).map(Integer::parseInt)
-				.or(() -> get("NETMASK").or(() -> get("NETMASK0")).flatMap(FoundDevice::parsed).map(m -> Long.bitCount(m.bits())));
-		return address().flatMap(a -> prefix.filter(p -> p > 0).map(p -> new Cidr(new Address(a.bits() & 0xFFFFFFFFL << 32 - p & 0xFFFFFFFFL), p)));
+		return address().flatMap(a -> prefix(a).filter(p -> p > 0).map(p -> Cidr.around(a, p)));
 	}
 
-	/** The number of its link in a bond, as the tutorial titles it. */
-	Optional<Long> link() {
-		Matcher link = LINK.matcher(title);
-		return link.find() ? Optional.of(Long.parseLong(link.group(1))) : Optional.empty();
-	}
-
-	/** What the title says of the network: "Back-Channel Network" of "Back-Channel Network - Bridge". */
-	Optional<String> label() {
-		int end = title.lastIndexOf(" - ");
-		return end > 0 ? Optional.of(title.substring(0, end).strip()) : Optional.empty();
-	}
-
-	private static Optional<Address> parsed(String text) {
-		try {
-			return Optional.of(Address.parse(text));
-		} catch (IllegalArgumentException e) {
-			return Optional.empty();
+	/** Without a mask, the network scripts go by the class of the address. */
+	private Optional<Integer> prefix(Address address) {
+		Optional<String> mask = variable(MASKS).flatMap(this::get);
+		if (mask.isEmpty()) {
+			return Optional.of(address.bits() >> 24 < 128 ? 8 : address.bits() >> 24 < 192 ? 16 : 24);
 		}
+		return mask.filter(p -> p.matches("[12]?[0-9]|3[0-2]")).map(Integer::valueOf).or(() -> address(MASKS).map(m -> Long.bitCount(m.bits())));
+	}
+
+	/** IPV6ADDR, if it is in use and spelled the way the design would write it. */
+	Optional<String> ipv6() {
+		return get("IPV6ADDR").filter(a -> isYes("IPV6INIT"))
+				.filter(a -> NativeValues.parsed(a, t -> ipv6Address(t) + "/" + Cidr.around(t).prefix()).filter(a::equals).isPresent());
+	}
+
+	static Address ipv6Address(String withPrefix) {
+		return IpVersion.V6.parse(withPrefix.replaceFirst("/.*", ""));
+	}
+
+	Optional<Long> link() {
+		return title(2).map(Long::valueOf);
+	}
+
+	/** "Back-Channel Network" from the title "Back-Channel Network - Bridge". */
+	Optional<String> label() {
+		return title(1);
+	}
+
+	private Optional<String> title(int group) {
+		return variables.comments().stream().findFirst().map(TITLE::matcher).filter(Matcher::matches).map(m -> m.group(group));
 	}
 }

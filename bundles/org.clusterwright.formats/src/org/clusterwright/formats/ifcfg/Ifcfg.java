@@ -1,10 +1,15 @@
 package org.clusterwright.formats.ifcfg;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
-
+import java.util.stream.Stream;
 import org.clusterwright.formats.EditableFormat;
 import org.clusterwright.formats.NativeChange;
 import org.clusterwright.formats.NativeFile;
@@ -15,20 +20,20 @@ import org.clusterwright.formats.TracedWriter;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportableFormat;
-import org.clusterwright.model.design.DesignPackage;
-import org.clusterwright.model.design.Route;
+import org.clusterwright.formats.imports.NativeFact;
+import org.clusterwright.formats.imports.Probe;
+import org.clusterwright.model.design.Node;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveInterface;
-import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
-import org.clusterwright.model.effective.Origin;
-import org.clusterwright.model.effective.Statements;
-import org.clusterwright.model.values.IpVersion;
 
-/** The ifcfg and route files of EL6's network scripts: one ifcfg for each interface, a route file for each device with static routes. */
+/** The ifcfg files of EL6's network scripts, one for each interface. */
 public final class Ifcfg implements EditableFormat, ImportableFormat {
-	private static final Pattern VARIABLE = Pattern.compile("(?m)^[ \\t]*(?:DEVICE|ONBOOT|BOOTPROTO|TYPE|HWADDR|IPADDR[0-9]*|STARTMODE|NAME|UUID|MASTER|BRIDGE)=");
 	static final String DIRECTORY = "/etc/sysconfig/network-scripts";
+	private static final Pattern VARIABLE = Pattern.compile("(?m)^[ \\t]*+(?:export )?(?:DEVICE|DEVICETYPE|ONBOOT|BOOTPROTO|TYPE|HWADDR|IPADDR\\w*+|IPV6ADDR"
+			+ "|STARTMODE|MASTER|BRIDGE|BONDING_OPTS|VLAN|NM_CONTROLLED|ESSID)=");
+	/** Backups, which the network scripts skip. */
+	static final Pattern BACKUP = Pattern.compile(".*(?:~|\\.(?:bak|old|orig|rpmnew|rpmorig|rpmsave))");
 
 	@Override
 	public String id() {
@@ -37,22 +42,35 @@ public final class Ifcfg implements EditableFormat, ImportableFormat {
 
 	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
+		return files(cluster, List.of());
+	}
+
+	@Override
+	public List<NativeFile> compared(EffectiveCluster cluster) {
+		return files(cluster, cluster.interfaces().unattached());
+	}
+
+	private static List<NativeFile> files(EffectiveCluster cluster, List<EffectiveInterface> further) {
 		RawFragments raw = new RawFragments(cluster);
 		List<NativeFile> files = new ArrayList<>();
 		for (EffectiveNode node : cluster.nodes()) {
 			IfcfgPrinter printer = new IfcfgPrinter(cluster, node);
-			for (EffectiveInterface device : cluster.interfaces().of(node)) {
-				NativePath path = NativePath.of(DIRECTORY, "ifcfg-" + device.device().value());
-				TracedWriter out = new TracedWriter();
-				printer.print(device, out);
-				raw.append(out, path, Optional.of(node));
-				files.add(new NativeFile.Whole(path, 0644, NativeSyntax.IFCFG, out.finish(), Optional.of(node)));
-				for (IpVersion version : IpVersion.values()) {
-					device.network().flatMap(n -> routes(n, version, raw, node)).ifPresent(files::add);
+			Set<String> names = new HashSet<>();
+			for (EffectiveInterface device : Stream.concat(cluster.interfaces().of(node).stream(), further.stream()).toList()) {
+				// Two devices with one file are an error, but such a design can still be compared.
+				if (names.add(device.fileSuffix())) {
+					TracedWriter out = new TracedWriter();
+					printer.print(device, out);
+					raw.append(out, path(device), Optional.of(node));
+					files.add(new NativeFile.Whole(path(device), 0644, NativeSyntax.IFCFG, out.finish(), Optional.of(node)));
 				}
 			}
 		}
 		return files;
+	}
+
+	private static NativePath path(EffectiveInterface device) {
+		return NativePath.of(DIRECTORY, "ifcfg-" + device.fileSuffix());
 	}
 
 	@Override
@@ -62,41 +80,61 @@ public final class Ifcfg implements EditableFormat, ImportableFormat {
 
 	@Override
 	public List<NativeChange> changes(EffectiveCluster cluster, EffectiveNode node, NativeFile file, String edited) {
-		return cluster.interfaces().of(node).stream().filter(d -> file.path().equals(NativePath.of(DIRECTORY, "ifcfg-" + d.device().value()))).findFirst()
+		return cluster.interfaces().of(node).stream().filter(d -> file.path().equals(path(d))).findFirst()
 				.map(d -> new IfcfgEdits(cluster, node, file, d, edited).changes()).orElse(List.of());
 	}
 
-	private static Optional<NativeFile> routes(EffectiveNetwork network, IpVersion version, RawFragments raw, EffectiveNode node) {
-		NativePath path = NativePath.of(DIRECTORY, (version == IpVersion.V4 ? "route-" : "route6-") + network.device().value());
-		List<Route> routes = Statements.all(network.design(), Route.class).stream()
-				.filter(r -> r.getDestination() != null && r.getDestination().version() == version && r.getGateway() != null).toList();
-		if (routes.isEmpty() && raw.of(path, Optional.of(node)).isEmpty()) {
-			return Optional.empty();
-		}
-		TracedWriter out = new TracedWriter();
-		for (Route route : routes) {
-			Origin line = new Origin.Set(route, DesignPackage.Literals.ROUTE__DESTINATION);
-			out.put(line, route.getDestination() + " via ").put(new Origin.Set(route, DesignPackage.Literals.ROUTE__GATEWAY), route.getGateway().toString());
-			out.put(line, " dev ").put(network.device()).put(line, "\n");
-		}
-		raw.append(out, path, Optional.of(node));
-		return Optional.of(new NativeFile.Whole(path, 0644, NativeSyntax.PLAIN, out.finish(), Optional.of(node)));
+	@Override
+	public boolean wants(String path) {
+		// system-config-network keeps copies of the files in /etc/sysconfig/networking.
+		return path.startsWith("/ifcfg-", path.lastIndexOf('/')) && !BACKUP.matcher(path).matches() && !path.contains("/sysconfig/networking/");
+	}
+
+	@Override
+	public List<Probe> probes() {
+		return List.of(Probe.files(DIRECTORY + "/ifcfg-*"));
 	}
 
 	@Override
 	public boolean recognises(FoundFile file) {
-		return file.fileName().startsWith("ifcfg-") || VARIABLE.matcher(file.text()).results().limit(3).count() > 2;
+		return file.fileName().startsWith("ifcfg-") || VARIABLE.matcher(file.text()).find();
 	}
 
 	@Override
 	public void read(List<FoundFile> files, DesignDraft draft) {
-		files.stream().filter(FoundFile::alone).forEach(f -> draft.whole(draft.nodeOf(f), DIRECTORY + "/" + name(f), f));
-		new IfcfgImport(draft).read(files.stream().filter(f -> !f.alone()).toList());
+		new IfcfgImport(draft).read(devices(files, draft));
 	}
 
-	private static String name(FoundFile file) {
-		return file.fileName().startsWith("ifcfg-") ? file.fileName()
-				: new IfcfgParser().read(file.text()).tree().stream().filter(t -> t instanceof IfcfgTree.Assignment a && a.name().equals("DEVICE") && NativePath.isSegment("ifcfg-" + a.value()))
-						.findFirst().map(t -> "ifcfg-" + ((IfcfgTree.Assignment) t).value()).orElse("ifcfg-eth0");
+	/** By now udev's rules and the bonding driver have supplied the MAC addresses that the files lack. */
+	@Override
+	public void finish(List<FoundFile> files, DesignDraft draft) {
+		Map<Node, List<FoundDevice>> devices = devices(files, draft);
+		NetworkImport.addIpv6(draft, devices);
+		new IfcfgDifferences(draft).settle(devices);
+	}
+
+	/** If several files describe one device, the one named after it comes first. */
+	private static Map<Node, List<FoundDevice>> devices(List<FoundFile> files, DesignDraft draft) {
+		Set<List<Object>> seen = new HashSet<>();
+		Map<Node, List<FoundDevice>> devices = new LinkedHashMap<>();
+		files.stream().map(FoundDevice::of).filter(d -> files.size() == 1 || !d.suffix().equals("lo"))
+				.sorted(Comparator.comparing(d -> !d.name().equals(d.suffix()))).forEach(device -> {
+					Node node = draft.nodeOf(device.file());
+					if (seen.add(List.of(node, device.suffix()))) {
+						devices.computeIfAbsent(node, k -> new ArrayList<>()).add(device);
+					}
+				});
+		return devices;
+	}
+
+	@Override
+	public List<NativeFact> facts(String path, String text) {
+		ShellVariables variables = ShellVariables.of(text);
+		return variables.facts(FoundDevice.suffix(path.substring(path.lastIndexOf('/') + 1), variables));
+	}
+
+	@Override
+	public boolean leftAlone(NativeFact fact) {
+		return fact.key().startsWith("lo ");
 	}
 }

@@ -1,197 +1,112 @@
 package org.clusterwright.formats.ifcfg;
 
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.clusterwright.formats.NativeValues;
 import org.clusterwright.formats.imports.DesignDraft;
-import org.clusterwright.formats.imports.FoundFile;
-import org.clusterwright.formats.imports.ImportNote.Kind;
-import org.clusterwright.model.design.Bond;
-import org.clusterwright.model.design.Bonds;
-import org.clusterwright.model.design.Bridge;
+import org.clusterwright.formats.imports.ImportNote;
 import org.clusterwright.model.design.Cluster;
-import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.Network;
-import org.clusterwright.model.design.NetworkRole;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Node;
-import org.clusterwright.model.design.NodeAddress;
-import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveCluster;
-import org.clusterwright.model.effective.EffectiveNode;
-import org.clusterwright.model.effective.Statements;
-import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
 import org.clusterwright.model.values.Mac;
-import org.eclipse.emf.ecore.util.EcoreUtil;
 
-/** Makes NICs, bonds and networks of the interface files of whole nodes. A device that the design has no words for keeps its file. */
+/** Turns ifcfg files into NICs, bonds and networks. {@link IfcfgDifferences} later adds whatever those do not reproduce. */
 final class IfcfgImport {
-	private static final DesignFactory MAKE = DesignFactory.eINSTANCE;
-
 	private final DesignDraft draft;
 	private final Cluster design;
 	private final Map<Node, Map<String, FoundDevice>> nodes = new LinkedHashMap<>();
+	/** For each network, the device that holds its address on each node. */
+	private final Map<Network, Map<Node, FoundDevice>> holders = new LinkedHashMap<>();
 
 	IfcfgImport(DesignDraft draft) {
 		this.draft = draft;
 		this.design = draft.design();
 	}
 
-	void read(List<FoundFile> files) {
-		for (FoundFile file : files) {
-			FoundDevice device = FoundDevice.of(file);
-			if (!device.name().equals("lo")) {
-				nodes.computeIfAbsent(draft.nodeOf(file), k -> new TreeMap<>()).put(device.name(), device);
+	void read(Map<Node, List<FoundDevice>> found) {
+		found.forEach((node, devices) -> devices.stream().filter(FoundDevice::hasStatement)
+				.forEach(d -> nodes.computeIfAbsent(node, k -> new TreeMap<>()).putIfAbsent(d.name(), d)));
+		nodes.forEach(this::links);
+		nodes.forEach(this::networks);
+		EffectiveCluster cluster = draft.effective();
+		holders.forEach((network, devices) -> new NetworkImport(draft, cluster, network, devices).complete());
+	}
+
+	private void links(Node node, Map<String, FoundDevice> devices) {
+		Set<String> masters = devices.values().stream().flatMap(d -> d.device("MASTER").stream()).collect(Collectors.toSet());
+		List<FoundDevice> links = devices.values().stream().filter(d -> !d.isBridge() && !d.isVlan()).toList();
+		List<FoundDevice> bonds = links.stream().filter(d -> d.isBond() || masters.contains(d.name())).toList();
+		List<FoundDevice> fresh = bonds.stream().filter(b -> NetworkStatements.findBond(design, b.name()).isEmpty()).toList();
+		fresh.forEach(b -> NetworkStatements.bond(design, b.name()));
+		links.stream().filter(d -> !bonds.contains(d)).forEach(d -> nic(node, d));
+		fresh.forEach(b -> new BondImport(NetworkStatements.bond(design, b.name()), node).read(b.get("BONDING_OPTS").orElse("")));
+	}
+
+	private void nic(Node node, FoundDevice device) {
+		Nic nic = NetworkStatements.nic(node, device.name());
+		device.get("HWADDR").flatMap(m -> NativeValues.parsed(m, Mac::parse)).ifPresent(mac -> {
+			nic.setMac(mac);
+			if (!mac.text().equals(mac.upperCase())) {
+				Parameters.set(nic, "as-written", "yes");
+			}
+		});
+		device.device("MASTER").ifPresent(master -> NetworkStatements.enslave(nic, NetworkStatements.bond(design, master), device.link().orElse(1L)));
+		device.get("ETHTOOL_OPTS").ifPresent(options -> Parameters.set(nic, "ethtool", options));
+	}
+
+	private void networks(Node node, Map<String, FoundDevice> devices) {
+		Set<String> bridged = new HashSet<>();
+		for (FoundDevice link : devices.values().stream().filter(d -> !d.isBridge() && d.device("MASTER").isEmpty()).toList()) {
+			// A network has one link. Further ports of its bridge keep BRIDGE as an option.
+			Optional<String> bridge = link.device("BRIDGE").filter(b -> devices.containsKey(b) ? devices.get(b).isBridge() : link.file().alone()).filter(bridged::add);
+			Optional<FoundDevice> top = bridge.isPresent() ? bridge.map(devices::get) : Optional.of(link);
+			if (bridge.isPresent() || link.isVlan() || link.subnet().isPresent() || link.ipv6().isPresent()) {
+				network(node, Optional.of(link), bridge, top);
 			}
 		}
-		nodes.forEach(this::node);
-		new IfcfgDifferences(draft).settle(nodes);
+		devices.values().stream().filter(d -> d.isBridge() && d.file().alone() && !bridged.contains(d.name()))
+				.forEach(d -> network(node, Optional.empty(), Optional.of(d.name()), Optional.of(d)));
 	}
 
-	private void node(Node node, Map<String, FoundDevice> devices) {
-		List<FoundDevice> strange = devices.values().stream().filter(d -> !d.isPlain()).toList();
-		strange.forEach(d -> draft.whole(node, d.file().path(), d.file()));
-		List<FoundDevice> plain = devices.values().stream().filter(FoundDevice::isPlain).toList();
-		plain.stream().filter(FoundDevice::isBond).forEach(this::bond);
-		Map<String, Long> links = new LinkedHashMap<>();
-		plain.stream().filter(d -> !d.isBond() && !d.isBridge()).forEach(d -> nic(node, d, links));
-		// In the order of the links, so that networks read like the cabling.
-		for (FoundDevice link : plain.stream().filter(d -> !d.isBridge() && d.get("MASTER").isEmpty()).toList()) {
-			FoundDevice device = link.get("BRIDGE").map(devices::get).filter(FoundDevice::isBridge).orElse(link);
-			if (device.isBridge() || device.subnet().isPresent()) {
-				network(node, device, link);
-			}
+	private void network(Node node, Optional<FoundDevice> link, Optional<String> bridge, Optional<FoundDevice> top) {
+		Optional<Cidr> subnet = top.flatMap(FoundDevice::subnet);
+		String carrier = link.map(FoundDevice::name).orElse("");
+		String device = bridge.orElse(carrier);
+		Optional<Network> known = holders.keySet().stream().filter(n -> device(n).equals(device) || link.isPresent() && carrier(n).equals(carrier)).findFirst()
+				.or(() -> holders.keySet().stream().filter(n -> subnet.filter(s -> s.equals(n.getSubnet())).isPresent()).findFirst());
+		Network network = known.orElseGet(() -> NetworkStatements.network(design, link.map(FoundDevice::name), bridge));
+		if (known.isEmpty()) {
+			subnet.ifPresent(network::setSubnet);
+			top.flatMap(FoundDevice::label).or(() -> link.flatMap(FoundDevice::label)).ifPresent(network::setLabel);
+			top.flatMap(t -> t.get("MTU")).filter(m -> link.isEmpty() || link.get().get("MTU").equals(Optional.of(m)))
+					.ifPresent(m -> NetworkStatements.setIfValid(network, "mtu", m));
+			holders.put(network, new LinkedHashMap<>());
 		}
-	}
-
-	private Bond bond(FoundDevice device) {
-		return bonds().filter(b -> b.getName().equals(device.name())).findFirst().orElseGet(() -> {
-			Bond bond = MAKE.createBond();
-			bond.setName(device.name());
-			Bonds block = MAKE.createBonds();
-			block.getBonds().add(bond);
-			Insertions.put(design, block);
-			return bond;
-		});
-	}
-
-	private Stream<Bond> bonds() {
-		return Statements.all(design, Bonds.class).stream().flatMap(b -> b.getBonds().stream());
-	}
-
-	private void nic(Node node, FoundDevice device, Map<String, Long> links) {
-		Nic nic = MAKE.createNic();
-		nic.setName(device.name());
-		device.get("HWADDR").or(() -> device.get("MACADDR")).flatMap(IfcfgImport::mac).ifPresent(nic::setMac);
-		device.get("MASTER").flatMap(m -> bonds().filter(b -> b.getName().equals(m)).findFirst()).ifPresent(b -> {
-			nic.setBond(b);
-			nic.setLink(device.link().orElseGet(() -> links.merge(b.getName(), 1L, Long::sum)));
-		});
-		if (nic.getMac() == null) {
-			draft.note(device.file(), 0, 0, Kind.MISSING, "no HWADDR: add the MAC address of " + device.name() + " to the design");
-		}
-		Insertions.put(node, nic);
-	}
-
-	private static Optional<Mac> mac(String text) {
-		try {
-			return Optional.of(Mac.parse(text));
-		} catch (IllegalArgumentException e) {
-			return Optional.empty();
-		}
-	}
-
-	private void network(Node node, FoundDevice top, FoundDevice link) {
-		Optional<Cidr> subnet = top.subnet();
-		Optional<Network> known = Statements.all(design, Network.class).stream().filter(n -> subnet.isPresent() ? subnet.get().equals(n.getSubnet()) : isBridge(n, top)).findFirst();
-		Network network = known.orElseGet(() -> make(node, top, link, subnet));
-		if (!(link.isBond() ? network.getBond() != null && link.name().equals(network.getBond().getName()) : link.name().equals(network.getNic())) || top.isBridge() != isBridge(network, top)) {
-			draft.note(top.file(), 0, 0, Kind.CONTRADICTED, "on other nodes, the network " + network.getName() + " uses a different device");
-			return;
-		}
-		top.address().ifPresent(a -> address(node, network, a));
-	}
-
-	private static boolean isBridge(Network network, FoundDevice device) {
-		return network.getBridge() != null && device.name().equals(network.getBridge().getName());
-	}
-
-	private Network make(Node node, FoundDevice top, FoundDevice link, Optional<Cidr> subnet) {
-		Network network = MAKE.createNetwork();
-		network.setName(name(node, top));
-		top.label().ifPresent(network::setLabel);
-		subnet.ifPresent(network::setSubnet);
-		if (link.isBond()) {
-			network.setBond(bond(link));
+		if (device(network).equals(device)) {
+			top.ifPresent(t -> holders.get(network).put(node, t));
 		} else {
-			network.setNic(link.name());
-		}
-		if (top.isBridge()) {
-			Bridge bridge = MAKE.createBridge();
-			bridge.setName(top.name());
-			network.setBridge(bridge);
-		}
-		if (names(top).contains(hostName(node)) && Statements.all(design, Network.class).stream().noneMatch(n -> n.getRoles().contains(NetworkRole.CLUSTER))) {
-			network.getRoles().add(NetworkRole.CLUSTER);
-		}
-		top.get("GATEWAY").ifPresent(g -> Parameters.set(network, "gateway", g));
-		List<String> servers = Stream.of("DNS1", "DNS2", "DNS3").flatMap(d -> top.get(d).stream()).toList();
-		if (!servers.isEmpty()) {
-			Parameters.set(network, "dns", servers.stream().map(Parameters::text).toList());
-		}
-		return Insertions.put(design, network);
-	}
-
-	private List<String> names(FoundDevice device) {
-		return device.address().map(a -> draft.hostNames().getOrDefault(a.toString(), List.of())).orElse(List.of());
-	}
-
-	private String hostName(Node node) {
-		return draft.effective().node(node).map(n -> n.hostName().value()).orElse("");
-	}
-
-	/** As /etc/hosts calls it behind the node's name, else by the initials of its title, else by its device. */
-	private String name(Node node, FoundDevice top) {
-		EffectiveCluster cluster = draft.effective();
-		String base = cluster.node(node).map(n -> cluster.hostNames().baseName(n).value()).orElse("") + ".";
-		Optional<String> suffix = names(top).stream().filter(n -> n.startsWith(base) && n.indexOf('.', base.length()) < 0 && n.length() > base.length()).findFirst().map(n -> n.substring(base.length()));
-		String wanted = suffix.or(() -> top.label().map(l -> Stream.of(l.split("[\\s-]+")).filter(w -> !w.isEmpty()).map(w -> w.substring(0, 1)).collect(Collectors.joining()).toLowerCase(Locale.ROOT))
-				.filter(n -> n.matches("[a-z][a-z0-9]+"))).orElse("net-" + top.name());
-		List<String> taken = Statements.all(design, Network.class).stream().map(Network::getName).toList();
-		return taken.contains(wanted) ? wanted + "-" + top.name() : wanted;
-	}
-
-	/** Written only where it does not follow from the node's id. */
-	private void address(Node node, Network network, Address address) {
-		EffectiveCluster cluster = draft.effective();
-		Optional<EffectiveNode> effective = cluster.node(node);
-		Optional<Address> derived = effective.flatMap(n -> cluster.networks().of(network).flatMap(e -> cluster.networks().address(n, e))).map(a -> a.value());
-		if (!derived.equals(Optional.of(address))) {
-			NodeAddress made = MAKE.createNodeAddress();
-			made.setNetwork(network);
-			made.setAddress(address);
-			Insertions.put(node, made);
+			top.ifPresent(t -> draft.note(t.file(), 0, 0, ImportNote.Kind.CONTRADICTED, "this network is on " + device + " here but on " + device(network)
+					+ " in a file that was read earlier; a network uses the same device on every node"));
 		}
 	}
 
-	/** Bonds with the same parameters are one statement. */
-	static void join(Cluster design) {
-		List<Bonds> all = new ArrayList<>(Statements.all(design, Bonds.class));
-		for (int i = 0; i < all.size(); i++) {
-			for (int j = i + 1; j < all.size(); j++) {
-				if (EcoreUtil.equals(all.get(i).getStatements(), all.get(j).getStatements())) {
-					all.get(i).getBonds().addAll(all.get(j).getBonds());
-					design.getStatements().remove(all.remove(j--));
-				}
-			}
-		}
+	private static String carrier(Network network) {
+		String link = network.getBond() != null ? network.getBond().getName() : Objects.toString(network.getNic(), "");
+		return network.getVlan() == null ? link : link + "." + network.getVlan();
+	}
+
+	private static String device(Network network) {
+		return network.getBridge() == null ? carrier(network) : network.getBridge().getName();
 	}
 }

@@ -4,13 +4,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.TracedWriter;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Option;
+import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.effective.Bonding;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveBond;
@@ -67,12 +67,23 @@ final class IfcfgPrinter {
 		}
 		device.mtu().ifPresent(m -> value("MTU", m.map(String::valueOf)));
 		device.network().ifPresent(n -> options(n.design()));
+		device.parameters().ifPresent(b -> Settings.list(b, "leave-out").forEach(v -> leaveOut(v.value())));
 		lines.forEach((key, line) -> write(key, line, out));
+	}
+
+	/** A parameter or option still takes effect. MTU and BONDING_OPTS are exceptions, because one parameter feeds files that may differ. */
+	private void leaveOut(String variable) {
+		boolean written = lines.containsKey(variable) && lines.get(variable).pieces().stream().map(p -> p.value().origin().element())
+				.anyMatch(e -> e instanceof Setting || e instanceof Option);
+		if (!written || variable.equals("MTU") || variable.equals("BONDING_OPTS")) {
+			lines.remove(variable);
+		}
 	}
 
 	private void nic(EffectiveInterface device) {
 		Nic design = device.nic().orElseThrow().design();
-		device.nic().get().mac().ifPresent(m -> value("HWADDR", m.map(mac -> mac.upperCase())));
+		boolean asWritten = Settings.flag(design, "as-written").filter(Effective::value).isPresent();
+		device.nic().get().mac().ifPresent(m -> value("HWADDR", m.map(mac -> asWritten ? mac.text() : mac.upperCase())));
 		value("DEVICE", device.device());
 		device.bridge().ifPresent(b -> value("BRIDGE", b));
 		fixed("NM_CONTROLLED", "no");
@@ -92,7 +103,10 @@ final class IfcfgPrinter {
 		EffectiveBond bond = device.bond().orElseThrow();
 		value("DEVICE", device.device());
 		carrier(device);
-		lines.put("BONDING_OPTS", new Line(structure, cluster.bonding().options(bond, node).stream().map(IfcfgPrinter::piece).toList()));
+		List<Piece> driver = cluster.bonding().options(bond, node).stream().map(IfcfgPrinter::piece).toList();
+		if (!driver.isEmpty()) {
+			lines.put("BONDING_OPTS", new Line(structure, driver));
+		}
 		device.network().ifPresent(this::addresses);
 		options(bond.block());
 	}
@@ -133,9 +147,10 @@ final class IfcfgPrinter {
 
 	private void addresses(EffectiveNetwork network) {
 		Networks networks = cluster.networks();
-		networks.address(node, network).ifPresent(a -> value("IPADDR", a.map(String::valueOf)));
-		network.subnet().ifPresent(s -> value("NETMASK", s.map(subnet -> subnet.netmask().toString())));
-		networks.gateway(network).ifPresent(g -> value("GATEWAY", g.map(String::valueOf)));
+		networks.address(node, network).ifPresent(a -> value(variable(network, "IPADDR"), a.map(String::valueOf)));
+		String mask = variable(network, "NETMASK");
+		network.subnet().ifPresent(s -> value(mask, s.map(subnet -> mask.startsWith("PREFIX") ? String.valueOf(subnet.prefix()) : subnet.netmask().toString())));
+		networks.gateway(network).ifPresent(g -> value(variable(network, "GATEWAY"), g.map(String::valueOf)));
 		List<Effective<String>> dns = networks.dns(network);
 		for (int i = 0; i < dns.size(); i++) {
 			value("DNS" + (i + 1), dns.get(i));
@@ -151,6 +166,12 @@ final class IfcfgPrinter {
 		// ifup-ipv6 ignores DEFROUTE, so a gateway that is not the default route must be left out.
 		networks.gateway(network, IpVersion.V6).filter(g -> networks.defaultRoute(network).map(Effective::value).orElse(true))
 				.ifPresent(g -> value("IPV6_DEFAULTGW", g.map(String::valueOf)));
+	}
+
+	/** The variable that the design uses in place of the usual one. */
+	private static String variable(EffectiveNetwork network, String usual) {
+		return Settings.list(network.design(), "address-variables").stream().map(Effective::value).filter(v -> v.replace("PREFIX", "NETMASK").startsWith(usual))
+				.findFirst().orElse(usual);
 	}
 
 	/** Native parameters of the design, which replace ours; in a bond's block those in lower case are the bonding driver's. */

@@ -3,24 +3,46 @@ package org.clusterwright.formats.iptables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.clusterwright.formats.AwkWords;
+import org.clusterwright.formats.EditableFormat;
+import org.clusterwright.formats.NativeChange;
+import org.clusterwright.formats.NativeChange.DesignChange;
+import org.clusterwright.formats.NativeChange.Reach;
+import org.clusterwright.formats.NativeDiff;
 import org.clusterwright.formats.NativeFile;
-import org.clusterwright.formats.NativeFormat;
+import org.clusterwright.formats.NativeLine;
 import org.clusterwright.formats.NativePath;
+import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.formats.RawFragments;
 import org.clusterwright.formats.TracedText;
 import org.clusterwright.formats.TracedWriter;
+import org.clusterwright.formats.edits.TracedEdits;
+import org.clusterwright.formats.imports.DesignDraft;
+import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.formats.imports.ImportableFormat;
+import org.clusterwright.formats.imports.NativeFact;
+import org.clusterwright.formats.imports.Probe;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Firewall.Opening;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.values.IpVersion;
 
 /**
  * Opens the cluster's ports in /etc/sysconfig/iptables. EL6 has no way to include a file there, so this is a patch: a marked block before the first
  * rule that turns packets away.
  */
-public final class IptablesPatch implements NativeFormat {
-	private static final NativePath TARGET = new NativePath("/etc/sysconfig/iptables");
+public final class IptablesPatch implements EditableFormat, ImportableFormat {
+	static final String BEGINNING = "# BEGIN clusterwright";
+	static final String ENDING = "# END clusterwright";
+	private static final Pattern RULES = Pattern.compile("(?m)^(?:\\*(?:filter|nat|mangle)\\b|(?:\\tprint \")?-A INPUT )");
+	static final NativePath TARGET = new NativePath("/etc/sysconfig/iptables");
 	private static final NativePath IPV6_TARGET = new NativePath("/etc/sysconfig/ip6tables");
 
 	/** Puts lines of block() where they belong; what an earlier run wrote goes first, so that running it again changes nothing. */
@@ -126,7 +148,7 @@ public final class IptablesPatch implements NativeFormat {
 				function block() {
 					print BEGINNING
 				""".formatted(target.text()));
-		openings.forEach(o -> rule(o, out));
+		openings.forEach(o -> rule(o, AwkWords::escape, out.put(o.origin(), "\tprint \"")).line(o.origin(), "\""));
 		for (Raw text : raws) {
 			text.getText().lines().filter(l -> !l.isBlank()).forEach(l -> out.line(RawFragments.origin(text), "\tprint " + AwkWords.quote(l)));
 		}
@@ -134,10 +156,10 @@ public final class IptablesPatch implements NativeFormat {
 		return out.finish();
 	}
 
-	private static void rule(Opening opening, TracedWriter out) {
-		out.put(opening.origin(), "\tprint \"-A INPUT");
-		opening.source().ifPresent(s -> out.put(opening.origin(), " -s ").put(s.origin(), AwkWords.escape(s.value())));
-		opening.destination().ifPresent(d -> out.put(opening.origin(), " -d ").put(d.origin(), AwkWords.escape(d.value())));
+	static TracedWriter rule(Opening opening, UnaryOperator<String> escape, TracedWriter out) {
+		out.put(opening.origin(), "-A INPUT");
+		opening.source().ifPresent(s -> out.put(opening.origin(), " -s ").put(s.origin(), escape.apply(s.value())));
+		opening.destination().ifPresent(d -> out.put(opening.origin(), " -d ").put(d.origin(), escape.apply(d.value())));
 		out.put(opening.origin(), switch (opening.protocol()) {
 			case TCP -> " -p tcp -m tcp";
 			case UDP -> " -p udp -m udp";
@@ -146,6 +168,85 @@ public final class IptablesPatch implements NativeFormat {
 			case MULTICAST -> " -m addrtype --dst-type MULTICAST";
 		});
 		opening.ports().ifPresent(p -> out.put(opening.origin(), " --dport ").put(p.origin(), p.value().toString().replace('-', ':')));
-		out.put(opening.origin(), " -m comment --comment " + AwkWords.escape("\"clusterwright: " + opening.purpose() + "\"") + " -j ACCEPT\"\n");
+		return out.put(opening.origin(), " -m comment --comment " + escape.apply("\"clusterwright: " + opening.purpose() + "\"") + " -j ACCEPT");
+	}
+
+	static List<Opening> openings(EffectiveCluster cluster, Optional<EffectiveNode> node) {
+		return node.map(cluster.firewall()::openings).orElseGet(() -> cluster.firewall().forClients(IpVersion.V4));
+	}
+
+	/** The rules of the patch, without the node's own around them. */
+	@Override
+	public List<NativeFile> compared(EffectiveCluster cluster) {
+		RawFragments raw = new RawFragments(cluster);
+		List<NativeFile> files = new ArrayList<>();
+		for (Optional<EffectiveNode> node : cluster.nodes().isEmpty() ? raw.versions(TARGET) : cluster.nodes().stream().map(Optional::of).toList()) {
+			TracedWriter out = new TracedWriter();
+			openings(cluster, node).forEach(o -> rule(o, UnaryOperator.identity(), out).line(o.origin(), ""));
+			raw.append(out, TARGET, node);
+			if (out.length() > 0 && cluster.firewall().managed().value()) {
+				files.add(new NativeFile.Whole(TARGET, 0600, NativeSyntax.PLAIN, out.finish(), node));
+			}
+		}
+		return files;
+	}
+
+	@Override
+	public List<NativeChange> changes(EffectiveCluster cluster, EffectiveNode node, NativeFile file, String edited) {
+		return new TracedEdits(this, cluster, node, file, edited).comparing(l -> FirewallRule.of(AwkWords.unwrapped(l)).toString())
+				.changes(d -> d instanceof NativeDiff.Added added ? addition(AwkWords.unwrapped(added.after()), cluster.design(), node.design()) : List.of());
+	}
+
+	private static List<DesignChange> addition(String rule, Cluster design, Node node) {
+		Optional<FirewallRule.OpenPorts> ports = Optional.of(FirewallRule.of(rule)).filter(r -> r.size() == 1).flatMap(r -> r.getFirst().openPorts());
+		Stream<DesignChange> listed = ports.stream().map(p -> new DesignChange(Reach.HERE, "firewall: " + p.parameter() + " " + p.range(), () -> p.addTo(design)));
+		return Stream.concat(listed, Stream.of(rule).filter(r -> r.matches("-[AI] .*")).map(r -> TracedEdits.keepRaw(r + "\n", node, TARGET))).toList();
+	}
+
+	@Override
+	public boolean wants(String path) {
+		return path.equals(TARGET.text()) || path.equals("/etc/iptables") || path.equals(NativeFile.Patch.pathFor(TARGET).text());
+	}
+
+	@Override
+	public List<Probe> probes() {
+		return List.of(Probe.files(TARGET.text()));
+	}
+
+	@Override
+	public boolean recognises(FoundFile file) {
+		return RULES.matcher(file.text()).find() && !file.fileName().contains("ip6tables");
+	}
+
+	@Override
+	public List<NativeFact> facts(String path, String text) {
+		List<NativeFact> facts = new ArrayList<>();
+		String table = "filter";
+		for (NativeLine line : AwkWords.lines(text)) {
+			if (line.key().startsWith("*")) {
+				table = line.shown().substring(1);
+			} else if (!line.key().isEmpty() && !line.key().equals("COMMIT")) {
+				for (FirewallRule rule : FirewallRule.of(line.key())) {
+					facts.add(new NativeFact(table + " " + rule.text(), "", line.offset(), line.length()));
+				}
+			}
+		}
+		return facts;
+	}
+
+	/** The patch removes nothing of the node's own. */
+	@Override
+	public boolean leftAlone(NativeFact fact) {
+		return true;
+	}
+
+	@Override
+	public void read(List<FoundFile> files, DesignDraft draft) {
+		// Which ports the design opens anyway is only known once all other formats have finished.
+	}
+
+	@Override
+	public void finish(List<FoundFile> files, DesignDraft draft) {
+		new IptablesImport(draft).read(files);
 	}
 }

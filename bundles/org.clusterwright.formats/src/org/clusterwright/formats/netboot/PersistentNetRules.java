@@ -3,22 +3,44 @@ package org.clusterwright.formats.netboot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import org.clusterwright.formats.DesignWords;
+import org.clusterwright.formats.EditableFormat;
+import org.clusterwright.formats.NativeChange;
+import org.clusterwright.formats.NativeChange.DesignChange;
+import org.clusterwright.formats.NativeChange.Reach;
+import org.clusterwright.formats.NativeDiff;
 import org.clusterwright.formats.NativeFile;
-import org.clusterwright.formats.NativeFormat;
+import org.clusterwright.formats.NativeLine;
 import org.clusterwright.formats.NativePath;
-import org.clusterwright.formats.RawFragments;
 import org.clusterwright.formats.NativeSyntax;
+import org.clusterwright.formats.RawFragments;
 import org.clusterwright.formats.TracedWriter;
+import org.clusterwright.formats.edits.TracedEdits;
+import org.clusterwright.formats.ifcfg.NetworkStatements;
+import org.clusterwright.formats.imports.DesignDraft;
+import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.formats.imports.ImportNote;
+import org.clusterwright.formats.imports.ImportableFormat;
+import org.clusterwright.formats.imports.NativeFact;
+import org.clusterwright.formats.imports.Probe;
+import org.clusterwright.formats.imports.RawLines;
+import org.clusterwright.model.design.Nic;
+import org.clusterwright.model.design.Node;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.values.Mac;
+import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** udev's rules that give each NIC its name by its hardware address, so that a cable leads where the design says after every boot. */
-public final class PersistentNetRules implements NativeFormat {
+public final class PersistentNetRules implements EditableFormat, ImportableFormat {
 	private static final NativePath PATH = new NativePath("/etc/udev/rules.d/70-persistent-net.rules");
+	private static final Pattern GENERATED_COMMENT = Pattern.compile("[\\w-]+, [\\w-]+ link [0-9]+");
+	private static final int MOST_LINES = 1_000;
 
 	@Override
 	public String id() {
@@ -47,5 +69,77 @@ public final class PersistentNetRules implements NativeFormat {
 		nic.link().ifPresent(l -> out.put(l.origin(), " link " + l.value()));
 		out.put(line, "\nSUBSYSTEM==\"net\", ACTION==\"add\", DRIVERS==\"?*\", ATTR{address}==\"").put(mac.origin(), mac.value().lowerCase());
 		out.put(line, "\", ATTR{type}==\"1\", KERNEL==\"eth*\", NAME=\"").put(nic.name()).put(line, "\"\n");
+	}
+
+	@Override
+	public List<NativeChange> changes(EffectiveCluster cluster, EffectiveNode node, NativeFile file, String edited) {
+		return new TracedEdits(this, cluster, node, file, edited).comparing(NamingRule::normalForm).changes(difference -> switch (difference) {
+			case NativeDiff.Added added -> NamingRule.of(added.after()).filter(r -> NetworkStatements.findNic(node.design(), r.name()).isEmpty())
+					.map(r -> List.of(addition(node.design(), r))).orElseGet(() -> TracedEdits.keepRaw(added, node.design(), PATH));
+			case NativeDiff.Removed removed -> NamingRule.of(removed.before()).flatMap(r -> NetworkStatements.findNic(node.design(), r.name()))
+					.map(nic -> new DesignChange(Reach.HERE, "remove " + DesignWords.title(nic), () -> EcoreUtil.remove(nic))).stream().toList();
+			// Swapping two names moves the cards; the names keep their places in the bonds.
+			case NativeDiff.Changed changed -> NamingRule.of(changed.after()).flatMap(r -> NetworkStatements.findNic(node.design(), r.name())
+					.map(nic -> new DesignChange(Reach.HERE, DesignWords.title(nic) + ": mac " + r.mac(), () -> nic.setMac(r.mac())))).stream().toList();
+		});
+	}
+
+	private static DesignChange addition(Node node, NamingRule rule) {
+		return new DesignChange(Reach.HERE, "node " + node.getName() + ": add NIC " + rule.name(), () -> NetworkStatements.nic(node, rule.name()).setMac(rule.mac()));
+	}
+
+	@Override
+	public boolean wants(String path) {
+		return path.endsWith("/70-persistent-net.rules");
+	}
+
+	@Override
+	public List<Probe> probes() {
+		return List.of(Probe.files(PATH.text()));
+	}
+
+	@Override
+	public boolean recognises(FoundFile file) {
+		return wants(file.path()) || file.text().contains("SUBSYSTEM==\"net\"");
+	}
+
+	@Override
+	public List<NativeFact> facts(String path, String text) {
+		return NativeLine.split(text).stream().filter(l -> !l.key().isEmpty())
+				.map(l -> new NativeFact("udev rule " + NamingRule.normalForm(l), "", l.offset(), l.length())).toList();
+	}
+
+	@Override
+	public void read(List<FoundFile> files, DesignDraft draft) {
+		RawLines raw = new RawLines(draft, PATH, files);
+		for (FoundFile file : files) {
+			Node node = draft.nodeOf(file);
+			List<NativeLine> lines = NativeLine.split(file.text());
+			// If there are ifcfg files, a rule without one is usually left over from a replaced card.
+			boolean creates = Statements.all(node, Nic.class).isEmpty() && lines.size() <= MOST_LINES;
+			for (int i = 0; i < lines.size(); i++) {
+				NativeLine line = lines.get(i);
+				Optional<NamingRule> rule = NamingRule.of(line);
+				Optional<Nic> nic = rule.flatMap(r -> creates ? Optional.of(NetworkStatements.nic(node, r.name())) : NetworkStatements.findNic(node, r.name()));
+				if (nic.isPresent() && takes(nic.get(), rule.get().mac(), file, line, draft)) {
+					draft.comment(nic.get(), RawLines.commentsAbove(lines, i).stream()
+							.filter(c -> !c.equals(rule.get().name()) && !GENERATED_COMMENT.matcher(c).matches()).toList());
+				} else if (!line.key().isEmpty()) {
+					raw.addCommented(file, lines, i);
+				}
+			}
+		}
+		raw.keepAtNodes();
+	}
+
+	/** Gives the NIC the address that a line reports, unless it already has another. */
+	static boolean takes(Nic nic, Mac mac, FoundFile file, NativeLine line, DesignDraft draft) {
+		if (nic.getMac() == null) {
+			nic.setMac(Mac.parse(mac.upperCase()));
+		} else if (!nic.getMac().equals(mac)) {
+			draft.note(file, line.offset(), line.length(), ImportNote.Kind.CONTRADICTED, nic.getName() + " has the MAC address " + mac + " here but " + nic.getMac()
+					+ " in its ifcfg file or first udev rule, which the design uses");
+		}
+		return nic.getMac().equals(mac);
 	}
 }

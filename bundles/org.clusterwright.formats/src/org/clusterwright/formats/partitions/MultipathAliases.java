@@ -3,13 +3,12 @@ package org.clusterwright.formats.partitions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-
+import org.clusterwright.formats.AwkWords;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.formats.TracedText;
 import org.clusterwright.formats.TracedWriter;
-import org.clusterwright.formats.iptables.AwkWords;
 import org.clusterwright.model.effective.DeviceNames;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;

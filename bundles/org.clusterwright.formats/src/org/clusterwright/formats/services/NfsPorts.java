@@ -1,60 +1,63 @@
 package org.clusterwright.formats.services;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
-import org.clusterwright.formats.NativeFile;
-import org.clusterwright.formats.NativeFormat;
+import java.util.regex.Pattern;
 import org.clusterwright.formats.NativePath;
-import org.clusterwright.formats.TracedWriter;
+import org.clusterwright.formats.imports.DesignDraft;
+import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.formats.imports.NativeFact;
+import org.clusterwright.formats.patches.SettingsPatch;
+import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
-import org.clusterwright.model.effective.ServicePrograms;
+import org.clusterwright.model.effective.Firewall;
 
 /** Fixed ports for mountd, statd and lockd, which NFS 3 needs: by default they change at every start, and no firewall can let them in. */
-public final class NfsPorts implements NativeFormat {
-	private static final NativePath TARGET = new NativePath("/etc/sysconfig/nfs");
+public final class NfsPorts extends SettingsPatch {
+	private static final Pattern SETTING = Pattern.compile("(?m)^(?:\\tset\\(\"|[ \\t]*+)(?:MOUNTD_|STATD|LOCKD|RQUOTAD|RPCNFSD|RPCMOUNTD|SECURE_NFS)\\w*+=");
+	private static final String SECTION = "firewall";
 
-	private static final String PROGRAM = """
-			# Sets the ports of mountd, statd and lockd in /etc/sysconfig/nfs, so that the firewall can let them in. They are those that the file itself proposes.
-			# Run again, it changes nothing: awk -f THIS < FILE > NEW
-
-			BEGIN {
-				count = split("MOUNTD_PORT=892 STATD_PORT=662 LOCKD_TCPPORT=32803 LOCKD_UDPPORT=32769", line, " ")
-				for (i = 1; i <= count; i++) {
-					name[i] = line[i]
-					sub(/=.*$/, "", name[i])
-					wanted[name[i]] = line[i]
-				}
-			}
-
-			{
-				sub(/\\r$/, "")
-				key = ""
-				if ($0 ~ /^[ \\t]*#?[ \\t]*[A-Z_]+=/) {
-					key = $0
-					sub(/=.*$/, "", key)
-					gsub(/[ \\t#]/, "", key)
-				}
-				if (!(key in wanted)) print
-				else if (!(key in done)) {
-					done[key] = 1
-					print wanted[key]
-				}
-			}
-
-			END {
-				for (i = 1; i <= count; i++) if (!(name[i] in done)) print line[i]
-			}
-			""";
+	public NfsPorts() {
+		super(new NativePath("/etc/sysconfig/nfs"), "Sets the ports of mountd, statd and lockd in /etc/sysconfig/nfs, so that the firewall can let them in.");
+	}
 
 	@Override
 	public String id() {
 		return "nfs-ports";
 	}
 
+	private static String variable(String parameter) {
+		return parameter.toUpperCase(Locale.ROOT).replace('-', '_');
+	}
+
 	@Override
-	public List<NativeFile> generate(EffectiveCluster cluster) {
-		Optional<ServicePrograms.Used> locks = cluster.servicePrograms().all().stream().filter(u -> u.program().script().equals("nfslock")).findFirst();
-		return locks.filter(u -> cluster.firewall().managed().value())
-				.map(u -> List.<NativeFile>of(new NativeFile.Patch(TARGET, new TracedWriter().put(u.origin(), PROGRAM).finish(), Optional.empty()))).orElse(List.of());
+	protected List<Effective<String>> settings(EffectiveCluster cluster) {
+		return Firewall.NFS_PORTS.stream().flatMap(key -> port(cluster, key).map(p -> p.map(n -> variable(key) + "=" + n)).stream()).toList();
+	}
+
+	/** The port as written, or else its default if a service needs it opened. */
+	private static Optional<Effective<String>> port(EffectiveCluster cluster, String key) {
+		return cluster.firewall().nfsPort(key).map(p -> p.<String>map(String::valueOf)).or(() -> cluster.servicePrograms().all().stream()
+				.filter(u -> u.program().script().equals("nfslock") && cluster.firewall().managed().value()).findFirst()
+				.map(u -> new Effective<>(String.valueOf(cluster.catalog().defaultNumber(SECTION, key)), u.origin())));
+	}
+
+	@Override
+	public boolean recognises(FoundFile file) {
+		return SETTING.matcher(file.text()).find();
+	}
+
+	@Override
+	public void read(List<FoundFile> files, DesignDraft draft) {
+		EffectiveCluster cluster = draft.effective();
+		List<NativeFact> facts = facts(files.getFirst().path(), files.getFirst().text());
+		for (String key : Firewall.NFS_PORTS) {
+			facts.stream().filter(f -> f.key().equals(variable(key))).map(NativeFact::value).filter(cluster.catalog().spec(SECTION, key).orElseThrow().type()::accepts)
+					.filter(v -> port(cluster, key).filter(p -> p.value().equals(v)).isEmpty())
+					.forEach(v -> Parameters.set(Parameters.section(draft.design(), SECTION), key, v));
+		}
+		super.read(files, draft);
 	}
 }

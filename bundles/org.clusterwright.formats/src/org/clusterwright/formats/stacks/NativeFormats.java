@@ -1,7 +1,6 @@
 package org.clusterwright.formats.stacks;
 
 import java.util.List;
-
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.clusterconf.ClusterConf;
 import org.clusterwright.formats.drbd.DrbdConf;
@@ -13,11 +12,13 @@ import org.clusterwright.formats.guests.LibvirtDomains;
 import org.clusterwright.formats.guests.ProvisionScripts;
 import org.clusterwright.formats.hosts.Hosts;
 import org.clusterwright.formats.ifcfg.Ifcfg;
+import org.clusterwright.formats.ifcfg.RouteFiles;
 import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.formats.iptables.IptablesPatch;
 import org.clusterwright.formats.lvm.LvmConf;
 import org.clusterwright.formats.lvm.LvmSteps;
 import org.clusterwright.formats.netboot.BondingAliases;
+import org.clusterwright.formats.netboot.BondingStatus;
 import org.clusterwright.formats.netboot.NetworkHost;
 import org.clusterwright.formats.netboot.PersistentNetRules;
 import org.clusterwright.formats.partitions.MultipathAliases;
@@ -31,7 +32,7 @@ import org.clusterwright.model.effective.Stack;
 public final class NativeFormats {
 	private static final List<NativeFormat> RHCS3 = List.of(
 			// networks
-			new NetworkHost(), new Ifcfg(), new PersistentNetRules(), new BondingAliases(), new Hosts(), new IptablesPatch(), new SysctlPatch(),
+			new NetworkHost(), new Ifcfg(), new RouteFiles(), new PersistentNetRules(), new BondingAliases(), new Hosts(), new IptablesPatch(), new SysctlPatch(),
 			// the cluster
 			new ClusterConf(),
 			// storage
@@ -42,10 +43,12 @@ public final class NativeFormats {
 	private NativeFormats() {
 	}
 
-	/** The formats of a stack that can be read into a design, in the order in which they are: nodes first. */
+	/** The formats of a stack that can be read into a design, in the order in which they are read: nodes first. They finish in reverse order. */
 	public static List<ImportableFormat> importable(Stack stack) {
 		return switch (stack.name()) {
-			case RHCS3 -> List.of(new ClusterConf(), new Hosts(), new Ifcfg(), new LvmConf(), new DrbdConf());
+			case RHCS3 -> List.of(new ClusterConf(), new IptablesPatch(), new LibvirtDomains(), new NetworkHost(), new Hosts(), new RouteFiles(), new Ifcfg(),
+					new PersistentNetRules(), new BondingStatus(), new BondingAliases(), new SysctlPatch(), new NfsPorts(),
+					new LvmConf(), new DrbdConf());
 		};
 	}
 

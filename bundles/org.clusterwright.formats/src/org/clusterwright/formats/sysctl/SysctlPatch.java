@@ -1,51 +1,30 @@
 package org.clusterwright.formats.sysctl;
 
 import java.util.List;
-import java.util.Optional;
-import org.clusterwright.formats.NativeFile;
-import org.clusterwright.formats.NativeFormat;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.clusterwright.formats.NativePath;
-import org.clusterwright.formats.TracedWriter;
+import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.formats.imports.NativeFact;
+import org.clusterwright.formats.patches.SettingsPatch;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.Origin;
 
-/** Keeps the host's firewall away from what guests say over bridges: EL6's FORWARD chain would reject it. Nothing to do without bridges. */
-public final class SysctlPatch implements NativeFormat {
-	private static final NativePath TARGET = new NativePath("/etc/sysctl.conf");
+/** Keeps the host's firewall away from guests' traffic on bridges, which EL6's FORWARD chain would reject. */
+public final class SysctlPatch extends SettingsPatch {
+	private static final Pattern SETTING = Pattern.compile("(?m)^(?:\\tset\\(\"|[ \\t]*+)(?:net|kernel|vm|fs|sunrpc|dev)[./][\\w./-]++[ \\t]*+=");
+	private static final List<String> BRIDGE = Stream.of("ip6tables", "iptables", "arptables").map(t -> "net.bridge.bridge-nf-call-" + t + " = 0").toList();
+	/** The file as EL6 installs it. */
+	private static final Set<String> STOCK = Set.of("net.ipv4.ip_forward = 0", "net.ipv4.conf.default.rp_filter = 1", "net.ipv4.conf.default.accept_source_route = 0",
+			"kernel.sysrq = 0", "kernel.core_uses_pid = 1", "net.ipv4.tcp_syncookies = 1", "kernel.msgmnb = 65536", "kernel.msgmax = 65536",
+			"kernel.shmmax = 68719476736", "kernel.shmall = 4294967296");
 
-	private static final String PROGRAM = """
-			# Sets net.bridge.bridge-nf-call-* to 0 in /etc/sysctl.conf, so that guests' packets on the bridges do not pass the host's firewall.
-			# Values that are there are replaced, others are added at the end. Run again, it changes nothing: awk -f THIS < FILE > NEW
-
-			BEGIN {
-				count = split("ip6tables iptables arptables", name, " ")
-				for (i = 1; i <= count; i++) wanted[name[i]] = 1
-				titles = 0
-			}
-
-			{
-				sub(/\\r$/, "")
-				key = ""
-				if ($0 ~ /^[ \\t]*net[.\\/]bridge[.\\/]bridge-nf-call-[a-z0-9]+[ \\t]*=/) {
-					key = $0
-					sub(/^.*bridge-nf-call-/, "", key)
-					sub(/[ \\t]*=.*$/, "", key)
-				}
-				if (!(key in wanted)) print
-				else if (!(key in done)) {
-					done[key] = 1
-					print "net.bridge.bridge-nf-call-" key " = 0"
-				}
-			}
-
-			END {
-				for (i = 1; i <= count; i++) if (!(name[i] in done)) {
-					if (!titles++) print "# Packets of guests on bridges do not pass the host's firewall."
-					print "net.bridge.bridge-nf-call-" name[i] " = 0"
-				}
-			}
-			""";
+	public SysctlPatch() {
+		super(new NativePath("/etc/sysctl.conf"), "Patches /etc/sysctl.conf. With net.bridge.bridge-nf-call-* at 0, guests' packets bypass the host's firewall.");
+	}
 
 	@Override
 	public String id() {
@@ -53,14 +32,24 @@ public final class SysctlPatch implements NativeFormat {
 	}
 
 	@Override
-	public List<NativeFile> generate(EffectiveCluster cluster) {
+	protected List<Effective<String>> settings(EffectiveCluster cluster) {
 		List<EffectiveNetwork> bridged = cluster.networks().bridged();
 		if (bridged.isEmpty()) {
 			return List.of();
 		}
-		TracedWriter out = new TracedWriter();
-		out.put(Origin.derived(bridged.get(0).design().getBridge(), "there is a bridge, and the host's firewall must not judge its guests",
-				bridged.stream().map(n -> n.device().origin()).toArray(Origin[]::new)), PROGRAM);
-		return List.of(new NativeFile.Patch(TARGET, out.finish(), Optional.empty()));
+		Origin origin = Origin.derived(bridged.get(0).design().getBridge(), "there is a bridge, and the host's firewall must not judge its guests",
+				bridged.stream().map(n -> n.device().origin()).toArray(Origin[]::new));
+		return BRIDGE.stream().map(line -> new Effective<>(line, origin)).toList();
+	}
+
+	@Override
+	public boolean recognises(FoundFile file) {
+		return SETTING.matcher(file.text()).find();
+	}
+
+	@Override
+	public boolean leftAlone(NativeFact fact) {
+		String line = fact.key() + " = " + fact.value();
+		return STOCK.contains(line) || BRIDGE.contains(line);
 	}
 }

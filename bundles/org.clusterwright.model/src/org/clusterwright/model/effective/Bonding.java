@@ -1,6 +1,7 @@
 package org.clusterwright.model.effective;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,12 +84,26 @@ public final class Bonding {
 				options.add(new DriverOption(option.getKey(), Effective.set(value, option, DesignPackage.Literals.OPTION__VALUES)));
 			}
 		}
-		return List.copyOf(options);
+		return isAsWritten(bond.block()) ? asWritten(bond.block(), options) : List.copyOf(options);
+	}
+
+	private static boolean isAsWritten(Bonds block) {
+		return Settings.flag(block, "as-written").filter(Effective::value).isPresent();
+	}
+
+	private static List<DriverOption> asWritten(Bonds block, List<DriverOption> options) {
+		return options.stream().filter(o -> position(block, o.value().origin()) >= 0).sorted(Comparator.comparingInt(o -> position(block, o.value().origin())))
+				.map(o -> o.name().equals("mode") ? new DriverOption("mode", Settings.text(block, "mode").orElse(o.value())) : o).toList();
+	}
+
+	/** The position of the statement that a value comes from, or -1 for a default. */
+	private static int position(Bonds block, Origin origin) {
+		return block.getStatements().indexOf((origin instanceof Origin.Derived derived ? derived.inputs().getFirst() : origin).element());
 	}
 
 	/** How often the links are looked at by MII, in milliseconds; 0 is never. */
 	public long monitorMillis(EffectiveBond bond) {
-		return millisOf(bond, "miimon", Settings.find(bond.block(), "arp-interval").isEmpty());
+		return millisOf(bond, "miimon", Settings.find(bond.block(), "arp-interval").isEmpty() && !isAsWritten(bond.block()));
 	}
 
 	public long upDelayMillis(EffectiveBond bond) {
@@ -128,6 +143,7 @@ public final class Bonding {
 	private EffectiveBond effective(Bond bond, Bonds block) {
 		Effective<String> name = Effective.set(bond.getName() == null ? "" : bond.getName(), bond, DesignPackage.Literals.NAMED__NAME);
 		Effective<String> mode = Settings.parsed(block, "mode", Bonding::modeNumber)
+				.or(() -> isAsWritten(block) ? Optional.of(Effective.byDefault("0", block, "the bonding driver's default")) : Optional.empty())
 				.orElseGet(() -> Effective.byDefault("1", block, "tutorial, Creating the Bonded Interfaces: active-backup is the only mode that Red Hat supports in clusters"));
 		return new EffectiveBond(bond, block, name, mode, cluster.networks().on(bond));
 	}

@@ -2,6 +2,10 @@ package org.clusterwright.model.effective;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.design.Guest;
@@ -50,6 +54,28 @@ public record EffectiveGuest(Catalog catalog, Guest design, Effective<String> na
 	public List<Effective<String>> boot() {
 		List<Effective<String>> written = Settings.list(design, "boot-order");
 		return written.isEmpty() ? List.of(settingOrDefault("boot-order")) : written;
+	}
+
+	/** The elements of the definition that take raw XML, and that the paths of options and of {@code leave-out} start with. */
+	public Set<String> anchors() {
+		Set<String> anchors = new TreeSet<>(List.of("domain", "devices", "memory", "currentMemory", "vcpu", "os", "features", "clock", "memballoon"));
+		IntStream.range(0, disks.size()).forEach(i -> anchors.add("disk" + i));
+		IntStream.range(0, nics.size()).forEach(i -> anchors.add("net" + i));
+		if (Stream.of("cpu-model", "sockets", "cores", "threads").anyMatch(k -> setting(k).isPresent())) {
+			anchors.add("cpu");
+		}
+		if (flag("serial").value()) {
+			anchors.addAll(List.of("serial", "console"));
+		}
+		if (flag("vnc").value()) {
+			anchors.addAll(flag("tablet").value() ? List.of("graphics", "video", "mouse", "tablet") : List.of("graphics", "video", "mouse"));
+		}
+		return anchors;
+	}
+
+	/** Whether an option sets an attribute of the definition, such as {@code vcpu/placement}, instead of being passed to virt-install. */
+	public static boolean isAttribute(String option) {
+		return option != null && option.matches("\\w+(?:/(?:type|boot|model|topology|driver|source|target|mac|acpi|apic|pae))?/[A-Za-z_][\\w:.-]*");
 	}
 
 	private static String source(SettingSpec spec) {

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.values.IpVersion;
@@ -32,6 +31,9 @@ public final class Firewall {
 			this(purpose, protocol, ports, source, Optional.empty(), origin);
 		}
 	}
+
+	/** The parameters that pin the ports of NFS 3's helper daemons. */
+	public static final List<String> NFS_PORTS = List.of("mountd-port", "statd-port", "lockd-tcpport", "lockd-udpport");
 
 	private final EffectiveCluster cluster;
 	private final Map<Node, Map<EffectiveNode, Set<Integer>>> replication = new HashMap<>();
@@ -79,7 +81,8 @@ public final class Firewall {
 		return cluster.networks().usesIpv6() ? forClients(IpVersion.V6) : List.of();
 	}
 
-	private List<Opening> forClients(IpVersion version) {
+	/** The ports of services, and those that the design lists. */
+	public List<Opening> forClients(IpVersion version) {
 		List<Opening> found = new ArrayList<>();
 		services(found);
 		found.removeIf(o -> o.destination().filter(d -> IpVersion.of(d.value()) != version).isPresent());
@@ -123,8 +126,18 @@ public final class Firewall {
 		}
 	}
 
-	private static Opening offered(ServicePrograms.Used used, Protocol protocol, PortRange ports, Optional<Effective<String>> address) {
-		return new Opening(used.program().script(), protocol, Optional.of(new Effective<>(ports, used.origin())), Optional.empty(), address, used.origin());
+	/** One of {@link #NFS_PORTS}, if the design sets it. */
+	public Optional<Effective<PortRange>> nfsPort(String key) {
+		return section.flatMap(s -> Settings.parsed(s, key, PortRange::parse));
+	}
+
+	private Effective<PortRange> configured(ServicePrograms.Used used, PortRange usual) {
+		return NFS_PORTS.stream().filter(k -> used.program().script().equals("nfslock") && cluster.catalog().defaultNumber("firewall", k) == usual.first())
+				.findFirst().flatMap(this::nfsPort).orElseGet(() -> new Effective<>(usual, used.origin()));
+	}
+
+	private Opening offered(ServicePrograms.Used used, Protocol protocol, PortRange ports, Optional<Effective<String>> address) {
+		return new Opening(used.program().script(), protocol, Optional.of(configured(used, ports)), Optional.empty(), address, used.origin());
 	}
 
 	/** Each host of a resource listens on its own port for the other hosts. */

@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Host;
@@ -16,7 +15,7 @@ import org.eclipse.emf.ecore.EObject;
 
 /** The names that the cluster's addresses have: those of /etc/hosts, which every node knows without DNS. */
 public final class HostNames {
-	/** An address and its names; the first is the canonical one. */
+	/** An address and its names; the first is the canonical one. A node may have no name on a network. */
 	public record Line(Effective<Address> address, List<Effective<String>> names) {
 		public Line {
 			names = List.copyOf(names);
@@ -29,6 +28,9 @@ public final class HostNames {
 			lines = List.copyOf(lines);
 		}
 	}
+
+	/** In a list of names: no line at all. */
+	public static final String NONE = "none";
 
 	private final EffectiveCluster cluster;
 	private final List<Group> groups = new ArrayList<>();
@@ -56,8 +58,19 @@ public final class HostNames {
 		return dot <= 0 ? node.name() : Effective.derived(name.substring(0, dot), node.design(), "the node's name without its domain", node.name().origin());
 	}
 
-	/** The node's name on a network: {@code an-node01.sn}. */
+	/** The node's name on a network: {@code an-node01.sn}. It is the address if the design gives the node no name there. */
 	public Effective<String> name(EffectiveNode node, EffectiveNetwork network) {
+		return chosenNames(node, network).flatMap(n -> n.stream().findFirst().or(() -> cluster.networks().address(node, network).map(a -> a.map(String::valueOf))))
+				.orElseGet(() -> usualName(node, network));
+	}
+
+	/** What the network's {@code names} mean for a node; absent if it has no such parameter. */
+	private Optional<List<Effective<String>>> chosenNames(EffectiveNode node, EffectiveNetwork network) {
+		return Settings.find(network.design(), "names").map(s -> Settings.list(network.design(), "names").stream().filter(p -> !p.value().equals(NONE))
+				.map(p -> p.map(t -> t.replace("{name}", baseName(node).value()).replace("{host}", node.hostName().value()))).toList());
+	}
+
+	private Effective<String> usualName(EffectiveNode node, EffectiveNetwork network) {
 		Effective<String> base = baseName(node);
 		Effective<String> suffix = cluster.networks().suffix(network);
 		return Effective.derived(base.value() + "." + suffix.value(), node.design(), "the node's name and the network's", base.origin(), suffix.origin());
@@ -80,7 +93,7 @@ public final class HostNames {
 		List<Line> lines = new ArrayList<>();
 		Optional<EffectiveNetwork> own = cluster.networks().clusterNetwork();
 		own.ifPresent(n -> cluster.networks().address(node, n).ifPresent(a -> {
-			List<Effective<String>> names = new ArrayList<>(List.of(baseName(node), name(node, n), node.hostName()));
+			List<Effective<String>> names = new ArrayList<>(chosenNames(node, n).orElseGet(() -> List.of(baseName(node), name(node, n), node.hostName())));
 			names.addAll(Settings.list(node.design(), "aliases"));
 			lines.add(new Line(a, distinct(names)));
 		}));
@@ -88,7 +101,8 @@ public final class HostNames {
 		bmcName(node).ifPresent(n -> lines.add(new Line(Effective.set(bmc.get().getAddress(), bmc.get(), DesignPackage.Literals.BMC__ADDRESS), List.of(n))));
 		for (EffectiveNetwork network : cluster.networks().all()) {
 			if (own.isEmpty() || network != own.get()) {
-				cluster.networks().addresses(node, network).forEach(a -> lines.add(new Line(a, List.of(name(node, network)))));
+				cluster.networks().addresses(node, network)
+						.forEach(a -> lines.add(new Line(a, distinct(chosenNames(node, network).orElseGet(() -> List.of(name(node, network)))))));
 			}
 		}
 		return lines;

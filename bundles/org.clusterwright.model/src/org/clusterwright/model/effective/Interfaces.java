@@ -3,9 +3,11 @@ package org.clusterwright.model.effective;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.clusterwright.model.effective.EffectiveInterface.Kind;
 import org.eclipse.emf.ecore.EObject;
@@ -25,6 +27,16 @@ public final class Interfaces {
 	/** A bond, a VLAN or a bridge is there only on nodes that have a NIC for it. */
 	public List<EffectiveInterface> of(EffectiveNode node) {
 		return byNode.computeIfAbsent(node, this::compute);
+	}
+
+	/** The bonds, VLANs and bridges that no node has a NIC for, as in a design imported from a single file. */
+	public List<EffectiveInterface> unattached() {
+		List<EffectiveInterface> found = new ArrayList<>();
+		cluster.bonding().all().forEach(b -> found.add(bond(b)));
+		cluster.networks().all().stream().filter(n -> n.design().getVlan() != null).forEach(n -> found.add(vlan(n)));
+		cluster.networks().bridged().forEach(n -> found.add(bridge(n)));
+		Set<String> seen = cluster.nodes().stream().flatMap(n -> of(n).stream()).map(i -> i.device().value()).collect(Collectors.toCollection(HashSet::new));
+		return found.stream().filter(i -> seen.add(i.device().value())).toList();
 	}
 
 	private List<EffectiveInterface> compute(EffectiveNode node) {
@@ -51,30 +63,31 @@ public final class Interfaces {
 		if (nic.bond().isPresent()) {
 			String link = nic.link().map(l -> " - Link " + l.value()).orElse("");
 			Effective<String> title = title(nic.design(), labels(nic.networks(), nic.bond().get().name().value()) + link, "the networks' labels and the NIC's link", nic.networks());
-			return new EffectiveInterface(Kind.NIC, nic.name(), title, Optional.of(nic), nic.bond(), Optional.empty(), Optional.empty(), Optional.empty());
+			return new EffectiveInterface(Kind.NIC, nic.name(), title, Optional.of(nic), nic.bond(), Optional.empty(), Optional.empty(), Optional.empty(), nic.design());
 		}
 		Optional<EffectiveNetwork> plain = plain(nic.networks());
 		Effective<String> title = title(nic.design(), labels(nic.networks(), "Not used"), "the networks' labels", nic.networks());
 		return new EffectiveInterface(Kind.NIC, nic.name(), title, Optional.of(nic), Optional.empty(), plain.filter(n -> !isBridged(n)), plain.flatMap(Interfaces::bridgeName),
-				mtu(nic.networks()));
+				mtu(nic.networks()), nic.design());
 	}
 
 	private EffectiveInterface bond(EffectiveBond bond) {
 		Optional<EffectiveNetwork> plain = plain(bond.networks());
 		Effective<String> title = title(bond.design(), labels(bond.networks(), bond.name().value()) + " - Bond", "the networks' labels", bond.networks());
 		return new EffectiveInterface(Kind.BOND, bond.name(), title, Optional.empty(), Optional.of(bond), plain.filter(n -> !isBridged(n)), plain.flatMap(Interfaces::bridgeName),
-				mtu(bond.networks()));
+				mtu(bond.networks()), bond.block());
 	}
 
 	private EffectiveInterface vlan(EffectiveNetwork network) {
 		Effective<String> title = title(network.design(), network.label().value() + " - VLAN " + network.design().getVlan(), "the network's label and VLAN", List.of(network));
 		return new EffectiveInterface(Kind.VLAN, network.carrier(), title, Optional.empty(), Optional.empty(), Optional.of(network).filter(n -> !isBridged(n)), bridgeName(network),
-				mtu(network));
+				mtu(network), network.design());
 	}
 
 	private EffectiveInterface bridge(EffectiveNetwork network) {
 		Effective<String> title = title(network.design(), network.label().value() + " - Bridge", "the network's label", List.of(network));
-		return new EffectiveInterface(Kind.BRIDGE, network.device(), title, Optional.empty(), Optional.empty(), Optional.of(network), Optional.empty(), mtu(network));
+		return new EffectiveInterface(Kind.BRIDGE, network.device(), title, Optional.empty(), Optional.empty(), Optional.of(network), Optional.empty(),
+				mtu(network), network.design());
 	}
 
 	/** The network that uses a link without a VLAN. */

@@ -1,30 +1,36 @@
-# Sets net.bridge.bridge-nf-call-* to 0 in /etc/sysctl.conf, so that guests' packets on the bridges do not pass the host's firewall.
-# Values that are there are replaced, others are added at the end. Run again, it changes nothing: awk -f THIS < FILE > NEW
+# Patches /etc/sysctl.conf. With net.bridge.bridge-nf-call-* at 0, guests' packets bypass the host's firewall.
+# Existing settings are replaced, others are appended. Running it again changes nothing: awk -f THIS < FILE > NEW
 
 BEGIN {
-	count = split("ip6tables iptables arptables", name, " ")
-	for (i = 1; i <= count; i++) wanted[name[i]] = 1
-	titles = 0
+	count = 0
+	set("net.bridge.bridge-nf-call-ip6tables = 0")
+	set("net.bridge.bridge-nf-call-iptables = 0")
+	set("net.bridge.bridge-nf-call-arptables = 0")
+}
+
+function name(text) {
+	if (text !~ /^[^=]+=/ || text ~ /^[ \t]*[#;]/) return text
+	sub(/=.*$/, "", text)
+	gsub(/[ \t]/, "", text)
+	gsub(/\//, ".", text)
+	return text
+}
+
+function set(text) {
+	if (!(name(text) in wanted)) order[++count] = name(text)
+	wanted[name(text)] = text
 }
 
 {
 	sub(/\r$/, "")
-	key = ""
-	if ($0 ~ /^[ \t]*net[.\/]bridge[.\/]bridge-nf-call-[a-z0-9]+[ \t]*=/) {
-		key = $0
-		sub(/^.*bridge-nf-call-/, "", key)
-		sub(/[ \t]*=.*$/, "", key)
-	}
-	if (!(key in wanted)) print
-	else if (!(key in done)) {
-		done[key] = 1
-		print "net.bridge.bridge-nf-call-" key " = 0"
-	}
+	key = name($0)
+	# A commented-out variable marks the place for its setting.
+	if (!(key in wanted) && $0 ~ /^[ \t]*#[ \t]*[A-Z_]+=/) key = name(substr($0, index($0, "#") + 1))
+	if (!(key in wanted) || key == $0) print
+	else if (!(key in done)) print wanted[key]
+	if (key in wanted) done[key] = 1
 }
 
 END {
-	for (i = 1; i <= count; i++) if (!(name[i] in done)) {
-		if (!titles++) print "# Packets of guests on bridges do not pass the host's firewall."
-		print "net.bridge.bridge-nf-call-" name[i] " = 0"
-	}
+	for (i = 1; i <= count; i++) if (!(order[i] in done)) print wanted[order[i]]
 }

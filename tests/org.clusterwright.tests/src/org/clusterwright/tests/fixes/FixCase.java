@@ -109,6 +109,8 @@ record FixCase(String rule, String text, String expected) {
 				"bridge vbr2 mac 52:54:00:00:00:02", "bridge vbr23456789012345 mac 52:54:00:00:00:02", "bridge vbr2 mac 52:54:00:00:00:03", "bridge vbr23456789012345 mac 52:54:00:00:00:03",
 				"bridge vbr2 mac 52:54:00:00:00:04", "bridge vbr23456789012345 mac 52:54:00:00:00:04"));
 		all.add(two("device-name-unsafe", "nic eth0_1 mac 00:E0:81:C7:EC:49", "nic eth0 mac 00:E0:81:C7:EC:49", "nic eth0.1 mac 00:E0:81:C7:EC:49"));
+		all.add(two("interface-variable-left-out", "leave-out STP }", "bridge vbr0 cluster", "bridge vbr0 cluster { bridge { leave-out ONBOOT, STP } }"));
+		all.add(two("node-name-not-in-hosts", "{ mtu 1500 }", "bridge vbr0 cluster", "bridge vbr0 cluster { mtu 1500  names none }"));
 		all.add(two("bridge-sorts-first", "bridge vabr0 cluster", "bridge vbr0 cluster", "bridge abr0 cluster"));
 		all.add(two("multicast-snooping", "cluster { mtu 1500\n        bridge {\n            multicast-snooping no\n        }\n    }\n", "bridge vbr0 cluster", "bridge vbr0 cluster { mtu 1500 }"));
 	}

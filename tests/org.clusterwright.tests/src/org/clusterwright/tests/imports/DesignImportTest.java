@@ -116,7 +116,7 @@ class DesignImportTest {
 		List<String> example = Designs.tutorial().lines().map(String::strip).toList();
 		List<String> other = design.text().lines().map(String::strip).filter(l -> !l.isEmpty() && !example.contains(l)).toList();
 		assertTrue(other.size() <= 20, String.join("\n", other));
-		assertTrue(design.notes().stream().anyMatch(n -> n.kind() == ImportNote.Kind.MISSING && n.text().contains("MAC address of eth3")));
+		assertTrue(design.text().contains("nic eth3 mac 00:1B:21:9D:59:FC in bond0 link 2 { leave-out HWADDR }"), design.text());
 	}
 
 	/** Every file of the field that a schema of cman accepts. */

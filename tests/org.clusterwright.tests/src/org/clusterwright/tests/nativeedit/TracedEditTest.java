@@ -1,6 +1,7 @@
 package org.clusterwright.tests.nativeedit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -94,5 +95,50 @@ class TracedEditTest {
 	void aWholeRawFileTakesAnyText() {
 		String design = TUTORIAL.replace("    quorum two-node\n", "    quorum two-node\n    raw /etc/hosts at file '''\n10.0.0.1 a\n'''\n");
 		containing(edit(design, "/etc/hosts", "10.0.0.1 a", "# b\n10.0.0.2 b", true), "'''\n# b\n10.0.0.2 b\n'''");
+	}
+
+	@Test
+	void guestsGainAndLoseDevices() {
+		String nic = "    <interface type='bridge'>\n      <mac address='52:54:00:00:00:09'/>\n      <source bridge='vbr0'/>\n      <model type='virtio'/>\n    </interface>\n";
+		String design = proposed("vm1.xml", "    <serial ", nic + "    <serial ", "bridge vbr0 mac 52:54:00:00:00:09");
+		assertEquals(TUTORIAL, edit(design, "vm1.xml", nic, "", true));
+		String disk = """
+				    <disk type='block' device='disk'>
+				      <driver name='qemu' type='raw' cache='none' io='native'/>
+				      <source dev='/dev/an1-vg0/data'/>
+				      <target dev='vdb' bus='virtio'/>
+				    </disk>
+				""";
+		String spare = TUTORIAL.replace("volume vm0002_1 rest", "volume data 1GiB\n        volume vm0002_1 rest");
+		design = containing(edit(spare, "vm1.xml", "    <interface ", disk + "    <interface ", true), "volume vm0001_1  volume data");
+		assertEquals(spare, edit(design, "vm1.xml", disk, "", true));
+		offered("vm1.xml", "    <serial ", "    <watchdog model='i6300esb'/>\n    <serial ", "raw libvirt at devices");
+		offered("vm1.xml", "<vcpu>", "<vcpu cpuset='1-3'>", "option vcpu/cpuset 1-3");
+		refused("vm1.xml", "</devices>", "", "not well-formed");
+	}
+
+	@Test
+	void firewallPortsAreOpenedAndClosed() {
+		String design = offered("iptables", "\tprint ENDING", "\tprint \"-A INPUT -p tcp --dport 8443 -j ACCEPT\"\n\tprint ENDING", "allow-tcp 8443");
+		containing(edit(design, "iptables", "8443", "8000:8010", true), "allow-tcp 8000-8010");
+		String line = file(design, "iptables", "").content().text().lines().filter(l -> l.contains("8443")).findFirst().orElseThrow() + "\n";
+		assertFalse(edit(design, "iptables", line, "", true).contains("8443"));
+		String own = "\tprint \"-A INPUT -s 192.0.2.7 -j ACCEPT\"\n";
+		assertEquals(TUTORIAL, edit(offered("iptables", "\tprint ENDING", own + "\tprint ENDING", "raw /etc/sysconfig/iptables"), "iptables", own, "", true));
+	}
+
+	@Test
+	void routesAreAddedAndRemoved() {
+		String one = TUTORIAL.replace("192.139.81.1\n", "192.139.81.1\n        route 192.168.7.0/24 via 10.255.0.254\n");
+		String line = "192.168.6.0/24 via 10.255.0.253 dev vbr2\n";
+		String two = containing(edit(one, "route-", "192.168.7.0", line + "192.168.7.0", true), "route 192.168.6.0/24 via 10.255.0.253");
+		assertEquals(one, edit(two, "route-", line, "", true));
+	}
+
+	@Test
+	void linesOfSimpleFiles() {
+		offered("/etc/sysconfig/network", "NETWORKING=yes\n", "NETWORKING=yes\nNOZEROCONF=yes\n", "NOZEROCONF=yes");
+		offered("sysctl", "BEGIN {\n", "BEGIN {\n\tset(\"vm.swappiness = 10\")\n", "raw /etc/sysctl.conf '''vm.swappiness = 10");
+		offered("persistent-net", "\"eth5\"\n", "\"eth5\"\nSUBSYSTEM==\"net\", ATTR{address}==\"00:00:5e:00:53:99\", NAME=\"eth6\"\n", "nic eth6 mac 00:00:5e:00:53:99");
 	}
 }

@@ -5,6 +5,7 @@ import java.util.TreeMap;
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.hosts.Hosts;
 import org.clusterwright.formats.ifcfg.Ifcfg;
+import org.clusterwright.formats.ifcfg.RouteFiles;
 import org.clusterwright.formats.iptables.IptablesPatch;
 import org.clusterwright.formats.netboot.BondingAliases;
 import org.clusterwright.formats.netboot.NetworkHost;
@@ -16,7 +17,8 @@ import org.clusterwright.tests.Golden;
 /** The formats of the network area, for its tests. */
 final class NetworkFormats {
 	static final String SCRIPTS = "/etc/sysconfig/network-scripts/";
-	static final List<NativeFormat> ALL = List.of(new NetworkHost(), new Ifcfg(), new PersistentNetRules(), new BondingAliases(), new Hosts(), new IptablesPatch(),
+	static final List<NativeFormat> ALL = List.of(new NetworkHost(), new Ifcfg(), new RouteFiles(),
+			new PersistentNetRules(), new BondingAliases(), new Hosts(), new IptablesPatch(),
 			new SysctlPatch());
 
 	private NetworkFormats() {

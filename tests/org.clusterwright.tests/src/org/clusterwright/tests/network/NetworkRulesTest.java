@@ -87,6 +87,8 @@ class NetworkRulesTest {
 			new Case("device-name-too-long", "bridge vbr0", "bridge vbr0123456789012"),
 			new Case("device-name-too-long", "network ifn", "network v1 10.30.0.0/16 vlan 4000 on bond123456789\n bond bond123456789\n network ifn"),
 			new Case("device-name-unsafe", "bridge vbr0", "bridge vbr.0"),
+			new Case("interface-variable-left-out", "multicast-snooping no", "multicast-snooping no  leave-out ONBOOT"),
+			new Case("node-name-not-in-hosts", "bridge vbr0 cluster {", "bridge vbr0 cluster { names none "),
 			new Case("bridge-sorts-first", "bridge vbr0", "bridge abr0"),
 			new Case("multicast-snooping", "multicast-snooping no", "multicast-snooping yes"),
 			new Case("host-name-twice", "named door", "named n1.sn"),

@@ -7,13 +7,13 @@ import static org.clusterwright.dsl.ide.fixes.FixRule.removing;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.GuestNic;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.findings.Code;
@@ -25,6 +25,8 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 final class BondFixes {
 	static final List<FixRule> RULES = List.of(
 			of(Code.DUPLICATE_MAC, BondFixes::nextMac),
+			of(Code.INTERFACE_VARIABLE_LEFT_OUT, BondFixes::writeVariables),
+			removing(Code.NODE_NAME_NOT_IN_HOSTS, "Use the usual names"),
 			of(Code.MULTICAST_MAC, BondFixes::singleMac),
 			of(Code.NIC_IN_BOND_AND_NETWORK, p -> p.change(Nic.class, "Take the NIC out of its bond", n -> {
 				n.setBond(null);
@@ -91,6 +93,17 @@ final class BondFixes {
 			long millis = Math.ceilDiv(Duration.parse(Settings.text(s.getValues().get(0))).millis(), miimon) * miimon;
 			String text = millis % 1000 == 0 ? millis / 1000 + "s" : millis + "ms";
 			return problem.change(s, "Change to '" + text + "'", x -> Parameters.set(x, text));
+		});
+	}
+
+	private static Stream<Cure> writeVariables(Problem problem) {
+		List<String> variables = List.of(problem.arg("variables").split(", "));
+		return problem.change(Setting.class, "Write " + problem.arg("variables"), setting -> {
+			if (variables.containsAll(Parameters.texts(setting.getValues()))) {
+				EcoreUtil.remove(setting);
+			} else {
+				setting.getValues().removeIf(v -> variables.contains(Settings.text(v)));
+			}
 		});
 	}
 }

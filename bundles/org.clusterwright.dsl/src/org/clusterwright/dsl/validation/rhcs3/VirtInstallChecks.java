@@ -7,6 +7,7 @@ import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.Option;
+import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.findings.Code;
 import org.eclipse.xtext.validation.Check;
@@ -22,9 +23,10 @@ public class VirtInstallChecks extends DslChecks {
 
 	@Check
 	public void optionIsKnown(Option option) {
-		if (option.eContainer() instanceof Guest) {
+		if (option.eContainer() instanceof Guest guest) {
 			String key = String.valueOf(option.getKey());
-			if (!key.matches("--[a-z][a-z0-9-]*") || NOT_TAKEN.contains(key)) {
+			boolean attribute = EffectiveGuest.isAttribute(key) && effective(guest).guests().of(guest).filter(g -> g.anchors().contains(key.split("/")[0])).isPresent();
+			if (!attribute && !key.matches("--[a-z][a-z0-9-]*") || NOT_TAKEN.contains(key)) {
 				report(Code.GUEST_OPTION, option, DesignPackage.Literals.OPTION__KEY, key);
 			}
 			for (int i = 0; i < option.getValues().size(); i++) {

@@ -57,6 +57,7 @@ final class GuestSettings {
 			of("on-reboot", word("restart", "destroy", "preserve", "rename-restart"), "What follows when the guest reboots", DOMAIN).orElse("restart"),
 			of("on-crash", word("restart", "destroy", "preserve", "rename-restart"), "What follows when the guest crashes", DOMAIN).orElse("restart"),
 			of("uuid", TEXT, "The guest's UUID. Derived from the cluster's and the guest's name", DOMAIN),
+			of("leave-out", TEXT, "Elements and attributes to omit from the definition, by their paths: features/pae, disk0/driver/io", DOMAIN).many(),
 			of("description", TEXT, "A text for people", DOMAIN)));
 
 	private GuestSettings() {

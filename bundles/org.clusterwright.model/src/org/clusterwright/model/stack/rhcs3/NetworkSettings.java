@@ -13,10 +13,21 @@ final class NetworkSettings {
 	private static final String CABLING = "what is plugged where; only the rules and pictures read it";
 	private static final ValueType BOND_DELAY = ValueType.millis(0, 3_600_000);
 
-	static final Map<String, List<SettingSpec>> BLOCKS = Map.of("network", network(), "network.bridge", bridge(), "bonds", bonds(), "nic", nic(), "switch", networkSwitch(),
+	private static final SettingSpec LEAVE_OUT = SettingSpec.of("leave-out", ValueType.TEXT,
+			"Variables to omit from the ifcfg file, usually because the imported file did not have them. In a network it applies to the VLAN device.", INITSCRIPTS).many();
+	private static final SettingSpec FILE_SUFFIX = SettingSpec.of("file-suffix", ValueType.TEXT,
+			"What follows ifcfg- in the file name, if not the device name. In a network it applies to the VLAN device.", INITSCRIPTS);
+	static final Map<String, List<SettingSpec>> BLOCKS = Map.of("cluster", loopback(), "network", network(), "network.bridge", bridge(),
+			"bonds", bonds(), "nic", nic(), "switch", networkSwitch(),
 			"switchport", switchPort(), "pdu", pdu(), "node", node(), "firewall", firewall());
 
 	private NetworkSettings() {
+	}
+
+	private static List<SettingSpec> loopback() {
+		return List.of(
+				SettingSpec.of("localhost-names", ValueType.TEXT, "The names of 127.0.0.1 in /etc/hosts, if not those of EL6; none omits the line.", "hosts(5)").many(),
+				SettingSpec.of("localhost6-names", ValueType.TEXT, "The names of ::1 in /etc/hosts, if not those of EL6; none omits the line.", "hosts(5)").many());
 	}
 
 	private static List<SettingSpec> network() {
@@ -31,7 +42,12 @@ final class NetworkSettings {
 				SettingSpec.of("addresses", ValueType.TEXT, "The rule for the nodes' addresses, with {id} for the node's id: \"10.20.0.{id}\"; one for each IP version. "
 						+ "Without it: the subnet's first address plus the id, for IPv6 counted from ::100.", "tutorial, Network").many(),
 				SettingSpec.of("suffix", ValueType.TEXT, "What follows the dot in the nodes' names on this network, as in an-node01.sn; without it the network's name.",
-						"tutorial, Updating /etc/hosts"));
+						"tutorial, Updating /etc/hosts"),
+				SettingSpec.of("names", ValueType.TEXT, "The nodes' names on this network in /etc/hosts, instead of the usual ones. {name} stands for the node's name "
+						+ "without its domain and {host} for its host name; none omits the lines.", "hosts(5)").many(),
+				SettingSpec.of("address-variables", ValueType.word("IPADDR0", "NETMASK0", "PREFIX", "PREFIX0", "GATEWAY0"),
+						"Variables to use in the ifcfg file instead of IPADDR, NETMASK and GATEWAY.", INITSCRIPTS).many(),
+				LEAVE_OUT, FILE_SUFFIX);
 	}
 
 	private static List<SettingSpec> bridge() {
@@ -42,7 +58,8 @@ final class NetworkSettings {
 						"ifcfg DELAY; brctl(8) setfd").orElse("0s"),
 				SettingSpec.of("multicast-snooping", ValueType.FLAG,
 						"Whether the bridge forwards multicast only where IGMP asked for it. Without a querier in the network this loses corosync's packets after minutes; without the parameter the kernel's own (yes).",
-						"ifcfg BRIDGING_OPTS multicast_snooping; " + INITSCRIPTS));
+						"ifcfg BRIDGING_OPTS multicast_snooping; " + INITSCRIPTS),
+				LEAVE_OUT, FILE_SUFFIX);
 	}
 
 	private static List<SettingSpec> bonds() {
@@ -66,14 +83,19 @@ final class NetworkSettings {
 				SettingSpec.of("fail-over-mac", ValueType.word("none", "active", "follow", "0", "1", "2"), "What becomes of the MAC address at a change of links in mode active-backup.", BONDING),
 				SettingSpec.of("num-grat-arp", ValueType.number(0, 255), "Gratuitous ARPs after a change of links.", BONDING),
 				SettingSpec.of("num-unsol-na", ValueType.number(0, 255), "Unsolicited IPv6 neighbour advertisements after a change of links.", BONDING),
-				SettingSpec.of("resend-igmp", ValueType.number(0, 255), "IGMP membership reports after a change of links.", BONDING));
+				SettingSpec.of("resend-igmp", ValueType.number(0, 255), "IGMP membership reports after a change of links.", BONDING),
+				SettingSpec.of("as-written", ValueType.FLAG, "Whether BONDING_OPTS holds only the parameters of this block, in their order. "
+						+ "The driver's defaults then apply to the rest: balance-rr, and no link monitoring.", BONDING).orElse("no"),
+				LEAVE_OUT, FILE_SUFFIX);
 	}
 
 	private static List<SettingSpec> nic() {
 		return List.of(
 				SettingSpec.of("card", ValueType.TEXT, "The card that the NIC is on, in your words. The tutorial pairs on-board NICs with those of an add-in card.", CABLING),
 				SettingSpec.of("speed", ValueType.word("10", "100", "1000", "2500", "5000", "10000", "25000", "40000", "100000"), "Speed in Mbit/s.", CABLING),
-				SettingSpec.of("ethtool", ValueType.TEXT, "Options for ethtool(8) when the NIC is started, as in \"speed 1000 duplex full autoneg on\".", "ifcfg ETHTOOL_OPTS; " + INITSCRIPTS));
+				SettingSpec.of("ethtool", ValueType.TEXT, "Options for ethtool(8) when the NIC is started, as in \"speed 1000 duplex full autoneg on\".", "ifcfg ETHTOOL_OPTS; " + INITSCRIPTS),
+				SettingSpec.of("as-written", ValueType.FLAG, "Whether HWADDR keeps the case that the MAC address has in the design.", INITSCRIPTS).orElse("no"),
+				LEAVE_OUT, FILE_SUFFIX);
 	}
 
 	private static List<SettingSpec> networkSwitch() {
@@ -109,7 +131,16 @@ final class NetworkSettings {
 	private static List<SettingSpec> firewall() {
 		return List.of(
 				SettingSpec.of("manage", ValueType.FLAG, "Whether the cluster's ports are opened in /etc/sysconfig/iptables.", "iptables-restore(8)").orElse("yes"),
+				nfsPort("mountd-port", "The port of rpc.mountd", "892"),
+				nfsPort("statd-port", "The port of rpc.statd", "662"),
+				nfsPort("lockd-tcpport", "The TCP port of lockd", "32803"),
+				nfsPort("lockd-udpport", "The UDP port of lockd", "32769"),
 				SettingSpec.of("allow-tcp", ValueType.PORTS, "Further TCP ports or ranges (5900-5999) to open for anybody, on every node.", "iptables-restore(8)").many(),
 				SettingSpec.of("allow-udp", ValueType.PORTS, "Further UDP ports or ranges to open for anybody, on every node.", "iptables-restore(8)").many());
+	}
+
+	private static SettingSpec nfsPort(String key, String what, String usual) {
+		return SettingSpec.of(key, ValueType.number(1, 65_535), what + ". It is set in /etc/sysconfig/nfs and opened for NFS services.", "EL6 /etc/sysconfig/nfs")
+				.orElse(usual);
 	}
 }

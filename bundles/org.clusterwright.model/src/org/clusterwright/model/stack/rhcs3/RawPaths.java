@@ -23,7 +23,7 @@ import org.eclipse.emf.ecore.EObject;
 /** Which files take {@code raw} text, by where the text stands in the design. In a block whose text all goes to one file, DRBD's or a guest's, the path says nothing. */
 final class RawPaths {
 	private static final List<String> NETWORK = List.of("/etc/hosts", "/etc/modprobe.d/bonding.conf", "/etc/sysconfig/iptables", "/etc/sysconfig/network",
-			"/etc/udev/rules.d/70-persistent-net.rules");
+			"/etc/sysconfig/nfs", "/etc/sysctl.conf", "/etc/udev/rules.d/70-persistent-net.rules");
 	/** Files that a design can have whole. */
 	static final Pattern WHOLE = Pattern.compile("/etc/(?:hosts|lvm/lvm\\.conf|drbd\\.conf|drbd\\.d/[^/]+|modprobe\\.d/bonding\\.conf|sysconfig/network|udev/rules\\.d/70-persistent-net\\.rules"
 			+ "|sysconfig/network-scripts/(?:ifcfg|route|route6|rule|rule6)-[^/]+)");
@@ -64,7 +64,7 @@ final class RawPaths {
 		paths.addAll(NETWORK);
 		for (EffectiveNode node : nodes) {
 			for (EffectiveInterface device : cluster.interfaces().of(node)) {
-				paths.add(SCRIPTS + "ifcfg-" + device.device().value());
+				paths.add(SCRIPTS + "ifcfg-" + device.fileSuffix());
 				device.network().ifPresent(n -> paths.add(SCRIPTS + "route-" + n.device().value()));
 				device.network().filter(n -> n.subnet(IpVersion.V6).isPresent()).ifPresent(n -> paths.add(SCRIPTS + "route6-" + n.device().value()));
 			}

@@ -16,6 +16,9 @@ final class RootCommands {
 	private static final Pattern ROUTE = Pattern.compile("(?:ADDRESS|NETMASK|GATEWAY)[0-9]+");
 	/** ifup-routes sources a file with such a line, and hands each line of another one to ip. */
 	private static final Pattern SOURCED_ROUTES = Pattern.compile("(?m)^\\s*ADDRESS[0-9]+=");
+	private static final Pattern NFS = Pattern.compile("\\w+PORT|RPCNFSDCOUNT|MOUNTD_NFS_V[1-3]|SECURE_NFS|NFSD_V4_(?:GRACE|LEASE)");
+	/** Settings that name a program for the kernel to run. */
+	private static final Pattern KERNEL_HELPER = Pattern.compile("core_pattern\\s*=\\s*\\||(?:modprobe|hotplug|poweroff_cmd|register)\\s*=");
 	private static final Pattern MODPROBE = Pattern.compile("(?:install|remove)\\s.*");
 	private static final Pattern UDEV = Pattern.compile(".*\\b(?:RUN|PROGRAM|IMPORT\\s*\\{\\s*program\\s*\\})(?:\\{\\w+\\})?\\s*[+:!]?=.*");
 
@@ -31,6 +34,10 @@ final class RootCommands {
 			harmless = l -> assigns(l, (n, v) -> InterfaceVariables.isHarmless(n, v) || NETWORK.matcher(n).matches());
 		} else if (path.startsWith(SCRIPTS + "route-") && SOURCED_ROUTES.matcher(text).find()) {
 			harmless = l -> assigns(l, (n, v) -> ROUTE.matcher(n).matches());
+		} else if (path.equals("/etc/sysconfig/nfs")) {
+			harmless = l -> assigns(l, (n, v) -> NFS.matcher(n).matches() && v.matches("\\w*"));
+		} else if (path.equals("/etc/sysctl.conf")) {
+			harmless = l -> !KERNEL_HELPER.matcher(l).find();
 		} else if (path.startsWith("/etc/modprobe.d/")) {
 			harmless = l -> !MODPROBE.matcher(l).matches();
 		} else if (path.startsWith("/etc/udev/rules.d/")) {

@@ -1,0 +1,79 @@
+package org.clusterwright.formats.guests;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.clusterwright.formats.RawFragments;
+import org.clusterwright.formats.TracedText;
+import org.clusterwright.formats.TracedWriter;
+import org.clusterwright.model.design.Guest;
+import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveGuest;
+import org.clusterwright.model.effective.Parameter;
+import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.Statements;
+
+/** Prints a guest's definition in libvirt's layout, applying the guest's attribute options, raw XML and {@code leave-out}. */
+final class DomainPrinter {
+	private final Guest guest;
+	private final Set<String> leftOut;
+	private final List<Parameter> options;
+	private final TracedWriter out = new TracedWriter();
+
+	private DomainPrinter(Guest guest) {
+		this.guest = guest;
+		this.leftOut = Settings.list(guest, "leave-out").stream().map(Effective::value).collect(Collectors.toSet());
+		this.options = Parameter.options(guest).stream().filter(o -> EffectiveGuest.isAttribute(o.key())).toList();
+	}
+
+	static TracedText print(EffectiveGuest guest) {
+		DomainPrinter printer = new DomainPrinter(guest.design());
+		printer.print(new DomainWriter(guest).write(), "");
+		return printer.out.finish();
+	}
+
+	static String anchor(Raw raw) {
+		return Objects.toString(raw.getAnchor(), "devices");
+	}
+
+	private void print(DomainElement element, String indent) {
+		out.put(element.origin(), indent + "<" + element.name());
+		attributes(element).forEach(this::attribute);
+		List<DomainElement> children = element.children().stream().filter(c -> !leftOut.contains(c.path())).toList();
+		List<Raw> raws = Statements.all(guest, Raw.class).stream().filter(r -> r.getText() != null && anchor(r).equals(element.path())).toList();
+		if (children.isEmpty() && raws.isEmpty()) {
+			out.line(element.origin(), element.text().map(t -> ">" + escape(t) + "</" + element.name() + ">").orElse("/>"));
+			return;
+		}
+		out.line(element.origin(), ">" + escape(element.text().orElse("")));
+		children.forEach(c -> print(c, indent + "  "));
+		// A text that starts on a line of its own keeps its indentation.
+		raws.forEach(r -> out.line(RawFragments.origin(r), r.getText().startsWith("\n") ? r.getText().substring(1).stripTrailing() : r.getText().strip()));
+		out.line(element.origin(), indent + "</" + element.name() + ">");
+	}
+
+	private Map<String, Effective<String>> attributes(DomainElement element) {
+		String prefix = element.path() + "/";
+		Map<String, Effective<String>> attributes = new LinkedHashMap<>(element.attributes());
+		// A parameter of the screen takes effect even if the imported file lacked its attribute.
+		attributes.entrySet().removeIf(a -> leftOut.contains(prefix + a.getKey()) && !(element.name().equals("graphics") && a.getValue().isSet()));
+		options.stream().filter(o -> o.key().startsWith(prefix) && o.key().indexOf('/', prefix.length()) < 0)
+				.forEach(o -> attributes.put(o.key().substring(prefix.length()), o.value()));
+		return attributes;
+	}
+
+	private void attribute(String name, Effective<String> value) {
+		// libvirt uses single quotes, but the value of a secret is escaped for double ones.
+		String quote = Secrets.namesIn(value.value()).isEmpty() ? "'" : "\"";
+		out.put(value.origin(), " " + name + "=" + quote + escape(value.value()) + quote);
+	}
+
+	private static String escape(String text) {
+		return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("'", "&apos;").replace("\"", "&quot;");
+	}
+}
