@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Disk;
@@ -15,6 +16,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.PlannedArray;
 import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.PlannedPartition;
+import org.clusterwright.model.effective.ServiceFileSystem;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.effective.StorageLayout;
 import org.eclipse.emf.ecore.EObject;
@@ -119,7 +121,9 @@ public final class StorageFacts {
 		}
 		Stream<String> written = own.isSwap() ? Stream.of("swap") : Stream.ofNullable(own.getMountPoint());
 		Stream<String> users = partition(cluster, design).stream().flatMap(p -> users(cluster, p.device()));
-		return Stream.concat(written, users).distinct().collect(Collectors.joining(", "));
+		Stream<String> mounts = partition(cluster, design).stream()
+				.flatMap(p -> ServiceFileSystem.all(cluster).stream().filter(f -> f.device().value().equals(p.device()))).map(f -> f.mountPoint().value());
+		return Stream.of(written, users, mounts).flatMap(s -> s).distinct().collect(Collectors.joining(", "));
 	}
 
 	private static Stream<String> users(EffectiveCluster cluster, String device) {

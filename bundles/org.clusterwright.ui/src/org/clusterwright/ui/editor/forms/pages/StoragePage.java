@@ -123,9 +123,9 @@ public final class StoragePage extends DesignFormPage {
 	}
 
 	private void disks(FormSection section) {
-		disks = ElementTree.table(section, "disks", 4, s -> StorageFacts.all(s.cluster()), ElementColumn.of(FormMessages.storage_columnName, 8, FeatureProperty.name()),
-				ElementColumn.shown(FormMessages.storage_columnNodes, 16, StorageFacts::nodes),
-				ElementColumn.shown(FormMessages.storage_columnSize, 14, e -> shown(e, c -> StorageFacts.size(c, e).map(v -> v.value().replaceFirst(",.*", "")))));
+		disks = ElementTree.table(section, "disks", 4, s -> StorageFacts.all(s.cluster()), ElementColumn.of(FormMessages.storage_columnName, 16, FeatureProperty.name()),
+				ElementColumn.shown(FormMessages.storage_columnNodes, 12, StorageFacts::nodes),
+				ElementColumn.shown(FormMessages.storage_columnSize, 10, e -> shown(e, c -> StorageFacts.size(c, e).map(v -> v.value().replaceFirst(",.*", "")))));
 		disks.whenEmpty(FormMessages.storage_noDisks);
 		new ElementActions(disks).add("add", FormMessages.storage_addDisk, StorageEdits::addDisk).add("add-array", FormMessages.storage_addArray, StorageEdits::addArray)
 				.button("own", FormMessages.storage_own, e -> e.filter(d -> !without(d).isEmpty()).isPresent(), this::own).removable().movable();
@@ -204,7 +204,7 @@ public final class StoragePage extends DesignFormPage {
 	private void partitions(FormSection section) {
 		bar = new DiskBar(section, "bar", this::select);
 		partitions = ElementTree.table(section, "partitions", 9, s -> disks.selectedElement().map(d -> Statements.all((Block) d, Partition.class)).orElse(List.of()),
-				ElementColumn.shown(FormMessages.storage_columnDevice, 10, e -> shown(e, c -> StorageFacts.device(c, e).map(v -> v.value().replaceFirst("^/dev/", "")))),
+				ElementColumn.shown(FormMessages.storage_columnDevice, 10, e -> shown(e, c -> StorageFacts.device(c, e).map(v -> v.value().replaceFirst(".*/", "")))),
 				ElementColumn.of(FormMessages.storage_columnAmount, 11, amount()),
 				ElementColumn.shown(FormMessages.storage_columnSize, 9, e -> shown(e, c -> StorageFacts.partitionSize(c, e).map(v -> v.value().replaceFirst(",.*", "")))),
 				ElementColumn.of(FormMessages.storage_columnStart, 10, start()),
