@@ -19,7 +19,6 @@ import org.clusterwright.model.effective.EffectivePhysicalVolume;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.LvmConfiguration;
 import org.clusterwright.model.effective.Origin;
-import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 
