@@ -133,7 +133,7 @@ final class LineReport {
 		for (Source source : sources) {
 			Optional<String> node = source.file().node();
 			List<Source> ofNode = sources.stream().filter(s -> node.isEmpty() || s.file().node().isEmpty() || s.file().node().equals(node)).toList();
-			List<String> added = counterparts(source).stream().flatMap(f -> generated.in(f).stream())
+			List<String> added = counterparts(source).stream().flatMap(f -> generated.in(f).stream()).filter(g -> format.isAddition(g.fact()))
 					.filter(g -> ofNode.stream().noneMatch(s -> s.byKey().containsKey(g.fact().key())) && reported.add(g)).map(g -> statement(g.fact())).toList();
 			if (!added.isEmpty()) {
 				String more = added.size() > MOST_ADDITIONS ? "; and " + (added.size() - MOST_ADDITIONS) + " more" : "";

@@ -1,10 +1,13 @@
 package org.clusterwright.core.runbook;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.help.HelpChapters;
 import org.clusterwright.core.help.HelpValues;
+import org.clusterwright.model.effective.DrbdFiles;
 import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.model.effective.Replication;
 
 /** What nobody needs in order to work, but wants to look up: the files as they are on the nodes, and cluster.conf explained. */
 final class Reference {
@@ -29,10 +32,9 @@ final class Reference {
 		NetworkFiles.write(site, out);
 		if (site.hasDrbd()) {
 			out.section("DRBD's files");
-			site.list(out, "/etc/drbd.d/global_common.conf");
-			for (ReplicatedResource r : site.cluster().replication().resources()) {
-				site.list(out, "/etc/drbd.d/" + r.name().value() + ".res");
-			}
+			Replication replication = site.cluster().replication();
+			Stream.concat(replication.design().map(d -> new DrbdFiles(d).common()).stream(), replication.resources().stream().map(ReplicatedResource::file)).distinct()
+					.forEach(path -> site.list(out, path));
 			DrbdChapter.reference(site, out);
 		}
 		site.cluster().guests().all().stream().findFirst().ifPresent(g -> {

@@ -13,6 +13,7 @@ import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.DrbdVolume;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.effective.DrbdFiles;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.ReplicaDisk;
@@ -20,7 +21,9 @@ import org.clusterwright.model.effective.ReplicaHost;
 import org.clusterwright.model.effective.ReplicaVolume;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Replication;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EStructuralFeature;
@@ -31,6 +34,14 @@ public class DrbdChecks extends DslChecks {
 	@Check
 	public void thereIsOneBlock(Cluster cluster) {
 		Statements.all(cluster, Drbd.class).stream().skip(1).forEach(d -> report(Code.DRBD_TWICE, d, null));
+	}
+
+	@Check
+	public void fileIsOneOfDrbds(Setting setting) {
+		if (DrbdFiles.KEY.equals(setting.getKey()) && (setting.eContainer() instanceof Drbd || setting.eContainer() instanceof DrbdResource)
+				&& setting.getValues().stream().map(Settings::text).anyMatch(path -> path.startsWith("/") && !DrbdFiles.isAllowed(path))) {
+			report(Code.BAD_VALUE, setting, Literals.SETTING__VALUES, Arg.of("parameter", DrbdFiles.KEY), "it must be /etc/drbd.conf or a file in /etc/drbd.d");
+		}
 	}
 
 	@Check
@@ -98,7 +109,7 @@ public class DrbdChecks extends DslChecks {
 			for (ReplicaDisk disk : volume.disks()) {
 				EObject place = disk.metaDisk().origin().element();
 				boolean owned = disk.metaDisk().isSet() && !(place.eContainer() instanceof Drbd && resource != effective(place).replication().resources().get(0));
-				if (owned && !disk.metaDisk().value().matches("internal|/dev/[A-Za-z0-9_./:+-]+(\\[[0-9]{1,3}\\])?") && reported.add(place)) {
+				if (owned && !disk.metaDisk().value().matches("internal|/dev/[A-Za-z0-9_./:+-]+( ?\\[[0-9]{1,3}\\])?") && reported.add(place)) {
 					report(Code.DRBD_META_DISK, place, Literals.SETTING__VALUES, disk.metaDisk().value());
 				}
 			}

@@ -19,6 +19,7 @@ import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.design.Value;
 import org.clusterwright.model.effective.DrbdOption;
+import org.clusterwright.model.effective.DrbdOptions;
 import org.clusterwright.model.effective.DrbdRaw;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.ReplicatedResource;
@@ -100,7 +101,7 @@ public class DrbdOptionChecks extends DslChecks {
 					.forEach(s -> report(Code.DRBD_SAID_TWICE, s, Literals.SETTING__KEY, s.getKey(), "the global section"));
 		}
 		if ("split-brain".equals(section.getName())) {
-			Map<String, String> names = Map.of("zero-primaries", "after-sb-0pri", "one-primary", "after-sb-1pri", "two-primaries", "after-sb-2pri");
+			Map<String, String> names = DrbdOptions.SPLIT_BRAIN;
 			Optional<Section> net = Statements.section(owner, "net");
 			Statements.all(section, Setting.class).stream().filter(s -> s.getKey() != null && names.containsKey(s.getKey()))
 					.filter(s -> net.flatMap(n -> Settings.find(n, names.get(s.getKey()))).isPresent())
@@ -205,7 +206,7 @@ public class DrbdOptionChecks extends DslChecks {
 
 		private void primaries() {
 			Optional<Effective<String>> become = option("startup", "become-primary-on");
-			Set<String> hosts = resource.hosts().stream().flatMap(h -> List.of(h.node().name().value(), h.node().hostName().value()).stream()).collect(Collectors.toSet());
+			Set<String> hosts = resource.hosts().stream().flatMap(h -> List.of(h.node().name().value(), h.name().value()).stream()).collect(Collectors.toSet());
 			become.filter(b -> !b.value().equals("both") && !hosts.containsAll(List.of(b.value().split(" "))))
 					.ifPresent(b -> once(Code.DRBD_BECOME_PRIMARY, b.origin().element(), b.value()));
 			boolean dual = replication.isDualPrimary(resource);

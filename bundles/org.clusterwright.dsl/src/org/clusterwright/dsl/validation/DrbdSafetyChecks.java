@@ -42,6 +42,7 @@ public class DrbdSafetyChecks extends DslChecks {
 			if (!replication.isDualPrimary(resource)) {
 				failover(cluster, resource, findings);
 			}
+			leftOut(cluster, resource, findings);
 			for (String policy : List.of("after-sb-0pri", "after-sb-1pri", "after-sb-2pri", "rr-conflict")) {
 				replication.option(resource, "net", policy).filter(p -> RISKS.containsKey(p.value())).filter(p -> !(policy.startsWith(AFTER_SB) && replication.isDualPrimary(resource)))
 						.ifPresent(p -> findings.add(Code.DRBD_POLICY, p.value().startsWith("violently") ? Severity.ERROR : Severity.WARNING, p, Arg.of("parameter", written(p, policy)), p.value(), RISKS.get(p.value()), "write " + written(p, policy) + " disconnect"));
@@ -50,6 +51,16 @@ public class DrbdSafetyChecks extends DslChecks {
 					.ifPresent(o -> findings.add(Code.DRBD_POLICY, Severity.WARNING, o.text(), Arg.of("parameter", ALWAYS), "yes", "lets the policies choose between data that may not be related", "remove it"));
 			disk(replication, resource, findings);
 		}
+	}
+
+	/** What an imported configuration lacks. With two primaries or a service that moves, other rules make missing fencing an error. */
+	private static void leftOut(EffectiveCluster cluster, ReplicatedResource resource, Findings findings) {
+		Replication replication = cluster.replication();
+		replication.leftOut("protocol").filter(word -> !replication.protocol(resource).isSet() && set(replication, resource, "net", "protocol").isEmpty())
+				.ifPresent(word -> findings.add(Code.DRBD_NO_PROTOCOL, Severity.ERROR, word, resource.name().value()));
+		replication.leftOut("fencing").filter(word -> set(replication, resource, "disk", "fencing").isEmpty())
+				.filter(word -> !replication.isDualPrimary(resource) && moving(cluster, r -> r == resource).isEmpty())
+				.ifPresent(word -> findings.add(Code.DRBD_UNFENCED, Severity.WARNING, word, resource.name().value()));
 	}
 
 	/** As the design calls it: the policies after a split brain have names of their own there. */

@@ -49,6 +49,19 @@ public class VolumeChecks extends DslChecks {
 	private static final Pattern LVM_PATH = Pattern.compile("[a-z0-9_]+/[a-z0-9_]+");
 
 	@Check
+	public void filterHasNoShellWildcards(Cluster cluster) {
+		Statements.section(cluster, "lvm").flatMap(s -> Settings.find(s, "filter")).ifPresent(filter -> {
+			for (int i = 0; i < filter.getValues().size(); i++) {
+				String pattern = Settings.text(filter.getValues().get(i));
+				String meant = pattern.replaceFirst("(?<=[a-z]{2})\\*(?=.$)", ".*");
+				if (!meant.equals(pattern)) {
+					reportAt(Code.LVM_FILTER_GLOB, filter, DesignPackage.Literals.SETTING__VALUES, i, Arg.of("pattern", pattern), Arg.of("meant", meant));
+				}
+			}
+		});
+	}
+
+	@Check
 	public void filterFitsTheDevices(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
 		if (effective.lvmConfiguration().parameters().isEmpty()) {

@@ -75,6 +75,7 @@ public final class ClusterConf implements EditableFormat, ImportableFormat {
 
 	@Override
 	public void finish(List<FoundFile> files, DesignDraft draft) {
+		ClusterConfImport.reviewStorage(files, draft);
 		new FencingByHardware(draft).find();
 		new ServiceFolding(draft).fold();
 	}

@@ -1,6 +1,7 @@
 package org.clusterwright.formats.clusterconf;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -25,8 +26,10 @@ import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
+import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** Takes a cluster.conf into a draft. What was written is compared with what the design would make: what follows by itself goes, what must not follow is said. */
 final class ClusterConfImport {
@@ -70,6 +73,19 @@ final class ClusterConfImport {
 		}
 		ReadResult<XmlTree> xml = parse(file.text());
 		root(xml.tree()).ifPresentOrElse(r -> new ClusterConfImport(draft, file, r).read(xml), () -> draft.refuse(file.name() + " has no complete <cluster> tag"));
+	}
+
+	/** Volumes and DRBD resources are read later, and they change what the design derives for the resources that use them. */
+	static void reviewStorage(List<FoundFile> files, DesignDraft draft) {
+		EffectiveCluster cluster = draft.effective();
+		boolean hasStorage = !cluster.volumes().groups().isEmpty() || !cluster.replication().resources().isEmpty();
+		if (hasStorage && cluster.services().defined().stream().anyMatch(r -> r.type().matches("clusterfs|fs|drbd|lvm"))) {
+			FoundFile file = Collections.max(files, Comparator.comparingLong(ClusterConfImport::version));
+			ClusterConfImport again = new ClusterConfImport(draft, file, root(parse(file.text()).tree()).orElseThrow());
+			Statements.section(draft.design(), ClusterConfShape.SECTION).ifPresent(EcoreUtil::remove);
+			again.definitions();
+			again.shape();
+		}
 	}
 
 	static List<NativeFact> facts(String text) {

@@ -2,9 +2,20 @@ package org.clusterwright.formats.drbd;
 
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What the files say beside an option: the tutorial's explanations in our words. */
 final class DrbdComments {
+	static final List<String> MAIN = List.of("Everything is in drbd.d: the common part, and a file for each resource.");
+	static final List<String> COMMON = List.of("What holds for every DRBD resource of this cluster.");
+	static final List<String> DEVICE = List.of("The block device that programs use.");
+	static final List<String> INTERNAL = List.of("DRBD's own data lies at the end of the backing disk (about 32 MB for each TB).");
+	static final List<String> EXTERNAL = List.of("DRBD's own data.");
+	static final List<String> HOSTS = List.of("Each host by its `uname -n`: its address on the replication network with the port, which no other resource has,",
+			"and the disk below.");
+	private static final Pattern STOCK = Pattern.compile("DRBD resource \\S+|/etc/drbd\\.conf|resource \\S+ on \\S+: (not )?ignored, (not )?stacked|defined at \\S+"
+			+ "|minor-count dialog-refresh disable-ip-verification|You can find an example in .*");
 	private static final Map<String, List<String>> OPTIONS = Map.ofEntries(
 			Map.entry("pri-on-incon-degr", List.of("The handlers that DRBD ships: they tell root and stop the machine rather than let it go on with bad data.")),
 			Map.entry("fence-peer", List.of("Called when the peer is lost: has the cluster fence it and tells DRBD, by exit code 7, that it is down.")),
@@ -21,5 +32,15 @@ final class DrbdComments {
 
 	static List<String> of(String option) {
 		return OPTIONS.getOrDefault(option, List.of());
+	}
+
+	/** Whether a line of comment comes and goes with an option. */
+	static boolean explainsAnOption(String line) {
+		return OPTIONS.values().stream().anyMatch(lines -> lines.contains(line));
+	}
+
+	/** Whether Clusterwright, drbdadm or DRBD's package wrote a line of comment, rather than a person. */
+	static boolean isGenerated(String line) {
+		return explainsAnOption(line) || Stream.of(MAIN, COMMON, DEVICE, INTERNAL, EXTERNAL, HOSTS).anyMatch(lines -> lines.contains(line)) || STOCK.matcher(line).matches();
 	}
 }

@@ -1,8 +1,8 @@
 package org.clusterwright.formats.drbd;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.clusterwright.formats.EditableFormat;
 import org.clusterwright.formats.NativeChange;
 import org.clusterwright.formats.NativeFile;
@@ -11,14 +11,19 @@ import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportableFormat;
+import org.clusterwright.formats.imports.NativeFact;
+import org.clusterwright.formats.imports.Probe;
 import org.clusterwright.model.design.Drbd;
+import org.clusterwright.model.effective.DrbdFiles;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
-import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Replication;
+import org.clusterwright.model.effective.Statements;
 
-/** /etc/drbd.conf, /etc/drbd.d/global_common.conf and a .res file for each resource, the same on every node. DRBD 8.3. */
+/** The configuration of DRBD 8.3, the same on every node: normally /etc/drbd.conf, global_common.conf and a .res file for each resource. */
 public final class DrbdConf implements EditableFormat, ImportableFormat {
+	private static final Pattern WANTED = Pattern.compile("(?:/drbd\\.conf|/drbd\\.d/[^/]+|\\.res|/global_common\\.conf|/drbdadm[_-]dump[^/]*)$");
+
 
 	@Override
 	public String id() {
@@ -28,34 +33,28 @@ public final class DrbdConf implements EditableFormat, ImportableFormat {
 	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		Replication replication = cluster.replication();
-		if (replication.design().isEmpty()) {
-			return List.of();
-		}
-		Drbd design = replication.design().get();
-		DrbdWriter writer = new DrbdWriter(cluster.design(), replication);
-		List<NativeFile> files = new ArrayList<>();
-		files.add(file(new NativePath("/etc/drbd.conf"), writer.drbdConf(design)));
-		files.add(file(new NativePath("/etc/drbd.d/global_common.conf"), writer.globalCommon(design)));
-		for (ReplicatedResource resource : replication.resources()) {
-			files.add(file(NativePath.of("/etc/drbd.d", resource.name().value() + ".res"), writer.resource(resource)));
-		}
-		return files;
+		return replication.design().stream().flatMap(d -> new DrbdWriter(cluster.design(), replication).files(d).entrySet().stream())
+				.<NativeFile>map(f -> new NativeFile.Whole(new NativePath(f.getKey()), 0644, NativeSyntax.DRBD, DrbdPrinter.print(f.getValue()), Optional.empty())).toList();
 	}
 
-	/** The files of the resources; the common part's are read-only. */
 	@Override
 	public boolean edits(NativePath path) {
-		return path.text().matches("/etc/drbd\\.d/[^/]+\\.res");
+		return DrbdFiles.isAllowed(path.text());
 	}
 
 	@Override
 	public List<NativeChange> changes(EffectiveCluster cluster, EffectiveNode node, NativeFile file, String edited) {
-		return cluster.replication().resources().stream().filter(r -> file.path().equals(NativePath.of("/etc/drbd.d", r.name().value() + ".res"))).findFirst()
-				.map(r -> new DrbdEdits(cluster, r, file, edited).changes()).orElse(List.of());
+		return cluster.replication().design().map(d -> new DrbdEdits(cluster, d, file, edited).changes()).orElse(List.of());
 	}
 
-	private static NativeFile file(NativePath path, List<DrbdTree> tree) {
-		return new NativeFile.Whole(path, 0644, NativeSyntax.DRBD, DrbdPrinter.print(tree), Optional.empty());
+	@Override
+	public boolean wants(String path) {
+		return WANTED.matcher(path).find();
+	}
+
+	@Override
+	public List<Probe> probes() {
+		return List.of(Probe.files(DrbdFiles.MAIN), Probe.files(DrbdFiles.DIRECTORY + "*"));
 	}
 
 	@Override
@@ -66,5 +65,20 @@ public final class DrbdConf implements EditableFormat, ImportableFormat {
 	@Override
 	public void read(List<FoundFile> files, DesignDraft draft) {
 		new DrbdImport(draft).read(files);
+	}
+
+	@Override
+	public void finish(List<FoundFile> files, DesignDraft draft) {
+		Statements.first(draft.design(), Drbd.class).ifPresent(drbd -> new DerivedValues(draft, drbd).shortenPeers());
+	}
+
+	@Override
+	public List<NativeFact> facts(String path, String text) {
+		return DrbdMeaning.of(text);
+	}
+
+	@Override
+	public String precedence(FoundFile used, FoundFile other) {
+		return DrbdSource.hasUsualName(used) && !DrbdSource.hasUsualName(other) ? "DRBD reads that file" : ImportableFormat.super.precedence(used, other);
 	}
 }

@@ -1,18 +1,21 @@
 package org.clusterwright.formats.drbd;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.clusterwright.formats.DesignWords;
-import org.clusterwright.formats.NativeChange.Reach;
-import org.clusterwright.formats.NativeChange.DesignChange;
 import org.clusterwright.formats.NativeChange;
+import org.clusterwright.formats.NativeChange.DesignChange;
+import org.clusterwright.formats.NativeChange.Reach;
 import org.clusterwright.formats.NativeDiff;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeLine;
 import org.clusterwright.formats.RawRegions;
 import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -22,28 +25,43 @@ import org.clusterwright.model.findings.Lines;
 import org.clusterwright.model.findings.Place;
 import org.eclipse.emf.ecore.EObject;
 
-/** One edit of a resource's file: the same on every node, so what is changed in it is changed for all its hosts. */
+/** One edit of a DRBD file. The file is the same on every node, so a change applies to all of them. */
 final class DrbdEdits {
 	private final EffectiveCluster cluster;
-	private final ReplicatedResource resource;
+	private final Drbd drbd;
+	/** The last resource in the file, at whose end raw text can go. */
+	private final Optional<ReplicatedResource> last;
 	private final NativeFile file;
 	private final Lines places;
 	private final DrbdLines before;
 	private final DrbdLines now;
 	private final RawRegions raw;
-	private final DrbdToDesign ways;
+	private final Map<String, DrbdToDesign> resources = new HashMap<>();
 	private final String bodyEnd;
 
-	DrbdEdits(EffectiveCluster cluster, ReplicatedResource resource, NativeFile file, String edited) {
+	DrbdEdits(EffectiveCluster cluster, Drbd drbd, NativeFile file, String edited) {
 		this.cluster = cluster;
-		this.resource = resource;
+		this.drbd = drbd;
 		this.file = file;
 		this.places = new Lines(edited);
 		this.before = new DrbdLines(file.content().text());
 		this.now = new DrbdLines(edited);
 		this.raw = new RawRegions(file.content(), before.lines());
-		this.ways = new DrbdToDesign(cluster, resource, file.content(), now.portOfAll(resource.hosts().stream().map(h -> "on " + h.node().hostName().value()).toList()));
-		this.bodyEnd = DrbdLines.key(List.of("resource " + resource.name().value()), "}");
+		List<ReplicatedResource> inside = cluster.replication().resources().stream().filter(r -> r.file().equals(file.path().text())).toList();
+		for (ReplicatedResource resource : inside) {
+			Optional<String> port = now.portOfAll(section(resource), resource.hosts().stream().map(h -> "on " + h.name().value()).toList());
+			resources.put(section(resource), new DrbdToDesign(cluster, resource, file.content(), port));
+		}
+		this.last = inside.reversed().stream().findFirst();
+		this.bodyEnd = DrbdLines.key(last.map(DrbdEdits::section).stream().toList(), "}");
+	}
+
+	private static String section(ReplicatedResource resource) {
+		return "resource " + resource.name().value();
+	}
+
+	private StatementEdits ways(DrbdLines.Statement statement) {
+		return statement.sections().stream().findFirst().<StatementEdits>map(resources::get).orElseGet(() -> new CommonEdits(cluster, drbd, file.content()));
 	}
 
 	List<NativeChange> changes() {
@@ -75,17 +93,21 @@ final class DrbdEdits {
 		Origin origin = origin(change.before());
 		if (was.isEmpty() || is.isEmpty()) {
 			return bare(change.before()).equals(bare(change.after())) ? spelling(place, change.before())
-					: change.before().offset() == 0 && change.after().offset() == 0 ? label(place, change.after()) : form(place, change.before());
+					: labelled(origin).map(r -> label(place, change.after(), r)).orElseGet(() -> form(place, change.before()));
 		}
 		if (was.get().values().equals(is.get().values())) {
 			return bare(change.before()).equals(bare(change.after())) ? spelling(place, change.before())
 					: change(place, List.of(), "A comment beside a statement cannot be kept; the design has no word for it.", Optional.empty());
 		}
-		return attempt(place, origin, was.get().key() + " cannot be changed so: ", () -> ways.change(was.get(), is.get().values()), "The design has no word for this value of " + was.get().key() + ".");
+		return attempt(place, origin, was.get().key() + " cannot be changed so: ", () -> ways(was.get()).change(was.get(), is.get().values()),
+				"The design has no word for this value of " + was.get().key() + ".");
 	}
 
 	private NativeChange removed(Place place, NativeLine line, List<NativeDiff> all) {
 		Optional<DrbdLines.Statement> was = before.statement(line);
+		if (DrbdComments.explainsAnOption(line.source().replaceFirst("#", "").strip())) {
+			return NativeChange.spelling(place, "This comment is generated with the option below it.");
+		}
 		if (was.isEmpty()) {
 			return line.source().isBlank() || isSection(line) && now.hasSection(line.key()) ? spelling(place, line) : form(place, line);
 		}
@@ -97,7 +119,8 @@ final class DrbdEdits {
 			return moved(place, was.get().key(), line, elsewhere.get());
 		}
 		Origin origin = origin(line);
-		return attempt(place, origin, was.get().key() + " cannot be taken away: ", () -> ways.remove(was.get(), origin), was.get().key() + " is always in the file: " + why(origin) + ".");
+		return attempt(place, origin, was.get().key() + " cannot be taken away: ", () -> ways(was.get()).remove(was.get(), origin),
+				was.get().key() + " is always in the file: " + why(origin) + ".");
 	}
 
 	private NativeChange added(Place place, NativeDiff.Added added, List<NativeDiff> all) {
@@ -107,7 +130,7 @@ final class DrbdEdits {
 		if (is.isPresent() && elsewhere.isPresent()) {
 			return moved(place, is.get().key(), elsewhere.get(), line);
 		}
-		if (is.isPresent() && before.lines().stream().anyMatch(l -> l.key().equals(line.key()))) {
+		if (is.isPresent() && (!is.get().sections().isEmpty() || before.says(is.get())) && before.lines().stream().anyMatch(l -> l.key().equals(line.key()))) {
 			return change(place, List.of(), is.get().key() + " is there twice; DRBD takes one. Change the first line instead.", Optional.empty());
 		}
 		List<DrbdLines.Statement> inner = now.inner(line);
@@ -119,7 +142,7 @@ final class DrbdEdits {
 				: "The design cannot say " + is.get().key() + " here.";
 		if (is.isPresent()) {
 			try {
-				found.addAll(ways.add(is.get(), behind(line)));
+				found.addAll(ways(is.get()).add(is.get(), behind(line)));
 			} catch (IllegalArgumentException e) {
 				refusal = is.get().key() + " cannot be added so: " + e.getMessage() + ".";
 			}
@@ -127,7 +150,7 @@ final class DrbdEdits {
 		if (added.last()) {
 			found.add(raw(added));
 		}
-		return new NativeChange(place, found, refusal, Optional.of(resource.design()), line.source().isBlank());
+		return new NativeChange(place, found, refusal, Optional.of(last.<EObject>map(ReplicatedResource::design).orElse(drbd)), line.source().isBlank());
 	}
 
 	private static boolean isSection(NativeLine line) {
@@ -139,7 +162,7 @@ final class DrbdEdits {
 		List<DesignChange> all = new ArrayList<>();
 		for (DrbdLines.Statement statement : statements) {
 			try {
-				Optional<DesignChange> way = ways.add(statement, Optional::empty).stream().findFirst();
+				Optional<DesignChange> way = ways(statement).add(statement, Optional::empty).stream().findFirst();
 				if (way.isEmpty()) {
 					return List.of();
 				}
@@ -158,20 +181,25 @@ final class DrbdEdits {
 		String above = at <= 0 ? "" : lines.get(at - 1).key();
 		Optional<Statement> written = before.lines().stream().filter(l -> l.key().equals(above) && before.statement(l).isPresent()).findFirst().map(this::origin)
 				.filter(o -> o.element() instanceof Statement).map(o -> (Statement) o.element());
-		return () -> written.or(() -> ways.made(above));
+		return () -> written.or(() -> resources.values().stream().flatMap(r -> r.made(above).stream()).findFirst());
 	}
 
 	/** Before the last brace the text is the resource's, behind it the file's. */
 	private DesignChange raw(NativeDiff.Added added) {
 		NativeLine line = added.after();
-		boolean inside = added.previous().filter(p -> p.key().equals(bodyEnd) || raw.of(p).filter(r -> r.eContainer() != resource.design()).isPresent()).isEmpty();
-		Block owner = inside ? resource.design() : cluster.design();
+		Optional<ReplicatedResource> inside = last.filter(
+				resource -> added.previous().filter(p -> p.key().equals(bodyEnd) || raw.of(p).filter(r -> r.eContainer() != resource.design()).isPresent()).isEmpty());
+		Block owner = inside.<Block>map(ReplicatedResource::design).orElse(cluster.design());
 		String text = line.source().endsWith("\n") ? line.source() : line.source() + "\n";
-		return new DesignChange(Reach.RAW, (inside ? "resource " + resource.name().value() : "cluster") + ": keep \u2039" + line.shown() + "\u203a as raw text of " + file.path(),
+		return new DesignChange(Reach.RAW, inside.map(DrbdEdits::section).orElse("cluster") + ": keep \u2039" + line.shown() + "\u203a as raw text of " + file.path(),
 				() -> Parameters.append(owner, file.path().text(), text));
 	}
 
-	private NativeChange label(Place place, NativeLine line) {
+	private Optional<ReplicatedResource> labelled(Origin origin) {
+		return cluster.replication().resources().stream().filter(r -> r.label().origin().equals(origin)).findFirst();
+	}
+
+	private static NativeChange label(Place place, NativeLine line, ReplicatedResource resource) {
 		String text = line.source().strip();
 		if (!text.startsWith("#") || text.substring(1).isBlank()) {
 			return change(place, List.of(), "The first line is the resource's label behind \u2039# \u203a; there is always one.", Optional.of(resource.design()));
@@ -221,7 +249,7 @@ final class DrbdEdits {
 	/** What made the value of a line; what made the line where it has none. */
 	private Origin origin(NativeLine line) {
 		int at = before.statement(line).filter(s -> !s.words().isEmpty()).map(s -> s.words().get(0).offset()).orElse(line.offset());
-		return file.content().originAt(at).orElse(resource.name().origin());
+		return file.content().originAt(at).orElseThrow();
 	}
 
 	private Place place(NativeDiff difference) {

@@ -10,11 +10,41 @@ public sealed interface DrbdFileTree {
 	/** The piece byte for byte. */
 	String source();
 
+	/** The words that it begins with; at least one. */
+	List<NativeToken> words();
+
+	/** The first word. */
+	default String key() {
+		return words().get(0).unquoted();
+	}
+
+	default int offset() {
+		return words().get(0).offset();
+	}
+
+	/** The source without the blanks and comments before it. */
+	default String bare() {
+		return source().substring(words().get(0).gap().length());
+	}
+
 	/** {@code words { body }}; without {@code close} where the file ends before it. */
 	record Section(List<NativeToken> words, NativeToken open, List<DrbdFileTree> body, Optional<NativeToken> close) implements DrbdFileTree {
 		public Section {
 			words = List.copyOf(words);
 			body = List.copyOf(body);
+		}
+
+		public List<Section> sections() {
+			return body.stream().filter(Section.class::isInstance).map(Section.class::cast).toList();
+		}
+
+		public List<Entry> entries() {
+			return body.stream().filter(Entry.class::isInstance).map(Entry.class::cast).toList();
+		}
+
+		/** The value of the first statement with this key. */
+		public Optional<String> value(String key) {
+			return entries().stream().filter(e -> e.key().equals(key)).findFirst().map(Entry::value);
 		}
 
 		/** The words without quotes, by one blank: {@code on an-node01.alteeve.com}. */
@@ -34,8 +64,9 @@ public sealed interface DrbdFileTree {
 			words = List.copyOf(words);
 		}
 
-		public String key() {
-			return words.get(0).unquoted();
+		/** The values without quotes, separated by single spaces. */
+		public String value() {
+			return text(values());
 		}
 
 		public List<NativeToken> values() {
@@ -50,6 +81,11 @@ public sealed interface DrbdFileTree {
 
 	/** What belongs to nothing: a brace too many, a semicolon alone, the blanks and comments at the end. */
 	record Stray(NativeToken token) implements DrbdFileTree {
+		@Override
+		public List<NativeToken> words() {
+			return List.of(token);
+		}
+
 		@Override
 		public String source() {
 			return token.source();

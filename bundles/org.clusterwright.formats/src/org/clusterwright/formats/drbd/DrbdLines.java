@@ -68,10 +68,10 @@ final class DrbdLines {
 	}
 
 	/** The port behind the addresses of these sections, where all have the same. */
-	Optional<String> portOfAll(List<String> hosts) {
+	Optional<String> portOfAll(String resource, List<String> hosts) {
 		Set<String> ports = new HashSet<>();
 		for (String host : hosts) {
-			List<Statement> addresses = statements.values().stream().filter(s -> s.section().equals(host) && s.key().equals("address")).toList();
+			List<Statement> addresses = statements.values().stream().filter(s -> s.sections().equals(List.of(resource, host)) && s.key().equals("address")).toList();
 			String address = addresses.size() == 1 ? String.join(" ", addresses.get(0).values()) : "";
 			ports.add(address.contains(":") ? address.substring(address.lastIndexOf(':') + 1) : "");
 		}

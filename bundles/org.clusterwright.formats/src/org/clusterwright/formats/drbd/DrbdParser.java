@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.clusterwright.formats.NativeReader;
 import org.clusterwright.formats.NativeToken;
@@ -12,10 +13,11 @@ import org.clusterwright.formats.ReadError;
 import org.clusterwright.formats.ReadResult;
 import org.clusterwright.model.findings.Lines;
 
-/** Reads drbd.conf and what it includes, of any version: sections, statements, strings without escapes, comments from {@code #} to the line's end. */
+/** Reads drbd.conf and what it includes, of any version: sections, statements, strings and comments. A skip section is a comment. */
 public final class DrbdParser implements NativeReader<DrbdFileTree> {
 	/** Deeper braces are kept but not understood: DRBD nests three deep, and trees are walked recursively. */
 	private static final int MAX_DEPTH = 50;
+	private static final Pattern SKIP = Pattern.compile("skip(?:[ \\t][^{};\\n]{0,200})?\\{");
 
 	/** A section that is open. */
 	private record Frame(List<NativeToken> words, NativeToken open, List<DrbdFileTree> body) {
@@ -112,8 +114,8 @@ public final class DrbdParser implements NativeReader<DrbdFileTree> {
 		/** The next word, brace, semicolon or string; an empty one at the end. */
 		private NativeToken next() {
 			int gap = at;
-			while (at < text.length() && (isBlank(text.charAt(at)) || text.charAt(at) == '#')) {
-				at = text.charAt(at) == '#' ? lineEnd() : at + 1;
+			for (int end = gapEnd(); end > at; end = gapEnd()) {
+				at = end;
 			}
 			int start = at;
 			if (at < text.length()) {
@@ -121,6 +123,29 @@ public final class DrbdParser implements NativeReader<DrbdFileTree> {
 				at = c == '"' ? stringEnd() : "{};".indexOf(c) >= 0 ? at + 1 : wordEnd();
 			}
 			return new NativeToken(start, text.substring(gap, start), text.substring(start, at));
+		}
+
+		/** Where the blank, comment or skip section at the current position ends. */
+		private int gapEnd() {
+			if (at == text.length()) {
+				return at;
+			}
+			if (words.isEmpty() && text.startsWith("skip", at) && SKIP.matcher(text).region(at, text.length()).lookingAt()) {
+				return skipEnd();
+			}
+			return text.charAt(at) == '#' ? lineEnd() : isBlank(text.charAt(at)) ? at + 1 : at;
+		}
+
+		private int skipEnd() {
+			int depth = 0;
+			for (int end = at; end < text.length(); end++) {
+				depth += text.charAt(end) == '{' ? 1 : 0;
+				if (text.charAt(end) == '}' && --depth == 0) {
+					return end + 1;
+				}
+			}
+			errors.add(new ReadError(lines.place(at, "skip".length()), "the skip section is not closed"));
+			return text.length();
 		}
 
 		private int wordEnd() {
@@ -133,7 +158,7 @@ public final class DrbdParser implements NativeReader<DrbdFileTree> {
 
 		private int stringEnd() {
 			for (int end = at + 1; end < text.length() && text.charAt(end) != '\n'; end++) {
-				if (text.charAt(end) == '"') {
+				if (text.charAt(end) == '"' && (text.charAt(end - 1) != '\\' || text.startsWith(";\n", end + 1))) {
 					return end + 1;
 				}
 			}

@@ -35,8 +35,8 @@ import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Counts;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
-/** How the design says a statement of a resource's file: the inverse of {@link DrbdWriter}. Methods throw IllegalArgumentException, with words for the author, for a bad value. */
-final class DrbdToDesign {
+/** How the design says a statement of a resource's file: the inverse of {@link DrbdWriter}. */
+final class DrbdToDesign implements StatementEdits {
 	private final EffectiveCluster cluster;
 	private final ReplicatedResource resource;
 	private final TracedText content;
@@ -51,7 +51,8 @@ final class DrbdToDesign {
 		this.content = content;
 	}
 
-	List<DesignChange> change(DrbdLines.Statement was, List<String> is) {
+	@Override
+	public List<DesignChange> change(DrbdLines.Statement was, List<String> is) {
 		Optional<ReplicaHost> host = host(was.section());
 		Origin origin = was.words().isEmpty() ? resource.name().origin() : origin(was.words().get(0).offset());
 		if (host.isPresent()) {
@@ -60,6 +61,7 @@ final class DrbdToDesign {
 		if (was.sections().size() == 1) {
 			return switch (was.key()) {
 				case "device" -> device(was.values(), is);
+				case "disk" -> List.of(commonDisk(was.values().get(0), single(is)));
 				case "meta-disk", "protocol" -> values(was.key(), was.values(), is, origin, resource.design());
 				default -> option(origin, was.values(), is).map(List::of).orElse(List.of());
 			};
@@ -67,7 +69,8 @@ final class DrbdToDesign {
 		return section(was.section(), was.key(), was.values(), is, origin);
 	}
 
-	List<DesignChange> remove(DrbdLines.Statement was, Origin origin) {
+	@Override
+	public List<DesignChange> remove(DrbdLines.Statement was, Origin origin) {
 		Optional<Statement> written = origin instanceof Origin.Set set && (set.element() instanceof Option || set.element() instanceof Setting)
 				? Optional.of((Statement) set.element()) : Optional.empty();
 		String what = ": no " + was.key() + " any more";
@@ -85,8 +88,8 @@ final class DrbdToDesign {
 		return Optional.ofNullable(made.get(key));
 	}
 
-	/** @param behind the statement of the design behind which the new one belongs, asked for when the way is gone */
-	List<DesignChange> add(DrbdLines.Statement is, Supplier<Optional<Statement>> behind) {
+	@Override
+	public List<DesignChange> add(DrbdLines.Statement is, Supplier<Optional<Statement>> behind) {
 		Optional<ReplicaHost> host = host(is.section());
 		String said = is.key() + " " + String.join(" ", is.values());
 		if (host.isPresent()) {
@@ -112,13 +115,16 @@ final class DrbdToDesign {
 			case "address" -> {
 				return address(host, was, is, where);
 			}
+			case "device" -> {
+				return device(was.values(), is);
+			}
 			case "disk" -> {
 				String path = single(is);
 				String old = was.values().get(0);
 				String said = where + ": disk " + path + " instead of " + old;
 				List<DesignChange> ways = new ArrayList<>();
-				if (origin instanceof Origin.Set set && set.element() instanceof DrbdResource design) {
-					ways.add(new DesignChange(Reach.HERE, title() + ": disk " + path + " instead of " + old + " on every host", () -> design.setDisk(spelled(design.getDisk(), path))));
+				if (origin instanceof Origin.Set set && set.element() instanceof DrbdResource) {
+					ways.add(commonDisk(old, path));
 				}
 				ways.add(new DesignChange(Reach.HERE, said, () -> {
 					DrbdPeer peer = peer(host);
@@ -137,16 +143,21 @@ final class DrbdToDesign {
 		}
 	}
 
+	private DesignChange commonDisk(String old, String path) {
+		DrbdResource design = resource.design();
+		return new DesignChange(Reach.HERE, title() + ": disk " + path + " instead of " + old + " on every host", () -> design.setDisk(spelled(design.getDisk(), path)));
+	}
+
 	/** Address and port differ each by itself; both are said by one way, since they are one word of the file. */
 	private List<DesignChange> address(ReplicaHost host, DrbdLines.Statement was, List<String> is, String where) {
-		String[] old = was.values().get(0).split(":", 2);
-		String[] now = single(is).split(":", 2);
+		String[] old = was.values().getLast().split(":", 2);
+		String[] now = single(is.stream().dropWhile("ipv4"::equals).toList()).split(":", 2);
 		if (now.length != 2) {
 			throw new IllegalArgumentException("it is an IPv4 address, a colon and a port");
 		}
 		Address address = Address.parse(now[0]);
 		long port = Counts.parse(now[1]);
-		int offset = was.words().get(0).offset();
+		int offset = was.words().getLast().offset();
 		Origin ofAddress = origin(offset);
 		Origin ofPort = origin(offset + old[0].length());
 		List<DesignChange> written = new ArrayList<>();
@@ -185,6 +196,9 @@ final class DrbdToDesign {
 
 	/** The device with its minor number. Other resources whose number follows from the order keep theirs: it is written where it would move. */
 	private List<DesignChange> device(List<String> was, List<String> is) {
+		if (is.size() == 2 && is.get(0).equals("minor")) {
+			return device(was, List.of("/dev/drbd" + is.get(1)));
+		}
 		boolean named = is.size() == 3 && is.get(1).equals("minor");
 		if (is.size() != 1 && !named || !is.get(0).startsWith("/")) {
 			throw new IllegalArgumentException("it is a path, which \u2018minor\u2019 and a number may follow");
@@ -295,7 +309,7 @@ final class DrbdToDesign {
 	}
 
 	private Optional<ReplicaHost> host(String section) {
-		return resource.hosts().stream().filter(h -> section.equals("on " + h.node().hostName().value())).findFirst();
+		return resource.hosts().stream().filter(h -> section.equals("on " + h.name().value())).findFirst();
 	}
 
 	private DrbdPeer peer(ReplicaHost host) {

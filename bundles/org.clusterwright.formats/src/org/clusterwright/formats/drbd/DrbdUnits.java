@@ -1,9 +1,11 @@
 package org.clusterwright.formats.drbd;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.effective.DrbdOptions;
 import org.clusterwright.model.values.Counts;
 import org.clusterwright.model.values.Size;
 
@@ -12,6 +14,17 @@ final class DrbdUnits {
 	private static final Pattern AMOUNT = Pattern.compile("([0-9]{1,18})([sSkKmMgG]?)");
 
 	private DrbdUnits() {
+	}
+
+	/** The value in the design's units; absent unless it is valid and generates exactly these words again. */
+	static Optional<String> exact(ValueType type, List<String> words) {
+		try {
+			String value = design(type, words);
+			type.check(value);
+			return Optional.of(value).filter(v -> words.isEmpty() || DrbdOptions.nativeText(type, v).equals(words.get(0)));
+		} catch (IllegalArgumentException e) {
+			return Optional.empty();
+		}
 	}
 
 	/** @throws IllegalArgumentException when the words are not what an option of the type has */

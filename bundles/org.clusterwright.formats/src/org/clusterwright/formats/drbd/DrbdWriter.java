@@ -1,7 +1,9 @@
 package org.clusterwright.formats.drbd;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterwright.formats.drbd.DrbdTree.Quotes;
@@ -10,13 +12,17 @@ import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Drbd;
+import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.effective.DrbdFiles;
+import org.clusterwright.model.effective.DrbdLayout;
 import org.clusterwright.model.effective.DrbdOption;
 import org.clusterwright.model.effective.DrbdOptions;
-import org.clusterwright.model.effective.DrbdRaw;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.Partitions;
 import org.clusterwright.model.effective.ReplicaDisk;
+import org.clusterwright.model.effective.ReplicaHost;
 import org.clusterwright.model.effective.ReplicaVolume;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Replication;
@@ -35,91 +41,128 @@ final class DrbdWriter {
 		this.replication = replication;
 	}
 
-	List<DrbdTree> drbdConf(Drbd design) {
+	/** The contents of every file by its path. */
+	Map<String, List<DrbdTree>> files(Drbd design) {
+		DrbdFiles paths = new DrbdFiles(design);
 		Origin fixed = new Origin.Default(design, "DRBD's own /etc/drbd.conf");
-		List<DrbdTree> file = new ArrayList<>();
-		file.add(new DrbdTree.Comment(fixed, "Everything is in drbd.d: the common part, and a file for each resource."));
-		for (String pattern : List.of("drbd.d/global_common.conf", "drbd.d/*.res")) {
-			file.add(new DrbdTree.Entry(fixed, "include", List.of(new Word(Quotes.ALWAYS, List.of(new Effective<>(pattern, fixed))))));
+		Map<String, List<DrbdTree>> files = new LinkedHashMap<>();
+		paths.all().forEach(path -> files.put(path, new ArrayList<>()));
+		files.get(paths.common()).addAll(globalCommon(design, paths.common()));
+		List<DrbdTree> main = files.get(DrbdFiles.MAIN);
+		if (main.isEmpty() && replication.resources().stream().noneMatch(r -> r.file().equals(DrbdFiles.MAIN))) {
+			main.addAll(comment(fixed, DrbdComments.MAIN));
 		}
-		file.addAll(fragments("/etc/drbd.conf", Optional.empty()));
-		return file;
+		paths.includes().forEach(p -> main.add(new DrbdTree.Entry(p.origin(), DrbdFiles.INCLUDE, List.of(new Word(Quotes.ALWAYS, List.of(p))))));
+		for (ReplicatedResource resource : replication.resources()) {
+			List<DrbdTree> file = files.get(resource.file());
+			if (!file.isEmpty()) {
+				file.add(new DrbdTree.Blank(fixed));
+			}
+			file.addAll(resource(resource));
+		}
+		files.forEach((path, file) -> file.addAll(fragments(path, Optional.empty())));
+		return files;
 	}
 
-	List<DrbdTree> globalCommon(Drbd design) {
+	private List<DrbdTree> globalCommon(Drbd design, String path) {
 		Origin fixed = new Origin.Default(design, "drbd.conf(5), DRBD 8.3: the global and common sections");
-		List<DrbdTree> file = new ArrayList<>();
-		file.add(new DrbdTree.Comment(fixed, "What holds for every DRBD resource of this cluster."));
+		List<DrbdTree> file = new ArrayList<>(comment(fixed, DrbdComments.COMMON));
 		List<DrbdTree> global = new ArrayList<>(replication.globals().stream().map(o -> entry("global", o)).toList());
 		Statements.section(design, "global").ifPresent(s -> global.addAll(fragments(s)));
-		global.addAll(fragments(DrbdRaw.GLOBAL_COMMON, Optional.of("global")));
-		file.add(new DrbdTree.Section(fixed, List.of("global"), global));
-		file.add(new DrbdTree.Blank(fixed));
+		global.addAll(fragments(path, Optional.of("global")));
+		if (!global.isEmpty()) {
+			file.addAll(List.of(new DrbdTree.Section(fixed, List.of("global"), global), new DrbdTree.Blank(fixed)));
+		}
 		List<DrbdTree> common = new ArrayList<>();
-		replication.protocol().ifPresent(p -> common.add(value("protocol", p)));
+		replication.protocol().filter(p -> p.isSet() || replication.leftOut("protocol").isEmpty()).ifPresent(p -> common.add(value("protocol", p)));
 		Replication.passedThrough(design).stream().filter(o -> !o.name().equals("protocol")).forEach(o -> common.add(entry("common", o)));
-		sections(design, replication.common(), Optional.of(DrbdRaw.GLOBAL_COMMON), fixed, common);
-		common.addAll(fragments(DrbdRaw.GLOBAL_COMMON, Optional.of("common")));
-		file.add(new DrbdTree.Section(fixed, List.of("common"), common));
-		file.addAll(fragments(DrbdRaw.GLOBAL_COMMON, Optional.empty()));
+		sections(design, replication.common(), Optional.of(path), fixed, common);
+		common.addAll(fragments(path, Optional.of("common")));
+		// DRBD allows one common section, so an empty one would clash with that of a file which is only included.
+		if (!common.isEmpty()) {
+			file.add(new DrbdTree.Section(fixed, List.of("common"), common));
+		}
 		return file;
 	}
 
 	List<DrbdTree> resource(ReplicatedResource resource) {
-		Origin name = resource.name().origin();
-		Origin form = new Origin.Default(resource.design(), "drbd.conf(5), DRBD 8.3: the resource section");
-		ReplicaVolume volume = resource.volume();
+		DrbdResource design = resource.design();
+		Origin form = new Origin.Default(design, "drbd.conf(5), DRBD 8.3: the resource section");
+		List<ReplicaDisk> disks = resource.volume().disks();
 		List<DrbdTree> body = new ArrayList<>();
 		resource.protocol().ifPresent(p -> body.add(value("protocol", p)));
-		body.add(new DrbdTree.Comment(form, "The block device that programs use."));
-		body.add(device(volume));
-		boolean sameMeta = volume.disks().stream().map(d -> d.metaDisk().value()).distinct().count() <= 1;
-		boolean passed = Replication.passedThrough(resource.design()).stream().anyMatch(o -> o.name().endsWith("meta-disk"));
-		if (sameMeta && !passed && !volume.disks().isEmpty()) {
-			body.add(new DrbdTree.Blank(form));
-			body.add(new DrbdTree.Comment(form, volume.disks().get(0).metaDisk().value().equals("internal") ? "DRBD's own data lies at the end of the backing disk (about 32 MB for each TB)."
-					: "DRBD's own data."));
-			body.add(metaDisk(volume.disks().get(0)));
+		if (!DrbdLayout.DEVICE_PER_HOST.appliesTo(design)) {
+			body.addAll(comment(form, DrbdComments.DEVICE));
+			body.add(device(resource));
 		}
-		Replication.passedThrough(resource.design()).stream().filter(o -> !o.name().equals("protocol")).forEach(o -> body.add(entry("resource", o)));
-		sections(resource.design(), resource.options(), Optional.empty(), form, body);
+		commonDisk(design).ifPresent(d -> body.add(value("disk", d)));
+		boolean sameMeta = disks.stream().map(d -> d.metaDisk().value()).distinct().count() <= 1 && !DrbdLayout.META_DISK_PER_HOST.appliesTo(design);
+		if (sameMeta && !passesMetaDisk(design) && !disks.isEmpty()) {
+			body.add(new DrbdTree.Blank(form));
+			body.addAll(comment(form, disks.get(0).metaDisk().value().equals("internal") ? DrbdComments.INTERNAL : DrbdComments.EXTERNAL));
+			body.add(metaDisk(disks.get(0)));
+		}
+		Replication.passedThrough(design).stream().filter(o -> !o.name().equals("protocol")).forEach(o -> body.add(entry("resource", o)));
+		sections(design, resource.options(), Optional.empty(), form, body);
 		body.add(new DrbdTree.Blank(form));
-		body.add(new DrbdTree.Comment(form, "Each host by its `uname -n`: its address on the replication network with the port, which no other resource has,"));
-		body.add(new DrbdTree.Comment(form, "and the disk below."));
-		volume.disks().forEach(d -> body.add(host(d, sameMeta)));
-		Statements.all(resource.design(), Raw.class).stream().filter(r -> r.getAnchor() == null).forEach(r -> body.add(verbatim(r)));
-		String path = "/etc/drbd.d/" + resource.name().value() + ".res";
-		List<DrbdTree> file = new ArrayList<>();
-		file.add(new DrbdTree.Comment(resource.label().origin(), resource.label().value()));
-		file.add(new DrbdTree.Section(name, List.of("resource", resource.name().value()), body));
-		file.addAll(fragments(path, Optional.empty()));
-		return file;
+		body.addAll(comment(form, DrbdComments.HOSTS));
+		disks.forEach(d -> body.add(host(resource, d, sameMeta)));
+		Statements.all(design, Raw.class).stream().filter(r -> r.getAnchor() == null).forEach(r -> body.add(verbatim(r)));
+		return List.of(new DrbdTree.Comment(resource.label().origin(), resource.label().value()),
+				new DrbdTree.Section(resource.name().origin(), List.of("resource", resource.name().value()), body));
 	}
 
-	private static DrbdTree device(ReplicaVolume volume) {
-		Effective<String> device = volume.device();
-		List<Word> words = new ArrayList<>(List.of(new Word(Quotes.NEVER, List.of(device))));
-		if (!device.value().equals("/dev/drbd" + volume.minor().value())) {
-			words.add(new Word(Quotes.NEVER, List.of(new Effective<>("minor", volume.minor().origin()))));
-			words.add(new Word(Quotes.NEVER, List.of(volume.minor().map(String::valueOf))));
+	private static List<DrbdTree.Comment> comment(Origin origin, List<String> lines) {
+		return lines.stream().map(line -> new DrbdTree.Comment(origin, line)).toList();
+	}
+
+	private static Optional<Effective<String>> commonDisk(DrbdResource design) {
+		return Optional.ofNullable(design.getDisk()).filter(d -> DrbdLayout.COMMON_DISK.appliesTo(design))
+				.map(d -> Effective.set(Partitions.devicePath(d), design, Literals.DRBD_RESOURCE__DISK));
+	}
+
+	private static boolean passesMetaDisk(Block block) {
+		return Replication.passedThrough(block).stream().anyMatch(o -> o.name().endsWith("meta-disk"));
+	}
+
+	private static DrbdTree device(ReplicatedResource resource) {
+		ReplicaVolume volume = resource.volume();
+		boolean named = !volume.device().value().equals("/dev/drbd" + volume.minor().value());
+		List<Word> words = new ArrayList<>();
+		if (named || !DrbdLayout.MINOR_ONLY.appliesTo(resource.design())) {
+			words.add(bare(volume.device()));
 		}
-		return new DrbdTree.Entry(device.origin(), "device", words);
+		if (named || words.isEmpty() || DrbdLayout.EXPLICIT_MINOR.appliesTo(resource.design())) {
+			words.addAll(List.of(bare(volume.minor().map(m -> "minor")), bare(volume.minor().map(String::valueOf))));
+		}
+		return new DrbdTree.Entry(volume.device().origin(), "device", words);
+	}
+
+	private static Word bare(Effective<String> text) {
+		return new Word(Quotes.NEVER, List.of(text));
 	}
 
 	private static DrbdTree metaDisk(ReplicaDisk disk) {
-		return new DrbdTree.Entry(disk.metaDisk().origin(), "meta-disk", List.of(new Word(Quotes.NEVER, List.of(disk.metaDisk()))));
+		return new DrbdTree.Entry(disk.metaDisk().origin(), "meta-disk", List.of(bare(disk.metaDisk())));
 	}
 
-	private DrbdTree host(ReplicaDisk disk, boolean sameMeta) {
+	private static DrbdTree host(ReplicatedResource resource, ReplicaDisk disk, boolean sameMeta) {
+		ReplicaHost host = disk.host();
 		List<DrbdTree> body = new ArrayList<>();
-		Effective<String> port = disk.host().port().map(p -> ":" + p);
-		disk.host().address().ifPresent(a -> body.add(new DrbdTree.Entry(a.origin(), "address", List.of(new Word(Quotes.NEVER, List.of(a.map(String::valueOf), port))))));
-		disk.disk().ifPresent(d -> body.add(value("disk", d)));
-		if (!sameMeta && disk.host().peer().stream().flatMap(p -> Replication.passedThrough(p).stream()).noneMatch(o -> o.name().endsWith("meta-disk"))) {
+		if (DrbdLayout.DEVICE_PER_HOST.appliesTo(resource.design())) {
+			body.add(device(resource));
+		}
+		host.address().ifPresent(a -> {
+			Word address = new Word(Quotes.NEVER, List.of(a.map(String::valueOf), host.port().map(p -> ":" + p)));
+			boolean family = DrbdLayout.ADDRESS_FAMILY.appliesTo(resource.design());
+			body.add(new DrbdTree.Entry(a.origin(), "address", family ? List.of(bare(a.map(x -> "ipv4")), address) : List.of(address)));
+		});
+		disk.disk().filter(d -> !disk.disk().equals(commonDisk(resource.design()))).ifPresent(d -> body.add(value("disk", d)));
+		if (!sameMeta && host.peer().filter(DrbdWriter::passesMetaDisk).isEmpty()) {
 			body.add(metaDisk(disk));
 		}
-		disk.host().peer().ifPresent(p -> Replication.passedThrough(p).forEach(o -> body.add(entry("on", o))));
-		return new DrbdTree.Section(disk.host().node().hostName().origin(), List.of("on", disk.host().node().hostName().value()), body);
+		host.peer().ifPresent(p -> Replication.passedThrough(p).forEach(o -> body.add(entry("on", o))));
+		return new DrbdTree.Section(host.name().origin(), List.of("on", host.name().value()), body);
 	}
 
 	/** The sections that a block fills, and the fragments in them. */
@@ -128,7 +171,7 @@ final class DrbdWriter {
 			List<DrbdTree> entries = new ArrayList<>();
 			for (DrbdOption option : options.in(section)) {
 				if (path.isPresent()) {
-					DrbdComments.of(option.name()).forEach(c -> entries.add(new DrbdTree.Comment(fixed, c)));
+					entries.addAll(comment(fixed, DrbdComments.of(option.name())));
 				}
 				entries.add(entry(section, option));
 			}

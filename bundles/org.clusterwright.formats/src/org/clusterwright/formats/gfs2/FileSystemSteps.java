@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.clusterwright.formats.EditableFormat;
+import org.clusterwright.formats.NativeChange;
 import org.clusterwright.formats.NativeFile;
-import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.StepScript;
 import org.clusterwright.formats.TracedWriter;
+import org.clusterwright.formats.edits.TracedEdits;
 import org.clusterwright.formats.lvm.LvmSteps;
 import org.clusterwright.formats.lvm.SoleUse;
 import org.clusterwright.model.effective.Effective;
@@ -22,7 +24,7 @@ import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.values.Size;
 
 /** The steps of file systems on logical volumes: one node makes them, every node that mounts them gets the mount point and, where init mounts, the line of fstab. */
-public final class FileSystemSteps implements NativeFormat {
+public final class FileSystemSteps implements EditableFormat {
 
 	private static final String HAS = """
 			has_file_system() { # device, type, lock table of a GFS2 that several nodes share
@@ -39,6 +41,11 @@ public final class FileSystemSteps implements NativeFormat {
 	@Override
 	public String id() {
 		return "gfs2-steps";
+	}
+
+	@Override
+	public List<NativeChange> changes(EffectiveCluster cluster, EffectiveNode node, NativeFile file, String edited) {
+		return new TracedEdits(this, cluster, node, file, edited).changes(new FileSystemEdits(file.content())::ways);
 	}
 
 	@Override
@@ -86,7 +93,7 @@ public final class FileSystemSteps implements NativeFormat {
 		return out;
 	}
 
-	private static void make(TracedWriter out, EffectiveVolume volume, Origin fixed) {
+	static void make(TracedWriter out, EffectiveVolume volume, Origin fixed) {
 		if (volume.gfs2().isEmpty()) {
 			Effective<String> type = volume.fileSystem().orElseThrow();
 			out.put(type.origin(), "mkfs." + ShellWords.quote(type.value())).put(fixed, " ").put(volume.device().origin(), word(volume.device())).line(fixed, "");

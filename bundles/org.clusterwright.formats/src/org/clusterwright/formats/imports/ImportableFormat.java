@@ -42,6 +42,11 @@ public interface ImportableFormat extends NativeFormat {
 		return false;
 	}
 
+	/** Whether it would change a node if the design generates this fact and the node's files lack it. */
+	default boolean isAddition(NativeFact fact) {
+		return true;
+	}
+
 	/** Why one of two conflicting files was used; follows "because". */
 	default String precedence(FoundFile used, FoundFile other) {
 		return "it was read first";

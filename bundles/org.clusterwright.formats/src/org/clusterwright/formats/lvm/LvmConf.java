@@ -1,30 +1,36 @@
 package org.clusterwright.formats.lvm;
 
+import static org.clusterwright.formats.lvm.LvmSetting.quote;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import org.clusterwright.formats.EditableFormat;
+import org.clusterwright.formats.NativeChange;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.formats.TracedWriter;
+import org.clusterwright.formats.edits.TracedEdits;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportableFormat;
+import org.clusterwright.formats.imports.NativeFact;
+import org.clusterwright.formats.imports.Probe;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.LvmConfiguration;
 import org.clusterwright.model.effective.Origin;
 
 /** /etc/lvm/lvm.conf: an awk program that sets a few settings in the file that the node has, and leaves every other byte of it alone. */
-public final class LvmConf implements ImportableFormat {
-	private static final NativePath PATH = new NativePath("/etc/lvm/lvm.conf");
-	private static final String PROGRAM = program();
+public final class LvmConf implements EditableFormat, ImportableFormat {
+	static final String SECTION = "lvm";
+	static final NativePath PATH = new NativePath("/etc/lvm/lvm.conf");
+	private static final String PROGRAM = resource("lvm-conf.awk");
 
 	@Override
 	public String id() {
@@ -32,44 +38,66 @@ public final class LvmConf implements ImportableFormat {
 	}
 
 	@Override
+	public List<NativeChange> changes(EffectiveCluster cluster, EffectiveNode node, NativeFile file, String edited) {
+		return new TracedEdits(this, cluster, node, file, edited).comparing(LvmPatchEdits::normalForm)
+				.changes(new LvmPatchEdits(cluster, node, LvmSetting.in(edited).keySet())::ways);
+	}
+
+	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
+		return files(cluster, (parameters, node) -> patch(cluster, parameters, node));
+	}
+
+	@Override
+	public List<NativeFile> compared(EffectiveCluster cluster) {
+		return files(cluster, (parameters, node) -> new NativeFile.Whole(PATH, 0644, NativeSyntax.PLAIN, ComparedLvmConf.write(cluster, parameters), node));
+	}
+
+	/** One file for all nodes, unless each needs its own tag. */
+	private static List<NativeFile> files(EffectiveCluster cluster, BiFunction<List<LvmConfiguration.Parameter>, Optional<EffectiveNode>, NativeFile> write) {
 		LvmConfiguration lvm = cluster.lvmConfiguration();
 		if (lvm.parameters().isEmpty()) {
 			return List.of();
 		}
 		if (cluster.volumes().groups().stream().noneMatch(lvm::failsOver)) {
-			return List.of(patch(cluster, lvm.parameters(), Optional.empty()));
+			return List.of(write.apply(lvm.parameters(), Optional.empty()));
 		}
-		return cluster.nodes().stream().map(n -> patch(cluster, lvm.parameters(n), Optional.of(n))).toList();
+		return cluster.nodes().stream().map(n -> write.apply(lvm.parameters(n), Optional.of(n))).toList();
+	}
+
+	@Override
+	public boolean wants(String path) {
+		return path.endsWith("/lvm.conf") || path.endsWith("/etc-lvm-lvm.conf.awk");
+	}
+
+	@Override
+	public List<Probe> probes() {
+		return List.of(Probe.files(PATH.text()));
 	}
 
 	@Override
 	public boolean recognises(FoundFile file) {
-		return file.fileName().startsWith("lvm.conf") || LvmImport.recognises(file.text());
+		return LvmImport.recognises(file);
 	}
 
-	/** One alone comes out as it is; of whole nodes only what differs from the distribution's file is said. */
 	@Override
 	public void read(List<FoundFile> files, DesignDraft draft) {
-		files.stream().filter(FoundFile::alone).forEach(f -> draft.whole(f.node().isPresent() ? draft.nodeOf(f) : draft.design(), PATH.text(), f));
-		if (files.stream().noneMatch(FoundFile::alone)) {
-			new LvmImport(draft).read(files);
-		}
+		new LvmImport(draft, files).read();
 	}
 
-	/** The settings alone, as a file. */
 	@Override
-	public List<NativeFile> compared(EffectiveCluster cluster) {
-		Map<String, List<LvmConfiguration.Parameter>> sections = new LinkedHashMap<>();
-		cluster.lvmConfiguration().parameters().forEach(p -> sections.computeIfAbsent(p.path().replaceFirst("/.*", ""), k -> new ArrayList<>()).add(p));
-		TracedWriter out = new TracedWriter();
-		Origin fixed = new Origin.Default(cluster.design(), "lvm.conf(5)");
-		sections.forEach((name, parameters) -> {
-			out.line(fixed, name + " {");
-			parameters.forEach(p -> out.line(p.values().origin(), "\t" + p.path().substring(name.length() + 1) + " = " + value(p)));
-			out.line(fixed, "}");
-		});
-		return sections.isEmpty() ? List.of() : List.of(new NativeFile.Whole(PATH, 0644, NativeSyntax.PLAIN, out.finish(), Optional.empty()));
+	public List<NativeFact> facts(String path, String text) {
+		return LvmSetting.in(text).values().stream().map(s -> new NativeFact(s.path(), s.value(), s.offset(), s.length())).toList();
+	}
+
+	@Override
+	public boolean leftAlone(NativeFact fact) {
+		return StockSettings.has(fact.key(), fact.value());
+	}
+
+	@Override
+	public boolean isAddition(NativeFact fact) {
+		return !leftAlone(fact);
 	}
 
 	private static NativeFile patch(EffectiveCluster cluster, List<LvmConfiguration.Parameter> parameters, Optional<EffectiveNode> node) {
@@ -79,7 +107,7 @@ public final class LvmConf implements ImportableFormat {
 		out.line(fixed, "# Each setting replaces the one in the file, or the comment that shows it, or is added to its section.");
 		out.line(fixed, "BEGIN {");
 		for (LvmConfiguration.Parameter parameter : parameters) {
-			out.put(fixed, "\twant(").put(parameter.values().origin(), text(parameter.path()) + ", " + text(value(parameter)) + ", " + text(note(parameter)))
+			out.put(parameter.values().origin(), "\twant(" + quote(parameter.path()) + ", " + quote(value(parameter)) + ", " + quote(note(parameter)))
 					.line(fixed, ")");
 		}
 		out.line(fixed, "}").line(fixed, "").put(fixed, PROGRAM);
@@ -88,7 +116,7 @@ public final class LvmConf implements ImportableFormat {
 
 	/** A value in the syntax of lvm.conf. */
 	static String value(LvmConfiguration.Parameter parameter) {
-		List<String> values = parameter.values().value().stream().map(v -> parameter.number() ? v : text(v)).toList();
+		List<String> values = parameter.values().value().stream().map(v -> parameter.number() ? v : quote(v)).toList();
 		return parameter.list() ? "[ " + String.join(", ", values) + " ]" : values.get(0);
 	}
 
@@ -99,13 +127,8 @@ public final class LvmConf implements ImportableFormat {
 				: "";
 	}
 
-	/** A string of awk and of lvm.conf alike: both know these two escapes. */
-	private static String text(String text) {
-		return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
-	}
-
-	private static String program() {
-		try (InputStream in = LvmConf.class.getResourceAsStream("lvm-conf.awk")) {
+	static String resource(String name) {
+		try (InputStream in = LvmConf.class.getResourceAsStream(name)) {
 			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
 		} catch (IOException e) {
 			throw new UncheckedIOException(e);

@@ -1,89 +1,144 @@
 package org.clusterwright.formats.lvm;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterwright.formats.NativeToken;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
-import org.clusterwright.formats.imports.ImportNote.Kind;
-import org.clusterwright.formats.imports.Redundancy;
-import org.clusterwright.model.catalog.SettingSpec;
-import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.formats.imports.HashComments;
+import org.clusterwright.formats.imports.ImportNote;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.design.Value;
+import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveCluster;
-import org.clusterwright.model.effective.Statements;
+import org.eclipse.emf.ecore.util.EcoreUtil;
 
-/** Takes what an lvm.conf says otherwise than the distribution's into a draft: the rest of the file is the node's own and stays there. */
+/** Imports the settings in which an lvm.conf differs from the distribution's, or from what the design would derive. The rest of the file stays the node's own. */
 final class LvmImport {
-	private static final Pattern SECTIONS = Pattern.compile("(?m)^[ \\t]*(devices|activation|backup|log|shell|dmeventd|allocation)[ \\t]*\\{");
-	private static final Pattern LINE = Pattern.compile("(?m)^[ \\t]*(?:#.*|([a-z_]+)[ \\t]*\\{.*|(\\}).*|([a-z_]+)[ \\t]*=[ \\t]*(\\[(?:\"(?:[^\"\\\\]++|\\\\.)*+\"|[^\\]\"]++)*+\\]|\"(?:[^\"\\\\]++|\\\\.)*\"|[^\\s#]+).*)$");
-	private static final Pattern VALUE = Pattern.compile("\"((?:[^\"\\\\]++|\\\\.)*)\"|([0-9.]+)");
-	/** The settings of EL6's own file, of those that a design can say. */
-	private static final Map<String, String> USUAL = Map.ofEntries(Map.entry("devices/filter", "a/.*/"), Map.entry("devices/scan", "/dev"), Map.entry("devices/preferred_names", ""),
-			Map.entry("devices/md_component_detection", "1"), Map.entry("devices/ignore_suspended_devices", "0"), Map.entry("devices/write_cache_state", "1"), Map.entry("log/syslog", "1"),
-			Map.entry("log/level", "0"), Map.entry("backup/backup", "1"), Map.entry("backup/archive", "1"), Map.entry("backup/retain_days", "30"), Map.entry("global/locking_type", "1"),
-			Map.entry("global/wait_for_locks", "1"), Map.entry("global/fallback_to_clustered_locking", "1"), Map.entry("global/fallback_to_local_locking", "1"),
-			Map.entry("global/locking_dir", "/var/lock/lvm"));
+	private static final Pattern SECTION = Pattern.compile("(?m)^[ \\t]*+(?:devices|activation|backup|log|shell|dmeventd|allocation|global|config|tags)\\s*+\\{");
+	private static final String VOLUME_LIST = "activation/volume_list";
+	private static final int MOST_SETTINGS = 1_000;
 
 	private final DesignDraft draft;
+	private final List<FoundFile> files;
+	private final FoundFile file;
+	private final Map<String, LvmSetting> settings;
+	/** A file that is imported by itself must come back with all its settings. */
+	private final boolean exact;
 
-	LvmImport(DesignDraft draft) {
+	LvmImport(DesignDraft draft, List<FoundFile> files) {
 		this.draft = draft;
+		this.files = files;
+		this.file = files.get(0);
+		this.settings = LvmSetting.in(file.text());
+		this.exact = files.size() == 1 && file.alone() && draft.effective().nodes().size() < 2 && !LvmSetting.isPatch(file.text());
 	}
 
-	static boolean recognises(String text) {
-		Set<String> found = new HashSet<>();
-		SECTIONS.matcher(text).results().forEach(m -> found.add(m.group(1)));
-		return found.size() > 1;
+	/** DRBD has a global section too, and multipath.conf one called devices; neither has assignments. */
+	static boolean recognises(FoundFile file) {
+		String text = file.text();
+		return LvmSetting.isPatch(text) && text.contains("lvm.conf") || SECTION.matcher(text).find()
+				&& (!LvmSetting.all(text).isEmpty() || new LvmParser().read(text).errors().isEmpty());
 	}
 
-	/** The settings by their paths, each with its values. */
-	static Map<String, List<String>> settings(String text) {
-		Map<String, List<String>> found = new LinkedHashMap<>();
-		Deque<String> sections = new ArrayDeque<>();
-		for (Matcher line = LINE.matcher(text); line.find();) {
-			if (line.group(1) != null) {
-				sections.push(line.group(1));
-			} else if (line.group(2) != null) {
-				sections.poll();
-			} else if (line.group(3) != null && sections.size() == 1) {
-				found.put(sections.peek() + "/" + line.group(3), VALUE.matcher(line.group(4)).results().map(LvmImport::value).toList());
+	void read() {
+		if (settings.size() > MOST_SETTINGS) {
+			draft.refuse(file.name() + " has more than " + MOST_SETTINGS + " settings, more than LVM knows");
+			return;
+		}
+		if (!LvmSetting.isPatch(file.text())) {
+			new LvmParser().read(file.text()).errors().forEach(e -> draft.note(file, e.place().offset(), e.place().length(), ImportNote.Kind.LEFT_OUT,
+					"syntax error: " + e.message() + "; the rest of the file was not read"));
+		}
+		Section section = Parameters.section(draft.design(), LvmConf.SECTION);
+		differences(section);
+		if (exact) {
+			keepForm(section);
+		} else if (section.getStatements().isEmpty() || draft.effective().volumes().groups().isEmpty() && settings.values().stream().allMatch(this::isStock)) {
+			EcoreUtil.remove(section);
+		}
+	}
+
+	private void differences(Section section) {
+		EffectiveCluster cluster = draft.effective();
+		Map<String, String> derived = new LinkedHashMap<>();
+		cluster.lvmConfiguration().parameters().forEach(p -> derived.put(p.path(), LvmConf.value(p)));
+		Map<String, LvmSetting> wanted = new LinkedHashMap<>(settings);
+		// Where the file is silent LVM uses its default, and the design must not derive anything else.
+		derived.keySet().forEach(path -> StockSettings.named(path).ifPresent(s -> wanted.putIfAbsent(path, s)));
+		if (!exact) {
+			wanted.computeIfPresent(VOLUME_LIST, (path, setting) -> volumeList(cluster, setting).orElse(null));
+		}
+		for (LvmSetting setting : wanted.values()) {
+			if (setting.fitsDesign() && !(derived.containsKey(setting.path()) ? setting.value().equals(derived.get(setting.path())) : isStock(setting))) {
+				draft.comment(Insertions.put(section, setting.statement(cluster)), settings.get(setting.path()) == setting ? comments(setting) : List.of());
 			}
 		}
-		return found;
 	}
 
-	private static String value(MatchResult value) {
-		return value.group(1) == null ? value.group(2) : value.group(1).replaceAll("\\\\(.)", "$1");
+	private boolean isStock(LvmSetting setting) {
+		return exact ? StockSettings.nameOf(setting).isPresent() : StockSettings.has(setting.path(), setting.value());
 	}
 
-	void read(List<FoundFile> files) {
-		Map<String, List<String>> first = settings(files.get(0).text());
-		files.stream().filter(f -> !settings(f.text()).equals(first)).forEach(f -> draft.note(f, 0, 0, Kind.CONTRADICTED, "it differs from " + files.get(0).name() + ", which was used"));
+	/**
+	 * One list for all nodes. It must have every node's own groups, or a node would not boot, and no node's tag, or two nodes could activate a group that fails over.
+	 * The design adds the tags itself.
+	 */
+	private Optional<LvmSetting> volumeList(EffectiveCluster cluster, LvmSetting first) {
+		List<Set<String>> lists = files.stream().map(f -> LvmSetting.in(f.text()).get(VOLUME_LIST)).filter(Objects::nonNull)
+				.<Set<String>>map(s -> new LinkedHashSet<>(s.assignment().values())).toList();
+		Set<String> entries = new LinkedHashSet<>();
+		lists.forEach(entries::addAll);
+		Set<String> nodes = cluster.nodes().stream().map(n -> "@" + n.name().value().split("\\.", 2)[0]).collect(Collectors.toSet());
+		boolean tagged = entries.removeIf(e -> e.startsWith("@") && (nodes.contains(e.split("\\.", 2)[0]) || !lists.stream().allMatch(list -> list.contains(e))));
+		if (tagged && cluster.volumes().groups().stream().noneMatch(cluster.lvmConfiguration()::failsOver)) {
+			draft.note(file, first.offset(), first.length(), ImportNote.Kind.LEFT_OUT,
+					"volume_list has each node's own tag, so it stays on the nodes as it is; import /etc/lvm/backup too to have it generated");
+			return Optional.empty();
+		}
+		if (files.size() < cluster.nodes().size()) {
+			draft.note(file, first.offset(), first.length(), ImportNote.Kind.MISSING, "volume_list now applies to every node: add the system volume groups of the others");
+		}
+		return LvmSetting.parse(entries.stream().map(LvmSetting::quote).collect(Collectors.joining(",", "volume_list = [", "]")))
+				.filter(a -> !tagged || !entries.isEmpty()).map(a -> new LvmSetting(VOLUME_LIST, a, first.offset(), first.length()));
+	}
+
+	/** The comment beside a setting, and a short one right above it. Longer ones, and sample values, are LVM's own manual. */
+	private List<String> comments(LvmSetting setting) {
+		NativeToken key = setting.assignment().key();
+		String paragraph = key.gap().substring(key.gap().lastIndexOf("\n\n") + 1);
+		List<String> above = HashComments.above(new NativeToken(key.offset(), paragraph, key.text()));
+		Stream<String> remarks = above.size() > 2 || isStock(setting) ? Stream.empty() : above.stream().filter(line -> !line.startsWith(key.text() + " ="));
+		return Stream.concat(remarks, HashComments.beside(file.text(), setting.offset() + setting.length()).stream()).toList();
+	}
+
+	private void keepForm(Section section) {
+		List<String> stock = settings.values().stream().flatMap(s -> StockSettings.nameOf(s).stream()).toList();
+		Setting list = Parameters.setting(ComparedLvmConf.STOCK, (stock.isEmpty() ? Stream.of("none") : stock.stream()).map(Parameters::text).toList());
+		section.getStatements().add(list);
+		draft.comment(list, List.of("Only for comparing with the imported file; the nodes are not affected."));
+		List<Value> spellings = settings.values().stream().filter(s -> !s.assignment().written().equals(s.value())).map(s -> Parameters.text(ComparedLvmConf.spelling(s))).toList();
+		if (!spellings.isEmpty()) {
+			section.getStatements().add(Parameters.setting(ComparedLvmConf.SPELLING, spellings));
+		}
 		EffectiveCluster cluster = draft.effective();
-		Section section = Parameters.section(draft.design(), "lvm");
-		for (SettingSpec spec : cluster.catalog().specs(section)) {
-			Optional<String> path = cluster.lvmConfiguration().path(spec.key()).filter(first::containsKey);
-			path.filter(p -> !String.join(",", first.get(p)).equals(USUAL.get(p)) && !first.get(p).isEmpty())
-					.ifPresent(p -> section.getStatements().add(Parameters.setting(spec.key(), first.get(p).stream().map(v -> Parameters.text(said(spec.type(), v))).toList())));
-		}
-		new Redundancy(() -> draft.effective().lvmConfiguration().parameters().stream().map(p -> p.path() + p.values().value()).toList()).removeEach(Statements.all(section, Setting.class));
-		if (section.getStatements().isEmpty()) {
-			draft.design().getStatements().remove(section);
+		if (!statements(ComparedLvmConf.write(cluster, cluster.lvmConfiguration().parameters()).text()).equals(statements(file.text()))) {
+			EcoreUtil.remove(section);
+			draft.whole(file.node().isPresent() ? draft.nodeOf(file) : draft.design(), LvmConf.PATH.text(), file);
 		}
 	}
 
-	private static String said(ValueType type, String value) {
-		return type instanceof ValueType.Flag && value.matches("[01]") ? value.equals("1") ? "yes" : "no" : value;
+	private static List<String> statements(String text) {
+		return LvmSetting.all(text).stream().map(ComparedLvmConf::spelling).sorted().toList();
 	}
 }

@@ -4,12 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.clusterwright.formats.EditableFormat;
+import org.clusterwright.formats.NativeChange;
 import org.clusterwright.formats.NativeFile;
-import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.StepScript;
 import org.clusterwright.formats.TracedWriter;
+import org.clusterwright.formats.edits.TracedEdits;
+import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.VolumeGroup;
@@ -26,7 +29,7 @@ import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.values.Size;
 
 /** The steps of LVM: every node reads its devices anew, then one node of each group makes physical volumes, group and volumes. */
-public final class LvmSteps implements NativeFormat {
+public final class LvmSteps implements EditableFormat {
 	/** The cluster need not run yet: without clvmd clustered groups cannot be locked, but then none of them is active. */
 	private static final String RESCAN = """
 			rm -f /etc/lvm/cache/.cache
@@ -77,6 +80,11 @@ public final class LvmSteps implements NativeFormat {
 	@Override
 	public String id() {
 		return "lvm-steps";
+	}
+
+	@Override
+	public List<NativeChange> changes(EffectiveCluster cluster, EffectiveNode node, NativeFile file, String edited) {
+		return new TracedEdits(this, cluster, node, file, edited).comparing(LvmCommandEdits::normalForm).changes(new LvmCommandEdits(cluster)::ways);
 	}
 
 	@Override
@@ -203,7 +211,12 @@ public final class LvmSteps implements NativeFormat {
 			size(design, "data-alignment").ifPresent(s -> out.put(s.origin(), "--dataalignment " + amount(s.value()) + " "));
 			out.put(volume.device().origin(), word(volume.device())).line(fixed, "");
 		}
-		out.put(fixed, "\tvgcreate ").put(group.clustered().origin(), group.clustered().value() ? "-c y " : "-c n ");
+		vgcreate(out.put(fixed, "\t"), group, failsOver, fixed);
+	}
+
+	static void vgcreate(TracedWriter out, EffectiveVolumeGroup group, boolean failsOver, Origin fixed) {
+		VolumeGroup design = group.design();
+		out.put(fixed, "vgcreate ").put(group.clustered().origin(), group.clustered().value() ? "-c y " : "-c n ");
 		size(design, "extent-size").ifPresent(s -> out.put(s.origin(), "-s " + amount(s.value()) + " "));
 		flag(out, design, "max-volumes", "-l ");
 		flag(out, design, "max-physical-volumes", "-p ");
@@ -215,17 +228,21 @@ public final class LvmSteps implements NativeFormat {
 
 	private static void create(TracedWriter out, EffectiveVolume volume, boolean partial, Origin fixed) {
 		out.put(fixed, "if ! has_volume ").put(volume.device().origin(), volumePath(volume)).line(fixed, "; then");
-		out.put(fixed, "\tlvcreate ").put(fixed, partial ? "-an -Zn " : "").put(volume.size().origin(), volume.size().value().option() + " " + volume.size().value().amount() + " ");
+		lvcreate(out.put(fixed, "\t"), volume, partial, fixed);
+		if (partial) {
+			out.put(fixed, "\tlvchange -aly ").put(volume.device().origin(), volumePath(volume)).line(fixed, "");
+		}
+		out.line(fixed, "fi");
+	}
+
+	static void lvcreate(TracedWriter out, EffectiveVolume volume, boolean partial, Origin fixed) {
+		out.put(fixed, "lvcreate ").put(fixed, partial ? "-an -Zn " : "").put(volume.size().origin(), volume.size().value().option() + " " + volume.size().value().amount() + " ");
 		flag(out, volume.design(), "stripes", "-i ");
 		size(volume.design(), "stripe-size").ifPresent(s -> out.put(s.origin(), "-I " + amount(s.value()) + " "));
 		Settings.flag(volume.design(), "contiguous").ifPresent(c -> out.put(c.origin(), c.value() ? "-C y " : "-C n "));
 		flag(out, volume.design(), "permission", "-p ");
 		options(out, Statements.all(volume.design(), Option.class));
 		out.put(fixed, "-n ").put(volume.name().origin(), word(volume.name())).put(fixed, " ").put(volume.group().origin(), word(volume.group())).line(fixed, "");
-		if (partial) {
-			out.put(fixed, "\tlvchange -aly ").put(volume.device().origin(), volumePath(volume)).line(fixed, "");
-		}
-		out.line(fixed, "fi");
 	}
 
 	/** GROUP/VOLUME. */
@@ -233,11 +250,11 @@ public final class LvmSteps implements NativeFormat {
 		return ShellWords.quote(volume.group().value() + "/" + volume.name().value());
 	}
 
-	private static Optional<Effective<Size>> size(org.clusterwright.model.design.Block block, String key) {
+	private static Optional<Effective<Size>> size(Block block, String key) {
 		return Settings.parsed(block, key, Size::parse);
 	}
 
-	private static void flag(TracedWriter out, org.clusterwright.model.design.Block block, String key, String option) {
+	private static void flag(TracedWriter out, Block block, String key, String option) {
 		Settings.text(block, key).ifPresent(v -> out.put(v.origin(), option + ShellWords.quote(v.value()) + " "));
 	}
 

@@ -5,25 +5,32 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.clusterwright.formats.EditableFormat;
+import org.clusterwright.formats.NativeChange;
 import org.clusterwright.formats.NativeFile;
-import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.Procedure;
+import org.clusterwright.formats.edits.TracedEdits;
+import org.clusterwright.model.design.PartitionKind;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.InstalledSystem;
 import org.clusterwright.model.effective.Partitions;
 import org.clusterwright.model.effective.PlannedArray;
-import org.clusterwright.model.design.PartitionKind;
 import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.PlannedPartition;
 import org.clusterwright.model.effective.StorageLayout;
 
 /** The steps that partition disks and make arrays. Once for the cluster where all nodes are alike. */
-public final class PartitionSteps implements NativeFormat {
+public final class PartitionSteps implements EditableFormat {
 
 	@Override
 	public String id() {
 		return "partitions";
+	}
+
+	@Override
+	public List<NativeChange> changes(EffectiveCluster cluster, EffectiveNode node, NativeFile file, String edited) {
+		return new TracedEdits(this, cluster, node, file, edited).changes(new PartitionEdits(file.content(), cluster.partitions().of(node))::ways);
 	}
 
 	@Override

@@ -7,6 +7,7 @@ import org.clusterwright.formats.drbd.DrbdConf;
 import org.clusterwright.formats.drbd.DrbdSteps;
 import org.clusterwright.formats.fencepeer.FencePeer;
 import org.clusterwright.formats.gfs2.FileSystemSteps;
+import org.clusterwright.formats.gfs2.Fstab;
 import org.clusterwright.formats.gfs2.ServiceFileSystemStep;
 import org.clusterwright.formats.guests.LibvirtDomains;
 import org.clusterwright.formats.guests.ProvisionScripts;
@@ -17,12 +18,15 @@ import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.formats.iptables.IptablesPatch;
 import org.clusterwright.formats.lvm.LvmConf;
 import org.clusterwright.formats.lvm.LvmSteps;
+import org.clusterwright.formats.lvm.VolumeGroups;
 import org.clusterwright.formats.netboot.BondingAliases;
 import org.clusterwright.formats.netboot.BondingStatus;
 import org.clusterwright.formats.netboot.NetworkHost;
 import org.clusterwright.formats.netboot.PersistentNetRules;
 import org.clusterwright.formats.partitions.MultipathAliases;
 import org.clusterwright.formats.partitions.PartitionSteps;
+import org.clusterwright.formats.partitions.PartitionTables;
+import org.clusterwright.formats.partitions.RaidArrays;
 import org.clusterwright.formats.services.NfsPorts;
 import org.clusterwright.formats.services.ServiceSteps;
 import org.clusterwright.formats.sysctl.SysctlPatch;
@@ -48,7 +52,7 @@ public final class NativeFormats {
 		return switch (stack.name()) {
 			case RHCS3 -> List.of(new ClusterConf(), new IptablesPatch(), new LibvirtDomains(), new NetworkHost(), new Hosts(), new RouteFiles(), new Ifcfg(),
 					new PersistentNetRules(), new BondingStatus(), new BondingAliases(), new SysctlPatch(), new NfsPorts(),
-					new LvmConf(), new DrbdConf());
+					new DrbdConf(), new RaidArrays(), new PartitionTables(), new VolumeGroups(), new Fstab(), new LvmConf());
 		};
 	}
 

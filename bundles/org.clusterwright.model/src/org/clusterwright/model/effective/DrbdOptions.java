@@ -25,7 +25,8 @@ import org.clusterwright.model.values.YesNo;
  * own word, and that over the design's short form ({@code split-brain}, {@code rate}, {@code dual-primary}).
  */
 public final class DrbdOptions {
-	private static final Map<String, String> SPLIT_BRAIN = Map.of("zero-primaries", "after-sb-0pri", "one-primary", "after-sb-1pri", "two-primaries", "after-sb-2pri");
+	/** The native names of the parameters of {@code split-brain}. */
+	public static final Map<String, String> SPLIT_BRAIN = Map.of("zero-primaries", "after-sb-0pri", "one-primary", "after-sb-1pri", "two-primaries", "after-sb-2pri");
 
 	private final Catalog catalog;
 	private final DrbdDialect dialect;
@@ -87,6 +88,14 @@ public final class DrbdOptions {
 		if (refused(section, option.name()).isEmpty()) {
 			sections.get(section).putIfAbsent(option.name(), option);
 		}
+	}
+
+	/** Keeps these options in place whether they are written or defaults, so that overriding one changes one line of the file. */
+	void moveToFront(String section, List<String> names) {
+		Map<String, DrbdOption> ordered = new LinkedHashMap<>();
+		names.forEach(name -> find(section, name).ifPresent(o -> ordered.put(name, o)));
+		ordered.putAll(sections.get(section));
+		sections.put(section, ordered);
 	}
 
 	/** Puts other words in place of an option's: DRBD knows nodes by their host names. */
@@ -153,7 +162,7 @@ public final class DrbdOptions {
 	 *
 	 * @throws IllegalArgumentException when the text is not of the type
 	 */
-	static String nativeText(ValueType type, String text) {
+	public static String nativeText(ValueType type, String text) {
 		return switch (type) {
 			case ValueType.Time t -> String.valueOf(Duration.parse(text).millis() / t.unitMillis());
 			case ValueType.Speed s -> suffixed(Rate.parse(text).bytesPerSecond(), s.unit());

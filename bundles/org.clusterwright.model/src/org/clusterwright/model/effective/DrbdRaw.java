@@ -31,7 +31,8 @@ public final class DrbdRaw {
 	public static List<String> anchors(DrbdDialect dialect, Raw raw) {
 		return switch (raw.eContainer()) {
 			case DrbdResource r -> dialect.sections();
-			case Cluster c when GLOBAL_COMMON.equals(raw.getPath()) -> Stream.concat(Stream.of("global", "common"), dialect.sections().stream()).toList();
+			case Cluster c when Statements.first(c, Drbd.class).map(d -> new DrbdFiles(d).common()).orElse(GLOBAL_COMMON).equals(raw.getPath()) ->
+				Stream.concat(Stream.of("global", "common"), dialect.sections().stream()).toList();
 			case null, default -> List.of();
 		};
 	}

@@ -2,6 +2,7 @@ package org.clusterwright.model.effective;
 
 import java.util.List;
 import java.util.Optional;
+import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.DrbdResource;
 
 /** A DRBD resource. {@code options} are its own; what it does not say is the common part's. {@code protocol} likewise. */
@@ -19,5 +20,10 @@ public record ReplicatedResource(DrbdResource design, Effective<String> name, Ef
 
 	public boolean isOn(EffectiveNode node) {
 		return hosts.stream().anyMatch(h -> h.node() == node);
+	}
+
+	/** The path of the file that defines it. */
+	public String file() {
+		return new DrbdFiles((Drbd) design.eContainer()).of(design);
 	}
 }

@@ -16,7 +16,10 @@ import org.clusterwright.model.design.Section;
 
 /** DRBD: its global and common options, and the resources with hosts, minors, ports, addresses and backing disks. */
 public final class Replication {
-	private static final List<String> STOCK_HANDLERS = List.of("pri-on-incon-degr", "pri-lost-after-sb", "local-io-error", "fence-peer");
+	/** The parameter that lists the defaults which a design does without. */
+	public static final String LEAVE_OUT = "leave-out";
+	/** The handlers that every design has unless it leaves them out. */
+	public static final List<String> STOCK_HANDLERS = List.of("pri-on-incon-degr", "pri-lost-after-sb", "local-io-error", "fence-peer");
 	private static final List<String> GLOBALS = List.of("usage-count", "minor-count", "dialog-refresh", "disable-ip-verification");
 	private static final String SEED = "the tutorial's global_common.conf";
 
@@ -39,6 +42,7 @@ public final class Replication {
 		resources.forEach(r -> byDesign.put(r.design(), r));
 		Map<String, String> hosts = new HashMap<>();
 		cluster.nodes().forEach(n -> hosts.put(n.name().value(), n.hostName().value()));
+		resources.forEach(r -> r.hosts().forEach(h -> hosts.put(h.node().name().value(), h.name().value())));
 		common.translate("startup", "become-primary-on", hosts);
 		resources.forEach(r -> r.options().translate("startup", "become-primary-on", hosts));
 	}
@@ -46,6 +50,17 @@ public final class Replication {
 	/** Absent in a design without DRBD. */
 	public Optional<Drbd> design() {
 		return drbd;
+	}
+
+	/** The paths of DRBD's files; none in a design without DRBD. */
+	public List<String> files() {
+		return drbd.map(d -> new DrbdFiles(d).all()).orElse(List.of());
+	}
+
+	/** The word of {@code leave-out} that switches off the default of an option. */
+	public Optional<Effective<String>> leftOut(String option) {
+		return drbd.stream().flatMap(d -> Settings.list(d, LEAVE_OUT).stream())
+				.filter(w -> w.value().equals(option) || w.value().equals("handlers") && STOCK_HANDLERS.contains(option)).findFirst();
 	}
 
 	/** Where the numbers of resources begin: {@code first-port}, {@code first-minor}. */
@@ -93,6 +108,9 @@ public final class Replication {
 	}
 
 	private Optional<Effective<String>> builtIn(ReplicatedResource resource, String section, String name) {
+		if (leftOut(name).isPresent()) {
+			return leftOut(name).map(w -> w.map(word -> name.equals("fencing") ? "dont-care" : ""));
+		}
 		if (section.equals("net") && name.startsWith("after-sb-")) {
 			return Optional.of(Effective.byDefault("disconnect", resource.design(), "drbd.conf(5), DRBD 8.3"));
 		}
@@ -119,9 +137,10 @@ public final class Replication {
 
 	private void completeCommon(Drbd design) {
 		for (String name : STOCK_HANDLERS) {
-			catalog.spec("drbd.handlers", name).ifPresent(s -> common.complete("handlers", stock(design, s)));
+			catalog.spec("drbd.handlers", name).filter(s -> leftOut(name).isEmpty()).ifPresent(s -> common.complete("handlers", stock(design, s)));
 		}
-		catalog.spec("drbd.disk", "fencing").ifPresent(s -> common.complete("disk", stock(design, s)));
+		common.moveToFront("handlers", STOCK_HANDLERS);
+		catalog.spec("drbd.disk", "fencing").filter(s -> leftOut(s.key()).isEmpty()).ifPresent(s -> common.complete("disk", stock(design, s)));
 		Statements.first(design, DualPrimary.class).ifPresent(d -> completeDualPrimary(common, d));
 	}
 
@@ -140,7 +159,8 @@ public final class Replication {
 		for (String name : GLOBALS) {
 			Optional<DrbdOption> said = section.flatMap(s -> Statements.all(s, Option.class).stream().filter(o -> name.equals(o.getKey())).findFirst()).map(DrbdOptions::nativeOption)
 					.or(() -> section.flatMap(s -> Settings.text(s, name)).or(() -> Settings.text(design, name)).flatMap(t -> global(name, t)));
-			said.or(() -> name.equals("usage-count") ? Optional.of(DrbdOption.of(name, Effective.byDefault("yes", design, SEED))) : Optional.empty()).ifPresent(globals::add);
+			said.or(() -> name.equals("usage-count") && leftOut(name).isEmpty() ? Optional.of(DrbdOption.of(name, Effective.byDefault("yes", design, SEED))) : Optional.empty())
+					.ifPresent(globals::add);
 		}
 		section.map(s -> Statements.all(s, Option.class)).orElse(List.of()).stream().filter(o -> o.getKey() != null && !GLOBALS.contains(o.getKey()))
 				.forEach(o -> globals.add(DrbdOptions.nativeOption(o)));

@@ -299,6 +299,12 @@ record FixCase(String rule, String text, String expected) {
 		all.add(two("dual-primary-policy", "two-primaries disconnect", "two-primaries disconnect", "two-primaries violently-as0p"));
 		all.add(two("drbd-handler", "handlers { } // c", "dual-primary", "dual-primary\n        handlers { fence-peer /usr/lib/drbd/crm-fence-peer.sh } // c\n"));
 		all.add(two("failover-protocol", "protocol C", "        dual-primary\n", "", "protocol C", "protocol A"));
+		all.add(two("failover-fencing", "leave-out pri-on-incon-degr", "dual-primary", "leave-out fencing, handlers"));
+		all.add(two("dual-primary-handler", "leave-out pri-on-incon-degr", "dual-primary", "dual-primary  leave-out handlers"));
+		all.add(new FixCase("drbd-no-protocol", Designs.tutorial().replace("protocol C", "leave-out protocol, usage-count"), "leave-out usage-count"));
+		all.add(new FixCase("drbd-unfenced", Designs.cluster("node a  node b  drbd { leave-out fencing, handlers  resource r0 on sdb }"), "leave-out pri-on-incon-degr"));
+		all.add(new FixCase("no-root-partition", Designs.tutorial().replace("40GiB mount /", "40GiB"), "40GiB mount /"));
+		all.add(two("lvm-filter-glob", "drbd.*", "quorum two-node", "quorum two-node  lvm { filter \"a|/dev/drbd*|\", \"r/.*/\" }"));
 		all.add(two("failover-fencing", "fencing resource-and-stonith", "dual-primary", "disk { fencing dont-care }"));
 		all.add(two("drbd-policy", "rr-conflict disconnect", "dual-primary", "dual-primary\n        net { rr-conflict violently }"));
 		all.add(two("disk-order", "disk { } // c", "dual-primary", "dual-primary\n        disk { no-disk-drain yes } // c\n"));

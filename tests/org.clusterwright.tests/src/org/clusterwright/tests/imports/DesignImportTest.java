@@ -163,7 +163,9 @@ class DesignImportTest {
 		Files.createDirectories(directory.resolve("etc/lvm"));
 		Files.writeString(directory.resolve("etc/lvm/lvm.conf"), conf);
 		assertTrue(read(directory).text().contains("lvm { filter \"a|^/dev/drbd.*|\", \"r/.*/\"  locking-type 3  fallback-to-local-locking no }"), read(directory).text());
-		assertEquals(conf, made(read(directory.resolve("etc/lvm/lvm.conf")), "/etc/lvm/lvm.conf").orElseThrow());
+		ImportedDesign alone = read(directory.resolve("etc/lvm/lvm.conf"));
+		assertFalse(alone.text().contains("raw "), alone.text());
+		assertEquals(Meaning.ofSections(conf, "\n"), Meaning.ofSections(made(alone, "/etc/lvm/lvm.conf").orElseThrow(), "\n"));
 	}
 
 	@Test

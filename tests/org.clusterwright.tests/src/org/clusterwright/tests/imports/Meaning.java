@@ -2,9 +2,14 @@ package org.clusterwright.tests.imports;
 
 import java.io.IOException;
 import java.io.StringReader;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Element;
@@ -45,5 +50,29 @@ final class Meaning {
 		if (!own.toString().isBlank() || count.isEmpty() && element.getAttributes().getLength() == 0) {
 			found.put(path, own.toString().strip().replaceAll("\\s+", " "));
 		}
+	}
+
+	/** The statements of a DRBD file or an lvm.conf word for word, each with its sections, sorted. {@code end} ends a statement. */
+	static List<String> ofSections(String text, String end) {
+		List<String> found = new ArrayList<>();
+		List<String> path = new ArrayList<>();
+		List<String> words = new ArrayList<>();
+		Matcher token = Pattern.compile("#.*|\\bskip\\b[^{]*\\{(?:[^{}]++|\\{[^}]*\\})*\\}|(\"[^\"]*\"|\\[[^\\]]*\\]|[{}" + end + "]|[^\\s{};=\"#]+)").matcher(text);
+		for (String word : token.results().map(m -> m.group(1)).filter(Objects::nonNull).toList()) {
+			if (!List.of("{", "}", end).contains(word)) {
+				words.add(word.replaceAll("^\"|\"$", ""));
+				continue;
+			}
+			if (word.equals("{")) {
+				path.add(String.join(" ", words));
+			} else if (!words.isEmpty()) {
+				found.add(path + " " + words);
+			}
+			if (word.equals("}")) {
+				path.removeLast();
+			}
+			words.clear();
+		}
+		return found.stream().sorted().toList();
 	}
 }

@@ -74,7 +74,8 @@ class VolumeRulesTest {
 	}
 
 	static Stream<Arguments> breaks() {
-		return Stream.of(Arguments.of("log-level 0", "filter \"x\"", "lvm-filter-pattern"), Arguments.of("log-level 0", "filter \"a|(x|\"", "lvm-filter-pattern"),
+		return Stream.of(Arguments.of("log-level 0", "filter \"a|/dev/drbd*|\", \"a|/dev/sdb.*|\", \"r|.*|\"", "lvm-filter-glob"),
+				Arguments.of("log-level 0", "filter \"x\"", "lvm-filter-pattern"), Arguments.of("log-level 0", "filter \"a|(x|\"", "lvm-filter-pattern"),
 				Arguments.of("log-level 0", "filter \"a|/dev/drbd|\", \"a|/dev/sda|\", \"r|.*|\"", "lvm-filter-accepts-backing"),
 				Arguments.of("log-level 0", "filter \"a|^/dev/disk/by-id/|\", \"a|^/dev/drbd|\", \"r|.*|\"", "lvm-filter-accepts-backing"),
 				Arguments.of("log-level 0", "filter \"a|by-path|\", \"a|^/dev/drbd|\", \"r|.*|\"", "lvm-filter-accepts-backing"),

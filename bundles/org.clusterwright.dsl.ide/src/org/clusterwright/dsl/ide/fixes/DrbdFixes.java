@@ -22,12 +22,15 @@ import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.design.TextValue;
+import org.clusterwright.model.edit.DrbdDefaults;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.Replication;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.values.Spelling;
 import org.eclipse.emf.ecore.util.EcoreUtil;
+import org.eclipse.xtext.EcoreUtil2;
 
 /** DRBD's resources and options. */
 final class DrbdFixes {
@@ -67,12 +70,14 @@ final class DrbdFixes {
 				}
 			})),
 			of(Code.DUAL_PRIMARY_PROTOCOL, p -> written(p, "protocol", "C")),
-			of(Code.DUAL_PRIMARY_FENCING, p -> written(p, "fencing", "resource-and-stonith")),
+			of(Code.DUAL_PRIMARY_FENCING, DrbdFixes::fencing),
+			of(Code.DRBD_UNFENCED, DrbdFixes::fencing),
+			of(Code.DRBD_NO_PROTOCOL, p -> p.change(Drbd.class, "Use protocol C", d -> DrbdDefaults.restore(d, "protocol"))),
 			of(Code.DUAL_PRIMARY_HANDLER, DrbdFixes::handler),
 			of(Code.FENCING_HANDLER, DrbdFixes::handler),
 			of(Code.DRBD_HANDLER, p -> p.arg("handler").equals("fence-peer") ? handler(p) : Stream.empty()),
 			of(Code.FAILOVER_PROTOCOL, p -> written(p, "protocol", "C")),
-			of(Code.FAILOVER_FENCING, p -> written(p, "fencing", "resource-and-stonith")),
+			of(Code.FAILOVER_FENCING, DrbdFixes::fencing),
 			of(Code.DRBD_POLICY, p -> p.arg("parameter").equals("always-asbp") ? p.change(Statement.class, "Remove it", EcoreUtil::remove) : written(p, p.arg("parameter"), "disconnect")),
 			removing(Code.DISK_ORDER, "Remove it"),
 			removing(Code.DISK_FLUSHES, "Remove it"),
@@ -160,10 +165,25 @@ final class DrbdFixes {
 				});
 	}
 
-	/** The stock handler takes the place of one that is written away. */
+	private static boolean isLeftOut(Problem problem) {
+		return problem.at(Setting.class).filter(s -> Replication.LEAVE_OUT.equals(s.getKey())).isPresent();
+	}
+
+	private static Stream<Cure> fencing(Problem problem) {
+		return isLeftOut(problem) ? problem.change(Drbd.class, "Fence a lost peer: stop leaving out fencing and its handler", d -> DrbdDefaults.restore(d, "fencing", "fence-peer"))
+				: written(problem, "fencing", "resource-and-stonith");
+	}
+
+	/** The stock handler replaces one that is unfit or missing. */
 	private static Stream<Cure> handler(Problem problem) {
+		if (isLeftOut(problem)) {
+			return fencing(problem);
+		}
 		return problem.at(Statement.class).filter(s -> s instanceof Setting || s instanceof Option).stream()
-				.flatMap(s -> problem.change(s, "Remove it; the fence-peer handler is then " + problem.effective().stack().drbd().fencePeer().replaceFirst(".*/", ""), EcoreUtil::remove));
+				.flatMap(s -> problem.change(s, "Remove it; the fence-peer handler is then " + problem.effective().stack().drbd().fencePeer().replaceFirst(".*/", ""), x -> {
+					DrbdDefaults.restore(EcoreUtil2.getContainerOfType(x, Drbd.class), "fence-peer");
+					EcoreUtil.remove(x);
+				}));
 	}
 
 	private static Stream<String> safePolicies(Setting setting, String option) {

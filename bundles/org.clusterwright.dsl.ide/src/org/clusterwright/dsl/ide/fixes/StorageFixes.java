@@ -3,6 +3,7 @@ package org.clusterwright.dsl.ide.fixes;
 import static org.clusterwright.dsl.ide.fixes.FixRule.also;
 import static org.clusterwright.dsl.ide.fixes.FixRule.of;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ final class StorageFixes {
 	private static final int MOST = 4;
 
 	static final List<FixRule> RULES = List.of(
+			of(Code.NO_ROOT_PARTITION, StorageFixes::root),
 			of(Code.DISK_SECTOR_SIZE, p -> p.change(Disk.class, "Change to sectors of 512", d -> d.setSectorSize(512L))),
 			of(Code.DISK_LABEL, p -> Spelling.nearestOrAny(p.arg("label"), List.of("msdos", "gpt"), 2).stream().flatMap(l -> p.change(Disk.class, "Change to '" + l + "'", d -> d.setLabel(l)))),
 			of(Code.PARTITION_BEYOND_MSDOS, p -> p.change(Disk.class, "Write 'label gpt'", d -> {
@@ -169,5 +171,13 @@ final class StorageFixes {
 			case DrbdResource v -> problem.change(v, "Change to '" + d + "'", x -> x.setDisk(d));
 			case null, default -> Stream.<Cure>empty();
 		});
+	}
+
+	/** A partition table does not say where / is; the largest partition that nothing else uses is the likeliest. */
+	private static Stream<Cure> root(Problem problem) {
+		List<String> unused = problem.free().partitions();
+		return problem.effective().partitions().common().partitioned().flatMap(d -> d.partitions().stream()).filter(p -> unused.contains(p.device()))
+				.sorted(Comparator.comparingLong(p -> -p.sectors())).limit(3)
+				.flatMap(p -> problem.change(p.design(), "Write 'mount /' at " + p.device(), x -> x.setMountPoint("/")));
 	}
 }

@@ -61,6 +61,8 @@ final class VolumeFixes {
 			removing(Code.LVM_FILTER_PATTERN, "Remove the filter; the right one is derived"),
 			removing(Code.LVM_FILTER_ACCEPTS_BACKING, "Remove the filter; the right one is derived"),
 			removing(Code.LVM_FILTER_REJECTS_DEVICE, "Remove the filter; the right one is derived"),
+			of(Code.LVM_FILTER_GLOB, p -> p.change(Setting.class, "Change to '" + p.arg("meant") + "'",
+					s -> Parameters.set(s.getValues(), Parameters.texts(s.getValues()).stream().map(v -> v.equals(p.arg("pattern")) ? p.arg("meant") : v).toList()))),
 			value(Code.LVM_LOCKING_TYPE, "3"),
 			removing(Code.LVM_LOCAL_FALLBACK, "Remove 'fallback-to-local-locking'"));
 

@@ -9,8 +9,11 @@ import static org.clusterwright.model.catalog.ValueType.word;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.effective.DrbdLayout;
+import org.clusterwright.model.effective.DrbdRaw;
 import org.clusterwright.model.values.Size;
 
 /**
@@ -38,6 +41,9 @@ final class DrbdSettings {
 	private static final SettingSpec MINOR_NUMBER = of("minor", MINOR, "The device's minor number; the next free one from first-minor.", MAN);
 	private static final SettingSpec PORT_NUMBER = of("port", PORT, "The TCP port of the resource; the next free one from first-port.", MAN);
 
+	private static final SettingSpec LAYOUT = of("layout", word(Stream.of(DrbdLayout.values()).map(DrbdLayout::word).toArray(String[]::new)),
+			"How a resource is laid out in its file. It makes no difference to DRBD; an import uses it to keep a file as it was.", MAN).many();
+
 	static final Map<String, List<SettingSpec>> BLOCKS = Map.ofEntries(
 			Map.entry("drbd", List.of(
 					of("protocol", PROTOCOL, "When a write counts as done: C when it is on both disks.", MAN).orElse("C"),
@@ -45,12 +51,18 @@ final class DrbdSettings {
 					of("first-port", PORT, "The TCP port of the first resource; the others follow.", "the tutorial's resources").orElse("7789"),
 					of("first-minor", MINOR, "The minor number of the first resource; the others follow.", "the tutorial's resources").orElse("0"),
 					of("usage-count", word("yes", "no", "ask"), "Whether installing DRBD counts at LINBIT.", MAN).orElse("yes"),
-					of("minor-count", number(1, 255), "How many devices the kernel module makes room for.", MAN))),
+					of("minor-count", number(1, 255), "How many devices the kernel module makes room for.", MAN),
+					of("leave-out", word("usage-count", "protocol", "fencing", "handlers", "fence-peer", "pri-on-incon-degr", "pri-lost-after-sb", "local-io-error"),
+							"Defaults that Clusterwright must not add to the global and common sections; handlers stands for all four handlers.", SEED).many(),
+					of("file", ValueType.PATH, "The file with the global and common sections. If it is not the default, the resources go there too.", MAN)
+							.orElse(DrbdRaw.GLOBAL_COMMON),
+					of("include", TEXT, "The include patterns of /etc/drbd.conf. Generated files that no pattern matches are included as well.", MAN).many(), LAYOUT)),
 			Map.entry("drbdresource", List.of(
-					of("protocol", PROTOCOL, "When a write counts as done, for this resource.", MAN), RATE, META_DISK, DEVICE, MINOR_NUMBER, PORT_NUMBER)),
+					of("protocol", PROTOCOL, "When a write counts as done, for this resource.", MAN), RATE, META_DISK, DEVICE, MINOR_NUMBER, PORT_NUMBER,
+					of("file", ValueType.PATH, "The file with this resource: /etc/drbd.conf or one in /etc/drbd.d. Derived: /etc/drbd.d/NAME.res.", MAN), LAYOUT)),
 			Map.entry("drbdpeer", List.of(
 					of("address", ValueType.IP, "The host's address for this resource; its address on the replication network.", MAN),
-					META_DISK, PORT_NUMBER)),
+					META_DISK, PORT_NUMBER, of("uname", TEXT, "What uname -n prints on the host, if that is not its name in the cluster.", MAN))),
 			Map.entry("drbdvolume", List.of(META_DISK, DEVICE, MINOR_NUMBER)),
 			Map.entry("drbd.global", List.of(
 					of("usage-count", word("yes", "no", "ask"), "Whether installing DRBD counts at LINBIT.", MAN).orElse("yes"),

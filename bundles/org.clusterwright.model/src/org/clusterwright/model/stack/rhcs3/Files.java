@@ -6,15 +6,16 @@ import java.util.Set;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Section;
+import org.clusterwright.model.effective.DrbdFiles;
 import org.clusterwright.model.effective.DrbdRaw;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.NodeFiles;
+import org.clusterwright.model.effective.ReplicatedResource;
 import org.eclipse.emf.ecore.EObject;
 
 /** The files of a node of EL6. */
 final class Files implements NodeFiles {
 	private static final String DRBD = "/etc/drbd.d/";
-	private static final String RESOURCE = ".res";
 
 	private final EffectiveCluster cluster;
 	private final ClusterConfRaws raws;
@@ -81,12 +82,8 @@ final class Files implements NodeFiles {
 	}
 
 	private String drbd(String path) {
-		if (path.startsWith(DRBD) && path.endsWith(RESOURCE)) {
-			String resource = path.substring(DRBD.length(), path.length() - RESOURCE.length());
-			if (cluster.replication().resources().stream().anyMatch(r -> r.name().value().equals(resource))) {
-				return "drbd:" + resource;
-			}
-		}
-		return "drbd";
+		List<ReplicatedResource> inside = cluster.replication().resources().stream().filter(r -> r.file().equals(path)).toList();
+		boolean shared = path.equals(DrbdFiles.MAIN) || cluster.replication().design().filter(d -> new DrbdFiles(d).common().equals(path)).isPresent();
+		return inside.size() == 1 && !shared ? "drbd:" + inside.get(0).name().value() : "drbd";
 	}
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Drbd;
@@ -28,6 +29,9 @@ final class Lvm2Configuration implements LvmConfiguration {
 	}
 
 	private static final String VOLUME_LIST = "activation/volume_list";
+	private static final String STRING = "\"(?:[^\"\\\\]++|\\\\.)*+\"";
+	/** Option values that go into the file as they are: a number, or a list or string in LVM's own syntax. */
+	private static final Pattern BARE = Pattern.compile("-?[0-9]{1,18}(?:\\.[0-9]+)?|" + STRING + "|\\[(?:[ ,0-9.-]++|" + STRING + ")*+\\]");
 	private static final Map<String, Word> WORDS = words();
 
 	private final EffectiveCluster cluster;
@@ -197,7 +201,7 @@ final class Lvm2Configuration implements LvmConfiguration {
 		for (Option option : Statements.all(block, Option.class)) {
 			List<String> values = option.getValues().stream().map(Settings::text).toList();
 			if (option.getKey() != null && !values.isEmpty() && parameters.stream().noneMatch(p -> p.path().equals(option.getKey()))) {
-				boolean number = values.stream().allMatch(v -> v.matches("[0-9]{1,18}"));
+				boolean number = values.stream().allMatch(v -> BARE.matcher(v).matches());
 				parameters.add(new Parameter(option.getKey(), number, values.size() > 1, Effective.set(values, option, DesignPackage.Literals.OPTION__VALUES)));
 			}
 		}

@@ -13,7 +13,6 @@ import org.clusterwright.model.design.ResourceDefinition;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.VmService;
-import org.clusterwright.model.effective.DrbdRaw;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveInterface;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -39,8 +38,7 @@ final class RawPaths {
 			case Cluster c -> {
 				paths.addAll(ClusterConfRaws.PATHS);
 				network(cluster, cluster.nodes(), paths);
-				cluster.replication().design().ifPresent(d -> paths.addAll(List.of("/etc/drbd.conf", DrbdRaw.GLOBAL_COMMON)));
-				cluster.replication().resources().forEach(r -> paths.add("/etc/drbd.d/" + r.name().value() + ".res"));
+				paths.addAll(cluster.replication().files());
 			}
 			case Node node -> {
 				paths.addAll(ClusterConfRaws.PATHS);

@@ -44,7 +44,9 @@ final class VolumeSettings {
 					of("log-file", WRITTEN, "A log file", LVM_CONF),
 					of("backup", FLAG, "Whether metadata are backed up after each change", LVM_CONF),
 					of("archive", FLAG, "Whether metadata are archived before each change", LVM_CONF),
-					of("retain-days", number(0, 36500), "How many days archives are kept at least", LVM_CONF)),
+					of("retain-days", number(0, 36500), "How many days archives are kept at least", LVM_CONF),
+					of("stock-settings", TEXT, "The settings that an imported lvm.conf lists with their stock values, or none. Only generate --for-comparison uses this", LVM_CONF).many(),
+					of("spelling", TEXT, "Settings that an imported lvm.conf spaces or quotes in its own way. Only generate --for-comparison uses this", LVM_CONF).many()),
 			"volumegroup", List.of(
 					of("clustered", FLAG, "Whether the group is shared through clvmd. Derived: yes where several nodes reach its physical volumes", VGCREATE + " -c"),
 					of("extent-size", new ValueType.Bytes(KIB, KIB, 16 * GIB), "The unit in which space is handed out, a power of two", VGCREATE + " -s").orElse("4MiB"),

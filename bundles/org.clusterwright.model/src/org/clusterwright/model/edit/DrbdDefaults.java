@@ -1,0 +1,47 @@
+package org.clusterwright.model.edit;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.clusterwright.model.design.Drbd;
+import org.clusterwright.model.effective.Replication;
+import org.clusterwright.model.effective.Settings;
+
+/** Edits the list of defaults that a drbd block leaves out. */
+public final class DrbdDefaults {
+	private static final String HANDLERS = "handlers";
+
+	private DrbdDefaults() {
+	}
+
+	public static void leaveOut(Drbd drbd, String option) {
+		Set<String> options = read(drbd);
+		options.add(option);
+		write(drbd, options);
+	}
+
+	public static void restore(Drbd drbd, String... restored) {
+		Set<String> options = read(drbd);
+		if (options.removeAll(List.of(restored))) {
+			write(drbd, options);
+		}
+	}
+
+	private static Set<String> read(Drbd drbd) {
+		Set<String> options = new LinkedHashSet<>();
+		Settings.list(drbd, Replication.LEAVE_OUT).forEach(w -> options.addAll(w.value().equals(HANDLERS) ? Replication.STOCK_HANDLERS : List.of(w.value())));
+		return options;
+	}
+
+	private static void write(Drbd drbd, Set<String> options) {
+		if (options.containsAll(Replication.STOCK_HANDLERS)) {
+			options.removeAll(Replication.STOCK_HANDLERS);
+			options.add(HANDLERS);
+		}
+		if (options.isEmpty()) {
+			Parameters.unset(drbd, Replication.LEAVE_OUT);
+		} else {
+			Parameters.set(drbd, Replication.LEAVE_OUT, options.stream().map(Parameters::text).toList());
+		}
+	}
+}
