@@ -30,12 +30,14 @@ import org.clusterwright.model.effective.DrbdFiles;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Replication;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.values.Size;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** Imports DRBD's files. A resource that would not be generated again word for word stays raw text; so does a whole file with syntax errors. */
 final class DrbdImport {
 	static final int MOST_SECTIONS = 600;
 	private static final int MOST_STATEMENTS = 10_000;
+	private static final int LARGEST_FILE_KIB = 512;
 	private static final Pattern CONTENT = Pattern.compile("(?m)^[ \\t]*+(?:(?:resource\\s++[^\\s{]++|common)\\s*+(?:#.*+\\s*+)?\\{|include\\s++\"?[^\"\\n]*(?:drbd|\\.res))");
 	private static final Pattern GLOBAL = Pattern.compile("(?m)^[ \\t]*+global\\s*+\\{");
 	private static final Pattern OF_LVM = Pattern.compile("(?m)^[ \\t]*+(?:(?:devices|activation) \\{|[\\w \\t{]++=)");
@@ -62,6 +64,11 @@ final class DrbdImport {
 	}
 
 	void read(List<FoundFile> files) {
+		Optional<FoundFile> huge = files.stream().filter(f -> f.text().length() > LARGEST_FILE_KIB * Size.KIB).findFirst();
+		if (huge.isPresent()) {
+			draft.refuse(huge.get().name() + " is larger than " + LARGEST_FILE_KIB + " KiB, too large for a DRBD configuration");
+			return;
+		}
 		if (files.stream().map(FoundFile::text).distinct().flatMapToInt(String::chars).filter(c -> c == ';' || c == '{' || c == '}').count() > MOST_STATEMENTS) {
 			draft.refuse("the DRBD configuration has more than " + MOST_STATEMENTS + " statements, too many for one design");
 			return;

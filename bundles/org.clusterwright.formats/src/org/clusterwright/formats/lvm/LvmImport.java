@@ -115,11 +115,15 @@ final class LvmImport {
 
 	/** The comment beside a setting, and a short one right above it. Longer ones, and sample values, are LVM's own manual. */
 	private List<String> comments(LvmSetting setting) {
+		List<String> beside = HashComments.beside(file.text(), setting.offset() + setting.length());
+		if (isStock(setting)) {
+			return beside;
+		}
 		NativeToken key = setting.assignment().key();
 		String paragraph = key.gap().substring(key.gap().lastIndexOf("\n\n") + 1);
 		List<String> above = HashComments.above(new NativeToken(key.offset(), paragraph, key.text()));
-		Stream<String> remarks = above.size() > 2 || isStock(setting) ? Stream.empty() : above.stream().filter(line -> !line.startsWith(key.text() + " ="));
-		return Stream.concat(remarks, HashComments.beside(file.text(), setting.offset() + setting.length()).stream()).toList();
+		Stream<String> remarks = above.size() > 2 ? Stream.empty() : above.stream().filter(line -> !line.startsWith(key.text() + " ="));
+		return Stream.concat(remarks, beside.stream()).toList();
 	}
 
 	private void keepForm(Section section) {

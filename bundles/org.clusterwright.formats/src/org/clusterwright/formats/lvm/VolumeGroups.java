@@ -48,7 +48,7 @@ public final class VolumeGroups implements StorageListing {
 
 	@Override
 	public boolean recognises(FoundFile file) {
-		return isMetadata(file.text()) || !groups(file.text()).isEmpty();
+		return isMetadata(file.text()) || file.text().contains("vgcreate") && !groups(file.text()).isEmpty();
 	}
 
 	@Override

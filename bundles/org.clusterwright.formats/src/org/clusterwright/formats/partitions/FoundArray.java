@@ -30,6 +30,10 @@ record FoundArray(TableLine line, String name, String level, List<String> member
 			"bitmap", Pattern.compile("bitmap=(internal)")));
 	private static final Pattern BLOCKS = Pattern.compile(" ([0-9]{1,15}) blocks");
 
+	static long count(String text) {
+		return ENTRY.matcher(text).results().count();
+	}
+
 	static List<FoundArray> in(String text) {
 		return ENTRY.matcher(text).results().map(FoundArray::of).toList();
 	}

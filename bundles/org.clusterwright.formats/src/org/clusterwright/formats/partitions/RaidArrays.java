@@ -58,17 +58,18 @@ public final class RaidArrays implements StorageListing {
 
 	@Override
 	public boolean recognises(FoundFile file) {
-		return !FoundArray.in(file.text()).isEmpty();
+		return FoundArray.count(file.text()) > 0;
 	}
 
 	@Override
 	public void read(List<FoundFile> files, DesignDraft draft) {
+		if (StorageListing.tooMany(files.stream().mapToLong(f -> FoundArray.count(f.text())).sum(), "arrays", draft)) {
+			return;
+		}
 		NodeDevices<FoundArray> arrays = new NodeDevices<>();
 		Comparator<FoundArray> quality = Comparator.comparing(FoundArray::isComplete).thenComparing(a -> a.settings().containsKey(FoundArray.SECTORS));
 		files.forEach(file -> FoundArray.in(file.text()).forEach(a -> arrays.add(a.name(), file, a, BinaryOperator.maxBy(quality))));
-		if (!StorageListing.tooMany(arrays.all().size(), "arrays", draft)) {
-			arrays.place(draft, a -> List.of(a.level(), Set.copyOf(a.members()), a.settings()), (owner, found) -> add(owner, found.file(), found.device(), draft));
-		}
+		arrays.place(draft, a -> List.of(a.level(), Set.copyOf(a.members()), a.settings()), (owner, found) -> add(owner, found.file(), found.device(), draft));
 	}
 
 	private static void add(Block owner, FoundFile file, FoundArray found, DesignDraft draft) {
