@@ -208,6 +208,6 @@ public final class ClusterStatus {
 		long members = nodes.stream().filter(n -> health(n) == Health.MEMBER).count();
 		long guests = services.stream().filter(s -> s.planned().filter(Service::guest).isPresent()).count();
 		long running = services.stream().filter(s -> s.planned().filter(Service::guest).isPresent() && s.isRunning() && s.state().filter(t -> t.phase() == Phase.FAILED).isEmpty()).count();
-		return members + " of " + nodes.size() + (nodes.size() == 1 ? " node" : " nodes") + " in the cluster" + (guests == 0 || sight.isEmpty() ? "" : ", " + running + " of " + guests + (guests == 1 ? " guest runs" : " guests run"));
+		return members + " of " + nodes.size() + (nodes.size() == 1 ? " node" : " nodes") + " in the cluster" + (guests == 0 || sight.isEmpty() ? "" : ", " + running + " of " + guests + (guests == 1 ? " guest running" : " guests running"));
 	}
 }

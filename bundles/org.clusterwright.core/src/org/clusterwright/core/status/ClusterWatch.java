@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.clusterwright.core.live.LiveCluster;
@@ -29,6 +30,7 @@ public final class ClusterWatch implements Closeable {
 	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 	private final Map<LiveNode, NodeWatch> watches = new HashMap<>();
 	private final Runnable changes = this::news;
+	private final Runnable clusterChanges = this::clusterChanged;
 	private volatile ClusterStatus status;
 	private PlannedCluster design = NOTHING;
 	/** What the design says now; null once that is read. */
@@ -40,7 +42,7 @@ public final class ClusterWatch implements Closeable {
 	public ClusterWatch(LiveCluster cluster) {
 		this.cluster = cluster;
 		this.status = new ClusterStatus(NOTHING, List.of(), clock.instant(), cluster.place() == Place.PRACTICE);
-		cluster.addListener(changes);
+		cluster.addListener(clusterChanges);
 		Thread.ofPlatform().daemon().name("status of " + cluster.name()).start(this::run);
 		news();
 	}
@@ -69,6 +71,13 @@ public final class ClusterWatch implements Closeable {
 
 	public void removeListener(Runnable listener) {
 		listeners.remove(listener);
+	}
+
+	/** The cluster also reports every ping. Changes of a link that matter come from its {@link NodeWatch}. */
+	private synchronized void clusterChanged() {
+		if (!watches.keySet().equals(Set.copyOf(cluster.nodes()))) {
+			news();
+		}
 	}
 
 	private synchronized void news() {
@@ -150,7 +159,7 @@ public final class ClusterWatch implements Closeable {
 	/** Ends the questions on the nodes; connections stay. */
 	@Override
 	public void close() {
-		cluster.removeListener(changes);
+		cluster.removeListener(clusterChanges);
 		synchronized (this) {
 			closed = true;
 			watches.values().forEach(NodeWatch::close);

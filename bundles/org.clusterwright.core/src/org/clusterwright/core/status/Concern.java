@@ -123,7 +123,7 @@ public enum Concern {
 			"The bond has one link fewer than designed.",
 			"Check MASTER and SLAVE in ifcfg-{link} on {node}."),
 	BOND_MISSING(Severity.ERROR, "{bond} does not exist on {node}",
-			"Its networks are down on {node}, or running without a spare link.",
+			"Its networks are down on that node, or running without a spare link.",
 			"Check its ifcfg files, and whether the network was restarted after they were written."),
 	WRONG_LINK(Severity.WARNING, "{bond} uses {link} on {node}, not {planned}",
 			"The design prefers {planned}, which is up.",

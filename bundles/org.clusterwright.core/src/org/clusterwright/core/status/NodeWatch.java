@@ -39,6 +39,7 @@ public final class NodeWatch implements Closeable {
 	/** Why the link was lost; null while it is up or was never tried. It stays so during the next attempts. */
 	private Lost lost;
 	private Instant since;
+	private boolean wasUp;
 	private boolean asking;
 	private boolean closed;
 
@@ -68,7 +69,11 @@ public final class NodeWatch implements Closeable {
 	/** The link says every few seconds that it is up, so a question that was ended on the node is asked again. */
 	private void follow() {
 		boolean begin;
+		boolean onlyLatency;
 		synchronized (this) {
+			boolean up = link.state() instanceof LinkState.Up;
+			onlyLatency = up && wasUp;
+			wasUp = up;
 			lost = switch (link.state()) {
 				case LinkState.Lost state -> new Lost(state.obstacle(), state.why());
 				case LinkState.Failed state -> new Lost(state.obstacle(), state.why());
@@ -76,13 +81,15 @@ public final class NodeWatch implements Closeable {
 				default -> null;
 			};
 			since = lost == null ? null : since == null ? clock.instant() : since;
-			begin = !asking && !closed && link.state() instanceof LinkState.Up;
+			begin = !asking && !closed && up;
 			asking |= begin;
 		}
 		if (begin) {
 			Thread.ofPlatform().daemon().name("status of " + name.get()).start(this::ask);
 		}
-		changed.run();
+		if (!onlyLatency) {
+			changed.run();
+		}
 	}
 
 	private void ask() {

@@ -49,7 +49,14 @@ public record ResourceTrouble(String name, boolean fence, boolean running, List<
 				found.put(plain, new ResourceTrouble(plain, tag.get("resource_agent").startsWith("stonith:"), running, List.copyOf(blocked.getOrDefault(plain, Set.of())), failures.getOrDefault(plain, "")));
 			}
 		}
-		return found.values().stream().filter(t -> !t.running || !t.blocked.isEmpty()).toList();
+		return found.values().stream().filter(t -> !t.blocked.isEmpty() || !t.running && !t.waitsForPeer(tags)).toList();
+	}
+
+	/** A node's fence device is usually banned from that node, so it is rightly stopped while the node is the only one left. */
+	private boolean waitsForPeer(List<Tag> tags) {
+		List<String> online = tags.stream().filter(t -> t.name().equals("node") && t.is("online")).map(t -> t.get("name")).toList();
+		return fence && why.isEmpty() && online.size() == 1
+				&& tags.stream().anyMatch(t -> t.name().equals("ban") && t.get("resource").equals(name) && online.contains(t.get("node")));
 	}
 
 	/** Neither switched off nor taken out of the cluster's hands. */

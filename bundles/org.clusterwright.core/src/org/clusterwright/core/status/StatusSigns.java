@@ -22,6 +22,7 @@ import org.clusterwright.model.findings.Severity;
 
 /** The state of the running cluster in the pictures of its design: what runs where, which links are in use, what is resyncing, what is down. */
 public record StatusSigns(ClusterStatus status) implements LiveState {
+	private static final int LONGEST_GUEST_LIST = 20;
 	@Override
 	public Map<Box, Look> looks(Scene scene) {
 		Map<Box, Look> looks = new HashMap<>();
@@ -169,6 +170,17 @@ public record StatusSigns(ClusterStatus status) implements LiveState {
 		List<Judgement> all = status.judgements().stream().filter(j -> j.thing() == Thing.NODE && j.node().filter(node.name()::equals).isPresent()).toList();
 		String text = all.isEmpty() ? node.name() + ": " + word : String.join("\n", all.stream().map(j -> j.says() + "\n" + j.means() + "\n" + j.look()).toList());
 		boolean fenced = all.stream().anyMatch(j -> j.concern() == Concern.FENCING);
-		return new Sign(all.stream().map(Judgement::severity).findFirst().orElse(Severity.INFO), fenced ? word + ", being fenced" : word, text);
+		return new Sign(all.stream().map(Judgement::severity).findFirst().orElse(Severity.INFO), fenced ? word + ", being fenced" : word + guests(node), text);
+	}
+
+	/** The boxes of the guests may be tiny or scrolled out of sight. */
+	private String guests(NodeState node) {
+		List<String> names = status.services().stream().filter(s -> s.nodes().contains(node.name()) && s.planned().filter(Service::guest).isPresent())
+				.map(Placed::name).toList();
+		if (names.isEmpty() || !node.answers() || status.isStale(node)) {
+			return "";
+		}
+		String listed = String.join(" ", names);
+		return ": " + (listed.length() <= LONGEST_GUEST_LIST ? listed : names.size() + (names.size() == 1 ? " guest" : " guests"));
 	}
 }

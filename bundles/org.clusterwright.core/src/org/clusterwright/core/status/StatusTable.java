@@ -92,7 +92,7 @@ public record StatusTable(List<String> nodes, List<Row> rows) {
 	static String member(ClusterStatus status, NodeState node) {
 		return switch (status.health(node)) {
 			case MEMBER -> !node.answers() || status.isStale(node) ? node.answers() || node.isSilent() ? "member, no response" : "member, not connected" : node.facts().membership().filter(m -> !m.quorate()).isPresent() ? "member, no quorum" : "member";
-			case OUTSIDE -> "not a member";
+			case OUTSIDE -> Optional.ofNullable(node.facts().problems().get(Probe.MEMBERS)).map(Answer::isInstalled).orElse(true) ? "not a member" : "not installed";
 			case DOWN -> "down";
 			case UNKNOWN -> switch (node.contact()) {
 				case OFF -> "not connected";

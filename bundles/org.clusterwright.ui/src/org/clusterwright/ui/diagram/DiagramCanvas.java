@@ -133,6 +133,9 @@ final class DiagramCanvas extends Canvas {
 		signs = Map.copyOf(found);
 		looks = Map.copyOf(how);
 		surface.forget();
+		if (fitted) {
+			fit(leastFitted);
+		}
 		redraw();
 	}
 
@@ -200,7 +203,8 @@ final class DiagramCanvas extends Canvas {
 		if (scene == null || !VisibleArea.isRoom(area)) {
 			redraw();
 		} else {
-			turnTo(VisibleArea.fitting(scene, area, least));
+			// In a live picture, seeing every node matters more than reading the small print.
+			turnTo(VisibleArea.fitting(scene, area, looks.isEmpty() ? least : Math.min(least, VisibleArea.zoomForWidth(scene, area))));
 		}
 	}
 

@@ -25,6 +25,11 @@ record VisibleArea(double zoom, double left, double top) {
 		return new VisibleArea(zoom, -MARGIN / zoom, -MARGIN / zoom).near(scene, window);
 	}
 
+	/** The zoom at which the whole width of the scene is visible. */
+	static double zoomForWidth(Scene scene, Rectangle window) {
+		return Math.max(LEAST, (window.width - 2.0 * MARGIN) / Math.max(1, scene.width()));
+	}
+
 	static boolean isRoom(Rectangle window) {
 		return window.width >= 2 * MARGIN && window.height >= 2 * MARGIN;
 	}

@@ -44,7 +44,7 @@ class StatusTest {
 			Map<String, ReplayedNode> both = Map.of("an-node01", one, "an-node02", two);
 			CommandLine usual = status(both);
 			assertEquals(0, usual.exit(), usual.out() + usual.err());
-			assertTrue(usual.out().contains("2 of 2 nodes in the cluster, 4 of 4 guests run\nEverything matches the design.\n"), usual.out());
+			assertTrue(usual.out().contains("2 of 2 nodes in the cluster, 4 of 4 guests running\nEverything matches the design.\n"), usual.out());
 			two.close();
 			one.says("2-fencing");
 			CommandLine fencing = status(both, "--json");

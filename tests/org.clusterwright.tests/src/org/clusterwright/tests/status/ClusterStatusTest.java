@@ -140,6 +140,15 @@ class ClusterStatusTest {
 	}
 
 	@Test
+	void theFenceDeviceOfTheLastNodeIsRightlyStopped() {
+		String stopped = Designs.read("testdata/status/crm_mon-dead-bmc.xml").replaceAll("<failure [^>]*>| fail-count=\"\\w+\"", "");
+		assertTrue(said(stopped).contains("Fence device ipmi_an02 is stopped"));
+		assertTrue(said(stopped.replace("id=\"2\" online=\"true\"", "id=\"2\" online=\"false\"")).contains("Fence device ipmi_an02 is stopped"));
+		List<String> alone = said(stopped.replace("id=\"1\" online=\"true\"", "id=\"1\" online=\"false\""));
+		assertTrue(alone.stream().noneMatch(s -> s.contains("ipmi_an02")), alone.toString());
+	}
+
+	@Test
 	void whatPacemakerMayNotRunIsMissedUnlessItWasSwitchedOff() {
 		String usual = Designs.read("testdata/status/crm_mon.xml");
 		String vm1 = "id=\"vm1\" resource_agent=\"ocf:heartbeat:VirtualDomain\" role=\"Started\" ";
