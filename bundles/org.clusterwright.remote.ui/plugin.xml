@@ -314,6 +314,18 @@
     <handler commandId="org.clusterwright.remote.ui.openLog" class="org.clusterwright.remote.ui.logs.OpenLogHandler"/>
   </extension>
 
+  <!-- ===== runbook ===== -->
+  <extension point="org.eclipse.ui.views">
+    <view id="org.clusterwright.remote.ui.runbook" name="%view.runbook" icon="icons/runbook.svg" category="org.clusterwright.remote.ui" class="org.clusterwright.remote.ui.runbook.RunbookView"/>
+  </extension>
+  <extension point="org.eclipse.ui.menus">
+    <menuContribution locationURI="menu:org.clusterwright.remote.ui.menu?endof=additions">
+      <command commandId="org.eclipse.ui.views.showView" label="%menu.runbook" icon="icons/runbook.svg">
+        <parameter name="org.eclipse.ui.views.showView.viewId" value="org.clusterwright.remote.ui.runbook"/>
+      </command>
+    </menuContribution>
+  </extension>
+
   <!-- ===== status ===== -->
   <extension point="org.eclipse.ui.views">
     <view id="org.clusterwright.remote.ui.status" name="%view.status" icon="icons/status.svg" category="org.clusterwright.remote.ui" class="org.clusterwright.remote.ui.status.StatusView"/>

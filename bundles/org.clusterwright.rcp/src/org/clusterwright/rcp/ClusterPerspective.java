@@ -1,6 +1,7 @@
 package org.clusterwright.rcp;
 
 import org.clusterwright.remote.ui.cluster.ClusterView;
+import org.clusterwright.remote.ui.runbook.RunbookView;
 import org.clusterwright.remote.ui.status.StatusView;
 import org.clusterwright.ui.diagram.DiagramView;
 import org.clusterwright.ui.help.GuideView;
@@ -35,6 +36,7 @@ public final class ClusterPerspective implements IPerspectiveFactory {
 		below.addPlaceholder(ERROR_LOG);
 		IPlaceholderFolderLayout right = layout.createPlaceholderFolder("right", IPageLayout.RIGHT, 0.58f, editors);
 		right.addPlaceholder(GeneratedView.ID);
+		right.addPlaceholder(RunbookView.ID);
 		right.addPlaceholder(HelpView.ID);
 		right.addPlaceholder(GuideView.ID);
 		for (String view : new String[] { ProjectExplorer.VIEW_ID, IPageLayout.ID_OUTLINE, IPageLayout.ID_PROBLEM_VIEW, DiagramView.ID, GeneratedView.ID, ClusterView.ID, StatusView.ID, OperatePerspective.TERMINALS, OperatePerspective.LOGS, HelpView.ID,

@@ -1,6 +1,7 @@
 package org.clusterwright.rcp;
 
 import org.clusterwright.remote.ui.cluster.ClusterView;
+import org.clusterwright.remote.ui.runbook.RunbookView;
 import org.clusterwright.remote.ui.status.StatusView;
 import org.clusterwright.ui.diagram.DiagramView;
 import org.clusterwright.ui.help.GuideView;
@@ -24,6 +25,7 @@ public final class OperatePerspective implements IPerspectiveFactory {
 		layout.createFolder("nodes", IPageLayout.LEFT, 0.4f, editors).addView(ClusterView.ID);
 		IFolderLayout status = layout.createFolder("status", IPageLayout.BOTTOM, 0.28f, "nodes");
 		status.addView(StatusView.ID);
+		status.addView(RunbookView.ID);
 		status.addPlaceholder(IPageLayout.ID_PROBLEM_VIEW);
 		// All of the picture is seen until a terminal opens.
 		IFolderLayout terminals = layout.createFolder("terminals", IPageLayout.TOP, 0.55f, editors);
@@ -35,7 +37,7 @@ public final class OperatePerspective implements IPerspectiveFactory {
 		IPlaceholderFolderLayout logs = layout.createPlaceholderFolder("logs", IPageLayout.BOTTOM, 0.5f, editors);
 		logs.addPlaceholder(LOGS);
 		logs.addPlaceholder(LOGS + ":*");
-		for (String view : new String[] { ClusterView.ID, StatusView.ID, TERMINALS, LOGS, DiagramView.ID, IPageLayout.ID_PROBLEM_VIEW, HelpView.ID, GuideView.ID, IPageLayout.ID_PROGRESS_VIEW }) {
+		for (String view : new String[] { ClusterView.ID, StatusView.ID, RunbookView.ID, TERMINALS, LOGS, DiagramView.ID, IPageLayout.ID_PROBLEM_VIEW, HelpView.ID, GuideView.ID, IPageLayout.ID_PROGRESS_VIEW }) {
 			layout.addShowViewShortcut(view);
 		}
 	}

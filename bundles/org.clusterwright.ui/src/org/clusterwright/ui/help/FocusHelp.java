@@ -60,6 +60,7 @@ final class FocusHelp {
 			case "org.eclipse.ui.problem_view_context" -> HelpChapters.FINDINGS;
 			case OPERATE + "terminals" -> "running#Terminals";
 			case OPERATE + "logs" -> "running#Logs";
+			case OPERATE + "runbook" -> "running#Runbook";
 			case OPERATE + "status" -> "running#Status";
 			default -> id.startsWith(OPERATE) ? "running" : HelpChapters.FIRST;
 		};

@@ -12,6 +12,7 @@ import org.eclipse.ui.IWorkbenchPage;
 /** Keeps a view at the cluster of the window's design, and the cluster at the design's text. */
 final class FollowedCluster {
 	private final Consumer<Optional<LiveCluster>> view;
+	private final Consumer<ClusterSnapshot> states;
 	private final Consumer<ClusterSession> sessions = this::follow;
 	private final Consumer<ClusterSnapshot> snapshots = s -> update();
 	private final Runnable chosen = this::update;
@@ -21,8 +22,9 @@ final class FollowedCluster {
 	private LiveCluster shown;
 	private boolean told;
 
-	FollowedCluster(IWorkbenchPage page, Consumer<Optional<LiveCluster>> view) {
+	FollowedCluster(IWorkbenchPage page, Consumer<Optional<LiveCluster>> view, Consumer<ClusterSnapshot> states) {
 		this.view = view;
+		this.states = states;
 		LiveClusters.addListener(chosen);
 		leave = ActiveDesign.follow(page, this::turnTo);
 	}
@@ -50,6 +52,7 @@ final class FollowedCluster {
 			told = true;
 			view.accept(Optional.ofNullable(now));
 		}
+		Optional.ofNullable(session).flatMap(ClusterSession::current).ifPresent(states);
 	}
 
 	private void leaveSession() {

@@ -9,6 +9,7 @@ import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.core.session.ClusterSession;
+import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.resources.ResourcesPlugin;
@@ -40,7 +41,13 @@ public final class LiveClusters {
 	 * @return ends it
 	 */
 	public static Runnable follow(IWorkbenchPage page, Consumer<Optional<LiveCluster>> view) {
-		return new FollowedCluster(page, view)::end;
+		return follow(page, view, snapshot -> {
+		});
+	}
+
+	/** Also passes on the state of the cluster's design, now and after each change. */
+	public static Runnable follow(IWorkbenchPage page, Consumer<Optional<LiveCluster>> view, Consumer<ClusterSnapshot> design) {
+		return new FollowedCluster(page, view, design)::end;
 	}
 
 	/** The cluster of a design at the place that the user has chosen; absent for a design that has no file yet. */

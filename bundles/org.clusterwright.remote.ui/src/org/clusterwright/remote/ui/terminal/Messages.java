@@ -75,6 +75,7 @@ public final class Messages extends NLS {
 	public static String state_retry;
 	public static String state_silent;
 	public static String tab_rename;
+	public static String tab_runbook;
 
 	static {
 		NLS.initializeMessages("org.clusterwright.remote.ui.terminal.messages", Messages.class);

@@ -131,7 +131,7 @@ final class TerminalTab extends Composite implements PaneOwner {
 	}
 
 	/** Shares the place of a terminal with a new one. */
-	void split(TerminalPane pane, Tile.Pane what, LiveNode node, boolean beside) {
+	TerminalPane split(TerminalPane pane, Tile.Pane what, LiveNode node, boolean beside) {
 		Composite parent = pane.getParent();
 		SashForm form;
 		if (parent instanceof SashForm same && (same.getOrientation() == SWT.HORIZONTAL) == beside) {
@@ -156,6 +156,7 @@ final class TerminalTab extends Composite implements PaneOwner {
 		next.start();
 		next.canvas().control().forceFocus();
 		changed.run();
+		return next;
 	}
 
 	private static List<Control> parts(SashForm form) {

@@ -183,6 +183,14 @@ public final class TerminalsView extends ViewPart {
 		});
 	}
 
+	/** Selects the tab of this name in the node's cluster. If there is none, it is opened with a shell on the node. */
+	TerminalTab reveal(String name, LiveNode node) {
+		TerminalTab tab = tabs().stream().filter(t -> t.cluster() == node.cluster() && t.name().equals(name)).findFirst()
+				.or(() -> add(node.cluster(), new Layout.Tab(name, Tile.Pane.shell(node.name())), List.of())).orElseThrow();
+		folder.setSelection(tabs().indexOf(tab));
+		return tab;
+	}
+
 	/** Connects the same tab from before the last start, where it still waits; false when there is none. */
 	private boolean resumes(LiveCluster on, Layout.Tab what) {
 		Optional<TerminalTab> waiting = tabs().stream().filter(t -> t.cluster() == on && t.name().equals(what.name()) && t.panes().stream().allMatch(p -> p.session().state() instanceof SessionState.Idle)
