@@ -131,7 +131,7 @@ final class LostNode implements Trouble {
 		boolean failing = fencing != null && !isFenced && !isSpared;
 		List<LogStory.Step> told = new ArrayList<>(steps);
 		if (failing && failures == 0) {
-			told.add(new LogStory.Step("fencing never finished in these logs", fencing, seconds(fencing.time())));
+			told.add(new LogStory.Step("fencing not finished yet in these logs", fencing, seconds(fencing.time())));
 		}
 		return new LogStory(about, !failing, List.copyOf(told));
 	}

@@ -71,7 +71,7 @@ class LogsTest {
 		assertTrue(run.out().contains("\nSummary\n  an-node02 lost Sep 15 15:26:19 → fencing took 15 s, 17 s after the loss\n"), run.out());
 		assertTrue(run.out().contains("fence_ipmilan could not fence an-node02.alteeve.com") && run.out().contains("  Check:"), run.out());
 		assertTrue(piped(NODE_1, "--events", "--since", "Sep 15 15:26:30").out().startsWith("Sep 15 15:26:36  an-node01  an-node02.alteeve.com was fenced (took 15 s)\n"), "it began in a line that is not wanted");
-		assertTrue(piped(NODE_1.lines().limit(3).collect(Collectors.joining("\n")), "--events").out().contains("  an-node02 lost Sep 15 15:26:19 → fencing never finished in these logs"));
+		assertTrue(piped(NODE_1.lines().limit(3).collect(Collectors.joining("\n")), "--events").out().contains("  an-node02 lost Sep 15 15:26:19 → fencing not finished yet in these logs"));
 	}
 
 	@Test

@@ -8,8 +8,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.clusterwright.core.live.LiveCluster;
+import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
 import org.clusterwright.remote.ui.logs.LogsView;
+import org.clusterwright.ui.design.ActiveDesign;
+import org.clusterwright.ui.design.OpenDesign;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyledText;
@@ -161,6 +164,27 @@ class LogsViewTest {
 			Workbench.closeEditors();
 			Workbench.forgetDesign();
 		}
+	}
+
+	@Test
+	void theLinesOfTwoClustersAreNeverMixed(@TempDir Path home) throws Exception {
+		try (NodeServer server = NodeServer.start(home)) {
+			LiveCluster first = LiveClusters.of(open("firstcluster")).orElseThrow();
+			view.follow(first.nodes());
+			LiveCluster second = LiveClusters.of(open("secondcluster")).orElseThrow();
+			view.follow(second.nodes());
+			first.disconnect();
+			assertTrue(Workbench.find(Link.class, "logs.message").getText().startsWith("These logs are from an-clusterA.cluster (SITE)."));
+			assertTrue(second.nodes().stream().noneMatch(LiveNode::isWanted));
+		} finally {
+			Workbench.forgetDesign();
+		}
+	}
+
+	private static OpenDesign open(String project) throws Exception {
+		Workbench.open(Workbench.tutorial(project));
+		Workbench.settle();
+		return ActiveDesign.meant(Workbench.page()).orElseThrow();
 	}
 
 	@Test

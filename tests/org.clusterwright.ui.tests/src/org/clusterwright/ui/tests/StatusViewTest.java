@@ -3,13 +3,10 @@ package org.clusterwright.ui.tests;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Map;
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
+import org.clusterwright.remote.ui.logs.LogsView;
 import org.clusterwright.remote.ui.status.StatusView;
 import org.clusterwright.ui.diagram.DiagramView;
 import org.eclipse.swt.SWT;
@@ -21,12 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The view and the picture while the cluster's programs on both nodes say what they said on EL6 when a node failed. */
+/** Status, picture and timeline while two hosts replay the failure of an EL6 node. */
 class StatusViewTest {
-	/** What stands for {@code grep} gives files of the kernel that this machine does not have. */
-	private static final Map<String, String> PROGRAMS = Map.of("cman_tool", "cat $NOW/cman_tool-$1", "clustat", "cat $NOW/clustat", "fence_tool", "cat $NOW/fence_tool", "ps", "cat $NOW/ps", "grep",
-			"case \"$*\" in *proc/drbd*) cat $NOW/kernel ;; *proc/mounts*) cat $NOW/disk ;; *) exec /bin/grep \"$@\" ;; esac");
-
 	@TempDir
 	Path directory;
 
@@ -34,11 +27,11 @@ class StatusViewTest {
 	void leave() throws Exception {
 		LiveClusters.all().forEach(LiveCluster::disconnect);
 		Workbench.page().hideView(Workbench.page().findView(StatusView.ID));
+		if (Workbench.page().findView(LogsView.ID) instanceof LogsView logs) {
+			logs.closeAll();
+			Workbench.page().hideView(logs);
+		}
 		Workbench.forgetDesign();
-	}
-
-	private void say(String moment) throws IOException {
-		Files.writeString(directory.resolve("now"), Path.of("../../testdata/status", moment, "an-node01").toRealPath().toString());
 	}
 
 	private static String judged() {
@@ -48,24 +41,31 @@ class StatusViewTest {
 	@Test
 	void theViewAndThePictureTellOfAFailureByThemselves() throws Exception {
 		try (NodeServer server = NodeServer.start(directory)) {
-			Path programs = Files.createDirectories(directory.resolve("bin"));
-			for (Map.Entry<String, String> program : PROGRAMS.entrySet()) {
-				Files.writeString(programs.resolve(program.getKey()), "#!/bin/sh\nNOW=$(cat " + directory.resolve("now") + ")\n" + program.getValue() + "\n");
-				Files.setPosixFilePermissions(programs.resolve(program.getKey()), PosixFilePermissions.fromString("rwxr-xr-x"));
-			}
-			Files.writeString(directory.resolve("home/.bashrc"), "PATH=" + programs + ":$PATH\n");
-			say("1-usual");
+			ReplayedNodes nodes = new ReplayedNodes(server, directory);
+			nodes.add("an-node01", "an-node01");
+			nodes.add("an-node02", "an-node02");
 			Workbench.open(Workbench.tutorial("status"));
 			Workbench.page().showView(StatusView.ID);
 			assertTrue(Workbench.until(() -> Workbench.find(Link.class, "status.empty").getText().endsWith("<a>Connect</a>")));
 			Workbench.find(Link.class, "status.empty").notifyListeners(SWT.Selection, new Event());
 			assertTrue(Workbench.until(() -> judged().equals("Everything matches the design.")), StatusViewTest::judged);
 			assertEquals("vm1 vm2", Workbench.find(Table.class, "status.table").getItem(1).getText(1));
-			say("2-fencing");
+			Clicks.run("org.clusterwright.remote.ui.openLog");
+			server.stop("an-node02");
+			nodes.replay("2-fencing");
+			nodes.log("an-node01", "16:08:17", "corosync[12347]:   [TOTEM ] A processor failed, forming new configuration.");
+			nodes.log("an-node01", "16:08:19", "fenced[12403]: fencing node an-node02.alteeve.com");
 			assertTrue(Workbench.until(() -> judged().contains("an-node02 is being fenced")), StatusViewTest::judged);
 			Workbench.page().showView(DiagramView.ID);
 			assertTrue(Workbench.until(() -> Pictures.look().isPresent()));
 			assertTrue(Pictures.tool("live").isEnabled(), "the picture shows it too");
+			nodes.replay("3-moved");
+			nodes.log("an-node01", "16:08:33", "fenced[12403]: fence an-node02.alteeve.com success");
+			nodes.log("an-node01", "16:08:36", "rgmanager[2280]: Service vm:vm3 started");
+			StyledText story = Workbench.find(StyledText.class, "logs.story");
+			assertTrue(Workbench.until(() -> story.getText().matches("(?s)an-node02 lost.*fencing took 14 s.*vm3 on an-node01.*")), story::getText);
+			Table table = Workbench.find(Table.class, "status.table");
+			assertTrue(Workbench.until(() -> table.getItem(1).getText(1).equals("vm1 vm2 vm3 vm4")), () -> table.getItem(1).getText(1));
 		}
 	}
 }

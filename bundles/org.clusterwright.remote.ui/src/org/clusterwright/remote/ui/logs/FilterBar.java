@@ -63,7 +63,7 @@ final class FilterBar extends Composite {
 		text = new Text(this, SWT.SEARCH | SWT.ICON_SEARCH | SWT.ICON_CANCEL);
 		text.setMessage(Messages.filter_text);
 		text.setData("org.clusterwright.id", "logs.filter");
-		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).hint(TEXT_WIDTH, SWT.DEFAULT).applyTo(text);
+		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).hint(TEXT_WIDTH, SWT.DEFAULT).minSize(TEXT_WIDTH, 0).applyTo(text);
 		text.addListener(SWT.Modify, e -> getDisplay().timerExec(PAUSE, typed));
 		text.addListener(SWT.DefaultSelection, e -> typed());
 		pattern = new Button(this, SWT.TOGGLE);

@@ -85,6 +85,7 @@ final class LogsPanel extends Composite {
 		timeline = new Timeline(above);
 		story = new StoryPane(above, this::follow);
 		above.setWeights(SHARES);
+		above.addListener(SWT.Resize, e -> above.setMaximizedControl(above.getSize().y < timeline.leastHeight() ? story.control() : null));
 		list = new LineList(sash);
 		commands = new LineCommands(this, list);
 		new ListMenu(this, list, commands);
@@ -145,6 +146,7 @@ final class LogsPanel extends Composite {
 	}
 
 	void follow(List<LiveNode> nodes) {
+		message.hide();
 		logs.tails().follow(nodes);
 	}
 

@@ -12,6 +12,7 @@ import org.clusterwright.core.logs.LogEvent;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
+import org.clusterwright.remote.ui.cluster.Places;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.osgi.util.NLS;
@@ -23,7 +24,6 @@ import org.eclipse.swt.dnd.DropTargetAdapter;
 import org.eclipse.swt.dnd.DropTargetEvent;
 import org.eclipse.swt.dnd.FileTransfer;
 import org.eclipse.swt.dnd.TextTransfer;
-import org.eclipse.swt.dnd.Transfer;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.DirectoryDialog;
 import org.eclipse.swt.widgets.Display;
@@ -116,7 +116,20 @@ public final class LogsView extends ViewPart implements LogWays {
 
 	/** Follows the logs of running nodes beside what is open, and connects to them. */
 	public void follow(List<LiveNode> nodes) {
-		panel.follow(nodes);
+		// Site and practice have the same host names, so their lines could never be told apart again.
+		Optional<LiveCluster> other = panel.tails().source().filter(c -> nodes.stream().anyMatch(n -> n.cluster() != c));
+		if (other.isEmpty()) {
+			panel.follow(nodes);
+			return;
+		}
+		panel.offer(NLS.bind(Messages.tail_other, name(other.get())), NLS.bind(Messages.tail_switch, name(nodes.get(0).cluster())), () -> {
+			closeAll();
+			panel.follow(nodes);
+		});
+	}
+
+	private static String name(LiveCluster of) {
+		return of.name() + " (" + Places.name(of.place()) + ")";
 	}
 
 	@Override

@@ -56,8 +56,12 @@ final class MessageLine {
 	void offer(String message, String link, Runnable offered) {
 		work = offered;
 		icon.setImage(JFaceResources.getImage(Dialog.DLG_IMG_MESSAGE_INFO));
-		text.setText(plain(message) + "  <a>" + link + "</a>");
+		text.setText(plain(message) + "  <a>" + plain(link) + "</a>");
 		setVisible(true);
+	}
+
+	void hide() {
+		setVisible(false);
 	}
 
 	private static String plain(String message) {

@@ -97,6 +97,8 @@ public final class Messages extends NLS {
 	public static String tail_lost;
 	public static String tail_noDesign;
 	public static String tail_off;
+	public static String tail_other;
+	public static String tail_switch;
 	public static String timeline_all;
 	public static String timeline_host;
 	public static String timeline_name;

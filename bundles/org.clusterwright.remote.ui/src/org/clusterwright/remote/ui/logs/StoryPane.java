@@ -43,6 +43,10 @@ final class StoryPane {
 		});
 	}
 
+	StyledText control() {
+		return text;
+	}
+
 	private static boolean isLink(Passage passage) {
 		return passage != null && (passage.line() >= 0 || passage.style() == Style.ELEMENT);
 	}

@@ -42,6 +42,7 @@ final class Tails implements Closeable {
 	/** Why nothing is read of a node whose connection is there. */
 	private final Map<LiveNode, String> troubles = new ConcurrentHashMap<>();
 	private final HostLink.Listener links = this::linkChanged;
+	private Optional<LiveCluster> source = Optional.empty();
 
 	/** @param changed is told from any thread when the state of a node is another */
 	Tails(LogIndex index, Clocks clocks, Runnable changed) {
@@ -52,6 +53,7 @@ final class Tails implements Closeable {
 
 	void follow(List<LiveNode> nodes) {
 		for (LiveNode node : nodes) {
+			source = Optional.of(node.cluster());
 			if (!followed.containsKey(node) || followed.get(node).state() != LogSource.State.READING) {
 				node.watch().removeListener(links);
 				node.watch().addListener(links);
@@ -120,7 +122,12 @@ final class Tails implements Closeable {
 		return followed.keySet().stream().filter(n -> n.watch().state() instanceof LinkState.Up).peek(clocks::ask).map(LiveNode::name).toList();
 	}
 
-	/** Whose logs these are; of several clusters the first. */
+	/** The cluster whose lines were read, even after following has stopped. */
+	Optional<LiveCluster> source() {
+		return source;
+	}
+
+	/** The cluster that is being followed. */
 	Optional<LiveCluster> cluster() {
 		return followed.keySet().stream().findFirst().map(LiveNode::cluster);
 	}

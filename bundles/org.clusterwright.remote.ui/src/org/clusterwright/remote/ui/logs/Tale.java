@@ -24,14 +24,13 @@ record Tale(List<List<Passage>> paragraphs, int place) {
 	 */
 	static Tale of(History history, Optional<Mark> chosen, String element, List<String> unread, boolean busy) {
 		List<List<Passage>> tale = new ArrayList<>();
-		unread.forEach(u -> tale.add(List.of(new Passage(Style.TROUBLE, u, -1))));
 		Optional<LogStory> told = chosen.flatMap(c -> history.story(c.event()));
 		if (chosen.isPresent() && told.isEmpty()) {
 			LogEvent event = chosen.get().event();
 			tale.add(List.of(new Passage(Style.TITLE, event.text(), event.line()), new Passage(Style.PLAIN, "  " + LogTimes.clock(event.time()) + "  " + event.host(), -1)));
 			explain(event, element, tale);
 		}
-		int place = tale.size() > unread.size() ? unread.size() : -1;
+		int place = tale.isEmpty() ? -1 : 0;
 		for (LogStory story : history.newest().stream().limit(MOST).toList()) {
 			tale.add(story(story));
 			if (told.filter(t -> t == story).isPresent()) {
@@ -39,6 +38,8 @@ record Tale(List<List<Passage>> paragraphs, int place) {
 				explain(chosen.get().event(), element, tale);
 			}
 		}
+		// After the stories: the log of a crashed node is always unread, and saying so must not push the crash out of sight.
+		unread.forEach(u -> tale.add(List.of(new Passage(Style.TROUBLE, u, -1))));
 		if (tale.size() == unread.size() && (busy || history.read().isEmpty())) {
 			tale.add(List.of(new Passage(Style.PLAIN, busy ? Messages.story_searching : Messages.story_unread, -1)));
 		} else if (tale.size() == unread.size()) {
