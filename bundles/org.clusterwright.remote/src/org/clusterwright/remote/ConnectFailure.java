@@ -24,7 +24,8 @@ final class ConnectFailure {
 		if (keys != null && keys.refusal() != null) {
 			return new LoginException(keys.refusal(), Obstacle.HOST_KEY, keys.changed(), failure);
 		}
-		return refused(host, failure).<IOException>map(why -> new LoginException(why, Obstacle.LOGIN, null, failure)).orElseGet(() -> unreached(host, failure));
+		Obstacle obstacle = failure instanceof JSchAlgoNegoFailException ? Obstacle.ALGORITHMS : Obstacle.LOGIN;
+		return refused(host, failure).<IOException>map(why -> new LoginException(why, obstacle, null, failure)).orElseGet(() -> unreached(host, failure));
 	}
 
 	private static Optional<String> refused(SshHost host, JSchException failure) {

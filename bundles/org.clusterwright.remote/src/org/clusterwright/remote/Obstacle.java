@@ -9,6 +9,7 @@ public enum Obstacle {
 	CLOSED("the SSH connection was refused or closed"),
 	HOST_KEY("its host key was not accepted"),
 	LOGIN("login failed"),
+	ALGORITHMS("it offers only legacy algorithms"),
 	SETTINGS("the SSH settings do not work"),
 	NAME("its host name cannot be resolved"),
 	NETWORK("this machine has no network connection to it"),

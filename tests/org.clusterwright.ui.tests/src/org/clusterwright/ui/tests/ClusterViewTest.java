@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.clusterwright.core.live.LiveCluster;
@@ -45,8 +48,21 @@ class ClusterViewTest {
 		return Arrays.stream(nodes().getItems()).map(i -> i.getText(column)).toList();
 	}
 
-	private static void awaitStates(String state) {
-		assertTrue(Workbench.until(() -> column("State").equals(List.of(state, state))), () -> column("State") + " " + Workbench.find(Text.class, "cluster.detail").getText());
+	private static String detail() {
+		return Workbench.find(Text.class, "cluster.detail").getText();
+	}
+
+	private static void awaitDetail(String text) {
+		assertTrue(Workbench.until(() -> detail().contains(text)), ClusterViewTest::detail);
+	}
+
+	private static void awaitStates(String both) {
+		awaitStates(both, both);
+	}
+
+	/** Takes regular expressions. */
+	private static void awaitStates(String first, String second) {
+		assertTrue(Workbench.until(() -> String.join("\n", column("State")).matches(first + "\n" + second)), () -> column("State") + " " + detail());
 	}
 
 	private static void open(String project) throws Exception {
@@ -93,6 +109,69 @@ class ClusterViewTest {
 			assertEquals(3, done.size());
 			assertTrue(Workbench.until(() -> column("State").get(0).equals("Connected")), column("State").toString());
 			assertFalse(Files.readString(known).contains(wrong.strip()));
+		}
+	}
+
+	@Test
+	void aWrongPasswordIsAskedForAgain() throws Exception {
+		try (NodeServer server = NodeServer.start(directory)) {
+			server.addWithPassword("an-node01", "sesame");
+			open("password");
+			List<String> asked = Clicks.dialogs(Clicks.type("wrong"), Clicks.button("OK"), Clicks.type("sesame"), Clicks.button("OK"));
+			Clicks.run(COMMAND + "connectAll");
+			awaitStates("Connected");
+			assertEquals(Collections.nCopies(4, "SITE: Log In to an-node01"), asked);
+		}
+	}
+
+	@Test
+	void theAgentLogsInThroughAJumpHost() throws Exception {
+		Path socket = directory.resolve("agent");
+		Process agent = new ProcessBuilder("ssh-agent", "-D", "-a", socket.toString()).start();
+		try (NodeServer server = NodeServer.start(directory)) {
+			assertTrue(Workbench.until(() -> Files.exists(socket)));
+			NodeServer.run("env", "SSH_AUTH_SOCK=" + socket, "ssh-add", server.key().toString());
+			Files.delete(server.key());
+			server.add("gateway");
+			server.configure("*", "IdentityAgent " + socket);
+			server.configure("an-node02", "ProxyJump gateway");
+			open("agent");
+			Clicks.run(COMMAND + "connectAll");
+			awaitStates("Connected");
+			server.stop("gateway");
+			awaitStates("Connected", "Not connected, retrying.*");
+		} finally {
+			agent.destroy();
+		}
+	}
+
+	@Test
+	void legacyAlgorithmsNeedPermissionAndShowAWarning() throws Exception {
+		try (NodeServer server = NodeServer.start(directory)) {
+			server.add("an-node01", "KexAlgorithms diffie-hellman-group14-sha1", "Ciphers aes128-cbc", "MACs hmac-sha1");
+			open("legacy");
+			Clicks.run(COMMAND + "connectAll");
+			awaitDetail("Host Settings");
+			Clicks.dialogs(shells -> Workbench.look(Button.class, "host.el6").map(allow -> {
+				allow.setSelection(true);
+				allow.notifyListeners(SWT.Selection, new Event());
+				return true;
+			}).orElse(false), Clicks.button("OK"));
+			Clicks.press("cluster.step");
+			awaitStates("Connected");
+			awaitDetail("offers nothing better than diffie-hellman-group14-sha1");
+		}
+	}
+
+	@Test
+	void aSilentHostHoldsUpNoOtherAndCanBeCancelled() throws Exception {
+		try (NodeServer server = NodeServer.start(directory); ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+			server.configure("an-node01", "Port " + silent.getLocalPort(), "ConnectTimeout 300");
+			open("mutehost");
+			Clicks.run(COMMAND + "connectAll");
+			awaitStates("Connecting", "Connected");
+			Clicks.press("cluster.step");
+			awaitStates("Not connected", "Connected");
 		}
 	}
 

@@ -158,7 +158,7 @@ public final class ClusterView extends ViewPart {
 		}
 		emptyArea.layout();
 		if (nodes.equals(table.viewer().getInput())) {
-			table.viewer().update(nodes.toArray(), null);
+			table.update(nodes);
 		} else {
 			table.show(nodes);
 			if (selected().isEmpty() && !nodes.isEmpty()) {

@@ -1,6 +1,7 @@
 package org.clusterwright.remote.ui.cluster;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -65,16 +66,19 @@ final class HostDialog extends AreaDialog {
 		}
 		IFile design = LiveClusters.design(cluster);
 		ClusterSettings settings = ClusterSettings.of(design).with(dialog.chosenName, dialog.chosen, node != null && node.isInDesign());
+		// Added hosts are left out: one of them may be the jump host itself.
+		List<LiveNode> affected = cluster.nodes().stream().filter(n -> n == node || dialog.all && n.isInDesign()).toList();
 		if (dialog.all) {
 			// Each has its own address on the chosen network.
 			settings = settings.on(dialog.network());
 			LoginChoices same = dialog.chosen;
-			for (LiveNode other : cluster.nodes()) {
+			for (LiveNode other : affected) {
 				Optional<String> address = dialog.network().isPresent() ? Optional.empty() : other == node ? same.address() : settings.choices().getOrDefault(other.name(), LoginChoices.NONE).address();
 				settings = settings.with(other.name(), new LoginChoices(address, same.user(), same.port(), same.jump(), same.key(), same.el6()), other.isInDesign());
 			}
 		}
 		LiveClusters.choose(design, settings);
+		affected.stream().filter(LiveNode::isWanted).forEach(LiveNode::connect);
 	}
 
 	@Override

@@ -39,6 +39,7 @@ public final class Messages extends NLS {
 	public static String host_user;
 	public static String host_window;
 	public static String latency_millis;
+	public static String node_legacy;
 	public static String node_notInDesign;
 	public static String pick_message;
 	public static String pick_title;
@@ -53,6 +54,7 @@ public final class Messages extends NLS {
 	public static String state_failed;
 	public static String state_keyChanged;
 	public static String state_keyRefused;
+	public static String state_legacy;
 	public static String state_lost;
 	public static String state_noAnswer;
 	public static String state_off;
@@ -62,6 +64,7 @@ public final class Messages extends NLS {
 	public static String step_cancel;
 	public static String step_compare;
 	public static String step_now;
+	public static String step_settings;
 	public static String trust_ask;
 	public static String trust_no;
 	public static String trust_title;

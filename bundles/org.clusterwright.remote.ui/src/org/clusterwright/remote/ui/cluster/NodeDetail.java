@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.clusterwright.core.live.LiveNode;
+import org.clusterwright.core.live.Place;
 import org.clusterwright.remote.ChangedKey;
 import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.LinkState;
+import org.clusterwright.remote.Obstacle;
 import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -52,7 +54,7 @@ final class NodeDetail extends Composite {
 		String said = next.map(NodeText::detail).filter(d -> !d.equals(NodeText.login(node))).orElse("");
 		String offered = next.map(n -> changedKey(n).isPresent() ? Messages.step_compare : switch (n.state()) {
 			case LinkState.Lost lost -> Messages.step_now;
-			case LinkState.Failed failed -> Messages.step_again;
+			case LinkState.Failed failed -> needsSettings(n) ? Messages.step_settings : Messages.step_again;
 			case LinkState.Connecting connecting -> Messages.step_cancel;
 			case LinkState.Off off -> "";
 			case LinkState.Up up -> "";
@@ -92,9 +94,16 @@ final class NodeDetail extends Composite {
 		return Stream.of(node.watch(), node.shells()).map(HostLink::state).flatMap(s -> s instanceof LinkState.Failed failed ? failed.changedKey().stream() : Stream.empty()).findFirst();
 	}
 
+	/** A practice cluster has no settings besides its own ssh_config. */
+	private static boolean needsSettings(LiveNode node) {
+		return node.cluster().place() == Place.SITE && node.state() instanceof LinkState.Failed failed && failed.obstacle() == Obstacle.ALGORITHMS;
+	}
+
 	private void help() {
 		if (changedKey(node).isPresent()) {
 			compare(node, changedKey(node).get());
+		} else if (needsSettings(node)) {
+			HostDialog.open(getShell(), node.cluster(), node);
 		} else if (node.state() instanceof LinkState.Connecting) {
 			node.disconnect();
 		} else {

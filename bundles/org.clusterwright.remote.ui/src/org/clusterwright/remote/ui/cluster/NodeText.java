@@ -27,6 +27,7 @@ final class NodeText {
 			case LinkState.Failed failed -> failed.changedKey().isPresent() ? Messages.state_keyChanged : switch (failed.obstacle()) {
 				case HOST_KEY -> Messages.state_keyRefused;
 				case LOGIN -> Messages.state_failed;
+				case ALGORITHMS -> Messages.state_legacy;
 				default -> Messages.state_off;
 			};
 		};
@@ -61,6 +62,7 @@ final class NodeText {
 	private static Stream<String> why(LinkState state) {
 		return switch (state) {
 			case LinkState.Lost lost -> Stream.of(lost.why());
+			case LinkState.Failed failed when failed.obstacle() == Obstacle.ALGORITHMS -> Stream.of(Messages.node_legacy);
 			case LinkState.Failed failed -> Stream.of(failed.changedKey().isPresent() ? Messages.changed_detail : failed.why());
 			default -> Stream.empty();
 		};
