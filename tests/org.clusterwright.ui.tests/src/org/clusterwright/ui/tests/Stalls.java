@@ -101,6 +101,6 @@ final class Stalls implements AutoCloseable {
 	}
 
 	static void say(String what, double millis, String unit) {
-		System.out.printf(Locale.ROOT, "latency: %-84s %8.1f %s%n", what, millis, unit);
+		System.out.printf(Locale.ROOT, "latency: %-84s %8.2f %s%n", what, millis, unit);
 	}
 }

@@ -9,6 +9,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.DesignFiles;
@@ -82,6 +84,22 @@ final class Workbench {
 	static void rest(long millis) {
 		long end = System.nanoTime() + millis * 1_000_000L;
 		until(() -> System.nanoTime() > end);
+	}
+
+	/** Runs a task on another thread while the event loop turns as it does in the product, without polling. */
+	static void inBackground(Callable<?> work) throws Exception {
+		Display display = Display.getCurrent();
+		FutureTask<?> task = new FutureTask<>(work);
+		Thread.ofPlatform().daemon().start(() -> {
+			task.run();
+			display.wake();
+		});
+		while (!task.isDone()) {
+			if (!display.readAndDispatch()) {
+				display.sleep();
+			}
+		}
+		task.get();
 	}
 
 	/** Handles the events that are there now. */
