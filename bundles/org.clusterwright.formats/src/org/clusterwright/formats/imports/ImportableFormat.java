@@ -8,9 +8,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 /** A format whose files can become a design. No method throws on bad text. */
 public interface ImportableFormat extends NativeFormat {
 	/** Whether a file in a folder or archive is worth reading, judging by its path on the node. */
-	default boolean wants(String path) {
-		return path.matches(".*/(?:drbd\\.conf|[^/]+\\.res|global_common\\.conf|hosts|(?:ifcfg|route)-[^/~]+|lvm\\.conf)");
-	}
+	boolean wants(String path);
 
 	/** What to fetch from a running node. */
 	default List<Probe> probes() {
@@ -33,9 +31,7 @@ public interface ImportableFormat extends NativeFormat {
 	}
 
 	/** Everything that a file says. The import report compares the facts of the sources with those of {@link #compared}. */
-	default List<NativeFact> facts(String path, String text) {
-		return List.of();
-	}
+	List<NativeFact> facts(String path, String text);
 
 	/** Whether a fact needs no place in the design, because installing the design leaves it as it is. */
 	default boolean leftAlone(NativeFact fact) {

@@ -3,8 +3,10 @@ package org.clusterwright.tests.fuzz;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,5 +44,10 @@ class FuzzerTest {
 			found = fuzzer.run(seed, 0, () -> one.getAndDecrement() > 0, f -> { }).keySet().stream().anyMatch(l -> l.startsWith(law));
 		}
 		assertTrue(found, fault);
+	}
+
+	@Test
+	void mutatedNativeFilesAreReadAndImported() throws IOException {
+		assertEquals(Set.of(), new ImportFuzzer(1).run(3_000).keySet());
 	}
 }

@@ -24,12 +24,11 @@ import org.clusterwright.formats.ifcfg.IfcfgParser;
 import org.clusterwright.formats.ifcfg.IfcfgTree;
 import org.clusterwright.formats.xml.XmlParser;
 import org.clusterwright.tests.Tool;
+import org.clusterwright.tests.fuzz.TextDamage;
 import org.junit.jupiter.api.Test;
 
 /** The law of the readers: print(read(text)) is text, for every sample of the field and every mutation of one. */
 class ReaderLawTest {
-	private static final String NASTY = "\0\r\n\t \"'\\#{};=$`\u00e4\ud83d\ude00x1";
-
 	@Test
 	void ifcfg() throws IOException {
 		law(new IfcfgParser(), "(?i).*ifcfg-[^/]*", 240);
@@ -100,26 +99,12 @@ class ReaderLawTest {
 			assertLaw(reader, text, file);
 			assertLaw(reader, text.replace("\n", "\r\n"), file);
 			for (int i = 0; i < 40; i++) {
-				assertLaw(reader, mutate(text, random), file);
+				assertLaw(reader, TextDamage.random(text, random), file);
 			}
 		}
 	}
 
 	private static <T> void assertLaw(NativeReader<T> reader, String text, Path file) {
 		assertEquals(text, reader.print(reader.read(text).tree()), file.toString());
-	}
-
-	private static String mutate(String text, Random random) {
-		StringBuilder out = new StringBuilder(text);
-		for (int i = random.nextInt(5); i >= 0; i--) {
-			int at = random.nextInt(out.length() + 1);
-			int end = Math.min(out.length(), at + random.nextInt(30));
-			switch (random.nextInt(3)) {
-				case 0 -> out.insert(at, NASTY.charAt(random.nextInt(NASTY.length())));
-				case 1 -> out.delete(at, end);
-				default -> out.insert(random.nextInt(out.length() + 1), out.substring(at, end));
-			}
-		}
-		return out.toString();
 	}
 }
