@@ -26,7 +26,7 @@ final class EditSearch {
 	/** How many edits may be combined because the first has unwanted effects on its own. */
 	private static final int MOST_COMBINED = 20;
 	/** Bounds the time spent on sources that belong to another cluster. What is left is reported as not takeable. */
-	private static final int MOST_TRIALS = 4_000;
+	private static final int MOST_TRIALS = 2_000;
 
 	/** The edits behind one difference. */
 	record Step(List<Edit> edits, Set<Subject> resolved, Difference difference) {
@@ -58,7 +58,7 @@ final class EditSearch {
 			List<Edit> promising = ranked(all);
 			promising.forEach(edit -> attempt(edit).map(this::unpinned).ifPresent(this::acceptIfSound));
 			if (steps.size() == before) {
-				promising.forEach(edit -> attempt(edit).map(state -> repaired(state, all)).ifPresent(this::acceptIfSound));
+				promising.forEach(edit -> attempt(edit).filter(this::isMostlyRight).map(state -> repaired(state, all)).ifPresent(this::acceptIfSound));
 			}
 			if (steps.size() == before) {
 				break;
@@ -106,6 +106,11 @@ final class EditSearch {
 		return repaired(state, ModelEdits.values(wanted, state.copy().cluster()).stream().filter(edit -> !known.contains(edit.title())).toList());
 	}
 
+	/** With enough repairs nearly any edit fits the sources, so one that does more harm than good gets none. */
+	private boolean isMostlyRight(State state) {
+		return only(state, current).size() < only(current, state).size();
+	}
+
 	/** Adds edits that undo the mismatches which the first one caused. */
 	private State repaired(State first, List<Edit> edits) {
 		State best = first;
@@ -127,7 +132,7 @@ final class EditSearch {
 		if (!removesUnseen(next, resolved, sideEffects)) {
 			List<Mismatch> mismatches = resolved.stream().map(unresolved()::get).toList();
 			String title = next.edits().getFirst().title().orElseGet(() -> effect(mismatches));
-			List<String> files = sideEffects.stream().map(Entry::path).distinct().sorted().toList();
+			List<String> files = sideEffects.stream().map(Entry::path).filter(path -> !path.startsWith("/proc/")).distinct().sorted().toList();
 			steps.add(new Step(next.edits(), resolved, new Difference(title, mismatches, files, true)));
 			current = new State(next.copy(), next.facts(), next.mismatches(), List.of());
 		}
@@ -148,6 +153,9 @@ final class EditSearch {
 			return false;
 		}
 		Set<String> keys = resolved.stream().map(Subject::key).collect(Collectors.toSet());
+		if (resolved.stream().allMatch(s -> unresolved().get(s).found().isEmpty())) {
+			return sideEffects.stream().anyMatch(e -> !keys.contains(e.key()));
+		}
 		// Some keys contain a value, so a changed setting can look like one removed and one added.
 		Map<String, Integer> balance = sideEffects.stream().filter(e -> !keys.contains(e.key()))
 				.collect(Collectors.groupingBy(e -> e.node() + e.path(), Collectors.summingInt(e -> count(next, e) - count(current, e))));

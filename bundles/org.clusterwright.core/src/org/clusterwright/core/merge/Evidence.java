@@ -95,9 +95,9 @@ final class Evidence {
 				&& found.matches(Stream.of(Secrets.PLACEHOLDER.split(generated, -1)).map(Pattern::quote).collect(Collectors.joining(".*", "(?s)", "")));
 	}
 
-	/** What the imported design generates too is implied by the sources, even though they do not spell it out. */
+	/** Listings of storage are often partial. And what the imported design generates too is implied by the sources without being spelled out. */
 	private boolean isAbsent(Source source, NativeFact fact) {
-		return !stated.contains(source.subject(fact))
+		return source.format().isAddition(fact) && !stated.contains(source.subject(fact))
 				&& imported.in(source.format()).of(source.file().node(), fact.key()).stream().noneMatch(g -> agree(g.value(), fact.value()));
 	}
 

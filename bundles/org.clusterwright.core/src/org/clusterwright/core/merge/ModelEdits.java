@@ -41,6 +41,7 @@ final class ModelEdits {
 	private final List<Edit> changes = new ArrayList<>();
 	private final List<Edit> additions = new ArrayList<>();
 	private final List<Edit> removals = new ArrayList<>();
+	private final List<Edit> coarse = new ArrayList<>();
 
 	private ModelEdits(Map<EObject, EObject> counterparts) {
 		this.counterparts = counterparts;
@@ -50,7 +51,7 @@ final class ModelEdits {
 	static List<Edit> of(Map<EObject, EObject> counterparts) {
 		ModelEdits edits = new ModelEdits(counterparts);
 		counterparts.forEach(edits::compare);
-		return Stream.of(edits.changes, edits.additions, edits.removals).flatMap(List::stream).toList();
+		return Stream.of(edits.changes, edits.additions, edits.removals, edits.coarse).flatMap(List::stream).toList();
 	}
 
 	/** Only the changes of values. They name no element of {@code design}, so they can be replayed even if that is a temporary copy. */
@@ -70,6 +71,11 @@ final class ModelEdits {
 
 	private void compare(EObject imported, EObject own) {
 		compareValues(imported, own);
+		if (imported instanceof Bonds bonds) {
+			coarse.add(new Edit("Change the settings of " + name(own), copy -> WorkingCopy.adopt((Bonds) copy.require(bonds), bonds)));
+		} else if (imported instanceof Bond bond) {
+			coarse.add(new Edit("Change the settings of " + bond.getName(), copy -> copy.separate(bond)));
+		}
 		Counterparts.children(imported).stream().filter(s -> !counterparts.containsKey(s)).forEach(this::add);
 		Counterparts.children(own).stream().filter(s -> !paired.contains(s)).forEach(this::remove);
 		List<EObject> order = Counterparts.children(imported).stream().map(counterparts::get).filter(WorkingCopy::isOrdered).toList();
@@ -107,8 +113,8 @@ final class ModelEdits {
 
 	private String name(EStructuralFeature feature, EObject own) {
 		String words = feature.getName().replaceAll("([a-z])([A-Z])", "$1 $2").toLowerCase(Locale.ROOT);
-		String term = Map.of("mac", "MAC address", "amount", "size", "ordered", "ordering", "restricted", "restriction", "no failback", "failback")
-				.getOrDefault(words, words);
+		String term = Map.of("mac", "MAC address", "amount", "size", "boot", "boot flag", "local", "locking",
+				"ordered", "ordering", "restricted", "restriction", "no failback", "failback").getOrDefault(words, words);
 		return isParameter(own) ? name(own) : "the " + term + " of " + name(own);
 	}
 

@@ -15,6 +15,8 @@ import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.DesignFactory;
+import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.DrbdResource;
@@ -23,6 +25,7 @@ import org.clusterwright.model.design.FenceMethod;
 import org.clusterwright.model.design.Gfs2;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.HardwareRaid;
+import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Nic;
@@ -50,9 +53,13 @@ import org.eclipse.xtext.EcoreUtil2;
 /** A model of the design that may be changed. Edits name elements of the existing and the imported design; this class finds their equivalents. */
 final class WorkingCopy {
 
-	/** Hardware, and elements with files of their own. That the sources do not mention one proves nothing. */
+	/** Hardware, storage, and elements with files of their own. That the sources do not mention one proves nothing. */
 	private static final List<Class<?>> PERMANENT = List.of(Switch.class, SwitchPort.class, Pdu.class, Psu.class, Bmc.class, HardwareRaid.class, Nic.class,
-			Network.class, Disk.class, RaidArray.class, Drbd.class, DrbdResource.class, VolumeGroup.class, Gfs2.class, Guest.class);
+			Network.class, Disk.class, RaidArray.class, Drbd.class, DrbdResource.class, VolumeGroup.class, LogicalVolume.class,
+			Partition.class, Gfs2.class, Guest.class);
+	/** A switch keeps its address even if /etc/hosts does not list it. */
+	private static final List<EStructuralFeature> HARDWARE = List.of(Literals.SWITCH__ADDRESS, Literals.PDU__ADDRESS, Literals.NIC__MAC,
+			Literals.PLUGGED__SWITCH, Literals.PSU__PDU);
 
 	private final Cluster cluster;
 	private final Map<EObject, EObject> local = new HashMap<>();
@@ -99,8 +106,14 @@ final class WorkingCopy {
 		if (!next.apply(edit)) {
 			return Optional.empty();
 		}
-		boolean lost = copier.values().stream().anyMatch(e -> !next.contains(e) && isPermanent(e) && !(EcoreUtil.getRootContainer(e) instanceof Node));
-		return lost ? Optional.empty() : Optional.of(next);
+		return copier.entrySet().stream().anyMatch(e -> next.hasLost(e.getKey(), e.getValue())) ? Optional.empty() : Optional.of(next);
+	}
+
+	private boolean hasLost(EObject before, EObject after) {
+		if (!contains(after)) {
+			return isPermanent(before) && !(EcoreUtil.getRootContainer(after) instanceof Node);
+		}
+		return HARDWARE.stream().anyMatch(f -> f.getEContainingClass().isInstance(before) && before.eIsSet(f) && !after.eIsSet(f));
 	}
 
 	/** Returns false if the edit failed; this copy is useless then. */
@@ -200,6 +213,22 @@ final class WorkingCopy {
 		Optional<EObject> successor = Counterparts.children(imported.eContainer()).stream().dropWhile(s -> s != imported).skip(1)
 				.filter(s -> isOrdered(s) && s.eClass() == imported.eClass()).flatMap(s -> find(s).stream()).filter(s -> s.eContainer() == block).findFirst();
 		successor.ifPresentOrElse(s -> block.getStatements().add(block.getStatements().indexOf(s), statement), () -> Insertions.put(block, statement));
+	}
+
+	/** Moves a bond into a statement of its own with the imported settings. */
+	void separate(Bond imported) {
+		Bond bond = (Bond) require(imported);
+		Bonds group = (Bonds) bond.eContainer();
+		Bonds own = group.getBonds().size() == 1 ? group : Insertions.put(cluster, Optional.of(group), DesignFactory.eINSTANCE.createBonds());
+		own.getBonds().add(bond);
+		adopt(own, (Bonds) imported.eContainer());
+	}
+
+	/** Gives bonds all the imported settings at once, since they share one line of the ifcfg file. Settings that agree keep their text. */
+	static void adopt(Bonds own, Bonds imported) {
+		ECollections.setEList(own.getStatements(), imported.getStatements().stream()
+				.map(wanted -> own.getStatements().stream().filter(s -> EcoreUtil.equals(s, wanted)).findFirst().orElseGet(() -> EcoreUtil.copy(wanted)))
+				.distinct().toList());
 	}
 
 	/** Puts sibling statements into this order, using the positions that they occupy now. */

@@ -63,6 +63,7 @@ final class ReviewPage extends ImportPage {
 		chooser.setItems(files.stream().map(f -> ImportTexts.name(f.file())).toArray(String[]::new));
 		design.showDesign(model.design().text());
 		open(files.stream().filter(f -> f.file().name().equals(model.file)).findFirst().orElse(files.getFirst()));
+		chooser.requestLayout(); // an empty combo box is too low for a large font
 		original.setFocus();
 	}
 

@@ -73,6 +73,10 @@ class DesignMergeTest {
 	@TestFactory
 	Stream<DynamicTest> oneChangeIsOneDifferenceAndChangesNothingElseInTheText() {
 		return Stream.of(List.of("post-join-delay 30s", "post-join-delay 45s", ALL),
+				List.of("20MiB/s", "40MiB/s", "drbd"),
+				List.of("53:22", "53:99", "an-node02.*ifcfg"),
+				List.of("10.10.0.0/16", "10.11.0.0/16", ALL),
+				List.of("lv_shared 10GiB", "lv_shared 15GiB", "storage/"),
 				List.of("login root", "login admin", "cluster.conf"),
 				List.of("call pdu2 port 2", "call pdu2 port 7", "cluster.conf"),
 				List.of("    vm vm4 in primary_n02 { recovery restart  autostart no }\n", "", "cluster.conf"))
@@ -116,6 +120,30 @@ class DesignMergeTest {
 		String merged = takeAll(merge(DESIGN, files(site, "cluster.conf")));
 		assertTrue(merged.contains("node an-node03 id 3 short an03"), merged);
 		assertFalse(merged.contains("ipmi_an03") || merged.contains("ordered restricted"), merged);
+	}
+
+	@Test
+	void whatTheSourcesCannotKnowIsNeverRemoved() {
+		String site = DESIGN.replaceAll(" via switch.( port \\d+)?| boot(?= )|(?m)^ *(switch|psu|pdu pdu1|guest vm4|vm vm4|volume vm0004_1|nic eth5) .*", "");
+		String merged = takeAll(merge(DESIGN, files(site, "hosts|ifcfg|udev|storage/|definitions")));
+		assertEquals(List.of(), DESIGN.lines().filter(line -> !merged.contains(line)).toList());
+	}
+
+	@Test
+	void oneBondOfAGroupCanDiffer() {
+		List<FoundFile> files = files(site("bond bond0, bond1,", "bond bond1 { miimon 50ms  updelay 5s }\n bond bond0,"), "ifcfg");
+		DesignMerge merge = merge(DESIGN, files);
+		assertEquals(List.of("Change the settings of bond1"), titles(merge));
+		assertEquals(List.of(), titles(merge(takeAll(merge), files)));
+	}
+
+	@Test
+	void effectsOnOtherFilesAreNamedAndFilesWithoutANodeAreNotGuessedAt() {
+		List<FoundFile> files = files(site("53:22", "53:99"), "an-node02.*ifcfg-eth2");
+		assertEquals(List.of("/etc/udev/rules.d/70-persistent-net.rules"), merge(DESIGN, files).differences().getFirst().alsoChanges());
+		DesignMerge unowned = merge(DESIGN, List.of(new FoundFile("ifcfg-eth2", "/ifcfg-eth2", Optional.empty(), files.getFirst().text(), true)));
+		assertEquals(List.of(), titles(unowned));
+		assertEquals(1, unowned.unassigned().size());
 	}
 
 	@Test

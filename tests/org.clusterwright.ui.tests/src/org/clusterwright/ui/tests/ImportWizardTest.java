@@ -161,11 +161,13 @@ class ImportWizardTest {
 	}
 
 	@Test
-	void anUnknownHostKeyIsPutToTheUser() throws Exception {
+	void aHostIsReadOnlyOnceItsKeyIsTrusted() throws Exception {
 		open(conf());
 		NodeServer server = NodeServer.start(folder);
 		try (server) {
-			Path known = Files.writeString(folder.resolve("home/.ssh/known_hosts"), "");
+			Path known = folder.resolve("home/.ssh/known_hosts");
+			String key = Files.readString(known);
+			Files.writeString(known, "");
 			List<String> asked = Clicks.dialogs(shells -> {
 				shells.forEach(shell -> shell.getDisplay().asyncExec(shell::close));
 				return !shells.isEmpty();
@@ -174,6 +176,10 @@ class ImportWizardTest {
 			assertEquals(1, asked.size(), page().getErrorMessage());
 			assertTrue(page().getErrorMessage().contains("key"), page().getErrorMessage());
 			assertEquals("", Files.readString(known));
+
+			Files.writeString(known, key);
+			add("ssh://n1");
+			assertTrue(find(Table.class, "sources").getItem(1).getText(2).matches("\\d+ files?"), page().getErrorMessage());
 		}
 	}
 
