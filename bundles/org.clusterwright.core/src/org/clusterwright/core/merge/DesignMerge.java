@@ -21,9 +21,11 @@ import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.SecretValue;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Finding;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
@@ -48,6 +50,7 @@ public final class DesignMerge {
 	private final Map<EObject, EObject> counterparts;
 	private final Evidence evidence;
 	private final List<Step> steps;
+	private final boolean foreign;
 	private final List<Difference> differences = new ArrayList<>();
 
 	/**
@@ -69,6 +72,8 @@ public final class DesignMerge {
 		counterparts = Counterparts.of(imported, design);
 		DesignFacts importedFacts = new DesignFacts(imported);
 		evidence = new Evidence(found.files(), importedFacts, new DesignFacts(design));
+		List<Node> nodes = Statements.all(imported, Node.class);
+		foreign = nodes.size() > 1 && nodes.stream().noneMatch(counterparts::containsKey) && Statements.first(design, Node.class).isPresent();
 		EditSearch search = new EditSearch(evidence, importedFacts, WorkingCopy.of(EcoreUtil.copy(design), design, counterparts));
 		steps = search.run(ModelEdits.of(counterparts));
 		steps.forEach(step -> differences.add(step.difference()));
@@ -98,6 +103,11 @@ public final class DesignMerge {
 
 	public List<Difference> differences() {
 		return List.copyOf(differences);
+	}
+
+	/** Whether the sources seem to describe another cluster: they name nodes, but none of the design's. */
+	public boolean isForeign() {
+		return foreign;
 	}
 
 	/** Files that were not compared, because they are specific to a node and belong to none of the design's nodes. */

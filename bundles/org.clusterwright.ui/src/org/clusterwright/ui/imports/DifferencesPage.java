@@ -224,6 +224,9 @@ final class DifferencesPage extends ImportPage {
 	}
 
 	private Optional<String> warning(Merged result) {
+		if (merge.isForeign() && result.errors().isEmpty()) {
+			return Optional.of(Messages.differences_foreign);
+		}
 		return result.errors().stream().findFirst().map(f -> ImportTexts.format(Messages.differences_errors, result.errors().size(), f.message()))
 				.or(() -> merge.unassigned().stream().findFirst()
 						.map(f -> ImportTexts.format(Messages.differences_unassigned, merge.unassigned().size(), ImportTexts.name(f))));

@@ -25,6 +25,7 @@ public final class Messages extends NLS {
 	public static String differences_description;
 	public static String differences_equal;
 	public static String differences_errors;
+	public static String differences_foreign;
 	public static String differences_none;
 	public static String differences_notCompared;
 	public static String differences_nothingTaken;

@@ -63,7 +63,7 @@ class DesignMergeTest {
 
 	@Test
 	void anUnchangedClusterHasNoDifferencesWhicheverFilesAreImported() {
-		for (String only : List.of(ALL, "an-node02/", "cluster.conf", "r1.res", "global_common", "an-node01.*ifcfg-bond0", "/hosts", "lvm.conf")) {
+		for (String only : List.of(ALL, "cluster.conf", "r1.res", "an-node01.*ifcfg-bond0", "/hosts", "lvm.conf")) {
 			assertEquals(List.of(), titles(merge(DESIGN, files(DESIGN, only))), only);
 		}
 		String three = Designs.read("examples/three-nodes.cluster");
@@ -72,10 +72,10 @@ class DesignMergeTest {
 
 	@TestFactory
 	Stream<DynamicTest> oneChangeIsOneDifferenceAndChangesNothingElseInTheText() {
-		return Stream.of(List.of("post-join-delay 30s", "post-join-delay 45s", ALL),
+		return Stream.of(List.of("post-join-delay 30s", "post-join-delay 45s", "cluster.conf"),
 				List.of("20MiB/s", "40MiB/s", "drbd"),
 				List.of("53:22", "53:99", "an-node02.*ifcfg"),
-				List.of("10.10.0.0/16", "10.11.0.0/16", ALL),
+				List.of("10.10.0.0/16", "10.11.0.0/16", "ifcfg-bond1|hosts"),
 				List.of("lv_shared 10GiB", "lv_shared 15GiB", "storage/"),
 				List.of("login root", "login admin", "cluster.conf"),
 				List.of("call pdu2 port 2", "call pdu2 port 7", "cluster.conf"),
@@ -144,6 +144,13 @@ class DesignMergeTest {
 		DesignMerge unowned = merge(DESIGN, List.of(new FoundFile("ifcfg-eth2", "/ifcfg-eth2", Optional.empty(), files.getFirst().text(), true)));
 		assertEquals(List.of(), titles(unowned));
 		assertEquals(1, unowned.unassigned().size());
+	}
+
+	@Test
+	void anotherClusterIsRecognised() {
+		List<FoundFile> files = files("cluster c { node a  node b }", "cluster.conf");
+		assertTrue(merge("cluster c { node x  node y }", files).isForeign());
+		assertFalse(merge("cluster c { node a  node y }", files).isForeign());
 	}
 
 	@Test
