@@ -61,7 +61,7 @@ public class GuestChecks extends DslChecks {
 		if (guest == null) {
 			return;
 		}
-		if (guest.disks().isEmpty()) {
+		if (guest.disks().isEmpty() && !hasRaw(design, "<disk")) {
 			report(Code.GUEST_WITHOUT_DISK, design, DesignPackage.Literals.NAMED__NAME, design.getName());
 		}
 		for (EffectiveGuest.Disk disk : guest.disks()) {
@@ -106,7 +106,7 @@ public class GuestChecks extends DslChecks {
 	@Check
 	public void cardsAreOnNetworks(Cluster cluster) {
 		for (EffectiveGuest guest : effective(cluster).guests().all()) {
-			if (guest.nics().isEmpty()) {
+			if (guest.nics().isEmpty() && !hasRaw(guest.design(), "<interface")) {
 				report(Code.GUEST_WITHOUT_NETWORK, guest.design(), DesignPackage.Literals.NAMED__NAME, guest.name().value());
 			}
 			for (EffectiveGuest.Nic nic : guest.nics()) {
@@ -218,5 +218,9 @@ public class GuestChecks extends DslChecks {
 
 	private Set<String> anchors(Guest guest) {
 		return effective(guest).guests().of(guest).map(EffectiveGuest::anchors).orElse(Set.of());
+	}
+
+	private static boolean hasRaw(Guest guest, String tag) {
+		return Statements.all(guest, Raw.class).stream().anyMatch(r -> r.getText() != null && r.getText().contains(tag));
 	}
 }

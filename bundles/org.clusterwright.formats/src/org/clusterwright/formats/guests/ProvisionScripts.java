@@ -24,6 +24,8 @@ import org.clusterwright.model.values.Size;
 
 /** A script for each guest that installs it with EL6's virt-install and then hands it over to rgmanager. It knows no option that is younger. */
 public final class ProvisionScripts implements NativeFormat {
+	static final String COMMAND = "virt-install --connect qemu:///system --hvm --accelerate --noautoconsole --wait -1";
+
 	@Override
 	public String id() {
 		return "virt-install";
@@ -83,7 +85,7 @@ public final class ProvisionScripts implements NativeFormat {
 	}
 
 	private static void command(TracedWriter out, EffectiveGuest guest, Origin fixed) {
-		out.put(fixed, "virt-install --connect qemu:///system --hvm --accelerate --noautoconsole --wait -1 \\\n");
+		out.put(fixed, COMMAND + " \\\n");
 		argument(out, fixed, "--name", guest.name());
 		argument(out, fixed, "--uuid", guest.uuid());
 		argument(out, fixed, "--ram", guest.memory().map(m -> m.bytes() / Size.MIB));
@@ -135,7 +137,7 @@ public final class ProvisionScripts implements NativeFormat {
 	}
 
 	/** The last argument: where the system comes from. */
-	private static void source(TracedWriter out, EffectiveGuest guest) {
+	static void source(TracedWriter out, EffectiveGuest guest) {
 		Effective<String> install = guest.settingOrDefault("install");
 		String text = switch (install.value()) {
 			case "import" -> "--import";

@@ -9,6 +9,7 @@ import org.clusterwright.formats.fencepeer.FencePeer;
 import org.clusterwright.formats.gfs2.FileSystemSteps;
 import org.clusterwright.formats.gfs2.Fstab;
 import org.clusterwright.formats.gfs2.ServiceFileSystemStep;
+import org.clusterwright.formats.guests.InstallSources;
 import org.clusterwright.formats.guests.LibvirtDomains;
 import org.clusterwright.formats.guests.ProvisionScripts;
 import org.clusterwright.formats.hosts.Hosts;
@@ -50,7 +51,8 @@ public final class NativeFormats {
 	/** The formats of a stack that can be read into a design, in the order in which they are read: nodes first. They finish in reverse order. */
 	public static List<ImportableFormat> importable(Stack stack) {
 		return switch (stack.name()) {
-			case RHCS3 -> List.of(new ClusterConf(), new IptablesPatch(), new LibvirtDomains(), new NetworkHost(), new Hosts(), new RouteFiles(), new Ifcfg(),
+			case RHCS3 -> List.of(new ClusterConf(), new IptablesPatch(), new InstallSources(), new LibvirtDomains(),
+					new NetworkHost(), new Hosts(), new RouteFiles(), new Ifcfg(),
 					new PersistentNetRules(), new BondingStatus(), new BondingAliases(), new SysctlPatch(), new NfsPorts(),
 					new DrbdConf(), new RaidArrays(), new PartitionTables(), new VolumeGroups(), new Fstab(), new LvmConf());
 		};
