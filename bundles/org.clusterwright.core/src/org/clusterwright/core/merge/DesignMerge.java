@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CancellationException;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -54,7 +53,7 @@ public final class DesignMerge {
 	private final List<Difference> differences = new ArrayList<>();
 
 	/**
-	 * Compares; interrupting the thread ends this with a {@link CancellationException}.
+	 * Compares; interrupting the thread ends this with a {@code CancellationException}.
 	 *
 	 * @throws RefusedEdit if the design has syntax errors or unresolved names
 	 */
