@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterwright.core.imports.ImportedLine.Outcome;
+import org.clusterwright.core.plan.ParallelTask;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.trace.TraceIndex;
 import org.clusterwright.dsl.ide.ClusterEditor;
@@ -58,7 +59,9 @@ public final class DesignImport {
 		if (!secrets.values().stream().allMatch(DesignDraft::isMasked) && !sources.isEmpty()) {
 			draft.design().getStatements().add(0, Parameters.setting(SOURCES, sources.stream().map(Parameters::text).toList()));
 		}
-		ParsedDesign design = checked(editor.print(draft.design(), draft::comments));
+		ParsedDesign design = parsed(editor.print(draft.design(), draft::comments));
+		ParallelTask<ParsedDesign> checked = ParallelTask.of(() -> language.check(design, () -> false));
+		checked.start();
 		EffectiveCluster cluster = Stacks.effective(design.root().orElseThrow());
 		TraceIndex trace = TraceIndex.of(design, new Plan(cluster.name().value(), List.of()));
 		List<ImportedFile> imported = new ArrayList<>();
@@ -70,17 +73,19 @@ public final class DesignImport {
 		});
 		imported.forEach(file -> notes.addAll(notes(file, draft.notes())));
 		notes.sort(Comparator.comparing(ImportNote::file).thenComparingInt(n -> n.place().line()));
-		return new ImportedDesign(design.text(), secrets, notes, imported, design.findings());
+		return new ImportedDesign(design.text(), secrets, notes, imported, checked.result().findings());
 	}
 
-	private ParsedDesign checked(String text) {
+	private ParsedDesign parsed(String text) {
 		TextLimits.check(text).ifPresent(f -> {
 			throw new ImportRefused("too much for one design: " + f.message());
 		});
-		ParsedDesign design = language.validate(text);
-		design.syntaxError().ifPresent(f -> {
-			throw new ImportRefused("the files contain something that a design cannot hold: " + f.message());
-		});
+		ParsedDesign design = language.parse(text);
+		if (!design.isWhole()) {
+			language.validate(text).syntaxError().ifPresent(f -> {
+				throw new ImportRefused("the files contain something that a design cannot hold: " + f.message());
+			});
+		}
 		return design;
 	}
 
