@@ -56,6 +56,11 @@ public final class RawFragments {
 		return differs(path) ? cluster.nodes().stream().map(Optional::of).toList() : List.of(Optional.empty());
 	}
 
+	/** Whether the design has neither networks nor text for a network file, as after importing one file. An empty version must not replace the one that the nodes have. */
+	public boolean leavesToTheNodes(NativePath path) {
+		return cluster.networks().all().isEmpty() && !everywhere.containsKey(path.text()) && byNode.values().stream().noneMatch(m -> m.containsKey(path.text()));
+	}
+
 	/** A whole file that is the same on every node, unless a node has raw text of its own for it: then one for each node. */
 	public List<NativeFile> files(NativePath path, NativeSyntax syntax, Consumer<TracedWriter> body) {
 		return versions(path).stream().map(n -> {

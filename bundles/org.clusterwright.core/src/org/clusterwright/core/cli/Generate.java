@@ -23,6 +23,7 @@ import org.clusterwright.core.write.TreeUpdate;
 import org.clusterwright.core.write.TreeWriter;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.formats.NativePath;
+import org.clusterwright.model.findings.Finding;
 import org.eclipse.core.runtime.NullProgressMonitor;
 
 /** Writes the native files of a design. */
@@ -102,6 +103,9 @@ final class Generate implements Verb {
 		}
 		List<String> files = List.of();
 		boolean refused = compared ? plan.isEmpty() : report.hasErrors();
+		if (refused && !compared && only.isPresent() && planned.design().findings().stream().filter(Finding::isError).allMatch(f -> f.code().isHazard())) {
+			streams.note("nothing was written; to see the files of an incomplete or unsafe design, add " + FOR_COMPARISON);
+		}
 		if (plan.isPresent() && !refused) {
 			try {
 				TreeRequest.Edited edited = arguments.has(REPLACE_EDITED) ? TreeRequest.Edited.PUT_ASIDE : TreeRequest.Edited.KEEP;

@@ -148,9 +148,11 @@ public class FenceTargetChecks extends DslChecks {
 		String name = address.get().value().value();
 		String last = name.substring(name.lastIndexOf('.') + 1);
 		String own = cluster.hostNames().bmcName(call.victim()).filter(b -> isOfOneMachine(call)).map(b -> "; the BMC of " + call.victim().name().value() + " is " + b.value()).orElse("");
+		// Otherwise the nodes keep their own /etc/hosts, which may well have the name.
+		boolean describesHosts = !cluster.networks().all().isEmpty() || !cluster.hostNames().isEmpty();
 		if (!HOST_NAME.matcher(name).matches()) {
 			address(call, reported, "that is neither an address nor a host name");
-		} else if (name.contains(".") && (last.equals("ipmi") || cluster.networks().all().stream().anyMatch(n -> cluster.networks().suffix(n).value().equals(last)))) {
+		} else if (describesHosts && name.contains(".") && (last.equals("ipmi") || cluster.networks().all().stream().anyMatch(n -> cluster.networks().suffix(n).value().equals(last)))) {
 			address(call, reported, "no line of /etc/hosts has that name" + own);
 		} else {
 			Origin origin = address.get().value().origin();

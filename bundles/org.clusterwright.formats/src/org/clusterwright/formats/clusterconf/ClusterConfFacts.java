@@ -29,7 +29,11 @@ final class ClusterConfFacts {
 	}
 
 	private void add(String key, Element element) {
-		element.attributes().forEach(a -> facts.add(new NativeFact(key + " > " + a.name(), a.value(), a.offset(), a.raw().length())));
+		for (XmlTree.Attribute attribute : element.attributes()) {
+			// The name in a call is traced to the fence device, but the line belongs to the call.
+			boolean call = element.name().equals("device") && attribute.name().equals("name");
+			facts.add(new NativeFact(key + " > " + attribute.name(), attribute.value(), call ? element.offset() : attribute.offset(), call ? 1 : attribute.raw().length()));
+		}
 		if (element.attributes().isEmpty()) {
 			facts.add(new NativeFact(key, "", element.offset(), element.open().length()));
 		}

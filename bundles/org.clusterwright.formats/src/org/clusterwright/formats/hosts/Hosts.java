@@ -36,6 +36,12 @@ public final class Hosts implements EditableFormat, ImportableFormat {
 
 	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
+		boolean undescribed = new RawFragments(cluster).leavesToTheNodes(PATH) && cluster.hostNames().isEmpty();
+		return undescribed ? List.of() : compared(cluster);
+	}
+
+	@Override
+	public List<NativeFile> compared(EffectiveCluster cluster) {
 		return new RawFragments(cluster).files(PATH, NativeSyntax.HOSTS, out -> print(cluster, out));
 	}
 

@@ -172,7 +172,7 @@ final class HostsImport {
 
 	/** Whatever the statements do not generate stays as raw lines; the resolver merges the lines of one address. */
 	private void keepTheRest() {
-		FoundHosts made = FoundHosts.of(new Hosts().generate(draft.effective()).getFirst().content().text());
+		FoundHosts made = FoundHosts.of(new Hosts().compared(draft.effective()).getFirst().content().text());
 		Set<String> titles = made.comments().values().stream().flatMap(List::stream).collect(Collectors.toSet());
 		RawLines raw = new RawLines(draft, Hosts.PATH, List.copyOf(files.keySet()));
 		files.forEach((file, hosts) -> {

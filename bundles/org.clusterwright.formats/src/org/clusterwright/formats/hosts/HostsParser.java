@@ -14,7 +14,7 @@ import org.clusterwright.model.findings.Lines;
 /** Reads /etc/hosts by hosts(5): an address and names on a line, {@code #} begins a comment. */
 public final class HostsParser implements NativeReader<HostsTree> {
 	private static final Pattern WORD = Pattern.compile("([ \\t]*)([^\\s#]+)");
-	private static final Pattern ADDRESS = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*(%\\w+)?");
+	private static final Pattern ADDRESS = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9A-Fa-f]*+:[0-9A-Fa-f]*+:[0-9A-Fa-f:.]*+(%\\w+)?");
 
 	@Override
 	public ReadResult<HostsTree> read(String text) {

@@ -44,6 +44,12 @@ public final class NetworkHost implements EditableFormat, ImportableFormat {
 
 	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
+		boolean undescribed = new RawFragments(cluster).leavesToTheNodes(PATH);
+		return undescribed ? List.of() : compared(cluster);
+	}
+
+	@Override
+	public List<NativeFile> compared(EffectiveCluster cluster) {
 		RawFragments raw = new RawFragments(cluster);
 		List<NativeFile> files = new ArrayList<>();
 		for (EffectiveNode node : cluster.nodes()) {

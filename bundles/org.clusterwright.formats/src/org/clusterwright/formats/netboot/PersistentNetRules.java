@@ -49,6 +49,12 @@ public final class PersistentNetRules implements EditableFormat, ImportableForma
 
 	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
+		boolean undescribed = new RawFragments(cluster).leavesToTheNodes(PATH) && cluster.nodes().stream().allMatch(n -> cluster.hardware().nics(n).isEmpty());
+		return undescribed ? List.of() : compared(cluster);
+	}
+
+	@Override
+	public List<NativeFile> compared(EffectiveCluster cluster) {
 		RawFragments raw = new RawFragments(cluster);
 		List<NativeFile> files = new ArrayList<>();
 		for (EffectiveNode node : cluster.nodes()) {

@@ -133,4 +133,9 @@ public final class HostNames {
 		names.stream().filter(n -> !n.value().isEmpty()).forEach(n -> found.putIfAbsent(n.value(), n));
 		return List.copyOf(found.values());
 	}
+
+	/** Whether the design gives no address a name. */
+	public boolean isEmpty() {
+		return groups().stream().allMatch(g -> g.lines().isEmpty());
+	}
 }

@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.stream.Stream;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,5 +61,17 @@ class ImportTest {
 		var json = JsonParser.parseString(run.out()).getAsJsonObject();
 		assertTrue(json.get("design").getAsString().contains("cluster web version 42 {"));
 		assertEquals("kept-raw", json.get("notes").getAsJsonArray().get(0).getAsJsonObject().get("kind").getAsString());
+	}
+
+	@Test
+	void aLoneClusterConfComesBackAndReplacesNoNetworkFiles() throws IOException {
+		Path source = Tool.oracle("seedfiles/cluster/cluster.conf.v8");
+		String design = directory.resolve("lone.cluster").toString();
+		Path out = directory.resolve("out");
+		assertEquals(0, CommandLine.run("import", source.toString(), "-o", design).exit());
+		assertEquals(0, CommandLine.run("generate", design, "--only", "/etc/**", "-o", out.toString()).exit());
+		try (Stream<Path> files = Files.walk(out.resolve("an-node01/etc"))) {
+			assertEquals(List.of(out.resolve("an-node01/etc/cluster/cluster.conf")), files.filter(Files::isRegularFile).toList());
+		}
 	}
 }
