@@ -97,7 +97,7 @@ public final class StepScript {
 
 	private void hosts(List<EffectiveNode> nodes, String between, UnaryOperator<String> word) {
 		for (int i = 0; i < nodes.size(); i++) {
-			out.put(fixed, i == 0 ? "" : between).put(nodes.get(i).hostName().origin(), word.apply(nodes.get(i).hostName().value()));
+			out.put(fixed, i == 0 ? "" : between).put(nodes.get(i).uname().origin(), word.apply(nodes.get(i).uname().value()));
 		}
 	}
 

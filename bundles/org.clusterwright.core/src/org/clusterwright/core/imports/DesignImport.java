@@ -68,7 +68,7 @@ public final class DesignImport {
 		List<ImportNote> notes = new ArrayList<>(draft.notes());
 		read.forEach((format, own) -> {
 			LineReport report = new LineReport(format, own, new GeneratedFacts(format, cluster, secrets), trace);
-			imported.addAll(report.files(draft.notes()));
+			imported.addAll(report.files(draft));
 			notes.addAll(report.additions());
 		});
 		imported.forEach(file -> notes.addAll(notes(file, draft.notes())));

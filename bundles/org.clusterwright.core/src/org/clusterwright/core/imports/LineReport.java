@@ -18,6 +18,7 @@ import org.clusterwright.core.trace.TraceIndex;
 import org.clusterwright.dsl.ide.Reason;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativePath;
+import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportNote;
 import org.clusterwright.formats.imports.ImportNote.Kind;
@@ -68,23 +69,23 @@ final class LineReport {
 		}
 	}
 
-	/** @param notes the importers' own; they say why a line was left out */
-	List<ImportedFile> files(List<ImportNote> notes) {
-		return sources.stream().map(s -> new ImportedFile(s.file(), format.id(), lines(s, notes))).toList();
+	/** @param draft has the importers' reasons for leaving lines out */
+	List<ImportedFile> files(DesignDraft draft) {
+		return sources.stream().map(s -> new ImportedFile(s.file(), format.id(), lines(s, draft))).toList();
 	}
 
-	private List<ImportedLine> lines(Source source, List<ImportNote> notes) {
+	private List<ImportedLine> lines(Source source, DesignDraft draft) {
 		String text = source.file().text();
 		Lines lines = new Lines(text);
 		SortedMap<Integer, Verdict> verdicts = new TreeMap<>();
 		for (NativeFact fact : source.facts()) {
-			Verdict verdict = judge(source, fact);
+			Verdict verdict = draft.whyLeftAlone(source.file(), fact).map(why -> new Verdict(Outcome.LEFT_ALONE, why, Optional.empty())).orElseGet(() -> judge(source, fact));
 			int last = lines.place(fact.offset() + Math.max(0, fact.length() - 1), 0).line();
 			for (int line = lines.place(fact.offset(), 0).line(); line <= last; line++) {
 				verdicts.merge(line, verdict, Verdict::and);
 			}
 		}
-		notes.stream().filter(n -> n.kind() == Kind.LEFT_OUT && n.place().length() > 0 && n.file().equals(source.file().name()))
+		draft.notes().stream().filter(n -> n.kind() == Kind.LEFT_OUT && n.place().length() > 0 && n.file().equals(source.file().name()))
 				.forEach(n -> verdicts.put(n.place().line(), new Verdict(Outcome.LEFT_OUT, n.text(), Optional.empty())));
 		List<ImportedLine> found = new ArrayList<>();
 		verdicts.forEach((line, v) -> found.add(new ImportedLine(lines.line(line), v.outcome(), v.explanation(), v.design())));

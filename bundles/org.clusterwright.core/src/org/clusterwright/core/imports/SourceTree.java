@@ -97,7 +97,13 @@ final class SourceTree {
 
 	List<FoundFile> files() {
 		Set<String> roots = files.values().stream().filter(f -> f.name().startsWith(f.root() + "/etc/")).map(FoundFile::root).collect(Collectors.toSet());
-		return files.values().stream().filter(f -> roots.stream().noneMatch(root -> isSample(f, root + "/"))).toList();
+		return files.keySet().stream().filter(entry -> !isCopy(entry)).map(files::get).filter(f -> roots.stream().noneMatch(root -> isSample(f, root + "/"))).toList();
+	}
+
+	/** Such as cluster.conf.20130412 beside cluster.conf. */
+	private boolean isCopy(String entry) {
+		String original = entry.replaceFirst("(?<=\\.conf|/fstab|/hosts)[._-][^/]+$", "");
+		return entry.contains("/etc/") && !original.equals(entry) && files.containsKey(original);
 	}
 
 	private static boolean isSample(FoundFile file, String root) {

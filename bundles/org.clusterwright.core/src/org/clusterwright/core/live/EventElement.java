@@ -43,7 +43,8 @@ public final class EventElement {
 	}
 
 	private static boolean is(EffectiveNode node, String called) {
-		return LogFilter.isNamed(node.name().value(), called) || LogFilter.isNamed(node.hostName().value(), called) || String.valueOf(node.id().value()).equals(called);
+		return LogFilter.isNamed(node.name().value(), called) || LogFilter.isNamed(node.hostName().value(), called) || LogFilter.isNamed(node.uname().value(), called)
+				|| String.valueOf(node.id().value()).equals(called);
 	}
 
 	/** By device, or by the resource's name as DRBD 9 has it, with the volume or without. */

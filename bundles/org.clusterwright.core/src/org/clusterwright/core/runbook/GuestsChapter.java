@@ -14,7 +14,7 @@ final class GuestsChapter {
 	}
 
 	static void write(RunbookCluster site, DocumentBuilder out) {
-		List<EffectiveGuest> guests = site.cluster().guests().all();
+		List<EffectiveGuest> guests = site.cluster().guests().described();
 		if (guests.isEmpty()) {
 			return;
 		}
@@ -29,15 +29,16 @@ final class GuestsChapter {
 		if (!images.isEmpty()) {
 			out.text("First put " + RunbookCluster.listed(images.stream().map(RichText::value).toList()) + " in place.");
 		}
+		String directories = guests.stream().map(g -> RunbookCluster.code(site.cluster().guests().definitions(g.design()))).distinct().collect(Collectors.joining(" or "));
 		out.text("Each script runs `virt-install`. Watch the installation with a VNC viewer through SSH; `virsh vncdisplay` names the port. When it has ended, the script shuts the guest down and takes it out of libvirt"
-				+ (clustered ? ": from then on only `rgmanager` starts it, from its definition in " + RunbookCluster.code(site.cluster().guests().definitions()) + "." : "."));
+				+ (clustered ? ": from then on only `rgmanager` starts it, from its definition in " + directories + "." : "."));
 		site.runEach(out, n -> guests.stream().filter(g -> installedOn(site, g) == n).map(g -> "sh " + ShellWords.quote(site.cluster().guests().provision().value() + "/" + g.name().value() + ".sh")).toList());
 		guests.forEach(g -> out.check(List.of(RichText.plain(g.name().value())), "installed, shut off, and gone from `virsh list --all`"));
 		if (clustered) {
 			out.note("To install a guest later, when `rgmanager` runs, disable it first: `clusvcadm -d vm:NAME`.");
 			out.warn("Never start a guest of the cluster with `virsh`. A guest that runs on two nodes destroys its disk.");
 		} else {
-			out.text("No guest of this design is under the cluster's control. Start each by hand (" + RichText.value("virsh create " + site.cluster().guests().definitions().value() + "/" + guests.get(0).name().value() + ".xml")
+			out.text("No guest of this design is under the cluster's control. Start each by hand (" + RichText.value("virsh create " + site.cluster().guests().definitions(guests.get(0).design()).value() + "/" + guests.get(0).name().value() + ".xml")
 					+ "), and on one node only: a guest that runs on two nodes destroys its disk.");
 		}
 	}

@@ -65,7 +65,7 @@ final class Overview {
 		head.add("BMC");
 		List<List<String>> nodes = new ArrayList<>();
 		for (EffectiveNode node : site.nodes()) {
-			List<String> row = new ArrayList<>(List.of(RunbookCluster.code(node), RunbookCluster.code(node.hostName()), String.valueOf(node.id().value())));
+			List<String> row = new ArrayList<>(List.of(RunbookCluster.code(node), RunbookCluster.code(node.uname()), String.valueOf(node.id().value())));
 			networks.forEach(n -> row.add(site.address(node, n)));
 			row.add(cluster.hardware().bmc(node).map(Bmc::getAddress).map(String::valueOf).orElse(RunbookCluster.NOTHING));
 			nodes.add(row);

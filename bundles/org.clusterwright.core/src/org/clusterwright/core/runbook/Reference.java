@@ -37,9 +37,9 @@ final class Reference {
 					.forEach(path -> site.list(out, path));
 			DrbdChapter.reference(site, out);
 		}
-		site.cluster().guests().all().stream().findFirst().ifPresent(g -> {
+		site.cluster().guests().described().stream().findFirst().ifPresent(g -> {
 			out.section("The definition of a guest");
-			site.list(out, site.cluster().guests().definitions().value() + "/" + g.name().value() + ".xml");
+			site.list(out, site.cluster().guests().definitions(g.design()).value() + "/" + g.name().value() + ".xml");
 		});
 	}
 

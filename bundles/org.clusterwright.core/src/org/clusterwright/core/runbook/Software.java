@@ -3,7 +3,6 @@ package org.clusterwright.core.runbook;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.core.facts.SizeTexts;
@@ -35,7 +34,7 @@ final class Software {
 	private static void system(RunbookCluster site, DocumentBuilder out) {
 		out.section("The operating system");
 		out.text("A minimal installation is enough. In the installer give " + (site.nodes().size() == 1 ? "the machine its full name:" : "each machine its full name; the cluster insists on it:"));
-		out.table(List.of("Node", "Host name"), site.nodes().stream().map(n -> List.of(RunbookCluster.code(n), RunbookCluster.code(n.hostName()))).toList());
+		out.table(List.of("Node", "Host name"), site.nodes().stream().map(n -> List.of(RunbookCluster.code(n), RunbookCluster.code(n.uname()))).toList());
 		if (Disks.any(site)) {
 			out.text("Create only the partitions that the system itself needs, without LVM unless the design has it there, and leave the rest of the disk free. [[" + Disks.TITLE + "]] has the sizes.");
 		}

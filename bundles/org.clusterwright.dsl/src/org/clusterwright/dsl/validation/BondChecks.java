@@ -15,21 +15,21 @@ import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Setting;
-import org.clusterwright.model.findings.Arg;
-import org.clusterwright.model.values.Address;
-import org.clusterwright.model.values.Cidr;
 import org.clusterwright.model.effective.AddressOwners;
-import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.Bonding;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveBond;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.values.Address;
+import org.clusterwright.model.values.Cidr;
 import org.clusterwright.model.values.Mac;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EStructuralFeature;
@@ -146,12 +146,22 @@ public class BondChecks extends DslChecks {
 		return values.get(0) != null && values.stream().allMatch(values.get(0)::equals) ? Optional.of(values.get(0)) : Optional.empty();
 	}
 
+	/** Follows Red Hat's support policy for cluster interconnects. */
+	private static boolean suitsRing(EffectiveBond bond, EffectiveCluster cluster) {
+		String release = Settings.text(cluster.design(), "release").map(Effective::value).orElse("");
+		return switch (bond.mode().value()) {
+			case "0", "2" -> release.matches("6\\.(?:[4-9]|10)");
+			case "4" -> release.matches("6\\.(?:[6-9]|10)");
+			default -> bond.isActiveBackup();
+		};
+	}
+
 	@Check
 	public void linksAreWatched(Bonds block) {
 		Bonding bonding = effective(block).bonding();
 		for (Bond design : block.getBonds()) {
 			bonding.of(design).ifPresent(b -> {
-				if (!b.isActiveBackup() && b.networks().stream().anyMatch(effective(block).networks()::isRing)) {
+				if (!suitsRing(b, effective(block)) && b.networks().stream().anyMatch(effective(block).networks()::isRing)) {
 					EObject element = b.mode().isSet() ? b.mode().origin().element() : design;
 					report(Code.CLUSTER_BOND_MODE, element, valueOrName(element), b.name().value());
 				}

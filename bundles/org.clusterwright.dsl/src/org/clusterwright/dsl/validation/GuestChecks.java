@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.parsers.SAXParserFactory;
+import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Guest;
@@ -25,10 +26,12 @@ import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
+import org.clusterwright.model.effective.Guests;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Severity;
 import org.eclipse.emf.ecore.EStructuralFeature;
 import org.eclipse.xtext.validation.Check;
 import org.xml.sax.InputSource;
@@ -61,7 +64,9 @@ public class GuestChecks extends DslChecks {
 		if (guest == null) {
 			return;
 		}
-		if (guest.disks().isEmpty() && !hasRaw(design, "<disk")) {
+		if (cluster.guests().isOnlyNamed(design)) {
+			report(Code.GUEST_UNDEFINED, design, DesignPackage.Literals.NAMED__NAME, design.getName());
+		} else if (guest.disks().isEmpty() && !hasRaw(design, "<disk")) {
 			report(Code.GUEST_WITHOUT_DISK, design, DesignPackage.Literals.NAMED__NAME, design.getName());
 		}
 		for (EffectiveGuest.Disk disk : guest.disks()) {
@@ -105,7 +110,7 @@ public class GuestChecks extends DslChecks {
 	/** That no two cards have one address is said with the nodes' NICs, in {@link BondChecks}. */
 	@Check
 	public void cardsAreOnNetworks(Cluster cluster) {
-		for (EffectiveGuest guest : effective(cluster).guests().all()) {
+		for (EffectiveGuest guest : effective(cluster).guests().described()) {
 			if (guest.nics().isEmpty() && !hasRaw(guest.design(), "<interface")) {
 				report(Code.GUEST_WITHOUT_NETWORK, guest.design(), DesignPackage.Literals.NAMED__NAME, guest.name().value());
 			}
@@ -119,7 +124,7 @@ public class GuestChecks extends DslChecks {
 	public void sizesAreSaid(Guest design) {
 		List<String> unsaid = new ArrayList<>();
 		List<String> instead = new ArrayList<>();
-		effective(design).guests().of(design).ifPresent(guest -> {
+		effective(design).guests().of(design).filter(g -> !effective(design).guests().isOnlyNamed(design)).ifPresent(guest -> {
 			if (Settings.find(design, "memory").isEmpty()) {
 				unsaid.add("its memory");
 				instead.add(guest.memory().value().text());
@@ -166,7 +171,10 @@ public class GuestChecks extends DslChecks {
 
 	@Check
 	public void definitionIsFound(VmService vm) {
-		String directory = effective(vm).guests().definitions().value();
+		if (vm.getGuest() != null && effective(vm).guests().isOnlyNamed(vm.getGuest())) {
+			return;
+		}
+		String directory = effective(vm).guests().definitions(vm.getGuest()).value();
 		String name = vm.getGuest() == null ? "" : vm.getGuest().getName();
 		for (String key : List.of("path", "xmlfile")) {
 			String right = key.equals("path") ? directory : directory + "/" + name + ".xml";
@@ -174,6 +182,12 @@ public class GuestChecks extends DslChecks {
 			Settings.text(vm, key).filter(v -> Stream.of(v.value().split(":")).noneMatch(p -> p.replaceFirst("/+$", "").equals(right)))
 					.ifPresent(v -> report(Code.VM_DEFINITION, v.origin().element(), DesignPackage.Literals.SETTING__VALUES, name, v.value(), directory));
 		}
+	}
+
+	@Check
+	public void definitionCanBeWritten(Guest guest) {
+		Settings.text(guest, "defined-in").filter(d -> ValueType.PATH.accepts(d.value()) && !Guests.isDirectory(d.value())).ifPresent(
+				d -> reportValue(Code.BAD_VALUE, Severity.ERROR, d, guest, Arg.of("parameter", "defined-in"), "use only letters, digits and _ . + -, with no slash at the end"));
 	}
 
 	@Check

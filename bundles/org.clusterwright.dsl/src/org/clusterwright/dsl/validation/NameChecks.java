@@ -4,19 +4,24 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.DesignPackage;
+import org.clusterwright.model.design.FailoverDomain;
+import org.clusterwright.model.design.FenceMethod;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Network;
+import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.edit.Names;
+import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Severity;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
 
@@ -27,9 +32,24 @@ public class NameChecks extends DslChecks {
 		String name = element.getName();
 		if (name != null && name.isBlank()) {
 			report(Code.EMPTY_NAME, element, DesignPackage.Literals.NAMED__NAME, Wording.kind(element.eClass()));
-		} else if (name != null && !Names.isSafe(element, name)) {
+		} else if (name != null && !Names.isSafe(element, isOnlyALabel(element) ? name.replaceAll("(?<=\\S) (?=\\S)", "_") : name)) {
 			report(Code.UNSAFE_NAME, element, DesignPackage.Literals.NAMED__NAME, name.replaceAll("[\\x00-\\x1f\\x7f]", "?"));
 		}
+	}
+
+	/** These names never become paths, so they may contain spaces, as luci allows. */
+	private static boolean isOnlyALabel(Named element) {
+		return element instanceof FenceMethod || element instanceof FailoverDomain || Names.variant(element).matches("lvm|fs|clusterfs|netfs|nfsexport|nfsclient");
+	}
+
+	@Check
+	public void unameNamesOneMachine(Node node) {
+		Settings.text(node, "uname").ifPresent(uname -> {
+			boolean taken = effective(node).nodes().stream().anyMatch(n -> n.design() != node && n.uname().value().equals(uname.value()));
+			if (taken || !Names.isSafe(node, uname.value())) {
+				reportValue(Code.BAD_VALUE, Severity.ERROR, uname, node, Arg.of("parameter", "uname"), taken ? "another node has the same host name" : "this is not a host name");
+			}
+		});
 	}
 
 	/** Sections too: a second {@code totem} block would be two answers to one question. */

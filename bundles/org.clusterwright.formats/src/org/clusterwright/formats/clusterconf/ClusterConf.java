@@ -10,11 +10,15 @@ import org.clusterwright.formats.NativePath;
 import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.formats.imports.ImportNote;
 import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.formats.imports.NativeFact;
 import org.clusterwright.formats.imports.Probe;
+import org.clusterwright.model.design.Nic;
+import org.clusterwright.model.design.Node;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.Statements;
 
 /** /etc/cluster/cluster.conf, the same on every node: cman, fenced, corosync, qdiskd, dlm and rgmanager read it. It can hold passwords. */
 public final class ClusterConf implements EditableFormat, ImportableFormat {
@@ -76,7 +80,18 @@ public final class ClusterConf implements EditableFormat, ImportableFormat {
 	@Override
 	public void finish(List<FoundFile> files, DesignDraft draft) {
 		ClusterConfImport.reviewStorage(files, draft);
+		new GuestLocations(draft).find();
+		noteNodesWithoutSource(files.getFirst(), draft);
 		new FencingByHardware(draft).find();
 		new ServiceFolding(draft).fold();
+	}
+
+	private static void noteNodesWithoutSource(FoundFile file, DesignDraft draft) {
+		List<Node> nodes = Statements.all(draft.design(), Node.class);
+		List<String> unknown = nodes.stream().filter(n -> Statements.first(n, Nic.class).isEmpty()).map(Node::getName).toList();
+		if (!unknown.isEmpty() && unknown.size() < nodes.size()) {
+			draft.note(file, 0, 0, ImportNote.Kind.MISSING,
+					"no source shows the network interfaces of " + String.join(", ", unknown) + "; import every node, or add the missing nic lines to the design");
+		}
 	}
 }

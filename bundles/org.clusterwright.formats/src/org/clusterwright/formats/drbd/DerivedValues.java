@@ -83,7 +83,7 @@ final class DerivedValues {
 		EffectiveCluster cluster = draft.effective();
 		for (DrbdPeer peer : peers().toList()) {
 			EffectiveNode node = cluster.node(peer.getNode()).orElseThrow();
-			unset(peer, "uname", node.hostName().value());
+			unset(peer, "uname", node.uname().value());
 			cluster.networks().replicationNetwork().flatMap(n -> cluster.networks().address(node, n)).ifPresent(a -> unset(peer, "address", a.value().toString()));
 			if (peer.getStatements().isEmpty() && peer.getDisk() == null) {
 				EcoreUtil.remove(peer);

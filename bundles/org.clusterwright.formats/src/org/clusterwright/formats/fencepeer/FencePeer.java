@@ -6,15 +6,19 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.NativePath;
-import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.NativeSyntax;
+import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.TracedWriter;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.ReplicaHost;
 import org.clusterwright.model.effective.Replication;
 import org.clusterwright.model.stack.rhcs3.Rhcs3;
 
@@ -40,10 +44,16 @@ public final class FencePeer implements NativeFormat {
 		out.put(fixed, script.substring(0, table));
 		for (EffectiveNode node : cluster.nodes()) {
 			String host = ShellWords.quote(node.hostName().value());
-			out.line(node.hostName().origin(), "\t" + host + ") node=" + host + " id=" + node.id().value() + " ;;");
+			out.line(node.hostName().origin(), "\t" + drbdNames(replication, node) + ") node=" + host + " id=" + node.id().value() + " ;;");
 		}
 		out.put(fixed, script.substring(table + TABLE.length()));
 		return List.of(new NativeFile.Whole(new NativePath(Rhcs3.FENCE_PEER), 0755, NativeSyntax.SHELL, out.finish(), Optional.empty()));
+	}
+
+	/** DRBD goes by uname -n, which need not be the name that fenced knows. */
+	private static String drbdNames(Replication replication, EffectiveNode node) {
+		Stream<Effective<String>> peers = replication.resources().stream().flatMap(r -> r.hosts().stream()).filter(h -> h.node().equals(node)).map(ReplicaHost::name);
+		return Stream.concat(Stream.of(node.uname()), peers).map(n -> ShellWords.quote(n.value())).distinct().collect(Collectors.joining(" | "));
 	}
 
 	private static String script() {

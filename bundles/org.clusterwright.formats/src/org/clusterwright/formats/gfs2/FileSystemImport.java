@@ -84,7 +84,7 @@ final class FileSystemImport {
 
 	private void volume(LogicalVolume volume, FoundFileSystem found, FoundFile file) {
 		if (volume.getFileSystem() == null) {
-			volume.setFileSystem(type(found));
+			volume.setFileSystem(found.type().equals(FoundFileSystem.SWAP) ? FoundFileSystem.SWAP : type(found));
 		}
 		// With noauto, init does not mount it; the line only helps people who mount it by hand.
 		boolean byHand = List.of(found.settings().getOrDefault(FoundFileSystem.OPTIONS, "").split(",")).contains("noauto");

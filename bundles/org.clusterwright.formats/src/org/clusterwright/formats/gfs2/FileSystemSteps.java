@@ -17,6 +17,7 @@ import org.clusterwright.formats.lvm.SoleUse;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGfs2;
+import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveMount;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveVolume;
@@ -129,6 +130,13 @@ public final class FileSystemSteps implements EditableFormat {
 			String name = directory.value().substring(directory.value().lastIndexOf('/') + 1);
 			script.out().line(directory.origin(), "\tif [ -d \"$tree\"" + word(directory) + " ]; then")
 					.line(directory.origin(), "\t\tcp -Rpn \"$tree\"" + word(directory) + "/. \"$work/" + name + "\"").line(directory.origin(), "\tfi");
+		}
+		for (EffectiveGuest guest : cluster.guests().described()) {
+			Effective<String> file = cluster.guests().definitions(guest.design()).map(d -> d + "/" + guest.name().value() + ".xml");
+			if (file.isSet() && file.value().startsWith(point.value() + "/")) {
+				String target = "\"$work\"" + ShellWords.quote(file.value().substring(point.value().length()));
+				script.line(file.origin(), "\t[ -e " + target + " ] || [ ! -f \"$tree\"" + word(file) + " ] || install -Dp -m 644 \"$tree\"" + word(file) + " " + target);
+			}
 		}
 		script.line(")").line("rmdir \"$work\"");
 	}

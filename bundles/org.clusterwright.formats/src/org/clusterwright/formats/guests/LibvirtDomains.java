@@ -42,7 +42,7 @@ public final class LibvirtDomains implements EditableFormat, ImportableFormat {
 
 	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
-		return cluster.guests().all().stream().map(g -> print(cluster, g)).toList();
+		return cluster.guests().described().stream().map(g -> print(cluster, g)).toList();
 	}
 
 	/** Guests that only cluster.conf mentions have no known definition. */
@@ -57,7 +57,7 @@ public final class LibvirtDomains implements EditableFormat, ImportableFormat {
 	}
 
 	private static NativePath path(EffectiveCluster cluster, EffectiveGuest guest) {
-		return NativePath.of(cluster.guests().definitions().value(), guest.name().value() + ".xml");
+		return NativePath.of(cluster.guests().definitions(guest.design()).value(), guest.name().value() + ".xml");
 	}
 
 	/** Changed values follow their trace. Anything else, such as a new disk, is read like an imported file. */

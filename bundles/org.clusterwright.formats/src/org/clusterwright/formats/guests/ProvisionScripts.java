@@ -34,7 +34,7 @@ public final class ProvisionScripts implements NativeFormat {
 	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		List<NativeFile> files = new ArrayList<>();
-		for (EffectiveGuest guest : cluster.guests().all()) {
+		for (EffectiveGuest guest : cluster.guests().described()) {
 			NativePath path = NativePath.of(cluster.guests().provision().value(), guest.name().value() + ".sh");
 			files.add(new NativeFile.Whole(path, 0755, NativeSyntax.SHELL, print(cluster, guest), Optional.empty()));
 		}
@@ -158,7 +158,7 @@ public final class ProvisionScripts implements NativeFormat {
 		if (autostart.value() || !isManaged(cluster, guest)) {
 			return;
 		}
-		String definition = cluster.guests().definitions().value() + "/" + guest.name().value() + ".xml";
+		String definition = cluster.guests().definitions(guest.design()).value() + "/" + guest.name().value() + ".xml";
 		out.line(fixed, "# rgmanager defines the guest from its file each time it starts it: libvirt must not keep a definition of its own.");
 		out.line(fixed, "tries=60");
 		out.put(fixed, "while [ \"$(virsh domstate ").put(guest.name().origin(), name).line(fixed, ")\" != \"shut off\" ]; do");
@@ -166,7 +166,7 @@ public final class ProvisionScripts implements NativeFormat {
 		out.put(fixed, "\tvirsh shutdown ").put(guest.name().origin(), name).line(fixed, " >/dev/null 2>&1 || true");
 		out.line(fixed, "\tsleep 5").line(fixed, "\ttries=$((tries - 1))").line(fixed, "done");
 		out.put(fixed, "virsh undefine ").put(guest.name().origin(), name).line(fixed, "");
-		out.put(fixed, "say ").put(cluster.guests().definitions().origin(), ShellWords.quote("Enable it in the cluster now; its definition is " + definition)).line(fixed, "");
+		out.put(fixed, "say ").put(cluster.guests().definitions(guest.design()).origin(), ShellWords.quote("Enable it in the cluster now; its definition is " + definition)).line(fixed, "");
 	}
 
 	private static void argument(TracedWriter out, Origin fixed, String option, Effective<?> value) {

@@ -38,6 +38,8 @@ public final class DesignDraft {
 	private final Map<Statement, List<String>> comments = new HashMap<>();
 	private final Map<String, String> secrets = new LinkedHashMap<>();
 	private final List<ImportNote> notes = new ArrayList<>();
+	private final Map<Optional<String>, Map<String, String>> multipathDisks = new HashMap<>();
+	private final Map<List<Object>, String> leftAlone = new HashMap<>();
 	private Optional<String> refusal = Optional.empty();
 	private final Map<String, List<String>> hostNames = new LinkedHashMap<>();
 
@@ -97,6 +99,20 @@ public final class DesignDraft {
 	/** The names of addresses, as the nodes' own lists of hosts have them. */
 	public Map<String, List<String>> hostNames() {
 		return hostNames;
+	}
+
+	/** For the node of a file, the multipath disk behind each path: {@code sdb} to {@code mapper/data}. */
+	public Map<String, String> multipathDisks(FoundFile file) {
+		return multipathDisks.computeIfAbsent(file.node(), n -> new HashMap<>());
+	}
+
+	/** Records why the fact at an offset needs no place in the design, so that the report does not call it lost. */
+	public void leaveAlone(FoundFile file, int offset, String why) {
+		leftAlone.put(List.of(file.name(), offset), why);
+	}
+
+	public Optional<String> whyLeftAlone(FoundFile file, NativeFact fact) {
+		return Optional.ofNullable(leftAlone.get(List.of(file.name(), fact.offset())));
 	}
 
 	/** Keeps a file as it is. */

@@ -80,7 +80,8 @@ final class GroupImport {
 
 	/** EL6's installer calls the system's group vg_HOST, without the hyphens. */
 	private boolean isNamedAfterNode(FoundGroup group) {
-		return cluster.nodes().stream().anyMatch(n -> group.name().text().replace("-", "").equalsIgnoreCase("vg_" + n.name().value().replaceAll("\\..*|-", "")));
+		return cluster.nodes().stream().flatMap(n -> Stream.of(n.name(), n.uname()))
+				.anyMatch(n -> group.name().text().replace("-", "").equalsIgnoreCase("vg_" + n.value().replaceAll("\\..*|-", "")));
 	}
 
 	private VolumeGroup add(Copy copy) {
@@ -113,6 +114,7 @@ final class GroupImport {
 
 	private void leaveOut(Copy copy, String why) {
 		leaveOut(copy.file, copy.group.name(), why);
+		copy.group.facts().forEach(fact -> draft.leaveAlone(copy.file, fact.offset(), why));
 	}
 
 	private void leaveOut(FoundFile file, NativeToken name, String why) {

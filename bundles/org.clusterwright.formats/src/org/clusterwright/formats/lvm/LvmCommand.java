@@ -42,7 +42,7 @@ record LvmCommand(TableLine line, Map<String, String> settings, List<String> ope
 	}
 
 	static Optional<LvmCommand> of(TableLine line) {
-		Deque<String> words = new ArrayDeque<>(new TableLine(0, line.source().replace("--addtag " + SoleUse.TAG, "")).words());
+		Deque<String> words = new ArrayDeque<>(new TableLine(0, line.source().replaceFirst("--addtag \"\\$\\([^\"]*\"", "")).words());
 		Map<String, String> keys = KEYS.get(words.pop());
 		words.removeAll(DERIVED);
 		Map<String, String> settings = new LinkedHashMap<>();

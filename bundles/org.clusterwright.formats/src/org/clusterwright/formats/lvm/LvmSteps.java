@@ -222,7 +222,7 @@ public final class LvmSteps implements EditableFormat {
 		flag(out, design, "max-physical-volumes", "-p ");
 		flag(out, design, "allocation", "--alloc ");
 		options(out, Statements.all(design, Option.class));
-		out.put(fixed, failsOver ? "--addtag " + SoleUse.TAG + " " : "");
+		out.put(fixed, failsOver ? "--addtag " + SoleUse.tag(group) + " " : "");
 		group(out, "", group, fixed).line(fixed, "");
 	}
 

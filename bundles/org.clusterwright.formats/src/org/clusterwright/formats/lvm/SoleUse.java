@@ -2,6 +2,7 @@ package org.clusterwright.formats.lvm;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.StepScript;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -13,20 +14,26 @@ import org.clusterwright.model.effective.Origin;
  * so that the service finds it free wherever it starts.
  */
 public final class SoleUse {
-	/** What the node's volume_list lets it activate; rgmanager writes the same. */
-	static final String TAG = "\"$(uname -n)\"";
-
 	private final EffectiveVolumeGroup group;
 	private final boolean tagged;
+	private final String tag;
 	private final List<String> resources;
 	private final boolean alone;
 
 	public SoleUse(EffectiveCluster cluster, EffectiveVolumeGroup group) {
 		this.group = group;
+		this.tag = tag(group);
 		this.tagged = cluster.lvmConfiguration().failsOver(group);
 		this.resources = group.physicalVolumes().stream().flatMap(p -> p.resource().stream()).flatMap(r -> cluster.replication().resource(r).stream())
 				.filter(r -> !cluster.replication().isDualPrimary(r)).map(r -> ShellWords.quote(r.name().value())).distinct().toList();
 		this.alone = !resources.isEmpty() || !group.local() && !group.clustered().value() && group.nodes().size() > 1;
+	}
+
+	/** A shell word for the node's name in the cluster: the tag that its volume_list accepts and that rgmanager writes. */
+	static String tag(EffectiveVolumeGroup group) {
+		String others = group.nodes().stream().filter(n -> !n.uname().value().equals(n.hostName().value()))
+				.map(n -> "(" + ShellWords.quote(n.uname().value()) + ") echo " + ShellWords.quote(n.hostName().value()) + " ;; ").collect(Collectors.joining());
+		return others.isEmpty() ? "\"$(uname -n)\"" : "\"$(case $(uname -n) in " + others + "(*) uname -n ;; esac)\"";
 	}
 
 	/** Whether the group must be taken and given back at all. */
@@ -48,7 +55,7 @@ public final class SoleUse {
 	public List<String> take() {
 		List<String> lines = new ArrayList<>(open());
 		if (tagged) {
-			lines.add("vgchange --addtag " + TAG + " " + name());
+			lines.add("vgchange --addtag " + tag + " " + name());
 		}
 		if (alone) {
 			lines.add("vgchange -ay " + name());
@@ -62,7 +69,7 @@ public final class SoleUse {
 			lines.add("vgchange -an " + name());
 		}
 		if (tagged) {
-			lines.add("vgchange --deltag " + TAG + " " + name());
+			lines.add("vgchange --deltag " + tag + " " + name());
 		}
 		resources.forEach(r -> lines.add("drbdadm secondary " + r));
 		return lines;
@@ -89,8 +96,8 @@ public final class SoleUse {
 			if (use.tagged) {
 				script.line("\tif vgs " + use.name() + " >/dev/null 2>&1; then");
 				script.line("\t\towner=$(vgs --noheadings -o vg_tags " + use.name() + " | tr -d ' ')");
-				script.line("\t\t[ -z \"$owner\" ] || [ \"$owner\" = " + TAG + " ] || die " + use.name() + " \"has the tag $owner: another node uses it. Stop the service there first (clusvcadm -d SERVICE)\"");
-				script.line("\t\tvgchange --addtag " + TAG + " " + use.name()).line("\tfi");
+				script.line("\t\t[ -z \"$owner\" ] || [ \"$owner\" = " + use.tag + " ] || die " + use.name() + " \"has the tag $owner: another node uses it. Stop the service there first (clusvcadm -d SERVICE)\"");
+				script.line("\t\tvgchange --addtag " + use.tag + " " + use.name()).line("\tfi");
 			}
 			script.out().put(fixed, "\t! vgs ").put(use.group.name().origin(), use.name()).put(fixed, " >/dev/null 2>&1 || vgchange -ay ").put(use.group.name().origin(), use.name())
 					.line(fixed, "");
@@ -98,7 +105,7 @@ public final class SoleUse {
 		script.line("\tstatus=0").line("\tCLUSTERWRIGHT_HOLDS=yes sh \"$0\" || status=$?");
 		for (SoleUse use : all) {
 			script.out().put(fixed, "\t! vgs ").put(use.group.name().origin(), use.name()).put(fixed, " >/dev/null 2>&1 || " + (use.tagged ? "{ " : "") + "vgchange -an ").put(use.group.name().origin(), use.name())
-					.line(fixed, (use.tagged ? " && vgchange --deltag " + TAG + " " + use.name() + "; }" : "") + " || say \"It is in use here, and stays active.\"");
+					.line(fixed, (use.tagged ? " && vgchange --deltag " + use.tag + " " + use.name() + "; }" : "") + " || say \"It is in use here, and stays active.\"");
 			use.resources.forEach(r -> script.line("\tdrbdadm secondary " + r + " || say \"It is in use here, and stays primary.\""));
 		}
 		script.line("\ttrap - EXIT").line("\texit \"$status\"").line("fi");

@@ -32,7 +32,7 @@ import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.values.IpVersion;
 
-/** /etc/sysconfig/network: that there is a network, and the host's name, which must be the one of the node in cluster.conf. */
+/** /etc/sysconfig/network: switches networking on and sets the host name. */
 public final class NetworkHost implements EditableFormat, ImportableFormat {
 	private static final NativePath PATH = new NativePath("/etc/sysconfig/network");
 	private static final Pattern VARIABLE = Pattern.compile("(?m)^[ \\t]*+(?:NETWORKING|HOSTNAME)=");
@@ -57,7 +57,7 @@ public final class NetworkHost implements EditableFormat, ImportableFormat {
 			TracedWriter out = new TracedWriter();
 			out.line(fixed, "NETWORKING=yes");
 			cluster.networks().all().stream().flatMap(n -> n.subnet(IpVersion.V6).stream()).findFirst().ifPresent(s -> out.line(s.origin(), "NETWORKING_IPV6=yes"));
-			out.put(fixed, "HOSTNAME=").put(node.hostName().origin(), ShellWords.quote(node.hostName().value())).put(fixed, "\n");
+			out.put(fixed, "HOSTNAME=").put(node.uname().origin(), ShellWords.quote(node.uname().value())).put(fixed, "\n");
 			raw.append(out, PATH, Optional.of(node));
 			files.add(new NativeFile.Whole(PATH, 0644, NativeSyntax.IFCFG, out.finish(), Optional.of(node)));
 		}
@@ -127,8 +127,13 @@ public final class NetworkHost implements EditableFormat, ImportableFormat {
 	}
 
 	private static void keepOtherName(Assignment hostName, FoundFile file, Node node, DesignDraft draft) {
-		String expected = draft.effective().node(node).orElseThrow().hostName().value();
-		if (!hostName.value().equals(expected)) {
+		String expected = draft.effective().node(node).orElseThrow().uname().value();
+		if (hostName.value().equals(expected)) {
+			return;
+		}
+		if (hostName(file).isPresent()) {
+			Parameters.set(node, "uname", hostName.value());
+		} else {
 			draft.raw(node, PATH.text(), Optional.empty(), "\nHOSTNAME=" + hostName.raw() + "\n");
 			draft.note(file, hostName.offset(), hostName.raw().length(), ImportNote.Kind.CONTRADICTED, "the host name is " + hostName.value() + " but the node is called "
 					+ expected + "; the file keeps its value, but generated scripts and DRBD resources expect the node's name");

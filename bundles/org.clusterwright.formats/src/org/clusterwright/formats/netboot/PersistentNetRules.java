@@ -39,7 +39,7 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 /** udev's rules that give each NIC its name by its hardware address, so that a cable leads where the design says after every boot. */
 public final class PersistentNetRules implements EditableFormat, ImportableFormat {
 	private static final NativePath PATH = new NativePath("/etc/udev/rules.d/70-persistent-net.rules");
-	private static final Pattern GENERATED_COMMENT = Pattern.compile("[\\w-]+, [\\w-]+ link [0-9]+");
+	private static final Pattern GENERATED_COMMENT = Pattern.compile("[\\w-]+, [\\w-]+ link [0-9]+|PCI device 0x\\S+ \\(.*\\)");
 	private static final int MOST_LINES = 1_000;
 
 	@Override

@@ -38,7 +38,7 @@ record DiskImport(DesignDraft draft) {
 
 	void read(List<FoundFile> files) {
 		NodeDevices<FoundDisk> disks = new NodeDevices<>();
-		files.forEach(file -> TableReader.read(file.text()).forEach(disk -> disks.add(disk.name, file, disk, FoundDisk::better)));
+		files.forEach(file -> TableReader.read(file.text()).stream().map(disk -> behindPath(file, disk)).forEach(disk -> disks.add(disk.name, file, disk, FoundDisk::better)));
 		if (StorageListing.tooMany(disks.all().stream().mapToLong(f -> f.device().parts.size()).sum(), "partitions", draft)) {
 			return;
 		}
@@ -54,6 +54,16 @@ record DiskImport(DesignDraft draft) {
 				caveats(found, owner == draft.design() && disks.nodes() < Statements.all(owner, Node.class).size());
 			}
 		});
+	}
+
+	/** A sosreport lists the table of a multipath disk under each of its paths. */
+	private FoundDisk behindPath(FoundFile file, FoundDisk disk) {
+		String map = draft.multipathDisks(file).get(disk.name);
+		if (map == null) {
+			return disk;
+		}
+		disk.facts().forEach(fact -> draft.leaveAlone(file, fact.offset(), disk.name + " is one path to " + map));
+		return disk.named(map);
 	}
 
 	private void caveats(Found<FoundDisk> found, boolean assumed) {

@@ -39,6 +39,16 @@ final class FoundDisk {
 		this.line = line;
 	}
 
+	FoundDisk named(String other) {
+		FoundDisk copy = new FoundDisk(other, line);
+		copy.parts.putAll(parts);
+		copy.unread.addAll(unread);
+		copy.sectorSize = sectorSize;
+		copy.sectors = sectors;
+		copy.gpt = gpt;
+		return copy;
+	}
+
 	/** Volumes and DRBD devices are listed too, with the partitions of the guests on them. */
 	boolean belongsToNode() {
 		return !name.matches("(?:dm-|drbd|loop|ram|sr).*|mapper/.*-.*|(?!mapper/|cciss/|ida/|rd/|disk/).*/.*");

@@ -8,7 +8,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.StepScript;
@@ -225,7 +224,7 @@ final class PartitionStep {
 	}
 
 	private void onlyOn(EffectiveNode node, TracedWriter out) {
-		out.line(node.hostName().origin(), "writer=" + ShellWords.quote(node.hostName().value()));
+		out.line(node.uname().origin(), "writer=" + ShellWords.quote(node.uname().value()));
 		out.line(disk.shared().origin(), "[ ! -b \"$disk\" ] || [ \"$(uname -n)\" = \"$writer\" ] || die \"$disk is shared: run this script on $writer first; nothing is changed\"");
 	}
 

@@ -24,7 +24,9 @@ import org.clusterwright.formats.netboot.BondingAliases;
 import org.clusterwright.formats.netboot.BondingStatus;
 import org.clusterwright.formats.netboot.NetworkHost;
 import org.clusterwright.formats.netboot.PersistentNetRules;
+import org.clusterwright.formats.netboot.SystemRelease;
 import org.clusterwright.formats.partitions.MultipathAliases;
+import org.clusterwright.formats.partitions.MultipathDisks;
 import org.clusterwright.formats.partitions.PartitionSteps;
 import org.clusterwright.formats.partitions.PartitionTables;
 import org.clusterwright.formats.partitions.RaidArrays;
@@ -54,7 +56,7 @@ public final class NativeFormats {
 			case RHCS3 -> List.of(new ClusterConf(), new IptablesPatch(), new InstallSources(), new LibvirtDomains(),
 					new NetworkHost(), new Hosts(), new RouteFiles(), new Ifcfg(),
 					new PersistentNetRules(), new BondingStatus(), new BondingAliases(), new SysctlPatch(), new NfsPorts(),
-					new DrbdConf(), new RaidArrays(), new PartitionTables(), new VolumeGroups(), new Fstab(), new LvmConf());
+					new DrbdConf(), new RaidArrays(), new MultipathDisks(), new PartitionTables(), new VolumeGroups(), new Fstab(), new LvmConf(), new SystemRelease());
 		};
 	}
 

@@ -15,6 +15,7 @@ import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
 import org.clusterwright.model.design.GuestNic;
 import org.clusterwright.model.design.Nic;
+import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.values.Mac;
 import org.clusterwright.model.values.Size;
 
@@ -49,6 +50,26 @@ public final class Guests {
 	/** The directory of the libvirt definitions, on the shared file system: what rgmanager's vm resources name as their path. */
 	public Effective<String> definitions() {
 		return below("definitions");
+	}
+
+	/** The directory of one guest's definition. */
+	public Effective<String> definitions(Guest guest) {
+		return Optional.ofNullable(guest).flatMap(g -> Settings.text(g, "defined-in")).filter(d -> isDirectory(d.value())).orElseGet(this::definitions);
+	}
+
+	/** Whether definitions can be written to this path. */
+	public static boolean isDirectory(String path) {
+		return path.matches("(?:/[A-Za-z0-9_][A-Za-z0-9_.+-]{0,199}){1,20}");
+	}
+
+	/** Whether the design has nothing but the name of a guest that the cluster manages. Its definition on the nodes must not be replaced. */
+	public boolean isOnlyNamed(Guest guest) {
+		return guest.getStatements().isEmpty() && Statements.all(cluster.design(), VmService.class).stream().anyMatch(vm -> vm.getGuest() == guest);
+	}
+
+	/** The guests that get a definition and an installation script. */
+	public List<EffectiveGuest> described() {
+		return guests.stream().filter(g -> !isOnlyNamed(g.design())).toList();
 	}
 
 	/** The directory of the scripts that install the guests. */

@@ -25,6 +25,9 @@ final class PartitionRules {
 	/** msdos counts sectors in 32 bits. */
 	private static final long MSDOS_LAST = 0xFFFFFFFFL;
 
+	/** On a disk partitioned by cylinders, a logical partition starts one track after its table: 63 sectors, or 32 on Smart Array controllers. */
+	private static final int SHORTEST_TRACK = 32;
+
 	private final DiskFacts facts;
 	private final boolean gpt;
 	private final long mib;
@@ -130,7 +133,7 @@ final class PartitionRules {
 				if (misplaced.add(culprit)) {
 					add(Code.PARTITION_OVERLAP, culprit, Literals.PARTITION__NUMBER, culprit.number(), culprit == p ? other.number() : p.number(), facts.name());
 				}
-			} else if (logical && other != null && p.start().get().value() <= other.end().get().value() + mib) {
+			} else if (logical && other != null && p.start().get().value() <= other.end().get().value() + SHORTEST_TRACK) {
 				add(Code.LOGICAL_TABLE_ROOM, p, Literals.PARTITION__START, p.number(), mib, Arg.of("first", other.end().get().value() + 1 + mib));
 			}
 			if (other == null || p.end().get().value() > other.end().get().value()) {

@@ -8,6 +8,6 @@ import org.clusterwright.model.values.Address;
 public record ReplicaHost(EffectiveNode node, Optional<DrbdPeer> peer, Optional<Effective<Address>> address, Effective<Long> port) {
 	/** The name after {@code on}: what uname -n prints. */
 	public Effective<String> name() {
-		return peer.flatMap(p -> Settings.text(p, "uname")).orElse(node.hostName());
+		return peer.flatMap(p -> Settings.text(p, "uname")).orElse(node.uname());
 	}
 }

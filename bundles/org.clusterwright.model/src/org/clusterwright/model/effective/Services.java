@@ -169,7 +169,7 @@ public final class Services {
 		boolean placed = written.stream().anyMatch(p -> List.of("path", "xmlfile").contains(p.key()));
 		List<Parameter> all = new ArrayList<>();
 		if (!placed) {
-			all.add(new Parameter("path", Optional.of(ValueType.PATH), cluster.guests().definitions().map(d -> d + "/")));
+			all.add(new Parameter("path", Optional.of(ValueType.PATH), cluster.guests().definitions(vm.getGuest()).map(d -> d + "/")));
 		}
 		all.addAll(written);
 		if (written.stream().noneMatch(p -> p.key().replace('_', '-').equals("migration-mapping"))) {

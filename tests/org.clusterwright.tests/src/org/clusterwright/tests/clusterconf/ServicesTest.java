@@ -82,8 +82,8 @@ class ServicesTest {
 	void guests() {
 		fails("vm-twice", "guest g\nvm g\nvm g");
 		passes("vm-twice", "guest g\nvm g");
-		fails("vm-definition", GFS + "guest g\nvm g { path /shared/definitions }");
-		passes("vm-definition", GFS + "guest g\nvm g { path \"/x:/data/definitions/\" }");
-		fails("vm-definition", GFS + "guest g\nvm g { xmlfile /data/definitions/h.xml }");
+		fails("vm-definition", GFS + "guest g { cpus 1 }\nvm g { path /shared/definitions }");
+		passes("vm-definition", GFS + "guest g { cpus 1 }\nvm g { path \"/x:/data/definitions/\" }");
+		fails("vm-definition", GFS + "guest g { cpus 1 }\nvm g { xmlfile /data/definitions/h.xml }");
 	}
 }

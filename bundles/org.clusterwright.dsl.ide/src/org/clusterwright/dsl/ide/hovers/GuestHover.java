@@ -20,7 +20,7 @@ final class GuestHover {
 			guest.preferred().ifPresent(p -> facts.add("Preferred node", p.value().name().value(), p.origin()));
 			facts.add("Can run on", guest.nodes().stream().map(n -> n.name().value()).collect(Collectors.joining(", ")));
 			facts.add("UUID", guest.uuid()).add("Disk cache", guest.settingOrDefault("cache"));
-			facts.add("Definition", cluster.guests().definitions().value() + "/" + guest.name().value() + ".xml");
+			facts.add("Definition", cluster.guests().definitions(guest.design()).value() + "/" + guest.name().value() + ".xml");
 			facts.add("Started by", cluster.services().all().stream().anyMatch(s -> s.isVm() && s.name().value().equals(guest.name().value())) ? cluster.stack().programs().services() : "");
 		});
 		return "A virtual machine";

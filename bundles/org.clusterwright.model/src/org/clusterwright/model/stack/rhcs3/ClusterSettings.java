@@ -41,6 +41,8 @@ final class ClusterSettings {
 	private static List<SettingSpec> cluster() {
 		return List.of(
 				SettingSpec.of("stack", word(StackName.all()), "The software that runs the cluster", "the tutorial: EL6 with cman and rgmanager").orElse(StackName.RHCS3.toString()),
+				SettingSpec.of("release", word("6.0", "6.1", "6.2", "6.3", "6.4", "6.5", "6.6", "6.7", "6.8", "6.9", "6.10"),
+						"The oldest release that a node runs. Cluster traffic may use bonding modes 0 and 2 from 6.4, and mode 4 from 6.6", "Red Hat's support policy for cluster interconnects"),
 				SettingSpec.of("domain", TEXT, "DNS domain of the nodes, PDUs and switches", "the tutorial's host names"),
 				SettingSpec.of("quorum", word("two-node", "majority", "with-disk"),
 						"How the cluster knows that it may work: two-node leaves it to fencing, majority counts votes, with-disk adds the votes of a quorum disk (section quorumd)",

@@ -56,6 +56,7 @@ final class GuestSettings {
 			of("on-poweroff", word("destroy", "restart", "preserve", "rename-restart"), "What follows when the guest shuts down", DOMAIN).orElse("destroy"),
 			of("on-reboot", word("restart", "destroy", "preserve", "rename-restart"), "What follows when the guest reboots", DOMAIN).orElse("restart"),
 			of("on-crash", word("restart", "destroy", "preserve", "rename-restart"), "What follows when the guest crashes", DOMAIN).orElse("restart"),
+			of("defined-in", ValueType.PATH, "The directory of the guest's definition, if not definitions on the shared file system", "vm.sh of resource-agents"),
 			of("uuid", TEXT, "The guest's UUID. Derived from the cluster's and the guest's name", DOMAIN),
 			of("leave-out", TEXT, "Elements and attributes to omit from the definition, by their paths: features/pae, disk0/driver/io", DOMAIN).many(),
 			of("description", TEXT, "A text for people", DOMAIN)));

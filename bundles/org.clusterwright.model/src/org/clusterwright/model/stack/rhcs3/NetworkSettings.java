@@ -122,6 +122,7 @@ final class NetworkSettings {
 
 	private static List<SettingSpec> node() {
 		return List.of(
+				SettingSpec.of("uname", ValueType.TEXT, "What uname -n prints on the node, if that is not its name in cluster.conf.", "cman(5)"),
 				SettingSpec.of("aliases", ValueType.TEXT, "Further names of the node in /etc/hosts, on the cluster's network.", "hosts(5)").many(),
 				SettingSpec.of("ring1-name", ValueType.TEXT, "The node's name on the second ring (altname); it follows from the network with the role ring1 if not written.", "cman(5)"),
 				SettingSpec.of("model", ValueType.TEXT, "Maker and model.", CABLING),
