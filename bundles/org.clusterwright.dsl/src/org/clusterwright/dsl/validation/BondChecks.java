@@ -79,7 +79,7 @@ public class BondChecks extends DslChecks {
 			Map<String, EffectiveNic> byName = new HashMap<>();
 			for (EffectiveNic nic : effective.hardware().nics(node)) {
 				byName.put(nic.name().value(), nic);
-				if (nic.mac().isEmpty() && (nic.design().getBond() != null || !nic.networks().isEmpty())) {
+				if (nic.mac().isEmpty() && !EffectiveNic.isNamedBySlot(nic.name().value()) && (nic.design().getBond() != null || !nic.networks().isEmpty())) {
 					report(Code.NIC_WITHOUT_MAC, nic.design(), DesignPackage.Literals.NAMED__NAME, nic.name().value(), node.name().value());
 				}
 			}

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Named;
@@ -204,7 +203,7 @@ public class NetworkChecks extends DslChecks {
 		Map<Address, Map<String, Origin>> users = new LinkedHashMap<>();
 		EffectiveCluster effective = effective(cluster);
 		effective.hostNames().groups().forEach(g -> g.lines().forEach(l -> users.computeIfAbsent(l.address().value(), k -> new LinkedHashMap<>())
-				.putIfAbsent(l.names().get(0).value(), l.address().origin())));
+				.putIfAbsent(l.names().isEmpty() ? g.node().map(n -> n.name().value()).orElse(l.label()) : l.label(), l.address().origin())));
 		for (EffectiveNetwork network : effective.networks().all()) {
 			effective.networks().gateways(network).stream().filter(g -> !LINK_LOCAL.contains(g.value()))
 					.forEach(g -> users.computeIfAbsent(g.value(), k -> new LinkedHashMap<>())

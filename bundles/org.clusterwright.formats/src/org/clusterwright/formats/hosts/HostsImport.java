@@ -128,7 +128,8 @@ final class HostsImport {
 	}
 
 	private List<String> patterns(EffectiveNode node, List<String> names) {
-		return names.stream().map(n -> n.equals(node.hostName().value()) ? "{host}" : n.replaceFirst("\\b" + Pattern.quote(baseName(node)), "{name}")).toList();
+		return names.stream().map(n -> n.equals(node.hostName().value()) ? "{host}" : n.replaceFirst("\\b" + Pattern.quote(baseName(node)), "{name}"))
+				.map(n -> n.contains("{") ? n : n.replaceFirst("\\b" + Pattern.quote(HostNames.shortUname(node)), "{uname}")).toList();
 	}
 
 	private String baseName(EffectiveNode node) {

@@ -23,6 +23,7 @@ import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveInterface;
+import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Secrets;
 
@@ -91,7 +92,7 @@ final class IfcfgDifferences {
 		Statement statement = (Statement) first.device().design();
 		draft.comment(statement, pairs.stream().flatMap(p -> p.found().variables().comments().stream().filter(c -> !p.made().comments().contains(c)))
 				.distinct().filter(c -> !draft.comments(statement).contains(c)).toList());
-		if (statement instanceof Nic nic && nic.getMac() == null) {
+		if (statement instanceof Nic nic && nic.getMac() == null && !EffectiveNic.isNamedBySlot(nic.getName())) {
 			draft.note(first.found().file(), 0, 0, ImportNote.Kind.MISSING, "no HWADDR: add the MAC address of " + nic.getName() + " to the design");
 		}
 	}

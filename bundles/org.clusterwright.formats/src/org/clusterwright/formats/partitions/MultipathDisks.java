@@ -30,7 +30,7 @@ import org.clusterwright.model.effective.Statements;
 
 /** Imports multipath disks: their aliases from multipath.conf, their paths from {@code multipath -l}. The vendor's settings stay on the nodes. */
 public final class MultipathDisks implements StorageListing {
-	private static final Pattern SECTION = Pattern.compile("(?m)^(?:multipaths|blacklist)[ \\t]*+\\{|^[ \\t]*+user_friendly_names\\s");
+	private static final Pattern SECTION = Pattern.compile("(?m)^(?:multipaths|blacklist)[ \\t]*+\\{|^[ \\t]*+user_friendly_names\\s|^# Multipath bindings");
 
 	@Override
 	public String id() {
@@ -49,7 +49,7 @@ public final class MultipathDisks implements StorageListing {
 
 	@Override
 	public boolean wants(String path) {
-		return path.matches(".*[/_-]multipath(?:\\.conf(?:\\.awk)?|\\.txt|_[^/]*-ll?)");
+		return path.equals("/etc/multipath/bindings") || path.matches(".*[/_-]multipath(?:\\.conf(?:\\.awk)?|\\.txt|_[^/]*-ll?)");
 	}
 
 	@Override

@@ -42,7 +42,7 @@ public final class AddressOwners {
 		for (HostNames.Group group : cluster.hostNames().groups()) {
 			for (HostNames.Line line : group.lines()) {
 				Address address = line.address().value();
-				Owner owner = owner(line.address().origin().element(), group.node(), line.names().isEmpty() ? address.toString() : line.names().getFirst().value(), address);
+				Owner owner = owner(line.address().origin().element(), group.node(), line.label(), address);
 				// A host is a further name where something better known has the address.
 				owners.merge(address, owner, (one, other) -> one.kind() == Kind.HOST ? other : one);
 				line.names().forEach(n -> names.putIfAbsent(key(n.value()), address));

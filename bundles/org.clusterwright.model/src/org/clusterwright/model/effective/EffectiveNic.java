@@ -11,4 +11,9 @@ public record EffectiveNic(Nic design, Effective<String> name, Optional<Effectiv
 	public EffectiveNic {
 		networks = List.copyOf(networks);
 	}
+
+	/** Whether biosdevname takes this name from the card's slot (em1, p2p1), so that it is stable without a MAC address. */
+	public static boolean isNamedBySlot(String name) {
+		return name.matches("(?:em|p[0-9]+p)[0-9]+(?:_[0-9]+)?");
+	}
 }

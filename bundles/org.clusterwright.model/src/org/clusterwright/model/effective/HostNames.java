@@ -20,6 +20,11 @@ public final class HostNames {
 		public Line {
 			names = List.copyOf(names);
 		}
+
+		/** The first name, or the address where the network has {@code names none}. */
+		public String label() {
+			return names.isEmpty() ? address.value().toString() : names.getFirst().value();
+		}
 	}
 
 	/** Lines under one title. {@code node} is the node they are all of. */
@@ -67,7 +72,12 @@ public final class HostNames {
 	/** What the network's {@code names} mean for a node; absent if it has no such parameter. */
 	private Optional<List<Effective<String>>> chosenNames(EffectiveNode node, EffectiveNetwork network) {
 		return Settings.find(network.design(), "names").map(s -> Settings.list(network.design(), "names").stream().filter(p -> !p.value().equals(NONE))
-				.map(p -> p.map(t -> t.replace("{name}", baseName(node).value()).replace("{host}", node.hostName().value()))).toList());
+				.map(p -> p.map(t -> t.replace("{name}", baseName(node).value()).replace("{host}", node.hostName().value()).replace("{uname}", shortUname(node)))).toList());
+	}
+
+	/** What uname -n prints on the node, without the domain. */
+	public static String shortUname(EffectiveNode node) {
+		return node.uname().value().replaceFirst("\\..*", "");
 	}
 
 	private Effective<String> usualName(EffectiveNode node, EffectiveNetwork network) {

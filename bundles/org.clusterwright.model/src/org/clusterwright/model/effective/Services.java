@@ -169,7 +169,9 @@ public final class Services {
 		boolean placed = written.stream().anyMatch(p -> List.of("path", "xmlfile").contains(p.key()));
 		List<Parameter> all = new ArrayList<>();
 		if (!placed) {
-			all.add(new Parameter("path", Optional.of(ValueType.PATH), cluster.guests().definitions(vm.getGuest()).map(d -> d + "/")));
+			Effective<String> directory = cluster.guests().definitions(vm.getGuest());
+			all.add(new Parameter("path", Optional.of(ValueType.PATH),
+					directory.isSet() ? Effective.derived(directory.value() + "/", vm, "where the guest is defined", directory.origin()) : directory.map(d -> d + "/")));
 		}
 		all.addAll(written);
 		if (written.stream().noneMatch(p -> p.key().replace('_', '-').equals("migration-mapping"))) {

@@ -39,8 +39,8 @@ class InheritedClusterTest {
 		write("etc/sysconfig/network", "NETWORKING=yes\nHOSTNAME=db§.example.org\n");
 		write("etc/hosts", "192.0.2.1 db1-priv\n192.0.2.2 db2-priv\n");
 		write("etc/sysconfig/network-scripts/ifcfg-bond0", "DEVICE=bond0\nIPADDR=192.0.2.§\nPREFIX=24\nBONDING_OPTS=\"mode=802.3ad miimon=100\"\n");
-		write("etc/sysconfig/network-scripts/ifcfg-eth0", "DEVICE=eth0\nMASTER=bond0\nSLAVE=yes\n");
-		write("etc/sysconfig/network-scripts/ifcfg-eth1", "DEVICE=eth1\nIPADDR=198.51.100.§\nPREFIX=24\n");
+		write("etc/sysconfig/network-scripts/ifcfg-em1", "DEVICE=em1\nMASTER=bond0\nSLAVE=yes\n");
+		write("etc/sysconfig/network-scripts/ifcfg-p1p1", "DEVICE=p1p1\nIPADDR=198.51.100.§\nPREFIX=24\n");
 	}
 
 	/** Writes a file on both nodes; § stands for the node's number. */
@@ -95,17 +95,32 @@ class InheritedClusterTest {
 	}
 
 	@Test
+	void aGuestWithoutAPathStaysWithLibvirt() throws IOException {
+		write("etc/cluster/cluster.conf", CLUSTER_CONF.replace(" path=\"/vm/\"", ""));
+		write("etc/libvirt/qemu/web.xml", "<domain type='kvm'><name>web</name><memory>524288</memory><vcpu>2</vcpu></domain>");
+		assertTrue(imported().contains("defined-in /etc/libvirt/qemu"));
+	}
+
+	@Test
+	void publicNamesFollowTheHostName() throws IOException {
+		write("etc/hosts", "192.0.2.1 db1-priv\n192.0.2.2 db2-priv\n198.51.100.1 db1.example.org db1\n198.51.100.2 db2.example.org db2\n");
+		assertTrue(imported().contains("names \"{uname}.example.org\", \"{uname}\""));
+	}
+
+	@Test
 	void thePathsOfALunAreOneDisk() throws IOException {
 		write("etc/multipath.conf", "multipaths {\n multipath {\n  wwid \"36001\"\n  alias data\n }\n# multipath { wwid 36002 alias old }\n}\n");
 		write("sos_commands/multipath/multipath_-v4_-ll", "data (36001) dm-2 DGC,VRAID\n |- 1:0:0:0 sdb 8:16 active\n `- 2:0:0:0 sdc 8:32 active\n");
 		for (String path : List.of("sdb", "sdc")) {
-			write("sos_commands/block/sfdisk_-d_.dev." + path, """
-					# partition table of /dev/DISK
-					unit: sectors
+			write("sos_commands/block/parted_-s_.dev." + path + "_unit_s_print", """
+					Disk /dev/DISK: 400000s
+					Sector size (logical/physical): 512B/512B
+					Partition Table: msdos
 
-					/dev/DISK1 : start= 63, size= 321237, Id= 5
-					/dev/DISK5 : start= 126, size= 160524, Id=83
-					/dev/DISK6 : start= 160713, size= 160587, Id=83
+					Number  Start    End      Size     Type      File system  Flags
+					 1      63s      321299s  321237s  extended
+					 5      126s     160649s  160524s  logical
+					 6      160713s  321299s  160587s  logical
 					""".replace("DISK", path));
 		}
 		List<PlannedDisk> disks = Designs.effective(imported()).partitions().common().disks();

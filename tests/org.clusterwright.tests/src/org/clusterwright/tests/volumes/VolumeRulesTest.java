@@ -136,6 +136,7 @@ class VolumeRulesTest {
 				Arguments.of("guest g2 { volume v2", "guest g2 { volume lv_shared", "guest-volume-file-system"), Arguments.of("guest g2 { volume v2", "guest g2 {", "guest-without-disk"),
 				Arguments.of("bridge br0 mac 52:54:00:00:00:02", "", "guest-without-network"), Arguments.of("52:54:00:00:00:02", "52:54:00:00:00:01", "duplicate-mac"),
 				Arguments.of("52:54:00:00:00:02", "00:16:3e:00:00:01", "duplicate-mac"), Arguments.of("52:54:00:00:00:02", "53:54:00:00:00:02", "multicast-mac"),
+				Arguments.of("guest g2 { volume v2", "guest g3\nvm g3\nguest g2 { volume v2", "guest-undefined"),
 				Arguments.of("00:02  memory 1GiB", "00:02 ", "guest-size-unsaid"), Arguments.of("cpus 2  install pxe", "install pxe", "guest-size-unsaid"),
 				Arguments.of("cpus 2  install pxe", "cpus 2 cores 3 install pxe", "guest-topology"),
 				Arguments.of("mount-options noatime }", "mount-options noatime } volume v4 1GiB }\n guest g3 { volume v4 bridge br0 memory 1GiB cpus 1", "guest-in-shared-group"),

@@ -44,7 +44,7 @@ final class NetworkSettings {
 				SettingSpec.of("suffix", ValueType.TEXT, "What follows the dot in the nodes' names on this network, as in an-node01.sn; without it the network's name.",
 						"tutorial, Updating /etc/hosts"),
 				SettingSpec.of("names", ValueType.TEXT, "The nodes' names on this network in /etc/hosts, instead of the usual ones. {name} stands for the node's name "
-						+ "without its domain and {host} for its host name; none omits the lines.", "hosts(5)").many(),
+						+ "without its domain, {uname} for its uname without the domain, and {host} for its host name; none omits the lines.", "hosts(5)").many(),
 				SettingSpec.of("address-variables", ValueType.word("IPADDR0", "NETMASK0", "PREFIX", "PREFIX0", "GATEWAY0"),
 						"Variables to use in the ifcfg file instead of IPADDR, NETMASK and GATEWAY.", INITSCRIPTS).many(),
 				LEAVE_OUT, FILE_SUFFIX);
