@@ -23,6 +23,8 @@ import java.util.List;
  */
 public final class SshFiles implements Closeable {
 	private static final int PERMISSIONS = 0777;
+	/** New files keep the mode of their source, less the usual umask. */
+	private static final int NEW_PERMISSIONS = 0755;
 	/** Of files that are not there as a whole yet. */
 	private static final String PART = ".part";
 
@@ -137,7 +139,7 @@ public final class SshFiles implements Closeable {
 		}
 	}
 
-	/** Copies a file, or a folder with all in it, into a folder of the host. What was there keeps its permissions. */
+	/** Copies a file, or a folder with all in it, into a folder of the host. A replaced file keeps its owner, its mode and the symbolic links to it. */
 	public void upload(Path file, String into, Progress progress) throws IOException {
 		String path = (into.endsWith("/") ? into : into + "/") + file.getFileName();
 		SftpATTRS there = existing(path);
@@ -145,6 +147,7 @@ public final class SshFiles implements Closeable {
 			if (there == null) {
 				attempt(path, () -> {
 					channel.mkdir(path);
+					channel.chmod(permissions(file) | 0700, exact(path));
 					return null;
 				});
 			}
@@ -156,17 +159,40 @@ public final class SshFiles implements Closeable {
 				}
 			}
 		} else if (there == null || progress.replaces(path, entry(name(path), there), entry(file))) {
-			String part = path + "." + Long.toHexString(System.nanoTime()) + PART;
-			try (InputStream in = Files.newInputStream(file)) {
-				attempt(path, () -> {
-					channel.put(in, exact(part), new Copying(file.getFileName().toString(), Files.size(file), progress));
-					failWhenCancelled(progress);
-					channel.chmod((there == null ? permissions(file) : there.getPermissions()) & PERMISSIONS, exact(part));
-					channel.rename(exact(part), exact(path));
-					return null;
-				});
-			} catch (IOException e) {
-				remove(part);
+			put(file, there == null ? path : attempt(path, () -> channel.realpath(path)), there, progress);
+		}
+	}
+
+	/** @param replaced null for a new file */
+	private void put(Path file, String path, SftpATTRS replaced, Progress progress) throws IOException {
+		String part = path + "." + Long.toHexString(System.nanoTime()) + PART;
+		try (InputStream in = Files.newInputStream(file)) {
+			attempt(path, () -> {
+				// Private before the first byte arrives: it may be a key.
+				channel.put(InputStream.nullInputStream(), exact(part));
+				channel.chmod(0600, exact(part));
+				channel.put(in, exact(part), new Copying(file.getFileName().toString(), Files.size(file), progress));
+				failWhenCancelled(progress);
+				if (replaced != null) {
+					keepOwner(replaced, part);
+				}
+				channel.chmod(replaced == null ? permissions(file) : replaced.getPermissions() & PERMISSIONS, exact(part));
+				channel.rename(exact(part), exact(path));
+				return null;
+			});
+		} catch (IOException e) {
+			remove(part);
+			throw e;
+		}
+	}
+
+	private void keepOwner(SftpATTRS replaced, String part) throws SftpException {
+		try {
+			channel.chgrp(replaced.getGId(), exact(part));
+			channel.chown(replaced.getUId(), exact(part));
+		} catch (SftpException e) {
+			// Only root may give files away.
+			if (e.id != ChannelSftp.SSH_FX_PERMISSION_DENIED) {
 				throw e;
 			}
 		}
@@ -188,8 +214,11 @@ public final class SshFiles implements Closeable {
 		}
 	}
 
-	private static int permissions(Path file) {
-		return Files.isExecutable(file) ? 0755 : 0644;
+	private static int permissions(Path file) throws IOException {
+		if (!file.getFileSystem().supportedFileAttributeViews().contains("unix")) {
+			return Files.isDirectory(file) ? 0755 : 0644;
+		}
+		return (int) Files.getAttribute(file, "unix:mode") & NEW_PERMISSIONS;
 	}
 
 	private void remove(String part) {

@@ -98,4 +98,32 @@ class SshFilesTest {
 			}
 		}
 	}
+
+	@Test
+	void privateFilesStayPrivateAndLinksStayLinks() throws Exception {
+		Path keys = Files.createDirectory(directory.resolve("keys"));
+		Path key = Files.writeString(keys.resolve("authkey"), "old");
+		Files.setAttribute(keys, "unix:mode", 0700);
+		Files.setAttribute(key, "unix:mode", 0600);
+		Path there = Files.createDirectory(directory.resolve("there"));
+		Path copy = there.resolve("keys/authkey");
+		try (Sshd sshd = Sshd.start(directory, "Subsystem sftp internal-sftp");
+				SshConnection connection = new SshConnection(sshd.host("node", "StrictHostKeyChecking accept-new"), SshQuestions.NOBODY)) {
+			connection.connect();
+			try (SshFiles files = connection.files()) {
+				files.upload(keys, there.toString(), new Watching(Long.MAX_VALUE, true));
+				assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(copy.getParent())));
+				assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(copy)));
+
+				if (Files.getAttribute(copy, "unix:uid").equals(0)) {
+					Files.setAttribute(copy, "unix:uid", 189);
+				}
+				Object owner = Files.getAttribute(copy, "unix:uid");
+				Files.createSymbolicLink(there.resolve("authkey"), copy);
+				files.upload(Files.writeString(key, "new"), there.toString(), new Watching(Long.MAX_VALUE, true));
+				assertEquals("new", Files.readString(copy));
+				assertEquals(owner, Files.getAttribute(copy, "unix:uid"));
+			}
+		}
+	}
 }
