@@ -282,13 +282,13 @@ final class TerminalTab extends Composite implements PaneOwner {
 
 	private void compare() {
 		TerminalPane first = focusedPane().filter(TerminalPane::isTogether).or(() -> panes().stream().filter(TerminalPane::isTogether).findFirst()).orElse(null);
+		List<TerminalPane> group = panes().stream().filter(p -> comparing && p.isTogether()).toList();
 		for (TerminalPane pane : panes()) {
-			boolean compared = comparing && first != null && pane != first && pane.isTogether();
-			pane.canvas().compareWith(compared ? first.canvas() : null);
+			// The focused terminal is compared with all the others, so that a line they lack shows up too.
+			List<TerminalPane> related = group.stream().filter(p -> group.contains(pane) && (pane == first || p == first || p == pane)).toList();
+			pane.canvas().compareWith(related.stream().filter(p -> p != pane).map(TerminalPane::canvas).toList());
+			pane.canvas().whenPainted(() -> related.stream().filter(p -> !p.isDisposed()).forEach(p -> p.canvas().control().redraw()));
 		}
-		Runnable others = () -> panes().stream().filter(p -> p != first && p.isTogether()).forEach(p -> p.canvas().control().redraw());
-		panes().forEach(p -> p.canvas().whenPainted(comparing && p == first ? others : () -> {
-		}));
 	}
 
 	// Layouts

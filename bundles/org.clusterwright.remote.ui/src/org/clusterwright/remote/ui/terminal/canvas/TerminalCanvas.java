@@ -1,10 +1,13 @@
 package org.clusterwright.remote.ui.terminal.canvas;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.clusterwright.core.diff.ScreenDiff;
 import org.clusterwright.remote.terminal.Frame;
 import org.clusterwright.remote.terminal.Row;
 import org.clusterwright.remote.terminal.Selection;
@@ -49,7 +52,7 @@ public final class TerminalCanvas {
 	private String composed = "";
 	private Selection selection;
 	private Map<Long, List<Selection>> found = Map.of();
-	private TerminalCanvas reference;
+	private List<TerminalCanvas> compared = List.of();
 	private Runnable painted = () -> {
 	};
 	private volatile boolean asked;
@@ -190,9 +193,10 @@ public final class TerminalCanvas {
 		gc.fillRectangle(e.x, e.y, e.width, e.height);
 		int first = Math.max(0, (e.y - MARGIN) / grid.height);
 		int end = Math.min(frame.height(), (e.y + e.height - MARGIN + grid.height - 1) / grid.height);
+		List<BitSet> different = compared.isEmpty() ? null : ScreenDiff.of(rows(), compared.stream().map(TerminalCanvas::rows).toList());
 		for (int y = first; y < end; y++) {
 			Row row = frame.row(y);
-			painter.row(gc, row, y, marks(y));
+			painter.row(gc, row, y, marks(y, different));
 			if (y == frame.cursorY() && frame.cursorX() < frame.columns()) {
 				painter.cursor(gc, row, frame.cursorX(), y, frame.cursorShape(), focused);
 			}
@@ -216,11 +220,8 @@ public final class TerminalCanvas {
 	}
 
 	/** Null for a row without marks. */
-	private Color[] marks(int y) {
-		Color[] marks = null;
-		if (reference != null) {
-			marks = differences(y);
-		}
+	private Color[] marks(int y, List<BitSet> different) {
+		Color[] marks = different == null ? null : differences(frame.row(y), different.get(y));
 		for (Selection hit : found.isEmpty() ? List.<Selection>of() : found.getOrDefault(frame.place(0, y).line(), List.of())) {
 			marks = mark(marks, hit, y, palette.found);
 		}
@@ -238,26 +239,25 @@ public final class TerminalCanvas {
 		return made;
 	}
 
-	private Color[] differences(int y) {
-		Row mine = frame.row(y);
-		Frame others = reference.frame;
-		Row other = y < others.height() ? others.row(y) : null;
-		Color[] marks = null;
-		for (int x = 0; x < frame.columns(); x++) {
-			String there = other == null || x >= other.used() ? " " : other.text(x, x + 1);
-			String here = x < mine.used() ? mine.text(x, x + 1) : " ";
-			if (!here.equals(there)) {
-				marks = marks == null ? new Color[frame.columns()] : marks;
-				marks[x] = palette.different;
-			}
+	private List<String> rows() {
+		return IntStream.range(0, frame.height()).mapToObj(frame::row).map(row -> row.text(0, row.used())).toList();
+	}
+
+	private Color[] differences(Row row, BitSet characters) {
+		Color[] marks = new Color[frame.columns()];
+		int last = -1;
+		for (int x = 0; x < row.used(); x++) {
+			// The second half of a wide character has no text of its own.
+			last += row.text(x, x + 1).length();
+			marks[x] = last >= 0 && characters.get(last) ? palette.different : null;
 		}
 		return marks;
 	}
 
-	/** Marks from now on the cells that differ from those of another terminal; null for none. */
-	public void compareWith(TerminalCanvas other) {
-		if (reference != other) {
-			reference = other;
+	/** From now on, highlights the words that are missing from any of these terminals. */
+	public void compareWith(List<TerminalCanvas> others) {
+		if (!compared.equals(others)) {
+			compared = others;
 			canvas.redraw();
 		}
 	}
