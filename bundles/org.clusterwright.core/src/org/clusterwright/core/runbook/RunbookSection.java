@@ -20,7 +20,8 @@ public record RunbookSection(String chapter, String title, List<Block> blocks, L
 		for (int i = 0; i < runbook.blocks().size(); i++) {
 			if (runbook.blocks().get(i) instanceof Block.Heading heading) {
 				chapter = heading.level() == 1 ? heading.title() : chapter;
-				List<Block> blocks = runbook.blocks().stream().skip(i + 1).takeWhile(b -> !(b instanceof Block.Heading)).toList();
+				List<Block> blocks = runbook.blocks().stream().skip(i + 1).takeWhile(b -> !(b instanceof Block.Heading))
+						.flatMap(CommandTables::unfold).toList();
 				if (!blocks.isEmpty()) {
 					sections.add(new RunbookSection(chapter, heading.title(), blocks, steps(blocks, nodes)));
 				}

@@ -19,6 +19,7 @@ import org.clusterwright.core.document.RichText;
 public record RunbookStep(List<String> lines, List<String> nodes, boolean onEach, boolean inProgram) {
 	private static final String NAMES = "(`[^`]+`(?:(?:, | and )`[^`]+`)*)";
 	private static final Pattern ALL_BUT = Pattern.compile("\\b[Oo]n all nodes but " + NAMES);
+	private static final Pattern LOST = Pattern.compile("^Lost node " + NAMES);
 	private static final Pattern ALL = Pattern.compile("\\b[Oo]n (both nodes|all nodes|each node)");
 	private static final Pattern ANY = Pattern.compile("\\b[Oo]n any node");
 	private static final Pattern EACH_OF = Pattern.compile("\\b[Oo]n " + NAMES);
@@ -41,7 +42,8 @@ public record RunbookStep(List<String> lines, List<String> nodes, boolean onEach
 		if (ANY.matcher(caption).find()) {
 			return anywhere;
 		}
-		return named(ALL_BUT, caption, all).map(left -> anywhere.on(all.stream().filter(n -> !left.contains(n)).toList(), true))
+		return named(ALL_BUT, caption, all).map(left -> anywhere.without(left, true))
+				.or(() -> named(LOST, caption, all).map(lost -> anywhere.without(lost, false)))
 				.or(() -> Optional.of(anywhere.on(all, true)).filter(s -> ALL.matcher(caption).find()))
 				.or(() -> named(EACH_OF, caption, all).map(nodes -> anywhere.on(nodes, true)))
 				.or(() -> named(ONE_OF, caption, all).map(nodes -> anywhere.on(nodes, false)))
@@ -54,14 +56,22 @@ public record RunbookStep(List<String> lines, List<String> nodes, boolean onEach
 				.filter(nodes -> !nodes.isEmpty()).findFirst();
 	}
 
+	private RunbookStep without(List<String> some, boolean each) {
+		return on(nodes.stream().filter(n -> !some.contains(n)).toList(), each);
+	}
+
 	private RunbookStep on(List<String> some, boolean each) {
 		return new RunbookStep(lines, some, each, inProgram);
 	}
 
 	/** Whether a line might stop a service or destroy data. Such a line goes to one node at a time, after a confirmation. */
 	public boolean needsConfirmation(int line) {
-		String unquoted = lines.get(line).replaceAll("'[^']*'", "''");
-		return inProgram || !Arrays.stream(unquoted.split("[|&;]+")).allMatch(command -> HARMLESS.matcher(command.strip()).matches());
+		return inProgram || !isHarmless(lines.get(line));
+	}
+
+	static boolean isHarmless(String line) {
+		String unquoted = line.replaceAll("'[^']*'", "''");
+		return Arrays.stream(unquoted.split("[|&;]+")).allMatch(command -> HARMLESS.matcher(command.strip()).matches());
 	}
 
 	/** The groups of nodes that a line may be sent to in one go. */

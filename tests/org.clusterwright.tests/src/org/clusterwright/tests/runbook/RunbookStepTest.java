@@ -53,4 +53,17 @@ class RunbookStepTest {
 		assertEquals(List.of("[a, c, d] true", "[a, b, d] true", "[a, b, d] false", "[a, b, c, d] false", "[c, d] false"),
 				steps(out.build("", ""), List.of("a", "b", "c", "d")).stream().map(s -> s.nodes() + " " + s.onEach()).toList());
 	}
+
+	@Test
+	void commandsInTablesCanBeSentButNeverToTheLostNode() {
+		assertEquals(List.of("clustat", "cman_tool status", "cman_tool nodes", "fence_tool ls", "cat /proc/drbd"), lines("Look first").limit(5).toList());
+		assertTrue(lines("Fencing fails").anyMatch("fence_node -v an-node02.alteeve.com"::equals));
+		assertEquals(List.of(SECOND), targets("fence_ack_manual an-node01.alteeve.com"));
+		assertEquals(List.of(FIRST), targets("fence_ack_manual an-node02.alteeve.com"));
+	}
+
+	private static Stream<String> lines(String section) {
+		return RunbookSection.of(Books.tutorial().runbook(), BOTH).stream().filter(s -> s.title().equals(section))
+				.flatMap(s -> s.steps().stream()).flatMap(s -> s.lines().stream());
+	}
 }

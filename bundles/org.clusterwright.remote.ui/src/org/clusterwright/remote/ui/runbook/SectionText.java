@@ -115,6 +115,7 @@ final class SectionText {
 	}
 
 	private void step(RichText caption, RunbookStep step) {
+		paragraphs.add(lines);
 		paragraph("", caption);
 		for (int i = 0; i < step.lines().size(); i++) {
 			commands.put(lines, new CommandLine(step, i));
@@ -124,7 +125,9 @@ final class SectionText {
 
 	/** One cell to a line, since the view is narrow. */
 	private void row(List<RichText> head, List<RichText> cells) {
-		paragraphs.add(lines);
+		if (!commands.containsKey(lines - 1)) {
+			paragraphs.add(lines);
+		}
 		for (int i = 0; i < cells.size(); i++) {
 			line(head.get(i).runs().isEmpty() ? "" : head.get(i).text() + ": ", cells.get(i));
 		}

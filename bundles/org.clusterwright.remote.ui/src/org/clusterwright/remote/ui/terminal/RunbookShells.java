@@ -35,6 +35,10 @@ public final class RunbookShells {
 	public RunbookShells(IWorkbenchPage page, LiveCluster cluster, List<String> nodes) {
 		this.nodes = nodes;
 		TerminalsView view = TerminalsView.shown(page);
+		// Next to maximized terminals the runbook is only a pop-up, which would close after every command.
+		if (page.isPageZoomed()) {
+			page.setPartState(page.getReference(view), IWorkbenchPage.STATE_RESTORED);
+		}
 		for (String name : nodes) {
 			cluster.node(name).ifPresent(node -> shells.put(name, shell(view.reveal(Messages.tab_runbook, node), node)));
 		}
