@@ -49,7 +49,7 @@ public record Facts(Optional<Membership> membership, Optional<List<ServiceState>
 			problems.put(Probe.SERVICES, answers.get(Probe.SERVICES));
 		}
 		Map<String, List<String>> files = files(text(answers, Probe.KERNEL).orElse(""));
-		List<ReplicaState> replicas = text(answers, Probe.DRBD).filter(t -> !t.isEmpty()).map(t -> ReplicaState.ofSetup(t.lines().toList())).orElseGet(() -> ReplicaState.ofProc(files.getOrDefault(DRBD, List.of())));
+		List<ReplicaState> replicas = text(answers, Probe.DRBD).filter(t -> !t.isEmpty()).map(t -> new DrbdEvents(t).replicas()).orElseGet(() -> ReplicaState.ofProc(files.getOrDefault(DRBD, List.of())));
 		List<BondState> bonds = files.entrySet().stream().filter(f -> !f.getKey().equals(DRBD)).map(f -> BondState.of(f.getKey(), f.getValue())).toList();
 		return new Facts(membership, services, replicas, bonds, carriers(text(answers, Probe.KERNEL).orElse("")), text(answers, Probe.GUESTS).map(Facts::guests), victim(text(answers, Probe.FENCING).orElse(""), text(answers, Probe.SERVICES).orElse("")),
 				text(answers, Probe.SYSTEM).map(SystemState::of), text(answers, Probe.SERVICES).flatMap(PacemakerState::of), problems, answers.keySet());

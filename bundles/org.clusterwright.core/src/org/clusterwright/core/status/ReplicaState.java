@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A DRBD device as one node sees it, from {@code /proc/drbd} (8.3, 8.4) or {@code drbdsetup status} (9).
+ * A DRBD device as one node sees it, from {@code /proc/drbd} (8.3, 8.4) or {@code drbdsetup events2} (9).
  *
  * @param resource its name; absent in {@code /proc/drbd}, which knows only minors
  * @param blocked  programs that read or write it wait
@@ -32,7 +32,6 @@ public record ReplicaState(Optional<String> resource, OptionalLong minor, String
 	private static final Pattern DEVICE = Pattern.compile("\\s*(\\d{1,7}): cs:(\\w+)(?: (?:ro|st):(\\w+)/(\\w+) ds:(\\w+)/(\\w+)(?:\\s+[ABC])?\\s+(\\S*))?.*");
 	private static final Pattern DONE = Pattern.compile(".*sync'ed:\\s*(\\d{1,3}(?:\\.\\d{1,9})?)%.*");
 	private static final Pattern FINISH = Pattern.compile(".*finish:\\s*(\\d{1,9}:\\d\\d:\\d\\d).*");
-	private static final Pattern WORD = Pattern.compile("([a-z-]+):(\\S+)");
 
 	public ReplicaState {
 		peers = List.copyOf(peers);
@@ -58,52 +57,6 @@ public record ReplicaState(Optional<String> resource, OptionalLong minor, String
 			}
 		}
 		return found;
-	}
-
-	/** What {@code drbdsetup status} says, verbose or not: what is as it should be may be left out. Of several volumes the last counts. */
-	static List<ReplicaState> ofSetup(List<String> lines) {
-		List<ReplicaState> found = new ArrayList<>();
-		for (String line : lines) {
-			int indent = line.length() - line.stripLeading().length();
-			String first = line.strip().split("\\s+")[0];
-			if (first.isEmpty()) {
-				continue;
-			}
-			if (indent == 0 && line.contains(" role:")) {
-				found.add(new ReplicaState(Optional.of(first), OptionalLong.empty(), word(line, "role").orElse(""), "", word(line, "suspended").filter(s -> !s.equals("no")).isPresent(), List.of()));
-			} else if (!found.isEmpty()) {
-				ReplicaState device = found.remove(found.size() - 1);
-				found.add(first.contains(":") ? device.with(line) : device.withPeer(first, line));
-			}
-		}
-		return found;
-	}
-
-	private ReplicaState withPeer(String name, String line) {
-		List<Peer> all = new ArrayList<>(peers);
-		all.add(new Peer(Optional.of(name), word(line, "connection").orElse("Connected"), word(line, "role").orElse("Unknown"), "DUnknown", OptionalDouble.empty(), ""));
-		return new ReplicaState(resource, minor, role, disk, blocked, all);
-	}
-
-	/** A line about the device itself, or about the peer named last. */
-	private ReplicaState with(String line) {
-		if (peers.isEmpty()) {
-			OptionalLong number = word(line, "minor").filter(m -> m.matches("[0-9]{1,7}")).map(m -> OptionalLong.of(Long.parseLong(m))).orElse(minor);
-			return new ReplicaState(resource, number, role, word(line, "disk").orElse(disk), blocked || word(line, "blocked").filter(b -> !b.equals("no")).isPresent(), peers);
-		}
-		List<ReplicaState> changed = new ArrayList<>(List.of(this));
-		changeLast(changed, p -> new Peer(p.name(), word(line, "replication").filter(r -> !r.equals("Established") && !r.equals("Off")).orElse(p.connection()), p.role(), word(line, "peer-disk").or(() -> word(line, "disk")).orElse(p.disk()),
-				word(line, "done").filter(d -> d.matches("\\d{1,3}(\\.\\d{1,9})?")).map(d -> OptionalDouble.of(Double.parseDouble(d))).orElse(p.done()), p.left()));
-		return changed.get(0);
-	}
-
-	private static Optional<String> word(String line, String key) {
-		for (Matcher word = WORD.matcher(line); word.find();) {
-			if (word.group(1).equals(key)) {
-				return Optional.of(word.group(2));
-			}
-		}
-		return Optional.empty();
 	}
 
 	private static void changeLast(List<ReplicaState> found, UnaryOperator<Peer> change) {

@@ -28,12 +28,23 @@ services() {
 # Without the counters of DRBD, which never stand still.
 kernel() { set +f; grep -Hsv '^ *ns:' /proc/drbd /proc/net/bonding/* /sys/class/net/*/carrier /sys/class/net/*/operstate; :; }
 # DRBD 9 says nothing in /proc. Asked without the module, drbdsetup would load it.
-drbd() { v=; [ ! -r /proc/drbd ] || read -r v < /proc/drbd; case $v in 'version: 9'*) drbdsetup status --verbose ;; esac; }
+drbd9() { v=; [ ! -r /proc/drbd ] || read -r v < /proc/drbd; [ "${v#version: 9}" != "$v" ]; }
+drbd() {
+  drbd9 || return 0
+  x=$(drbdsetup events2 --now --statistics) || return
+  printf '%s\n' "$x" | sed -r 's/ (read|written|sent|received|unacked|[a-z-]*(writes|pending|in-flight)):[0-9]+//g'
+}
+# A line whenever DRBD reports a change, and one every five seconds for resync progress and as a sign of life.
+drbd_events() {
+  while :; do ! drbd9 || drbdsetup events2; sleep 15; done &
+  while echo tick; do sleep 5; done
+}
 guests() { set +f; for f in /var/run/libvirt/qemu/*.pid; do [ ! -r "$f" ] || { read -r p < "$f"; [ ! -d "/proc/$p" ] || echo "$f"; }; done; }
 system() {
   IFS=' '; read -r up _ < /proc/uptime; read -r load _ < /proc/loadavg; echo "up $((${up%.*} / 60))"; echo "load ${load%?}"
   grep -hso -e ' /[^ ]* gfs2 ' -e 'config_version="[0-9]*"' /proc/mounts /etc/cluster/cluster.conf
   ps -C corosync,fenced,dlm_controld,rgmanager,clvmd,lvmlockd,pacemakerd,libvirtd -o comm= | sort -u
 }
-every 2 kernel guests; every 3 members; every 5 fencing; every 5 services; every 5 drbd; every 15 system
+every 2 kernel guests; every 3 members; every 5 fencing; every 5 services; every 15 system
+drbd_events | while read -r event; do case $event in exists*) ;; *) tell drbd ;; esac; done &
 wait

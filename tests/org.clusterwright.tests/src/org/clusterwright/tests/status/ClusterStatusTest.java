@@ -113,7 +113,7 @@ class ClusterStatusTest {
 		String text = Files.readString(Tool.oracle("corpus/samples/corosync-quorumtool/ClusterLabs+pcs-004.txt"));
 		Membership alone = Facts.of(Map.of(Probe.MEMBERS, new Answer(2, text))).membership().orElseThrow();
 		assertEquals(new Membership("", alone.version(), false, List.of(new Membership.Member(1, "rh70-node1", true))), alone);
-		Facts drbd = Facts.of(Map.of(Probe.DRBD, new Answer(0, Files.readString(Tool.oracle("corpus/samples/drbd-status/ClusterLabs+pacemaker-004.txt")).stripTrailing().stripIndent())));
+		Facts drbd = Facts.of(Map.of(Probe.DRBD, new Answer(0, Designs.read("testdata/status/drbd-events2"))));
 		assertEquals("wwwdata UpToDate pcmk-2 SyncSource Inconsistent",
 				drbd.replicas().stream().map(r -> r.resource().get() + " " + r.disk() + " " + r.peers().get(0).name().get() + " " + r.peers().get(0).connection() + " " + r.peers().get(0).disk()).findFirst().get());
 	}
