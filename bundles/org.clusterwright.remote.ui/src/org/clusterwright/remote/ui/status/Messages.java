@@ -18,12 +18,14 @@ public final class Messages extends NLS {
 	public static String test_begin;
 	public static String test_cancel;
 	public static String test_choose;
+	public static String test_discard;
 	public static String test_fail;
 	public static String test_failed;
 	public static String test_finish;
 	public static String test_hang;
 	public static String test_hangAsk;
 	public static String test_hangIt;
+	public static String test_hangPractice;
 	public static String test_hangText;
 	public static String test_here;
 	public static String test_job;

@@ -83,6 +83,13 @@ final class RunningTest {
 		}
 	}
 
+	/** Ends the recording and leaves the report as it is. */
+	synchronized void discard() {
+		ending = true;
+		watch.removeListener(changes);
+		forget();
+	}
+
 	private void hang(LiveNode node) {
 		ByteArrayOutputStream said = new ByteArrayOutputStream();
 		try {

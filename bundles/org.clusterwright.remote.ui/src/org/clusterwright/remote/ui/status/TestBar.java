@@ -21,19 +21,24 @@ final class TestBar extends Composite {
 	private final Button pass;
 	private final Button fail;
 	private final Button finish;
+	private final Button discard;
 	private final Button report;
 	private final Runnable tick = this::tick;
 	private RunningTest test;
 
 	TestBar(Composite parent) {
 		super(parent, SWT.NONE);
-		GridLayoutFactory.fillDefaults().numColumns(5).margins(6, 2).spacing(6, 0).applyTo(this);
+		GridLayoutFactory.fillDefaults().numColumns(6).margins(6, 2).spacing(6, 0).applyTo(this);
 		text = new Label(this, SWT.WRAP);
 		text.setData("org.clusterwright.id", "test.text");
 		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).hint(100, SWT.DEFAULT).applyTo(text);
 		pass = button(Messages.test_pass, () -> test.end(Optional.of(Verdict.PASSED)));
 		fail = button(Messages.test_fail, () -> test.end(Optional.of(Verdict.FAILED)));
 		finish = button(Messages.test_finish, () -> test.end(Optional.empty()));
+		discard = button(Messages.test_discard, () -> {
+			test.discard();
+			show(null);
+		});
 		report = button(Messages.test_report, () -> {
 			Program.launch(test.document().toString());
 			test.forget();
@@ -76,6 +81,7 @@ final class TestBar extends Composite {
 		visible(pass, !over && test.needsJudge());
 		visible(fail, !over && test.needsJudge());
 		visible(finish, !over && !test.needsJudge());
+		visible(discard, !over);
 		visible(report, over);
 		text.setText(test.text().replace("&", "&&"));
 		getParent().layout(new Control[] {text});

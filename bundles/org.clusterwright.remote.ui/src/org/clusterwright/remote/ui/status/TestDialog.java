@@ -83,7 +83,8 @@ final class TestDialog extends TitleAreaDialog {
 		Optional<String> node = selected().flatMap(PlannedTest::hangs);
 		// The nodes of a practice cluster share their kernel with this machine.
 		boolean real = watch.cluster().place() == Place.SITE;
-		hang.setText(NLS.bind(Messages.test_hangIt, node.orElse("\u2026")));
+		hang.setText(NLS.bind(real ? Messages.test_hangIt : Messages.test_hangPractice, node.orElse("")));
+		hang.setVisible(node.isPresent());
 		hang.setEnabled(node.isPresent() && real);
 		if (node.isEmpty()) {
 			hang.setSelection(false);
