@@ -10,7 +10,7 @@ public record Look(Tone tone, int done) {
 	public enum Tone {
 		/** As in the design, but without its marks. */
 		PLAIN,
-		/** It runs here, or is in use: filled with its own colour. */
+		/** It runs here, or is in use: green, because the colours of guests and DRBD are too close to those of trouble. */
 		ACTIVE,
 		/** It is not here, or nobody knows. */
 		FAINT,

@@ -53,7 +53,7 @@ public enum Palette {
 		boolean frame = box.kind() == Kind.NODE;
 		return switch (tone) {
 			case PLAIN, FILLING -> paint;
-			case ACTIVE -> frame ? new Paint(paint.fill(), good(), paint.text()) : new Paint(mix(paint.text(), paint.edge(), 40), paint.text(), ground);
+			case ACTIVE -> frame ? new Paint(paint.fill(), good(), paint.text()) : new Paint(good(), good(), ground);
 			case FAINT -> new Paint(mix(paint.fill(), ground, 40), mix(paint.edge(), ground, 60), faint);
 			case TROUBLED -> frame ? new Paint(paint.fill(), caution(), paint.text()) : new Paint(caution(), caution(), ground);
 			case DOWN -> frame ? new Paint(mix(alarm(), ground, this == LIGHT ? 10 : 18), alarm(), paint.text()) : new Paint(alarm(), alarm(), ground);

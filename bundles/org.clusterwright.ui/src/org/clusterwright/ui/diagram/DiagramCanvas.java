@@ -208,6 +208,11 @@ final class DiagramCanvas extends Canvas {
 		}
 	}
 
+	/** Whether the scene would be cropped because other views take most of the window's height. */
+	boolean isTooShortFor(Scene wanted) {
+		return getSize().y < Math.min(wanted.height() * VisibleArea.READABLE, getShell().getSize().y / 2.0);
+	}
+
 	private void resized() {
 		if (fitted) {
 			fit(leastFitted);

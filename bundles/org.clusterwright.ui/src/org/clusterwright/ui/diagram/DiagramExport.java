@@ -72,7 +72,7 @@ public final class DiagramExport {
 	}
 
 	private Optional<Scene> scene() {
-		return panel.canvas().scene();
+		return panel.wholeScene();
 	}
 
 	void save() {

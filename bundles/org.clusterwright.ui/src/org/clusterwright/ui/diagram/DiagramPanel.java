@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.clusterwright.core.diagram.LiveState;
+import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.ClusterSnapshot;
@@ -61,6 +62,8 @@ public final class DiagramPanel extends Composite {
 	private ClusterSnapshot shown;
 	/** What the canvas shows; null at first. */
 	private DiagramSnapshot drawn;
+	/** The same as {@link #drawn}, unless its summary is shown. */
+	private DiagramSnapshot whole;
 	private int caret = -1;
 	private Box clicked;
 	private Job drawing;
@@ -95,6 +98,11 @@ public final class DiagramPanel extends Composite {
 		empty.setData("org.clusterwright.id", "diagram.empty");
 		empty.setText(Messages.diagram_open);
 		canvas = new DiagramCanvas(body);
+		canvas.addListener(SWT.Resize, e -> {
+			if (live != null) {
+				overlay();
+			}
+		});
 		canvas.onOpen(box -> placeOf(box).ifPresent(p -> design.reveal(p)));
 		// A page stays where it is: the text is seen only when it is asked for.
 		canvas.onClick(box -> placeOf(box).ifPresent(p -> {
@@ -212,6 +220,12 @@ public final class DiagramPanel extends Composite {
 			layout();
 		}
 		if (drawn != null && canvas.scene().isPresent()) {
+			DiagramSnapshot fitting = whole.summary().filter(s -> shows && canvas.isTooShortFor(whole.scene())).orElse(whole);
+			if (fitting != drawn) {
+				drawn = fitting;
+				canvas.show(null, Map.of());
+				canvas.show(drawn.scene(), drawn.signs());
+			}
 			canvas.overlay(shows ? live.signs(drawn.scene()) : drawn.signs(), shows ? live.looks(drawn.scene()) : Map.of());
 		}
 	}
@@ -243,6 +257,10 @@ public final class DiagramPanel extends Composite {
 		action.setToolTipText(text);
 		action.setImageDescriptor(Icons.named(icon));
 		return action;
+	}
+
+	Optional<Scene> wholeScene() {
+		return canvas.scene().map(s -> whole.scene());
 	}
 
 	DiagramCanvas canvas() {
@@ -340,6 +358,7 @@ public final class DiagramPanel extends Composite {
 				display.asyncExec(() -> {
 					if (!isDisposed() && shown == snapshot && kind == what && sizes == withSizes) {
 						drawn = next;
+						whole = next;
 						canvas.show(next.scene(), next.signs());
 						if (live != null) {
 							overlay();

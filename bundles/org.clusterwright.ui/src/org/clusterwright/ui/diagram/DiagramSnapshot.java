@@ -2,19 +2,21 @@ package org.clusterwright.ui.diagram;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.clusterwright.core.diagram.NetworkScene;
 import org.clusterwright.core.diagram.ProblemSigns;
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.Sign;
 import org.clusterwright.core.diagram.StorageScene;
+import org.clusterwright.core.diagram.StorageSummary;
 import org.clusterwright.core.diagram.TextPlaces;
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.Stacks;
 
 /** A picture of a state of the text, with where in the text its boxes are written and what is laid over them. */
-record DiagramSnapshot(Scene scene, TextPlaces places, Map<Box, List<Sign>> signs) {
+record DiagramSnapshot(Scene scene, TextPlaces places, Map<Box, List<Sign>> signs, Optional<DiagramSnapshot> summary) {
 	/** With effective values of its own: those of the snapshot are for the UI thread, and this is not. */
 	static DiagramSnapshot of(ClusterSnapshot snapshot, DiagramPanel.Kind kind, boolean sizes) {
 		EffectiveCluster cluster = Stacks.effective(snapshot.root().orElseThrow());
@@ -22,8 +24,13 @@ record DiagramSnapshot(Scene scene, TextPlaces places, Map<Box, List<Sign>> sign
 			case STORAGE -> StorageScene.of(cluster, sizes);
 			case NETWORK -> NetworkScene.of(cluster);
 		};
+		Optional<Scene> summary = kind == DiagramPanel.Kind.STORAGE ? Optional.of(StorageSummary.of(scene)) : Optional.empty();
+		return of(snapshot, scene, summary.map(s -> of(snapshot, s, Optional.empty())));
+	}
+
+	private static DiagramSnapshot of(ClusterSnapshot snapshot, Scene scene, Optional<DiagramSnapshot> summary) {
 		TextPlaces places = new TextPlaces(scene, snapshot.design().text());
-		return new DiagramSnapshot(scene, places, new ProblemSigns(snapshot.findings(), places).signs(scene));
+		return new DiagramSnapshot(scene, places, new ProblemSigns(snapshot.findings(), places).signs(scene), summary);
 	}
 
 	/** The boxes of what stands at an offset of the text. */

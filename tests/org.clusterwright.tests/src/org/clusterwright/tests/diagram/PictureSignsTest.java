@@ -11,6 +11,7 @@ import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.Sign;
 import org.clusterwright.core.diagram.StorageScene;
+import org.clusterwright.core.diagram.StorageSummary;
 import org.clusterwright.core.diagram.TextPlaces;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
@@ -40,5 +41,15 @@ class PictureSignsTest {
 		Sign errors = new ProblemSigns(findings, places).signs(scene).get(drbd.get(0)).get(0);
 		assertEquals("2", errors.word());
 		assertEquals(findings.get(1).message() + "\n" + findings.get(3).message(), errors.text());
+	}
+
+	@Test
+	void theSummaryKeepsEverythingThatHasALiveState() {
+		Scene summary = StorageSummary.of(StorageScene.of(Designs.effective(Designs.tutorial()), false));
+		for (String node : List.of("an-node01", "an-node02")) {
+			assertEquals(List.of(node, "vm1", "vm2", "vm3", "vm4", "/dev/drbd0", "/dev/drbd1", "/dev/drbd2", "/shared", "bond1"),
+					summary.stops().stream().filter(b -> summary.node(b).orElseThrow().equals(node)).map(Box::text).toList());
+		}
+		assertTrue(summary.height() < 200);
 	}
 }

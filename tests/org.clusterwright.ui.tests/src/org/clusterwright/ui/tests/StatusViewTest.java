@@ -5,15 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import org.clusterwright.core.live.LiveCluster;
+import org.clusterwright.rcp.ClusterPerspective;
+import org.clusterwright.rcp.OperatePerspective;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
 import org.clusterwright.remote.ui.logs.LogsView;
 import org.clusterwright.remote.ui.status.StatusView;
-import org.clusterwright.ui.diagram.DiagramView;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyledText;
+import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Link;
 import org.eclipse.swt.widgets.Table;
+import org.eclipse.ui.IPerspectiveDescriptor;
+import org.eclipse.ui.PlatformUI;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +36,16 @@ class StatusViewTest {
 			logs.closeAll();
 			Workbench.page().hideView(logs);
 		}
+		IPerspectiveDescriptor operate = PlatformUI.getWorkbench().getPerspectiveRegistry().findPerspectiveWithId(OperatePerspective.ID);
+		PlatformUI.getWorkbench().showPerspective(ClusterPerspective.ID, Workbench.window());
+		Workbench.page().closePerspective(operate, false, false);
 		Workbench.forgetDesign();
+	}
+
+	private static void screenshot(String name) {
+		// GTK paints with the next frame.
+		Workbench.rest(200);
+		Workbench.picture(name);
 	}
 
 	private static String judged() {
@@ -45,7 +59,7 @@ class StatusViewTest {
 			nodes.add("an-node01", "an-node01");
 			nodes.add("an-node02", "an-node02");
 			Workbench.open(Workbench.tutorial("status"));
-			Workbench.page().showView(StatusView.ID);
+			PlatformUI.getWorkbench().showPerspective(OperatePerspective.ID, Workbench.window());
 			assertTrue(Workbench.until(() -> Workbench.find(Link.class, "status.empty").getText().endsWith("<a>Connect</a>")));
 			Workbench.find(Link.class, "status.empty").notifyListeners(SWT.Selection, new Event());
 			assertTrue(Workbench.until(() -> judged().equals("Everything matches the design.")), StatusViewTest::judged);
@@ -56,9 +70,9 @@ class StatusViewTest {
 			nodes.log("an-node01", "16:08:17", "corosync[12347]:   [TOTEM ] A processor failed, forming new configuration.");
 			nodes.log("an-node01", "16:08:19", "fenced[12403]: fencing node an-node02.alteeve.com");
 			assertTrue(Workbench.until(() -> judged().contains("an-node02 is being fenced")), StatusViewTest::judged);
-			Workbench.page().showView(DiagramView.ID);
 			assertTrue(Workbench.until(() -> Pictures.look().isPresent()));
 			assertTrue(Pictures.tool("live").isEnabled(), "the picture shows it too");
+			screenshot("status-fencing");
 			nodes.replay("3-moved");
 			nodes.log("an-node01", "16:08:33", "fenced[12403]: fence an-node02.alteeve.com success");
 			nodes.log("an-node01", "16:08:36", "rgmanager[2280]: Service vm:vm3 started");
@@ -66,6 +80,10 @@ class StatusViewTest {
 			assertTrue(Workbench.until(() -> story.getText().matches("(?s)an-node02 lost.*fencing took 14 s.*vm3 on an-node01.*")), story::getText);
 			Table table = Workbench.find(Table.class, "status.table");
 			assertTrue(Workbench.until(() -> table.getItem(1).getText(1).equals("vm1 vm2 vm3 vm4")), () -> table.getItem(1).getText(1));
+			assertTrue(Workbench.until(() -> !Pictures.canvas().getVerticalBar().isEnabled()), "the picture is cropped");
+			Composite filter = Workbench.find(Control.class, "logs.filter").getParent();
+			assertEquals(filter.getClientArea(), filter.getClientArea().union(Workbench.find(Control.class, "logs.found").getBounds()));
+			screenshot("status-moved");
 		}
 	}
 }
