@@ -5,9 +5,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** What comes from a host: notes when something arrives, how long nothing has, and the end. */
 final class Wire extends FilterInputStream {
+	/** A thread that waited for the end on the monitor would wake up for every packet. */
+	private final CountDownLatch closed = new CountDownLatch(1);
 	private long arrivals;
 	private long waitingSince;
 	private boolean waiting;
@@ -45,6 +49,9 @@ final class Wire extends FilterInputStream {
 		waiting = reads;
 		arrivals += Math.max(count, 0);
 		ended |= count < 0;
+		if (ended) {
+			closed.countDown();
+		}
 		if (count != 0) {
 			notifyAll();
 		}
@@ -64,12 +71,8 @@ final class Wire extends FilterInputStream {
 		return arrivals != before || ended;
 	}
 
-	synchronized boolean awaitEnd(Duration atMost) throws InterruptedException {
-		long end = System.nanoTime() + atMost.toNanos();
-		for (long left = atMost.toMillis(); !ended && left > 0; left = (end - System.nanoTime()) / 1_000_000) {
-			wait(left);
-		}
-		return ended;
+	boolean awaitEnd(Duration atMost) throws InterruptedException {
+		return closed.await(atMost.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
 	/** Since when the host has said nothing. It is not the host's silence while nobody here listens. */

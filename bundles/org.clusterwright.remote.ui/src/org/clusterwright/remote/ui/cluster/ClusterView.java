@@ -150,13 +150,16 @@ public final class ClusterView extends ViewPart {
 			return;
 		}
 		List<LiveNode> nodes = cluster == null ? List.of() : cluster.nodes();
-		empty.setText(cluster == null ? Messages.cluster_noDesign : !cluster.isKnown() ? Messages.cluster_reading : NLS.bind(Messages.cluster_noNodes, cluster.name().replace("&", "&&")));
+		if (nodes.isEmpty()) {
+			empty.setText(cluster == null ? Messages.cluster_noDesign
+					: !cluster.isKnown() ? Messages.cluster_reading : NLS.bind(Messages.cluster_noNodes, cluster.name().replace("&", "&&")));
+			emptyArea.layout();
+		}
 		Control top = nodes.isEmpty() ? emptyArea : content;
 		if (((StackLayout) area.getLayout()).topControl != top) {
 			((StackLayout) area.getLayout()).topControl = top;
 			area.layout();
 		}
-		emptyArea.layout();
 		if (nodes.equals(table.viewer().getInput())) {
 			table.update(nodes);
 		} else {

@@ -33,9 +33,11 @@ public final class PlaceBadge extends Canvas {
 	}
 
 	public void show(Place next) {
-		place = next;
-		requestLayout();
-		redraw();
+		if (place != next) {
+			place = next;
+			requestLayout();
+			redraw();
+		}
 	}
 
 	private void paint(GC gc) {

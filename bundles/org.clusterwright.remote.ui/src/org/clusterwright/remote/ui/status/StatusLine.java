@@ -62,13 +62,14 @@ final class StatusLine extends Composite {
 		}
 		ClusterStatus status = watch.status();
 		heard = status.heard().orElse(heard);
-		String text = heard == null || !status.isWatched() ? "" : old(Duration.between(heard, Instant.now()).toSeconds());
+		long seconds = heard == null ? FRESH : Duration.between(heard, Instant.now()).toSeconds();
+		String text = heard == null || !status.isWatched() ? "" : old(seconds);
 		if (!age.getText().equals(text)) {
 			age.setText(text);
 			layout();
 		}
 		if (status.isWatched()) {
-			getDisplay().timerExec(SECOND, tick);
+			getDisplay().timerExec(SECOND * Math.clamp(FRESH + 1 - seconds, 1, FRESH), tick);
 		}
 	}
 
