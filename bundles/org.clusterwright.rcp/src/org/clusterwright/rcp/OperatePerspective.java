@@ -23,7 +23,7 @@ public final class OperatePerspective implements IPerspectiveFactory {
 		layout.setEditorAreaVisible(false);
 		String editors = layout.getEditorArea();
 		layout.createFolder("nodes", IPageLayout.LEFT, 0.4f, editors).addView(ClusterView.ID);
-		IFolderLayout status = layout.createFolder("status", IPageLayout.BOTTOM, 0.28f, "nodes");
+		IFolderLayout status = layout.createFolder("status", IPageLayout.BOTTOM, 0.31f, "nodes");
 		status.addView(StatusView.ID);
 		status.addView(RunbookView.ID);
 		status.addPlaceholder(IPageLayout.ID_PROBLEM_VIEW);

@@ -11,6 +11,7 @@ import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.jface.resource.LocalResourceManager;
 import org.eclipse.jface.viewers.ArrayContentProvider;
 import org.eclipse.jface.viewers.ColumnLabelProvider;
+import org.eclipse.jface.viewers.ColumnPixelData;
 import org.eclipse.jface.viewers.ColumnViewerToolTipSupport;
 import org.eclipse.jface.viewers.ColumnWeightData;
 import org.eclipse.jface.viewers.TableViewer;
@@ -18,7 +19,10 @@ import org.eclipse.jface.viewers.TableViewerColumn;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.graphics.Image;
+import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Table;
+import org.eclipse.swt.widgets.TableColumn;
 import org.eclipse.ui.plugin.AbstractUIPlugin;
 
 /** The nodes of a running cluster and how they are. */
@@ -26,7 +30,8 @@ final class NodeTable {
 	private static final Map<Class<?>, String> ICONS = Map.of(LinkState.Off.class, "state-off", LinkState.Connecting.class, "state-busy", LinkState.Up.class, "state-up", LinkState.Lost.class, "state-lost",
 			LinkState.Failed.class, "state-failed");
 
-	private static final int NAME_WEIGHT = 4;
+	private static final int STATE_LETTERS = 24;
+	private static final int PADDING = 28;
 	/** With the margins of a cell. */
 	private static final int ICON = 36;
 	private static final long LATENCY_NANOS = 10_000_000_000L;
@@ -36,27 +41,27 @@ final class NodeTable {
 	private final TableColumnLayout layout = new TableColumnLayout();
 	private List<String> shown = List.of();
 	private long updated;
+	private int nameWidth;
 
 	NodeTable(Composite area) {
 		area.setLayout(layout);
 		viewer = new TableViewer(area, SWT.MULTI | SWT.FULL_SELECTION | SWT.V_SCROLL);
 		images = new LocalResourceManager(JFaceResources.getResources(), viewer.getControl());
 		viewer.getTable().setHeaderVisible(true);
-		// With little room, the nodes matter more than the column titles.
-		area.addListener(SWT.Resize, e -> viewer.getTable().setHeaderVisible(area.getSize().y >= 3 * viewer.getTable().getItemHeight()));
+		area.addListener(SWT.Resize, e -> fit());
 		viewer.getTable().setData("org.clusterwright.id", "cluster.nodes");
 		viewer.setContentProvider(ArrayContentProvider.getInstance());
 		ColumnViewerToolTipSupport.enableFor(viewer);
-		column(Messages.column_node, NAME_WEIGHT, SWT.LEFT, LiveNode::name, true);
-		column(Messages.column_state, 9, SWT.LEFT, NodeText::state, false);
-		column(Messages.column_latency, 3, SWT.RIGHT, NodeText::latency, false);
-		column(Messages.column_sessions, 3, SWT.RIGHT, n -> n.sessions() == 0 ? "" : String.valueOf(n.sessions()), false);
+		column(Messages.column_node, SWT.LEFT, LiveNode::name, true);
+		column(Messages.column_state, SWT.LEFT, NodeText::state, false);
+		column(Messages.column_latency, SWT.RIGHT, NodeText::latency, false);
+		column(Messages.column_sessions, SWT.RIGHT, n -> n.sessions() == 0 ? "" : String.valueOf(n.sessions()), false);
 	}
 
-	private void column(String title, int weight, int style, Function<LiveNode, String> text, boolean icon) {
+	private void column(String title, int style, Function<LiveNode, String> text, boolean icon) {
 		TableViewerColumn column = new TableViewerColumn(viewer, style);
 		column.getColumn().setText(title);
-		layout.setColumnData(column.getColumn(), new ColumnWeightData(weight, true));
+		layout.setColumnData(column.getColumn(), new ColumnWeightData(1, true));
 		column.setLabelProvider(new ColumnLabelProvider() {
 			@Override
 			public String getText(Object element) {
@@ -82,13 +87,32 @@ final class NodeTable {
 
 	/** Names that differ in their last character must be seen whole, however narrow the view is. */
 	void show(List<LiveNode> nodes) {
-		GC gc = new GC(viewer.getTable());
-		int widest = nodes.stream().mapToInt(n -> gc.textExtent(n.name()).x).max().orElse(0);
-		gc.dispose();
-		layout.setColumnData(viewer.getTable().getColumn(0), new ColumnWeightData(NAME_WEIGHT, widest + ICON, true));
+		nameWidth = nodes.stream().mapToInt(n -> width(n.name())).max().orElse(0) + ICON;
 		viewer.setInput(nodes);
 		shown = List.of();
-		viewer.getTable().getParent().layout();
+		fit();
+	}
+
+	/** With little room, names and states matter more than the column titles and the numbers. */
+	private void fit() {
+		Table table = viewer.getTable();
+		Point room = table.getParent().getSize();
+		table.setHeaderVisible(room.y >= 4 * table.getItemHeight());
+		layout.setColumnData(table.getColumn(0), new ColumnPixelData(Math.max(nameWidth, width(Messages.column_node) + PADDING)));
+		int left = room.x - nameWidth - width("n".repeat(STATE_LETTERS));
+		for (TableColumn number : List.of(table.getColumn(2), table.getColumn(3))) {
+			int wanted = width(number.getText()) + PADDING;
+			left -= wanted;
+			layout.setColumnData(number, new ColumnPixelData(left >= 0 ? wanted : 0));
+		}
+		table.getParent().layout();
+	}
+
+	private int width(String text) {
+		GC gc = new GC(viewer.getTable());
+		int width = gc.textExtent(text).x;
+		gc.dispose();
+		return width;
 	}
 
 	/** Latency differs with every ping, and repainting for each one would keep an idle workbench busy. */

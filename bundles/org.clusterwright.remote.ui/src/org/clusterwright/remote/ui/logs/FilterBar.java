@@ -11,11 +11,8 @@ import org.clusterwright.core.logs.LogFilter;
 import org.clusterwright.core.logs.Severity;
 import org.clusterwright.remote.ui.cluster.PlaceBadge;
 import org.clusterwright.remote.ui.logs.History.Span;
-import org.eclipse.jface.layout.GridDataFactory;
-import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
-import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Combo;
 import org.eclipse.swt.widgets.Composite;
@@ -30,7 +27,6 @@ final class FilterBar extends Composite {
 	private static final int PAUSE = 200;
 	private static final int MOST_NAMED = 3;
 	private static final int PATTERN = Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE;
-	private static final int TEXT_WIDTH = 160;
 	private static final List<Severity> SEVERITIES = List.of(Severity.DEBUG, Severity.WARNING, Severity.ERROR);
 
 	private final PlaceBadge badge;
@@ -54,16 +50,14 @@ final class FilterBar extends Composite {
 	FilterBar(Composite parent, Consumer<LogFilter> changed, Runnable cancel) {
 		super(parent, SWT.NONE);
 		this.changed = changed;
-		GridLayoutFactory.fillDefaults().numColumns(9).margins(4, 2).spacing(4, 0).applyTo(this);
 		badge = new PlaceBadge(this);
-		GridDataFactory.swtDefaults().exclude(true).applyTo(badge);
+		badge.setVisible(false);
 		cluster = new Label(this, SWT.NONE);
 		cluster.setData("org.clusterwright.id", "logs.cluster");
-		GridDataFactory.swtDefaults().exclude(true).applyTo(cluster);
+		cluster.setVisible(false);
 		text = new Text(this, SWT.SEARCH | SWT.ICON_SEARCH | SWT.ICON_CANCEL);
 		text.setMessage(Messages.filter_text);
 		text.setData("org.clusterwright.id", "logs.filter");
-		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).hint(TEXT_WIDTH, SWT.DEFAULT).minSize(TEXT_WIDTH, 0).applyTo(text);
 		text.addListener(SWT.Modify, e -> getDisplay().timerExec(PAUSE, typed));
 		text.addListener(SWT.DefaultSelection, e -> typed());
 		pattern = new Button(this, SWT.TOGGLE);
@@ -82,14 +76,15 @@ final class FilterBar extends Composite {
 		range = new Button(this, SWT.PUSH);
 		range.setToolTipText(Messages.filter_allTimes);
 		range.setData("org.clusterwright.id", "logs.range");
-		GridDataFactory.swtDefaults().exclude(true).applyTo(range);
+		range.setVisible(false);
 		range.addListener(SWT.Selection, e -> use(wanted.between(Long.MIN_VALUE, Long.MAX_VALUE)));
 		found = new Label(this, SWT.NONE);
 		found.setData("org.clusterwright.id", "logs.found");
 		stop = new Button(this, SWT.PUSH);
 		stop.setText(Messages.filter_stop);
-		GridDataFactory.swtDefaults().exclude(true).applyTo(stop);
+		stop.setVisible(false);
 		stop.addListener(SWT.Selection, e -> cancel.run());
+		setLayout(new WrappingRow(text, cluster));
 		show(wanted);
 	}
 
@@ -180,13 +175,8 @@ final class FilterBar extends Composite {
 		if (cut) {
 			range.setText(LogTimes.span(new Span(next.since(), next.until())) + "  ✕");
 		}
-		show(range, cut);
-		layout(true, true);
-	}
-
-	private static void show(Control control, boolean visible) {
-		control.setVisible(visible);
-		((GridData) control.getLayoutData()).exclude = !visible;
+		range.setVisible(cut);
+		getParent().layout(new Control[] {found});
 	}
 
 	/** Where the lines are from. The badge of a running cluster stands only above lines that all come from it. */
@@ -199,9 +189,9 @@ final class FilterBar extends Composite {
 			followed.map(LiveCluster::place).ifPresent(badge::show);
 			cluster.setText(text);
 			cluster.setToolTipText(String.join("\n", files).replace("&", "&&"));
-			show(badge, site);
-			show(cluster, !text.isEmpty());
-			layout(true, true);
+			badge.setVisible(site);
+			cluster.setVisible(!text.isEmpty());
+			getParent().layout(new Control[] {found});
 		}
 	}
 
@@ -215,9 +205,9 @@ final class FilterBar extends Composite {
 		if (!count.equals(found.getText()) || searching != stop.getVisible()) {
 			boolean wider = searching != stop.getVisible() || count.length() != found.getText().length();
 			found.setText(count);
-			show(stop, searching);
+			stop.setVisible(searching);
 			if (wider) {
-				layout(true, true);
+				getParent().layout(new Control[] {found});
 			}
 		}
 	}

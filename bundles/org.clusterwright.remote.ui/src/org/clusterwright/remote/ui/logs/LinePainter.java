@@ -21,6 +21,8 @@ final class LinePainter {
 	/** Between two columns, in characters. */
 	private static final int SPACE = 2;
 	private static final int PADDING = 2;
+	/** With fewer characters to a row, date and program make way for the message. */
+	private static final int NARROW = 70;
 
 	private final Control on;
 	private List<Highlight> highlights = List.of();
@@ -34,6 +36,7 @@ final class LinePainter {
 	private Rectangle area = new Rectangle(0, 0, 0, 0);
 	private Rectangle news = new Rectangle(0, 0, 0, 0);
 	private int left;
+	private boolean narrow;
 	private boolean wraps;
 	private boolean focused;
 
@@ -97,7 +100,7 @@ final class LinePainter {
 	}
 
 	private int message() {
-		return program() + x(programs + SPACE);
+		return program() + (narrow ? 0 : x(programs + SPACE));
 	}
 
 	/** How many rows a line takes when it is wrapped. */
@@ -129,6 +132,10 @@ final class LinePainter {
 		news = new Rectangle(0, 0, 0, 0);
 		gc.setFont(on.getFont());
 		lineHeight();
+		if (narrow != (whole.width < x(NARROW))) {
+			narrow = !narrow;
+			forget();
+		}
 	}
 
 	/** @return the height of what was painted */
@@ -143,15 +150,19 @@ final class LinePainter {
 			return tall;
 		}
 		paintMarks(gc, line, y, tall);
-		text(gc, line.time(), mark(), y, colours.faint());
+		text(gc, time(line), mark(), y, colours.faint());
 		text(gc, cut(line.host(), hosts), host(), y, colours.host(line.colour()));
-		text(gc, cut(line.program(), programs), program(), y, colours.faint());
+		text(gc, narrow ? "" : cut(line.program(), programs), program(), y, colours.faint());
 		paintMessage(gc, line, y, rows);
 		return tall;
 	}
 
+	private String time(ShownLine line) {
+		return narrow ? line.time().substring(line.time().lastIndexOf(' ') + 1) : line.time();
+	}
+
 	private void measure(ShownLine line) {
-		times = Math.max(times, line.time().length());
+		times = Math.max(times, time(line).length());
 		hosts = Math.max(hosts, Math.min(MOST_HOST, line.host().length()));
 		programs = Math.max(programs, Math.min(MOST_PROGRAM, line.program().length()));
 		longest = Math.max(longest, line.message().length());

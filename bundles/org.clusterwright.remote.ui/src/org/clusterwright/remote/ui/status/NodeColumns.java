@@ -1,7 +1,10 @@
 package org.clusterwright.remote.ui.status;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.clusterwright.core.status.StatusTable;
 import org.clusterwright.core.status.StatusTable.Cell;
 import org.clusterwright.core.status.StatusTable.Row;
@@ -39,17 +42,19 @@ final class NodeColumns {
 		if (next.equals(shown)) {
 			return;
 		}
-		table.setRedraw(false);
-		if (shown == null || !shown.nodes().equals(next.nodes())) {
+		List<Row> before = shown != null && shown.nodes().equals(next.nodes()) ? shown.rows() : List.of();
+		if (before.isEmpty()) {
 			columns(next.nodes());
 		}
 		shown = next;
 		table.setItemCount(next.rows().size());
 		for (int i = 0; i < next.rows().size(); i++) {
-			fill(table.getItem(i), next.rows().get(i));
+			// Usually only the load has changed.
+			if (i >= before.size() || !before.get(i).equals(next.rows().get(i))) {
+				fill(table.getItem(i), next.rows().get(i));
+			}
 		}
 		widths();
-		table.setRedraw(true);
 	}
 
 	private void columns(List<String> nodes) {
@@ -70,25 +75,30 @@ final class NodeColumns {
 		}
 	}
 
-	/** As wide as their texts where there is room, else all nodes alike: the last one must not be out of sight. */
+	/** As wide as their texts, as far as that keeps the last node in sight. */
 	private void widths() {
 		if (shown == null || table.getClientArea().width == 0) {
 			return;
 		}
 		GC gc = new GC(table);
 		int label = shown.rows().stream().mapToInt(r -> gc.textExtent(r.label()).x).max().orElse(0) + MARGIN / 2;
-		int nodes = table.getColumnCount() - 1;
-		int widest = 0;
-		for (int i = 0; i < nodes; i++) {
-			int column = i;
-			widest = Math.max(widest, Math.max(gc.textExtent(table.getColumn(i + 1).getText()).x, shown.rows().stream().mapToInt(r -> gc.textExtent(r.cells().get(column).text()).x).max().orElse(0)) + MARGIN);
-		}
-		gc.dispose();
-		int room = Math.max(LEAST, (table.getClientArea().width - label) / Math.max(1, nodes));
+		label = Math.min(label, table.getClientArea().width / 3);
 		set(table.getColumn(0), label);
-		for (int i = 0; i < nodes; i++) {
-			set(table.getColumn(i + 1), Math.min(room, Math.max(widest, LEAST)));
+		int[] wanted = IntStream.range(0, shown.nodes().size()).map(node -> widest(gc, node) + MARGIN).toArray();
+		gc.dispose();
+		int room = table.getClientArea().width - label;
+		int left = wanted.length;
+		// Narrowest first: the room that a dead node does not need goes to the survivor.
+		for (int node : IntStream.range(0, wanted.length).boxed().sorted(Comparator.comparing(n -> wanted[n])).toList()) {
+			int width = Math.max(LEAST, Math.min(wanted[node], room / left--));
+			set(table.getColumn(node + 1), width);
+			room -= width;
 		}
+	}
+
+	private int widest(GC gc, int node) {
+		return Stream.concat(Stream.of(shown.nodes().get(node)), shown.rows().stream().map(r -> r.cells().get(node).text()))
+				.mapToInt(text -> gc.textExtent(text).x).max().orElse(0);
 	}
 
 	private static void set(TableColumn column, int width) {
