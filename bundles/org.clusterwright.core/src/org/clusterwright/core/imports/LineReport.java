@@ -27,7 +27,6 @@ import org.clusterwright.formats.imports.NativeFact;
 import org.clusterwright.formats.imports.NativePasswords;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.effective.Origin;
-import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.findings.Lines;
 import org.clusterwright.model.findings.Place;
 
@@ -156,7 +155,7 @@ final class LineReport {
 	}
 
 	private static boolean isPassword(NativeFact fact) {
-		return Secrets.isPassword(fact.key().substring(Math.max(0, fact.key().length() - LONGEST_VALUE)));
+		return NativePasswords.in(fact.key().substring(Math.max(0, fact.key().length() - LONGEST_VALUE)), fact.value());
 	}
 
 	private static String shown(String text) {

@@ -138,7 +138,7 @@ final class ClusterConfToDesign {
 		Optional<String> program = element.attribute("program").filter(p -> element.elements().isEmpty() && !element.hasText());
 		program.ifPresent(p -> {
 			Heuristic heuristic = MAKE.createHeuristic();
-			heuristic.setProgram(p);
+			heuristic.setProgram(elements.draft().withPlaceholders(p));
 			section.getStatements().add(heuristic);
 			elements.commented(parent, element, heuristic);
 			elements.attributes(heuristic, element, Set.of("program"), "heuristic");

@@ -101,6 +101,6 @@ public final class InstallSources implements ImportableFormat {
 	}
 
 	private static boolean hasPassword(String value) {
-		return !NativePasswords.masked(value).equals(value) || value.matches(".*://[^/:@]++:[^/@]++@.*");
+		return !NativePasswords.masked(value).equals(value);
 	}
 }

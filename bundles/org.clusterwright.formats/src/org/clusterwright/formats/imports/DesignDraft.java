@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.clusterwright.formats.imports.ImportNote.Kind;
 import org.clusterwright.model.design.Block;
@@ -32,6 +33,9 @@ import org.clusterwright.model.stack.Stacks;
 /** A design that is made from files, with what is not part of it: the comments above its statements, the values of its secrets, and notes for the user. */
 public final class DesignDraft {
 	private static final int MOST_NOTES = 200;
+	private static final Pattern COMMENT = Pattern.compile("(?<!\\S)#.*+|(?<=<!--)(?s:.*?)(?=-->|\\z)");
+	/** A password that cannot be mistaken for a word or a number. */
+	private static final Pattern DISTINCTIVE = Pattern.compile("(?![A-Za-z][a-z]*+$|[0-9]++$|\\*++$).{6,}");
 
 	private final Cluster design;
 	private final Predicate<String> isParameterName;
@@ -126,9 +130,15 @@ public final class DesignDraft {
 		Raw raw = DesignFactory.eINSTANCE.createRaw();
 		raw.setPath(path);
 		anchor.ifPresent(raw::setAnchor);
-		raw.setText(path.equals("/etc/hosts") ? NativePasswords.masked(printable)
-				: NativePasswords.replaced(printable, (name, value) -> Secrets.placeholder(secret(name.toLowerCase(Locale.ROOT), value))));
+		raw.setText(path.equals("/etc/hosts") ? NativePasswords.masked(printable) : withPlaceholders(printable));
 		return Insertions.put(owner, raw);
+	}
+
+	/** Native text with placeholders for its passwords. One inside a longer value cannot be filled in, so the design has an error there until the user resolves it. */
+	public String withPlaceholders(String text) {
+		String settings = NativePasswords.replaced(text, (name, value) -> Secrets.placeholder(secret(name.toLowerCase(Locale.ROOT), value)));
+		String masked = COMMENT.matcher(settings).replaceAll(comment -> Matcher.quoteReplacement(EmbeddedPasswords.masked(comment.group())));
+		return EmbeddedPasswords.replaced(masked, value -> Secrets.placeholder(secret("password", value)));
 	}
 
 	/** Adds comment lines above a statement. Commented-out settings often contain passwords, which are masked. */
@@ -137,12 +147,22 @@ public final class DesignDraft {
 	}
 
 	public List<String> comments(Statement statement) {
-		return Collections.unmodifiableList(comments.getOrDefault(statement, List.of()));
+		return comments.getOrDefault(statement, List.of()).stream().map(this::withoutKnownPasswords).toList();
 	}
 
-	/** The value of a parameter of this name: a password becomes a secret called {@code name}, with a number behind it where another value has that name. */
+	private String withoutKnownPasswords(String comment) {
+		String masked = comment;
+		for (String password : secrets.values()) {
+			if (masked.contains(password) && DISTINCTIVE.matcher(password).matches()) {
+				masked = masked.replace(password, NativePasswords.MASK);
+			}
+		}
+		return masked;
+	}
+
+	/** A parameter's value. If it is or contains a password, it becomes a secret called {@code name}, numbered if that name is taken. */
 	public Value value(String parameter, String text, String name) {
-		return Secrets.isPassword(parameter) && !text.isEmpty() && Secrets.namesIn(text).isEmpty() ? Parameters.secret(secret(name, text)) : Parameters.text(text);
+		return NativePasswords.in(parameter, text) && !text.isEmpty() && Secrets.namesIn(text).isEmpty() ? Parameters.secret(secret(name, text)) : Parameters.text(text);
 	}
 
 	private String secret(String wanted, String text) {
@@ -177,10 +197,10 @@ public final class DesignDraft {
 
 	/** Tells the user what became of a piece of a file; after so many nobody reads on. */
 	public void note(FoundFile file, int offset, int length, Kind kind, String text) {
-		if (notes.size() >= MOST_NOTES) {
-			return;
+		if (notes.size() <= MOST_NOTES) {
+			String said = notes.size() < MOST_NOTES ? text : text + "; there are too many problems to list them all, so more may be left out";
+			notes.add(new ImportNote(file.name(), Place.in(file.text(), offset, length), kind, said));
 		}
-		notes.add(new ImportNote(file.name(), Place.in(file.text(), offset, length), kind, text));
 	}
 
 	public List<ImportNote> notes() {

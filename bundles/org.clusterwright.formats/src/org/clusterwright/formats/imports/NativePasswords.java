@@ -9,6 +9,8 @@ import org.clusterwright.model.effective.Secrets;
 
 /** Finds the passwords in native text that goes into a design verbatim: raw blocks and comments. */
 public final class NativePasswords {
+	static final String MASK = "***";
+
 	private static final String QUOTED = "\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|\"[^\"\\n]*+\"|'[^'\\n]*+'";
 	/** {@code passwd = "x"}, {@code KEY=x} and {@code shared-secret x;}: name, separator, value. */
 	private static final Pattern SETTING = Pattern.compile("(?<![\\w-])([\\w-]{3,60}+)(\\s*+=\\s*+(?=[\"'])|=|(?<=secret)\\s++(?=\"|[^\\s;]++\\s*+;))");
@@ -20,7 +22,13 @@ public final class NativePasswords {
 
 	/** The text with asterisks in place of its passwords. */
 	public static String masked(String text) {
-		return replaced(text, (name, value) -> "***");
+		return EmbeddedPasswords.masked(replaced(text, (name, value) -> MASK));
+	}
+
+	/** Whether the value of a setting is a password or contains one. */
+	public static boolean in(String name, String value) {
+		String setting = name + "=" + value;
+		return Secrets.isPassword(name) || !EmbeddedPasswords.replaced(setting, password -> MASK).equals(setting);
 	}
 
 	/** Replaces each password with what {@code replacement} makes of its name and plain value, in double quotes. */
