@@ -6,6 +6,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** What a command on a host writes. At its end a failure of the command is one of the stream, so that half an answer is not taken for a whole one. */
@@ -19,27 +21,44 @@ final class CommandOutput extends FilterInputStream {
 			super.write(data, from, Math.min(length, MOST_COMPLAINTS - Math.min(size(), MOST_COMPLAINTS)));
 		}
 	};
+	private final Duration patience;
+	private volatile boolean timedOut;
 	private boolean judged;
 
-	CommandOutput(ChannelExec channel) throws IOException, JSchException {
+	CommandOutput(ChannelExec channel, Duration patience) throws IOException, JSchException {
 		super(channel.getInputStream());
 		this.channel = channel;
+		this.patience = patience;
 		channel.setErrStream(complaints);
 		channel.connect();
 	}
 
 	@Override
 	public int read() throws IOException {
-		int read = super.read();
-		judge(read);
-		return read;
+		byte[] one = new byte[1];
+		return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
 	}
 
 	@Override
 	public int read(byte[] data, int from, int length) throws IOException {
-		int read = super.read(data, from, length);
-		judge(read);
-		return read;
+		CompletableFuture<Void> answered = new CompletableFuture<>();
+		if (available() == 0) {
+			// Keep-alives do not help here: sshd answers them while the command hangs.
+			answered.orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS).exceptionallyAsync(timeout -> {
+				timedOut = true;
+				channel.disconnect();
+				return null;
+			});
+		}
+		try {
+			int read = super.read(data, from, length);
+			judge(read);
+			return read;
+		} catch (IOException e) {
+			throw timedOut ? new IOException("logged in, but no response for " + patience.toSeconds() + " s", e) : e;
+		} finally {
+			answered.complete(null);
+		}
 	}
 
 	private void judge(int read) throws IOException {

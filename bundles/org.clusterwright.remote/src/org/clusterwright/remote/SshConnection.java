@@ -11,6 +11,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -185,12 +186,17 @@ public final class SshConnection implements Closeable {
 
 	/** What a command writes; closing the stream ends the command. */
 	public InputStream read(String command) throws IOException {
+		return read(command, Duration.ofMinutes(1));
+	}
+
+	/** Reading fails if the command writes nothing for as long as {@code patience}. */
+	public InputStream read(String command, Duration patience) throws IOException {
 		try {
 			ChannelExec channel = (ChannelExec) session.openChannel("exec");
 			channel.setCommand(command);
-			return running(channel, new CommandOutput(channel));
+			return running(channel, new CommandOutput(channel, patience));
 		} catch (JSchException e) {
-			return further(e).read(command);
+			return further(e).read(command, patience);
 		}
 	}
 

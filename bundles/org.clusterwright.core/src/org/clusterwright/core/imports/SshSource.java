@@ -1,9 +1,11 @@
 package org.clusterwright.core.imports;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,9 @@ import org.clusterwright.remote.SshHost;
 public final class SshSource {
 	private static final Pattern URL = Pattern.compile("ssh://(?:([\\w.@-]+)@)?(?:(\\w[\\w.-]*)|\\[([0-9A-Fa-f:.]+)])(?::([1-9][0-9]{0,4}))?/?");
 	private static final int MAX_ANSWER_BYTES = 16 << 20;
+	/** A little longer than the script allows each command. */
+	private static final Duration SILENCE = Duration.ofSeconds(18);
+	private static final Duration MAX_TIME = Duration.ofMinutes(2);
 	/** Reading a hung GFS2 mount or asking a blocked clvmd never returns, hence the time limit. */
 	private static final String FUNCTIONS = """
 			PATH=$PATH:/sbin:/usr/sbin; LC_ALL=C; export PATH LC_ALL
@@ -68,8 +73,10 @@ public final class SshSource {
 		String marker = UUID.randomUUID().toString();
 		String source = ImportSources.location(operand).replaceFirst("/$", "");
 		String answer;
-		try (InputStream in = connection.read("sh -c " + ShellWords.quote(script(marker)))) {
-			answer = new String(in.readNBytes(MAX_ANSWER_BYTES), StandardCharsets.ISO_8859_1);
+		try (InputStream in = connection.read("sh -c " + ShellWords.quote(script(marker)), SILENCE)) {
+			answer = answer(in);
+		} catch (IOException e) {
+			throw new IOException(source + ": " + e.getMessage(), e);
 		}
 		int end = answer.indexOf("\n" + marker + " end ");
 		if (end < 0) {
@@ -82,6 +89,19 @@ public final class SshSource {
 			add(parts[i], tree);
 		}
 		return tree.files();
+	}
+
+	private static String answer(InputStream in) throws IOException {
+		long start = System.nanoTime();
+		ByteArrayOutputStream answer = new ByteArrayOutputStream();
+		byte[] block = new byte[1 << 16];
+		for (int length = in.read(block); length >= 0; length = in.read(block)) {
+			answer.write(block, 0, length);
+			if (answer.size() >= MAX_ANSWER_BYTES || System.nanoTime() - start > MAX_TIME.toNanos()) {
+				break;
+			}
+		}
+		return answer.toString(StandardCharsets.ISO_8859_1);
 	}
 
 	private static void add(String part, SourceTree tree) throws IOException {

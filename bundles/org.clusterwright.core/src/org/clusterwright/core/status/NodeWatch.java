@@ -39,6 +39,8 @@ public final class NodeWatch implements Closeable {
 	/** Why the link was lost; null while it is up or was never tried. It stays so during the next attempts. */
 	private Lost lost;
 	private Instant since;
+	/** When the node was first asked what it has not answered yet. */
+	private Instant asked;
 	private boolean wasUp;
 	private boolean asking;
 	private boolean closed;
@@ -74,6 +76,7 @@ public final class NodeWatch implements Closeable {
 			boolean up = link.state() instanceof LinkState.Up;
 			onlyLatency = up && wasUp;
 			wasUp = up;
+			asked = up ? asked : null;
 			lost = switch (link.state()) {
 				case LinkState.Lost state -> new Lost(state.obstacle(), state.why());
 				case LinkState.Failed state -> new Lost(state.obstacle(), state.why());
@@ -98,6 +101,7 @@ public final class NodeWatch implements Closeable {
 			SshProcess running = link.connection().run(COMMAND, fresh, OutputStream.nullOutputStream());
 			boolean late;
 			synchronized (this) {
+				asked = asked == null || reader.hasHeard() ? clock.instant() : asked;
 				reader = fresh;
 				process = running;
 				late = closed;
@@ -126,6 +130,9 @@ public final class NodeWatch implements Closeable {
 			case LinkState.Up up -> {
 				NodeState said = reader.state(name.get(), reader.hasHeard() ? Contact.ANSWERS : Contact.CONNECTING);
 				Instant now = clock.instant();
+				if (!reader.hasHeard() && asked != null && now.isAfter(asked.plus(SILENCE))) {
+					yield new NodeState(said.name(), Contact.LOST, Optional.of(Obstacle.SILENT), "logged in, but no response", said.facts(), said.heard(), Optional.of(asked));
+				}
 				Optional<Duration> silence = said.lastHeard().map(h -> Duration.between(h, now)).filter(d -> d.compareTo(SILENCE) > 0);
 				yield silence.isEmpty() ? said : reader.lost(name.get(), Obstacle.SILENT, "no response");
 			}

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.clusterwright.core.imports.ImportSources;
@@ -117,6 +119,9 @@ class ImportSourcesTest {
 				FoundFile hosts = SshSource.read(source, connection).stream().filter(f -> f.path().equals("/etc/hosts")).findFirst().orElseThrow();
 				assertEquals(Files.readString(Path.of("/etc/hosts")), hosts.text());
 				assertEquals(Optional.of("n1"), hosts.node());
+				try (InputStream hung = connection.read("cat", Duration.ofMillis(100))) {
+					assertTrue(assertThrows(IOException.class, hung::read).getMessage().contains("no response"));
+				}
 			}
 			assertFalse(assertThrows(IOException.class, () -> SshSource.host("ssh://root:hunter2@node", SshConfig.alone(config))).getMessage().contains("hunter2"));
 		}
