@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.clusterwright.core.files.UntrustedTar;
 
 /** Reads a node's files out of the bundle that an earlier export wrote, to compare with what the design makes now. */
 public final class BundleArchive {
@@ -24,7 +25,7 @@ public final class BundleArchive {
 	public static Map<String, String> texts(Path archive) throws IOException {
 		Map<String, String> texts = new HashMap<>();
 		long left = MOST_BYTES;
-		try (InputStream file = new BufferedInputStream(Files.newInputStream(archive)); TarArchiveInputStream tar = new TarArchiveInputStream(new GZIPInputStream(file))) {
+		try (InputStream file = new BufferedInputStream(Files.newInputStream(archive)); TarArchiveInputStream tar = new UntrustedTar(new GZIPInputStream(file))) {
 			for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
 				String path = entry.getName().substring(entry.getName().indexOf('/') + 1);
 				if (entry.isFile() && (path.startsWith("files/") || path.startsWith("patches/") || path.startsWith("steps/"))) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
+import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.model.findings.Finding;
 
 /** The findings of a run, as lines for people or as one JSON object for machines. */
@@ -62,7 +63,7 @@ final class FindingReport {
 		} catch (IOException e) {
 			throw new IllegalStateException("writing to memory failed", e);
 		}
-		streams.out().line(text.toString());
+		text.toString().lines().map(VisibleText::escaped).forEach(streams.out()::line);
 	}
 
 	static void texts(JsonWriter json, String name, List<String> texts) throws IOException {

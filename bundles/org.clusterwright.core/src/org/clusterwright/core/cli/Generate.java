@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.clusterwright.core.compare.WrittenPlace;
@@ -94,7 +95,8 @@ final class Generate implements Verb {
 		if (plan.filter(p -> p.trees().isEmpty()).isPresent()) {
 			throw new UsageException("no generated file matches " + ONLY + " " + arguments.value(ONLY).orElse(""));
 		}
-		SecretSource known = compared && plan.isPresent() ? secrets.or(new ImportedSecrets(language.get(), planned.design().root().orElseThrow())) : secrets;
+		Consumer<String> reading = path -> streams.note("reading passwords from " + path + " (imported-from); do not share the generated files");
+		SecretSource known = compared && plan.isPresent() ? secrets.or(new ImportedSecrets(language.get(), planned.design().root().orElseThrow(), reading)) : secrets;
 		Optional<SecretInsertion> filled = plan.map(p -> SecretInsertion.into(p, known));
 		filled.ifPresent(f -> report.add(source.name(), SecretFindings.of(planned.design(), f)));
 		plan.ifPresent(p -> report.add(source.name(), planned.sinceLastWritten(p, new WrittenPlace(directory, WrittenPlace.Shape.TREES))));

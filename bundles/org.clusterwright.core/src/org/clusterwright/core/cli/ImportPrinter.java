@@ -55,9 +55,10 @@ record ImportPrinter(ImportedDesign design, Optional<Path> file, Streams streams
 
 	private void notes() {
 		design.notes().stream().collect(Collectors.groupingBy(ImportNote::file, LinkedHashMap::new, Collectors.toList())).forEach((name, notes) -> {
-			notes.stream().limit(NOTES_PER_FILE).map(ImportPrinter::line).forEach(streams.err()::line);
-			if (notes.size() > NOTES_PER_FILE) {
-				streams.err().line(printable(name) + ": " + (notes.size() - NOTES_PER_FILE) + " more; --report lists them all");
+			List<String> lines = notes.stream().map(ImportPrinter::line).distinct().toList();
+			lines.stream().limit(NOTES_PER_FILE).forEach(streams.err()::line);
+			if (lines.size() > NOTES_PER_FILE) {
+				streams.err().line(printable(name) + ": " + (lines.size() - NOTES_PER_FILE) + " more; --report lists them all");
 			}
 		});
 	}

@@ -9,9 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import org.apache.commons.compress.MemoryLimitException;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.compressors.CompressorStreamFactory;
+import org.clusterwright.core.files.UntrustedTar;
 
 /** Reads a tar archive, compressed or not, without unpacking it. */
 final class ArchiveSource {
@@ -30,10 +32,12 @@ final class ArchiveSource {
 
 	/** A damaged archive yields the files before the damage, and a note. */
 	static void read(Path archive, String prefix, SourceTree tree) throws IOException {
-		try (InputStream in = new BufferedInputStream(Files.newInputStream(archive)); TarArchiveInputStream tar = new TarArchiveInputStream(decompressed(in))) {
+		try (InputStream in = new BufferedInputStream(Files.newInputStream(archive)); TarArchiveInputStream tar = new UntrustedTar(decompressed(in))) {
 			entries(tar, prefix, tree);
 		} catch (SourceTree.Aborted e) {
 			throw e;
+		} catch (MemoryLimitException e) {
+			tree.skip(prefix, "decompressing it takes too much memory; unpack the archive and import the folder");
 		} catch (IOException | IllegalArgumentException e) {
 			tree.skip(prefix, "truncated, damaged or not a tar archive; files may be missing");
 		}

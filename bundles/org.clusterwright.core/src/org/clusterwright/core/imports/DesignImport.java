@@ -1,6 +1,7 @@
 package org.clusterwright.core.imports;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterwright.core.imports.ImportedLine.Outcome;
@@ -36,6 +39,12 @@ import org.clusterwright.model.stack.Stacks;
 public final class DesignImport {
 	/** The parameter that names the files that a design was made from. */
 	static final String SOURCES = "imported-from";
+	/** Several times what sixteen nodes have. */
+	private static final int MOST_LINES = 150_000;
+	/** Characters that command a terminal or reverse the direction of text. They are replaced, because removing one could join quotes into a delimiter. */
+	private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069&&[^\\n\\t]]");
+	/** These are reported if they are not recognised; the formats' other paths are guesses. */
+	private static final Pattern ESSENTIAL = Pattern.compile("/etc/(?:cluster/cluster\\.conf|drbd\\.conf|drbd\\.d/[^/]+\\.(?:res|conf)|hosts|lvm/lvm\\.conf)");
 	private static final Map<Outcome, Kind> NOTED = Map.of(Outcome.KEPT_RAW, Kind.KEPT_RAW, Outcome.CONTRADICTED, Kind.CONTRADICTED, Outcome.LEFT_OUT, Kind.LEFT_OUT);
 
 	private final ClusterLanguage language;
@@ -59,7 +68,7 @@ public final class DesignImport {
 		if (!secrets.values().stream().allMatch(DesignDraft::isMasked) && !sources.isEmpty()) {
 			draft.design().getStatements().add(0, Parameters.setting(SOURCES, sources.stream().map(Parameters::text).toList()));
 		}
-		ParsedDesign design = parsed(editor.print(draft.design(), draft::comments));
+		ParsedDesign design = parsed(CONTROL.matcher(editor.print(draft.design(), draft::comments)).replaceAll("\uFFFD"));
 		ParallelTask<ParsedDesign> checked = ParallelTask.of(() -> language.check(design, () -> false));
 		checked.start();
 		EffectiveCluster cluster = Stacks.effective(design.root().orElseThrow());
@@ -91,6 +100,7 @@ public final class DesignImport {
 
 	/** Returns the files that each format read. */
 	private Map<ImportableFormat, List<FoundFile>> fill(DesignDraft draft, List<FoundFile> found) {
+		refuseTooManyLines(found);
 		Map<String, ImportableFormat> kinds = new HashMap<>();
 		found.forEach(file -> formatOf(file, draft).ifPresent(format -> kinds.put(file.name(), format)));
 		// The first format lists the nodes, and the others need to know whose files they read.
@@ -112,6 +122,14 @@ public final class DesignImport {
 			draft.design().setName("imported");
 		}
 		return read;
+	}
+
+	private static void refuseTooManyLines(List<FoundFile> files) {
+		ToLongFunction<FoundFile> lines = file -> file.text().lines().count();
+		if (files.stream().mapToLong(lines).sum() > MOST_LINES) {
+			String longest = Collections.max(files, Comparator.comparingLong(lines)).name();
+			throw new ImportRefused("the files have more than " + MOST_LINES + " lines, too many for one design; the longest is " + longest);
+		}
 	}
 
 	private static void read(ImportableFormat format, List<FoundFile> files, DesignDraft draft) {
@@ -137,6 +155,8 @@ public final class DesignImport {
 				.filter(f -> f.recognises(file)).findFirst();
 		if (format.isEmpty() && file.alone()) {
 			draft.note(file, 0, 0, Kind.LEFT_OUT, file.text().isBlank() ? "the file is empty" : "not a kind of configuration file that can be imported");
+		} else if (format.isEmpty() && ESSENTIAL.matcher(file.path()).matches() && file.text().lines().anyMatch(l -> !l.isBlank() && !l.strip().startsWith("#"))) {
+			draft.note(file, 0, 0, Kind.LEFT_OUT, "its content was not recognised; the file may be damaged");
 		}
 		return format;
 	}

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.formats.imports.FoundFile;
@@ -16,9 +17,12 @@ import org.clusterwright.model.effective.Settings;
 public final class ImportedSecrets implements SecretSource {
 	private final ClusterLanguage language;
 	private final List<String> sources;
+	private final Consumer<String> reading;
 	private Map<String, String> values;
 
-	public ImportedSecrets(ClusterLanguage language, Cluster design) {
+	/** @param reading is told each source before it is read, since somebody else's design can name any path */
+	public ImportedSecrets(ClusterLanguage language, Cluster design, Consumer<String> reading) {
+		this.reading = reading;
 		this.language = language;
 		this.sources = Settings.list(design, DesignImport.SOURCES).stream().map(Effective::value).toList();
 	}
@@ -35,6 +39,7 @@ public final class ImportedSecrets implements SecretSource {
 		List<FoundFile> files = new ArrayList<>();
 		try {
 			for (String source : sources) {
+				reading.accept(source);
 				files.addAll(ImportSources.read(source));
 			}
 			return files.isEmpty() ? Map.of() : new DesignImport(language).read(files, sources).secrets();

@@ -85,9 +85,13 @@ final class SourceTree {
 	void add(String entry, byte[] content) throws Aborted {
 		if (content.length > MAX_FILE_BYTES) {
 			skip(entry, TOO_LARGE);
-		} else {
-			put(entry, SourceText.of(content), Optional.empty());
+			return;
 		}
+		String text = SourceText.of(content);
+		if (files.containsKey(entry) && !files.get(entry).text().equals(text)) {
+			skip(entry + " (earlier copy)", "the source has this file more than once; the last copy was used");
+		}
+		put(entry, text, Optional.empty());
 	}
 
 	/** Records that an entry could not be read; an empty entry stands for the source itself. */

@@ -5,6 +5,7 @@ import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
@@ -14,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,6 +32,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
+import org.clusterwright.core.files.UntrustedTar;
 
 /**
  * Finds the logs in files, folders and archives (tar, gzip, bzip2, xz: what {@code logrotate}, {@code sosreport} and {@code crm report} make). In folders and archives a log is what
@@ -41,7 +42,10 @@ public final class LogFiles implements Closeable {
 	private static final int HEAD = 8192;
 	private static final int MAGIC = 6;
 	private static final int MOST_NESTED = 3;
-	private static final int MOST_XZ_KIB = 512 * 1024;
+	/** Enough for {@code xz -9}. */
+	private static final int MOST_XZ_KIB = 80 * 1024;
+	/** Keeps a small archive from filling the disk. */
+	private static final long MAX_UNPACKED_BYTES = 8L << 30;
 
 	/** A log and, where its own lines say so, whose it is. */
 	private record Found(String name, Instant written, long last, Optional<String> host, LogFile.Content content, Optional<Path> plain) {
@@ -53,6 +57,7 @@ public final class LogFiles implements Closeable {
 	private final List<Found> found = new ArrayList<>();
 	private final List<Path> unpacked = new ArrayList<>();
 	private final BiConsumer<String, IOException> failed;
+	private long unpackedBytes;
 
 	/** @param failed told of what in a folder or archive cannot be read, by its name; the rest goes on */
 	public LogFiles(BiConsumer<String, IOException> failed) {
@@ -66,6 +71,9 @@ public final class LogFiles implements Closeable {
 			throw new NoSuchFileException(source.toString());
 		}
 		if (!Files.isDirectory(source)) {
+			if (!Files.isRegularFile(source)) {
+				throw new IOException(source + " is neither a file nor a folder; to read a pipe, use: clusterwright logs -");
+			}
 			add(source, true);
 			return found.size() - before;
 		}
@@ -143,8 +151,9 @@ public final class LogFiles implements Closeable {
 	/** Logs of an archive are merged, and so must be read at the same time: they are unpacked beside each other. */
 	private void addArchive(String archive, InputStream text) throws IOException {
 		int before = found.size();
-		TarArchiveInputStream entries = new TarArchiveInputStream(text);
+		TarArchiveInputStream entries = new UntrustedTar(text);
 		for (TarArchiveEntry entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry()) {
+			checkSize(Math.max(unpackedBytes, entries.getBytesRead() + entry.getSize()), archive);
 			if (!entry.isFile()) {
 				continue;
 			}
@@ -166,11 +175,23 @@ public final class LogFiles implements Closeable {
 		Path copy = Files.createTempFile("clusterwright-log", "");
 		copy.toFile().deleteOnExit();
 		unpacked.add(copy);
-		try {
-			Files.copy(content, copy, StandardCopyOption.REPLACE_EXISTING);
+		// Written in place, so that the temporary file stays private.
+		try (OutputStream out = Files.newOutputStream(copy)) {
+			byte[] block = new byte[HEAD];
+			for (int length = content.read(block); length >= 0; length = content.read(block)) {
+				unpackedBytes += length;
+				checkSize(unpackedBytes, name);
+				out.write(block, 0, length);
+			}
 		} finally {
 			// What could be read of a damaged log is kept.
 			found.add(new Found(name, written, last(copy, written), host(head), () -> Files.newInputStream(copy), Optional.of(copy)));
+		}
+	}
+
+	private static void checkSize(long bytes, String name) throws IOException {
+		if (bytes > MAX_UNPACKED_BYTES) {
+			throw new IOException(name + ": more than " + (MAX_UNPACKED_BYTES >> 30) + " GiB to unpack; extract the logs you need and open those");
 		}
 	}
 
