@@ -82,6 +82,6 @@ final class FindingReport {
 	}
 
 	private static String oneLine(String message) {
-		return message.replaceAll("[\\x00-\\x1f\\x7f]+", " ");
+		return VisibleText.of(message.replaceAll("[\\x00-\\x1f\\x7f]+", " "));
 	}
 }

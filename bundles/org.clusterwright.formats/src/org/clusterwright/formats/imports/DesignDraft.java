@@ -33,6 +33,7 @@ import org.clusterwright.model.stack.Stacks;
 /** A design that is made from files, with what is not part of it: the comments above its statements, the values of its secrets, and notes for the user. */
 public final class DesignDraft {
 	private static final int MOST_NOTES = 200;
+	private static final int MOST_SECRETS = 1000;
 	private static final Pattern COMMENT = Pattern.compile("(?<!\\S)#.*+|(?<=<!--)(?s:.*?)(?=-->|\\z)");
 	/** A password that cannot be mistaken for a word or a number. */
 	private static final Pattern DISTINCTIVE = Pattern.compile("(?![A-Za-z][a-z]*+$|[0-9]++$|\\*++$).{6,}");
@@ -168,6 +169,10 @@ public final class DesignDraft {
 	private String secret(String wanted, String text) {
 		String safe = wanted.replaceAll("[^A-Za-z0-9_.-]", "_").replaceFirst("^[^A-Za-z0-9]+", "");
 		String base = safe.isEmpty() ? "password" : safe;
+		if (secrets.size() > MOST_SECRETS) {
+			refuse("the files have more than " + MOST_SECRETS + " passwords, too many for one design");
+			return base;
+		}
 		String name = base;
 		for (int i = 2; secrets.containsKey(name) && (isMasked(text) || !secrets.get(name).equals(text)); i++) {
 			name = base + "_" + i;

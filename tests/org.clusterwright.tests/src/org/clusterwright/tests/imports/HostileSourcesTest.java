@@ -66,7 +66,8 @@ class HostileSourcesTest {
 	}
 
 	@Test
-	void endlessLinesAreRefused() {
+	void endlessLinesAndPasswordsAreRefused() {
+		assertThrows(ImportRefused.class, () -> cluster("<x passwd='***'/>".repeat(1100)));
 		assertThrows(ImportRefused.class, () -> cluster("\n".repeat(200_000)));
 	}
 
