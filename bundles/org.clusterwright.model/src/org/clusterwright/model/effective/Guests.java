@@ -24,10 +24,12 @@ public final class Guests {
 	private final EffectiveCluster cluster;
 	private final List<EffectiveGuest> guests = new ArrayList<>();
 	private final Map<Guest, EffectiveGuest> byDesign = new HashMap<>();
+	private final Set<Guest> managed = new HashSet<>();
 	private final Set<Mac> taken = new HashSet<>();
 
 	Guests(EffectiveCluster cluster) {
 		this.cluster = cluster;
+		Statements.all(cluster.design(), VmService.class).forEach(vm -> managed.add(vm.getGuest()));
 		List<Guest> designs = Statements.all(cluster.design(), Guest.class);
 		designs.forEach(g -> Statements.all(g, GuestNic.class).forEach(n -> take(n.getMac())));
 		cluster.nodes().forEach(n -> Statements.all(n.design(), Nic.class).forEach(c -> take(c.getMac())));
@@ -64,7 +66,7 @@ public final class Guests {
 
 	/** Whether the design has nothing but the name of a guest that the cluster manages. Its definition on the nodes must not be replaced. */
 	public boolean isOnlyNamed(Guest guest) {
-		return guest.getStatements().isEmpty() && Statements.all(cluster.design(), VmService.class).stream().anyMatch(vm -> vm.getGuest() == guest);
+		return guest.getStatements().isEmpty() && managed.contains(guest);
 	}
 
 	/** The guests that get a definition and an installation script. */
