@@ -84,6 +84,15 @@ class StatusViewTest {
 			Composite filter = Workbench.find(Control.class, "logs.filter").getParent();
 			assertEquals(filter.getClientArea(), filter.getClientArea().union(Workbench.find(Control.class, "logs.found").getBounds()));
 			screenshot("status-moved");
+			assertColumnsComeBack(Workbench.find(Table.class, "cluster.nodes"));
 		}
+	}
+
+	private static void assertColumnsComeBack(Table nodes) {
+		nodes.getParent().setSize(250, 150);
+		assertTrue(Workbench.until(() -> nodes.getColumn(3).getWidth() == 0));
+		Workbench.settle();
+		nodes.getParent().setSize(1000, 150);
+		assertTrue(Workbench.until(() -> nodes.getColumn(3).getWidth() > 0 && nodes.getColumn(1).getWidth() < 800));
 	}
 }

@@ -73,7 +73,7 @@ public final class ClusterView extends ViewPart {
 		GridDataFactory.fillDefaults().grab(true, true).span(2, 1).applyTo(body);
 		GridLayoutFactory.fillDefaults().applyTo(body);
 		Composite nodes = new Composite(body, SWT.NONE);
-		GridDataFactory.fillDefaults().grab(true, true).applyTo(nodes);
+		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(nodes);
 		table = new NodeTable(nodes);
 		detail = new NodeDetail(body);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(detail);

@@ -11,15 +11,14 @@ import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.jface.resource.LocalResourceManager;
 import org.eclipse.jface.viewers.ArrayContentProvider;
 import org.eclipse.jface.viewers.ColumnLabelProvider;
-import org.eclipse.jface.viewers.ColumnPixelData;
 import org.eclipse.jface.viewers.ColumnViewerToolTipSupport;
-import org.eclipse.jface.viewers.ColumnWeightData;
 import org.eclipse.jface.viewers.TableViewer;
 import org.eclipse.jface.viewers.TableViewerColumn;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.graphics.Image;
 import org.eclipse.swt.graphics.Point;
+import org.eclipse.swt.layout.FillLayout;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.TableColumn;
@@ -38,13 +37,13 @@ final class NodeTable {
 
 	private final TableViewer viewer;
 	private final LocalResourceManager images;
-	private final TableColumnLayout layout = new TableColumnLayout();
 	private List<String> shown = List.of();
 	private long updated;
 	private int nameWidth;
 
 	NodeTable(Composite area) {
-		area.setLayout(layout);
+		// Not a TableColumnLayout: GTK stretches the last visible column, which that layout takes for a width chosen by the user.
+		area.setLayout(new FillLayout());
 		viewer = new TableViewer(area, SWT.MULTI | SWT.FULL_SELECTION | SWT.V_SCROLL);
 		images = new LocalResourceManager(JFaceResources.getResources(), viewer.getControl());
 		viewer.getTable().setHeaderVisible(true);
@@ -61,7 +60,6 @@ final class NodeTable {
 	private void column(String title, int style, Function<LiveNode, String> text, boolean icon) {
 		TableViewerColumn column = new TableViewerColumn(viewer, style);
 		column.getColumn().setText(title);
-		layout.setColumnData(column.getColumn(), new ColumnWeightData(1, true));
 		column.setLabelProvider(new ColumnLabelProvider() {
 			@Override
 			public String getText(Object element) {
@@ -98,14 +96,16 @@ final class NodeTable {
 		Table table = viewer.getTable();
 		Point room = table.getParent().getSize();
 		table.setHeaderVisible(room.y >= 4 * table.getItemHeight());
-		layout.setColumnData(table.getColumn(0), new ColumnPixelData(Math.max(nameWidth, width(Messages.column_node) + PADDING)));
-		int left = room.x - nameWidth - width("n".repeat(STATE_LETTERS));
+		int names = Math.max(nameWidth, width(Messages.column_node) + PADDING);
+		int state = room.x - names - table.getVerticalBar().getSize().x;
 		for (TableColumn number : List.of(table.getColumn(2), table.getColumn(3))) {
 			int wanted = width(number.getText()) + PADDING;
-			left -= wanted;
-			layout.setColumnData(number, new ColumnPixelData(left >= 0 ? wanted : 0));
+			int given = state - wanted >= width("n".repeat(STATE_LETTERS)) ? wanted : 0;
+			number.setWidth(given);
+			state -= given;
 		}
-		table.getParent().layout();
+		table.getColumn(0).setWidth(names);
+		table.getColumn(1).setWidth(Math.max(PADDING, state));
 	}
 
 	private int width(String text) {
