@@ -255,7 +255,7 @@ final class PartitionStep {
 		for (PlannedPartition p : disk.partitions()) {
 			String what = p.design().getLabel() != null ? " " + p.design().getLabel() : "";
 			out.line(of(p), ShellWords.comment("#   " + p.device() + " " + p.kind().getLiteral() + " " + p.start().orElseThrow().value() + " to " + p.end().orElseThrow().value() + ", "
-					+ p.sectors() + " sectors" + use(p.design()) + what));
+					+ p.sectors() + " sectors" + (system.isOn(p) ? attributes(p, disk.isGpt()) : "") + use(p.design()) + what));
 			p.arithmetic().forEach(a -> out.line(of(p), ShellWords.comment("#     " + a)));
 		}
 		if (!disk.isGpt()) {
@@ -265,6 +265,12 @@ final class PartitionStep {
 			out.line(fixed, "#   w");
 		}
 		out.line(fixed, "");
+	}
+
+	/** The step does not mark the installer's partitions, so an import can learn their type and boot flag only from the plan. */
+	private static String attributes(PlannedPartition p, boolean gpt) {
+		String type = p.typeCode().value();
+		return (type.matches("8[23]|0?5") ? "" : ", type " + type) + (p.design().isBoot() && !gpt ? ", bootable" : "");
 	}
 
 	private static String use(Partition partition) {

@@ -46,7 +46,8 @@ final class TableReader {
 			new Rule("^([0-9]{1,3}) " + N + " " + N + " [0-9.,]+[KMGTP] (.*)", (r, m) -> r.range(m, PartitionType.ofFdisk(m.group(4)), false, "", "")),
 			new Rule("^([0-9]{1,3}):" + N + "s:" + N + "s:\\w+:(?!free)([^:]*):([^:]*):(.*);", (r, m) -> r.parted(m, m.group(4) + " " + m.group(6), m.group(5))),
 			new Rule("^([0-9]{1,3}) " + N + "s " + N + "s \\w+s(.*)", TableReader::partedColumns),
-			new Rule("^# " + PART + " \\w+ " + N + " to " + N + ", \\w+ sectors(?:, (?:mounted at )?(swap|/\\S*))? ?(.*)", TableReader::planned),
+			new Rule("^# " + PART + " \\w+ " + N + " to " + N + ", \\w+ sectors(?:, type (\\p{XDigit}+))?(, bootable)?(?:, (?:mounted at )?(swap|/\\S*))? ?(.*)",
+					TableReader::planned),
 			new Rule("^(mark|type_of) ([0-9]{1,3}) (\\w+)$", TableReader::marked),
 			new Rule("^(?:" + PART + " (?!doesn)|[0-9]{1,3}[ :][0-9.,]+[A-Za-z](?!.*:free;))", (r, m) -> r.disk.unread.add(r.line)));
 
@@ -171,8 +172,9 @@ final class TableReader {
 	}
 
 	private void planned(MatchResult m) {
-		String use = Objects.toString(m.group(4), "");
-		range(m, line.words().get(2).equals("extended") ? Optional.of("5") : Optional.of("82").filter(t -> use.equals("swap")), false, m.group(5), use);
+		String use = Objects.toString(m.group(6), "");
+		Optional<String> implied = line.words().get(2).equals("extended") ? Optional.of("5") : Optional.of("82").filter(t -> use.equals("swap"));
+		range(m, Optional.ofNullable(m.group(4)).map(PartitionType::code).or(() -> implied), m.group(5) != null, m.group(7), use);
 	}
 
 	private void marked(MatchResult m) {

@@ -8,7 +8,7 @@
 …
 
 # The plan, in sectors of 512 bytes, and how each place was found:
-#   /dev/sda1 primary 2048 to 526335, 524288 sectors, mounted at /boot
+#   /dev/sda1 primary 2048 to 526335, 524288 sectors, bootable, mounted at /boot
 #     start as written: 2048
 #     256MiB / 512 = 524288 sectors
 #     end: 2048 + 524288 - 1 = 526335

@@ -19,6 +19,8 @@ import org.clusterwright.core.merge.DesignMerge;
 import org.clusterwright.core.merge.Difference;
 import org.clusterwright.core.plan.ComparedFiles;
 import org.clusterwright.core.plan.NodeTree;
+import org.clusterwright.core.plan.Plan;
+import org.clusterwright.core.plan.Planner;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.formats.imports.FoundFile;
@@ -36,8 +38,12 @@ class DesignMergeTest {
 
 	/** The files whose names contain a match of {@code only}, as they would be on the nodes. */
 	private static List<FoundFile> files(String site, String only) {
+		return files(ComparedFiles.plan(Designs.effective(site)), only);
+	}
+
+	private static List<FoundFile> files(Plan plan, String only) {
 		List<FoundFile> files = new ArrayList<>();
-		for (NodeTree tree : ComparedFiles.plan(Designs.effective(site)).trees()) {
+		for (NodeTree tree : plan.trees()) {
 			tree.files().forEach(f -> files.add(new FoundFile(tree.name() + f.path().text(), f.path().text(), Optional.of(tree.name()),
 					Secrets.PLACEHOLDER.matcher(f.content().text()).replaceAll("hush-$1"), false)));
 		}
@@ -85,6 +91,16 @@ class DesignMergeTest {
 					DesignMerge merge = merge(DESIGN, files(site, c.get(2)));
 					assertEquals(1, titles(merge).size(), titles(merge).toString());
 					assertEquals(site, takeAll(merge));
+				}));
+	}
+
+	@TestFactory
+	Stream<DynamicTest> theOutputOfGenerateDoesNotDifferFromItsDesign() {
+		return Stream.of("examples/an-clusterA.cluster", "examples/three-nodes.cluster", "testdata/storage/gpt-and-raid/input.cluster")
+				.map(name -> DynamicTest.dynamicTest(name, () -> {
+					String design = Designs.read(name);
+					Plan plan = (Plan) new Planner().plan(Designs.effective(design), List.of());
+					assertEquals(List.of(), titles(merge(design, files(plan, ALL))));
 				}));
 	}
 
