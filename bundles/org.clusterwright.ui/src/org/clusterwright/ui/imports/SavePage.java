@@ -5,11 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterwright.core.imports.ImportedDesign;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.model.findings.Finding;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.design.DesignFiles;
 import org.eclipse.core.runtime.CoreException;
@@ -64,10 +66,11 @@ final class SavePage extends ImportPage {
 		masked.removeAll(design.passwords().keySet());
 		say(secrets, ImportTexts.format(Messages.save_secrets, design.passwords().size())
 				+ (masked.isEmpty() ? "" : " " + NLS.bind(Messages.save_masked, String.join(", ", masked))));
-		say(verdict, design.findings().isEmpty() ? Messages.save_sound : Messages.save_findings);
+		List<Finding> problems = design.findings().stream().filter(f -> f.severity() != Severity.INFO).toList();
+		say(verdict, problems.isEmpty() ? Messages.save_sound : Messages.save_findings);
 		findings.removeAll();
-		findings.setVisible(!design.findings().isEmpty());
-		design.findings().stream().sorted(Comparator.comparing(Finding::severity)).limit(MOST_FINDINGS)
+		findings.setVisible(!problems.isEmpty());
+		problems.stream().sorted(Comparator.comparing(Finding::severity)).limit(MOST_FINDINGS)
 				.forEach(f -> row(findings, f, f.message(), String.valueOf(f.place().line())).setImage(Icons.of(f.severity())));
 		validate();
 		target.setFocus();

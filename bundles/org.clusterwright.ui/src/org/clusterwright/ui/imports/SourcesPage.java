@@ -42,6 +42,8 @@ final class SourcesPage extends ImportPage {
 	private Button legacy;
 	private Table table;
 	private Label summary;
+	/** The last typed source, if it could not be read. It stays in the field, and its correction replaces it. */
+	private Optional<Source> mistyped = Optional.empty();
 
 	SourcesPage(ImportModel model, List<String> dropped) {
 		super("sources", Messages.sources_title, Messages.sources_description, model);
@@ -131,8 +133,12 @@ final class SourcesPage extends ImportPage {
 
 	private void addTyped() {
 		String typed = location.getText().strip();
-		if (add(List.of(SshSource.isRemote(typed) ? typed : NewFile.expanded(typed).getAbsolutePath()))) {
-			location.setText("");
+		String wanted = SshSource.isRemote(typed) ? typed : NewFile.expanded(typed).getAbsolutePath();
+		if (add(model.reading.sources().stream().filter(s -> !mistyped.equals(Optional.of(s))).toList(), List.of(wanted))) {
+			mistyped = model.reading.sources().stream().filter(s -> s.location().equals(wanted) && s.problem().isPresent()).findFirst();
+			if (mistyped.isEmpty()) {
+				location.setText("");
+			}
 		}
 		location.setFocus();
 	}
@@ -141,10 +147,14 @@ final class SourcesPage extends ImportPage {
 		add(model.reading.sources().stream().filter(s -> s.problem().isPresent()).map(Source::location).filter(SshSource::isRemote).toList());
 	}
 
+	private void add(List<String> locations) {
+		add(model.reading.sources(), locations);
+	}
+
 	/** Adding a source again reads it again. */
-	private boolean add(List<String> locations) {
+	private boolean add(List<Source> kept, List<String> locations) {
 		Map<String, Source> sources = new LinkedHashMap<>();
-		model.reading.sources().forEach(source -> sources.put(source.location(), source));
+		kept.forEach(source -> sources.put(source.location(), source));
 		boolean allowLegacy = legacy.getSelection();
 		Shell shell = getShell();
 		return !locations.isEmpty() && read(NLS.bind(Messages.sources_reading, String.join(", ", locations)), () -> {

@@ -152,6 +152,15 @@ class ImportWizardTest {
 	}
 
 	@Test
+	void aMistypedSourceCanBeCorrectedInTheField() throws Exception {
+		open(conf() + "x");
+		assertEquals(conf() + "x", find(Text.class, "location").getText());
+		add(conf());
+		assertEquals(1, find(Table.class, "sources").getItemCount());
+		assertTrue(page().canFlipToNextPage());
+	}
+
+	@Test
 	void theUserSaysWhoseASourceIs() throws Exception {
 		open(Files.writeString(folder.resolve("ifcfg-eth0"), "DEVICE=eth0\nONBOOT=yes\nIPADDR=192.0.2.7\nNETMASK=255.255.255.0\n").toString());
 		assertEquals("unknown", find(Table.class, "sources").getItem(0).getText(1));
