@@ -75,7 +75,9 @@ final class HelpText {
 		if (offset == 0) {
 			text.setTopPixel(0);
 		} else {
-			text.setTopIndex(text.getLineAtOffset(Math.min(offset, text.getCharCount())));
+			// setTopIndex would scroll the line under the top margin.
+			int line = text.getLineAtOffset(Math.min(offset, text.getCharCount()));
+			text.setTopPixel(text.getTopPixel() + text.getLinePixel(line) - MARGIN);
 		}
 	}
 
