@@ -169,7 +169,7 @@ public final class TextLines {
 	}
 
 	private static String quoted(String line) {
-		return line.isBlank() ? "an empty line" : "\u2039" + line.strip() + "\u203a";
+		return line.isBlank() ? "an empty line" : "\u201c" + line.strip() + "\u201d";
 	}
 
 	/** Lines with their ends. */

@@ -126,7 +126,7 @@ final class ReverseSearch {
 					firstRound = Optional.of(() -> otherwise(generated, outcome));
 				}
 			}
-			return made.isEmpty() ? failed("The design cannot say this.") : otherwise(made.get().content().text(), new Attempt.Made(parsed, replacements, said));
+			return made.isEmpty() ? failed("The design cannot express this.") : otherwise(made.get().content().text(), new Attempt.Made(parsed, replacements, said));
 		}
 
 		/** Every change was said, but it comes out otherwise. */
@@ -135,10 +135,10 @@ final class ReverseSearch {
 			EffectiveCluster effective = Stacks.effective(made.design().root().orElseThrow());
 			List<NativeChange> left = changes(effective);
 			if (left.stream().allMatch(NativeChange::spelling)) {
-				return new Attempt.Respelled(made, generated, difference.place(), "The design can say this, but its files have a spelling of their own. " + difference.reason());
+				return new Attempt.Respelled(made, generated, difference.place(), "The design formats this differently. " + difference.reason());
 			}
 			if (choice != ChangeSelection.RAW && left.stream().allMatch(c -> c.spelling() || isUntouched(c))) {
-				return new Attempt.Respelled(made, generated, difference.place(), "The design can say this, but other lines follow from it. " + difference.reason());
+				return new Attempt.Respelled(made, generated, difference.place(), "Other lines depend on this one. " + difference.reason());
 			}
 			return blocked().orElseGet(() -> new Attempt.Failed(difference.place(), difference.reason(), Optional.empty()));
 		}

@@ -55,7 +55,7 @@ public record Reason(Kind kind, String what, Link element, List<Link> inputs) {
 	public String sentence(UnaryOperator<String> words, Function<Link, String> link) {
 		return switch (kind) {
 			case WRITTEN -> "Written in the design: " + link.apply(element);
-			case DERIVED -> "Follows from " + words.apply(what) + "; " + link.apply(element);
+			case DERIVED -> "Derived: " + words.apply(what) + "; " + link.apply(element);
 			case DEFAULT -> "By default: " + words.apply(what) + "; " + link.apply(element);
 		};
 	}

@@ -50,7 +50,7 @@ final class AttributeEdits {
 	}
 
 	List<DesignChange> changed(Element element, Attribute was, String is) {
-		String what = was.name() + " \u2039" + is + "\u203a instead of \u2039" + was.value() + "\u203a";
+		String what = was.name() + " \u201c" + is + "\u201d instead of \u201c" + was.value() + "\u201d";
 		Optional<Origin> origin = content.originAt(was.value().isEmpty() ? was.offset() - 1 : was.offset());
 		if (origin.isEmpty() || !(origin.get() instanceof Origin.Set set)) {
 			return element.name().equals("clusternode") && was.name().equals("name") ? hostName(element, is, what) : written(element, was.name(), is, what);

@@ -191,7 +191,7 @@ final class DrbdEdits {
 				resource -> added.previous().filter(p -> p.key().equals(bodyEnd) || raw.of(p).filter(r -> r.eContainer() != resource.design()).isPresent()).isEmpty());
 		Block owner = inside.<Block>map(ReplicatedResource::design).orElse(cluster.design());
 		String text = line.source().endsWith("\n") ? line.source() : line.source() + "\n";
-		return new DesignChange(Reach.RAW, inside.map(DrbdEdits::section).orElse("cluster") + ": keep \u2039" + line.shown() + "\u203a as raw text of " + file.path(),
+		return new DesignChange(Reach.RAW, inside.map(DrbdEdits::section).orElse("cluster") + ": keep \u201c" + line.shown() + "\u201d as raw text of " + file.path(),
 				() -> Parameters.append(owner, file.path().text(), text));
 	}
 
@@ -202,17 +202,17 @@ final class DrbdEdits {
 	private static NativeChange label(Place place, NativeLine line, ReplicatedResource resource) {
 		String text = line.source().strip();
 		if (!text.startsWith("#") || text.substring(1).isBlank()) {
-			return change(place, List.of(), "The first line is the resource's label behind \u2039# \u203a; there is always one.", Optional.of(resource.design()));
+			return change(place, List.of(), "The first line is the resource's label behind \u201c# \u201d; there is always one.", Optional.of(resource.design()));
 		}
 		String label = text.substring(1).strip();
-		return change(place, List.of(new DesignChange(Reach.HERE, "resource " + resource.name().value() + ": label \u2039" + label + "\u203a", () -> resource.design().setLabel(label))),
+		return change(place, List.of(new DesignChange(Reach.HERE, "resource " + resource.name().value() + ": label \u201c" + label + "\u201d", () -> resource.design().setLabel(label))),
 				"The label of the resource cannot be changed so.", Optional.of(resource.design()));
 	}
 
 	private NativeChange form(Place place, NativeLine line) {
 		String refusal = line.key().endsWith("{") || line.key().endsWith("}")
-				? "The section of \u2039" + line.shown() + "\u203a stands where the design makes one: its name is a name of the design or DRBD's own, and it is there as long as something is in it."
-				: "The line \u2039" + line.shown() + "\u203a comes with every file of this kind; the design has no word for it.";
+				? "The section of \u201c" + line.shown() + "\u201d stands where the design makes one: its name is a name of the design or DRBD's own, and it is there as long as something is in it."
+				: "The line \u201c" + line.shown() + "\u201d comes with every file of this kind; the design has no word for it.";
 		return change(place, List.of(), refusal, Optional.of(origin(line).element()));
 	}
 
@@ -239,7 +239,7 @@ final class DrbdEdits {
 
 	private static NativeChange spelling(Place place, NativeLine line) {
 		return NativeChange.spelling(place, line.source().isBlank() ? "Where empty lines stand is always the same."
-				: "Only the spelling differs. The design keeps values, and this line is always written as \u2039" + line.shown() + "\u203a.");
+				: "Only the spelling differs. The design keeps values, and this line is always written as \u201c" + line.shown() + "\u201d.");
 	}
 
 	private static String bare(NativeLine line) {

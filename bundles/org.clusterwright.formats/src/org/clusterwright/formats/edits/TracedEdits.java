@@ -111,7 +111,7 @@ public final class TracedEdits {
 	}
 
 	public static DesignChange keepRaw(String line, Block owner, NativePath path) {
-		return new DesignChange(Reach.RAW, DesignWords.title(owner) + ": keep \u2039" + line.strip() + "\u203a as raw text for " + path,
+		return new DesignChange(Reach.RAW, DesignWords.title(owner) + ": keep \u201c" + line.strip() + "\u201d as raw text for " + path,
 				() -> Parameters.append(owner, path.text(), line));
 	}
 
@@ -141,14 +141,14 @@ public final class TracedEdits {
 				List<Origin> origins = origins(r.before(), 0);
 				Candidates candidates = new Candidates(cluster.catalog(), r.before().source(), "", new WordChange(-1, r.before().key(), ""));
 				List<DesignChange> ways = first(candidates.at(origins), made -> count(made, r.before()) < count(before, r.before()) && isCloser(made));
-				yield List.of(change(r, ways, "The line \u2039" + r.before().shown() + "\u203a cannot be removed. " + source(origins.getFirst()), origins));
+				yield List.of(change(r, ways, "The line \u201c" + r.before().shown() + "\u201d cannot be removed. " + source(origins.getFirst()), origins));
 			}
 			case NativeDiff.Added a -> {
 				List<Origin> origins = a.previous().map(p -> origins(p, 0)).orElse(List.of());
 				Candidates candidates = new Candidates(cluster.catalog(), "", a.after().source(), new WordChange(-1, "", a.after().key()));
 				List<DesignChange> ways = first(candidates.at(origins), made -> gains(made, a.after()) && isCloser(made));
 				yield List.of(change(a, ways.isEmpty() ? fallback.apply(a.after()) : ways,
-						"Nothing in the design generates a line like \u2039" + a.after().shown() + "\u203a here.", List.of()));
+						"Nothing in the design generates a line like \u201c" + a.after().shown() + "\u201d here.", List.of()));
 			}
 		};
 	}
@@ -162,7 +162,7 @@ public final class TracedEdits {
 			List<DesignChange> ways = first(candidates, made -> gains(made, line.after()) || hasWord(made, before.indexOf(line.before()), word));
 			changes.add(change(line, ways.isEmpty() && changes.isEmpty() ? fallback.apply(line.after()) : ways, refusal(word, origins.getFirst()), origins));
 		}
-		return changes.isEmpty() ? List.of(NativeChange.spelling(place(line), "This line is always written as \u2039" + line.before().shown() + "\u203a.")) : changes;
+		return changes.isEmpty() ? List.of(NativeChange.spelling(place(line), "This line is always written as \u201c" + line.before().shown() + "\u201d.")) : changes;
 	}
 
 	private boolean hasWord(List<NativeLine> made, int line, WordChange word) {
@@ -228,9 +228,9 @@ public final class TracedEdits {
 		if (trials > MOST_TRIALS) {
 			return "There are too many changes to trace at once. Apply a few at a time.";
 		}
-		String what = word.before().isEmpty() ? word.after() + "\u203a cannot be added. "
-				: word.before() + (word.after().isEmpty() ? "\u203a cannot be removed. " : "\u203a cannot become \u2039" + word.after() + "\u203a. ");
-		return "\u2039" + what + source(origin);
+		String what = word.before().isEmpty() ? word.after() + "\u201d cannot be added. "
+				: word.before() + (word.after().isEmpty() ? "\u201d cannot be removed. " : "\u201d cannot become \u201c" + word.after() + "\u201d. ");
+		return "\u201c" + what + source(origin);
 	}
 
 	private String source(Origin origin) {

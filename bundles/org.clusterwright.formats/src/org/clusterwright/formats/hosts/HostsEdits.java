@@ -108,7 +108,7 @@ final class HostsEdits {
 	}
 
 	private static NativeChange title(Place place) {
-		return NativeChange.spelling(place, "The title \u2039" + OTHERS + "\u203a stands above the hosts of the design where there are any.");
+		return NativeChange.spelling(place, "The title \u201c" + OTHERS + "\u201d is always written above additional hosts.");
 	}
 
 	private NativeChange change(NativeDiff difference, List<NativeDiff> all) {
@@ -249,7 +249,7 @@ final class HostsEdits {
 			case NodeAddress address -> Optional.of(() -> EcoreUtil.remove(address));
 			default -> Optional.empty();
 		};
-		return change(place, removal.map(r -> List.of(new DesignChange(Reach.HERE, DesignWords.title(origin.element()) + ": no line \u2039" + line.shown() + "\u203a any more", r))).orElse(List.of()),
+		return change(place, removal.map(r -> List.of(new DesignChange(Reach.HERE, DesignWords.title(origin.element()) + ": no line \u201c" + line.shown() + "\u201d any more", r))).orElse(List.of()),
 				"The line of " + line.key() + " cannot be taken away: " + reason(origin) + ".", Optional.of(origin.element()));
 	}
 
@@ -268,7 +268,7 @@ final class HostsEdits {
 		HostsTree.Entry entry = now.get(added.after().offset());
 		String refusal = "A comment or blank line of your own can only stand at the end of the file, as a raw block.";
 		if (entry != null) {
-			refusal = "A host of your own stands below the title \u2039" + OTHERS + "\u203a at the end of the file";
+			refusal = "Additional hosts go below the heading \u201c" + OTHERS + "\u201d at the end of the file";
 			try {
 				Address address = Address.parseAny(entry.address().text());
 				ways.add(new DesignChange(Reach.HERE, "host " + entry.names().get(0).text() + " with the address " + address, () -> host(address, texts(entry))));
@@ -279,7 +279,7 @@ final class HostsEdits {
 		}
 		if (added.last()) {
 			String text = added.after().source().endsWith("\n") ? added.after().source() : added.after().source() + "\n";
-			ways.add(new DesignChange(Reach.RAW, "keep \u2039" + added.after().shown() + "\u203a as raw text at the end of " + file.path() + " on every node",
+			ways.add(new DesignChange(Reach.RAW, "keep \u201c" + added.after().shown() + "\u201d as raw text at the end of " + file.path() + " on every node",
 					() -> Parameters.append(cluster.design(), file.path().text(), text)));
 		}
 		return new NativeChange(place, ways, refusal, Optional.empty(), added.after().source().isBlank());
@@ -293,7 +293,7 @@ final class HostsEdits {
 	}
 
 	private static NativeChange spelling(Place place, NativeLine line) {
-		return NativeChange.spelling(place, "Only the blanks differ. The design keeps values, and this line is always written as \u2039" + line.shown() + "\u203a.");
+		return NativeChange.spelling(place, "Only the spacing differs. The design keeps values, and this line is always written as \u201c" + line.shown() + "\u201d.");
 	}
 
 	private NativeChange fixed(Place place, NativeLine line) {
@@ -301,7 +301,7 @@ final class HostsEdits {
 			return NativeChange.spelling(place, "An empty line stands above each group of the file.");
 		}
 		Origin origin = origin(line.offset());
-		return change(place, List.of(), "The line \u2039" + line.shown() + "\u203a is not the author's: " + reason(origin) + ".", Optional.of(origin.element()));
+		return change(place, List.of(), "The line \u201c" + line.shown() + "\u201d cannot be edited: " + reason(origin) + ".", Optional.of(origin.element()));
 	}
 
 	private static String reason(Origin origin) {

@@ -176,7 +176,7 @@ final class IfcfgEdits {
 
 	private DesignChange raw(NativeLine line) {
 		String text = line.source().endsWith("\n") ? line.source() : line.source() + "\n";
-		return new DesignChange(Reach.RAW, "node " + node.name().value() + ": keep \u2039" + line.shown() + "\u203a as raw text at the end of " + file.path(),
+		return new DesignChange(Reach.RAW, "node " + node.name().value() + ": keep \u201c" + line.shown() + "\u201d as raw text at the end of " + file.path(),
 				() -> Parameters.append(node.design(), file.path().text(), text));
 	}
 
@@ -186,7 +186,7 @@ final class IfcfgEdits {
 			case Origin.Default d -> "it comes with every file of this kind (" + d.source() + ")";
 			case Origin.Set s -> "it is made from the design";
 		};
-		return "The line \u2039" + line.shown() + "\u203a is not the author's: " + why + ".";
+		return "The line \u201c" + line.shown() + "\u201d cannot be edited: " + why + ".";
 	}
 
 	private static String structure(String name) {
@@ -199,7 +199,7 @@ final class IfcfgEdits {
 	}
 
 	private static NativeChange spelling(Place place, NativeLine line) {
-		return NativeChange.spelling(place, "Only the spelling differs. The design keeps values, and this line is always written as \u2039" + line.shown() + "\u203a.");
+		return NativeChange.spelling(place, "Only the spelling differs. The design keeps values, and this line is always written as \u201c" + line.shown() + "\u201d.");
 	}
 
 	private Origin origin(NativeLine line, Assignment assignment) {
@@ -228,6 +228,6 @@ final class IfcfgEdits {
 	}
 
 	private static String quoted(String text) {
-		return "\u2039" + text + "\u203a";
+		return "\u201c" + text + "\u201d";
 	}
 }

@@ -81,7 +81,7 @@ final class IfcfgToDesign {
 			}
 			default -> null;
 		};
-		return removal == null ? List.of() : List.of(new DesignChange(Reach.HERE, DesignWords.title(set.element()) + ": no " + name + " any more (was \u2039" + was + "\u203a)", removal));
+		return removal == null ? List.of() : List.of(new DesignChange(Reach.HERE, DesignWords.title(set.element()) + ": no " + name + " any more (was \u201c" + was + "\u201d)", removal));
 	}
 
 	List<DesignChange> add(String name, String value) {
@@ -234,7 +234,7 @@ final class IfcfgToDesign {
 	}
 
 	private static DesignChange here(Origin.Set set, String name, String was, String is) {
-		return new DesignChange(Reach.HERE, DesignWords.title(set.element()) + ": " + name + " \u2039" + is + "\u203a instead of \u2039" + was + "\u203a", written(name, set, is));
+		return new DesignChange(Reach.HERE, DesignWords.title(set.element()) + ": " + name + " \u201c" + is + "\u201d instead of \u201c" + was + "\u201d", written(name, set, is));
 	}
 
 	/** A variable's value in the design's spelling; flags keep the style of the old word. */

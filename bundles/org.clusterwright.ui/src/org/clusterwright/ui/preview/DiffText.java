@@ -12,6 +12,8 @@ import org.eclipse.swt.graphics.Color;
 public final class DiffText {
 
 	private static final int CONTEXT = 2;
+	/** In line heights, so that it clears the line numbers at any font size. */
+	private static final int WRAP_INDENT = 7;
 
 	private DiffText() {
 	}
@@ -30,6 +32,9 @@ public final class DiffText {
 				lines.add(String.format("%4d %s %s", line.number(), sign(line), line.text().stripTrailing()));
 			}
 		}
+		// The change may be at the far end of a long line.
+		text.setWordWrap(true);
+		text.setWrapIndent(WRAP_INDENT * text.getLineHeight());
 		text.setText(String.join("\n", lines));
 		colours.forEach((line, colour) -> text.setLineBackground(line, 1, colour));
 	}

@@ -2,7 +2,6 @@ package org.clusterwright.ui.preview;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.clusterwright.core.nativeedit.EditableDesign;
 import org.clusterwright.core.nativeedit.NativeEdit;
@@ -18,7 +17,7 @@ import org.eclipse.jface.window.Window;
 import org.eclipse.swt.widgets.Shell;
 
 /** What becomes of the draft of a file in one state of the design's text, and the dialogs in which the author decides about it. */
-record DraftAnswer(FileRef file, String design, NativeEdit edit) {
+record DraftAnswer(FileRef file, String design, String typed, NativeEdit edit) {
 	/** What the author wants then. */
 	sealed interface Next {
 		/** The edit was agreed to. */
@@ -42,12 +41,13 @@ record DraftAnswer(FileRef file, String design, NativeEdit edit) {
 	DraftAnswer {
 		Objects.requireNonNull(file);
 		Objects.requireNonNull(design);
+		Objects.requireNonNull(typed);
 		Objects.requireNonNull(edit);
 	}
 
 	/** Works it out; that takes a while. */
 	static DraftAnswer of(String design, FileRef file, NativeDrafts.Draft draft) {
-		return new DraftAnswer(file, design,
+		return new DraftAnswer(file, design, draft.text(),
 				new EditableDesign(DesignServices.language(), design).propose(file.node(), new NativePath(file.path()), draft.base(), draft.text()));
 	}
 
@@ -55,7 +55,8 @@ record DraftAnswer(FileRef file, String design, NativeEdit edit) {
 	Next ask(Shell shell) {
 		return switch (edit) {
 			case NativeEdit.Unchanged unchanged -> new Next.Nothing();
-			case NativeEdit.Proposal proposal -> offer(shell, proposal, Optional.empty());
+			case NativeEdit.Proposal proposal -> preview(shell, proposal, typed);
+			case NativeEdit.Refused refused when onlyNeedsAdjusting(refused) -> preview(shell, refused.offers().getFirst());
 			case NativeEdit.Refused refused -> {
 				RefusalDialog dialog = new RefusalDialog(shell, file, refused);
 				dialog.open();
@@ -63,14 +64,23 @@ record DraftAnswer(FileRef file, String design, NativeEdit edit) {
 					case RefusalDialog.Next.Stay stay -> new Next.Stay();
 					case RefusalDialog.Next.InFile inFile -> new Next.InFile(refused.place());
 					case RefusalDialog.Next.InDesign inDesign -> new Next.InDesign(inDesign.place());
-					case RefusalDialog.Next.Take take -> offer(shell, take.offer().proposal(), Optional.of(take.offer()));
+					case RefusalDialog.Next.Take take -> preview(shell, take.offer());
 				};
 			}
 		};
 	}
 
-	private Next offer(Shell shell, NativeEdit.Proposal proposal, Optional<NativeEdit.Offer> offer) {
-		return new ProposalDialog(shell, file, design, proposal, offer).open() == Window.OK ? new Next.Edit(proposal) : new Next.Stay();
+	/** There is nothing to choose from, and the preview shows the adjustments. */
+	private static boolean onlyNeedsAdjusting(NativeEdit.Refused refused) {
+		return refused.offers().size() == 1 && refused.offers().getFirst().kind() == NativeEdit.OfferKind.RESPELLED;
+	}
+
+	private Next preview(Shell shell, NativeEdit.Offer offer) {
+		return preview(shell, offer.proposal(), offer.text());
+	}
+
+	private Next preview(Shell shell, NativeEdit.Proposal proposal, String generated) {
+		return new ProposalDialog(shell, this, proposal, generated).open() == Window.OK ? new Next.Edit(proposal) : new Next.Stay();
 	}
 
 	/** The edit as the session makes it: only on the text that it was worked out for. */

@@ -22,12 +22,14 @@ final class EditBar {
 	EditBar(Composite parent) {
 		bar = new Composite(parent, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(bar);
-		GridLayoutFactory.fillDefaults().numColumns(3).margins(6, 2).applyTo(bar);
+		GridLayoutFactory.fillDefaults().numColumns(4).extendedMargins(6, 0, 0, 0).spacing(4, 0).applyTo(bar);
 		text = new Label(bar, SWT.WRAP);
 		text.setData("org.clusterwright.id", "native.state");
 		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).hint(NARROW, SWT.DEFAULT).applyTo(text);
 		apply = button(Messages.native_apply, Messages.native_applyTip, "native.apply");
 		discard = button(Messages.native_discard, Messages.native_discardTip, "native.discard");
+		// Keeps the height of the buttons while they are hidden, so that the file does not jump at the first keystroke.
+		GridDataFactory.swtDefaults().hint(0, apply.computeSize(SWT.DEFAULT, SWT.DEFAULT).y).applyTo(new Label(bar, SWT.NONE));
 	}
 
 	private Button button(String label, String tip, String id) {

@@ -63,6 +63,7 @@ final class NativeText {
 		viewer.activatePlugins();
 		StyledText text = viewer.getTextWidget();
 		text.setFont(JFaceResources.getTextFont());
+		text.setLeftMargin(6);
 		text.setData("org.clusterwright.id", "generated.text");
 		text.addLineBackgroundListener(e -> {
 			GeneratedLines.Line line = madeAt(document, e.lineOffset);

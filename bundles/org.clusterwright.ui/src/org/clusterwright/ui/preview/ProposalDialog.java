@@ -1,14 +1,11 @@
 package org.clusterwright.ui.preview;
 
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.clusterwright.core.nativeedit.NativeEdit;
-import org.clusterwright.core.plan.FileRef;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.AreaDialog;
 import org.clusterwright.ui.Messages;
 import org.eclipse.jface.dialogs.IDialogConstants;
-import org.eclipse.jface.dialogs.IMessageProvider;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.osgi.util.NLS;
@@ -21,33 +18,30 @@ import org.eclipse.swt.widgets.Shell;
 
 /** Shows what an edited file changes in the design, line by line, and which other files change with it. */
 final class ProposalDialog extends AreaDialog {
-	private static final int WIDTH = 640;
-	private static final int MOST_LINES = 16;
+	private static final int WIDTH = 800;
+	private static final int MOST_LINES = 12;
 	private static final int MOST_FILES = 6;
 
-	private final FileRef file;
-	private final String before;
+	private final DraftAnswer answer;
 	private final NativeEdit.Proposal proposal;
-	private final Optional<NativeEdit.Offer> offer;
+	private final String generated;
 
-	ProposalDialog(Shell parent, FileRef file, String before, NativeEdit.Proposal proposal, Optional<NativeEdit.Offer> offer) {
+	ProposalDialog(Shell parent, DraftAnswer answer, NativeEdit.Proposal proposal, String generated) {
 		super(parent, Messages.native_proposalWindow, 1);
-		this.file = file;
-		this.before = before;
+		this.answer = answer;
 		this.proposal = proposal;
-		this.offer = offer;
+		this.generated = generated;
 	}
 
 	@Override
 	protected void fill(Composite area) {
 		setTitle(Messages.native_proposalTitle);
-		setMessage(NLS.bind(Messages.native_proposal, file.path(), file.node()), offer.isPresent() ? IMessageProvider.WARNING : IMessageProvider.NONE);
+		setMessage(NLS.bind(Messages.native_proposal, answer.file().path(), answer.file().node()));
 		label(area, proposal.changes().stream().map(c -> "\u2022 " + c).collect(Collectors.joining("\n")), "native.changes");
-		difference(area);
-		// Lines may stand elsewhere than the author put them.
-		if (offer.isPresent()) {
+		difference(area, answer.design(), proposal.design(), "native.difference");
+		if (!generated.equals(answer.typed())) {
 			label(area, Messages.native_afterwards, "native.afterwards");
-			text(area, offer.get().text(), MOST_FILES, "native.respelledText");
+			difference(area, answer.typed(), generated, "native.respelledText");
 		}
 		if (proposal.others().isEmpty()) {
 			label(area, Messages.native_alone, "native.others");
@@ -81,10 +75,10 @@ final class ProposalDialog extends AreaDialog {
 		return text;
 	}
 
-	private void difference(Composite area) {
-		StyledText text = text(area, "", MOST_LINES, "native.difference");
-		DiffText.show(text, before, proposal.design());
-		((GridData) text.getLayoutData()).heightHint = text.getLineHeight() * (Math.min(MOST_LINES, text.getLineCount()) + 1);
+	private static void difference(Composite area, String before, String after, String id) {
+		StyledText text = text(area, "", MOST_LINES, id);
+		DiffText.show(text, before, after);
+		((GridData) text.getLayoutData()).heightHint = Math.min(text.getLineHeight() * MOST_LINES, text.computeSize(WIDTH, SWT.DEFAULT).y);
 	}
 
 	private static String said(NativeEdit.OtherFile other) {

@@ -120,7 +120,7 @@ class NativeEditTest {
 	@Test
 	void aConsequenceOfAnotherChangeIsSeen() {
 		On vbr2 = On.tutorial("an-node01", IFCFG + "vbr2");
-		refused(vbr2.replace("GATEWAY=\"10.255.255.254\"\n", ""), "would not write \u2039DEFROUTE=\"yes\"\u203a");
+		refused(vbr2.replace("GATEWAY=\"10.255.255.254\"\n", ""), "would not write \u201cDEFROUTE=\"yes\"\u201d");
 		assertLines(vbr2.replace("GATEWAY=\"10.255.255.254\"\n", "", "DEFROUTE=\"yes\"\n", ""), "-        gateway 10.255.255.254");
 	}
 
@@ -142,7 +142,7 @@ class NativeEditTest {
 	@Test
 	void anotherSpellingIsOfferedInTheDesignsOwn() {
 		On eth0 = On.tutorial("an-node01", IFCFG + "eth0");
-		Refused refused = refused(eth0.replace("ONBOOT=\"yes\"\n", "USERCTL=no\nONBOOT=no\n"), "a spelling of their own");
+		Refused refused = refused(eth0.replace("ONBOOT=\"yes\"\n", "USERCTL=no\nONBOOT=no\n"), "formats this differently");
 		assertEquals(List.of(OfferKind.RESPELLED), refused.offers().stream().map(Offer::kind).toList());
 		assertEquals(eth0.text().replace("ONBOOT=\"yes\"", "ONBOOT=\"no\"") + "USERCTL=\"no\"\n", refused.offers().get(0).text());
 		assertEquals(List.of(), refused(eth0.replace("ONBOOT=\"yes\"", "ONBOOT=yes"), "Only the spelling differs").offers());
@@ -160,7 +160,7 @@ class NativeEditTest {
 		On more = hosts.after(hosts.propose(hosts.text() + "\n# Other hosts\n10.20.9.9       backup backup.alteeve.com\n"));
 		assertEquals(List.of("+    host backup address 10.20.9.9 named backup.alteeve.com".replace(" address", "")), lines(TUTORIAL, more.design()));
 		assertEquals(List.of("-    host backup 10.20.9.9 named backup.alteeve.com"), lines(more.design(), more.propose(hosts.text())));
-		Refused line = refused(hosts.propose(hosts.text() + "10.20.9.9 backup\n"), "a spelling of their own");
+		Refused line = refused(hosts.propose(hosts.text() + "10.20.9.9 backup\n"), "formats this differently");
 		assertEquals(List.of(OfferKind.RESPELLED, OfferKind.RAW), line.offers().stream().map(Offer::kind).toList());
 		On raw = hosts.after(line.offers().get(1).proposal());
 		assertEquals(List.of("-    raw /etc/hosts '''10.20.9.9 backup", "+    raw /etc/hosts '''10.20.9.8 backup"), lines(raw.design(), raw.replace("10.20.9.9", "10.20.9.8")));
@@ -236,7 +236,7 @@ class NativeEditTest {
 	@Test
 	void aHardwareAddressInSmallLettersIsOfferedInCapitals() {
 		On eth0 = On.tutorial("an-node01", IFCFG + "eth0");
-		Refused refused = refused(eth0.replace("00:E0:81:C7:EC:49", "00:e0:81:c7:ec:77"), "a spelling of their own");
+		Refused refused = refused(eth0.replace("00:E0:81:C7:EC:49", "00:e0:81:c7:ec:77"), "formats this differently");
 		assertEquals(List.of(OfferKind.RESPELLED), refused.offers().stream().map(Offer::kind).toList());
 		assertEquals(eth0.text().replace("EC:49", "EC:77"), refused.offers().get(0).text());
 		assertTrue(refused.offers().get(0).proposal().design().contains("nic eth0 mac 00:e0:81:c7:ec:77"));
@@ -246,7 +246,7 @@ class NativeEditTest {
 	@Test
 	void whatFollowsFromAChangeIsOfferedWithIt() {
 		On vbr2 = On.tutorial("an-node01", IFCFG + "vbr2");
-		Refused refused = refused(vbr2.replace("GATEWAY=\"10.255.255.254\"\n", ""), "other lines follow from it");
+		Refused refused = refused(vbr2.replace("GATEWAY=\"10.255.255.254\"\n", ""), "Other lines depend on this one");
 		Offer offer = refused.offers().get(0);
 		assertEquals(OfferKind.RESPELLED, offer.kind());
 		assertEquals(vbr2.text().replace("GATEWAY=\"10.255.255.254\"\n", "").replace("DEFROUTE=\"yes\"\n", ""), offer.text());
@@ -258,7 +258,7 @@ class NativeEditTest {
 		On r0 = On.tutorial("an-node01", R0);
 		for (String section : List.of("\tnet { max-buffers 8000; }\n", "\tnet {\n\t\tmax-buffers 8000;\n\t}\n")) {
 			String[] lines = r0.text().split("(?<=\\{\n)", 2);
-			Refused refused = refused(r0.propose(lines[0] + section + lines[1]), "a spelling of their own");
+			Refused refused = refused(r0.propose(lines[0] + section + lines[1]), "formats this differently");
 			Offer offer = refused.offers().get(0);
 			assertEquals(OfferKind.RESPELLED, offer.kind());
 			assertTrue(offer.proposal().design().contains("net {\n                max-buffers 8000\n            }"), offer.proposal().design());
@@ -305,7 +305,7 @@ class NativeEditTest {
 		}
 		On eth0 = On.tutorial("an-node01", IFCFG + "eth0");
 		Offer raw = refused(eth0.propose(eth0.text() + "MTU=\"9000\"\n# jumbo frames\n"), "comment").offers().get(0);
-		assertEquals(List.of("NIC eth0: option MTU 9000", "node an-node01: keep \u2039# jumbo frames\u203a as raw text at the end of " + IFCFG + "eth0"), raw.proposal().changes());
+		assertEquals(List.of("NIC eth0: option MTU 9000", "node an-node01: keep \u201c# jumbo frames\u201d as raw text at the end of " + IFCFG + "eth0"), raw.proposal().changes());
 	}
 
 	@Test

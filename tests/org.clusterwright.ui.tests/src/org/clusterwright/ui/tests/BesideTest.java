@@ -313,7 +313,7 @@ class BesideTest {
 		source.setSelection(0);
 		click(text(), text().getText().indexOf("10.255.0.1"));
 		assertEquals("", source.getSelectionText());
-		assertTrue(why().startsWith("Follows from first address of the subnet plus the node's id; <a"), why());
+		assertTrue(why().startsWith("Derived: first address of the subnet plus the node's id; <a"), why());
 		assertTrue(why().contains("node an-node01, line " + line("node an-node01 ")), why());
 		run("org.clusterwright.ui.openOrigin");
 		assertTrue(source.getSelectionText().startsWith("node an-node01"), source.getSelectionText());

@@ -152,6 +152,20 @@ class NativeEditingTest {
 	}
 
 	@Test
+	void anEditThatChangesOtherLinesGoesStraightToThePreview() {
+		select("an-node01", "/shared/definitions/vm1.xml");
+		type("<memory>2097152", "<memory>4194304");
+		String[] adjusted = new String[1];
+		whenShown("native.ok", ok -> {
+			adjusted[0] = said("native.respelledText");
+			press((Button) ok);
+		});
+		press(button("native.apply"));
+		assertTrue(Workbench.until(() -> design.get().contains("memory 4GiB") && file().contains("<currentMemory>4194304")), this::file);
+		assertTrue(adjusted[0].contains("+   <currentMemory>4194304"), adjusted[0]);
+	}
+
+	@Test
 	void aRefusalSaysWhyAndNothingChanges() {
 		select("an-node01", ETH0);
 		type("MASTER=\"bond0\"", "MASTER=\"bond7\"");
@@ -267,7 +281,7 @@ class NativeEditingTest {
 		assertTrue(file().contains("10.20.0.22"), this::file);
 		int at = design.get().indexOf("Back-Channel");
 		design.replace(at, 4, "Main");
-		assertTrue(Workbench.until(() -> state().startsWith("Edited on an older state")), this::state);
+		assertTrue(Workbench.until(() -> state().startsWith("The design has changed since you began editing")), this::state);
 		assertTrue(file().contains("10.20.0.22") && file().contains("# Back-Channel"), this::file);
 		whenShown("native.ok", ok -> press((Button) ok));
 		press(button("native.apply"));
