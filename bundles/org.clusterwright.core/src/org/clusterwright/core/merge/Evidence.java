@@ -43,11 +43,13 @@ final class Evidence {
 
 	Evidence(List<ImportedFile> files, DesignFacts imported, DesignFacts design) {
 		this.imported = imported;
+		// If the sources describe a single node and name it, the import has given it all of their files.
+		Optional<String> onlyNode = files.stream().flatMap(f -> f.file().node().stream()).findFirst().filter(n -> imported.cluster().nodes().size() == 1);
 		for (ImportableFormat format : NativeFormats.importable(design.cluster().stack())) {
 			boolean perNode = design.differsByNode(format);
 			Set<List<Object>> seen = new HashSet<>();
 			files.stream().filter(f -> f.format().equals(format.id())).map(ImportedFile::file).forEach(file -> {
-				Optional<String> node = file.node().flatMap(name -> nodeCalled(name, design.cluster()));
+				Optional<String> node = file.node().or(() -> onlyNode).flatMap(name -> nodeCalled(name, design.cluster()));
 				if (node.isEmpty() && perNode) {
 					unassigned.add(file);
 				} else if (seen.add(List.of(node, file.path(), file.text()))) {

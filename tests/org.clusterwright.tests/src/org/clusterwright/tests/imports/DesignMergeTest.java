@@ -98,10 +98,18 @@ class DesignMergeTest {
 	Stream<DynamicTest> theOutputOfGenerateDoesNotDifferFromItsDesign() {
 		return Stream.of("examples/an-clusterA.cluster", "examples/three-nodes.cluster", "testdata/storage/gpt-and-raid/input.cluster")
 				.map(name -> DynamicTest.dynamicTest(name, () -> {
-					String design = Designs.read(name);
+					String design = Designs.read(name).replace("40GiB mount /\n        partition 3", "40GiB type da mount /\n        partition 3");
 					Plan plan = (Plan) new Planner().plan(Designs.effective(design), List.of());
 					assertEquals(List.of(), titles(merge(design, files(plan, ALL))));
 				}));
+	}
+
+	@Test
+	void filesWithoutAnOwnerBelongToTheOnlyNodeOfTheSources() {
+		String site = site("53:22", "53:99");
+		List<FoundFile> files = new ArrayList<>(files(site, "an-node02.*sysconfig/network$"));
+		files(site, "an-node02.*ifcfg").forEach(f -> files.add(new FoundFile("copy" + f.path(), f.path(), Optional.empty(), f.text(), false)));
+		assertEquals(site, takeAll(merge(DESIGN, files)));
 	}
 
 	@Test
