@@ -17,11 +17,11 @@ import org.clusterwright.core.plan.FileRef;
 import org.clusterwright.dsl.ide.Highlighting.Kind;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Place;
+import org.clusterwright.ui.Colours;
 import org.clusterwright.ui.compare.NativeCompareInput;
 import org.clusterwright.ui.compare.TextSide;
-import org.clusterwright.ui.editor.DesignEditor;
-import org.clusterwright.ui.Colours;
 import org.clusterwright.ui.design.LastWritten;
+import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.preview.GeneratedPane;
 import org.eclipse.compare.ITypedElement;
 import org.eclipse.core.resources.IFile;
@@ -30,9 +30,9 @@ import org.eclipse.core.runtime.NullProgressMonitor;
 import org.eclipse.core.runtime.preferences.InstanceScope;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.jface.text.IDocument;
-import org.eclipse.jface.text.ITextOperationTarget;
 import org.eclipse.jface.text.ITextHover;
 import org.eclipse.jface.text.ITextHoverExtension2;
+import org.eclipse.jface.text.ITextOperationTarget;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.SashForm;
 import org.eclipse.swt.custom.StyledText;
@@ -116,6 +116,8 @@ class BesideTest {
 	private static List<String> painted(String colour) {
 		StyledText text = text();
 		until(() -> text.getSize().x > 0 && text.getSize().y > 0, "the file was never laid out");
+		// Asked in a loop, the repaints would otherwise starve the asyncExec that brings the colours.
+		Workbench.settle();
 		text.redraw();
 		text.update();
 		Image image = new Image(text.getDisplay(), text.getSize().x, text.getSize().y);
