@@ -275,7 +275,7 @@ public enum Code {
 
 	/** With these the model may lack what the author wrote, or a file would not say it. */
 	private static final Set<Code> OF_THE_TEXT = EnumSet.of(SYNTAX, UNREADABLE_VALUE, TOO_MANY_SYNTAX_ERRORS, TEXT_TOO_LARGE, TEXT_NUL, TEXT_NOT_UTF8, NESTED_TOO_DEEP, TOO_MANY_WORDS, EMPTY_DESIGN,
-			UNRESOLVED_REFERENCE, CHECK_FAILED, EMPTY_NAME, UNKNOWN_SECTION, UNKNOWN_PARAMETER, SECRET_NAME, SECRET_AS_TEXT, TEXT_NOT_XML, RAW_NOT_XML, RAW_ANCHOR);
+			UNRESOLVED_REFERENCE, CHECK_FAILED, EMPTY_NAME, UNKNOWN_SECTION, UNKNOWN_PARAMETER, SECRET_NAME, TEXT_NOT_XML, RAW_NOT_XML, RAW_ANCHOR);
 	private static final Map<String, Code> BY_ID = Stream.of(values()).collect(Collectors.toMap(Code::id, Function.identity()));
 
 	private final Severity severity;
