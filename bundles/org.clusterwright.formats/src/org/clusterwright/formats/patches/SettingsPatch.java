@@ -61,6 +61,7 @@ public abstract class SettingsPatch implements EditableFormat, ImportableFormat 
 			}
 
 			END {
+				if (heading != "" && !(order[1] in done)) print heading
 				for (i = 1; i <= count; i++) if (!(order[i] in done)) print wanted[order[i]]
 			}
 			""";
@@ -77,6 +78,11 @@ public abstract class SettingsPatch implements EditableFormat, ImportableFormat 
 	/** The lines that the design needs in the file. */
 	protected abstract List<Effective<String>> settings(EffectiveCluster cluster);
 
+	/** A comment for the node's file, written above the settings when they are appended. */
+	protected Optional<String> heading(EffectiveCluster cluster) {
+		return Optional.empty();
+	}
+
 	/** The lines for a node. A raw line replaces a generated one of the same name. */
 	private Collection<Effective<String>> lines(EffectiveCluster cluster, RawFragments raw, Optional<EffectiveNode> node) {
 		Map<String, Effective<String>> lines = new LinkedHashMap<>();
@@ -91,6 +97,7 @@ public abstract class SettingsPatch implements EditableFormat, ImportableFormat 
 			Origin reason = lines.iterator().next().origin();
 			TracedWriter out = new TracedWriter().line(reason, "# " + purpose);
 			out.line(reason, "# Existing settings are replaced, others are appended. Running it again changes nothing: awk -f THIS < FILE > NEW\n\nBEGIN {\n\tcount = 0");
+			heading(cluster).ifPresent(h -> out.line(reason, "\theading = " + AwkWords.quote("# " + h)));
 			lines.forEach(l -> out.line(l.origin(), "\tset(" + AwkWords.quote(l.value()) + ")"));
 			return new NativeFile.Patch(target, out.put(reason, PROGRAM).finish(), node);
 		});

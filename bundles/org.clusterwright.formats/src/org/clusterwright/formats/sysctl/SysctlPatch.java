@@ -1,6 +1,7 @@
 package org.clusterwright.formats.sysctl;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -40,6 +41,11 @@ public final class SysctlPatch extends SettingsPatch {
 		Origin origin = Origin.derived(bridged.get(0).design().getBridge(), "there is a bridge, and the host's firewall must not judge its guests",
 				bridged.stream().map(n -> n.device().origin()).toArray(Origin[]::new));
 		return BRIDGE.stream().map(line -> new Effective<>(line, origin)).toList();
+	}
+
+	@Override
+	protected Optional<String> heading(EffectiveCluster cluster) {
+		return cluster.networks().bridged().isEmpty() ? Optional.empty() : Optional.of("Packets of guests on bridges do not pass the host's firewall.");
 	}
 
 	@Override

@@ -3,6 +3,7 @@
 
 BEGIN {
 	count = 0
+	heading = "# Packets of guests on bridges do not pass the host's firewall."
 	set("net.bridge.bridge-nf-call-ip6tables = 0")
 	set("net.bridge.bridge-nf-call-iptables = 0")
 	set("net.bridge.bridge-nf-call-arptables = 0")
@@ -32,5 +33,6 @@ function set(text) {
 }
 
 END {
+	if (heading != "" && !(order[1] in done)) print heading
 	for (i = 1; i <= count; i++) if (!(order[i] in done)) print wanted[order[i]]
 }
