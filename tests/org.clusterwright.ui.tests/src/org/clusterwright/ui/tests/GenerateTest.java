@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.design.LastWritten;
+import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.preview.GeneratedPane;
 import org.clusterwright.ui.preview.GeneratedView;
 import org.eclipse.core.resources.IFile;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Generate in the workbench: what is there already is named before it would go. */
 class GenerateTest {
-	private static final String TEXT = "cluster one version 1 {\n    node a\n}\n";
+	private static final String TEXT = "cluster one version 1 {\n    host backup 192.0.2.9\n    node a\n}\n";
 
 	@AfterEach
 	void close() {
