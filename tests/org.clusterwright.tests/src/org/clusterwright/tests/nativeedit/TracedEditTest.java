@@ -67,7 +67,7 @@ class TracedEditTest {
 		proposed("steps", "50%VG -n vm0001_1", "40%VG -n vm0001_1", "vm0001_1 40% of group");
 		proposed("global_common", "20M", "30M", "rate 30MiB/s");
 		proposed("persistent-net", "c7:ec:49", "c7:ec:50", "eth0 mac 00:e0:81:c7:ec:50");
-		proposed("/etc/sysconfig/network", "alteeve.com", "example.org", "domain example.org");
+		proposed("/etc/sysconfig/network", "alteeve.com", "example.org", "uname an-node01.example.org");
 	}
 
 	@Test
