@@ -98,7 +98,8 @@ final class Export implements Verb {
 				throw new UsageException("the value of no secret is known; give " + SECRETS + " FILE");
 			}
 		}
-		if (plan.isEmpty() || report.hasErrors()) {
+		if (plan.isEmpty() || report.hasErrors() || planned.design().exportBlocker().isPresent()) {
+			BundleExport.whyIncomplete(planned.design()).ifPresent(streams::complain);
 			print(report, Optional.empty(), arguments, streams);
 			return FINDINGS;
 		}

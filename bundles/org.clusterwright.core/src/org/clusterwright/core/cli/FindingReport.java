@@ -1,13 +1,16 @@
 package org.clusterwright.core.cli;
 
-import com.google.gson.FormattingStyle;
-import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
+
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.model.findings.Finding;
+import org.clusterwright.model.findings.Severity;
+
+import com.google.gson.FormattingStyle;
+import com.google.gson.stream.JsonWriter;
 
 /** The findings of a run, as lines for people or as one JSON object for machines. */
 final class FindingReport {
@@ -25,8 +28,22 @@ final class FindingReport {
 	}
 
 	/** {@code file:line:col: severity code message}, one line each whatever the message holds. */
+	void printAll(Output out) {
+		print(out, entries);
+	}
+
+	/** Prints errors and warnings, and counts the notes. */
 	void print(Output out) {
-		for (Entry entry : entries) {
+		List<Entry> shown = entries.stream().filter(e -> e.finding().severity() != Severity.INFO).toList();
+		print(out, shown);
+		int notes = entries.size() - shown.size();
+		if (notes > 0) {
+			out.line("clusterwright: " + notes + (notes == 1 ? " note" : " notes") + " not shown; run \"clusterwright validate\" for details");
+		}
+	}
+
+	private static void print(Output out, List<Entry> shown) {
+		for (Entry entry : shown) {
 			Finding f = entry.finding();
 			out.line(entry.file() + ":" + f.place().line() + ":" + f.place().column() + ": " + f.severity().label() + " " + f.code().id() + " " + oneLine(f.message()));
 		}

@@ -98,7 +98,7 @@ final class Generate implements Verb {
 		Consumer<String> reading = path -> streams.note("reading passwords from " + path + " (imported-from); do not share the generated files");
 		SecretSource known = compared && plan.isPresent() ? secrets.or(new ImportedSecrets(language.get(), planned.design().root().orElseThrow(), reading)) : secrets;
 		Optional<SecretInsertion> filled = plan.map(p -> SecretInsertion.into(p, known));
-		filled.ifPresent(f -> report.add(source.name(), SecretFindings.of(planned.design(), f)));
+		filled.ifPresent(f -> report.add(source.name(), planned.design().unsilenced(SecretFindings.of(planned.design(), f))));
 		plan.ifPresent(p -> report.add(source.name(), planned.sinceLastWritten(p, new WrittenPlace(directory, WrittenPlace.Shape.TREES))));
 		if (!arguments.has(JSON)) {
 			report.print(streams.err());

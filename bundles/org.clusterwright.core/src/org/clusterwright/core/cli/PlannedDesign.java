@@ -56,7 +56,7 @@ record PlannedDesign(ParsedDesign design, Planning planning) {
 		List<Finding> findings = new ArrayList<>();
 		StaleVersion.of(plan, last).ifPresent(s -> findings.add(s.finding(versionPlace())));
 		findings.addAll(Renumbered.findings(design, Stacks.effective(design.root().orElseThrow()), plan, new WrittenTree(last)));
-		return findings;
+		return design.unsilenced(findings);
 	}
 
 	private Place versionPlace() {

@@ -70,7 +70,7 @@ final class Validate implements Verb {
 		if (arguments.has("--json")) {
 			report.printJson(streams, List.of());
 		} else {
-			report.print(streams.out());
+			report.printAll(streams.out());
 		}
 		return unread ? FAILED : report.hasErrors() ? FINDINGS : OK;
 	}

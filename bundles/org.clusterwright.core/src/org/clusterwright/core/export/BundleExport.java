@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.bundle.Bundle;
 import org.clusterwright.core.bundle.BundleEntry;
 import org.clusterwright.core.bundle.BundleFormat;
@@ -25,6 +26,7 @@ import org.clusterwright.core.files.TreeScan;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.write.FlushedDirectory;
+import org.clusterwright.dsl.ide.ParsedDesign;
 import org.eclipse.core.runtime.IProgressMonitor;
 
 /** Writes the bundles of a design: all of them, or none. What the desktop's "Export" and the verb {@code export} do. */
@@ -70,8 +72,17 @@ public final class BundleExport {
 		if (request.design().hasErrors() || request.design().root().isEmpty()) {
 			return new Result.Refused("the design has errors; fix them first");
 		}
+		Optional<String> incomplete = whyIncomplete(request.design());
+		if (incomplete.isPresent()) {
+			return new Result.Refused(incomplete.get());
+		}
 		String name = request.design().root().get().getName();
 		return new BundleExport(request, name == null ? "" : name, monitor).write();
+	}
+
+	/** Why a design that already has generated files cannot be exported yet. */
+	public static Optional<String> whyIncomplete(ParsedDesign design) {
+		return design.exportBlocker().map(f -> "Cannot export until the design is complete. Line " + f.place().line() + ": " + f.message());
 	}
 
 	private Result write() throws IOException {

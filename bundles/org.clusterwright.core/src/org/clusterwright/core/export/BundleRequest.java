@@ -40,7 +40,7 @@ public record BundleRequest(String fileName, ParsedDesign design, Plan plan, Lis
 
 	/** What says that a password stands in the design itself. */
 	Stream<Finding> literalPasswords() {
-		return design.findings().stream().filter(f -> f.code() == Code.LITERAL_PASSWORD || f.code() == Code.DRBD_SECRET_LITERAL);
+		return Stream.concat(design.findings().stream(), design.silenced().stream()).filter(f -> f.code() == Code.LITERAL_PASSWORD || f.code() == Code.DRBD_SECRET_LITERAL);
 	}
 
 	/** Whether the design has a password in clear, and with it the files. */

@@ -117,7 +117,8 @@ public final class ClusterLanguage {
 			// Cancelled before the first rule, where Xtext throws instead of returning; nobody waits for the result.
 			issues = List.of();
 		}
-		return new ParsedDesign(parsed.text(), parsed.root(), CredibleFindings.filter(findings(parsed.text(), issues), parsed.resource().get()), parsed.resource());
+		List<Finding> credible = CredibleFindings.filter(findings(parsed.text(), issues), parsed.resource().get());
+		return new Silencing(new ParsedDesign(parsed.text(), parsed.root(), credible, parsed.resource())).apply();
 	}
 
 	/** EMF makes a list when it is first asked for, which two readers must not do at once: after this any thread may read the model. */

@@ -1,13 +1,17 @@
 package org.clusterwright.dsl.ide;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+
+import org.clusterwright.dsl.ide.assist.HeadProposals;
 import org.clusterwright.dsl.ide.assist.ParameterValues;
 import org.clusterwright.dsl.ide.assist.Suggestion;
-import org.clusterwright.dsl.ide.assist.Templates;
 import org.clusterwright.dsl.ide.assist.TakenNames;
-import org.clusterwright.dsl.ide.assist.HeadProposals;
+import org.clusterwright.dsl.ide.assist.Templates;
 import org.clusterwright.model.catalog.SettingSpec;
+import org.clusterwright.model.catalog.Silences;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
@@ -189,7 +193,11 @@ class DesignProposals extends IdeContentProposalProvider {
 		if (prefix == null) {
 			return;
 		}
-		for (String name : Stacks.catalog(block(context)).sections(prefix)) {
+		List<String> names = new ArrayList<>(Stacks.catalog(block(context)).sections(prefix));
+		if (prefix.isEmpty()) {
+			names.add(Silences.SECTION);
+		}
+		for (String name : names) {
 			if (Statements.section(block(context), name).isPresent()) {
 				continue;
 			}

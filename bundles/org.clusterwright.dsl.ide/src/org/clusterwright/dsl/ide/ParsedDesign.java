@@ -10,16 +10,33 @@ import org.eclipse.xtext.resource.XtextResource;
 
 /**
  * One parse of one text: the model, read-only by convention, and what is wrong with the text. {@code root} is absent when nothing could be
- * read at all. {@code resource} is for the editor services of this bundle.
+ * read at all. {@code resource} is for the editor services of this bundle. {@code silenced} are the findings that the design accepts.
  */
-public record ParsedDesign(String text, Optional<Cluster> root, List<Finding> findings, Optional<XtextResource> resource) {
+public record ParsedDesign(String text, Optional<Cluster> root, List<Finding> findings, Optional<XtextResource> resource, List<Finding> silenced) {
 	public ParsedDesign {
 		findings = List.copyOf(findings);
+		silenced = List.copyOf(silenced);
+	}
+
+	public ParsedDesign(String text, Optional<Cluster> root, List<Finding> findings, Optional<XtextResource> resource) {
+		this(text, root, findings, resource, List.of());
+	}
+
+	/** Drops what the design silences from findings that were made outside the rules. */
+	public List<Finding> unsilenced(List<Finding> more) {
+		Silencing silencing = new Silencing(this);
+		return more.stream().filter(f -> !silencing.hides(f)).toList();
+	}
+
+	/** The first fact that is still missing for an installation. */
+	public Optional<Finding> exportBlocker() {
+		return findings.stream().filter(f -> f.code().blocksExport()).findFirst();
 	}
 
 	/** The same with more findings. */
 	public ParsedDesign with(List<Finding> more) {
-		return more.isEmpty() ? this : new ParsedDesign(text, root, Stream.concat(findings.stream(), more.stream()).sorted(Comparator.comparingInt(f -> f.place().offset())).toList(), resource);
+		return more.isEmpty() ? this : new ParsedDesign(text, root, Stream.concat(findings.stream(), unsilenced(more).stream())
+				.sorted(Comparator.comparingInt(f -> f.place().offset())).toList(), resource, silenced);
 	}
 
 	public boolean hasErrors() {

@@ -34,6 +34,8 @@ import org.eclipse.xtext.validation.Check;
 
 /** DRBD's options: known to 8.3, sayable in its syntax, and safe together - above all with two primaries. */
 public class DrbdOptionChecks extends DslChecks {
+	private static final String TUTORIAL_RATE = "20MiB/s";
+	private static final String TUTORIAL_DEGRADED_WAIT = "120";
 	private static final List<String> BODY = List.of("protocol", "device", "disk", "meta-disk", "flexible-meta-disk", "address");
 	/** Known to the drbdadm of EL6's packages (8.3.16), though not to that of the tutorial; the old name of fence-peer. */
 	private static final Set<String> OF_LATER_8_3 = Set.of("disk disk-timeout", "handlers outdate-peer");
@@ -121,9 +123,9 @@ public class DrbdOptionChecks extends DslChecks {
 			new ResourceOptions(replication, resource, reported).check();
 			after(replication, resource, byName);
 		}
-		replication.common().rate().ifPresent(r -> report(Code.DRBD_RATE, r.origin().element(), Literals.SETTING__VALUES, settingText(r)));
+		replication.common().rate().filter(r -> TUTORIAL_RATE.equals(settingText(r))).ifPresent(r -> report(Code.DRBD_RATE, r.origin().element(), Literals.SETTING__VALUES, settingText(r)));
 		timeout(replication.common().find("startup", "wfc-timeout"), Code.WFC_TIMEOUT, 120);
-		timeout(replication.common().find("startup", "degr-wfc-timeout"), Code.DEGR_WFC_TIMEOUT, 180);
+		timeout(replication.common().find("startup", "degr-wfc-timeout").filter(o -> TUTORIAL_DEGRADED_WAIT.equals(o.text().value())), Code.DEGR_WFC_TIMEOUT, 180);
 	}
 
 	@Check

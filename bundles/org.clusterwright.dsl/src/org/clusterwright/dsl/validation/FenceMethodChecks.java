@@ -33,7 +33,6 @@ public class FenceMethodChecks extends DslChecks {
 	private static final long TUTORIAL_JOIN_DELAY = 30_000;
 	/** Seconds; longer than a start of the agents takes. */
 	private static final long LONG_FAIL_DELAY = 60;
-	private static final long ADVISED_JOIN_DELAY = 60_000;
 	/** In seconds; with the time that an agent itself takes, the 120 s of the fence-peer script are over. */
 	private static final long LONGEST_DELAY = 90;
 	private static final Set<String> TAKES_AWAY = Set.of("reboot", "off", "disable", "cycle", "poweroff");
@@ -184,7 +183,7 @@ public class FenceMethodChecks extends DslChecks {
 		Optional<Section> fencing = effective.daemons().section("fencing");
 		long delay = effective.daemons().millis("fencing", "post-join-delay");
 		Optional<Effective<String>> written = fencing.flatMap(f -> Settings.text(f, "post-join-delay"));
-		if (effective.nodes().size() > 1 && delay < ADVISED_JOIN_DELAY) {
+		if (effective.nodes().size() > 1 && delay <= TUTORIAL_JOIN_DELAY) {
 			Code code = delay < TUTORIAL_JOIN_DELAY ? Code.POST_JOIN_DELAY_SHORT : Code.POST_JOIN_DELAY;
 			var at = written.map(w -> w.origin().element()).orElse(cluster);
 			var feature = written.isPresent() ? DesignPackage.Literals.SETTING__VALUES : DesignPackage.Literals.NAMED__NAME;

@@ -1,8 +1,10 @@
 package org.clusterwright.dsl.validation;
 
 import java.util.List;
+
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.SettingSpec;
+import org.clusterwright.model.catalog.Silences;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Raw;
@@ -32,6 +34,9 @@ public class ParameterChecks extends DslChecks {
 	public void parameterIsKnown(Setting setting) {
 		if (!(setting.eContainer() instanceof Block block) || !catalog(block).knows(block) || setting.getKey() == null) {
 			return;
+		}
+		if (Silences.isSection(block) && Code.of(setting.getKey()).isPresent()) {
+			return; // checked against the results of all other rules
 		}
 		SettingSpec spec = catalog(block).spec(block, setting.getKey()).orElse(null);
 		if (spec == null) {

@@ -83,7 +83,7 @@ public final class Catalog {
 		return switch (block) {
 			case ServiceResource r -> resourceAgents.of(r.getType()).isPresent();
 			case ResourceDefinition d -> resourceAgents.of(d.getType()).isPresent();
-			default -> blocks.containsKey(blockName(block));
+			default -> Silences.isSection(block) || blocks.containsKey(blockName(block));
 		};
 	}
 
@@ -120,7 +120,7 @@ public final class Catalog {
 			case ServiceResource r -> resourceAgents.of(r.getType()).map(ResourceAgents.ResourceAgent::parameters).orElse(Map.of());
 			case ResourceDefinition d -> resourceAgents.of(d.getType()).map(ResourceAgents.ResourceAgent::parameters).orElse(Map.of());
 			case FenceDevice d -> d.getAgent() == null ? Map.of() : fenceAgents.of(d.getAgent()).map(Catalog::parameters).orElse(Map.of());
-			default -> blocks.getOrDefault(blockName(block), Map.of());
+			default -> Silences.isSection(block) ? Silences.parameters() : blocks.getOrDefault(blockName(block), Map.of());
 		};
 	}
 

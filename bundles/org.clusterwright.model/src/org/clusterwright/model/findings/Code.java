@@ -18,6 +18,7 @@ public enum Code {
 	UNSAFE_NAME(Severity.ERROR), EMPTY_NAME(Severity.ERROR), DUPLICATE_NAME(Severity.ERROR), DUPLICATE_PARAMETER(Severity.ERROR), UNKNOWN_SECTION(Severity.ERROR),
 	UNKNOWN_PARAMETER(Severity.ERROR), ONE_VALUE_ONLY(Severity.ERROR), BAD_VALUE(Severity.ERROR),
 	URL_WITHOUT_QUOTES(Severity.ERROR), SECRET_NAME(Severity.ERROR), SECRET_AS_TEXT(Severity.ERROR),
+	SILENCE_REFUSED(Severity.ERROR), SILENCE_WITHOUT_REASON(Severity.WARNING), SILENCE_UNUSED(Severity.INFO),
 	// networks and hardware
 	ADDRESS_OUTSIDE_SUBNET(Severity.ERROR),
 	ADDRESS_NOT_A_HOST(Severity.ERROR),
@@ -55,7 +56,7 @@ public enum Code {
 	REPLICATION_ON_USERS_NETWORK(Severity.WARNING),
 	DUPLICATE_MAC(Severity.ERROR),
 	MULTICAST_MAC(Severity.ERROR),
-	NIC_WITHOUT_MAC(Severity.ERROR),
+	NIC_WITHOUT_MAC(Severity.WARNING),
 	NIC_IN_BOND_AND_NETWORK(Severity.ERROR),
 	BOND_WITHOUT_NICS(Severity.ERROR),
 	BOND_WITH_ONE_NIC(Severity.WARNING),
@@ -296,6 +297,16 @@ public enum Code {
 	/** Whether an error of this kind is a danger to the cluster, while the files still say what the design says: they can be compared, and must not be installed. */
 	public boolean isHazard() {
 		return !OF_THE_TEXT.contains(this);
+	}
+
+	/** Whether this is about a fact that can wait while the cluster is planned, but not until it is installed. */
+	public boolean blocksExport() {
+		return this == NIC_WITHOUT_MAC;
+	}
+
+	/** For warnings and notes. What runs as root is reported for the sake of whoever receives a design, so its author cannot hide it. */
+	public boolean canBeSilenced() {
+		return !blocksExport() && !EnumSet.of(RAW_RUN_BY_ROOT, SILENCE_WITHOUT_REASON, SILENCE_UNUSED).contains(this);
 	}
 
 	public static Optional<Code> of(String id) {

@@ -29,6 +29,10 @@ public record Finding(Code code, Severity severity, Place place, List<String> ar
 		return severity == Severity.ERROR;
 	}
 
+	public boolean canBeSilenced() {
+		return !isError() && code.canBeSilenced();
+	}
+
 	public String message() {
 		return FindingTexts.message(code, args);
 	}

@@ -1,5 +1,7 @@
 package org.clusterwright.ui.export;
 
+import org.clusterwright.core.export.BundleExport;
+import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
@@ -23,6 +25,12 @@ public final class ExportHandler extends AbstractHandler {
 
 	private static void export(OpenDesign design, Shell shell) {
 		ReadyDesign.orSay(design, shell, Messages.export_window).ifPresent(ready -> {
+			ParsedDesign parsed = ready.snapshot().design();
+			if (parsed.exportBlocker().isPresent()) {
+				MessageDialog.openError(shell, Messages.export_window, BundleExport.whyIncomplete(parsed).orElseThrow());
+				design.reveal(parsed.exportBlocker().get().place());
+				return;
+			}
 			WizardDialog dialog = new WizardDialog(shell, ExportWizard.of(ready));
 			dialog.setBlockOnOpen(false);
 			dialog.open();

@@ -169,6 +169,8 @@ record FixCase(String rule, String text, String expected) {
 
 	private static void totem(List<FixCase> all) {
 		all.add(two("secauth-off", "secauth on  rrp", CLUSTER_HEAD, CLUSTER_HEAD));
+		all.add(two("silence-unused", "silence { drbd-rate measured }", CLUSTER_HEAD, "    silence { drbd-rate measured  token-short lab }\n" + CLUSTER_HEAD));
+		all.add(two("silence-refused", "silence { drbd-rate measured }", CLUSTER_HEAD, "    silence { drbd-rate measured  not-fenced lab }\n" + CLUSTER_HEAD));
 		all.add(two("token-default", "token 10s }", CLUSTER_HEAD, CLUSTER_HEAD));
 		all.add(two("token-short", "token 10s }", "rrp none }", "rrp none  token 200ms }"));
 		all.add(two("ring-conflict", "rrp passive", "on bond1 replication", "on bond1 replication ring1"));

@@ -151,8 +151,8 @@ class NewDesignTest {
 	@Test
 	void unknownMacsAreAClearFindingAtTheirNode() {
 		NewDesignReview review = review(NewDesign.tutorial().withoutSampleMacs());
-		assertEquals(List.of("nic-without-mac"), errors(review).stream().map(e -> e.split(" ")[1]).distinct().toList());
-		assertEquals(Optional.of("node.1.mac.5"), review.remarks().stream().filter(r -> r.finding().isError()).reduce((a, b) -> b).orElseThrow().field());
+		assertEquals(List.of(), errors(review));
+		assertEquals(Optional.of("node.1.mac.5"), review.remarks().stream().filter(r -> r.finding().code().blocksExport()).reduce((a, b) -> b).orElseThrow().field());
 	}
 
 	@Test

@@ -27,7 +27,7 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** Cures for findings. One list of rules, by theme as the checks are. */
 public final class QuickFixes {
-	private static final List<FixRule> RULES = Stream.of(NameFixes.RULES, NumberFixes.RULES, ParameterFixes.RULES, NetworkFixes.RULES, BondFixes.RULES, HardwareFixes.RULES, QuorumFixes.RULES,
+	private static final List<FixRule> RULES = Stream.of(SilenceFixes.RULES, NameFixes.RULES, NumberFixes.RULES, ParameterFixes.RULES, NetworkFixes.RULES, BondFixes.RULES, HardwareFixes.RULES, QuorumFixes.RULES,
 			TotemFixes.RULES, FenceDeviceFixes.RULES, FenceMethodFixes.RULES, FenceTargetFixes.RULES, StorageFixes.RULES, DrbdFixes.RULES, VolumeFixes.RULES, FileSystemFixes.RULES, GuestFixes.RULES,
 			ServiceFixes.RULES, PlacementFixes.RULES, ResourceFixes.RULES).flatMap(List::stream).toList();
 	private static final Set<Code> CURABLE = RULES.stream().map(FixRule::code).collect(Collectors.toSet());
@@ -88,13 +88,20 @@ public final class QuickFixes {
 	/** Those of the findings at a place; where none is, of those on its line. */
 	public static List<QuickFix> at(ParsedDesign design, int offset) {
 		List<Finding> here = design.findings().stream().filter(f -> covers(f.place(), offset)).toList();
-		List<QuickFix> fixes = here.stream().flatMap(f -> of(design, f).stream()).toList();
+		List<QuickFix> fixes = orSilence(design, here);
 		if (!fixes.isEmpty()) {
 			return fixes;
 		}
 		int line = Place.in(design.text(), offset, 0).line();
-		return design.findings().stream().filter(f -> f.place().line() == line)
-				.sorted(Comparator.comparing(Finding::severity).thenComparingInt(f -> Math.abs(f.place().offset() - offset))).flatMap(f -> of(design, f).stream()).toList();
+		return orSilence(design, design.findings().stream().filter(f -> f.place().line() == line)
+				.sorted(Comparator.comparing(Finding::severity).thenComparingInt(f -> Math.abs(f.place().offset() - offset))).toList());
+	}
+
+	/** Silencing cures nothing, so it comes after all real fixes. */
+	private static List<QuickFix> orSilence(ParsedDesign design, List<Finding> findings) {
+		Set<Code> offered = new HashSet<>();
+		return Stream.concat(findings.stream().flatMap(f -> of(design, f).stream()),
+				findings.stream().flatMap(f -> SilenceFixes.offer(design, f)).filter(f -> offered.add(f.finding().code()))).toList();
 	}
 
 	/** Those of the findings of a code in a part of the text, as it was marked. */

@@ -40,7 +40,10 @@ public class TotemChecks extends DslChecks {
 		}
 		Optional<Effective<String>> token = Settings.text(section, "token");
 		if (token.isEmpty()) {
-			report(Code.TOKEN_DEFAULT, section, DesignPackage.Literals.NAMED__NAME);
+			// The note corrects the tutorial, so it is only for designs that copy its totem line.
+			if (Settings.flag(section, "secauth").filter(s -> !s.value()).isPresent()) {
+				report(Code.TOKEN_DEFAULT, section, DesignPackage.Literals.NAMED__NAME);
+			}
 			return;
 		}
 		long millis = effective(section).daemons().millis("totem", "token");

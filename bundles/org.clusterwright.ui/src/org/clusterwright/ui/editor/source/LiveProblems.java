@@ -82,7 +82,7 @@ final class LiveProblems implements AutoCloseable {
 		boolean broken = state.design().hasSyntaxErrors();
 		worstFirst.forEach(f -> {
 			Position position = position(f, document);
-			missing.put(new Shown(type(f.severity()), f.message(), position.getOffset(), position.getLength(), !broken && QuickFixes.mayCure(f.code())), f);
+			missing.put(new Shown(type(f.severity()), f.message(), position.getOffset(), position.getLength(), !broken && (f.canBeSilenced() || QuickFixes.mayCure(f.code()))), f);
 		});
 		List<Annotation> gone = new ArrayList<>();
 		for (Problem annotation : shown) {
