@@ -16,15 +16,15 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Secrets;
 
 /** Unpacking a node's bundle and running its install.sh, in place of writing the files by hand. */
-final class BundleChapter {
-	static final String TITLE = "Install the bundle";
+public final class BundleChapter {
+	public static final String TITLE = "Install the bundle";
 
 	private BundleChapter() {
 	}
 
-	static void write(RunbookCluster site, DocumentBuilder out) {
+	public static void write(RunbookCluster site, DocumentBuilder out) {
 		out.chapter(TITLE);
-		out.text("The bundle has every configuration file of a node. Its `install.sh` puts them in place and does nothing else: it restarts nothing, formats nothing and starts no service.");
+		out.text("The bundle contains all of a node's configuration files. Its `install.sh` only copies them into place: it does not restart, format or start anything.");
 		unpack(site, out);
 		secrets(site, out);
 		install(site, out);
@@ -33,17 +33,17 @@ final class BundleChapter {
 	private static void unpack(RunbookCluster site, DocumentBuilder out) {
 		out.section("Unpack and check");
 		boolean packed = site.format() == BundleFormat.RPM;
-		out.text("Copy each node's " + (packed ? "package" : "archive") + " to that node, over the network or on a stick. Then:");
+		out.text("Copy each node's " + (packed ? "package" : "archive") + " to that node, over the network or on a USB stick. Then:");
 		boolean many = site.nodes().size() > 4;
 		site.runEach(out, n -> many && n != site.first() ? List.of() : List.of(
 				packed ? "rpm -Uvh --oldpackage " + ShellWords.quote(n.name().value() + ".rpm") : "tar -C /root -xzf " + ShellWords.quote(n.name().value() + ".tar.gz"),
 				"cd " + site.bundle(n), "sha256sum -c --quiet SHA256SUMS && sh verify.sh --bundle"));
-		out.text((many ? "The same on the others, each with its own name. " : "") + "The last line says whether every file is intact and none was added. Copy the bundle again if it names one. If there is a `SHA256SUMS.asc`, "
-				+ "the bundle is signed: before that line, `gpg --verify SHA256SUMS.asc SHA256SUMS` tells by whom.");
+		out.text((many ? "Repeat on the other nodes, using their names. " : "") + "The last command checks that no file was damaged or added. If it lists any, copy the bundle again. If there is a `SHA256SUMS.asc`, "
+				+ "the bundle is signed: run `gpg --verify SHA256SUMS.asc SHA256SUMS` first to check the signature.");
 	}
 
 	/** Names of the secrets that the files wait for. */
-	static Set<String> secretNames(RunbookCluster site) {
+	public static Set<String> secretNames(RunbookCluster site) {
 		Set<String> names = new TreeSet<>();
 		site.nodes().forEach(n -> site.tree(n).ifPresent(t -> t.files().forEach(f -> names.addAll(Secrets.namesIn(f.content().text())))));
 		return names;
@@ -56,25 +56,25 @@ final class BundleChapter {
 		}
 		out.section("Passwords");
 		out.text("Bundles hold no passwords. `install.sh` asks for " + RunbookCluster.listed(names.stream().map(RichText::value).toList())
-				+ ". To type them once only, put them into a file of mode 0600, one `NAME=VALUE` on a line, and run `sh install.sh --secrets FILE`. If the bundle has a `secrets.gpg`, run `sh install.sh --secrets secrets.gpg` and type its passphrase.");
-		out.warn("Anybody who can read `cluster.conf` can read the passwords of the fence devices. Use them for nothing else, and delete your file afterwards.");
+				+ ". To avoid retyping them, put them in a file with mode 0600, one `NAME=VALUE` per line, and run `sh install.sh --secrets FILE`. If the bundle has a `secrets.gpg`, run `sh install.sh --secrets secrets.gpg` and type its passphrase.");
+		out.warn("Anyone who can read the cluster configuration can read the fence passwords. Do not reuse them, and delete your file afterwards.");
 	}
 
 	private static void install(RunbookCluster site, DocumentBuilder out) {
 		out.section("Install");
-		out.text("Save the configuration as it is, read what would change, then install:");
+		out.text("Back up the current configuration, review the changes, then install:");
 		out.run(site.onAll(), "tar -czf /root/etc-before-cluster.tar.gz /etc\nsh install.sh --dry-run | less\nsh install.sh\nsh verify.sh");
-		List<String> notes = new ArrayList<>(List.of("It keeps every file that it replaces. `sh rollback.sh` brings them back.", "It can be interrupted, and run again at any time."));
+		List<String> notes = new ArrayList<>(List.of("It backs up every file it replaces; `sh rollback.sh` restores them.", "It is safe to interrupt and rerun."));
 		if (site.cluster().volumes().shared().isPresent() && !site.cluster().guests().all().isEmpty()) {
-			notes.add("It leaves out what belongs on the shared file system, which does not exist yet. You will run it once more then.");
+			notes.add("It skips the files for the shared file system, which does not exist yet. You will run it again later.");
 		}
 		out.items(notes);
 		out.note("The new network settings take effect when the network is restarted. That is the next chapter: read it before you reboot.");
-		out.check(site.boxes(), "`verify.sh` finds nothing wrong");
+		out.check(site.boxes(), "`verify.sh` reports no problems");
 	}
 
 	/** Every file on the nodes, for the reference. */
-	static void contents(RunbookCluster site, DocumentBuilder out) {
+	public static void contents(RunbookCluster site, DocumentBuilder out) {
 		Map<String, List<EffectiveNode>> paths = new LinkedHashMap<>();
 		for (EffectiveNode node : site.nodes()) {
 			site.tree(node).ifPresent(t -> t.files().forEach(f -> path(f).ifPresent(p -> paths.computeIfAbsent(p, k -> new ArrayList<>()).add(node))));

@@ -20,7 +20,7 @@ import org.clusterwright.model.effective.PlannedPartition;
 import org.clusterwright.model.effective.StorageLayout;
 
 /** The partitions that the cluster needs, made by a script; how to make them by hand, with the arithmetic, is for the reference. */
-final class Disks {
+public final class Disks {
 	static final String TITLE = "Partition the disks";
 	private static final String BY_HAND = "Reference: partitions by hand";
 
@@ -42,14 +42,14 @@ final class Disks {
 		return !new Disks(site, new DocumentBuilder()).layouts.isEmpty();
 	}
 
-	static void write(RunbookCluster site, DocumentBuilder out) {
+	public static void write(RunbookCluster site, DocumentBuilder out) {
 		Disks disks = new Disks(site, out);
 		if (!disks.layouts.isEmpty()) {
 			disks.write();
 		}
 	}
 
-	static void reference(RunbookCluster site, DocumentBuilder out) {
+	public static void reference(RunbookCluster site, DocumentBuilder out) {
 		Disks disks = new Disks(site, out);
 		if (disks.byHand().findAny().isPresent()) {
 			disks.reference();
@@ -87,7 +87,7 @@ final class Disks {
 		String device = ShellWords.quote(disk.device());
 		boolean installed = PartitionSteps.fdiskKeys(disk, layout.system()).isEmpty();
 		if (installed) {
-			out.text("The installer of the system has made all of its partitions. There is nothing to add.");
+			out.text("The OS installer has already created all of its partitions. There is nothing to add.");
 		}
 		boolean script = !installed && nodes.stream().anyMatch(n -> site.step(n, step).isPresent());
 		boolean shared = disk.shared().value() && nodes.size() > 1;
@@ -97,7 +97,7 @@ final class Disks {
 		String where = shared ? "On " + RunbookCluster.code(site.first()) + " first, then on " + RunbookCluster.names(nodes.subList(1, nodes.size())) + ":" : site.on(nodes);
 		out.run(where, (script ? "sh " + ShellWords.quote("steps/" + step) + "\n" : "") + (disk.isGpt() ? "parted " + device + " unit s print" : "fdisk -lu " + device));
 		table(disk);
-		out.check(RunbookCluster.boxes(nodes), "this table, to the sector");
+		out.check(RunbookCluster.boxes(nodes), "the partition table matches exactly");
 	}
 
 	private void reference() {
@@ -105,7 +105,7 @@ final class Disks {
 		out.warn("These sector numbers are for disks of exactly the planned size. On any other disk they destroy data.");
 		out.text("""
 				Partitions for data should begin on a 64 KiB boundary, which is (64 x 1024) / 512 = 128 sectors of 512 bytes. To find the next boundary, take the first free sector, add 127, divide by 128, drop the fraction, and multiply
-				by 128. LVM's extents are multiples of 64 KiB, so everything above stays aligned. Where the design has another boundary the sums below use that.
+				by 128. LVM's extents are multiples of 64 KiB, so everything above stays aligned. If the design sets a different alignment, the calculations below use it.
 				""");
 		layouts.forEach((layout, nodes) -> byHand(layout).filter(d -> !d.shared().value() || nodes.contains(site.first()))
 				.forEach(d -> typed(layout, d, d.shared().value() ? List.of(site.first()) : nodes)));
@@ -118,9 +118,9 @@ final class Disks {
 		long sectors = disk.sectors().map(Effective::value).orElse(0L);
 		out.run(site.on(nodes), "blockdev --getss " + device + "\nblockdev --getsize64 " + device);
 		out.expect("", size + "\n" + sectors * size);
-		out.text("That is " + sectors + " sectors of " + size + " bytes. With any other answer, stop.");
+		out.text("That is " + sectors + " sectors of " + size + " bytes. Stop if you see anything else.");
 		if (disk.isGpt()) {
-			out.text("EL6's `fdisk` cannot write a GPT, so use `parted`, and type only the lines of partitions that are missing. A disk without a partition table needs `mklabel gpt` first. On any other disk that would throw the table away.");
+			out.text("Use `parted` for a GPT, and enter only the lines for missing partitions. A blank disk needs `mklabel gpt` first; on any other disk that command wipes the partition table.");
 			out.run("In `parted -a none " + RichText.plain(disk.device()) + "`:", "unit s\n" + RunbookCluster.lines(PartitionSteps.partedCommands(disk, layout.system())));
 		} else {
 			out.text("Turn off DOS compatibility with `c`, look at the table with `p`, then answer `fdisk` with the lines below, partition by partition.");
@@ -130,7 +130,7 @@ final class Disks {
 		Map<PlannedPartition, List<String>> keys = PartitionSteps.fdiskKeys(disk, layout.system());
 		disk.partitions().stream().filter(keys::containsKey).forEach(p -> partition(disk, p, keys.get(p)));
 		if (!disk.isGpt()) {
-			out.run("In `fdisk`, look at the result. Write it with `w` only if it is the table of [[" + TITLE + "]]; otherwise leave with `q`, and nothing has happened:", "p\nw");
+			out.run("In `fdisk`, review the result. Write it with `w` only if it matches the table in [[" + TITLE + "]]; otherwise quit with `q` to discard the changes:", "p\nw");
 		}
 	}
 
@@ -150,11 +150,11 @@ final class Disks {
 	/** What the partition is for. */
 	private String use(PlannedPartition p) {
 		if (p.kind() == PartitionKind.EXTENDED) {
-			return "it holds the logical ones";
+			return "contains the logical partitions";
 		}
 		return site.cluster().replication().resources().stream().filter(r -> r.volumes().stream().flatMap(v -> v.disks().stream()).anyMatch(d -> d.disk()
 				.filter(x -> x.value().equals(p.device())).isPresent()))
-				.findFirst().map(r -> "below DRBD resource " + RunbookCluster.code(r.name())).orElse("");
+				.findFirst().map(r -> "backing device of DRBD resource " + RunbookCluster.code(r.name())).orElse("");
 	}
 
 	/** As fdisk prints it. */
@@ -194,7 +194,7 @@ final class Disks {
 	private void array(StorageLayout layout, PlannedArray array, List<EffectiveNode> nodes) {
 		out.section(title(array.device() + ", software RAID " + array.level().value(), nodes));
 		boolean installed = layout.system().isOn(array);
-		out.text("It is made of " + RunbookCluster.listed(array.members().stream().map(RunbookCluster::code).toList()) + "." + (installed ? " The installer of the system has made it." : ""));
+		out.text("Its members are " + RunbookCluster.listed(array.members().stream().map(RunbookCluster::code).toList()) + "." + (installed ? " The OS installer has already created it." : ""));
 		out.run(site.on(nodes), (installed ? "" : "sh " + ShellWords.quote("steps/" + Procedure.createArray(array.name())) + "\n") + "cat /proc/mdstat");
 		if (array.disk().isPlanned()) {
 			disk(layout, array.disk(), nodes, Procedure.partitionArray(array.name()));
@@ -207,11 +207,11 @@ final class Disks {
 			return;
 		}
 		out.section("If the kernel keeps the old table");
-		out.text("The system runs from the same disk, so the kernel may refuse to read the new table (\u201cDevice or resource busy\u201d). Ask once more:");
+		out.text("If the disk is in use, the kernel may refuse to read the new table (\u201cDevice or resource busy\u201d). Try again:");
 		out.run(site.onAll(), RunbookCluster.lines(disks.stream().map(d -> "partprobe " + d).toList()) + "cat /proc/partitions");
-		out.text("If a new partition is still missing, the node must reboot. Take it out of the cluster first, or it is fenced:");
-		out.run("On that node:", "/etc/init.d/cman stop\nreboot");
-		out.run("When it is back:", "/etc/init.d/cman start\ncman_tool nodes");
-		out.check(site.boxes(), "`/proc/partitions` has every partition");
+		out.text("If a new partition is still missing, the node must reboot. Take it out of the cluster first, or it will be fenced:");
+		out.run("On that node:", site.commands().stop() + "\nreboot");
+		out.run("When it is back:", site.commands().start() + "\n" + site.commands().members());
+		out.check(site.boxes(), "`/proc/partitions` lists every partition");
 	}
 }

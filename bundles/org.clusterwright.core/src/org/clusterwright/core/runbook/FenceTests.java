@@ -16,14 +16,7 @@ import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNode;
 
 /** Every node with every method: how the victim is stopped, what the log must show, and how long it may take. */
-final class FenceTests {
-	/** A test in the table of all tests. {@code hangs} is the node whose kernel is hung, where that is all that is done. */
-	record Title(String number, String what, String aim, Optional<EffectiveNode> hangs) {
-		Title(String number, String what, String aim) {
-			this(number, what, aim, Optional.empty());
-		}
-	}
-
+final class FenceTests implements TestChapter {
 	private record Test(String number, EffectiveNode victim, List<EffectiveFenceMethod> methods, int method) {
 		EffectiveFenceMethod tested() {
 			return methods.get(method);
@@ -46,11 +39,13 @@ final class FenceTests {
 
 	private final RunbookCluster site;
 	private final DocumentBuilder out;
+	private final FenceLog log;
 	private final List<Test> tests = new ArrayList<>();
 
 	FenceTests(RunbookCluster site, DocumentBuilder out) {
 		this.site = site;
 		this.out = out;
+		this.log = site.manual().fenceLog(site);
 		for (EffectiveNode victim : site.nodes()) {
 			List<EffectiveFenceMethod> methods = site.cluster().fencing().methods(victim).stream().filter(m -> !m.calls().isEmpty()).toList();
 			for (int i = 0; i < methods.size(); i++) {
@@ -69,10 +64,11 @@ final class FenceTests {
 		return plugs && own ? Way.CUT_POWER : Way.UNPLUG;
 	}
 
-	List<Title> titles() {
+	@Override
+	public List<Title> titles() {
 		return tests.stream().map(t -> new Title(t.number(), switch (way(t)) {
 			case HANG -> "hang " + RunbookCluster.code(t.victim());
-			case CUT_POWER -> "cut the power of " + RunbookCluster.code(t.victim());
+			case CUT_POWER -> "cut the power to " + RunbookCluster.code(t.victim());
 			case UNPLUG -> "unplug " + before(t) + ", then hang " + RunbookCluster.code(t.victim());
 		}, RunbookCluster.code(t.tested().name()) + " fences " + RunbookCluster.code(t.victim()) + (t.method() == 0 ? "" : " when " + before(t) + (t.before().size() == 1 ? " fails" : " fail")),
 				Optional.of(t.victim()).filter(v -> way(t) == Way.HANG))).toList();
@@ -82,28 +78,15 @@ final class FenceTests {
 		return RunbookCluster.listed(test.before().stream().map(m -> RunbookCluster.code(m.name())).toList());
 	}
 
-	void write() {
+	@Override
+	public void write() {
 		if (tests.isEmpty()) {
 			return;
 		}
 		out.chapter("Fencing");
-		out.warn("One node says nothing about the next: passwords, outlets and cables differ. Test every node with every method.");
-		timing();
+		out.warn("Fencing one node proves nothing about the others: passwords, outlets and cables differ. Test every node with every method.");
+		log.explain(out);
 		tests.forEach(this::test);
-	}
-
-	private void timing() {
-		Timings t = Timings.of(site);
-		out.section("How long it takes");
-		out.table(List.of("What", "Time", "From"), List.of(
-				List.of("no token from the victim: it is lost", Timings.seconds(t.token()), "`totem token`"),
-				List.of("the others agree on the new membership", Timings.seconds(t.consensus()), t.consensusWritten() ? "`totem consensus`" : site.nodes().size() <= 2
-						? "cman, with two nodes" : "1.2 x token, corosync's own rule"),
-				List.of("`fenced` waits before it acts", Timings.seconds(t.postFailDelay()), "`post_fail_delay`"),
-				List.of("**the first agent is called, after at most**", "**" + Timings.seconds(t.untilFencing()) + "**", t.token() + " + " + t.consensus() + " + "
-						+ t.postFailDelay() + " ms")));
-		out.text("The agents take their time on top. The tutorial measured 14 and 15 seconds for a reset by IPMI, and 23 seconds when IPMI failed first and the PDU succeeded. The limits "
-				+ "below are the agents' own timeouts. When a method fails `fenced` tries the next, and after the last one it starts over.");
 	}
 
 	private void test(Test test) {
@@ -112,16 +95,16 @@ final class FenceTests {
 		String watchers = site.nodes().size() < 2 ? "another machine" : RunbookCluster.names(site.nodes().stream().filter(n -> n != victim).toList());
 		out.section(test.number() + ": " + victim.name().value() + " by " + test.tested().name().value());
 		out.text(switch (way(test)) {
-			case HANG -> "You hang the kernel of " + RunbookCluster.code(victim) + ". " + RunbookCluster.code(test.tested().name())
+			case HANG -> "Crash the kernel on " + RunbookCluster.code(victim) + ". " + RunbookCluster.code(test.tested().name())
 					+ ", its first method, must reset the machine. Watch the log on " + watchers + ".";
-			case CUT_POWER -> "The power of " + RunbookCluster.code(victim) + " is cut, and its BMC is dead too. " + before(test) + " must fail, and "
+			case CUT_POWER -> "Cut the power to " + RunbookCluster.code(victim) + ", which also takes down its BMC. " + before(test) + " must fail, and "
 					+ RunbookCluster.code(test.tested().name())
 					+ " succeed. Watch the log on " + watchers + ".";
 			case UNPLUG -> "Make " + before(test) + " fail first: unplug the network cable of the device" + (test.before().size() == 1 ? "" : "s") + " that it uses. Then hang "
 					+ RunbookCluster.code(victim) + "; " + RunbookCluster.code(test.tested().name())
 					+ " must fence it. Watch the log on " + watchers + ", and plug the cable in again afterwards.";
 		});
-		out.run(site.onAll(), "cman_tool nodes");
+		out.run(site.onAll(), site.commands().members());
 		switch (way(test)) {
 			case HANG, UNPLUG -> {
 				out.warn("This command does not return. The node is dead until it has been reset.");
@@ -130,54 +113,35 @@ final class FenceTests {
 			case CUT_POWER -> {
 				List<String> commands = FenceTexts.typed(site.cluster(), test.tested(), "off");
 				out.run(other.map(RunbookCluster::on).orElse("On another machine:"), RunbookCluster.lines(commands));
-				out.expect("Each must answer:", "Success: Powered OFF");
+				out.expect("Each command must print:", "Success: Powered OFF");
 			}
 		}
-		out.expect("The log on " + other.map(RunbookCluster::code).orElse("the other machine") + " must show, in about this order:", log(test, other));
+		out.expect("The log on " + other.map(RunbookCluster::code).orElse("the other machine") + " must show, roughly in this order:", RunbookCluster.lines(log.lines(victim, test.before(), test.tested())));
 		limit(test);
 		List<String> mustNot = new ArrayList<>();
 		if (site.nodes().size() > 1) {
 			mustNot.add("Another node is fenced, or the others lose quorum.");
 		}
 		if (test.method() == 0) {
-			mustNot.add("`error from agent`: the first method must succeed at once.");
+			mustNot.add(RichText.value(log.failure()) + ": the first method must succeed at once.");
 			List<String> later = test.methods().subList(1, test.methods().size()).stream().map(m -> RunbookCluster.code(m.name())).toList();
 			if (!later.isEmpty()) {
 				mustNot.add(RunbookCluster.listed(later) + (later.size() == 1 ? " is" : " are") + " used" + (usesPlug(test) ? ". Look at the PDU: the outlet must stay on." : "."));
 			}
 		} else {
-			mustNot.add("`error from agent` for " + RunbookCluster.code(test.tested().name()) + " itself, or `fenced` starting over with the first method.");
+			mustNot.add(RichText.value(log.failure()) + " for " + RunbookCluster.code(test.tested().name()) + " itself, or fencing starting over with the first method.");
 		}
-		mustNot.add("`success`, but the machine was never off. Look at it.");
+		mustNot.add("The log reports success, but the machine never lost power. Watch it.");
 		out.text("**Must not happen:**");
 		out.items(mustNot);
 		out.text("When " + RunbookCluster.code(victim) + " is back, start the cluster there. It must have joined before the next test.");
-		out.run(RunbookCluster.on(victim), "/etc/init.d/cman start\ncman_tool nodes");
+		out.run(RunbookCluster.on(victim), site.commands().start() + "\n" + site.commands().members());
 		out.check(List.of("pass", "fail"), test.number() + ": " + RunbookCluster.code(test.tested().name()) + " fenced " + RunbookCluster.code(victim));
 		out.fields("Seconds until success", "Result", "Date", "Who");
 	}
 
 	private static boolean usesPlug(Test test) {
 		return test.methods().subList(1, test.methods().size()).stream().flatMap(m -> m.calls().stream()).anyMatch(c -> c.plug().isPresent());
-	}
-
-	private String log(Test test, Optional<EffectiveNode> other) {
-		EffectiveNode victim = test.victim();
-		List<EffectiveNode> left = site.nodes().stream().filter(n -> n != victim).toList();
-		List<String> lines = new ArrayList<>();
-		lines.add("corosync[\u2026]:   [TOTEM ] A processor failed, forming new configuration.");
-		lines.add("corosync[\u2026]:   [QUORUM] Members[" + left.size() + "]: " + String.join(" ", left.stream().map(n -> String.valueOf(n.id().value())).toList()));
-		lines.add("corosync[\u2026]:   [TOTEM ] A processor joined or left the membership and a new membership was formed.");
-		lines.add("corosync[\u2026]:   [CPG   ] downlist received left_list: 1");
-		lines.add("corosync[\u2026]:   [MAIN  ] Completed service synchronization, ready to provide service.");
-		lines.add("kernel: dlm: closing connection to node " + victim.id().value());
-		lines.add("fenced[\u2026]: fencing node " + victim.hostName().value());
-		for (EffectiveFenceMethod method : test.before()) {
-			method.calls().stream().findFirst().ifPresent(c -> lines.add("fenced[\u2026]: fence " + victim.hostName().value() + " dev " + test.methods().indexOf(method)
-					+ ".0 agent " + agent(c) + " result: error from agent"));
-		}
-		lines.add("fenced[\u2026]: fence " + victim.hostName().value() + " success");
-		return RunbookCluster.lines(lines);
 	}
 
 	private static String agent(EffectiveFenceCall call) {
@@ -201,14 +165,14 @@ final class FenceTests {
 		}
 		StringBuilder sum = new StringBuilder(Timings.seconds(t.untilFencing()) + " until fencing begins");
 		parts.forEach((part, times) -> sum.append(" + ").append(times == 1 ? "" : times + " x ").append(part));
-		out.text("**Time.** `fencing node` within " + Timings.seconds(t.untilFencing()) + " of the failure, `success` within **" + Timings.seconds(total) + "**: " + sum + ".");
+		out.text("**Time.** Fencing must start within " + Timings.seconds(t.untilFencing()) + " of the failure and succeed within **" + Timings.seconds(total) + "**: " + sum + ".");
 	}
 
 	private long seconds(EffectiveFenceCall call) {
 		return LIMITS.stream().mapToLong(k -> seconds(call, k)).sum();
 	}
 
-	/** In seconds: written in the design, else what the catalogue says for EL6, else what the agents' library uses. */
+	/** In seconds: written in the design, else what the catalogue says, else what the agents' library uses. */
 	private long seconds(EffectiveFenceCall call, String key) {
 		Optional<String> written = Optional.ofNullable(site.cluster().fencing().input(call).get(key)).map(Effective::value);
 		Optional<String> known = call.metadata().map(FenceAgent::parameters).map(p -> p.get(key)).filter(FenceAgent.Parameter::supported)

@@ -8,12 +8,12 @@ import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
 
-/** Installing the guests, before rgmanager knows them: it would boot them empty. */
-final class GuestsChapter {
+/** Installing the guests, before the cluster manages them: it would boot them empty. */
+public final class GuestsChapter {
 	private GuestsChapter() {
 	}
 
-	static void write(RunbookCluster site, DocumentBuilder out) {
+	public static void write(RunbookCluster site, DocumentBuilder out) {
 		List<EffectiveGuest> guests = site.cluster().guests().described();
 		if (guests.isEmpty()) {
 			return;
@@ -30,15 +30,15 @@ final class GuestsChapter {
 			out.text("First put " + RunbookCluster.listed(images.stream().map(RichText::value).toList()) + " in place.");
 		}
 		String directories = guests.stream().map(g -> RunbookCluster.code(site.cluster().guests().definitions(g.design()))).distinct().collect(Collectors.joining(" or "));
-		out.text("Each script runs `virt-install`. Watch the installation with a VNC viewer through SSH; `virsh vncdisplay` names the port. When it has ended, the script shuts the guest down and takes it out of libvirt"
-				+ (clustered ? ": from then on only `rgmanager` starts it, from its definition in " + directories + "." : "."));
+		out.text("Each script runs `virt-install`. Watch the installation with a VNC viewer through SSH; `virsh vncdisplay` shows the port. When it finishes, the script shuts the guest down and undefines it in libvirt"
+				+ (clustered ? ": from then on only " + site.manager() + " starts it, from its definition in " + directories + "." : "."));
 		site.runEach(out, n -> guests.stream().filter(g -> installedOn(site, g) == n).map(g -> "sh " + ShellWords.quote(site.cluster().guests().provision().value() + "/" + g.name().value() + ".sh")).toList());
 		guests.forEach(g -> out.check(List.of(RichText.plain(g.name().value())), "installed, shut off, and gone from `virsh list --all`"));
 		if (clustered) {
-			out.note("To install a guest later, when `rgmanager` runs, disable it first: `clusvcadm -d vm:NAME`.");
-			out.warn("Never start a guest of the cluster with `virsh`. A guest that runs on two nodes destroys its disk.");
+			out.note("To install a guest that the cluster already manages, disable it first: " + RichText.value(site.commands().disable()) + ".");
+			out.warn("Never start a cluster-managed guest with `virsh`. A guest that runs on two nodes destroys its disk.");
 		} else {
-			out.text("No guest of this design is under the cluster's control. Start each by hand (" + RichText.value("virsh create " + site.cluster().guests().definitions(guests.get(0).design()).value() + "/" + guests.get(0).name().value() + ".xml")
+			out.text("The cluster does not manage any of these guests. Start each by hand (" + RichText.value("virsh create " + site.cluster().guests().definitions(guests.get(0).design()).value() + "/" + guests.get(0).name().value() + ".xml")
 					+ "), and on one node only: a guest that runs on two nodes destroys its disk.");
 		}
 	}

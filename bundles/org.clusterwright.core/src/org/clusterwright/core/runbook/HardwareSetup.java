@@ -16,14 +16,14 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Statements;
 
 /** What must be there before the first command: machines, switches, cables, power, and which socket is which interface. */
-final class HardwareSetup {
+public final class HardwareSetup {
 	static final String TITLE = "Before you begin";
 	static final String CABLES = "Cables and power";
 
 	private HardwareSetup() {
 	}
 
-	static void write(RunbookCluster site, DocumentBuilder out) {
+	public static void write(RunbookCluster site, DocumentBuilder out) {
 		out.chapter(TITLE);
 		needs(site, out);
 		firmware(site, out);
@@ -35,7 +35,8 @@ final class HardwareSetup {
 	private static void needs(RunbookCluster site, DocumentBuilder out) {
 		out.section("What you need");
 		List<String> needs = new ArrayList<>();
-		needs.add(site.nodes().size() == 1 ? "A machine for EL6 (RHEL or CentOS 6) on x86_64." : site.nodes().size() + " machines for EL6 (RHEL or CentOS 6) on x86_64, all of the same release.");
+		needs.add(site.nodes().size() == 1 ? "An x86_64 machine for " + site.system().title() + "."
+				: site.nodes().size() + " x86_64 machines for " + site.system().title() + ", all on the same release.");
 		needs.add("A console for each machine that works without the network. You are about to reconfigure the network; try the console now.");
 		int switches = Statements.all(site.cluster().design(), Switch.class).size();
 		if (switches > 1) {
@@ -44,7 +45,7 @@ final class HardwareSetup {
 		needs.add("The bundle" + (site.nodes().size() == 1 ? "" : " of each node") + ", the packages of [[" + Software.TITLE + "]]" + (BundleChapter.secretNames(site).isEmpty() ? "." : ", and the passwords of the fence devices."));
 		out.items(needs);
 		if (site.nodes().size() > 1) {
-			out.warn("Do not run a cluster without fencing that works and has been tested. The first failure would hang it until somebody comes.");
+			out.warn("Do not run a cluster without fencing that you have tested. The first failure would hang it until someone intervenes.");
 		}
 	}
 
@@ -56,7 +57,7 @@ final class HardwareSetup {
 			settings.add("**Virtualization (VT-x or AMD-V):** on. KVM needs it.");
 		}
 		if (site.nodes().stream().anyMatch(n -> site.cluster().hardware().bmc(n).isPresent())) {
-			settings.add("**BMC:** address, login and password as in the design, with IPMI over LAN switched on where the agent speaks it.");
+			settings.add("**BMC:** address, login and password as in the design, with IPMI over LAN enabled if the agent uses it.");
 		}
 		out.section("BIOS settings");
 		out.items(settings);
@@ -74,14 +75,14 @@ final class HardwareSetup {
 		if (switches.size() != 1) {
 			rules.add("Do not stack the switches or aggregate links between them. Each must be able to fail without the other.");
 		}
-		rules.add("Turn spanning tree (STP) **off** on the ports of the nodes, and leave it on between switches. A port with STP passes nothing for half a minute when its switch comes back, and the cluster falls apart.");
+		rules.add("Turn spanning tree (STP) **off** on the ports of the nodes, and leave it on between switches. A port with STP blocks traffic for half a minute when its switch comes back, and the cluster falls apart.");
 		if (networks > 1) {
-			rules.add("Separate the " + networks + " networks: give each a VLAN or switches of its own.");
+			rules.add("Separate the " + networks + " networks: give each its own VLAN or switches.");
 			outside(site).ifPresent(n -> rules.add("Only the " + RichText.plain(n.label().value()) + " may reach the Internet."));
 		}
 		out.items(rules);
 		if (!switches.isEmpty()) {
-			out.check(switches.stream().map(s -> RichText.plain(s.getName())).toList(), "set up like this");
+			out.check(switches.stream().map(s -> RichText.plain(s.getName())).toList(), "configured as described");
 		}
 	}
 
@@ -112,12 +113,12 @@ final class HardwareSetup {
 		for (Pdu pdu : Statements.all(site.cluster().design(), Pdu.class)) {
 			power.add(List.of(RichText.value(pdu.getName()), "PDU" + (pdu.getAddress() == null ? "" : " " + RichText.value(pdu.getAddress())), plug(pdu)));
 		}
-		out.table(List.of("Of", "What", "Plugged into"), power);
+		out.table(List.of("Device", "Part", "Plugged into"), power);
 		if (site.nodes().stream().anyMatch(n -> site.cluster().hardware().bmc(n).isPresent()) && !Statements.all(site.cluster().design(), Pdu.class).isEmpty()) {
-			out.warn("Plug the BMCs into one switch and the PDUs into the other. Otherwise one dead switch takes away every way to fence.");
+			out.warn("Plug the BMCs into one switch and the PDUs into the other. Otherwise one dead switch disables all fencing.");
 		}
 		if (!rows.isEmpty() || !power.isEmpty()) {
-			out.check(site.boxes(), "plugged in like this, and every cable is labelled");
+			out.check(site.boxes(), "cabled as shown, and every cable is labelled");
 		}
 	}
 
@@ -140,10 +141,10 @@ final class HardwareSetup {
 		}
 		boolean bonds = !site.cluster().bonding().all().isEmpty();
 		out.section("Which port is which interface");
-		out.text("EL6 names network ports in the order in which it finds them. The bundle ties the names to the MAC addresses of the design, so those must be right." + (bonds
-				? " If you can still choose: pair a port of the main board with one of an add-in card in each bond." : ""));
+		out.text(site.system().nicNames() + (bonds
+				? " If possible, pair an onboard port with a port on an add-in card in each bond." : ""));
 		out.run(site.onAll(), "ip link");
-		out.text("Compare the addresses with the table above. Then pull one cable at a time and see that the right interface says `NO-CARRIER`. If an address differs, correct the design and export again.");
+		out.text("Compare the addresses with the table above. Then pull one cable at a time and check that the right interface shows `NO-CARRIER`. If an address differs, correct the design and export again.");
 		out.check(site.boxes(), "every MAC address is as in the table, and every cable is in the right port");
 	}
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 import org.clusterwright.core.document.DocumentBuilder;
@@ -19,9 +20,9 @@ import org.clusterwright.model.effective.Networks;
 import org.clusterwright.model.values.IpVersion;
 
 /** Bridges, bonds and NICs; how to see that they work; names without DNS; the firewall. */
-final class NetworkChapter {
+public final class NetworkChapter {
 	static final String TITLE = "The network";
-	static final String NAMES = "Names without DNS";
+	public static final String NAMES = "Names without DNS";
 
 	private final RunbookCluster site;
 	private final DocumentBuilder out;
@@ -31,13 +32,13 @@ final class NetworkChapter {
 		this.out = out;
 	}
 
-	static void write(RunbookCluster site, DocumentBuilder out) {
+	public static void write(RunbookCluster site, DocumentBuilder out) {
 		new NetworkChapter(site, out).write();
 	}
 
 	private void write() {
 		out.chapter(TITLE);
-		out.warn(site.nodes().size() == 1 ? "You can lock yourself out here. Sit at the console." : "You can lock yourself out here. Work at the consoles, one node at a time.");
+		out.warn(site.nodes().size() == 1 ? "You can lock yourself out here. Work at the console." : "You can lock yourself out here. Work at the consoles, one node at a time.");
 		plan();
 		load();
 		if (!site.cluster().bonding().all().isEmpty()) {
@@ -74,9 +75,8 @@ final class NetworkChapter {
 
 	private void load() {
 		out.section("Restart the network");
-		out.text("`cman` refuses to start beside NetworkManager" + (site.cluster().bonding().all().isEmpty() ? "" : ", which does not know these bonds") + ", so that goes first.");
-		out.run(site.nodes().size() == 1 ? site.onAll() : "On one node after the other, at its console:", "/etc/init.d/NetworkManager stop\nchkconfig NetworkManager off\n/etc/init.d/network restart\nip addr");
-		out.text("If interfaces had to change their names, reboot instead. If a node cannot be reached afterwards, `sh rollback.sh` at its console brings the old files back.");
+		site.system().restartNetwork(site, out);
+		out.text("If a node is unreachable afterwards, run `sh rollback.sh` at its console to restore the old files.");
 		out.check(site.boxes(), "`ip addr` shows every address of the plan on its device");
 	}
 
@@ -121,11 +121,11 @@ final class NetworkChapter {
 
 	private void hosts() {
 		out.section(NAMES);
-		out.text("The cluster must work when DNS does not, so `/etc/hosts` has all its names. The node's own name must lead to its address on "
-				+ site.cluster().networks().clusterNetwork().map(n -> "the " + RichText.plain(n.label().value())).orElse("the cluster's network") + ": that is how corosync finds its interface.");
+		out.text("The cluster must work when DNS does not, so `/etc/hosts` lists every name it needs. Each node's host name must resolve to its address on "
+				+ site.cluster().networks().clusterNetwork().map(n -> "the " + RichText.plain(n.label().value())).orElse("the cluster's network") + ".");
 		out.run(site.onAll(), "getent hosts " + site.nodes().stream().map(n -> ShellWords.quote(n.hostName().value())).collect(Collectors.joining(" ")));
-		site.cluster().networks().clusterNetwork().ifPresent(net -> out.expect("The answers must begin with:", RunbookCluster.lines(site.nodes().stream().map(n -> site.address(n, net)).toList())));
-		out.check(site.boxes(), "these addresses");
+		site.cluster().networks().clusterNetwork().ifPresent(net -> out.expect("The lines must begin with:", RunbookCluster.lines(site.nodes().stream().map(n -> site.address(n, net)).toList())));
+		out.check(site.boxes(), "the addresses match");
 	}
 
 	private void firewall() {
@@ -133,7 +133,8 @@ final class NetworkChapter {
 			return;
 		}
 		out.section("The firewall");
-		out.text("The bundle has opened these ports in `/etc/sysconfig/iptables` and left the other rules alone:");
+		OperatingSystem.FirewallRules rules = site.system().firewall(IpVersion.V4).orElseThrow();
+		out.text("The bundle has opened these ports in " + RichText.value(rules.place()) + ":");
 		Map<List<String>, List<EffectiveNode>> rows = new LinkedHashMap<>();
 		for (EffectiveNode node : site.nodes()) {
 			site.cluster().firewall().openings(node).forEach(o -> rows.computeIfAbsent(row(o), k -> new ArrayList<>()).add(node));
@@ -145,10 +146,10 @@ final class NetworkChapter {
 			table.add(all);
 		});
 		out.table(List.of("For", "Protocol", "Ports", "From", "On"), table);
-		out.run(site.onAll(), "/etc/init.d/iptables restart\niptables -L INPUT -n --line-numbers");
+		out.run(site.onAll(), rules.load());
 		if (site.nodes().stream().anyMatch(n -> site.tree(n).map(t -> t.files().stream().anyMatch(f -> f instanceof NativeFile.Patch p
 				&& p.target().text().equals("/etc/sysctl.conf"))).orElse(false))) {
-			out.text("Packets of the guests must not pass the host's firewall. `/etc/sysctl.conf` sees to that, now that the bridges exist:");
+			out.text("Guest traffic must bypass the host's firewall. Now that the bridges exist, load the settings from `/etc/sysctl.conf`:");
 			out.run(site.onAll(), "sysctl -p");
 		}
 	}
@@ -156,10 +157,11 @@ final class NetworkChapter {
 	private void ipv6() {
 		out.section("IPv6");
 		List<Opening> openings = site.cluster().firewall().ipv6Openings();
-		if (site.cluster().firewall().managed().value() && !openings.isEmpty()) {
-			out.text("IPv6 has its own firewall. The bundle has opened these ports in `/etc/sysconfig/ip6tables`:");
+		Optional<OperatingSystem.FirewallRules> rules = site.system().firewall(IpVersion.V6);
+		if (rules.isPresent() && site.cluster().firewall().managed().value() && !openings.isEmpty()) {
+			out.text("IPv6 has its own firewall. The bundle has opened these ports in " + RichText.value(rules.get().place()) + ":");
 			out.table(List.of("For", "Protocol", "Ports", "From"), openings.stream().map(NetworkChapter::row).toList());
-			out.run(site.onAll(), "/etc/init.d/ip6tables restart");
+			out.run(site.onAll(), rules.get().load());
 		}
 		Networks networks = site.cluster().networks();
 		List<String> lines = new ArrayList<>(List.of("ip -6 addr"));
@@ -176,7 +178,7 @@ final class NetworkChapter {
 			case IGMP -> "igmp";
 			case MULTICAST -> "multicast";
 		};
-		return List.of(RichText.plain(o.purpose()), protocol, o.ports().map(p -> String.valueOf(p.value())).orElse(RunbookCluster.NOTHING), o.source().map(s -> RichText.value(s.value())).orElse("anybody")
+		return List.of(RichText.plain(o.purpose()), protocol, o.ports().map(p -> String.valueOf(p.value())).orElse(RunbookCluster.NOTHING), o.source().map(s -> RichText.value(s.value())).orElse("anywhere")
 				+ o.destination().map(d -> ", to " + RichText.value(d.value())).orElse(""));
 	}
 }

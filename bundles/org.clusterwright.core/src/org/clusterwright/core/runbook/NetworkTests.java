@@ -22,7 +22,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Statements;
 
 /** Every switch fails and comes back while the nodes talk; where the design knows no switches, every link by its cable. */
-final class NetworkTests {
+final class NetworkTests implements TestChapter {
 	/** What fails together: a switch, or the first or second links of all bonds. */
 	private record Outage(String number, String name, boolean isSwitch, Map<EffectiveNode, List<EffectiveNic>> nics, List<String> fencing) {
 	}
@@ -77,11 +77,12 @@ final class NetworkTests {
 		return nics;
 	}
 
-	List<FenceTests.Title> titles() {
-		List<FenceTests.Title> titles = new ArrayList<>();
+	@Override
+	public List<Title> titles() {
+		List<Title> titles = new ArrayList<>();
 		for (Outage o : outages) {
-			titles.add(new FenceTests.Title(o.number() + "a", fail(o), "the bonds use the other link; the cluster does not notice"));
-			titles.add(new FenceTests.Title(o.number() + "b", restore(o), "the bonds stay where they are; the cluster does not notice for five minutes"));
+			titles.add(new Title(o.number() + "a", fail(o), "the bonds use the other link; the cluster does not notice"));
+			titles.add(new Title(o.number() + "b", restore(o), "the bonds stay where they are; the cluster does not notice for five minutes"));
 		}
 		return titles;
 	}
@@ -94,13 +95,14 @@ final class NetworkTests {
 		return o.isSwitch() ? "switch " + o.name() + " on" : "plug them in again";
 	}
 
-	void write() {
+	@Override
+	public void write() {
 		if (outages.isEmpty()) {
 			return;
 		}
 		out.chapter("The network");
 		out.text("Each link of each bond must be able to fail, and come back, without the cluster noticing. Begin with " + (outages.get(0).isSwitch() ? "the switch" : "the links")
-				+ " whose links are active now. If they are spread, begin anywhere, and repeat the first test at the end.");
+				+ " whose links are active now. If the active links are mixed, start with either and repeat the first test at the end.");
 		flood();
 		active();
 		outages.forEach(this::test);
@@ -112,7 +114,7 @@ final class NetworkTests {
 			out.text("Ping something on each network from the node.");
 			return;
 		}
-		out.text("Let every node flood another with pings on each network, each in a terminal of its own. Every dot that stays is a lost packet. One or two when a link fails are fine, a growing row is not.");
+		out.text("Run a flood ping from every node on each network, each in its own terminal. Every dot left on the screen is a lost packet. One or two during a failover are fine; a growing row is not.");
 		for (int i = 0; i < site.nodes().size(); i++) {
 			EffectiveNode from = site.nodes().get(i);
 			EffectiveNode to = site.nodes().get((i + 1) % site.nodes().size());
@@ -127,7 +129,7 @@ final class NetworkTests {
 
 	private void active() {
 		out.section("Which links are active now");
-		out.run(site.onAll(), "grep -H 'Currently Active Slave' /proc/net/bonding/*\ncman_tool status | grep Nodes");
+		out.run(site.onAll(), "grep -H 'Currently Active Slave' /proc/net/bonding/*\n" + site.commands().count());
 		List<String> head = new ArrayList<>(List.of("Node"));
 		site.cluster().bonding().all().forEach(b -> head.add(RichText.plain(b.name().value())));
 		out.table(head, site.nodes().stream().map(n -> {
@@ -145,7 +147,7 @@ final class NetworkTests {
 		if (!o.fencing().isEmpty()) {
 			out.note("While it is off " + RunbookCluster.listed(o.fencing()) + " cannot be reached. A node that dies now is fenced by another method or not at all.");
 		}
-		out.run(site.onAll(), "cman_tool status | grep Nodes");
+		out.run(site.onAll(), site.commands().count());
 		out.text(o.isSwitch() ? "Pull the power cord of " + o.name() + ". Write down the time." : "Pull the cables of " + o.name() + ", on " + site.all()
 				+ ". Write down the time.");
 		site.expectEach(out, "The log must show, in any order", n -> o.nics().containsKey(n) ? failing(n, o.nics().get(n)) : "");
@@ -171,17 +173,17 @@ final class NetworkTests {
 		out.section(o.number() + "b: " + title(o) + " comes back");
 		out.text("Leave it off for a minute. Then " + (o.isSwitch() ? "plug the power cord in again." : "plug the cables in again."));
 		site.expectEach(out, "Then the log must show", n -> RunbookCluster.lines(o.nics().getOrDefault(n, List.of()).stream()
-				.map(x -> "kernel: bonding: " + x.bond().orElseThrow().name().value() + ": link status definitely up for interface " + x.name().value() + ".").toList()));
-		out.warn("Wait five full minutes before you call it a success. Trouble comes late here: a port that still has STP blocks all traffic for half a minute after its switch is up.");
+				.map(x -> site.system().bondMessages().up().formatted(x.bond().orElseThrow().name().value(), x.name().value())).toList()));
+		out.warn("Wait five full minutes before you call it a success. Problems can show up late: a port that still has STP blocks all traffic for half a minute after its switch is up.");
 		out.text("Links may bounce while the switch boots. That does no harm as long as they are not in use. "
 				+ each(bonds, b -> "may use a link again " + site.cluster().bonding().upDelayMillis(b) + " ms after it is up (updelay)") + ".");
-		out.run(site.onAll(), "grep -H 'Currently Active Slave' /proc/net/bonding/*\ncman_tool status | grep Nodes");
+		out.run(site.onAll(), "grep -H 'Currently Active Slave' /proc/net/bonding/*\n" + site.commands().count());
 		List<String> primary = bonds.stream().filter(b -> site.nodes().stream().anyMatch(n -> site.cluster().bonding().options(b, n).stream()
 				.anyMatch(x -> x.name().equals("primary")))).map(b -> RunbookCluster.code(b.name())).toList();
 		out.text(primary.isEmpty() ? "The active links must be the same as before: no bond may switch back by itself, because every change is a risk."
 				: RunbookCluster.listed(primary) + " goes back to its primary link, as the design says; all others must stay where they are.");
 		mustNot();
-		out.check(List.of("pass", "fail"), o.number() + "b: five minutes without a message of the cluster, active links unchanged");
+		out.check(List.of("pass", "fail"), o.number() + "b: five minutes without a cluster message, active links unchanged");
 		out.fields("Result", "Date", "Who");
 	}
 
@@ -195,7 +197,7 @@ final class NetworkTests {
 
 	private void mustNot() {
 		out.text("**Must not happen:**");
-		out.items(List.of("Any line of corosync, fenced or dlm in the log: no `[TOTEM ]`, no `fencing node`.", "A bond without an active link.", "`Nodes:` smaller than "
+		out.items(List.of("A membership change (`[TOTEM ]`) or fencing in the log.", "A bond without an active link.", "`Nodes:` smaller than "
 				+ site.nodes().size() + ", or pings that stop."));
 	}
 
@@ -207,9 +209,8 @@ final class NetworkTests {
 		List<String> lines = new ArrayList<>();
 		for (EffectiveNic nic : nics) {
 			lines.add("kernel: \u2026: " + nic.name().value() + " NIC Link is Down");
-			lines.add("kernel: bonding: " + nic.bond().orElseThrow().name().value() + ": link status definitely down for interface " + nic.name().value() + ", disabling it");
-			other(node, nic, nics).ifPresent(n -> lines.add("kernel: bonding: " + nic.bond().orElseThrow().name().value() + ": making interface " + n.name().value()
-					+ " the new active one."));
+			lines.add(site.system().bondMessages().down().formatted(nic.bond().orElseThrow().name().value(), nic.name().value()));
+			other(node, nic, nics).ifPresent(n -> lines.add(site.system().bondMessages().active().formatted(nic.bond().orElseThrow().name().value(), n.name().value())));
 		}
 		return RunbookCluster.lines(lines);
 	}

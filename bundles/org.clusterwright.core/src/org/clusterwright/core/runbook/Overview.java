@@ -17,40 +17,41 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.ReplicatedResource;
 
 /** What is built, and how to read the chapters that build it. */
-final class Overview {
-	static final String TITLE = "At a glance";
+public final class Overview {
+	public static final String TITLE = "At a glance";
 
 	private Overview() {
 	}
 
-	static void write(RunbookCluster site, DocumentBuilder out) {
+	/**
+	 * @param facts the stack's rows for the table of the cluster
+	 * @param parts what depends on what, in start order
+	 */
+	public static void write(RunbookCluster site, DocumentBuilder out, List<List<String>> facts, List<String> parts) {
 		out.chapter(TITLE);
 		out.text("""
-				From here on this runbook takes the machines of %s from an installed operating system to a running cluster. It follows the "Red Hat Cluster Service 2 Tutorial" of the Alteeve Wiki; names, addresses, sizes and
-				files are those of your design.
+				The following chapters take %s from bare machines to a running cluster. All names, addresses, sizes and files come from your design.
 				""".formatted(RichText.value(site.name())));
 		List<String> rules = new ArrayList<>(List.of(
-				"Work from top to bottom. Finish a step on %s, check the result, tick it off, go on.".formatted(site.all()),
-				"Type commands as root. The line above them says where.",
+				"Work from top to bottom. Finish a step on %s, check the result and tick it off before you continue.".formatted(site.all()),
+				"Run all commands as root. The line above each block says where.",
 				"Values marked **predicted** are computed from the design. If the machine shows something else, stop and find out why.",
-				"Scripts in `steps/` belong to the bundle: type them in its directory, such as " + RichText.value(site.bundle(site.first())) + ". They say what they destroy, ask first, and stop at the first surprise. Where a script and commands do the same work, use one **or** the other."));
-		BundleChapter.secretNames(site).stream().findFirst().ifPresent(s -> rules.add("Passwords are named, never shown: \u201cthe secret " + RichText.plain(s) + "\u201d is the one that you keep under " + RichText.value(s) + "."));
+				"Scripts in `steps/` belong to the bundle: run them from its directory, such as " + RichText.value(site.bundle(site.first())) + ". They say what they destroy, ask first, and stop if anything is unexpected. Where a script and commands do the same work, use one **or** the other."));
+		BundleChapter.secretNames(site).stream().findFirst().ifPresent(s -> rules.add("Passwords are named, never shown: \u201cthe secret " + RichText.plain(s) + "\u201d is the password you store as " + RichText.value(s) + "."));
 		out.items(rules);
-		cluster(site, out);
+		cluster(site, out, facts);
 		storage(site, out);
-		order(site, out);
+		order(site, out, parts);
 	}
 
-	private static void cluster(RunbookCluster site, DocumentBuilder out) {
+	private static void cluster(RunbookCluster site, DocumentBuilder out, List<List<String>> facts) {
 		out.section("The cluster");
 		var cluster = site.cluster();
 		List<List<String>> rows = new ArrayList<>();
 		rows.add(List.of("Name", RichText.value(site.name()) + ", configuration version " + cluster.version().value()));
 		rows.add(List.of("Votes", cluster.quorum().totalVotes() + ", quorum " + cluster.quorum().quorum() + (cluster.quorum().twoNode().value()
 				? " (`two_node`: one vote is enough)" : "")));
-		rows.add(List.of("Cluster id", cluster.quorum().clusterId().value() + (cluster.quorum().clusterId().isSet() ? "" : " (predicted)")));
-		cluster.quorum().multicast().ifPresent(m -> rows.add(List.of("Multicast address", m.value() + (m.isSet() ? "" : " (predicted)") + ", port "
-				+ cluster.quorum().port().value())));
+		rows.addAll(facts);
 		Map<String, List<EffectiveNode>> fencing = new LinkedHashMap<>();
 		site.nodes().forEach(n -> fencing.computeIfAbsent(fencing(site, n), k -> new ArrayList<>()).add(n));
 		fencing.forEach((methods, nodes) -> rows.add(List.of(fencing.size() == 1 ? "Fencing" : "Fencing of " + RunbookCluster.names(nodes), methods)));
@@ -87,26 +88,13 @@ final class Overview {
 		out.figure(site.cluster().guests().all().isEmpty() ? "From the disks at the top to what uses them." : "From the disks at the top to the guests. Dotted guests normally run on another node.", TextFigure.of(StorageScene.of(site.cluster(), false)));
 	}
 
-	private static void order(RunbookCluster site, DocumentBuilder out) {
-		List<String> parts = new ArrayList<>();
-		parts.add("`cman` comes first. It brings membership, quorum, fencing and locks.");
-		if (site.hasDrbd()) {
-			parts.add("DRBD needs `cman` to have a lost peer fenced.");
-		}
-		if (site.cluster().lvmConfiguration().clustered()) {
-			parts.add("`clvmd` needs `cman` for its locks" + (site.hasDrbd() ? ", and DRBD's devices." : "."));
-		}
-		site.cluster().volumes().all().stream().filter(v -> v.gfs2().isPresent() && v.nodes().size() > 1).findFirst().ifPresent(v -> parts.add("GFS2 on " + RunbookCluster.code(v.device()) + " needs "
-				+ (site.cluster().lvmConfiguration().clustered() ? "`clvmd`." : "`cman`.")));
-		if (!site.cluster().services().isEmpty()) {
-			parts.add("`rgmanager` comes last and starts " + (Placement.guests(site).isEmpty() ? "the services." : "the services and the guests."));
-		}
+	private static void order(RunbookCluster site, DocumentBuilder out, List<String> parts) {
 		if (parts.size() > 1) {
 			out.section("What depends on what");
 			out.items(parts);
 		}
 		if (site.nodes().size() > 1) {
-			out.text("When a node stops answering, the others declare it lost, fence it, and only then take over its locks and services. Until a fence agent reports success nothing moves. "
+			out.text("When a node stops answering, the others declare it lost, fence it, and only then take over its locks and services. Nothing moves until a fence agent reports success. "
 					+ "That is why fencing is tested before there is any data.");
 		}
 	}

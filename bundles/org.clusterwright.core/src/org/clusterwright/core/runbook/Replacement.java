@@ -13,9 +13,9 @@ import org.clusterwright.model.effective.ReplicaDisk;
 import org.clusterwright.model.effective.ReplicatedResource;
 
 /** A disk, a machine or a device that will not come back, and the new one in its place. */
-final class Replacement {
-	static final String DISK = "Replace a disk";
-	static final String NODE = "Replace a node";
+public final class Replacement {
+	public static final String DISK = "Replace a disk";
+	public static final String NODE = "Replace a node";
 
 	private final RunbookCluster site;
 	private final DocumentBuilder out;
@@ -25,9 +25,9 @@ final class Replacement {
 		this.out = out;
 	}
 
-	static void write(RunbookCluster site, DocumentBuilder out) {
+	public static void write(RunbookCluster site, DocumentBuilder out) {
 		Replacement replacement = new Replacement(site, out);
-		out.chapter("Replace what has died");
+		out.chapter("Replace failed hardware");
 		replacement.disk();
 		replacement.node();
 		replacement.device();
@@ -41,18 +41,18 @@ final class Replacement {
 			PlannedArray array = arrays.get(0);
 			String device = ShellWords.quote(array.device());
 			String member = ShellWords.quote(array.members().get(array.members().size() - 1).value());
-			out.text("In software RAID, take the dead member out and put the new one in after it was partitioned like the others. For " + RichText.value(array.device()) + ", for example:");
+			out.text("In software RAID, remove the failed member, partition the new disk like the others, and add it. For " + RichText.value(array.device()) + ", for example:");
 			out.run("", "mdadm " + device + " --fail " + member + " --remove " + member + "\nmdadm " + device + " --add " + member + "\ncat /proc/mdstat");
 		}
 		List<ReplicaDisk> apart = replicas().stream().filter(d -> !onSystemDisk(d)).toList();
 		if (!apart.isEmpty()) {
-			out.text("A disk below DRBD without RAID: the node goes on with the data of its peer. Swap the disk, " + (Disks.any(site) ? "partition it as in [[" + Disks.TITLE + "]], " : "") + "and let DRBD fill it. For "
+			out.text("If a DRBD backing disk without RAID fails, the node keeps running on its peer's data. Swap the disk, " + (Disks.any(site) ? "partition it as in [[" + Disks.TITLE + "]], " : "") + "and let DRBD resync it. For "
 					+ apart.get(0).disk().map(RunbookCluster::code).orElse("the disk") + ", for example:");
 			String names = DrbdChapter.names(of(apart.get(0)));
-			out.run(RunbookCluster.on(apart.get(0).host().node()), "drbdadm detach " + names + "\ndrbdadm create-md " + names + "\ndrbdadm attach " + names + "\nwatch cat /proc/drbd");
+			out.run(RunbookCluster.on(apart.get(0).host().node()), "drbdadm detach " + names + "\ndrbdadm create-md " + names + "\ndrbdadm attach " + names + "\nwatch " + site.commands().drbdStatus());
 		}
 		if (replicas().stream().anyMatch(this::onSystemDisk) || replicas().isEmpty()) {
-			out.text("If the disk with the system itself is lost, set the machine up like a new one: [[" + NODE + "]].");
+			out.text("If the system disk is lost, rebuild the node: [[" + NODE + "]].");
 		}
 	}
 
@@ -82,31 +82,31 @@ final class Replacement {
 		out.section(NODE);
 		List<String> steps = new ArrayList<>();
 		if (site.nodes().size() > 1) {
-			steps.add("Leave the dead machine unplugged. If the cluster still waits for it: [[" + Emergency.FENCING + "]].");
+			steps.add("Leave the dead machine unplugged. If the cluster is still waiting for it, see [[" + Headings.FENCING + "]].");
 		}
 		steps.add("Give the new machine the old one's name. Its MAC addresses are new: write them into the design, raise the version, and export." + (site.nodes().size() == 1 ? "" : " Where the BMC or the outlet has changed, install the new bundle on the other nodes too."));
-		steps.add("On the new machine alone, work through [[" + HardwareSetup.TITLE + "]], [[" + Software.TITLE + "]], [[" + BundleChapter.TITLE + "]], [[" + NetworkChapter.TITLE + "]] and [[" + NodeSetup.TITLE + "]].");
+		steps.add("On the new machine alone, work through [[" + HardwareSetup.TITLE + "]], [[" + Software.TITLE + "]], [[" + BundleChapter.TITLE + "]], [[" + NetworkChapter.TITLE + "]] and [[" + Headings.NODE_SETUP + "]].");
 		if (Placement.migrates(site)) {
-			steps.add("It has new SSH host keys. On the other nodes remove the old ones (" + RichText.value("ssh-keygen -R " + example.hostName().value()) + "), then repeat [[" + NodeSetup.SSH + "]] everywhere.");
+			steps.add("It has new SSH host keys. On the other nodes remove the old ones (" + RichText.value("ssh-keygen -R " + example.hostName().value()) + "), then repeat [[" + Headings.SSH + "]] everywhere.");
 		}
 		if (site.nodes().size() > 1) {
-			steps.add("Start `cman` there, see that it joins, and run its fence tests from the test plan.");
+			steps.add("Start the cluster there, check that it joins, and run its fence tests from the test plan.");
 		}
 		if (drbd) {
-			steps.add((Disks.any(site) ? "Partition the disks as in [[" + Disks.TITLE + "]], and let" : "Let") + " DRBD fill the disks:");
+			steps.add((Disks.any(site) ? "Partition the disks as in [[" + Disks.TITLE + "]], and let" : "Let") + " DRBD resync the disks:");
 		}
 		out.items(steps);
 		if (drbd) {
 			String names = DrbdChapter.names(site.cluster().replication().resources().stream().filter(r -> !r.volumes().isEmpty() && r.isOn(example)).toList());
-			out.run("On the new machine, here " + RunbookCluster.code(example) + ":", "drbdadm create-md " + names + "\n/etc/init.d/drbd start\nwatch cat /proc/drbd");
-			out.warn("Do not use `new-current-uuid` here. It would declare the empty disks as good as those that have your data.");
+			out.run("On the new machine, here " + RunbookCluster.code(example) + ":", "drbdadm create-md " + names + "\n" + site.commands().startDrbd() + "\nwatch " + site.commands().drbdStatus());
+			out.warn("Do not use `new-current-uuid` here. It would mark the empty disks as up to date.");
 		}
 		List<String> rest = new ArrayList<>();
 		if (!site.cluster().volumes().groups().isEmpty()) {
-			rest.add("Make no volume groups and no file systems" + (drbd ? ": they come with the data." : " on shared storage: they are there."));
+			rest.add("Do not create volume groups or file systems" + (drbd ? ": the resync restores them." : " on shared storage: they already exist."));
 		}
 		if (site.nodes().size() > 1) {
-			rest.add("When all is " + (drbd ? "`UpToDate/UpToDate`" : "well") + ", go on as in [[" + PlannedWork.BACK + "]].");
+			rest.add("When everything is " + (drbd ? "`UpToDate/UpToDate`" : "healthy") + ", continue as in [[" + Headings.BACK + "]].");
 		}
 		out.items(rest);
 	}
@@ -117,6 +117,6 @@ final class Replacement {
 		}
 		out.section("Replace a switch, a PDU or a BMC");
 		out.text("Give the new device the old one's address, login and password, plug everything in as in [[" + HardwareSetup.CABLES + "]], and run its tests from the test plan."
-				+ (site.nodes().size() > 1 ? " Until they have passed, the cluster has one safety net less." : ""));
+				+ (site.nodes().size() > 1 ? " Do not rely on it until they pass." : ""));
 	}
 }

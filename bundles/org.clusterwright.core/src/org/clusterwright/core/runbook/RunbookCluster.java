@@ -8,10 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.document.RichText;
+
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.bundle.RpmArchive;
+import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.document.RichText;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.formats.NativeFile;
@@ -21,53 +22,54 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.values.Duration;
 
 /** The cluster that a runbook is for, in the words that its chapters share. Files are those of the plan; none is made here. */
-record RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat format) {
-	static final String NOTHING = "\u2014";
+public record RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat format, Manual manual) {
+	public static final String NOTHING = "\u2014";
 
-	String name() {
+	public String name() {
 		return cluster.name().value();
 	}
 
 	/** Where the node's bundle lies on it, as a shell's word. */
-	String bundle(EffectiveNode node) {
+	public String bundle(EffectiveNode node) {
 		return ShellWords.quote(format == BundleFormat.RPM ? RpmArchive.directory(name(), node.name().value()) : "/root/" + node.name().value());
 	}
 
-	String edition() {
+	public String edition() {
 		return "Configuration version " + cluster.version().value();
 	}
 
-	List<EffectiveNode> nodes() {
+	public List<EffectiveNode> nodes() {
 		return cluster.nodes();
 	}
 
 	/** Boxes to tick, one for each node. */
-	List<String> boxes() {
+	public List<String> boxes() {
 		return boxes(nodes());
 	}
 
-	static List<String> boxes(List<EffectiveNode> nodes) {
+	public static List<String> boxes(List<EffectiveNode> nodes) {
 		return nodes.stream().map(RunbookCluster::plain).toList();
 	}
 
-	static String plain(EffectiveNode node) {
+	public static String plain(EffectiveNode node) {
 		return RichText.plain(node.name().value());
 	}
 
-	static String code(EffectiveNode node) {
+	public static String code(EffectiveNode node) {
 		return RichText.value(node.name().value());
 	}
 
-	static String code(Effective<?> value) {
+	public static String code(Effective<?> value) {
 		return RichText.value(value.value());
 	}
 
 	/** "both nodes", "all nodes", "the node". */
-	String all() {
+	public String all() {
 		return switch (nodes().size()) {
 			case 1 -> "the node";
 			case 2 -> "both nodes";
@@ -75,50 +77,50 @@ record RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat format) 
 		};
 	}
 
-	String onAll() {
+	public String onAll() {
 		return "On " + all() + ":";
 	}
 
 	/** For commands that count for the whole cluster. */
-	String onAny() {
+	public String onAny() {
 		return nodes().size() == 1 ? onAll() : "On any node:";
 	}
 
-	static String on(EffectiveNode node) {
+	public static String on(EffectiveNode node) {
 		return "On " + code(node) + ":";
 	}
 
 	/** "On both nodes:" where it is all of them, else their names. */
-	String on(List<EffectiveNode> some) {
+	public String on(List<EffectiveNode> some) {
 		if (some.size() > 3 && some.size() == nodes().size() - 1) {
 			return "On all nodes but " + code(nodes().stream().filter(n -> !some.contains(n)).findFirst().orElseThrow()) + ":";
 		}
 		return some.size() == nodes().size() ? onAll() : "On " + names(some) + ":";
 	}
 
-	static String names(List<EffectiveNode> nodes) {
+	public static String names(List<EffectiveNode> nodes) {
 		return listed(nodes.stream().map(RunbookCluster::code).toList());
 	}
 
 	/** "a, b and c". */
-	static String listed(List<String> words) {
+	public static String listed(List<String> words) {
 		return words.size() < 2 ? String.join("", words) : String.join(", ", words.subList(0, words.size() - 1)) + " and " + words.get(words.size() - 1);
 	}
 
-	EffectiveNode first() {
+	public EffectiveNode first() {
 		return nodes().get(0);
 	}
 
-	Optional<EffectiveNode> otherThan(EffectiveNode node) {
+	public Optional<EffectiveNode> otherThan(EffectiveNode node) {
 		return nodes().stream().filter(n -> n != node).findFirst();
 	}
 
-	String address(EffectiveNode node, EffectiveNetwork network) {
+	public String address(EffectiveNode node, EffectiveNetwork network) {
 		return cluster.networks().addresses(node, network).stream().map(a -> String.valueOf(a.value())).reduce((a, b) -> a + ", " + b).orElse(NOTHING);
 	}
 
 	/** Seconds of a daemon's parameter, written or its default; absent where it has neither. */
-	Optional<Long> millis(String section, String key) {
+	public Optional<Long> millis(String section, String key) {
 		return cluster.daemons().value(section, key).flatMap(v -> {
 			try {
 				return Optional.of(Duration.parse(v.value()).millis());
@@ -128,43 +130,39 @@ record RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat format) 
 		});
 	}
 
-	long postJoinSeconds() {
-		return millis("fencing", "post-join-delay").orElse(6000L) / 1000;
-	}
-
-	Optional<NodeTree> tree(EffectiveNode node) {
+	public Optional<NodeTree> tree(EffectiveNode node) {
 		return plan.trees().stream().filter(t -> t.node().design() == node.design() || t.name().equals(node.name().value())).findFirst();
 	}
 
-	Optional<NativeFile> file(EffectiveNode node, String path) {
+	public Optional<NativeFile> file(EffectiveNode node, String path) {
 		return tree(node).flatMap(t -> t.file(path));
 	}
 
-	Optional<NativeFile> step(EffectiveNode node, String name) {
+	public Optional<NativeFile> step(EffectiveNode node, String name) {
 		return file(node, NativeFile.Step.DIRECTORY + "/" + name);
 	}
 
-	boolean hasStep(String name) {
+	public boolean hasStep(String name) {
 		return nodes().stream().anyMatch(n -> step(n, name).isPresent());
 	}
 
 	/** Nodes that have the step. */
-	List<EffectiveNode> withStep(String name) {
+	public List<EffectiveNode> withStep(String name) {
 		return nodes().stream().filter(n -> step(n, name).isPresent()).toList();
 	}
 
 	/** A file's text as a person may see it: secrets by their names. */
-	static String shown(NativeFile file) {
+	public static String shown(NativeFile file) {
 		return shown(file.content().text());
 	}
 
 	/** Passwords that are written out in the design are hidden. */
-	static String shown(String text) {
+	public static String shown(String text) {
 		return Secrets.PLACEHOLDER.matcher(Passwords.masked(text)).replaceAll("the secret $1");
 	}
 
 	/** A file as the plan has it, once where it is the same on all nodes, else for each node. */
-	void list(DocumentBuilder out, String path) {
+	public void list(DocumentBuilder out, String path) {
 		Map<String, List<EffectiveNode>> texts = new LinkedHashMap<>();
 		for (EffectiveNode node : nodes()) {
 			file(node, path).ifPresent(f -> texts.computeIfAbsent(shown(f), k -> new ArrayList<>()).add(node));
@@ -174,68 +172,80 @@ record RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat format) 
 	}
 
 	/** All files of a node below a directory whose names begin so, in order. */
-	List<String> paths(EffectiveNode node, String prefix) {
+	public List<String> paths(EffectiveNode node, String prefix) {
 		return tree(node).map(t -> t.files().stream().filter(NativeFile.Whole.class::isInstance).map(f -> f.path().text()).filter(p -> p.startsWith(prefix)).toList())
 				.orElse(List.of());
 	}
 
-	boolean hasDrbd() {
+	public boolean hasDrbd() {
 		return cluster.replication().resources().stream().anyMatch(r -> !r.volumes().isEmpty());
 	}
 
 	/** Whether there is fencing or a bond, for which the first round of tests is. */
-	boolean isTestable() {
+	public boolean isTestable() {
 		return !cluster.bonding().all().isEmpty() || nodes().stream().anyMatch(n -> !cluster.fencing().methods(n).isEmpty());
 	}
 
 	/** Whether DRBD has our own script fence a lost peer. */
-	boolean hasHandler() {
+	public boolean hasHandler() {
 		return hasDrbd() && cluster.replication().usesFencePeerScript();
 	}
 
-	/** Whether a service of rgmanager starts an init script. */
-	boolean startedByService(String script) {
-		return cluster.services().shared().stream().anyMatch(r -> r.type().equals("script")
-				&& (r.name().value().equals(script) || r.parameters().stream().anyMatch(p -> p.key().equals("file") && p.value().value().endsWith("/" + script))));
-	}
-
-	/** Whether some file system of the cluster is mounted by the init scripts, and what is below it is started by them. */
-	boolean startedByInit(EffectiveNode node, String script) {
-		return cluster.bootServices().of(node).stream().anyMatch(s -> s.name().equals(script) && s.on().value());
-	}
-
 	/** Commands for each node, once where several type the same. */
-	void runEach(DocumentBuilder out, Function<EffectiveNode, List<String>> commands) {
+	public void runEach(DocumentBuilder out, Function<EffectiveNode, List<String>> commands) {
 		Map<String, List<EffectiveNode>> groups = new LinkedHashMap<>();
 		nodes().forEach(n -> groups.computeIfAbsent(lines(commands.apply(n)), k -> new ArrayList<>()).add(n));
 		groups.forEach((lines, where) -> out.run(on(where), lines));
 	}
 
 	/** Commands for whichever node it is about, for each by its name where they differ. */
-	void runOne(DocumentBuilder out, String what, Function<EffectiveNode, List<String>> commands) {
+	public void runOne(DocumentBuilder out, String what, Function<EffectiveNode, List<String>> commands) {
 		Map<String, List<EffectiveNode>> groups = new LinkedHashMap<>();
 		nodes().forEach(n -> groups.computeIfAbsent(lines(commands.apply(n)), k -> new ArrayList<>()).add(n));
 		groups.forEach((lines, where) -> out.run(what + (groups.size() == 1 ? ":" : " (" + names(where) + "):"), lines));
 	}
 
 	/** What the screen shows on each node, once where it is the same on several. */
-	void expectEach(DocumentBuilder out, String what, Function<EffectiveNode, String> text) {
+	public void expectEach(DocumentBuilder out, String what, Function<EffectiveNode, String> text) {
 		Map<String, List<EffectiveNode>> groups = new LinkedHashMap<>();
 		nodes().forEach(n -> groups.computeIfAbsent(text.apply(n), k -> new ArrayList<>()).add(n));
 		groups.entrySet().stream().filter(e -> !e.getKey().isBlank()).forEach(e -> out.expect(what + (groups.size() == 1 ? ":" : " on " + names(e.getValue()) + ":"), e.getKey()));
 	}
 
 	/** The lines of a node's step that begin with one of these words. */
-	List<String> commands(EffectiveNode node, String step, String... beginnings) {
+	public List<String> commands(EffectiveNode node, String step, String... beginnings) {
 		return step(node, step).map(f -> f.content().text().lines().map(String::strip).filter(l -> Arrays.stream(beginnings).anyMatch(l::startsWith)).toList()).orElse(List.of());
 	}
 
 	/** "`steps/40.sh` does the same, with its own checks before." */
-	static String script(String name) {
+	public static String script(String name) {
 		return RichText.value("steps/" + name);
 	}
 
-	static String lines(List<String> lines) {
+	public static String lines(List<String> lines) {
 		return lines.stream().map(l -> l + "\n").collect(Collectors.joining());
+	}
+
+	public OperatingSystem system() {
+		return manual.system();
+	}
+
+	public ClusterCommands commands() {
+		return manual.commands();
+	}
+
+	/** The program that runs the services, as code. */
+	public String manager() {
+		return RichText.value(cluster.stack().programs().services());
+	}
+
+	/** Whether the cluster starts when a node boots. */
+	public boolean startsAtBoot() {
+		return cluster.bootServices().startsAtBoot(cluster.stack().programs().membership());
+	}
+
+	/** The DRBD resources that have a device. */
+	public List<ReplicatedResource> replicated() {
+		return cluster.replication().resources().stream().filter(r -> !r.volumes().isEmpty()).toList();
 	}
 }

@@ -27,7 +27,10 @@ public record RunbookStep(List<String> lines, List<String> nodes, boolean onEach
 	/** Commands that only look, or start a service. A list of the dangerous ones would let the next new command through. */
 	private static final Pattern HARMLESS = Pattern.compile("(watch )?(cat|tail|grep|less|ls|df|cd|uname|ping|getent|getenforce|ausearch|modinfo|sha256sum"
 			+ "|clustat|pvs|vgs|lvs|ccs_config_validate|cman_tool (status|nodes)|fence_tool ls|drbdadm dump|rpm -q|ntpq -p|iptables -L|fdisk -lu"
-			+ "|blockdev --get\\w+|sh verify\\.sh)( [^<>`$]*)?|ip (link|addr)|cman_tool version|corosync-objctl|/etc/init\\.d/\\w+ (start|status)");
+			+ "|blockdev --get\\w+|sh verify\\.sh)( [^<>`$]*)?|ip (link|addr)|cman_tool version|corosync-objctl|/etc/init\\.d/\\w+ (start|status)"
+			+ "|pcs (status( --full| nodes| corosync| resources)?|quorum( device)? status|cluster start|stonith (status|level|history)|constraint|resource failcount show)"
+			+ "|crm_mon -1\\w*|corosync-quorumtool -s|corosync-cfgtool -s|corosync -t|dlm_tool ls|chronyc sources|(watch )?drbdadm status( \\w+)*"
+			+ "|journalctl( -[bfk]| -[nu] \\w+| --no-pager)*|systemctl (is-active|status) [\\w -]+|dpkg-query -W [\\w .+-]+");
 
 	public RunbookStep {
 		lines = List.copyOf(lines);

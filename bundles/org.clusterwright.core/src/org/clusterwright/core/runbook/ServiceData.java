@@ -18,7 +18,7 @@ import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.ServiceFileSystem;
 
 /** The file systems that services bring along are empty at first, and a database does not start on an empty directory: they are filled once, by hand. */
-final class ServiceData {
+public final class ServiceData {
 	private final RunbookCluster site;
 	private final DocumentBuilder out;
 	private final List<ServiceFileSystem> direct;
@@ -30,7 +30,7 @@ final class ServiceData {
 		this.direct = ServiceFileSystem.all(site.cluster());
 	}
 
-	static void write(RunbookCluster site, DocumentBuilder out) {
+	public static void write(RunbookCluster site, DocumentBuilder out) {
 		ServiceData data = new ServiceData(site, out);
 		data.create();
 		site.cluster().services().all().stream().filter(s -> !s.isVm()).forEach(data::write);
@@ -39,12 +39,12 @@ final class ServiceData {
 
 	private void begin() {
 		out.section("Data of the services");
-		out.text("The file systems of the services are still empty. Fill each once, before `rgmanager` uses it.");
+		out.text("The services' file systems are still empty. Populate each one before " + site.manager() + " uses it.");
 	}
 
 	private void startDrbd() {
 		if (site.hasDrbd() && !site.hasStep(Procedure.LVM_CREATE)) {
-			out.run(site.on(Software.drbdNodes(site)), "/etc/init.d/drbd start");
+			out.run(site.on(Software.drbdNodes(site)), site.commands().startDrbd());
 		}
 	}
 
@@ -55,7 +55,7 @@ final class ServiceData {
 		begin();
 		out.table(List.of("Device", "Type", "Mount point"),
 				direct.stream().map(f -> List.of(RunbookCluster.code(f.device()), RunbookCluster.code(f.type()), RunbookCluster.code(f.mountPoint()))).toList());
-		out.text("These must be created first. The script checks that each device is blank and asks before it writes. Do not add these to `/etc/fstab`: `rgmanager` mounts them.");
+		out.text("These must be created first. The script checks that each device is blank and asks before it writes. Do not add these to `/etc/fstab`: " + site.manager() + " mounts them.");
 		startDrbd();
 		site.withStep(Procedure.SERVICE_FILE_SYSTEMS).forEach(n -> out.run("Once, on " + RunbookCluster.code(n) + ":", "sh steps/" + Procedure.SERVICE_FILE_SYSTEMS));
 	}
@@ -92,14 +92,16 @@ final class ServiceData {
 		lines.add("mount -t " + ShellWords.quote(type) + " " + ShellWords.quote(device) + " " + ShellWords.quote(point));
 		List<String> programs = site.cluster().servicePrograms().of(service).stream().map(u -> u.program().script()).toList();
 		if (programs.contains("postgresql")) {
-			postgresData(service, point).ifPresent(data -> lines.addAll(List.of("install -d -o postgres -g postgres -m 700 " + data, "restorecon -R " + ShellWords.quote(point),
-					"su postgres -c " + ShellWords.quote("initdb -A ident -D " + data))));
+			postgresData(service, point).ifPresent(data -> {
+				lines.add("install -d -o postgres -g postgres -m 700 " + data);
+				lines.addAll(site.system().initPostgres(data, ShellWords.quote(point)));
+			});
 		}
 		if (programs.contains("mysqld") && point.equals("/var/lib/mysql") || service.all().stream().anyMatch(r -> r.type().equals("mysql"))) {
 			lines.add("mysql_install_db --user=mysql --datadir=" + ShellWords.quote(point));
 		}
 		EffectiveNode node = Placement.nodes(site, service).stream().findFirst().orElse(site.first());
-		out.run("For " + Placement.shown(service) + ", on " + RunbookCluster.code(node) + ":", RunbookCluster.lines(lines));
+		out.run("For " + RichText.value(site.manual().id(service)) + ", on " + RunbookCluster.code(node) + ":", RunbookCluster.lines(lines));
 		List<String> after = new ArrayList<>(List.of("umount " + ShellWords.quote(point)));
 		drbd.ifPresent(r -> after.add("drbdadm secondary " + ShellWords.quote(r.name().value())));
 		group.ifPresent(g -> after.addAll(g.giveBack()));
@@ -109,7 +111,7 @@ final class ServiceData {
 	/** PostgreSQL's data directory as a shell word, if it is below the mount point. It is where postgresql.conf is. */
 	private Optional<String> postgresData(EffectiveService service, String point) {
 		String data = service.all().stream().filter(r -> r.type().equals("postgres-8")).flatMap(r -> text(site.cluster().services().definition(r), "config-file").stream())
-				.findFirst().map(f -> f.replaceFirst("/[^/]*$", "")).orElse("/var/lib/pgsql/data");
+				.findFirst().map(f -> f.replaceFirst("/[^/]*$", "")).orElse(site.system().postgresData());
 		return Optional.of(data).filter(d -> d.startsWith(point + "/")).map(ShellWords::quote);
 	}
 

@@ -20,14 +20,14 @@ import org.clusterwright.model.effective.LvmConfiguration;
 import org.clusterwright.model.effective.Volumes;
 
 /** LVM on top of DRBD, and the file systems on it. */
-final class Storage {
+public final class Storage {
 	private final RunbookCluster site;
 	private final DocumentBuilder out;
 	/** Without what the operating system's installer has made. */
 	private final List<EffectiveVolume> volumes;
 	private final List<EffectiveVolumeGroup> groups;
 
-	private Storage(RunbookCluster site, DocumentBuilder out) {
+	public Storage(RunbookCluster site, DocumentBuilder out) {
 		this.site = site;
 		this.out = out;
 		Volumes all = site.cluster().volumes();
@@ -35,85 +35,46 @@ final class Storage {
 		this.groups = all.groups().stream().filter(g -> !all.isInstalled(g) || g.volumes().stream().anyMatch(volumes::contains)).toList();
 	}
 
-	static void write(RunbookCluster site, DocumentBuilder out) {
-		Storage storage = new Storage(site, out);
-		if (!site.cluster().volumes().groups().isEmpty()) {
-			storage.lvm();
-		}
-		if (storage.volumes.stream().anyMatch(v -> v.fileSystem().isPresent())) {
-			storage.fileSystems();
-		}
+	/** The groups that have something to create. */
+	public List<EffectiveVolumeGroup> groups() {
+		return groups;
 	}
 
-	private boolean clustered() {
+	public List<EffectiveVolume> volumes() {
+		return volumes;
+	}
+
+	public boolean hasFileSystems() {
+		return volumes.stream().anyMatch(v -> v.fileSystem().isPresent());
+	}
+
+	public boolean clustered() {
 		return site.cluster().lvmConfiguration().clustered();
 	}
 
-	private void lvm() {
+	public void lvm() {
 		out.chapter(clustered() ? "Clustered LVM" : "LVM");
 		boolean failsOver = groups.stream().anyMatch(site.cluster().lvmConfiguration()::failsOver);
 		List<LvmConfiguration.Parameter> parameters = site.cluster().lvmConfiguration().parameters().stream().filter(p -> !failsOver || !p.path().equals("activation/volume_list")).toList();
 		if (!parameters.isEmpty()) {
-			out.section("What LVM may use");
+			out.section("LVM settings");
 			out.text("`install.sh` has set this in `/etc/lvm/lvm.conf`." + (site.hasDrbd() ? " LVM must use DRBD's devices and never the disks below them, although it finds the same signature on both." : "")
-					+ (clustered() ? " Changes are locked through the whole cluster." : ""));
+					+ (clustered() ? " Locking is cluster-wide." : ""));
 			out.table(List.of("Parameter", "Value"), parameters.stream().map(p -> List.of(RichText.value(p.path()), RichText.value(p.list() ? p.values().value().stream().map(v -> "\""
 					+ v + "\"").collect(Collectors.joining(", ", "[ ", " ]"))
 					: String.join(" ", p.values().value())))).toList());
 			List<EffectiveNode> nodes = site.withStep(Procedure.LVM_RESCAN);
 			if (!nodes.isEmpty()) {
-				out.run("Make LVM forget what it saw before. " + site.on(nodes), "sh steps/" + Procedure.LVM_RESCAN);
+				out.run("Rescan the devices. " + site.on(nodes), "sh steps/" + Procedure.LVM_RESCAN);
 			}
 		}
-		if (failsOver) {
-			failover();
-		}
-		if (!groups.isEmpty()) {
-			start();
-			create();
-		}
-	}
-
-	private void failover() {
-		out.section("Rebuild the initramfs");
-		out.text("`rgmanager` moves " + RunbookCluster.listed(groups.stream().filter(site.cluster().lvmConfiguration()::failsOver).map(g -> RunbookCluster.code(g.name())).toList())
-				+ " from node to node and tags it with the name of its owner. `activation/volume_list` keeps every other node from activating it, at boot too, where the copy of `lvm.conf` in the initramfs counts. "
-				+ "`rgmanager` refuses to start the service while the initramfs is older than `lvm.conf`, so rebuild it after every change of that file:");
-		out.run(site.onAll(), "lvm dumpconfig activation/volume_list\ndracut -f");
-		site.expectEach(out, "`volume_list`", n -> site.cluster().lvmConfiguration().parameters(n).stream().filter(p -> p.path().equals("activation/volume_list"))
-				.map(p -> p.values().value().stream().map(v -> "\"" + v + "\"").collect(Collectors.joining(", ", "volume_list=[", "]\n"))).collect(Collectors.joining()));
-		out.warn("Every volume group that the node needs at boot must be in this list, or the node does not boot.");
 	}
 
 	private List<EffectiveVolume> made(EffectiveVolumeGroup group) {
 		return group.volumes().stream().filter(volumes::contains).toList();
 	}
 
-	private void start() {
-		List<String> order = new ArrayList<>();
-		if (clustered()) {
-			order.add("cman");
-		}
-		if (site.hasDrbd()) {
-			order.add("drbd");
-		}
-		if (clustered()) {
-			order.add("clvmd");
-		}
-		if (order.isEmpty()) {
-			return;
-		}
-		out.section("Start what it needs");
-		out.text((site.nodes().size() == 1 ? "In this order" : "Type each line on " + site.all() + " before the next") + (clustered() ? ". `cman` may still be running." : "."));
-		out.run(site.onAll(), RunbookCluster.lines(order.stream().map(s -> "/etc/init.d/" + s + " start" + (s.equals("drbd") ? "\ncat /proc/drbd" : "")).toList()));
-		if (site.hasDrbd()) {
-			boolean dual = site.cluster().replication().resources().stream().allMatch(r -> site.cluster().replication().isDualPrimary(r));
-			out.text(dual ? "Every resource must be `cs:Connected ro:Primary/Primary ds:UpToDate/UpToDate`."
-					: "Every resource must be `cs:Connected` and `ds:UpToDate/UpToDate`. One that may have only one primary stays `Secondary/Secondary` until a node takes it.");
-		}
-	}
-
-	private void create() {
+	public void create() {
 		out.section("Create groups and volumes");
 		List<List<String>> rows = new ArrayList<>();
 		for (EffectiveVolumeGroup g : groups) {
@@ -145,12 +106,12 @@ final class Storage {
 		}
 		if (!makers.isEmpty()) {
 			out.text(RunbookCluster.script(Procedure.LVM_CREATE) + " does the same, after it has checked that the devices are blank."
-					+ (site.hasStep(Procedure.LVM_ACTIVATE) ? " Behind it comes " + RunbookCluster.script(Procedure.LVM_ACTIVATE) + "." : ""));
+					+ (site.hasStep(Procedure.LVM_ACTIVATE) ? " Follow it with " + RunbookCluster.script(Procedure.LVM_ACTIVATE) + "." : ""));
 		}
 		List<EffectiveVolumeGroup> hidden = groups.stream().filter(g -> new SoleUse(site.cluster(), g).isHidden()).toList();
 		if (!hidden.isEmpty()) {
 			out.text("DRBD lets one node at a time see " + RunbookCluster.listed(hidden.stream().map(g -> RunbookCluster.code(g.name())).toList())
-					+ ", so the last commands give it back: the service takes it where it starts.");
+					+ ", so the last commands release it for the service to activate.");
 		}
 		if (hidden.size() == groups.size()) {
 			return;
@@ -170,7 +131,7 @@ final class Storage {
 		return some.stream().filter(g -> LvmSteps.madeOn(g, node)).map(g -> new SoleUse(site.cluster(), g)).filter(SoleUse::isNeeded).toList();
 	}
 
-	private void fileSystems() {
+	public void fileSystems() {
 		boolean gfs2 = volumes.stream().anyMatch(v -> v.gfs2().isPresent());
 		out.chapter(gfs2 && site.nodes().size() > 1 ? "The shared file system" : "File systems");
 		out.section("Create");
@@ -189,7 +150,6 @@ final class Storage {
 		}
 		mount();
 		directories();
-		owner();
 	}
 
 	private void describe(EffectiveVolume volume, EffectiveGfs2 gfs2) {
@@ -209,7 +169,7 @@ final class Storage {
 		site.runEach(out, n -> {
 			List<EffectiveVolume> here = mounted.stream().filter(v -> v.mount().orElseThrow().nodes().contains(n)).toList();
 			boolean script = site.step(n, Procedure.MOUNT_POINTS).isPresent();
-			return Stream.concat(script ? Stream.of("sh steps/" + Procedure.MOUNT_POINTS) : here.stream().map(v -> "mkdir -p " + point(v)), here.stream().map(StartOrder::mount)).toList();
+			return Stream.concat(script ? Stream.of("sh steps/" + Procedure.MOUNT_POINTS) : here.stream().map(v -> "mkdir -p " + point(v)), here.stream().map(Storage::mountCommand)).toList();
 		});
 		out.run(site.onAll(), "df -hT " + mounted.stream().map(Storage::point).distinct().collect(Collectors.joining(" ")));
 		for (EffectiveVolume v : mounted) {
@@ -218,7 +178,7 @@ final class Storage {
 		}
 	}
 
-	private static String point(EffectiveVolume volume) {
+	public static String point(EffectiveVolume volume) {
 		return ShellWords.quote(volume.mount().orElseThrow().point().value());
 	}
 
@@ -227,8 +187,8 @@ final class Storage {
 		if (shared.isEmpty()) {
 			return;
 		}
-		out.section("Files of the guests");
-		out.text("Definitions and installation scripts of the guests lie on the shared file system, so that every node reads the same ones. `install.sh` left them out before. Bring them now:");
+		out.section("Guest files");
+		out.text("The guests' definitions and installation scripts are stored on the shared file system, so that every node sees the same ones. `install.sh` skipped them earlier. Install them now:");
 		String paths = ShellWords.quote(site.cluster().guests().definitions().value()) + " " + ShellWords.quote(site.cluster().guests().provision().value());
 		EffectiveNode node = shared.get().mount().map(EffectiveMount::nodes).filter(n -> !n.isEmpty()).map(n -> n.get(0)).orElse(site.first());
 		out.run(RunbookCluster.on(node), "mkdir -p " + paths + " " + ShellWords.quote(site.cluster().guests().files().value()) + "\ncd " + site.bundle(node)
@@ -236,21 +196,9 @@ final class Storage {
 		out.text("Copy installation images to " + RunbookCluster.code(site.cluster().guests().files()) + ".");
 	}
 
-	private void owner() {
-		for (EffectiveVolume v : volumes) {
-			if (v.mount().isEmpty()) {
-				continue;
-			}
-			EffectiveMount mount = v.mount().get();
-			out.section("Who mounts " + mount.point().value() + " from now on");
-			switch (mount.owner().value()) {
-				case SERVICE -> out.text((site.cluster().volumes().startedByService(v) ? "A service of `rgmanager` does, once it has started what is below."
-						: "You do, by hand as above. No service of this design mounts it.") + " So it must have **no** line in `/etc/fstab`, or the init scripts would try too early.");
-				case BOOT -> {
-					out.text("The init scripts do, from the line in `/etc/fstab` that the script above has added:");
-					out.run(site.on(mount.nodes()), "grep " + point(v) + " /etc/fstab" + (v.gfs2().isPresent() ? "\n/etc/init.d/gfs2 status" : ""));
-				}
-			}
-		}
+	public static String mountCommand(EffectiveVolume volume) {
+		String options = volume.mount().orElseThrow().options().isSet() ? "-o " + ShellWords.quote(volume.mount().orElseThrow().options().value()) + " " : "";
+		return "mount -t " + ShellWords.quote(volume.fileSystem().map(f -> f.value()).orElse("auto")) + " " + options + ShellWords.quote(volume.device().value()) + " "
+				+ ShellWords.quote(volume.mount().orElseThrow().point().value());
 	}
 }

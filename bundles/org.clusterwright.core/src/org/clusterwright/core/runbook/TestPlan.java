@@ -5,14 +5,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.document.Document;
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.core.facts.FenceTexts;
-import org.clusterwright.core.plan.Plan;
 import org.clusterwright.formats.ShellWords;
-import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNode;
 
@@ -24,57 +22,60 @@ public final class TestPlan {
 	private TestPlan() {
 	}
 
-	public static Document of(EffectiveCluster cluster, Plan plan) {
-		RunbookCluster site = new RunbookCluster(cluster, plan, BundleFormat.TAR_GZ);
+	public static Document of(RunbookCluster site) {
 		DocumentBuilder out = new DocumentBuilder();
 		String title = "Test plan of " + site.name();
 		if (site.nodes().isEmpty()) {
 			return out.chapter("Before the tests").text("This design has no nodes yet, so there is nothing to test.").build(title, site.edition());
 		}
 		before(site, out);
-		FenceTests fencing = new FenceTests(site, out);
-		NetworkTests network = new NetworkTests(site, out);
-		QuorumDiskTests quorum = new QuorumDiskTests(site, out);
-		StorageTests storage = new StorageTests(site, out);
-		ServiceTests services = new ServiceTests(site, out);
-		overview(site, out, Stream.of(fencing.titles(), network.titles(), quorum.titles()).flatMap(List::stream).toList(),
-				Stream.of(storage.titles(), services.titles()).flatMap(List::stream).toList());
-		fencing.write();
-		network.write();
-		quorum.write();
-		storage.write();
-		services.write();
+		List<TestChapter> first = firstRound(site, out);
+		List<TestChapter> second = secondRound(site, out);
+		overview(site, out, titles(first), titles(second));
+		first.forEach(TestChapter::write);
+		second.forEach(TestChapter::write);
 		after(out);
 		return out.build(title, site.edition());
 	}
 
 	/** All tests of the plan, in its order. */
-	public static List<PlannedTest> tests(EffectiveCluster cluster, Plan plan) {
-		if (cluster.nodes().isEmpty()) {
+	public static List<PlannedTest> tests(RunbookCluster site) {
+		if (site.nodes().isEmpty()) {
 			return List.of();
 		}
-		RunbookCluster site = new RunbookCluster(cluster, plan, BundleFormat.TAR_GZ);
 		DocumentBuilder none = new DocumentBuilder();
-		return Stream.of(new FenceTests(site, none).titles(), new NetworkTests(site, none).titles(), new QuorumDiskTests(site, none).titles(), new StorageTests(site, none).titles(), new ServiceTests(site, none).titles())
+		return Stream.of(titles(firstRound(site, none)), titles(secondRound(site, none)))
 				.flatMap(List::stream).map(t -> new PlannedTest(t.number(), RichText.of(t.what()).text(), RichText.of(t.aim()).text(), t.hangs().map(n -> n.name().value()))).toList();
+	}
+
+	private static List<TestChapter> firstRound(RunbookCluster site, DocumentBuilder out) {
+		return List.of(new FenceTests(site, out), new NetworkTests(site, out), site.manual().quorumTests(site, out));
+	}
+
+	private static List<TestChapter> secondRound(RunbookCluster site, DocumentBuilder out) {
+		return List.of(site.manual().replicationTests(site, out), new ServiceTests(site, out));
+	}
+
+	private static List<TestChapter.Title> titles(List<TestChapter> chapters) {
+		return chapters.stream().flatMap(c -> c.titles().stream()).toList();
 	}
 
 	private static void before(RunbookCluster site, DocumentBuilder out) {
 		out.chapter("Before the tests");
 		out.text("""
-				Find out now, not in the night. If fencing fails in earnest, the cluster hangs until somebody comes. If the network fails, the nodes fence each other. Run the **first round** as soon as the cluster runs and before there is any
-				data, and the **second round** when everything is built. Repeat the tests concerned after every change of fencing, power, cables, switches or these settings.
+				Find the problems now, not at 3 a.m. If fencing fails in production, the cluster hangs until someone intervenes. If the network fails, the nodes fence each other. Run the **first round** as soon as the cluster runs and before there is any
+				data, and the **second round** when everything is built. Repeat the relevant tests after any change to fencing, power, cables, switches or these settings.
 				""");
-		out.warn("These tests stop nodes the hard way. Somebody should be near the machines.");
-		out.section("What must be true");
+		out.warn("These tests crash nodes and cut their power. Have someone on site.");
+		out.section("Prerequisites");
 		List<String> needs = new ArrayList<>();
-		needs.add("`cman` runs on " + site.all() + (site.nodes().size() == 1 ? "." : ", and `cman_tool nodes` shows `M` for each."));
+		needs.add("The cluster is running on " + site.all() + (site.nodes().size() == 1 ? "." : ", and every node is a member."));
 		if (!site.cluster().services().isEmpty()) {
-			needs.add("In the first round `rgmanager` is stopped.");
+			needs.add("No services or guests are running during the first round.");
 		}
 		needs.add("The clocks agree, so that you can compare the logs.");
 		out.items(needs);
-		out.run(site.onAll(), "cman_tool nodes\ndate");
+		out.run(site.onAll(), site.commands().members() + "\ndate");
 		out.check(site.boxes(), "member, and the clock is right");
 		windows(site, out);
 		passwords(site, out);
@@ -85,10 +86,10 @@ public final class TestPlan {
 				int nodes = site.nodes().size();
 		int bonds = site.cluster().bonding().all().size();
 		if (nodes == 1 && bonds == 0) {
-			out.run("Watch the log in a second terminal:", "tail -f -n 0 /var/log/messages");
+			out.run("Watch the log in a second terminal:", site.system().followLog());
 			return;
 		}
-		out.section("Windows");
+		out.section("Terminals");
 		List<String> items = new ArrayList<>();
 		items.add("For fencing: one row for each node, so " + nodes + (nodes == 1 ? " row" : " rows") + " of two terminals. Type in the left one, and let the right one watch the log.");
 		if (bonds > 0) {
@@ -96,7 +97,7 @@ public final class TestPlan {
 					+ (bonds == 1 ? " row" : " rows") + " of small terminals, each with the state of one bond.");
 		}
 		out.items(items);
-		out.run("In the right terminal of each node:", "clear; tail -f -n 0 /var/log/messages");
+		out.run("In the right terminal of each node:", "clear; " + site.system().followLog());
 		if (bonds > 0) {
 			out.run("In the small terminals, one line in each:", RunbookCluster.lines(site.cluster().bonding().all().stream().map(b -> "watch cat /proc/net/bonding/"
 					+ ShellWords.quote(b.name().value())).toList()));
@@ -116,8 +117,8 @@ public final class TestPlan {
 			return;
 		}
 		out.section("Passwords");
-		out.text("The commands below name passwords as variables of the shell, so that none stays in its history. Read them once in the left terminal of each node, and again "
-				+ "after its reboot; what you type is not shown.");
+		out.text("The commands below take passwords from shell variables, to keep them out of the history. Enter them once in the left terminal of each node, and again "
+				+ "after a reboot; your input is not echoed.");
 		// In braces the shell reads all of it before it runs any: pasted without them, the next line would be taken for the password.
 		List<String> lines = new ArrayList<>(List.of("{", "stty -echo"));
 		secrets.forEach(s -> lines.add("printf 'The secret %s: ' " + ShellWords.quote(s) + "; IFS= read -r " + FenceTexts.variable(s) + "; echo"));
@@ -132,18 +133,18 @@ public final class TestPlan {
 		if (site.nodes().stream().allMatch(n -> site.cluster().fencing().methods(n).isEmpty())) {
 			return;
 		}
-		out.section("Ask every device");
-		out.text("Harmless, and it finds wrong names, addresses and passwords. Ask from a node that would do the fencing; each must answer that the node is on.");
+		out.section("Query every fence device");
+		out.text("This is harmless and catches wrong names, addresses and passwords. Run it from a node that would do the fencing; every device must report that the power is on.");
 		for (EffectiveNode victim : site.nodes()) {
 			List<String> lines = new ArrayList<>();
 			site.cluster().fencing().methods(victim).forEach(m -> FenceTexts.typed(site.cluster(), m, "status").stream().filter(l -> !lines.contains(l)).forEach(lines::add));
 			List<EffectiveNode> others = site.nodes().stream().filter(n -> n != victim).toList();
-			out.run((others.isEmpty() ? "On another machine" : "On " + RunbookCluster.names(others)) + ", about " + RunbookCluster.code(victim) + ":", RunbookCluster.lines(lines));
+			out.run((others.isEmpty() ? "On another machine" : "On " + RunbookCluster.names(others)) + ", for " + RunbookCluster.code(victim) + ":", RunbookCluster.lines(lines));
 			out.check(RunbookCluster.boxes(others), "all devices of " + RunbookCluster.code(victim) + " answer");
 		}
 	}
 
-	private static void overview(RunbookCluster site, DocumentBuilder out, List<FenceTests.Title> first, List<FenceTests.Title> second) {
+	private static void overview(RunbookCluster site, DocumentBuilder out, List<TestChapter.Title> first, List<TestChapter.Title> second) {
 		out.chapter("All tests");
 		if (site.nodes().stream().allMatch(n -> site.cluster().fencing().methods(n).isEmpty())) {
 			out.warn(RichText.plain(site.name()) + " has no fence methods." + (site.nodes().size() > 1 ? " A cluster without fencing must not be started." : ""));
@@ -157,7 +158,7 @@ public final class TestPlan {
 		table(out, second);
 	}
 
-	private static void table(DocumentBuilder out, List<FenceTests.Title> tests) {
+	private static void table(DocumentBuilder out, List<TestChapter.Title> tests) {
 		out.table(List.of("Test", "What you do", "What it proves", "Pass?"), tests.stream().map(t -> List.of(t.number(), t.what(), t.aim(), "")).toList());
 	}
 

@@ -1,7 +1,7 @@
 /**
- * The runbook and the test plan, a class for each theme.
+ * The runbook and the test plan: the chapters that all stacks share. Each stack has a subpackage with its own chapters behind {@link Manual}.
  * <p>
- * The runbook begins with what somebody needs at night ({@link Emergency}, {@link DrbdTrouble}, {@link ColdStart}), goes on with planned work and replacements, and then with the tutorial rewritten for the design, in its order. What
- * one only looks up comes last. It shows files of the plan and lines of its steps, never anything made anew, and has no step for what the design lacks.
+ * A runbook starts with troubleshooting, continues with planned work and replacements, then the first build, and ends with reference material. The files
+ * it lists come from the plan, and it has no steps for what the design lacks.
  */
 package org.clusterwright.core.runbook;

@@ -19,6 +19,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
+
 import org.clusterwright.core.cli.Main;
 import org.clusterwright.core.diagram.NetworkScene;
 import org.clusterwright.core.diagram.Palette;
@@ -26,10 +27,9 @@ import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.StorageScene;
 import org.clusterwright.core.diagram.SvgPicture;
 import org.clusterwright.core.document.Document;
+import org.clusterwright.core.export.Manuals;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
-import org.clusterwright.core.runbook.Runbook;
-import org.clusterwright.core.runbook.TestPlan;
 import org.clusterwright.core.trace.TraceIndex;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.formats.NativeFile;
@@ -97,7 +97,7 @@ final class FileLaws {
 		}
 		TraceIndex.of(design, plan).made(subject.random().nextInt(subject.text().length()), 0);
 		EffectiveCluster cluster = Stacks.effective(design.root().orElseThrow());
-		for (Document document : List.of(Runbook.of(cluster, plan), TestPlan.of(cluster, plan))) {
+		for (Document document : List.of(Manuals.runbook(cluster, plan, Optional.empty()), Manuals.testPlan(cluster, plan))) {
 			wellFormed(document.html().replaceFirst("(?i)<!DOCTYPE[^>]*>", ""), "a document");
 			PROGRAM_TEXT.matcher(document.markdown()).results().map(MatchResult::group).forEach(w -> hold(subject.text().contains(w), "a document has no text of the program's own", w));
 		}

@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Test;
 /** Programs and files of one stack are known in its own rooms only; everybody else asks {@code model.effective.Stack}. Comments may name them. */
 class StackRoomsTest {
 	/** The rooms of {@code rhcs3}, by package or class: its facts and rules, its manual, and the native formats that its list in NativeFormats names. */
-	private static final List<String> OWN = List.of("model.stack.rhcs3", "dsl.validation.rhcs3", "core.runbook", "formats.clusterconf", "formats.drbd", "formats.fencepeer", "formats.gfs2",
+	private static final List<String> OWN = List.of("model.stack.rhcs3", "dsl.validation.rhcs3", "core.runbook.rhcs3", "formats.clusterconf", "formats.drbd", "formats.fencepeer", "formats.gfs2",
 			"formats.guests", "formats.iptables", "formats.lvm", "formats.netboot", "formats.partitions", "formats.services", "formats.Procedure",
 			// The fields of the section cman.
 			"ui.editor.forms.pages.OverviewPage",
 			// They speak with machines of any stack, whose own answers say what runs there.
-			"remote", "core.logs", "core.live", "core.status", "core.cli.NodeLogin", "core.cli.Ssh");
+			"remote", "core.logs", "core.live", "core.status", "core.runbook.RunbookStep", "core.cli.NodeLogin", "core.cli.Ssh");
 	private static final Pattern PROGRAMS = Pattern.compile("(?i)(?<![a-z_])(cman|rgmanager|clvmd|ricci|modclusterd|chkconfig|el6)(?![a-z])|/etc/(rc\\.d/)?init\\.d|cluster\\.conf|obliterate-peer");
 	/** Texts are matched first, so that a comment's beginning inside one is none. */
 	private static final Pattern COMMENT = Pattern.compile("(\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)++')|/\\*.*?\\*/|//[^\\n]*", Pattern.DOTALL);

@@ -3,14 +3,15 @@ package org.clusterwright.tests.runbook;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.document.Document;
+import org.clusterwright.core.export.Manuals;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.plan.Planner;
-import org.clusterwright.core.runbook.Runbook;
-import org.clusterwright.core.runbook.TestPlan;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.tests.Designs;
 
@@ -43,7 +44,7 @@ final class Books {
 	static Case of(String name, String design) {
 		EffectiveCluster cluster = Designs.effective(design);
 		Plan plan = (Plan) new Planner().plan(cluster, List.of());
-		return new Case(name, cluster, plan, Runbook.of(cluster, plan), TestPlan.of(cluster, plan));
+		return new Case(name, cluster, plan, Manuals.runbook(cluster, plan, Optional.empty()), Manuals.testPlan(cluster, plan));
 	}
 
 	static Case tutorial() {

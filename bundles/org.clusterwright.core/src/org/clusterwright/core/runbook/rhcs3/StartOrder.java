@@ -1,8 +1,11 @@
-package org.clusterwright.core.runbook;
+package org.clusterwright.core.runbook.rhcs3;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+
+import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.core.runbook.Storage;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveVolume;
@@ -21,7 +24,7 @@ final class StartOrder {
 		if (site.cluster().lvmConfiguration().clustered()) {
 			all.add("clvmd");
 		}
-		all.removeIf(s -> site.startedByService(s) != byService);
+		all.removeIf(s -> startedByService(site, s) != byService);
 		return all;
 	}
 
@@ -30,7 +33,7 @@ final class StartOrder {
 		List<String> lines = new ArrayList<>();
 		scripts(site, node, false).forEach(s -> lines.add("/etc/init.d/" + s + " start"));
 		for (EffectiveVolume v : mounted(site, node, false)) {
-			lines.add(site.startedByInit(node, "gfs2") ? "/etc/init.d/gfs2 start" : mount(v));
+			lines.add(startedByInit(site, node, "gfs2") ? "/etc/init.d/gfs2 start" : Storage.mountCommand(v));
 		}
 		return lines.stream().distinct().toList();
 	}
@@ -39,7 +42,7 @@ final class StartOrder {
 	static List<String> stop(RunbookCluster site, EffectiveNode node, boolean byService) {
 		List<String> lines = new ArrayList<>();
 		for (EffectiveVolume v : mounted(site, node, byService)) {
-			lines.add(!byService && site.startedByInit(node, "gfs2") ? "/etc/init.d/gfs2 stop" : "umount " + ShellWords.quote(v.mount().orElseThrow().point().value()));
+			lines.add(!byService && startedByInit(site, node, "gfs2") ? "/etc/init.d/gfs2 stop" : "umount " + ShellWords.quote(v.mount().orElseThrow().point().value()));
 		}
 		List<String> scripts = new ArrayList<>(scripts(site, node, byService));
 		Collections.reverse(scripts);
@@ -53,9 +56,18 @@ final class StartOrder {
 				&& site.cluster().volumes().startedByService(v) == byService).toList();
 	}
 
-	static String mount(EffectiveVolume volume) {
-		String options = volume.mount().orElseThrow().options().isSet() ? "-o " + ShellWords.quote(volume.mount().orElseThrow().options().value()) + " " : "";
-		return "mount -t " + ShellWords.quote(volume.fileSystem().map(f -> f.value()).orElse("auto")) + " " + options + ShellWords.quote(volume.device().value()) + " "
-				+ ShellWords.quote(volume.mount().orElseThrow().point().value());
+	static long postJoinSeconds(RunbookCluster site) {
+		return site.millis("fencing", "post-join-delay").orElse(6000L) / 1000;
+	}
+
+	/** Whether a service of rgmanager starts an init script. */
+	static boolean startedByService(RunbookCluster site, String script) {
+		return site.cluster().services().shared().stream().anyMatch(r -> r.type().equals("script")
+				&& (r.name().value().equals(script) || r.parameters().stream().anyMatch(p -> p.key().equals("file") && p.value().value().endsWith("/" + script))));
+	}
+
+	/** Whether some file system of the cluster is mounted by the init scripts, and what is below it is started by them. */
+	static boolean startedByInit(RunbookCluster site, EffectiveNode node, String script) {
+		return site.cluster().bootServices().of(node).stream().anyMatch(s -> s.name().equals(script) && s.on().value());
 	}
 }

@@ -1,11 +1,16 @@
-package org.clusterwright.core.runbook;
+package org.clusterwright.core.runbook.rhcs3;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.runbook.Headings;
+import org.clusterwright.core.runbook.Placement;
+import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.core.runbook.ServiceData;
 import org.clusterwright.model.effective.EffectiveDomain;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
@@ -49,7 +54,7 @@ final class RgmanagerChapter {
 	private static void services(RunbookCluster site, DocumentBuilder out) {
 		List<List<String>> rows = new ArrayList<>();
 		for (EffectiveService s : site.cluster().services().all()) {
-			rows.add(List.of(Placement.shown(s), s.domain().map(RunbookCluster::code).orElse("any node"), s.isVm() ? "the guest"
+			rows.add(List.of(Clusvcadm.shown(s), s.domain().map(RunbookCluster::code).orElse("any node"), s.isVm() ? "the guest"
 					: s.inStartOrder().stream().map(r -> RichText.plain(r.type()) + " " + RunbookCluster.code(r.name())).collect(Collectors.joining(", "))));
 		}
 		if (!rows.isEmpty()) {
@@ -66,17 +71,17 @@ final class RgmanagerChapter {
 			site.runEach(out, n -> StartOrder.stop(site, n, true));
 		}
 		List<String> left = StartOrder.scripts(site, site.first(), false);
-		if (!left.isEmpty() && left.stream().noneMatch(s -> site.startedByInit(site.first(), s))) {
+		if (!left.isEmpty() && left.stream().noneMatch(s -> StartOrder.startedByInit(site, site.first(), s))) {
 			out.note("No service of this design starts " + RunbookCluster.listed(left.stream().map(RichText::value).toList()) + ". Start " + (left.size() == 1 ? "it" : "them")
 					+ " by hand between `cman` and `rgmanager`, whenever a node starts.");
 		}
-		List<EffectiveService> late = Placement.late(site);
+		List<EffectiveService> late = Clusvcadm.late(site);
 		out.section("Start rgmanager");
 		out.run(site.onAll(), "/etc/init.d/rgmanager start\nwatch clustat");
 		if (!late.isEmpty()) {
 			out.text((services.isEmpty() ? "Start" : "When the other services are `started`, start") + " the " + (late.stream().allMatch(EffectiveService::isVm) ? "guests" : "rest")
-					+ ". `-F` puts each where its failover domain wants it; without it they would all start on the node where you type.");
-			out.run(site.onAny(), RunbookCluster.lines(late.stream().map(s -> Placement.enable(site, s)).toList()));
+					+ ". `-F` puts each where its failover domain wants it; without it they would all start on the node where you run the command.");
+			out.run(site.onAny(), RunbookCluster.lines(late.stream().map(s -> Clusvcadm.enable(site, s)).toList()));
 		}
 		out.expect("After a minute or two `clustat` shows:", clustat(site));
 		out.check(site.boxes(), "every node is `Online, rgmanager`" + (site.cluster().services().all().isEmpty() ? "" : ", everything is `started` where it belongs"));
@@ -87,9 +92,9 @@ final class RgmanagerChapter {
 		Placement.guests(site).stream().filter(s -> Placement.nodes(site, s).size() > 1).findFirst().ifPresent(s -> {
 			List<EffectiveNode> nodes = Placement.nodes(site, s);
 			out.section("Move a running guest");
-			out.text("There and back, while a ping to it runs. It must not lose more than a packet or two.");
-			out.run(site.onAny(), Placement.move(s, nodes.get(1)) + "\nclustat\n" + Placement.move(s, nodes.get(0)));
-			out.text("If it fails with \u201cHost key verification failed\u201d or asks for a password, go back to [[" + NodeSetup.SSH + "]].");
+			out.text("Migrate a guest and move it back while you ping it. It must not lose more than a packet or two.");
+			out.run(site.onAny(), Clusvcadm.move(s, nodes.get(1)) + "\nclustat\n" + Clusvcadm.move(s, nodes.get(0)));
+			out.text("If it fails with \u201cHost key verification failed\u201d or asks for a password, go back to [[" + Headings.SSH + "]].");
 			Placement.guests(site).stream().filter(g -> Placement.nodes(site, g).size() > 1).forEach(g -> out.check(List.of(RichText.plain(g.name().value())), "moved and moved back"));
 		});
 	}

@@ -1,4 +1,4 @@
-package org.clusterwright.core.runbook;
+package org.clusterwright.core.runbook.rhcs3;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.effective.EffectiveBond;
 import org.clusterwright.model.effective.EffectiveInterface;
@@ -46,7 +48,7 @@ final class NetworkFiles {
 		site.paths(node, DIRECTORY + "route-").forEach(p -> site.list(out, p));
 		differences(node);
 		if (all.stream().anyMatch(i -> i.kind() == Kind.BRIDGE)) {
-			out.text("A bridge's file must sort behind those of its bond and NICs, because the network scripts start them in that order. Remember that before you rename one.");
+			out.text("A bridge's file must sort after those of its bond and NICs, because the network scripts start them in that order. Remember that before you rename one.");
 		}
 		site.list(out, "/etc/sysconfig/network");
 		site.list(out, "/etc/modprobe.d/bonding.conf");
@@ -77,7 +79,7 @@ final class NetworkFiles {
 
 	private void options() {
 		List<EffectiveBond> bonds = site.cluster().bonding().all();
-		out.text("The options of the bonds:");
+		out.text("Bonding options:");
 		List<String> items = new ArrayList<>();
 		Map<String, Set<String>> values = new LinkedHashMap<>();
 		bonds.forEach(b -> site.cluster().bonding().options(b, site.first()).forEach(o -> values.computeIfAbsent(o.name(), k -> new LinkedHashSet<>()).add(o.value().value())));
@@ -87,11 +89,11 @@ final class NetworkFiles {
 
 	private static Optional<String> meaning(String option) {
 		return Optional.ofNullable(switch (option) {
-			case "mode" -> "`1` (active-backup) uses one link and keeps the other ready. It is the only mode that Red Hat supports for corosync.";
+			case "mode" -> "`1` (active-backup) uses one link and keeps the other ready. It is the safest mode for corosync, and the only one that Red Hat supports on every EL6 release.";
 			case "miimon" -> "how often the link is checked, in milliseconds.";
 			case "use_carrier" -> "`1` asks the NIC's driver. Try `0` if a pulled cable goes unnoticed.";
 			case "updelay" -> "how long a link must be up before it is used, in milliseconds. Switches show a link before they forward anything; raise it if the switch test loses packets.";
-			case "downdelay" -> "how long a link must be down before it is given up, in milliseconds.";
+			case "downdelay" -> "how long a link must be down before it is disabled, in milliseconds.";
 			case "primary" -> "the link that is used whenever it is up.";
 			default -> null;
 		});

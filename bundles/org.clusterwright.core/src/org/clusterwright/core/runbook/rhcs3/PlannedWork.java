@@ -1,8 +1,12 @@
-package org.clusterwright.core.runbook;
+package org.clusterwright.core.runbook.rhcs3;
 
 import java.util.ArrayList;
 import java.util.List;
+
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.runbook.Headings;
+import org.clusterwright.core.runbook.Placement;
+import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -10,11 +14,6 @@ import org.clusterwright.model.effective.EffectiveService;
 
 /** What is done on purpose: one node out and back, updates, changes, and the whole cluster off. */
 final class PlannedWork {
-	static final String TITLE = "Planned work";
-	static final String OUT = "Take a node out";
-	static final String BACK = "Bring a node back";
-	private static final String CHANGE = "Change the configuration";
-
 	private final RunbookCluster site;
 	private final DocumentBuilder out;
 
@@ -28,7 +27,7 @@ final class PlannedWork {
 	}
 
 	private void write() {
-		out.chapter(TITLE);
+		out.chapter(Headings.PLANNED);
 		if (site.nodes().size() > 1) {
 			takeOut();
 			bringBack();
@@ -40,19 +39,19 @@ final class PlannedWork {
 
 	private void takeOut() {
 		long away = site.cluster().quorum().totalVotes() - site.cluster().quorum().quorum();
-		out.section(OUT);
-		out.text("The others carry on. Take out one node at a time" + (away < 1 ? "" : ", and begin only when all is well:"));
+		out.section(Headings.OUT);
+		out.text("The others carry on. Take out one node at a time" + (away < 1 ? "" : ", and only while the cluster is healthy:"));
 		out.run("", (site.cluster().services().all().isEmpty() ? "cman_tool nodes" : "clustat") + (site.hasDrbd() ? "\ncat /proc/drbd" : ""));
 		if (site.hasDrbd()) {
 			out.text("Every resource must be `UpToDate/UpToDate`. Otherwise this node may have the only good copy: wait.");
 		}
 		for (EffectiveNode node : site.nodes()) {
 			List<EffectiveService> services = Placement.movable(site, node);
-			out.run("To empty " + RunbookCluster.code(node) + ", on any node:", RunbookCluster.lines(services.stream().map(s -> Placement.move(s, Placement.nodes(site, s).get(1))).toList()));
+			out.run("To move everything off " + RunbookCluster.code(node) + ", on any node:", RunbookCluster.lines(services.stream().map(s -> Clusvcadm.move(s, Placement.nodes(site, s).get(1))).toList()));
 		}
 		site.runOne(out, "Then stop the node itself", n -> stop(n));
-		out.text("`cman_tool nodes` on another node now shows `X` for it, and nobody fences it. You can reboot it, switch it off and unplug it.");
-		out.warn("Never just reboot a node or pull its cables: one that leaves without a word is fenced.");
+		out.text("`cman_tool nodes` on another node now shows `X` for it, and it will not be fenced. You can reboot it, switch it off and unplug it.");
+		out.warn("Never just reboot a node or pull its cables: a node that disappears without leaving the cluster gets fenced.");
 	}
 
 	private List<String> stop(EffectiveNode node) {
@@ -66,7 +65,7 @@ final class PlannedWork {
 	}
 
 	private void bringBack() {
-		out.section(BACK);
+		out.section(Headings.BACK);
 		site.runOne(out, "On the node", n -> {
 			List<String> lines = new ArrayList<>(List.of("/etc/init.d/cman start", "cman_tool nodes"));
 			lines.addAll(StartOrder.start(site, n));
@@ -76,41 +75,41 @@ final class PlannedWork {
 			return lines;
 		});
 		if (site.hasDrbd()) {
-			out.text("DRBD now copies what the node has missed. Move nothing to it before every resource is `UpToDate/UpToDate` again:");
+			out.text("DRBD now resyncs. Do not move anything to the node until every resource is `UpToDate/UpToDate` again:");
 			out.run("", "watch cat /proc/drbd");
 		}
 		for (EffectiveNode node : site.nodes()) {
-			out.run("To bring back what belongs on " + RunbookCluster.code(node) + ", on any node:", RunbookCluster.lines(Placement.movable(site, node).stream().map(s -> Placement.move(s, node)).toList()));
+			out.run("To bring back what belongs on " + RunbookCluster.code(node) + ", on any node:", RunbookCluster.lines(Placement.movable(site, node).stream().map(s -> Clusvcadm.move(s, node)).toList()));
 		}
 	}
 
 	private void update() {
 		out.section("Install updates");
-		out.text("One node at a time, so that the services never stop.");
-		out.items(List.of("[[" + OUT + "]].", "Update and reboot it." + (site.hasDrbd() ? " A new kernel needs a DRBD module made for it: `modinfo drbd` must find one before the cluster starts again." : ""),
-				"An update may switch services on at boot again. " + RunbookCluster.script(Procedure.BOOT_SERVICES) + " sets them right.", "[[" + BACK + "]], and make sure that all is well before you start on the next."));
+		out.text("One node at a time, so that the services stay available.");
+		out.items(List.of("[[" + Headings.OUT + "]].", "Update and reboot it." + (site.hasDrbd() ? " A new kernel needs a DRBD module built for it: `modinfo drbd` must find one before the cluster starts again." : ""),
+				"An update may re-enable services at boot. " + RunbookCluster.script(Procedure.BOOT_SERVICES) + " resets them.", "[[" + Headings.BACK + "]], and check that the cluster is healthy before you start on the next."));
 		out.run("On the node that is out:", "yum update\nreboot");
 		if (!Placement.guests(site).isEmpty()) {
-			out.note("A running guest moves from an older release to a newer one, not always back. Update " + site.all() + " within a few days.");
+			out.note("A running guest can migrate from an older release to a newer one, but not always back. Update " + site.all() + " within a few days.");
 		}
 	}
 
 	private void change() {
-		out.section(CHANGE);
-		out.text("Change the design, not the files on a node: what is changed by hand on one node is overwritten by the next bundle, or worse, stays there alone. Raise the version (it is "
+		out.section(Headings.CHANGE);
+		out.text("Change the design, not the files on a node: a manual edit is overwritten by the next bundle or, worse, leaves the nodes inconsistent. Raise the version (it is "
 				+ site.cluster().version().value() + " now), export, and unpack the new bundle on " + site.all() + ". In its directory:");
 		out.run(site.onAll(), "sh install.sh --live --dry-run | less\nsh install.sh --live");
 		out.run(site.nodes().size() == 1 ? "Then:" : "Then once, on any node:", "cman_tool version -r\ncman_tool version");
-		out.text("`--live` replaces `cluster.conf` while the cluster runs, and leaves files of storage that is in use" + (site.nodes().size() == 1 ? ". " : ": for those take the nodes out one by one. ")
-				+ "Changes of totem, votes or the quorum disk count only when `cman` has been restarted on " + site.all() + ".");
-		out.text("After a change of fencing, power or network, repeat that part of the test plan.");
+		out.text("`--live` replaces `cluster.conf` while the cluster runs, but skips the files for storage that is in use" + (site.nodes().size() == 1 ? ". " : ": for those take the nodes out one by one. ")
+				+ "Changes to totem, votes or the quorum disk take effect only after `cman` has been restarted on " + site.all() + ".");
+		out.text("After any change to fencing, power or network, repeat that part of the test plan.");
 	}
 
 	private void stop() {
 		List<EffectiveService> movable = site.cluster().services().all().stream().filter(s -> Placement.nodes(site, s).size() > 1).toList();
 		out.section("Stop the whole cluster");
 		if (!movable.isEmpty()) {
-			out.text("First stop what could move. Otherwise it runs from node to node while you shut them down.");
+			out.text("Disable the services first, or they will fail over from node to node as you shut down.");
 			out.run(site.onAny(), RunbookCluster.lines(movable.stream().map(s -> "clusvcadm -d " + ShellWords.quote(s.id())).toList()));
 		}
 		if (site.nodes().size() > 1) {
@@ -121,6 +120,6 @@ final class PlannedWork {
 			lines.add("poweroff");
 			return lines;
 		});
-		out.text("To start it again: [[" + ColdStart.TITLE + "]].");
+		out.text("To start it again: [[" + Headings.COLD_START + "]].");
 	}
 }

@@ -1,12 +1,15 @@
-package org.clusterwright.core.runbook;
+package org.clusterwright.core.runbook.rhcs3;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.core.runbook.TestChapter;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.design.Heuristic;
 import org.clusterwright.model.design.Section;
@@ -17,8 +20,8 @@ import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.values.Duration;
 
-/** The quorum disk: whether the last node goes on, and what happens when a heuristic fails or the disk is gone. Messages are those of qdiskd 3.0.12. */
-final class QuorumDiskTests {
+/** The quorum disk: whether the last node keeps running, and what happens when a heuristic fails or the disk is gone. Messages are those of qdiskd 3.0.12. */
+final class QuorumDiskTests implements TestChapter {
 	private static final Pattern ADDRESS = Pattern.compile("(?<![\\d.])\\d{1,3}(?:\\.\\d{1,3}){3}(?![\\d.])");
 
 	private final RunbookCluster site;
@@ -38,19 +41,21 @@ final class QuorumDiskTests {
 		return site.first().votes().value() + quorum.diskVotes().map(Effective::value).orElse(0L) >= quorum.quorum();
 	}
 
-	List<FenceTests.Title> titles() {
-		List<FenceTests.Title> titles = new ArrayList<>();
+	@Override
+	public List<Title> titles() {
+		List<Title> titles = new ArrayList<>();
 		if (disk.isPresent()) {
-			titles.add(new FenceTests.Title("Q1", "hang all nodes but one", lastGoesOn() ? "the last node goes on alone" : "the last node stops, as the votes of this design say"));
+			titles.add(new Title("Q1", "hang all nodes but one", lastGoesOn() ? "the last node keeps running alone" : "the last node stops, as designed"));
 			if (!programs.isEmpty()) {
-				titles.add(new FenceTests.Title("Q2", "let a heuristic fail on one node", "that node leaves, the others go on"));
+				titles.add(new Title("Q2", "make a heuristic fail on one node", "that node leaves, the others continue"));
 			}
-			titles.add(new FenceTests.Title("Q3", "take the disk from one node, then from all", "that node is fenced; without the disk the cluster goes on"));
+			titles.add(new Title("Q3", "disconnect the disk from one node, then from all", "that node is fenced; without the disk the cluster keeps running"));
 		}
 		return titles;
 	}
 
-	void write() {
+	@Override
+	public void write() {
 		if (disk.isEmpty()) {
 			return;
 		}
@@ -73,8 +78,8 @@ final class QuorumDiskTests {
 		long votes = left.votes().value() + quorum.diskVotes().map(Effective::value).orElse(0L);
 		out.expect("", "Nodes: 1\nTotal votes: " + votes + "\nQuorum: " + quorum.quorum() + (lastGoesOn() ? "" : " Activity blocked"));
 		out.text(lastGoesOn() ? RunbookCluster.code(left) + " must fence each of the others, one after the other, and keep running."
-				: "The quorum disk of this design has too few votes to keep the last node going. If you expected it to go on, give the disk one vote less than there are nodes.");
-		StorageTests.result(out, "Q1: " + (lastGoesOn() ? "the last node went on" : "the last node stopped"));
+				: "The quorum disk of this design has too few votes to keep the last node going. If you expected it to continue, give the disk one vote less than there are nodes.");
+		TestChapter.result(out, "Q1: " + (lastGoesOn() ? "the last node kept running" : "the last node stopped"));
 	}
 
 	private long seconds(String key, long otherwise) {
@@ -91,19 +96,19 @@ final class QuorumDiskTests {
 		EffectiveNode victim = site.nodes().get(site.nodes().size() - 1);
 		boolean reboots = disk.flatMap(d -> Settings.flag(d, "reboot")).map(Effective::value).orElse(true);
 		out.section("Q2: a heuristic fails");
-		out.text("This is what each node asks again and again: " + RunbookCluster.listed(programs.stream().map(RichText::value).toList()) + ". Let it fail on one node:");
+		out.text("Each node runs these checks periodically: " + RunbookCluster.listed(programs.stream().map(RichText::value).toList()) + ". Make one fail on one node:");
 		Matcher address = ADDRESS.matcher(programs.get(0));
 		if (address.find()) {
 			out.run(RunbookCluster.on(victim), "iptables -I OUTPUT -d " + ShellWords.quote(address.group()) + " -j DROP");
 		} else {
-			out.text("Take away what the first one asks for, on " + RunbookCluster.code(victim) + " only.");
+			out.text("Break whatever the first one checks, on " + RunbookCluster.code(victim) + " only.");
 		}
 		out.expect("The log on " + RunbookCluster.code(victim) + ":", "qdiskd[\u2026]: Score insufficient for master operation (\u2026); downgrading");
-		out.text(reboots ? "The node then reboots itself at once, which also removes the rule. The others must stay quorate and go on." : "The node stays up, without the vote of the disk. The others must stay quorate and go on.");
+		out.text(reboots ? "The node then reboots itself at once, which also removes the rule. The others must stay quorate and continue." : "The node stays up, without the vote of the disk. The others must stay quorate and continue.");
 		if (reboots && programs.size() == 1) {
-			out.warn("What the only heuristic asks for is a single point of failure: when it is down for all nodes, **all of them reboot**. Use several heuristics, or `reboot no`, if you do not want that.");
+			out.warn("The target of the only heuristic is a single point of failure: when it is down for all nodes, **all of them reboot**. Use several heuristics, or `reboot no`, if you do not want that.");
 		}
-		StorageTests.result(out, "Q2: only " + RunbookCluster.code(victim) + " left");
+		TestChapter.result(out, "Q2: only " + RunbookCluster.code(victim) + " left");
 	}
 
 	private void lost() {
@@ -111,12 +116,12 @@ final class QuorumDiskTests {
 		long seconds = seconds("interval", 1) * seconds("tko", 10);
 		boolean survives = site.cluster().quorum().nodeVotes() >= site.cluster().quorum().quorum();
 		out.section("Q3: the disk is lost");
-		out.text("Pull all storage cables of " + RunbookCluster.code(victim) + ". After some " + seconds + " s (interval x tko) the others give it up:");
+		out.text("Pull all storage cables of " + RunbookCluster.code(victim) + ". After about " + seconds + " s (interval x tko) the others evict it:");
 		out.expect("The log on the others:", "qdiskd[\u2026]: Writing eviction notice for node " + victim.id().value() + "\nfenced[\u2026]: fencing node " + victim.hostName().value() + "\nfenced[\u2026]: fence "
 				+ victim.hostName().value() + " success");
-		out.text("Bring it back. Then take the disk from all nodes at once, for example at the storage itself:");
+		out.text("Bring it back. Then disconnect the disk from all nodes at once, for example at the storage itself:");
 		out.run(site.onAll(), "cman_tool status");
 		out.text(survives ? "`Nodes: " + site.nodes().size() + "`, and no `Activity blocked`: all nodes together have enough votes without the disk." : "`Activity blocked`: in this design the nodes alone do not have enough votes.");
-		StorageTests.result(out, "Q3: one node without the disk was fenced; all of them without it " + (survives ? "went on" : "stopped"));
+		TestChapter.result(out, "Q3: one node without the disk was fenced; all of them without it " + (survives ? "kept running" : "stopped"));
 	}
 }

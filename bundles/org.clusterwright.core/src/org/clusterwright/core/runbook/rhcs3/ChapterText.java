@@ -1,10 +1,12 @@
-package org.clusterwright.core.runbook;
+package org.clusterwright.core.runbook.rhcs3;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.runbook.RunbookCluster;
 
 /** The help's chapter on the stages of cluster.conf as a part of a document: headings become sections, links their text, and of each stage only what is new is shown, with what it stands in. */
 final class ChapterText {

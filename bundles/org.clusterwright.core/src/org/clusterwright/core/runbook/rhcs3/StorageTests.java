@@ -1,10 +1,15 @@
-package org.clusterwright.core.runbook;
+package org.clusterwright.core.runbook.rhcs3;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.runbook.Headings;
+import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.core.runbook.TestChapter;
+import org.clusterwright.core.runbook.Timings;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNetwork;
@@ -12,7 +17,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.ReplicatedResource;
 
 /** The replication network is cut, to see DRBD's fence-peer handler at work: a mistake there freezes all I/O, or ruins the data. */
-final class StorageTests {
+final class StorageTests implements TestChapter {
 	private final RunbookCluster site;
 	private final DocumentBuilder out;
 	private final Optional<ReplicatedResource> resource;
@@ -24,17 +29,13 @@ final class StorageTests {
 				? site.cluster().replication().resources().stream().filter(r -> !r.volumes().isEmpty() && r.hosts().size() > 1).findFirst() : Optional.empty();
 	}
 
-	List<FenceTests.Title> titles() {
-		return resource.isEmpty() ? List.of() : List.of(new FenceTests.Title("D1", "cut the replication network", Emergency.handler() + " has one node fenced, and the other goes on writing"));
+	@Override
+	public List<Title> titles() {
+		return resource.isEmpty() ? List.of() : List.of(new Title("D1", "cut the replication network", Emergency.handler() + " fences one node, and the other keeps writing"));
 	}
 
-	/** What every test ends with. */
-	static void result(DocumentBuilder out, String what) {
-		out.check(List.of("pass", "fail"), what);
-		out.fields("Result", "Date", "Who");
-	}
-
-	void write() {
+	@Override
+	public void write() {
 		if (resource.isEmpty()) {
 			return;
 		}
@@ -46,10 +47,10 @@ final class StorageTests {
 		Optional<EffectiveNetwork> network = site.cluster().networks().replicationNetwork();
 		boolean own = network.isPresent() && !network.equals(site.cluster().networks().clusterNetwork());
 		out.chapter("Replication");
-		out.text("No script matters more than " + Emergency.handler() + ". DRBD calls it when it has lost its peer, and writes nothing until the peer is fenced.");
+		out.text("DRBD calls " + Emergency.handler() + " when it loses its peer, and suspends writes until the peer is fenced.");
 		out.section("D1: the replication network is cut");
 		out.run(RunbookCluster.on(survivor), "cat /proc/drbd");
-		out.text("Every resource must be `Connected`, `UpToDate/UpToDate`, and `Primary` here. Let something write to it meanwhile, a guest or a shell, and watch it pause and go on.");
+		out.text("Every resource must be `Connected`, `UpToDate/UpToDate`, and `Primary` here. Keep a guest or a shell writing to it during the test, and watch the writes pause and resume.");
 		if (delayed.isPresent()) {
 			out.text("Both nodes now try to fence each other. " + RunbookCluster.code(survivor) + " must win, because the design delays its fencing.");
 		} else {
@@ -60,12 +61,12 @@ final class StorageTests {
 		out.expect("The log on " + RunbookCluster.code(survivor) + ":", log(r, victim));
 		out.text("**Time.** DRBD notices within " + noticed(r) + " and then waits for the fence agents, as long as in the fence tests." + (own ? "" : " The cluster has lost the node too, since it uses the same network, and fences it as well."));
 		out.run(RunbookCluster.on(survivor), "cat /proc/drbd");
-		out.text("`WFConnection`, `Primary/Unknown`, `UpToDate/Outdated`, and `r-----`: writing goes on.");
+		out.text("`WFConnection`, `Primary/Unknown`, `UpToDate/Outdated`, and `r-----`: writes have resumed.");
 		out.text("**Must not happen:**");
-		out.items(List.of("`s-----` stays: I/O is frozen. The log has the reason; the runbook has the way out under \u201c" + DrbdTrouble.FROZEN + "\u201d.", "Both nodes go down.",
+		out.items(List.of("`s-----` stays: I/O is frozen. The log has the reason; the runbook covers recovery under \u201c" + Headings.FROZEN + "\u201d.", "Both nodes go down.",
 				"`Split-Brain detected` when the node is back."));
 		out.text("Bring " + RunbookCluster.code(victim) + " back as in the runbook. DRBD must connect and copy only what was missed.");
-		result(out, "D1: " + RunbookCluster.code(victim) + " was fenced, writing went on, and DRBD is `UpToDate/UpToDate` again");
+		TestChapter.result(out, "D1: " + RunbookCluster.code(victim) + " was fenced, writes resumed, and DRBD is `UpToDate/UpToDate` again");
 	}
 
 	/** The one host whose fencing waits. */

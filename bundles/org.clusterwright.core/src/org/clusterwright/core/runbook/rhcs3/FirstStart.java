@@ -1,11 +1,15 @@
-package org.clusterwright.core.runbook;
+package org.clusterwright.core.runbook.rhcs3;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.runbook.NetworkChapter;
+import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.core.runbook.Timings;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.effective.Effective;
@@ -30,11 +34,11 @@ final class FirstStart {
 
 	private static void validate(RunbookCluster site, DocumentBuilder out) {
 		out.section("Check cluster.conf");
-		out.text("All that `cman`, `fenced` and `rgmanager` know is in this one file" + (site.nodes().size() == 1 ? "." : ", the same on " + site.all() + ". [[" + Reference.STAGES + "]] takes it apart."));
+		out.text("This one file configures `cman`, `fenced` and `rgmanager`" + (site.nodes().size() == 1 ? "." : ", the same on " + site.all() + ". [[" + Reference.STAGES + "]] walks through it."));
 		out.run(site.onAll(), "ccs_config_validate\nsha256sum " + CONF);
 		out.expect("", "Configuration validates");
-		out.text("With any other answer, stop and correct the design, not the file on the node.");
-		out.check(site.boxes(), "`Configuration validates`" + (site.nodes().size() > 1 ? ", and the sum is the same on " + site.all() : ""));
+		out.text("If you see anything else, stop and fix the design, not the file on the node.");
+		out.check(site.boxes(), "`Configuration validates`" + (site.nodes().size() > 1 ? ", and the checksum is the same on " + site.all() : ""));
 	}
 
 	private static void start(RunbookCluster site, DocumentBuilder out) {
@@ -43,7 +47,7 @@ final class FirstStart {
 		out.section("Start cman");
 		out.run("Watch the log in a second terminal on " + (several ? "each node:" : "the node:"), "tail -f -n 0 /var/log/messages");
 		if (several) {
-			out.warn("Start `cman` on " + site.all() + " within " + site.postJoinSeconds() + " seconds (`post_join_delay`). A node that comes later is fenced by those that were first.");
+			out.warn("Start `cman` on " + site.all() + " within " + StartOrder.postJoinSeconds(site) + " seconds (`post_join_delay`). A node that joins later gets fenced.");
 		}
 		out.run(site.onAll(), "/etc/init.d/cman start");
 		String answer = """
@@ -64,8 +68,8 @@ final class FirstStart {
 		out.expect("", quorum.disk().isEmpty() ? answer : answer.replace(waiting, "   Starting qdiskd...                                      [  OK  ]\n" + waiting));
 		if (several && !quorum.twoNode().value()) {
 			long alone = site.first().votes().value() + quorum.diskVotes().map(Effective::value).orElse(0L);
-			out.text(alone >= quorum.quorum() ? "One node and the quorum disk have " + alone + " votes, and " + quorum.quorum() + " are enough. So the first node does not wait for the others: it goes on, and fences those that are late."
-					: "`Waiting for quorum` needs " + quorum.quorum() + " votes and gives up after some 20 seconds. If it says `FAILED` because the others were slower, start it again there.");
+			out.text(alone >= quorum.quorum() ? "One node and the quorum disk have " + alone + " votes, and " + quorum.quorum() + " are enough. So the first node does not wait for the others: it starts alone and fences any latecomers."
+					: "`Waiting for quorum` needs " + quorum.quorum() + " votes and gives up after about 20 seconds. If it says `FAILED` because the others were slower, start it again there.");
 		}
 		log(site, out);
 	}
@@ -75,10 +79,10 @@ final class FirstStart {
 		String label = Settings.text(disk, "label").map(Effective::value).orElse(site.name());
 		Optional<String> device = Settings.text(disk, "device").map(Effective::value);
 		out.section("The quorum disk");
-		out.text("The quorum disk is a disk or partition of 10 MiB or more that every node reaches. It is used for nothing else, lies on no DRBD device and in no volume group, and must be labelled before `cman` starts."
+		out.text("The quorum disk is a disk or partition of 10 MiB or more that every node can access. It must be dedicated, must not be on DRBD or LVM, and must be labelled before `cman` starts."
 				+ (device.isEmpty() ? " Its name may differ from node to node; it is found by its label." : ""));
 		out.run(site.onAll(), "cat /proc/partitions");
-		out.warn("`mkqdisk` overwrites the disk without asking twice. Look at the size before you name it.");
+		out.warn("`mkqdisk` overwrites the disk you give it. Check its size first.");
 		String once = "Once, on " + RunbookCluster.code(site.first()) + ":";
 		if (device.isEmpty()) {
 			out.run(once, "read -r -p 'Device of the quorum disk: ' disk");
@@ -92,7 +96,7 @@ final class FirstStart {
 		EffectiveNode node = site.first();
 		String ids = site.nodes().stream().map(n -> String.valueOf(n.id().value())).collect(Collectors.joining(" "));
 		String address = site.cluster().networks().clusterNetwork().map(n -> site.address(node, n)).orElse("\u2026");
-		out.expect("The log on " + RunbookCluster.code(node) + " has, among others:", """
+		out.expect("The log on " + RunbookCluster.code(node) + " should include:", """
 				corosync[\u2026]:   [MAIN  ] Successfully read config from %s
 				corosync[\u2026]:   [MAIN  ] Successfully parsed cman config
 				corosync[\u2026]:   [TOTEM ] The network interface [%s] is now up.
@@ -127,15 +131,15 @@ final class FirstStart {
 					site.cluster().networks().clusterNetwork().map(x -> site.address(n, x)).orElse("\u2026"))).toList());
 		}
 		out.text("If the cluster id or the multicast address differs, the file on the node has another cluster's name." + (site.nodes().size() > 1 ? " If `Nodes` is smaller than " + site.nodes().size()
-				+ ", some nodes do not hear each other: look at the firewall and at multicast on the switches." : ""));
-		out.text("The parameters as corosync has taken them:");
+				+ ", some nodes cannot see each other: check the firewall and multicast on the switches." : ""));
+		out.text("Check the parameters that corosync is using:");
 		out.run(RunbookCluster.on(site.first()), "corosync-objctl | grep -E '^(cluster|totem)\\.'");
 		List<String> lines = new ArrayList<>(List.of("cluster.name=" + site.name(), "cluster.config_version=" + site.cluster().version().value()));
 		site.millis("totem", "token").ifPresent(t -> lines.add("totem.token=" + t));
 		lines.add("totem.consensus=" + Timings.of(site).consensus());
 		quorum.multicast().ifPresent(m -> lines.add("totem.interface.mcastaddr=" + m.value()));
 		lines.add("totem.interface.mcastport=" + quorum.port().value());
-		out.expect("Among them, **predicted**:", RunbookCluster.lines(lines));
+		out.expect("The output should include (**predicted**):", RunbookCluster.lines(lines));
 		out.check(site.boxes(), "`cman_tool status` is as predicted");
 	}
 }

@@ -1,17 +1,22 @@
-package org.clusterwright.core.runbook;
+package org.clusterwright.core.runbook.rhcs3;
 
 import java.util.List;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.help.HelpChapters;
 import org.clusterwright.core.help.HelpValues;
+import org.clusterwright.core.runbook.BundleChapter;
+import org.clusterwright.core.runbook.Disks;
+import org.clusterwright.core.runbook.DrbdChapter;
+import org.clusterwright.core.runbook.Headings;
+import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.model.effective.DrbdFiles;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Replication;
 
 /** What nobody needs in order to work, but wants to look up: the files as they are on the nodes, and cluster.conf explained. */
 final class Reference {
-	static final String FILES = "Reference: the files";
 	static final String STAGES = "Reference: cluster.conf explained";
 	private static final List<String> AFTER_STAGES = List.of("## After the foundation", "## Check and load");
 
@@ -23,8 +28,8 @@ final class Reference {
 		if (site.nodes().size() > 1) {
 			stages(site, out);
 		}
-		out.chapter(FILES);
-		out.text("The files as `install.sh` puts them in place. Compare them when something is wrong. There is no need to type them.");
+		out.chapter(Headings.FILES);
+		out.text("These are the files that `install.sh` installs, for comparison when troubleshooting. You do not need to type them in.");
 		out.section("What is installed");
 		BundleChapter.contents(site, out);
 		out.section("cluster.conf");
@@ -52,7 +57,7 @@ final class Reference {
 		}
 		int to = AFTER_STAGES.stream().mapToInt(lines::indexOf).filter(i -> i >= 0).min().orElse(lines.size());
 		out.chapter(STAGES);
-		out.text("Piece by piece, in the order in which the tutorial adds them. The whole file is in [[" + FILES + "]].");
+		out.text("Piece by piece, in the order in which the tutorial adds them. The whole file is in [[" + Headings.FILES + "]].");
 		ChapterText.write(lines.subList(from, to), out);
 	}
 }

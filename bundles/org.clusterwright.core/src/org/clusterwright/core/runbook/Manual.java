@@ -1,0 +1,28 @@
+package org.clusterwright.core.runbook;
+
+import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveService;
+
+/** A stack's part of the runbook and the test plan: the chapters and their order, and the commands and log lines that shared chapters ask for. */
+public interface Manual {
+	OperatingSystem system();
+
+	ClusterCommands commands();
+
+	/** Writes all chapters of the runbook. */
+	void runbook(RunbookCluster site, DocumentBuilder out);
+
+	/** The tests of the quorum disk or device. */
+	TestChapter quorumTests(RunbookCluster site, DocumentBuilder out);
+
+	TestChapter replicationTests(RunbookCluster site, DocumentBuilder out);
+
+	FenceLog fenceLog(RunbookCluster site);
+
+	/** The name of a service in the cluster's own commands. */
+	String id(EffectiveService service);
+
+	/** What the log shows when another node takes over a service. */
+	String takeover(EffectiveService service, EffectiveNode from, EffectiveNode to);
+}

@@ -1,0 +1,44 @@
+package org.clusterwright.core.runbook;
+
+import java.util.List;
+import java.util.Optional;
+
+import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.model.values.IpVersion;
+
+/** How the shared chapters do things on one distribution. Sentences are {@code RichText} markup. */
+public interface OperatingSystem {
+	/** Where the bundle puts firewall rules, and the commands that load and list them. */
+	record FirewallRules(String place, String load) {
+	}
+
+	/** The kernel's messages about a bond's link, as formats that take the bond and the NIC. */
+	record BondMessages(String down, String active, String up) {
+	}
+
+	String title();
+
+	/** The command that starts, stops or reloads a service. */
+	String service(String name, String action);
+
+	String followLog();
+
+	/** A sentence on how the NICs get their names. */
+	String nicNames();
+
+	String enableMultipath();
+
+	/** Writes the steps that put the bundle's network settings into effect. */
+	void restartNetwork(RunbookCluster site, DocumentBuilder out);
+
+	/** Empty for IPv6 where one set of rules covers both versions. */
+	Optional<FirewallRules> firewall(IpVersion version);
+
+	BondMessages bondMessages();
+
+	/** PostgreSQL's default data directory. */
+	String postgresData();
+
+	/** The commands that create an empty PostgreSQL database; both arguments are shell words. */
+	List<String> initPostgres(String data, String mountPoint);
+}
