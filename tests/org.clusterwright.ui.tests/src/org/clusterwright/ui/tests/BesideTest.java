@@ -304,7 +304,7 @@ class BesideTest {
 
 	private static ToolItem button() {
 		return Workbench.all(ToolBar.class, Workbench.window().getShell()).stream().flatMap(b -> Arrays.stream(b.getItems()))
-				.filter(i -> i.getToolTipText() != null && i.getToolTipText().startsWith("Files Beside the Design")).findFirst().orElseThrow();
+				.filter(i -> i.getToolTipText() != null && i.getToolTipText().startsWith("Show Generated Files")).findFirst().orElseThrow();
 	}
 
 	@Test

@@ -169,7 +169,7 @@ class ClicksTest {
 		assertEquals(before, text());
 		List<String> told = new ArrayList<>();
 		List<String> again = dialogs(shells -> {
-			shells.stream().flatMap(s -> Workbench.all(Label.class, s).stream()).map(Label::getText).filter(t -> t.contains("removed with it")).forEach(told::add);
+			shells.stream().flatMap(s -> Workbench.all(Label.class, s).stream()).map(Label::getText).filter(t -> t.contains("Also removes")).forEach(told::add);
 			return button("Remove All").test(shells);
 		});
 		press("network.nodes.remove");

@@ -103,7 +103,7 @@ class HelpViewTest {
 		Text search = Workbench.find(Text.class, "help.search");
 		search.setText("two-node-votes");
 		search.notifyListeners(SWT.DefaultSelection, new Event());
-		waitFor("Pages with");
+		waitFor("Pages containing");
 		assertTrue(view.page().orElseThrow().links().stream().anyMatch(l -> l.target().equals("code/two-node-votes")));
 	}
 

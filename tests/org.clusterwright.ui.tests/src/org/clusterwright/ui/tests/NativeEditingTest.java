@@ -125,7 +125,7 @@ class NativeEditingTest {
 	@Test
 	void anAddressBecomesAnOverrideOfItsNodeAndUndoTakesItBack() {
 		select("an-node02", VBR0);
-		assertTrue(state().startsWith("You can type here"), state());
+		assertTrue(state().startsWith("You can edit this file"), state());
 		assertFalse(button("native.apply").isVisible());
 		type("10.20.0.2\"", "10.20.0.22\"");
 		assertTrue(state().startsWith("Edited"), state());
@@ -145,7 +145,7 @@ class NativeEditingTest {
 		String node1 = original.substring(original.indexOf("node an-node01"), original.indexOf("node an-node02"));
 		assertTrue(design.get().contains(node1), "node 1 changed");
 		assertEquals(original, design.get().replace("        address bcn 10.20.0.22\n", ""));
-		assertTrue(Workbench.until(() -> state().startsWith("You can type here") && file().contains("IPADDR=\"10.20.0.22\"")), () -> state() + file());
+		assertTrue(Workbench.until(() -> state().startsWith("You can edit this file") && file().contains("IPADDR=\"10.20.0.22\"")), () -> state() + file());
 		editor.source().viewer().doOperation(ITextOperationTarget.UNDO);
 		assertEquals(original, design.get());
 		assertTrue(Workbench.until(() -> file().contains("IPADDR=\"10.20.0.2\"")), this::file);
@@ -241,7 +241,7 @@ class NativeEditingTest {
 		type("10.20.0.2\"", "10.20.0.22\"");
 		whenShown("native.ok", ok -> press((Button) ok));
 		press(button("native.apply"));
-		assertTrue(Workbench.until(() -> file().contains("10.20.0.22") && !design.get().equals(original) && state().startsWith("You can type here")), this::file);
+		assertTrue(Workbench.until(() -> file().contains("10.20.0.22") && !design.get().equals(original) && state().startsWith("You can edit this file")), this::file);
 		assertTrue(editor.isDirty());
 		pane.viewer().getTextWidget().setFocus();
 		Clicks.run("org.eclipse.ui.edit.undo");

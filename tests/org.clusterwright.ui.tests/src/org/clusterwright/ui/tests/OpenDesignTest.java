@@ -75,7 +75,7 @@ class OpenDesignTest {
 		rename(design, "an-node02", "an-node99");
 		assertTrue(shows("an-node99"), "a change of the file is not seen");
 		Files.writeString(design.getLocation().toPath(), "cluster c version 1 {\n}\n");
-		assertTrue(Workbench.until(() -> Workbench.find(Label.class, "diagram.empty").getText().contains("nothing to draw")), "the picture is an old one");
+		assertTrue(Workbench.until(() -> Workbench.find(Label.class, "diagram.empty").getText().contains("Nothing to draw")), "the picture is an old one");
 		bar().notifyListeners(SWT.Selection, new Event());
 		assertTrue(Workbench.until(() -> ActiveDesign.in(Workbench.page()).flatMap(d -> d.edited()).isPresent()), "the link opens no editor");
 		assertEquals(design, EditedDesign.of(Workbench.page().getActiveEditor()).orElseThrow().file().orElseThrow());

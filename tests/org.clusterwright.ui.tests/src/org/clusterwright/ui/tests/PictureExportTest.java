@@ -124,7 +124,7 @@ class PictureExportTest {
 
 	private Path export(String name, int format, int ground) {
 		Path file = directory.resolve(name);
-		whenShown("Export Picture", shell -> {
+		whenShown("Export Diagram", shell -> {
 			fill(shell, format, ground, file);
 			press(shell, "Export");
 		});
@@ -156,7 +156,7 @@ class PictureExportTest {
 	void aFileIsReplacedOnlyIfTheUserWants() throws Exception {
 		Scene scene = scene(open());
 		Path file = Files.writeString(directory.resolve("old.svg"), "old");
-		whenShown("Export Picture", shell -> {
+		whenShown("Export Diagram", shell -> {
 			fill(shell, 0, 0, file);
 			Display.getCurrent().timerExec(200, () -> {
 				Shell question = Arrays.stream(shell.getShells()).filter(s -> s.isVisible()).findFirst().orElseThrow();
@@ -168,7 +168,7 @@ class PictureExportTest {
 		});
 		Pictures.press("export");
 		assertEquals("old", Files.readString(file));
-		whenShown("Export Picture", shell -> {
+		whenShown("Export Diagram", shell -> {
 			fill(shell, 0, 0, file);
 			Display.getCurrent().timerExec(200, () -> press(Arrays.stream(shell.getShells()).filter(s -> s.isVisible()).findFirst().orElseThrow(), "Yes"));
 			press(shell, "Export");
@@ -186,7 +186,7 @@ class PictureExportTest {
 	@Test
 	void theDialogProposesAFileBesideTheDesignAndRefusesWhatCannotBe() throws Exception {
 		open();
-		whenShown("Export Picture", shell -> {
+		whenShown("Export Diagram", shell -> {
 			Text file = in(shell, Text.class, "diagram.export.file");
 			assertTrue(file.getText().endsWith("/export/Storage-of-an-clusterA.svg"), file.getText());
 			fill(shell, 1, 0, null);
@@ -222,7 +222,7 @@ class PictureExportTest {
 			assertNull(clipboard.getContents(ImageTransfer.getInstance()));
 			menu("Copy as Text");
 			assertEquals(TextFigure.of(scene), clipboard.getContents(TextTransfer.getInstance()));
-			menu("Copy as Picture");
+			menu("Copy as Image");
 			ImageData data = (ImageData) clipboard.getContents(ImageTransfer.getInstance());
 			assertEquals(2 * (scene.width() + 32), data.width);
 			assertNull(clipboard.getContents(TextTransfer.getInstance()));

@@ -321,7 +321,7 @@ class PictureTest {
 		editor.setActivePage(PicturePage.ID);
 		assertTrue(says("syntax errors"), "nothing is said of a design that cannot be read");
 		editor.source().document().set("cluster c version 1 {\n}\n");
-		assertTrue(says("nothing to draw"), "nothing is said of an empty design");
+		assertTrue(says("Nothing to draw"), "nothing is said of an empty design");
 		editor.source().document().set(Workbench.tutorialText());
 		assertTrue(Workbench.until(() -> Pictures.look().isPresent() && colours() > 12), "nothing is painted");
 		assertFalse(Workbench.find(Label.class, "diagram.empty").isVisible());

@@ -116,7 +116,7 @@ class StartTest {
 		assertTrue(Workbench.find(StyledText.class, "newDesign.preview").getStyleRanges().length > 50);
 		List<String> asked = Clicks.dialogs(Clicks.button("Keep Editing"));
 		assertFalse(dialog.close(), "the answers are gone without a question");
-		assertEquals(List.of("Discard What You Entered?"), asked);
+		assertEquals(List.of("Discard Your Entries?"), asked);
 		assertTrue(wizard.performFinish());
 		IFile file = project("hv-one").getFile("hv-one.cluster");
 		assertEquals(List.of(), errors(read(file)), read(file));

@@ -138,7 +138,7 @@ class StoragePagesTest {
 		display.timerExec(300, new Runnable() {
 			@Override
 			public void run() {
-				Shell dialog = Arrays.stream(display.getShells()).filter(s -> !Arrays.asList(before).contains(s) && s.getText().equals("Add a fence device")).findFirst().orElse(null);
+				Shell dialog = Arrays.stream(display.getShells()).filter(s -> !Arrays.asList(before).contains(s) && s.getText().equals("Add Fence Device")).findFirst().orElse(null);
 				if (dialog == null) {
 					display.timerExec(300, this);
 					return;

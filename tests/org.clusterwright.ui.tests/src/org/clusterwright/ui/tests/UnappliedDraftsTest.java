@@ -106,7 +106,7 @@ class UnappliedDraftsTest {
 			press((Button) b);
 		});
 		assertFalse(Workbench.page().closeEditor(editor, true));
-		assertTrue(asked[0].startsWith("2 generated files of an-clusterA.cluster") && asked[0].contains("an-node01  /etc/sysconfig/network-scripts/ifcfg-eth0"), asked[0]);
+		assertTrue(asked[0].startsWith("2 generated files have edits that have not been applied to an-clusterA.cluster") && asked[0].contains("an-node01  /etc/sysconfig/network-scripts/ifcfg-eth0"), asked[0]);
 		assertTrue(isOpen() && editor.isDirty());
 		whenShown("drafts.cancel", b -> press((Button) b));
 		assertFalse(PlatformUI.getWorkbench().saveAllEditors(true), "leaving the workbench does not ask");
