@@ -14,6 +14,7 @@ public final class Procedure {
 	public static final String FILE_SYSTEMS = "41-gfs2-1-create.sh";
 	public static final String MOUNT_POINTS = "41-gfs2-2-mount.sh";
 	public static final String SERVICE_FILE_SYSTEMS = "42-service-file-systems.sh";
+	public static final String LOAD_CIB = "60-load-cib.sh";
 
 	private Procedure() {
 	}

@@ -34,7 +34,7 @@ public final class Manuals {
 
 	private static RunbookCluster site(EffectiveCluster cluster, Plan plan, Optional<BundleFormat> format) {
 		return new RunbookCluster(cluster, plan, format.orElse(BundleFormat.TAR_GZ), switch (cluster.stack().name()) {
-			case RHCS3 -> new Rhcs3Manual();
+			case RHCS3, EL9, DEBIAN12 -> new Rhcs3Manual();
 		});
 	}
 }

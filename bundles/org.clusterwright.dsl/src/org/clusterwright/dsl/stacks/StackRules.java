@@ -9,6 +9,14 @@ import org.clusterwright.dsl.validation.rhcs3.VirtInstallChecks;
 import org.eclipse.xtext.validation.ComposedChecks;
 
 /** The rules of the language, and the stacks' own. */
-@ComposedChecks(validators = { BootChecks.class, ClusterConfChecks.class, TotemChecks.class, DrbdHandlerChecks.class, VirtInstallChecks.class })
+@ComposedChecks(validators = {
+		// the cluster
+		ClusterConfChecks.class, TotemChecks.class,
+
+		// the system
+		BootChecks.class,
+
+		// storage and guests
+		DrbdHandlerChecks.class, VirtInstallChecks.class })
 public class StackRules extends ClusterDslValidator {
 }

@@ -1,6 +1,9 @@
 package org.clusterwright.dsl.validation;
 
 import java.lang.reflect.Method;
+import java.util.Set;
+
+import org.clusterwright.model.catalog.StackName;
 import org.eclipse.xtext.validation.AbstractDeclarativeValidator;
 import org.eclipse.xtext.validation.ComposedChecks;
 
@@ -17,10 +20,11 @@ public class ClusterDslValidator extends AbstractClusterDslValidator {
 		if (own == null || !(rules instanceof DslChecks checks)) {
 			return super.createMethodWrapper(rules, rule);
 		}
+		Set<StackName> stacks = Set.of(own.value());
 		return new MethodWrapper(rules, rule) {
 			@Override
 			public void invoke(State state) {
-				if (checks.effective(state.currentObject).stack().name() == own.value()) {
+				if (stacks.contains(checks.effective(state.currentObject).stack().name())) {
 					super.invoke(state);
 				}
 			}

@@ -4,11 +4,12 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+
 import org.clusterwright.model.catalog.StackName;
 
-/** A class of rules about the programs of one stack: they judge designs for that stack only. */
+/** A class of rules about the programs of some stacks: they judge designs for those stacks only. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface ForStack {
-	StackName value();
+	StackName[] value();
 }

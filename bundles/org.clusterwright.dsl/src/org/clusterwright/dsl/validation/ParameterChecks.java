@@ -25,7 +25,7 @@ public class ParameterChecks extends DslChecks {
 
 	@Check
 	public void sectionIsKnown(Section section) {
-		if (section.getName() != null && !catalog(section).knows(section)) {
+		if (section.getName() != null && !catalog(section).knows(section) && catalog(section).retired(Catalog.blockName(section), "*").isEmpty()) {
 			report(Code.UNKNOWN_SECTION, section, DesignPackage.Literals.NAMED__NAME, section.getName());
 		}
 	}
@@ -40,7 +40,9 @@ public class ParameterChecks extends DslChecks {
 		}
 		SettingSpec spec = catalog(block).spec(block, setting.getKey()).orElse(null);
 		if (spec == null) {
-			report(Code.UNKNOWN_PARAMETER, setting, DesignPackage.Literals.SETTING__KEY, setting.getKey(), Catalog.blockName(block));
+			if (catalog(block).retired(Catalog.blockName(block), setting.getKey()).isEmpty()) {
+				report(Code.UNKNOWN_PARAMETER, setting, DesignPackage.Literals.SETTING__KEY, setting.getKey(), Catalog.blockName(block));
+			}
 			return;
 		}
 		if (!spec.list() && setting.getValues().size() > 1) {

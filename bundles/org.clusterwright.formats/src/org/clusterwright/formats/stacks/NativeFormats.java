@@ -1,6 +1,8 @@
 package org.clusterwright.formats.stacks;
 
+import java.util.ArrayList;
 import java.util.List;
+
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.clusterconf.ClusterConf;
 import org.clusterwright.formats.drbd.DrbdConf;
@@ -53,7 +55,7 @@ public final class NativeFormats {
 	/** The formats of a stack that can be read into a design, in the order in which they are read: nodes first. They finish in reverse order. */
 	public static List<ImportableFormat> importable(Stack stack) {
 		return switch (stack.name()) {
-			case RHCS3 -> List.of(new ClusterConf(), new IptablesPatch(), new InstallSources(), new LibvirtDomains(),
+			case RHCS3, EL9, DEBIAN12 -> List.of(new ClusterConf(), new IptablesPatch(), new InstallSources(), new LibvirtDomains(),
 					new NetworkHost(), new Hosts(), new RouteFiles(), new Ifcfg(),
 					new PersistentNetRules(), new BondingStatus(), new BondingAliases(), new SysctlPatch(), new NfsPorts(),
 					new DrbdConf(), new RaidArrays(), new MultipathDisks(), new PartitionTables(), new VolumeGroups(), new Fstab(), new LvmConf(), new SystemRelease());
@@ -63,6 +65,19 @@ public final class NativeFormats {
 	public static List<NativeFormat> of(Stack stack) {
 		return switch (stack.name()) {
 			case RHCS3 -> RHCS3;
+			case EL9 -> pacemaker(List.of(new Hosts()));
+			case DEBIAN12 -> pacemaker(List.of(new Hosts()));
 		};
+	}
+
+	/** {@code system} are the formats of the distribution: network, firewall, boot services. */
+	private static List<NativeFormat> pacemaker(List<NativeFormat> system) {
+		List<NativeFormat> formats = new ArrayList<>(system);
+
+		// the cluster
+
+		// storage and guests
+		formats.addAll(List.of(new MultipathAliases(), new PartitionSteps(), new DrbdConf(), new LibvirtDomains()));
+		return List.copyOf(formats);
 	}
 }

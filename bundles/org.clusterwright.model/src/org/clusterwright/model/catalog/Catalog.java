@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Drbd;
@@ -28,14 +29,23 @@ public final class Catalog {
 	private final FenceAgents fenceAgents;
 	private final ResourceAgents resourceAgents;
 	private final MountOptions mountOptions;
+	private final RetiredWords retired;
 
 	/** {@code sections} are the kinds of block, of those in {@code themes}, that are a word and braces. */
-	public Catalog(Stream<Map<String, List<SettingSpec>>> themes, List<String> sections, FenceAgents fenceAgents, ResourceAgents resourceAgents, MountOptions mountOptions) {
+	public Catalog(Stream<Map<String, List<SettingSpec>>> themes, List<String> sections, FenceAgents fenceAgents, ResourceAgents resourceAgents, MountOptions mountOptions,
+			RetiredWords retired) {
+		this.retired = retired;
 		this.blocks = gather(themes);
+		blocks.forEach((block, specs) -> specs.keySet().removeIf(key -> retired.advice(block, key).isPresent()));
 		this.sections = List.copyOf(sections);
 		this.fenceAgents = fenceAgents;
 		this.resourceAgents = resourceAgents;
 		this.mountOptions = mountOptions;
+	}
+
+	/** Advice for a parameter that an older stack has and this one lacks; the key {@code *} asks about a whole section. */
+	public Optional<String> retired(String blockName, String key) {
+		return retired.advice(blockName, key);
 	}
 
 	public FenceAgents fenceAgents() {

@@ -25,11 +25,11 @@ public record FenceAgent(String name, boolean supported, List<String> actions, L
 
 	/** Whether it reaches one machine by its address, as BMCs are reached, rather than one of several plugs. */
 	public boolean isOfOneMachine() {
-		return !needsPort() && needs.contains(List.of(words.address()));
+		return !needsPort() && needs.stream().anyMatch(n -> n.stream().allMatch(words::isAddress));
 	}
 
 	/** Whether a call must say which plug of the device it means. */
 	public boolean needsPort() {
-		return needs.stream().anyMatch(n -> n.contains(words.plug()));
+		return needs.stream().flatMap(List::stream).anyMatch(words::isPlug);
 	}
 }

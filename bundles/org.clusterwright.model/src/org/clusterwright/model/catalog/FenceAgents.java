@@ -18,9 +18,11 @@ public final class FenceAgents {
 
 	private final Map<String, FenceAgent> agents = new LinkedHashMap<>();
 	private final FenceWords words;
+	private final List<FenceAgent.Parameter> common;
 
-	/** {@code releases} are the lists of parameters in the file that the stack's agents know. */
-	public FenceAgents(Set<String> releases, FenceWords words) {
+	/** {@code releases} are the lists of parameters in the file that the stack's agents know; {@code common} are those that the stack adds to every agent. */
+	public FenceAgents(Set<String> releases, FenceWords words, List<FenceAgent.Parameter> common) {
+		this.common = List.copyOf(common);
 		this.words = words;
 		Map<String, FenceAgent.Parameter> definitions = new HashMap<>();
 		Draft draft = null;
@@ -63,6 +65,7 @@ public final class FenceAgents {
 
 	private void add(Draft draft) {
 		if (draft != null) {
+			common.forEach(p -> draft.parameters.put(p.name(), p));
 			agents.put(draft.name, new FenceAgent(draft.name, draft.supported, draft.actions, draft.needs, Collections.unmodifiableMap(draft.parameters), words));
 		}
 	}

@@ -7,7 +7,11 @@ import java.util.stream.Stream;
 /** The names by which a design chooses its stack: {@code stack rhcs3}. A constant for each stack that there is; the compiler then lists the places that must know it. */
 public enum StackName {
 	/** EL6 with cman, rgmanager and DRBD 8.3: the tutorial's stack, and that of a design that names none. */
-	RHCS3;
+	RHCS3,
+	/** RHEL 9 and its rebuilds, with corosync 3 and Pacemaker. */
+	EL9,
+	/** Debian 12 with corosync 3 and Pacemaker. */
+	DEBIAN12;
 
 	/** As a design writes it. */
 	@Override

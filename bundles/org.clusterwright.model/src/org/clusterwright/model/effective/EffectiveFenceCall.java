@@ -2,6 +2,7 @@ package org.clusterwright.model.effective;
 
 import java.util.List;
 import java.util.Optional;
+
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.catalog.FenceWords;
 import org.clusterwright.model.design.FenceCall;
@@ -32,7 +33,7 @@ public record EffectiveFenceCall(FenceCall design, EffectiveNode victim, Optiona
 		return find(parameters, key).or(() -> device.flatMap(d -> find(d.parameters(), key)));
 	}
 
-	private static Optional<Parameter> find(List<Parameter> parameters, String key) {
-		return parameters.stream().filter(p -> p.key().equals(key)).findFirst();
+	private Optional<Parameter> find(List<Parameter> parameters, String key) {
+		return parameters.stream().filter(p -> words.current(p.key()).equals(words.current(key))).findFirst();
 	}
 }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.catalog.FenceWords;
 import org.clusterwright.model.catalog.ValueType;
@@ -111,10 +112,10 @@ public final class Fencing {
 			}
 		}
 		all.addAll(Parameter.options(device));
-		if (all.stream().noneMatch(p -> p.key().equals(words.address()))) {
+		if (all.stream().noneMatch(p -> words.isAddress(p.key()))) {
 			address(device, node).ifPresent(a -> all.add(new Parameter(words.address(), Optional.of(ValueType.TEXT), a)));
 		}
-		all.sort(Comparator.comparingInt(p -> first.contains(p.key()) ? first.indexOf(p.key()) : first.size()));
+		all.sort(Comparator.comparingInt(p -> first.contains(words.current(p.key())) ? first.indexOf(words.current(p.key())) : first.size()));
 		return all;
 	}
 

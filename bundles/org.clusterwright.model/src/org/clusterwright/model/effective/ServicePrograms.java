@@ -3,6 +3,7 @@ package org.clusterwright.model.effective;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+
 import org.clusterwright.model.catalog.ResourceAgents;
 import org.clusterwright.model.catalog.ServiceProgram;
 
@@ -48,8 +49,11 @@ public final class ServicePrograms {
 		return List.copyOf(used);
 	}
 
-	/** The init script that a resource of the type script runs. */
+	/** The init script or systemd unit that a resource runs. */
 	private Optional<String> script(EffectiveResource resource) {
+		if (resource.type().equals("systemd")) {
+			return Optional.of(resource.parameter("unit").map(Parameter::value).orElse(resource.name()).value().replaceFirst("\\.service$", ""));
+		}
 		return !resource.type().equals("script") ? Optional.empty()
 				: resource.parameter("file").map(p -> p.value().value()).filter(f -> cluster.stack().programs().scripts().stream().anyMatch(f::startsWith))
 						.map(f -> f.substring(f.lastIndexOf('/') + 1));

@@ -10,6 +10,7 @@ import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Stack;
+import org.clusterwright.model.stack.pacemaker.PacemakerStack;
 import org.clusterwright.model.stack.rhcs3.Rhcs3;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
@@ -24,6 +25,8 @@ public final class Stacks {
 	public static Stack named(StackName name) {
 		return switch (name) {
 			case RHCS3 -> RHCS3;
+			case EL9 -> PacemakerStack.EL9;
+			case DEBIAN12 -> PacemakerStack.DEBIAN12;
 		};
 	}
 

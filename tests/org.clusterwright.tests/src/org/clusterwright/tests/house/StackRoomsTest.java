@@ -11,8 +11,11 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 import org.clusterwright.dsl.stacks.StackRules;
 import org.clusterwright.dsl.validation.ForStack;
+import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
 import org.eclipse.xtext.validation.ComposedChecks;
 import org.junit.jupiter.api.Test;
@@ -20,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Programs and files of one stack are known in its own rooms only; everybody else asks {@code model.effective.Stack}. Comments may name them. */
 class StackRoomsTest {
 	/** The rooms of {@code rhcs3}, by package or class: its facts and rules, its manual, and the native formats that its list in NativeFormats names. */
-	private static final List<String> OWN = List.of("model.stack.rhcs3", "dsl.validation.rhcs3", "core.runbook.rhcs3", "formats.clusterconf", "formats.drbd", "formats.fencepeer", "formats.gfs2",
+	private static final List<String> OWN = List.of("model.stack", "dsl.validation.rhcs3", "core.runbook.rhcs3", "formats.clusterconf", "formats.drbd", "formats.fencepeer", "formats.gfs2",
 			"formats.guests", "formats.iptables", "formats.lvm", "formats.netboot", "formats.partitions", "formats.services", "formats.Procedure",
 			// The fields of the section cman.
 			"ui.editor.forms.pages.OverviewPage",
@@ -47,7 +50,10 @@ class StackRoomsTest {
 	void rulesInTheRoomOfAStackAreMarkedAsItsOwn() {
 		for (Class<?> rules : StackRules.class.getAnnotation(ComposedChecks.class).validators()) {
 			ForStack own = rules.getAnnotation(ForStack.class);
-			assertEquals(rules.getPackageName(), "org.clusterwright.dsl.validation." + (own == null ? "" : own.value()), rules.getSimpleName());
+			assertTrue(own != null && own.value().length > 0, rules.getSimpleName());
+			for (StackName stack : own.value()) {
+				assertEquals(Stacks.named(stack).getClass().getPackageName().replace("model.stack", "dsl.validation"), rules.getPackageName(), rules.getSimpleName());
+			}
 		}
 	}
 

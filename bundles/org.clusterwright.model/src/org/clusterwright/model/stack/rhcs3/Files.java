@@ -3,6 +3,7 @@ package org.clusterwright.model.stack.rhcs3;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Section;
@@ -11,6 +12,9 @@ import org.clusterwright.model.effective.DrbdRaw;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.NodeFiles;
 import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.model.stack.linux.CommandParameters;
+import org.clusterwright.model.stack.linux.InterfaceVariables;
+import org.clusterwright.model.stack.linux.RootCommands;
 import org.eclipse.emf.ecore.EObject;
 
 /** The files of a node of EL6. */

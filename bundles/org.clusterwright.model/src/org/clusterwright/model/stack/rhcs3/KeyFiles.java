@@ -4,19 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
-import org.clusterwright.model.effective.EffectiveFenceDevice;
 import org.clusterwright.model.effective.KeyFile;
-import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.stack.linux.FenceVirtKey;
 
 /** Files with a random key that must be the same on every node, and that no package brings. */
 final class KeyFiles {
-	/** What fence_xvm and fence_virtd read. */
-	private static final String FENCE_XVM_KEY = "/etc/cluster/fence_xvm.key";
-
 	private final List<KeyFile> files = new ArrayList<>();
 
 	KeyFiles(EffectiveCluster cluster) {
@@ -27,17 +24,10 @@ final class KeyFiles {
 			Stream.of(totem, cluster.daemons().section("cman")).flatMap(Optional::stream).flatMap(s -> Settings.text(s, "keyfile").stream()).findFirst()
 					.ifPresent(p -> files.add(new KeyFile(p, 128, "corosync signs and encrypts with it", false)));
 		}
-		cluster.fencing().devices().stream().filter(d -> d.agent().value().equals("fence_xvm")).map(KeyFiles::fenceKey)
-				.filter(k -> files.stream().noneMatch(f -> f.path().value().equals(k.value()))).findFirst()
-				.ifPresent(k -> files.add(new KeyFile(k, 4096, "fence_xvm shows it to fence_virtd", true)));
+		FenceVirtKey.of(cluster, files).ifPresent(files::add);
 	}
 
 	List<KeyFile> all() {
 		return List.copyOf(files);
-	}
-
-	private static Effective<String> fenceKey(EffectiveFenceDevice device) {
-		return device.parameters().stream().filter(p -> p.key().equals("key_file")).map(Parameter::value).findFirst()
-				.orElseGet(() -> Effective.byDefault(FENCE_XVM_KEY, device.design(), "fence_xvm(8)"));
 	}
 }

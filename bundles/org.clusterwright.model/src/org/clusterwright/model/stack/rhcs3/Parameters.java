@@ -1,13 +1,20 @@
 package org.clusterwright.model.stack.rhcs3;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.DataLines;
 import org.clusterwright.model.catalog.FenceAgents;
 import org.clusterwright.model.catalog.FenceWords;
 import org.clusterwright.model.catalog.MountOptions;
+import org.clusterwright.model.catalog.RetiredWords;
+import org.clusterwright.model.stack.linux.GuestSettings;
+import org.clusterwright.model.stack.linux.NetworkSettings;
+import org.clusterwright.model.stack.linux.StorageSettings;
+import org.clusterwright.model.stack.linux.VolumeSettings;
 
 /** The catalogue of EL6, gathered from its themes when it is first asked for. */
 final class Parameters {
@@ -17,7 +24,8 @@ final class Parameters {
 
 	static final Catalog CATALOG = new Catalog(
 			Stream.of(ClusterSettings.BLOCKS, NetworkSettings.BLOCKS, StorageSettings.BLOCKS, DrbdSettings.BLOCKS, VolumeSettings.BLOCKS, GuestSettings.BLOCKS, ServiceSettings.BLOCKS),
-			SECTIONS, new FenceAgents(Set.of("el6"), new FenceWords("ipaddr", "login", "passwd", "port")), new RgmanagerAgents(), new MountOptions(DataLines.of(Parameters.class, "mount-options.txt")));
+			SECTIONS, new FenceAgents(Set.of("el6"), new FenceWords("ipaddr", "login", "passwd", "port", Map.of()), List.of()), new RgmanagerAgents(), new MountOptions(DataLines.of(VolumeSettings.class, "mount-options.txt")),
+			new RetiredWords(List.of()));
 
 	private Parameters() {
 	}

@@ -1,4 +1,4 @@
-package org.clusterwright.model.stack.rhcs3;
+package org.clusterwright.model.stack.linux;
 
 import java.util.Locale;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * Parameters whose values a node runs as root, under the names that they have in a design and in cluster.conf. What the distribution and this design install, and the usual tests of the
  * network, are ordinary; everything else the user should know of.
  */
-final class CommandParameters {
+public final class CommandParameters {
 	/** What a shell runs: further tests of a guest, tests of the quorum disk. DRBD's handlers are of this kind too. */
 	private static final Set<String> SHELL = Set.of("status-program", "program");
 	/** Programs, and directories that programs are taken from. */
@@ -36,7 +36,7 @@ final class CommandParameters {
 	}
 
 	/** What root would run because of a value, if that is nothing ordinary. */
-	static Optional<String> command(String name, String value) {
+	public static Optional<String> command(String name, String value) {
 		String key = name.replace('_', '-').toLowerCase(Locale.ROOT);
 		if (value.isBlank()) {
 			return Optional.empty();
@@ -47,7 +47,7 @@ final class CommandParameters {
 	}
 
 	/** The same of a line that a shell gets. */
-	static Optional<String> shell(String line) {
+	public static Optional<String> shell(String line) {
 		return isOrdinary(line) ? Optional.empty() : Optional.of(line);
 	}
 
@@ -56,17 +56,17 @@ final class CommandParameters {
 	}
 
 	/** The first such command in a piece of cluster.conf. */
-	static Optional<String> inClusterConf(String text) {
+	public static Optional<String> inClusterConf(String text) {
 		return ATTRIBUTE.matcher(text).results().flatMap(m -> command(m.group(1), unescaped(m.group(2) == null ? m.group(3) : m.group(2))).stream()).findFirst();
 	}
 
 	/** The first such command in a piece of DRBD's configuration. */
-	static Optional<String> inDrbd(String text) {
+	public static Optional<String> inDrbd(String text) {
 		return HANDLER.matcher(text).results().flatMap(m -> shell(m.group(2) == null ? m.group(3).strip() : m.group(2)).stream()).findFirst();
 	}
 
 	/** The first program in a piece of a guest's definition that libvirt would start for it. */
-	static Optional<String> inGuest(String text) {
+	public static Optional<String> inGuest(String text) {
 		Matcher found = GUEST_PROGRAM.matcher(text);
 		return found.find() ? Stream.of(1, 2, 3).map(found::group).filter(g -> g != null).findFirst() : Optional.empty();
 	}

@@ -1,4 +1,4 @@
-package org.clusterwright.model.stack.rhcs3;
+package org.clusterwright.model.stack.linux;
 
 import static org.clusterwright.model.catalog.SettingSpec.of;
 import static org.clusterwright.model.catalog.ValueType.FLAG;
@@ -14,7 +14,7 @@ import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
 
 /** Parameters of LVM and GFS2. */
-final class VolumeSettings {
+public final class VolumeSettings {
 	private static final long KIB = 1L << 10;
 	private static final long MIB = 1L << 20;
 	private static final long GIB = 1L << 30;
@@ -23,7 +23,7 @@ final class VolumeSettings {
 	private static final String LVCREATE = "lvcreate(8)";
 	private static final String MKFS = "mkfs.gfs2(8)";
 
-	static final Map<String, List<SettingSpec>> BLOCKS = Map.of(
+	public static final Map<String, List<SettingSpec>> BLOCKS = Map.of(
 			"lvm", List.of(
 					of("filter", TEXT, "Which devices LVM looks at: a|REGEX| accepts, r|REGEX| rejects, the first that matches decides. Derived: the DRBD devices, "
 							+ "the devices of the other volume groups, nothing else", LVM_CONF).many(),

@@ -1,4 +1,4 @@
-package org.clusterwright.model.stack.rhcs3;
+package org.clusterwright.model.stack.linux;
 
 import static org.clusterwright.model.catalog.SettingSpec.of;
 import static org.clusterwright.model.catalog.ValueType.FLAG;
@@ -13,13 +13,13 @@ import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
 
 /** Parameters of guests: what EL6's libvirt 0.8 and 0.9, qemu-kvm 0.12 and virt-install can do. */
-final class GuestSettings {
+public final class GuestSettings {
 	private static final long MIB = 1L << 20;
 	private static final long GIB = 1L << 30;
 	private static final String INSTALL = "virt-install(1) of EL6";
 	private static final String DOMAIN = "libvirt 0.9, domain XML";
 
-	static final Map<String, List<SettingSpec>> BLOCKS = Map.of("guest", List.of(
+	public static final Map<String, List<SettingSpec>> BLOCKS = Map.of("guest", List.of(
 			of("memory", new ValueType.Bytes(MIB, 32 * MIB, 2048 * GIB), "The guest's memory", INSTALL + " --ram").orElse("1GiB"),
 			of("cpus", number(1, 160), "How many virtual processors; EL6.1 supports 64, later ones 160", INSTALL + " --vcpus").orElse("1"),
 			of("cpu-model", word("cpu64-rhel6", "cpu64-rhel5", "qemu64", "qemu32", "kvm64", "kvm32", "486", "pentium", "pentium2", "pentium3", "pentiumpro", "coreduo",

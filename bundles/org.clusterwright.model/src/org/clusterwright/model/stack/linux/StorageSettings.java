@@ -1,4 +1,4 @@
-package org.clusterwright.model.stack.rhcs3;
+package org.clusterwright.model.stack.linux;
 
 import java.util.List;
 import java.util.Map;
@@ -7,11 +7,11 @@ import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.values.Size;
 
 /** Parameters of disks, partitions and RAID arrays. */
-final class StorageSettings {
+public final class StorageSettings {
 	private static final String SFDISK = "sfdisk(8)";
 	private static final String MDADM = "mdadm(8)";
 
-	static final Map<String, List<SettingSpec>> BLOCKS = Map.of(
+	public static final Map<String, List<SettingSpec>> BLOCKS = Map.of(
 			"disk", List.of(
 					SettingSpec.of("shared", ValueType.FLAG, "Whether all nodes see this very disk, as on a SAN; it is then partitioned once. The default is yes for a "
 							+ "multipath disk without system partitions, otherwise no.", "Red Hat Cluster Administration, shared storage"),

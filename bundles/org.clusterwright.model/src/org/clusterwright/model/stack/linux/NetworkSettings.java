@@ -1,4 +1,4 @@
-package org.clusterwright.model.stack.rhcs3;
+package org.clusterwright.model.stack.linux;
 
 import java.util.List;
 import java.util.Map;
@@ -6,7 +6,7 @@ import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
 
 /** Parameters of networks, bonds, switches and nodes. */
-final class NetworkSettings {
+public final class NetworkSettings {
 	private static final String BONDING = "Linux bonding.txt, bonding driver 3.5.0";
 	private static final String TUTORIAL_BONDS = "tutorial, Creating the Bonded Interfaces";
 	private static final String INITSCRIPTS = "EL6 initscripts, sysconfig.txt";
@@ -17,7 +17,7 @@ final class NetworkSettings {
 			"Variables to omit from the ifcfg file, usually because the imported file did not have them. In a network it applies to the VLAN device.", INITSCRIPTS).many();
 	private static final SettingSpec FILE_SUFFIX = SettingSpec.of("file-suffix", ValueType.TEXT,
 			"What follows ifcfg- in the file name, if not the device name. In a network it applies to the VLAN device.", INITSCRIPTS);
-	static final Map<String, List<SettingSpec>> BLOCKS = Map.of("cluster", loopback(), "network", network(), "network.bridge", bridge(),
+	public static final Map<String, List<SettingSpec>> BLOCKS = Map.of("cluster", loopback(), "network", network(), "network.bridge", bridge(),
 			"bonds", bonds(), "nic", nic(), "switch", networkSwitch(),
 			"switchport", switchPort(), "pdu", pdu(), "node", node(), "firewall", firewall());
 

@@ -1,4 +1,4 @@
-package org.clusterwright.model.stack.rhcs3;
+package org.clusterwright.model.stack.linux;
 
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  * The variables that ifcfg files of EL6 can have: those of its network scripts and their sysconfig.txt (initscripts 9.03) for all but modems and ISDN, and those that its NetworkManager,
  * dhclient-script, rdma and s390utils read there. The scripts source these files as root, so any other name may change what they run: {@code PATH}, {@code LD_PRELOAD}, {@code BASH_ENV}.
  */
-final class InterfaceVariables {
+public final class InterfaceVariables {
 	/** {@code DHCLIENTARGS} and {@code DHCPV6C_OPTIONS} are left out: dhclient can be told which programs to run. */
 	private static final Set<String> NAMES = Set.of("AGEING", "ALLMULTI", "ARP", "ARPING_WAIT", "BOOTPROTO", "BRIDGE", "BRIDGING_OPTS", "BONDING_OPTS", "BROADCAST", "CHANNEL", "CONNECTED_MODE", "CTCPROT",
 			"DEFAULTKEY", "DEFROUTE", "DELAY", "DEVICE", "DEVICETYPE", "DHCLIENT_IGNORE_GATEWAY", "DHCPRELEASE", "DHCPV6C", "DHCP_CLIENT_ID", "DHCP_HOSTNAME", "DOMAIN", "ESSID", "ETHTOOL_DELAY",
@@ -37,7 +37,7 @@ final class InterfaceVariables {
 	 * Whether the scripts run and write nothing else for a value. Options of bonds and bridges are names of files below /sys, and dhclient gets the host name with its other
 	 * arguments.
 	 */
-	static boolean isHarmless(String name, String value) {
+	public static boolean isHarmless(String name, String value) {
 		return has(name) && !value.contains("..") && (FREE_TEXT.matcher(name).matches() || PLAIN.matcher(value).matches()) && switch (name) {
 			case "BONDING_OPTS", "BRIDGING_OPTS" -> DRIVER_OPTIONS.matcher(value).matches();
 			case "DHCP_HOSTNAME" -> value.matches("[A-Za-z0-9.-]*");

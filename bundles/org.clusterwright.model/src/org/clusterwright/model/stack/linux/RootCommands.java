@@ -1,4 +1,4 @@
-package org.clusterwright.model.stack.rhcs3;
+package org.clusterwright.model.stack.linux;
 
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds what a node would run as root in text for files that are more than data: those that the network scripts source, modprobe's and udev's. */
-final class RootCommands {
+public final class RootCommands {
 	private static final String SCRIPTS = "/etc/sysconfig/network-scripts/";
 	private static final Pattern CONTINUED = Pattern.compile("\\\\\r?\n");
 	/** A variable and a value in which the shell expands and runs nothing. */
@@ -26,7 +26,7 @@ final class RootCommands {
 	}
 
 	/** The first line of a text for the file that is a command to root, or may change what root runs. */
-	static Optional<String> first(String path, String text) {
+	public static Optional<String> first(String path, String text) {
 		Predicate<String> harmless;
 		if (path.startsWith(SCRIPTS + "ifcfg-")) {
 			harmless = l -> assigns(l, InterfaceVariables::isHarmless);

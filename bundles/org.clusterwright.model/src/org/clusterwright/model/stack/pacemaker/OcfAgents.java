@@ -1,0 +1,138 @@
+package org.clusterwright.model.stack.pacemaker;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.catalog.DataLines;
+import org.clusterwright.model.catalog.ResourceAgents;
+import org.clusterwright.model.catalog.ServiceProgram;
+import org.clusterwright.model.catalog.SettingSpec;
+import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.effective.EffectiveCluster;
+
+/** The resource types and the daemons that they run, from the data files beside this class. */
+public final class OcfAgents implements ResourceAgents {
+	private static final Map<StackName, OcfAgents> LOADED = new HashMap<>();
+	/** Siblings of these types start in this order and before all others, as on EL6, so that a design keeps its meaning. */
+	private static final Map<String, List<String>> ORDER = Map.of(
+			"service", List.of("drbd", "lvm", "fs", "clusterfs", "netfs", "nfsserver", "nfsexport", "nfsclient", "exportfs", "ip", "smb", "script"),
+			"fs", List.of("fs", "clusterfs", "nfsexport"), "clusterfs", List.of("fs", "clusterfs", "nfsexport"), "nfsserver", List.of("nfsclient", "exportfs", "ip"));
+	private static final Set<String> SINGLE = Set.of("fs", "ip", "lvm", "drbd", "nfsserver");
+	private static final Map<String, List<String>> UNIQUE = Map.of("fs", List.of("device", "mountpoint"), "clusterfs", List.of("device", "mountpoint"),
+			"netfs", List.of("mountpoint"), "script", List.of("file"), "drbd", List.of("resource"));
+	private static final SettingSpec IN_PLACE = SettingSpec.of(INLINE, ValueType.FLAG, "Defined where the service starts it", "Clusterwright").orElse("no");
+
+	private final Map<String, ResourceType> types = new LinkedHashMap<>();
+	private final Map<String, ServiceProgram> programs = new LinkedHashMap<>();
+
+	private OcfAgents(StackName stack) {
+		for (String line : DataLines.of(OcfAgents.class, "service-programs.txt")) {
+			String[] fields = line.split(" ", 3);
+			if (fields[0].equals("*") || fields[0].equals(stack.toString())) {
+				ServiceProgram program = ServiceProgram.read(fields[2]);
+				programs.put(program.script(), program);
+				Stream.of(fields[1].split(",")).filter(n -> !n.equals("-")).forEach(n -> programs.put(n, program));
+			}
+		}
+		Map<String, List<String>> metadata = new HashMap<>();
+		words("ocf-agents.txt").forEach(w -> metadata.put(w.get(0), w));
+		words("resource-types.txt").forEach(w -> types.put(w.get(0), read(w, metadata.getOrDefault(w.get(1), List.of()))));
+	}
+
+	static synchronized OcfAgents on(StackName stack) {
+		return LOADED.computeIfAbsent(stack, OcfAgents::new);
+	}
+
+	/** How a resource type runs on the cluster's distribution. */
+	public static Optional<ResourceType> type(EffectiveCluster cluster, String type) {
+		return Optional.ofNullable(on(cluster.stack().name()).types.get(type));
+	}
+
+	@Override
+	public Optional<ResourceAgent> of(String type) {
+		return Optional.ofNullable(types.get(type)).map(ResourceType::language);
+	}
+
+	@Override
+	public Set<String> types() {
+		return Collections.unmodifiableSet(types.keySet());
+	}
+
+	@Override
+	public boolean isEverywhere(String key) {
+		return ServiceSettings.OPERATIONS.stream().anyMatch(s -> s.key().equals(key));
+	}
+
+	@Override
+	public boolean isForbidden(String parent, String child) {
+		return false;
+	}
+
+	@Override
+	public boolean isSingle(String type) {
+		return SINGLE.contains(type);
+	}
+
+	@Override
+	public List<String> unique(String type) {
+		return UNIQUE.getOrDefault(type, List.of());
+	}
+
+	@Override
+	public ServiceProgram program(String script) {
+		return programs.getOrDefault(script, ServiceProgram.unknown(script));
+	}
+
+	@Override
+	public Optional<ServiceProgram> programOf(String type) {
+		return programs.values().stream().filter(p -> p.startedBy().contains(type) || p.neededBy().contains(type)).findFirst();
+	}
+
+	@Override
+	public int startLevel(String parent, String child) {
+		List<String> order = ORDER.getOrDefault(parent, List.of());
+		return order.contains(child) ? order.indexOf(child) : order.size();
+	}
+
+	private static Stream<List<String>> words(String file) {
+		return DataLines.of(OcfAgents.class, file).stream().map(l -> List.of(l.split(" ")));
+	}
+
+	private ResourceType read(List<String> line, List<String> metadata) {
+		String type = line.get(0);
+		Optional<String> agent = line.get(1).equals("systemd") ? programOf(type).map(p -> "systemd:" + p.script()) : metadata.stream().findFirst();
+		List<String> own = line.subList(2, line.size());
+		Stream<String> inherited = metadata.stream().skip(5).filter(p -> own.stream().noneMatch(o -> o.endsWith("=" + bare(p)))).map(p -> p.replace('_', '-') + "=" + bare(p));
+
+		Map<String, SettingSpec> specs = new LinkedHashMap<>();
+		Map<String, String> nativeNames = new HashMap<>();
+		List<String> required = new ArrayList<>();
+		Stream.concat(own.stream(), inherited).filter(p -> !p.startsWith("=")).map(p -> p.split("=")).forEach(sides -> {
+			String key = bare(sides[0]);
+			ValueType value = sides[0].contains("?") ? ValueType.FLAG : key.equals("mountpoint") || key.equals("file") ? ValueType.PATH : ValueType.TEXT;
+			specs.put(key, SettingSpec.of(key, value, sides.length > 1 ? "The agent's parameter " + sides[1] : "The resource's " + key, agent.orElse("Clusterwright")));
+			if (sides.length > 1) {
+				nativeNames.put(key, sides[1]);
+			}
+			if (sides[0].contains("!")) {
+				required.add(key);
+			}
+		});
+		ServiceSettings.OPERATIONS.forEach(s -> specs.put(s.key(), s));
+		specs.put(INLINE, IN_PLACE);
+		ResourceType.Timing timing = metadata.isEmpty() ? ResourceType.Timing.UNIT : new ResourceType.Timing(metadata.get(1), metadata.get(2), metadata.get(3), metadata.get(4));
+		return new ResourceType(agent, timing, nativeNames, new ResourceAgent(type, type.equals("ip") ? "address" : "name", List.copyOf(required), Collections.unmodifiableMap(specs)));
+	}
+
+	private static String bare(String marked) {
+		return marked.replace("!", "").replace("?", "");
+	}
+}

@@ -1,0 +1,111 @@
+package org.clusterwright.model.stack.pacemaker;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+import org.clusterwright.model.catalog.Catalog;
+import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.effective.BootServices;
+import org.clusterwright.model.effective.ClusterFile;
+import org.clusterwright.model.effective.DrbdDialect;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.Firewall;
+import org.clusterwright.model.effective.KeyFile;
+import org.clusterwright.model.effective.LvmConfiguration;
+import org.clusterwright.model.effective.NodeFiles;
+import org.clusterwright.model.effective.Quorum;
+import org.clusterwright.model.effective.RequiredPackage;
+import org.clusterwright.model.effective.Stack;
+
+/** Corosync 3 and Pacemaker 2 on one distribution. Each theme has a class of its own. */
+public final class PacemakerStack implements Stack {
+	public static final Stack EL9 = new PacemakerStack(Distribution.EL9);
+	public static final Stack DEBIAN12 = new PacemakerStack(Distribution.DEBIAN12);
+
+	/** mkfs.gfs2(8) takes a cluster name of 32 characters; Red Hat supports 32 nodes. */
+	private static final Limits LIMITS = new Limits(32, 32);
+	private static final ClusterFile CONFIGURATION = new ClusterFile("/etc/pacemaker/cib.xml", Pattern.compile(" epoch=\"([0-9]{1,18})\""), Pattern.compile("(?s)<!--.*?-->"));
+
+	private final Distribution distribution;
+	private final Programs programs;
+	private Catalog catalog;
+
+	private PacemakerStack(Distribution distribution) {
+		this.distribution = distribution;
+		programs = new Programs(distribution.title(), "corosync", "Pacemaker", "lvmlockd", List.of("/etc/init.d/", "/etc/rc.d/init.d/"));
+	}
+
+	@Override
+	public synchronized Catalog catalog() {
+		if (catalog == null) {
+			catalog = Parameters.catalog(distribution);
+		}
+		return catalog;
+	}
+
+	@Override
+	public StackName name() {
+		return distribution.stack();
+	}
+
+	@Override
+	public Limits limits() {
+		return LIMITS;
+	}
+
+	@Override
+	public DrbdDialect drbd() {
+		return StorageTheme.drbd(distribution);
+	}
+
+	@Override
+	public Programs programs() {
+		return programs;
+	}
+
+	@Override
+	public ClusterFile configuration() {
+		return CONFIGURATION;
+	}
+
+	@Override
+	public Quorum quorum(EffectiveCluster cluster) {
+		return new VoteQuorum(cluster);
+	}
+
+	@Override
+	public BootServices bootServices(EffectiveCluster cluster) {
+		return SystemdUnits.of(cluster, distribution);
+	}
+
+	@Override
+	public List<RequiredPackage> packages(EffectiveCluster cluster) {
+		return Packages.of(cluster, distribution);
+	}
+
+	@Override
+	public List<Firewall.Opening> openings(EffectiveCluster cluster) {
+		return DaemonPorts.openings(cluster);
+	}
+
+	@Override
+	public Optional<String> portOwner(int port) {
+		return DaemonPorts.owner(port);
+	}
+
+	@Override
+	public List<KeyFile> keyFiles(EffectiveCluster cluster) {
+		return KeyFiles.of(cluster);
+	}
+
+	@Override
+	public NodeFiles files(EffectiveCluster cluster) {
+		return Files.of(cluster, distribution);
+	}
+
+	@Override
+	public LvmConfiguration lvmConfiguration(EffectiveCluster cluster) {
+		return StorageTheme.lvm(cluster, distribution);
+	}
+}

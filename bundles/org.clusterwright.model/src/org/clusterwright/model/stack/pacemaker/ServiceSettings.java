@@ -1,0 +1,65 @@
+package org.clusterwright.model.stack.pacemaker;
+
+import static org.clusterwright.model.catalog.SettingSpec.of;
+import static org.clusterwright.model.catalog.ValueType.FLAG;
+import static org.clusterwright.model.catalog.ValueType.PATH;
+import static org.clusterwright.model.catalog.ValueType.TEXT;
+import static org.clusterwright.model.catalog.ValueType.number;
+import static org.clusterwright.model.catalog.ValueType.seconds;
+import static org.clusterwright.model.catalog.ValueType.word;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.catalog.SettingSpec;
+import org.clusterwright.model.catalog.ValueType;
+
+/** Parameters of services and managed guests; those of resources come from their agents ({@link OcfAgents}). */
+final class ServiceSettings {
+	private static final ValueType TIME = seconds(1, 86_400);
+	private static final ValueType SCORE = number(0, 1_000_000);
+
+	/** What every resource and guest takes. */
+	static final List<SettingSpec> OPERATIONS = operations();
+	static final Map<String, List<SettingSpec>> BLOCKS = Map.of("service", service(), "vmservice", Stream.of(service(), guest(), OPERATIONS).flatMap(List::stream).toList());
+
+	private ServiceSettings() {
+	}
+
+	private static List<SettingSpec> operations() {
+		String source = "the agent's metadata";
+		return List.of(
+				of("start-timeout", TIME, "Time allowed to start", source),
+				of("stop-timeout", TIME, "Time allowed to stop; after that the node is fenced", source),
+				of("monitor-interval", TIME, "Time between health checks", source),
+				of("monitor-timeout", TIME, "Time allowed for a health check", source));
+	}
+
+	private static List<SettingSpec> service() {
+		String source = "Pacemaker Explained";
+		return List.of(
+				of("autostart", FLAG, "Start when the configuration is loaded (target-role)", source).orElse("yes"),
+				of("exclusive", FLAG, "Never share a node with another service or guest", source).orElse("no"),
+				of("recovery", word("restart", "relocate", "disable", "restart-disable"), "What happens after a failure", source).orElse("restart"),
+				of("max-restarts", SCORE, "Restarts in place before it moves; 0 is unlimited (migration-threshold)", source).orElse("0"),
+				of("restart-expire-time", seconds(0, 366L * 86_400), "Time after which failures are forgotten (failure-timeout)", source).orElse("0s"),
+				of("depend", TEXT, "What must run first: service:NAME or vm:NAME", source),
+				of("depend-mode", word("hard", "soft"), "Whether it also stops when that stops", source).orElse("hard"),
+				of("stickiness", SCORE, "How strongly it stays where it is; 1000 in a no-failback domain", source),
+				of("priority", SCORE, "Higher priorities keep running when not all can, and count for priority-fencing-delay", source).orElse("0"));
+	}
+
+	private static List<SettingSpec> guest() {
+		String source = "ocf_heartbeat_VirtualDomain(7)";
+		return List.of(
+				of("path", PATH, "Directory of the guest's definition", source),
+				of("xmlfile", PATH, "The guest's definition", source),
+				of("migrate", word("live", "pause", "restart"), "How the guest moves; restart if its disks cannot be active on two nodes", source).orElse("live"),
+				of("migrate-timeout", TIME, "Time allowed for a live migration", source).orElse("300s"),
+				of("hypervisor-uri", TEXT, "The libvirt connection", source).orElse("qemu:///system"),
+				of("tunnelled", FLAG, "Migrate through libvirt's own connection", source).orElse("no"),
+				of("snapshot", PATH, "Save the guest's state in this directory instead of shutting it down", source),
+				of("status-program", TEXT, "An additional health check", source));
+	}
+}
