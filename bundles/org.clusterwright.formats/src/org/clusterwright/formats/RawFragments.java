@@ -76,6 +76,11 @@ public final class RawFragments {
 		of(path, node).forEach(r -> out.put(origin(r), r.getText().endsWith("\n") ? r.getText() : r.getText() + "\n"));
 	}
 
+	/** Writes a text as whole lines, without the line break after its opening quotes. */
+	public static void lines(Raw raw, TracedWriter out) {
+		out.line(origin(raw), raw.getText().replaceFirst("^\n", "").stripTrailing());
+	}
+
 	public static Origin origin(Raw raw) {
 		return new Origin.Set(raw, DesignPackage.Literals.RAW__TEXT);
 	}

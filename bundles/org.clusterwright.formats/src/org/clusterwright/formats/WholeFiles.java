@@ -18,7 +18,7 @@ public final class WholeFiles {
 		WholeTexts.of(cluster, node.map(EffectiveNode::design)).forEach((path, raw) -> {
 			String text = raw.getText().startsWith("\n") ? raw.getText().substring(1) : raw.getText();
 			TracedText content = new TracedWriter().put(RawFragments.origin(raw), text.isEmpty() || text.endsWith("\n") ? text : text + "\n").finish();
-			files.add(new NativeFile.Whole(new NativePath(path), 0644, syntax(path), content, node));
+			files.add(new NativeFile.Whole(new NativePath(path), path.startsWith("/etc/NetworkManager/") ? 0600 : 0644, syntax(path), content, node));
 		});
 		return files;
 	}

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.formats.NativeValues;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
@@ -28,6 +29,7 @@ import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.design.Switch;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -124,7 +126,7 @@ final class HostsImport {
 
 	private List<String> usualNames(EffectiveNode node, EffectiveNetwork network, boolean main) {
 		String name = cluster.hostNames().name(node, network).value();
-		return main ? Stream.of(baseName(node), name, node.hostName().value()).distinct().toList() : List.of(name);
+		return main ? cluster.hostNames().clusterNames(node, network).stream().map(Effective::value).toList() : List.of(name);
 	}
 
 	private List<String> patterns(EffectiveNode node, List<String> names) {

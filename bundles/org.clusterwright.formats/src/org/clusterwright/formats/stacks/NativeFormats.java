@@ -8,6 +8,8 @@ import org.clusterwright.formats.clusterconf.ClusterConf;
 import org.clusterwright.formats.drbd.DrbdConf;
 import org.clusterwright.formats.drbd.DrbdSteps;
 import org.clusterwright.formats.fencepeer.FencePeer;
+import org.clusterwright.formats.firewalls.FirewalldZones;
+import org.clusterwright.formats.firewalls.NftablesConf;
 import org.clusterwright.formats.gfs2.FileSystemSteps;
 import org.clusterwright.formats.gfs2.Fstab;
 import org.clusterwright.formats.gfs2.ServiceFileSystemStep;
@@ -17,8 +19,10 @@ import org.clusterwright.formats.guests.ProvisionScripts;
 import org.clusterwright.formats.hosts.Hosts;
 import org.clusterwright.formats.ifcfg.Ifcfg;
 import org.clusterwright.formats.ifcfg.RouteFiles;
+import org.clusterwright.formats.ifupdown.InterfacesFile;
 import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.formats.iptables.IptablesPatch;
+import org.clusterwright.formats.keyfiles.Keyfiles;
 import org.clusterwright.formats.lvm.LvmConf;
 import org.clusterwright.formats.lvm.LvmSteps;
 import org.clusterwright.formats.lvm.VolumeGroups;
@@ -32,9 +36,14 @@ import org.clusterwright.formats.partitions.MultipathDisks;
 import org.clusterwright.formats.partitions.PartitionSteps;
 import org.clusterwright.formats.partitions.PartitionTables;
 import org.clusterwright.formats.partitions.RaidArrays;
+import org.clusterwright.formats.services.NfsConf;
 import org.clusterwright.formats.services.NfsPorts;
 import org.clusterwright.formats.services.ServiceSteps;
+import org.clusterwright.formats.sysctl.RawSysctl;
 import org.clusterwright.formats.sysctl.SysctlPatch;
+import org.clusterwright.formats.systemd.HostnameFile;
+import org.clusterwright.formats.systemd.LinkFiles;
+import org.clusterwright.formats.systemd.UnitSteps;
 import org.clusterwright.model.effective.Stack;
 
 /** The registry: the native formats and steps of each stack, in the order in which files are listed. */
@@ -65,14 +74,15 @@ public final class NativeFormats {
 	public static List<NativeFormat> of(Stack stack) {
 		return switch (stack.name()) {
 			case RHCS3 -> RHCS3;
-			case EL9 -> pacemaker(List.of(new Hosts()));
-			case DEBIAN12 -> pacemaker(List.of(new Hosts()));
+			case EL9 -> pacemaker(List.of(new Keyfiles(), new FirewalldZones()));
+			case DEBIAN12 -> pacemaker(List.of(new InterfacesFile(), new NftablesConf()));
 		};
 	}
 
 	/** {@code system} are the formats of the distribution: network, firewall, boot services. */
 	private static List<NativeFormat> pacemaker(List<NativeFormat> system) {
 		List<NativeFormat> formats = new ArrayList<>(system);
+		formats.addAll(List.of(new LinkFiles(), new HostnameFile(), new Hosts(), new RawSysctl(), new NfsConf(), new UnitSteps()));
 
 		// the cluster
 

@@ -114,9 +114,9 @@ public final class Bonding {
 		return millisOf(bond, "downdelay", true);
 	}
 
-	/** An option in a bond's block is the driver's when its name is in lower case, and one of the ifcfg file when it is in capitals. */
+	/** An option in a bond's block is the driver's if its name is in lower case without a dot or hyphen; others belong to the interface's file. */
 	public static boolean isDriverOption(Option option) {
-		return option.getKey() != null && option.getKey().matches("[a-z].*");
+		return option.getKey() != null && option.getKey().matches("[a-z][^.-]*");
 	}
 
 	private long millisOf(EffectiveBond bond, String key, boolean defaults) {
@@ -137,7 +137,7 @@ public final class Bonding {
 	private Optional<Effective<String>> primary(EffectiveBond bond, EffectiveNode node) {
 		return Settings.text(bond.block(), "primary-link").flatMap(wanted -> cluster.hardware().members(node, bond).stream()
 				.filter(n -> n.link().isPresent() && wanted.value().equals(String.valueOf(n.link().get().value()))).findFirst()
-				.map(n -> Effective.derived(n.name().value(), n.design(), "the node's NIC with the primary link's number", wanted.origin(), n.name().origin())));
+				.map(n -> Effective.derived(cluster.nicNames().device(n.design()).value(), n.design(), "the node's NIC with the primary link's number", wanted.origin(), n.name().origin())));
 	}
 
 	private EffectiveBond effective(Bond bond, Bonds block) {

@@ -168,6 +168,10 @@ public final class EffectiveCluster {
 		return theme(Hardware.class, () -> new Hardware(this));
 	}
 
+	public NicNames nicNames() {
+		return theme(NicNames.class, () -> new NicNames(this));
+	}
+
 	public Interfaces interfaces() {
 		return theme(Interfaces.class, () -> new Interfaces(this));
 	}

@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.values.IpVersion;
@@ -35,6 +37,9 @@ public final class Firewall {
 	/** The parameters that pin the ports of NFS 3's helper daemons. */
 	public static final List<String> NFS_PORTS = List.of("mountd-port", "statd-port", "lockd-tcpport", "lockd-udpport");
 
+	/** The purpose of the ports that the firewall section lists. */
+	public static final String LISTED = "of the design";
+
 	private final EffectiveCluster cluster;
 	private final Map<Node, Map<EffectiveNode, Set<Integer>>> replication = new HashMap<>();
 	private final Map<Integer, Origin> portOrigins = new HashMap<>();
@@ -47,7 +52,7 @@ public final class Firewall {
 		gatherReplication();
 	}
 
-	/** Whether /etc/sysconfig/iptables is ours to patch. */
+	/** Whether the design configures the firewall. */
 	public Effective<Boolean> managed() {
 		return section.flatMap(s -> Settings.flag(s, "manage")).orElseGet(() -> Effective.byDefault(Boolean.TRUE, cluster.design(), "the cluster's programs need their ports"));
 	}
@@ -79,6 +84,11 @@ public final class Firewall {
 	/** What every node lets in over IPv6. The cluster's own traffic never uses it. */
 	public List<Opening> ipv6Openings() {
 		return cluster.networks().usesIpv6() ? forClients(IpVersion.V6) : List.of();
+	}
+
+	/** For a firewall that has one set of rules for both IP versions. */
+	public List<Opening> dualStackOpenings(EffectiveNode node) {
+		return Stream.concat(openings(node).stream(), ipv6Openings().stream().filter(o -> o.destination().isPresent())).toList();
 	}
 
 	/** The ports of services, and those that the design lists. */
@@ -132,7 +142,7 @@ public final class Firewall {
 	}
 
 	private Effective<PortRange> configured(ServicePrograms.Used used, PortRange usual) {
-		return NFS_PORTS.stream().filter(k -> used.program().script().equals("nfslock") && cluster.catalog().defaultNumber("firewall", k) == usual.first())
+		return NFS_PORTS.stream().filter(k -> used.program().script().startsWith("nfs") && cluster.catalog().defaultNumber("firewall", k) == usual.first())
 				.findFirst().flatMap(this::nfsPort).orElseGet(() -> new Effective<>(usual, used.origin()));
 	}
 
@@ -187,7 +197,7 @@ public final class Firewall {
 	private static void written(Section section, String key, Protocol protocol, List<Opening> found) {
 		for (Effective<String> text : Settings.list(section, key)) {
 			try {
-				found.add(new Opening("of the design", protocol, Optional.of(text.map(PortRange::parse)), Optional.empty(), text.origin()));
+				found.add(new Opening(LISTED, protocol, Optional.of(text.map(PortRange::parse)), Optional.empty(), text.origin()));
 			} catch (IllegalArgumentException e) {
 				continue; // the rules report it
 			}

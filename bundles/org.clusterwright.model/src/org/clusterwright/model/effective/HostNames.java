@@ -99,11 +99,17 @@ public final class HostNames {
 				: cluster.domain().map(d -> Effective.derived(own.value() + "." + d.value(), element, "name and domain", own.origin(), d.origin())).orElse(own);
 	}
 
+	/** The node's default names on the cluster network. */
+	public List<Effective<String>> clusterNames(EffectiveNode node, EffectiveNetwork network) {
+		return distinct(cluster.stack().network().fullNameFirst() ? List.of(node.hostName(), baseName(node), name(node, network))
+				: List.of(baseName(node), name(node, network), node.hostName()));
+	}
+
 	private List<Line> lines(EffectiveNode node) {
 		List<Line> lines = new ArrayList<>();
 		Optional<EffectiveNetwork> own = cluster.networks().clusterNetwork();
 		own.ifPresent(n -> cluster.networks().address(node, n).ifPresent(a -> {
-			List<Effective<String>> names = new ArrayList<>(chosenNames(node, n).orElseGet(() -> List.of(baseName(node), name(node, n), node.hostName())));
+			List<Effective<String>> names = new ArrayList<>(chosenNames(node, n).orElseGet(() -> clusterNames(node, n)));
 			names.addAll(Settings.list(node.design(), "aliases"));
 			lines.add(new Line(a, distinct(names)));
 		}));

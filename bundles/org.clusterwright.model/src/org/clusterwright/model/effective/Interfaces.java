@@ -60,14 +60,15 @@ public final class Interfaces {
 	}
 
 	private EffectiveInterface nic(EffectiveNic nic) {
+		Effective<String> device = cluster.nicNames().device(nic.design());
 		if (nic.bond().isPresent()) {
 			String link = nic.link().map(l -> " - Link " + l.value()).orElse("");
 			Effective<String> title = title(nic.design(), labels(nic.networks(), nic.bond().get().name().value()) + link, "the networks' labels and the NIC's link", nic.networks());
-			return new EffectiveInterface(Kind.NIC, nic.name(), title, Optional.of(nic), nic.bond(), Optional.empty(), Optional.empty(), Optional.empty(), nic.design());
+			return new EffectiveInterface(Kind.NIC, device, title, Optional.of(nic), nic.bond(), Optional.empty(), Optional.empty(), Optional.empty(), nic.design());
 		}
 		Optional<EffectiveNetwork> plain = plain(nic.networks());
 		Effective<String> title = title(nic.design(), labels(nic.networks(), "Not used"), "the networks' labels", nic.networks());
-		return new EffectiveInterface(Kind.NIC, nic.name(), title, Optional.of(nic), Optional.empty(), plain.filter(n -> !isBridged(n)), plain.flatMap(Interfaces::bridgeName),
+		return new EffectiveInterface(Kind.NIC, device, title, Optional.of(nic), Optional.empty(), plain.filter(n -> !isBridged(n)), plain.flatMap(Interfaces::bridgeName),
 				mtu(nic.networks()), nic.design());
 	}
 

@@ -216,7 +216,7 @@ public final class Networks {
 				: Effective.set(network.getLabel(), network, DesignPackage.Literals.NETWORK__LABEL);
 		Effective<String> link = network.getBond() != null && network.getBond().getName() != null
 				? Effective.set(network.getBond().getName(), network, DesignPackage.Literals.NETWORK__BOND)
-				: network.getNic() != null ? Effective.set(network.getNic(), network, DesignPackage.Literals.NETWORK__NIC)
+				: network.getNic() != null ? Effective.set(cluster.nicNames().device(network.getNic()), network, DesignPackage.Literals.NETWORK__NIC)
 						: Effective.derived("", network, "the network is on no bond and no NIC");
 		Effective<String> carrier = network.getVlan() == null ? link : Effective.set(link.value() + "." + network.getVlan(), network, DesignPackage.Literals.NETWORK__VLAN);
 		Effective<String> device = network.getBridge() != null && network.getBridge().getName() != null

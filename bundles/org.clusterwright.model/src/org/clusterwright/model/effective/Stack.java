@@ -25,6 +25,8 @@ public interface Stack {
 
 	Quorum quorum(EffectiveCluster cluster);
 
+	NetworkDialect network();
+
 	BootServices bootServices(EffectiveCluster cluster);
 
 	/** In the order in which they are installed. */

@@ -1,22 +1,57 @@
 package org.clusterwright.model.stack.pacemaker;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.Firewall;
-import org.clusterwright.model.stack.rhcs3.Rhcs3;
+import org.clusterwright.model.effective.Firewall.Opening;
+import org.clusterwright.model.effective.Firewall.Protocol;
+import org.clusterwright.model.values.PortRange;
 
-/** The ports of the cluster's daemons. */
+/** The ports of corosync, pcsd and dlm. A quorum device needs none here: the nodes connect to it. */
 final class DaemonPorts {
+	private static final int PCSD = 2224;
+	private static final int DLM = 21_064;
+	private static final Map<String, String> OWNERS = Map.of("22", "sshd", "111", "rpcbind", "2224", "pcsd", "3121", "pacemaker-remoted", "5403-5412", "corosync",
+			"16514", "libvirtd", "21064", "dlm", "49152-49215", "live migration");
+
 	private DaemonPorts() {
 	}
 
-	static List<Firewall.Opening> openings(EffectiveCluster cluster) {
-		return List.of();
+	static List<Opening> openings(EffectiveCluster cluster) {
+		List<EffectiveNetwork> links = new Totem(cluster).links();
+		List<Opening> found = new ArrayList<>();
+		for (int link = 0; link < links.size(); link++) {
+			Effective<PortRange> ports = corosync(cluster, link);
+			links.get(link).subnet().ifPresent(s -> found.add(new Opening("corosync", Protocol.UDP, Optional.of(ports), Optional.of(s.map(String::valueOf)), ports.origin())));
+		}
+		open(cluster, "pcsd", Protocol.TCP, PCSD, links.stream().limit(1), found);
+		if (Locking.isNeeded(cluster)) {
+			open(cluster, "dlm", Protocol.TCP, DLM, links.stream().limit(1), found);
+			if (links.size() > 1 || cluster.daemons().value("dlm", "protocol").filter(p -> p.value().equals("sctp")).isPresent()) {
+				open(cluster, "dlm", Protocol.SCTP, DLM, links.stream(), found);
+			}
+		}
+		return found;
+	}
+
+	/** knet counts up from the port of link 0; the old transports also send from the port below. */
+	private static Effective<PortRange> corosync(EffectiveCluster cluster, int link) {
+		int below = new Totem(cluster).isKnet() ? 0 : 1;
+		return cluster.quorum().port().map(p -> new PortRange(p.intValue() + link - below, p.intValue() + link));
+	}
+
+	private static void open(EffectiveCluster cluster, String purpose, Protocol protocol, int port, Stream<EffectiveNetwork> networks, List<Opening> found) {
+		networks.forEach(n -> Firewall.opening(cluster, purpose, protocol, new PortRange(port, port), n).ifPresent(found::add));
 	}
 
 	static Optional<String> owner(int port) {
-		return new Rhcs3().portOwner(port);
+		return OWNERS.keySet().stream().map(PortRange::parse).filter(r -> r.first() <= port && port <= r.last()).findFirst().map(r -> OWNERS.get(r.toString()));
 	}
 }

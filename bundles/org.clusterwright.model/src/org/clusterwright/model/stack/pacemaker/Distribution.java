@@ -22,4 +22,12 @@ public enum Distribution {
 	public String title() {
 		return title;
 	}
+
+	/** The one of two alternatives that applies here. */
+	<T> T choose(T el9, T debian12) {
+		return switch (this) {
+			case EL9 -> el9;
+			case DEBIAN12 -> debian12;
+		};
+	}
 }

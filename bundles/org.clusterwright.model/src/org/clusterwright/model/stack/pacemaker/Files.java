@@ -1,15 +1,123 @@
 package org.clusterwright.model.stack.pacemaker;
 
-import org.clusterwright.model.effective.EffectiveCluster;
-import org.clusterwright.model.effective.NodeFiles;
-import org.clusterwright.model.stack.rhcs3.Rhcs3;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** The files of a node. */
-final class Files {
-	private Files() {
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.Guest;
+import org.clusterwright.model.design.Network;
+import org.clusterwright.model.design.Nic;
+import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.design.Section;
+import org.clusterwright.model.effective.DrbdRaw;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.NodeFiles;
+import org.clusterwright.model.stack.linux.CommandParameters;
+import org.clusterwright.model.stack.linux.RootCommands;
+import org.clusterwright.model.stack.linux.StorageGuards;
+import org.eclipse.emf.ecore.EObject;
+
+/** The files of an EL9 or Debian 12 node. */
+final class Files implements NodeFiles {
+	private static final String PROFILES = "/etc/NetworkManager/system-connections/";
+	private static final String INTERFACES = "/etc/network/interfaces";
+	private static final String WHOLE = "/etc/(?:hosts|lvm/lvm\\.conf|drbd\\.conf|drbd\\.d/[^/]+|corosync/corosync\\.conf|systemd/network/[\\w.-]+\\.link|%s)";
+	private static final List<String> FIREWALLD = Stream.of("zones/cluster", "zones/ring1", "zones/migration", "zones/replication", "policies/cluster-services")
+			.map(name -> "/etc/firewalld/" + name + ".xml").toList();
+	private static final Pattern PROFILE_KEY = Pattern.compile("[a-z0-9][a-z0-9-]*\\.[a-z][\\w.-]*");
+	/** Not the keywords that start a stanza. */
+	private static final Pattern STANZA_KEY = Pattern.compile("(?:inet6\\.)?(?!(?:iface|mapping|auto|source|source-directory|rename|allow-.*|no-.*)$)[a-z][a-z0-9_-]*");
+	private static final Pattern COMMAND = Pattern.compile("(?:inet6\\.)?(?:(?:pre-|post-)?(?:up|down)|script)");
+	/** ifupdown pastes values into shell commands without quoting them. */
+	private static final Pattern PLAIN = Pattern.compile("[\\w \\t.,:/+=@%*-]+");
+
+	private final EffectiveCluster cluster;
+	private final Distribution distribution;
+
+	Files(EffectiveCluster cluster, Distribution distribution) {
+		this.cluster = cluster;
+		this.distribution = distribution;
 	}
 
-	static NodeFiles of(EffectiveCluster cluster, Distribution distribution) {
-		return new Rhcs3().files(cluster);
+	@Override
+	public Set<String> rawPaths(EObject block) {
+		Set<String> paths = new TreeSet<>();
+		switch (block) {
+			case Cluster design -> {
+				system(cluster.nodes().stream(), paths);
+				paths.addAll(cluster.replication().files());
+			}
+			case Node node -> system(cluster.node(node).stream(), paths);
+			case Network network -> system(cluster.nodes().stream(), paths);
+			case Nic nic -> paths.addAll(rawPaths(nic.eContainer()));
+			case Section section when section.eContainer() instanceof Network -> system(cluster.nodes().stream(), paths);
+			case null, default -> {
+				// a file of its own, or none: the rules report the latter
+			}
+		}
+		return paths;
+	}
+
+	private void system(Stream<EffectiveNode> nodes, Set<String> paths) {
+		paths.addAll(List.of("/etc/hosts", "/etc/sysctl.conf"));
+		paths.addAll(distribution.choose(FIREWALLD, List.of(INTERFACES, "/etc/nftables.conf")));
+		nodes.flatMap(n -> cluster.interfaces().of(n).stream()).forEach(device -> {
+			paths.add(distribution.choose(PROFILES + device.fileSuffix() + ".nmconnection", INTERFACES));
+			device.nic().filter(n -> cluster.nicNames().isPinned(n.design())).ifPresent(n -> paths.add("/etc/systemd/network/10-" + device.device().value() + ".link"));
+		});
+	}
+
+	@Override
+	public boolean canBeWhole(String path) {
+		return path.matches(WHOLE.formatted(distribution.choose("NetworkManager/system-connections/[^/]+|firewalld/(?:zones|policies)/[\\w-]+\\.xml",
+				"nftables\\.conf|network/interfaces(?:\\.d/[^/]+)?")));
+	}
+
+	@Override
+	public boolean isMentioned(String name) {
+		return false;
+	}
+
+	@Override
+	public Optional<String> rootCommand(Raw raw) {
+		if (raw.getText() == null) {
+			return Optional.empty();
+		} else if (raw.eContainer() instanceof Guest) {
+			return CommandParameters.inGuest(raw.getText());
+		} else if (DrbdRaw.isForDrbd(raw)) {
+			return CommandParameters.inDrbd(raw.getText());
+		} else if (String.valueOf(raw.getPath()).startsWith(INTERFACES)) {
+			return raw.getText().lines().map(String::strip).filter(l -> !l.isEmpty() && !l.startsWith("#"))
+					.filter(l -> COMMAND.matcher(l.split("\\s")[0]).matches() || !PLAIN.matcher(l).matches()).findFirst();
+		}
+		return RootCommands.first(String.valueOf(raw.getPath()), raw.getText());
+	}
+
+	@Override
+	public Optional<String> rootCommand(EObject block, String parameter, String value) {
+		if (block instanceof Section section && "handlers".equals(section.getName())) {
+			return CommandParameters.shell(value);
+		}
+		return COMMAND.matcher(parameter).matches() && isInterfaceVariable(parameter, value) ? Optional.of(value) : CommandParameters.command(parameter, value);
+	}
+
+	@Override
+	public boolean isInterfaceVariable(String name, String value) {
+		return value.chars().noneMatch(Character::isISOControl) && switch (distribution) {
+			case EL9 -> PROFILE_KEY.matcher(name).matches();
+			case DEBIAN12 -> STANZA_KEY.matcher(name).matches() && PLAIN.matcher(value).matches();
+		};
+	}
+
+	/** Pacemaker does not read cib.xml from /etc, so that file needs no guard. */
+	@Override
+	public Optional<String> guard(String path) {
+		return path.startsWith("/etc/corosync/") ? Optional.of("cluster") : StorageGuards.of(cluster, path);
 	}
 }

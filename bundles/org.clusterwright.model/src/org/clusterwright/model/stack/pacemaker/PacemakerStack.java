@@ -13,6 +13,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Firewall;
 import org.clusterwright.model.effective.KeyFile;
 import org.clusterwright.model.effective.LvmConfiguration;
+import org.clusterwright.model.effective.NetworkDialect;
 import org.clusterwright.model.effective.NodeFiles;
 import org.clusterwright.model.effective.Quorum;
 import org.clusterwright.model.effective.RequiredPackage;
@@ -29,10 +30,12 @@ public final class PacemakerStack implements Stack {
 
 	private final Distribution distribution;
 	private final Programs programs;
+	private final NetworkDialect network;
 	private Catalog catalog;
 
 	private PacemakerStack(Distribution distribution) {
 		this.distribution = distribution;
+		network = SystemSettings.network(distribution);
 		programs = new Programs(distribution.title(), "corosync", "Pacemaker", "lvmlockd", List.of("/etc/init.d/", "/etc/rc.d/init.d/"));
 	}
 
@@ -75,8 +78,13 @@ public final class PacemakerStack implements Stack {
 	}
 
 	@Override
+	public NetworkDialect network() {
+		return network;
+	}
+
+	@Override
 	public BootServices bootServices(EffectiveCluster cluster) {
-		return SystemdUnits.of(cluster, distribution);
+		return new SystemdUnits(cluster, distribution);
 	}
 
 	@Override
@@ -101,7 +109,7 @@ public final class PacemakerStack implements Stack {
 
 	@Override
 	public NodeFiles files(EffectiveCluster cluster) {
-		return Files.of(cluster, distribution);
+		return new Files(cluster, distribution);
 	}
 
 	@Override

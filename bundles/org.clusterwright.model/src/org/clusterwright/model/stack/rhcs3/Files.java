@@ -1,34 +1,28 @@
 package org.clusterwright.model.stack.rhcs3;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Section;
-import org.clusterwright.model.effective.DrbdFiles;
 import org.clusterwright.model.effective.DrbdRaw;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.NodeFiles;
-import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.stack.linux.CommandParameters;
 import org.clusterwright.model.stack.linux.InterfaceVariables;
 import org.clusterwright.model.stack.linux.RootCommands;
+import org.clusterwright.model.stack.linux.StorageGuards;
 import org.eclipse.emf.ecore.EObject;
 
 /** The files of a node of EL6. */
 final class Files implements NodeFiles {
-	private static final String DRBD = "/etc/drbd.d/";
-
 	private final EffectiveCluster cluster;
 	private final ClusterConfRaws raws;
-	private final List<String> mountPoints;
 
 	Files(EffectiveCluster cluster) {
 		this.cluster = cluster;
 		raws = new ClusterConfRaws(cluster.design());
-		mountPoints = cluster.volumes().all().stream().filter(v -> v.gfs2().isPresent()).flatMap(v -> v.mount().stream()).map(m -> m.point().value()).distinct().toList();
 	}
 
 	@Override
@@ -76,18 +70,6 @@ final class Files implements NodeFiles {
 		if (path.equals(cluster.stack().configuration().path())) {
 			return Optional.of("cluster");
 		}
-		if (path.equals("/etc/drbd.conf") || path.startsWith(DRBD)) {
-			return Optional.of(drbd(path));
-		}
-		if (path.startsWith("/etc/lvm/")) {
-			return Optional.of("lvm");
-		}
-		return mountPoints.stream().filter(p -> path.startsWith(p.endsWith("/") ? p : p + "/")).findFirst().map(p -> "mount:" + p);
-	}
-
-	private String drbd(String path) {
-		List<ReplicatedResource> inside = cluster.replication().resources().stream().filter(r -> r.file().equals(path)).toList();
-		boolean shared = path.equals(DrbdFiles.MAIN) || cluster.replication().design().filter(d -> new DrbdFiles(d).common().equals(path)).isPresent();
-		return inside.size() == 1 && !shared ? "drbd:" + inside.get(0).name().value() : "drbd";
+		return StorageGuards.of(cluster, path);
 	}
 }

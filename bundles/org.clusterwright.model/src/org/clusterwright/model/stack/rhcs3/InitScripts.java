@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.effective.BootServices;
@@ -14,11 +13,11 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveMount;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Origin;
-import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.ServicePrograms;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.effective.StorageStart;
+import org.clusterwright.model.stack.linux.Multipath;
 import org.eclipse.emf.ecore.EObject;
 
 /** The init scripts that a node of EL6 runs when it boots. */
@@ -78,15 +77,7 @@ final class InitScripts implements BootServices {
 
 	@Override
 	public boolean needsMultipath() {
-		// Of a shared disk, a name that device-mapper gives is multipathd's, also an alias.
-		Stream<String> volumes = cluster.volumes().groups().stream().flatMap(g -> g.physicalVolumes().stream().map(p -> p.device().value()).filter(d -> !g.local() || d.startsWith("/dev/mapper/mpath")));
-		Stream<String> drbd = cluster.replication().resources().stream().flatMap(r -> r.volumes().stream()).flatMap(v -> v.disks().stream()).flatMap(d -> d.disk().stream())
-				.map(Effective::value).filter(d -> d.startsWith("/dev/mapper/mpath"));
-		Stream<String> quorum = cluster.daemons().value("quorumd", "device").stream().map(Effective::value);
-		Stream<String> disks = cluster.nodes().stream().flatMap(n -> cluster.partitions().of(n).disks().stream()).map(PlannedDisk::device);
-		Stream<String> mounted = cluster.services().defined().stream().flatMap(r -> r.parameter("device").stream()).map(p -> p.value().value())
-				.filter(d -> d.startsWith("/dev/mapper/mpath"));
-		return Stream.of(volumes, drbd, quorum, disks, mounted).flatMap(s -> s).anyMatch(d -> d.startsWith("/dev/mapper/"));
+		return Multipath.isNeeded(cluster);
 	}
 
 	/** What services of rgmanager offer: it starts them itself, or needs them running. */

@@ -3,6 +3,7 @@ package org.clusterwright.model.stack.rhcs3;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.BootServices;
@@ -12,6 +13,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Firewall;
 import org.clusterwright.model.effective.KeyFile;
 import org.clusterwright.model.effective.LvmConfiguration;
+import org.clusterwright.model.effective.NetworkDialect;
 import org.clusterwright.model.effective.NodeFiles;
 import org.clusterwright.model.effective.Quorum;
 import org.clusterwright.model.effective.RequiredPackage;
@@ -23,6 +25,7 @@ public final class Rhcs3 implements Stack {
 	public static final String FENCE_PEER = "/sbin/obliterate-peer.sh";
 	/** cman(5): the name must fit into 15 characters; Red Hat supports 16 nodes. */
 	private static final Limits LIMITS = new Limits(15, 16);
+	private static final NetworkDialect NETWORK = new NetworkDialect("the network scripts", NetworkDialect.Naming.UDEV_RULES, false, Pattern.compile("(?s).*"));
 	/** drbd.conf(5) of 8.3. */
 	private static final DrbdDialect DRBD = new DrbdDialect(List.of("handlers", "startup", "disk", "net", "syncer"), "syncer", "rate", "after", 2, false, FENCE_PEER);
 	private static final ClusterFile CONFIGURATION = new ClusterFile("/etc/cluster/cluster.conf", Pattern.compile(" config_version=\"([0-9]{1,18})\""), Pattern.compile("(?s)<!--.*?-->"));
@@ -56,6 +59,11 @@ public final class Rhcs3 implements Stack {
 	@Override
 	public Quorum quorum(EffectiveCluster cluster) {
 		return new CmanQuorum(cluster);
+	}
+
+	@Override
+	public NetworkDialect network() {
+		return NETWORK;
 	}
 
 	@Override

@@ -1,0 +1,150 @@
+package org.clusterwright.formats.firewalls;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+import org.clusterwright.formats.NativeFile;
+import org.clusterwright.formats.NativePath;
+import org.clusterwright.formats.NativeSyntax;
+import org.clusterwright.formats.RawFragments;
+import org.clusterwright.formats.ShellWords;
+import org.clusterwright.formats.TracedWriter;
+import org.clusterwright.model.design.NetworkRole;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNetwork;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.Firewall;
+import org.clusterwright.model.effective.Firewall.Opening;
+import org.clusterwright.model.effective.Firewall.Protocol;
+import org.clusterwright.model.effective.Networks;
+import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.values.Address;
+import org.clusterwright.model.values.IpVersion;
+import org.clusterwright.model.values.PortRange;
+
+/**
+ * Prints the firewalld files of one node. A packet belongs to exactly one zone, so the zones' sources never overlap, and the ports for clients are in a
+ * policy, which applies to all zones.
+ */
+final class ZonePrinter {
+	static final String ZONES = "/etc/firewalld/zones";
+	static final NativePath POLICY = new NativePath("/etc/firewalld/policies/cluster-services.xml");
+	private static final String DECLARATION = "<?xml version=\"1.0\" encoding=\"utf-8\"?>\n";
+	/** Those of the cluster's ports that firewalld's service high-availability includes. */
+	private static final Pattern HIGH_AVAILABILITY = Pattern.compile("TCP (?:2224|21064)|UDP 54(?:0[4-9]|1[0-2])");
+
+	private final EffectiveCluster cluster;
+	private final EffectiveNode node;
+	private final RawFragments raw;
+	private final Origin fixed;
+	private final List<Opening> remaining;
+	private final List<NativeFile> files = new ArrayList<>();
+
+	ZonePrinter(EffectiveCluster cluster, EffectiveNode node, RawFragments raw) {
+		this.cluster = cluster;
+		this.node = node;
+		this.raw = raw;
+		fixed = new Origin.Default(cluster.design(), "firewalld.zone(5)");
+		remaining = new ArrayList<>(cluster.firewall().dualStackOpenings(node));
+	}
+
+	List<NativeFile> files() {
+		Networks networks = cluster.networks();
+		policy(take(o -> o.source().isEmpty()));
+		networks.clusterNetwork().ifPresent(n -> subnetZone("Cluster", n, "speak with each other"));
+		networks.withRole(NetworkRole.RING1).ifPresent(n -> subnetZone("Ring1", n, "have their second corosync link"));
+		networks.migrationNetwork().ifPresent(n -> subnetZone("Migration", n, "migrate guests"));
+		networks.replicationNetwork().ifPresent(n -> zone("Replication", n.label().map(l -> "DRBD of the other nodes of " + cluster.name().value() + " on the " + l + "."),
+				remaining.stream().flatMap(o -> o.source().stream()).distinct().toList(), remaining));
+		return files;
+	}
+
+	private List<Opening> take(Predicate<Opening> wanted) {
+		List<Opening> taken = remaining.stream().filter(wanted).toList();
+		remaining.removeIf(wanted);
+		return taken;
+	}
+
+	private void subnetZone(String title, EffectiveNetwork network, String purpose) {
+		network.subnet().ifPresent(subnet -> {
+			List<Opening> openings = new ArrayList<>(take(o -> subnet.value().contains(Address.parseAny(o.source().orElseThrow().value().split("/")[0]))));
+			if (!openings.isEmpty()) {
+				// The zone takes the whole subnet out of the default zone, where SSH was open.
+				Firewall.opening(cluster, "ssh", Protocol.TCP, new PortRange(22, 22), network).ifPresent(openings::addFirst);
+			}
+			zone(title, network.label().map(l -> "The " + l + ", where the nodes of " + cluster.name().value() + " " + purpose + "."), List.of(subnet.map(String::valueOf)), openings);
+		});
+	}
+
+	private void zone(String title, Effective<String> description, List<Effective<String>> sources, List<Opening> openings) {
+		NativePath path = NativePath.of(ZONES, title.toLowerCase(Locale.ROOT) + ".xml");
+		if (openings.isEmpty() && raw.of(path, Optional.of(node)).isEmpty()) {
+			return;
+		}
+		TracedWriter out = new TracedWriter().put(fixed, DECLARATION + "<zone>\n  <short>" + title + "</short>\n  <description>");
+		out.put(description.map(ZonePrinter::escape)).line(fixed, "</description>");
+		sources.stream().filter(s -> !openings.isEmpty()).forEach(s -> out.line(s.origin(), "  <source address=\"" + s.value() + "\"/>"));
+		Set<String> written = new HashSet<>();
+		for (Opening opening : openings) {
+			List<String> allowed = openings.stream().filter(o -> ports(o).equals(ports(opening))).map(o -> o.source().orElseThrow().value()).toList();
+			Optional<String> service = service(opening);
+			if (!sources.stream().map(Effective::value).allMatch(allowed::contains)) {
+				rule("source", opening.source().orElseThrow(), opening, out);
+			} else if (written.add(service.orElse(ports(opening)))) {
+				service.ifPresentOrElse(s -> out.line(opening.origin(), "  <service name=\"" + s + "\"/>"), () -> portLine(opening, out));
+			}
+		}
+		finish(path, "</zone>", out);
+	}
+
+	private void policy(List<Opening> openings) {
+		if (openings.isEmpty() && raw.of(POLICY, Optional.of(node)).isEmpty()) {
+			return;
+		}
+		TracedWriter out = new TracedWriter().put(fixed, DECLARATION + """
+				<policy target="CONTINUE">
+				  <short>Cluster services</short>
+				  <ingress-zone name="ANY"/>
+				  <egress-zone name="HOST"/>
+				""");
+		openings.forEach(o -> o.destination().ifPresentOrElse(d -> rule("destination", d, o, out), () -> portLine(o, out)));
+		finish(POLICY, "</policy>", out);
+	}
+
+	private void finish(NativePath path, String endTag, TracedWriter out) {
+		raw.of(path, Optional.of(node)).forEach(r -> RawFragments.lines(r, out));
+		files.add(new NativeFile.Whole(path, 0644, NativeSyntax.XML, out.line(fixed, endTag).finish(), Optional.of(node)));
+	}
+
+	private static void rule(String side, Effective<String> address, Opening opening, TracedWriter out) {
+		out.put(opening.origin(), "  <rule family=\"" + IpVersion.of(address.value()).toString().toLowerCase(Locale.ROOT) + "\"><" + side + " address=\"");
+		out.put(address.map(ZonePrinter::escape)).put(opening.origin(), "\"/>").put(port(opening)).line(opening.origin(), "<accept/></rule>");
+	}
+
+	private static void portLine(Opening opening, TracedWriter out) {
+		out.put(port(opening).map(p -> "  " + p + "\n"));
+	}
+
+	private static Effective<String> port(Opening opening) {
+		return opening.ports().orElseThrow().map(p -> "<port port=\"" + p + "\" protocol=\"" + opening.protocol().name().toLowerCase(Locale.ROOT) + "\"/>");
+	}
+
+	private static Optional<String> service(Opening opening) {
+		return ports(opening).equals("TCP 22") ? Optional.of("ssh") : Optional.of("high-availability").filter(s -> HIGH_AVAILABILITY.matcher(ports(opening)).matches());
+	}
+
+	private static String ports(Opening opening) {
+		return opening.protocol() + " " + opening.ports().orElseThrow().value();
+	}
+
+	private static String escape(String text) {
+		return NativeSyntax.XML.escape(ShellWords.comment(text));
+	}
+}
