@@ -1,11 +1,10 @@
 package org.clusterwright.dsl;
 
-import com.google.inject.Inject;
-import com.google.inject.Singleton;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
 import org.clusterwright.model.values.Counts;
@@ -23,6 +22,9 @@ import org.eclipse.xtext.conversion.ValueConverter;
 import org.eclipse.xtext.conversion.ValueConverterException;
 import org.eclipse.xtext.conversion.impl.AbstractDeclarativeValueConverterService;
 import org.eclipse.xtext.nodemodel.INode;
+
+import com.google.inject.Inject;
+import com.google.inject.Singleton;
 
 /** Words to values and back. A text that is no word, or that is a keyword, is written as a quoted string. */
 @Singleton
@@ -77,6 +79,16 @@ public class ClusterValueConverters extends AbstractDeclarativeValueConverterSer
 	@ValueConverter(rule = "OptionKey")
 	public IValueConverter<String> optionKey() {
 		return text(false, "OptionKey");
+	}
+
+	@ValueConverter(rule = "ConfigKey")
+	public IValueConverter<String> configKey() {
+		return text(false, "ConfigKey");
+	}
+
+	@ValueConverter(rule = "ConfigWord")
+	public IValueConverter<String> configWord() {
+		return text(true, "ConfigWord");
 	}
 
 	@ValueConverter(rule = "LooseKey")

@@ -12,68 +12,68 @@ import org.clusterwright.model.effective.Origin;
 
 /** An element of the CIB or a section of corosync.conf, with the origin of every value. Only the code that builds a tree changes it. */
 public final class ConfigElement {
-    private final String tag;
-    private final Origin origin;
-    private final SequencedMap<String, Effective<String>> attributes = new LinkedHashMap<>();
-    private final List<ConfigElement> children = new ArrayList<>();
+	private final String tag;
+	private final Origin origin;
+	private final SequencedMap<String, Effective<String>> attributes = new LinkedHashMap<>();
+	private final List<ConfigElement> children = new ArrayList<>();
 
-    public ConfigElement(String tag, Origin origin) {
-        this.tag = tag;
-        this.origin = origin;
-    }
+	public ConfigElement(String tag, Origin origin) {
+		this.tag = tag;
+		this.origin = origin;
+	}
 
-    public String tag() {
-        return tag;
-    }
+	public String tag() {
+		return tag;
+	}
 
-    public Origin origin() {
-        return origin;
-    }
+	public Origin origin() {
+		return origin;
+	}
 
-    public SequencedMap<String, Effective<String>> attributes() {
-        return attributes;
-    }
+	public SequencedMap<String, Effective<String>> attributes() {
+		return attributes;
+	}
 
-    public List<ConfigElement> children() {
-        return children;
-    }
+	public List<ConfigElement> children() {
+		return children;
+	}
 
-    /** Sets an attribute and returns this element. */
-    public ConfigElement set(String name, Effective<String> value) {
-        attributes.put(name, value);
-        return this;
-    }
+	/** Sets an attribute and returns this element. */
+	public ConfigElement set(String name, Effective<String> value) {
+		attributes.put(name, value);
+		return this;
+	}
 
-    /** Sets an attribute that has the element's own origin. */
-    public ConfigElement set(String name, String value) {
-        return set(name, new Effective<>(value, origin));
-    }
+	/** Sets an attribute that has the element's own origin. */
+	public ConfigElement set(String name, String value) {
+		return set(name, new Effective<>(value, origin));
+	}
 
-    /** Appends a child and returns the child. */
-    public ConfigElement add(String childTag, Origin childOrigin) {
-        children.add(new ConfigElement(childTag, childOrigin));
-        return children.getLast();
-    }
+	/** Appends a child and returns the child. */
+	public ConfigElement add(String childTag, Origin childOrigin) {
+		children.add(new ConfigElement(childTag, childOrigin));
+		return children.getLast();
+	}
 
-    public Optional<String> value(String name) {
-        return Optional.ofNullable(attributes.get(name)).map(Effective::value);
-    }
+	public Optional<String> value(String name) {
+		return Optional.ofNullable(attributes.get(name)).map(Effective::value);
+	}
 
-    /** Empty if the element has no id. */
-    public String id() {
-        return value("id").orElse("");
-    }
+	/** Empty if the element has no id. */
+	public String id() {
+		return value("id").orElse("");
+	}
 
-    public List<ConfigElement> children(String childTag) {
-        return children.stream().filter(c -> c.tag.equals(childTag)).toList();
-    }
+	public List<ConfigElement> children(String childTag) {
+		return children.stream().filter(c -> c.tag.equals(childTag)).toList();
+	}
 
-    public Optional<ConfigElement> child(String childTag) {
-        return children.stream().filter(c -> c.tag.equals(childTag)).findFirst();
-    }
+	public Optional<ConfigElement> child(String childTag) {
+		return children.stream().filter(c -> c.tag.equals(childTag)).findFirst();
+	}
 
-    /** This element and everything below it, in document order. */
-    public Stream<ConfigElement> all() {
-        return Stream.concat(Stream.of(this), children.stream().flatMap(ConfigElement::all));
-    }
+	/** This element and everything below it, in document order. */
+	public Stream<ConfigElement> all() {
+		return Stream.concat(Stream.of(this), children.stream().flatMap(ConfigElement::all));
+	}
 }
