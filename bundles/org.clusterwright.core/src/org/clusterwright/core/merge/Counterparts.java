@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.Bridge;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.design.DomainMember;
 import org.clusterwright.model.design.DrbdPeer;
 import org.clusterwright.model.design.DrbdVolume;
@@ -31,6 +33,7 @@ import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Statements;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.EcoreUtil2;
@@ -99,6 +102,7 @@ final class Counterparts {
 		return switch (element) {
 			case Setting s -> by(s.getKey());
 			case Option o -> by(o.getKey());
+			case ConfigEntry e -> by(e.getKey() + Parameters.texts(e.getValues()), e.getStatements().isEmpty() ? e.getKey() : null);
 			case Raw r -> by(r.getPath() + r.getAnchor() + r.getText(), r.getPath() + r.getAnchor());
 			case Network n -> by(n.getSubnet(), name(n.getBridge()), n.getBond() == null ? n.getNic() : name(n.getBond()) + "." + n.getVlan(), n.getName());
 			case Bonds b -> by(name(b.getBonds().getFirst()), b.eClass());

@@ -3,9 +3,13 @@ package org.clusterwright.dsl.ide;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.ConfigEntry;
+import org.clusterwright.model.design.Configure;
+import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.FailoverDomain;
 import org.clusterwright.model.design.Host;
@@ -13,7 +17,6 @@ import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.RaidArray;
-import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
@@ -21,6 +24,7 @@ import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.design.Switch;
 import org.clusterwright.model.design.VmService;
+import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.AbstractRule;
 import org.eclipse.xtext.Grammar;
 import org.eclipse.xtext.conversion.IValueConverterService;
@@ -81,7 +85,8 @@ final class DesignPrinter {
 		if (inner.isEmpty() && !head.bracesRequired()) {
 			return Optional.of(line.toString());
 		}
-		if (inner.isEmpty() || inner.size() > SHORT_STATEMENTS) {
+		boolean history = isHistory(statement);
+		if (inner.isEmpty() && !(statement instanceof ConfigEntry) || inner.size() > SHORT_STATEMENTS && !history) {
 			return Optional.empty();
 		}
 		line.append(" {");
@@ -97,7 +102,12 @@ final class DesignPrinter {
 			separator = "  ";
 		}
 		line.append(" }");
-		return line.length() > width ? Optional.empty() : Optional.of(line.toString());
+		return line.length() > width && !history ? Optional.empty() : Optional.of(line.toString());
+	}
+
+	/** The status of a CIB is a log: one line for each record, however long. */
+	private static boolean isHistory(EObject element) {
+		return element instanceof ConfigEntry entry && (entry.eContainer() instanceof Configure ? entry.getKey().equals("status") : isHistory(entry.eContainer()));
 	}
 
 	/** What belongs together in a design has the same number. */

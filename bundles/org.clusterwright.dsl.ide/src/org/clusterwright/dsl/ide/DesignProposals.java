@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import org.clusterwright.dsl.ide.assist.HeadProposals;
 import org.clusterwright.dsl.ide.assist.ParameterValues;
@@ -13,6 +14,8 @@ import org.clusterwright.dsl.ide.assist.Templates;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.Silences;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.config.ConfigFile;
+import org.clusterwright.model.config.Vocabulary;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Drbd;
@@ -40,7 +43,7 @@ import org.eclipse.xtext.nodemodel.util.NodeModelUtils;
 
 /** What is proposed beside the grammar's keywords and the names in scope: parameters and sections of the block, with the catalogue's help, and their values. */
 class DesignProposals extends IdeContentProposalProvider {
-	private static final Set<String> WORD_RULES = Set.of("Name", "LooseKey", "DiskKey", "AgentKey", "ResourceType");
+	private static final Set<String> WORD_RULES = Set.of("Name", "LooseKey", "DiskKey", "AgentKey", "ResourceType", "ConfigKey");
 	private static final Set<String> PARAMETER_RULES = Set.of("Setting", "LooseSetting", "DiskSetting", "AgentSetting");
 	private static final int PARAMETER = 600;
 	private static final int SECTION = 500;
@@ -52,6 +55,9 @@ class DesignProposals extends IdeContentProposalProvider {
 
 	@Override
 	protected boolean filterKeyword(Keyword keyword, ContentAssistContext context) {
+		if (ConfigFile.of(block(context)).isPresent()) {
+			return false;
+		}
 		return Character.isLetter(keyword.getValue().charAt(0)) && !WORD_RULES.contains(GrammarUtil.containingRule(keyword).getName());
 	}
 
@@ -62,6 +68,8 @@ class DesignProposals extends IdeContentProposalProvider {
 		if (assignment.getTerminal() instanceof CrossReference || !GrammarUtil.containedCrossReferences(assignment).isEmpty()) {
 			Set<String> used = TakenNames.names(rule, feature, context.getCurrentModel());
 			super._createProposals(assignment, context, used.isEmpty() ? acceptor : without(used, acceptor));
+		} else if (rule.startsWith("Config")) {
+			configWords(feature, context).forEach(word -> acceptor.accept(getProposalCreator().createProposal(word, context), PARAMETER));
 		} else if (feature.equals("key") && (PARAMETER_RULES.contains(rule))) {
 			parameters(context, acceptor);
 		} else if (feature.equals("key") && rule.equals("Parameter")) {
@@ -77,6 +85,19 @@ class DesignProposals extends IdeContentProposalProvider {
 		} else {
 			cluster(context).ifPresent(c -> values(c).of(rule, feature, context.getCurrentModel()).forEach(s -> suggest(s, ContentAssistEntry.KIND_VALUE, VALUE, context, acceptor)));
 		}
+	}
+
+	private static List<String> configWords(String feature, ContentAssistContext context) {
+		if (feature.equals("name")) {
+			return Stream.of(ConfigFile.values()).map(ConfigFile::word).toList();
+		}
+		Block block = block(context);
+		String previous = context.getLastCompleteNode() == null ? "" : context.getLastCompleteNode().getText().strip();
+		return ConfigFile.of(block).flatMap(file -> switch (feature) {
+			case "key" -> Optional.of(file.vocabulary().keys(file.kind(block)));
+			case "values" -> Optional.ofNullable(file.kind(block).attributes().get(previous)).map(Vocabulary.Attribute::choices);
+			default -> Optional.<List<String>>empty();
+		}).orElse(List.of());
 	}
 
 	/** A keyword, and the whole statements that begin with it. */

@@ -6,6 +6,7 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+
 import org.antlr.runtime.ANTLRStringStream;
 import org.antlr.runtime.CommonToken;
 import org.antlr.runtime.Token;
@@ -22,6 +23,9 @@ public final class TextLimits {
 	public static final int MAX_DEPTH = 64;
 	/** Most words, braces and commas, comments not counted: the rules compare statements with each other, and nobody could use the result. */
 	public static final int MAX_WORDS = 40_000;
+
+	/** Words in configure blocks count for less, because their rules take linear time. */
+	private static final int CONFIGURE_WORDS_PER_WORD = 6;
 
 	private TextLimits() {
 	}
@@ -72,9 +76,22 @@ public final class TextLimits {
 			return Optional.empty();
 		}
 		InternalClusterDslLexer lexer = new InternalClusterDslLexer(new ANTLRStringStream(text));
-		int words = 0;
+		int weight = 0;
+		int depth = 0;
+		boolean configure = false;
 		for (CommonToken token = (CommonToken) lexer.nextToken(); token.getType() != Token.EOF; token = (CommonToken) lexer.nextToken()) {
-			if (!isHidden(token) && ++words > MAX_WORDS) {
+			if (isHidden(token)) {
+				continue;
+			}
+			switch (token.getText()) {
+				case "configure" -> configure = true;
+				case "{" -> depth++;
+				case "}" -> configure &= --depth > 1;
+				default -> {
+				}
+			}
+			weight += configure ? 1 : CONFIGURE_WORDS_PER_WORD;
+			if (weight > MAX_WORDS * CONFIGURE_WORDS_PER_WORD) {
 				return Optional.of(new Finding(Code.TOO_MANY_WORDS, Code.TOO_MANY_WORDS.severity(), Place.in(text, token.getStartIndex(), 1), List.of(String.valueOf(MAX_WORDS))));
 			}
 		}

@@ -2,8 +2,10 @@ package org.clusterwright.dsl.formatting2;
 
 import java.util.List;
 import java.util.Set;
+
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Statement;
 import org.eclipse.emf.ecore.EObject;
@@ -126,6 +128,9 @@ public class ClusterDslFormatter extends AbstractJavaFormatter {
 	private boolean isOneLine(Block block) {
 		ISemanticRegion open = brace(block, "{");
 		ISemanticRegion close = brace(block, "}");
+		if (block instanceof ConfigEntry && open != null && close != null) {
+			return getRequest().getTextRegionAccess().textForOffset(open.getOffset(), close.getOffset() - open.getOffset()).indexOf('\n') < 0;
+		}
 		if (open == null || close == null || block instanceof Cluster || block.getStatements().isEmpty() || block.getStatements().size() > ONE_LINE_STATEMENTS
 				|| block.getStatements().stream().anyMatch(s -> s instanceof Block inner && brace(inner, "{") != null && !isOneLine(inner))) {
 			return false;

@@ -223,6 +223,10 @@ public enum Code {
 	RELOCATE_NOWHERE(Severity.WARNING),
 	VM_TWICE(Severity.ERROR),
 	UNKNOWN_DEPENDENCY(Severity.ERROR),
+	// configure blocks
+	CONFIG_UNKNOWN_WORD(Severity.ERROR), CONFIG_NOT_GENERATED(Severity.ERROR), CONFIG_INVALID(Severity.ERROR), CONFIG_UNSAFE(Severity.ERROR),
+	CONFIG_UNKNOWN_NODE(Severity.WARNING),
+
 	// several designs of one site
 	SITE_CLUSTER_NAME(Severity.ERROR), SITE_HOST(Severity.ERROR), SITE_MULTICAST(Severity.ERROR), SITE_TAKEN(Severity.ERROR), SITE_FENCE(Severity.ERROR),
 	// services, the rest
@@ -276,7 +280,7 @@ public enum Code {
 
 	/** With these the model may lack what the author wrote, or a file would not say it. */
 	private static final Set<Code> OF_THE_TEXT = EnumSet.of(SYNTAX, UNREADABLE_VALUE, TOO_MANY_SYNTAX_ERRORS, TEXT_TOO_LARGE, TEXT_NUL, TEXT_NOT_UTF8, NESTED_TOO_DEEP, TOO_MANY_WORDS, EMPTY_DESIGN,
-			UNRESOLVED_REFERENCE, CHECK_FAILED, EMPTY_NAME, UNKNOWN_SECTION, UNKNOWN_PARAMETER, SECRET_NAME, TEXT_NOT_XML, RAW_NOT_XML, RAW_ANCHOR);
+			UNRESOLVED_REFERENCE, CHECK_FAILED, EMPTY_NAME, UNKNOWN_SECTION, UNKNOWN_PARAMETER, CONFIG_UNKNOWN_WORD, SECRET_NAME, TEXT_NOT_XML, RAW_NOT_XML, RAW_ANCHOR);
 	private static final Map<String, Code> BY_ID = Stream.of(values()).collect(Collectors.toMap(Code::id, Function.identity()));
 
 	private final Severity severity;

@@ -1,6 +1,7 @@
 package org.clusterwright.dsl.ide.hovers;
 
 import java.util.Optional;
+
 import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.design.Amount;
@@ -9,6 +10,7 @@ import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.Bridge;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.Configure;
 import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.DomainMember;
 import org.clusterwright.model.design.Drbd;
@@ -107,6 +109,7 @@ public final class Hovers {
 			case ResourceDefinition x -> ServiceHover.resource(x, cluster, facts);
 			case Setting x -> ParameterHover.setting(x, cluster, facts);
 			case Section x -> ParameterHover.section(x, cluster, facts);
+			case Configure x -> "Adds to the generated file or overrides parts of it, in that file's own terms.";
 			case HardwareRaid x -> "The hardware RAID behind the disk: " + ElementsInText.header(element);
 			default -> ElementsInText.header(element);
 		};
