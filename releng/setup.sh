@@ -77,7 +77,7 @@ build() {
   say "building; the first time takes some minutes"
   sum $build_paths > "$build_stamp.new"
   if ! "$@" > "$build_log" 2>&1 < /dev/null 9>&-; then
-    grep -E '^\[ERROR\]|error:|ERROR' "$build_log" | head -n 20 >&2 || :
+    grep -E '^\[ERROR\]|error:|^Exception| ERROR in ' "$build_log" | head -n 20 >&2 || :
     die "the build failed; all of it is in $build_log"
   fi
   mv "$build_stamp.new" "$build_stamp"

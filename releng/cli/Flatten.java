@@ -26,7 +26,7 @@ import org.objectweb.asm.Opcodes;
  * the first counts. Signatures are left out, since the JVM keeps no
  * signed class in its archives; so are the digests of the manifest, which are read at each start; and nothing is compressed. Classes older than
  * Java 6 get stack maps: the JVM archives no class without them, nor what inherits from one, which would be our whole parser. Switches over types and the
- * equality of records become plain code, since each would spin a class at run time, which no archive keeps. Needs ASM on its class path.
+ * equality of records become plain code, since each would spin a class at run time, which no archive keeps. Needs ASM and the jars on its class path.
  */
 public final class Flatten {
 	private static final long TIME = 1_000_000_000_000L;
@@ -45,7 +45,7 @@ public final class Flatten {
 	private Flatten() {
 	}
 
-	public static void main(String[] args) throws IOException {
+	public static void main(String[] args) throws IOException, ReflectiveOperationException {
 		Flatten flatten = new Flatten();
 		Manifest manifest = new Manifest();
 		for (String jar : List.of(args).subList(1, args.length)) {

@@ -1,33 +1,25 @@
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import org.objectweb.asm.AnnotationVisitor;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.FieldVisitor;
-import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/**
- * Spares two libraries work that they do at each start: Guice looking for members to inject where there are none, EMF making formats for dates, which no design has, and
- * asking for those of files.
- */
+/** Removes work that two libraries repeat at every start: Guice resolving bindings, and EMF formatting dates, which no design has. */
 final class QuickStart {
 	private static final String CLASS = ".class";
-	private static final String MEMBERS = "InjectedMembers";
-	private static final String FINDER = "com/google/inject/internal/DeclaredMembers";
+	private static final String INJECTOR = "RecordedInjector";
+	private static final String SETUP = "org/clusterwright/dsl/ide/ClusterDslIdeSetup";
 	private static final String FACTORY = "org/eclipse/emf/ecore/impl/EFactoryImpl";
 	private static final String READER = "org/eclipse/emf/ecore/resource/impl/URIHandlerImpl";
 	private static final String DATE_FORMAT = "java/text/DateFormat";
 
 	private final Map<String, byte[]> files;
 	private final Flatten jar;
-	private final Set<String> fields = new TreeSet<>();
-	private final Set<String> methods = new TreeSet<>();
 	private int changes;
 
 	QuickStart(Map<String, byte[]> files, Flatten jar) {
@@ -36,89 +28,22 @@ final class QuickStart {
 	}
 
 	/** Changes the classes in the map, by their names. */
-	void prepare() throws IOException {
-		files.forEach((name, content) -> {
-			if (name.endsWith(CLASS)) {
-				find(typeOf(name), content);
-			}
-		});
-		// A method without annotation takes an injected one that it overrides out of the list, so all heirs count.
-		Set<String> heirs = new TreeSet<>();
-		for (String name : files.keySet()) {
-			if (name.endsWith(CLASS) && jar.superClasses(typeOf(name)).stream().anyMatch(methods::contains)) {
-				heirs.add(typeOf(name));
-			}
+	void prepare() throws IOException, ReflectiveOperationException {
+		List<String> language = files.keySet().stream().filter(n -> n.matches("org/(eclipse/xtext|clusterwright/dsl)/.*\\.class")).map(QuickStart::typeOf).toList();
+		files.put(RecordedInjector.TABLE, new Bindings().record(language).getBytes(StandardCharsets.ISO_8859_1));
+		try (InputStream in = QuickStart.class.getResourceAsStream(INJECTOR + CLASS)) {
+			files.put(INJECTOR + CLASS, in.readAllBytes());
 		}
-		files.put(MEMBERS + CLASS, members(heirs));
-		change(FINDER, (method, next) -> switch (method) {
-			case "getDeclaredFields" -> askFirst(next, "fields", "java/lang/reflect/Field");
-			case "getDeclaredMethods" -> askFirst(next, "methods", "java/lang/reflect/Method");
-			default -> next;
-		});
+		change(SETUP, (method, next) -> method.equals("createInjector") ? recordedInjector(next) : next);
 		change(FACTORY, (method, next) -> method.equals("<clinit>") ? withoutFormats(next) : next);
 		change(READER, (method, next) -> method.equals("createInputStream") ? withoutDate(next) : next);
-		if (changes != 4) {
-			throw new IllegalStateException("Guice or EMF has changed: " + changes + " of 4 places found");
+		if (changes != 3) {
+			throw new IllegalStateException("the language setup or EMF has changed: " + changes + " of 3 places found");
 		}
 	}
 
 	private static String typeOf(String file) {
-		return file.substring(0, file.length() - CLASS.length());
-	}
-
-	private void find(String type, byte[] content) {
-		new ClassReader(content).accept(new ClassVisitor(Opcodes.ASM9) {
-			@Override
-			public FieldVisitor visitField(int access, String name, String descriptor, String signature, Object value) {
-				return new FieldVisitor(Opcodes.ASM9) {
-					@Override
-					public AnnotationVisitor visitAnnotation(String annotation, boolean visible) {
-						note(fields, type, annotation);
-						return null;
-					}
-				};
-			}
-
-			@Override
-			public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] exceptions) {
-				return name.equals("<init>") ? null : new MethodVisitor(Opcodes.ASM9) {
-					@Override
-					public AnnotationVisitor visitAnnotation(String annotation, boolean visible) {
-						note(methods, type, annotation);
-						return null;
-					}
-				};
-			}
-		}, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
-	}
-
-	/** Any annotation of injection: also those of methods that provide something. */
-	private static void note(Set<String> types, String type, String annotation) {
-		if (annotation.contains("/inject/")) {
-			types.add(type);
-		}
-	}
-
-	private byte[] members(Set<String> heirs) throws IOException {
-		try (InputStream in = QuickStart.class.getResourceAsStream(MEMBERS + CLASS)) {
-			ClassWriter writer = new ClassWriter(0);
-			new ClassReader(in.readAllBytes()).accept(new ClassVisitor(Opcodes.ASM9, writer) {
-				@Override
-				public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] exceptions) {
-					return new MethodVisitor(Opcodes.ASM9, super.visitMethod(access, name, descriptor, signature, exceptions)) {
-						@Override
-						public void visitLdcInsn(Object value) {
-							super.visitLdcInsn(value.equals("FIELDS") ? names(fields) : value.equals("METHODS") ? names(heirs) : value);
-						}
-					};
-				}
-			}, 0);
-			return writer.toByteArray();
-		}
-	}
-
-	private static String names(Set<String> types) {
-		return String.join(" ", types).replace('/', '.');
+		return file.substring(0, file.length() - CLASS.length()).replace('/', '.');
 	}
 
 	private interface Change {
@@ -140,23 +65,15 @@ final class QuickStart {
 		files.put(type + CLASS, writer.toByteArray());
 	}
 
-	/** Begins with: no members when the table has none. */
-	private MethodVisitor askFirst(MethodVisitor next, String question, String member) {
-		return new MethodVisitor(Opcodes.ASM9, next) {
-			@Override
-			public void visitCode() {
-				super.visitCode();
-				Label some = new Label();
-				super.visitVarInsn(Opcodes.ALOAD, 0);
-				super.visitMethodInsn(Opcodes.INVOKESTATIC, MEMBERS, question, "(Ljava/lang/Class;)Z", false);
-				super.visitJumpInsn(Opcodes.IFNE, some);
-				super.visitInsn(Opcodes.ICONST_0);
-				super.visitTypeInsn(Opcodes.ANEWARRAY, member);
-				super.visitInsn(Opcodes.ARETURN);
-				super.visitLabel(some);
-				changes++;
-			}
-		};
+	/** Writes a new body and drops the old one. */
+	private MethodVisitor recordedInjector(MethodVisitor next) {
+		next.visitCode();
+		next.visitMethodInsn(Opcodes.INVOKESTATIC, INJECTOR, "create", "()Lcom/google/inject/Injector;", false);
+		next.visitInsn(Opcodes.ARETURN);
+		next.visitMaxs(0, 0);
+		next.visitEnd();
+		changes++;
+		return null;
 	}
 
 	/** The formats are the last that the class makes: an empty array of them ends it. */

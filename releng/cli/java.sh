@@ -8,11 +8,12 @@ cli_flags="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xlog:disab
 
 cli_java() { LC_ALL=C.UTF-8 "$JAVA_HOME/bin/java" $cli_flags ${cli_archive:+"$cli_archive"} -cp "$cli_path" "$@"; }
 
-# One word: the option that names the archive.
+# cli_use_archive VERB   sets cli_archive to the option that names the archive. The JVM loads all of an archive at start, so the everyday verbs have a smaller one.
 cli_archive=
 cli_use_archive() {
   [ "${CLUSTERWRIGHT_ARCHIVE-}" != off ] || return 0
-  cli_file=$cli_dir/archive-$(echo "$JAVA_HOME" | cat - "$JAVA_HOME/release" | cksum | tr ' ' -).jsa
+  case ${1-} in export|import|runbook|migrate|new|format) cli_kind=full ;; *) cli_kind=small ;; esac
+  cli_file=$cli_dir/archive-$cli_kind-$(echo "$JAVA_HOME" | cat - "$JAVA_HOME/release" | cksum | tr ' ' -).jsa
   # What could not be made is tried again after a day.
   [ -s "$cli_file" ] || [ ! -w "$cli_dir" ] || [ -n "$(find "$cli_dir" -name failed -mmin -1440)" ] || cli_make_archive
   [ ! -s "$cli_file" ] || cli_archive="-XX:SharedArchiveFile=$cli_file"
@@ -28,7 +29,7 @@ cli_make_archive() {
   if cli_main_job "-XX:DumpLoadedClassList=$cli_work/classes" \
     && cli_java -Xshare:dump $cli_linked "-XX:SharedClassListFile=$cli_work/classes" "-XX:SharedArchiveFile=$cli_work/archive" > /dev/null 2>&1 < /dev/null \
     && cli_main_job -Xshare:on "-XX:SharedArchiveFile=$cli_work/archive"; then
-    rm -f "$cli_dir"/archive-* "$cli_dir/failed"; mv "$cli_work/archive" "$cli_file"
+    rm -f "$cli_dir/archive-$cli_kind"-* "$cli_dir/failed"; mv "$cli_work/archive" "$cli_file"
   else
     touch "$cli_dir/failed"
   fi || :
@@ -37,7 +38,8 @@ cli_make_archive() {
 
 # cli_main_job FLAG...   The second generate finds the files of the first, as most do.
 cli_main_job() {
-  cli_java -XX:-CreateCoredumpOnCrash "-XX:ErrorFile=$cli_work/error.log" "$@" org.clusterwright.core.cli.StartupTraining export "$root/examples/an-clusterA.cluster" -o "$cli_work/bundles" \
-    then generate "$root/examples/an-clusterA.cluster" -o "$cli_work/out" then import "$cli_work/out" -o "$cli_work/imported.cluster" \
-    then generate "$root/examples/an-clusterA.cluster" -o "$cli_work/out" >/dev/null 2>&1 </dev/null
+  cli_example=$root/examples/an-clusterA.cluster
+  set -- "$@" org.clusterwright.core.cli.StartupTraining generate "$cli_example" -o "$cli_work/out"
+  [ $cli_kind = small ] || set -- "$@" then export "$cli_example" -o "$cli_work/bundles" then import "$cli_work/out"
+  cli_java -XX:-CreateCoredumpOnCrash "-XX:ErrorFile=$cli_work/error.log" "$@" then generate "$cli_example" -o "$cli_work/out" >/dev/null 2>&1 </dev/null
 }

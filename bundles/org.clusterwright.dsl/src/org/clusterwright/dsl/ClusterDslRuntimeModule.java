@@ -1,24 +1,27 @@
 package org.clusterwright.dsl;
 
+import com.google.common.collect.ImmutableList;
 import com.google.inject.Binder;
+import com.google.inject.TypeLiteral;
 import com.google.inject.name.Names;
 import org.clusterwright.dsl.scoping.WholeNameConverter;
+import org.clusterwright.dsl.stacks.StackRules;
+import org.clusterwright.dsl.validation.ClusterDslValidator;
 import org.clusterwright.dsl.validation.CompleteValidator;
 import org.clusterwright.dsl.validation.OffsetIssues;
 import org.eclipse.xtext.conversion.IValueConverterService;
 import org.eclipse.xtext.formatting.IIndentationInformation;
 import org.eclipse.xtext.linking.ILinkingDiagnosticMessageProvider;
 import org.eclipse.xtext.naming.IQualifiedNameConverter;
-import org.eclipse.xtext.validation.CompositeEValidator;
-import org.clusterwright.dsl.stacks.StackRules;
-import org.clusterwright.dsl.validation.ClusterDslValidator;
-import org.eclipse.xtext.service.SingletonBinding;
-import org.eclipse.xtext.validation.IDiagnosticConverter;
-import org.eclipse.xtext.validation.IResourceValidator;
+import org.eclipse.xtext.parser.antlr.ISyntaxErrorMessageProvider;
 import org.eclipse.xtext.parser.antlr.Lexer;
 import org.eclipse.xtext.parser.antlr.LexerBindings;
-import org.eclipse.xtext.parser.antlr.ISyntaxErrorMessageProvider;
 import org.eclipse.xtext.resource.XtextResource;
+import org.eclipse.xtext.resource.impl.IsAffectedExtension;
+import org.eclipse.xtext.service.SingletonBinding;
+import org.eclipse.xtext.validation.CompositeEValidator;
+import org.eclipse.xtext.validation.IDiagnosticConverter;
+import org.eclipse.xtext.validation.IResourceValidator;
 
 /** What the language binds beside Xtext's defaults. */
 public class ClusterDslRuntimeModule extends AbstractClusterDslRuntimeModule {
@@ -73,6 +76,13 @@ public class ClusterDslRuntimeModule extends AbstractClusterDslRuntimeModule {
 	/** EMF's own validator would say again, in its words, what linking says. */
 	public void configureUseEObjectValidator(Binder binder) {
 		binder.bindConstant().annotatedWith(Names.named(CompositeEValidator.USE_EOBJECT_VALIDATOR)).to(false);
+	}
+
+	/** Without Xtext's extension for unique names across files: a design is one file. */
+	@Override
+	public void configureIsAffectedExtensions(Binder binder) {
+		binder.bind(new TypeLiteral<ImmutableList<IsAffectedExtension>>() {
+		}).toProvider(IsAffectedExtension.AllIsAffectedExtensions.class);
 	}
 
 	public IIndentationInformation bindIIndentationInformation() {
