@@ -1,13 +1,20 @@
 # Sourced: sets JAVA_HOME to a JDK of 21 or newer, the one named by JAVA_HOME if it fits, else the newest under /usr/lib/jvm; returns 1 where there is none.
-jdk_feature() { sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$1/release" 2>/dev/null; }
+# jdk_read HOME   sets jdk_found to its feature version, or 0. Built-ins only: this runs before every verb.
+jdk_read() {
+  jdk_found=0
+  [ ! -r "$1/release" ] || while read -r jdk_line; do
+    case $jdk_line in JAVA_VERSION=\"[0-9]*) jdk_found=${jdk_line#*\"}; jdk_found=${jdk_found%%[!0-9]*}; break ;; esac
+  done < "$1/release"
+}
+jdk_feature() { jdk_read "$1"; echo "$jdk_found"; }
 jdk_best=; jdk_best_feature=20
-jdk_found=$(jdk_feature "${JAVA_HOME:-/none}" || true)
+jdk_read "${JAVA_HOME:-/none}"
 if [ "${jdk_found:-0}" -gt 20 ] && [ -x "$JAVA_HOME/bin/javac" ]; then
   jdk_best=$JAVA_HOME; jdk_best_feature=$jdk_found
 else
   for jdk in /usr/lib/jvm/*; do
     [ -x "$jdk/bin/javac" ] || continue
-    jdk_found=$(jdk_feature "$jdk" || true)
+    jdk_read "$jdk"
     if [ "${jdk_found:-0}" -gt "$jdk_best_feature" ]; then jdk_best=$jdk; jdk_best_feature=$jdk_found; fi
   done
 fi

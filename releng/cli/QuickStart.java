@@ -1,6 +1,7 @@
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.objectweb.asm.ClassReader;
@@ -8,6 +9,7 @@ import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.ClassNode;
 
 /** Removes work that two libraries repeat at every start: Guice resolving bindings, and EMF formatting dates, which no design has. */
 final class QuickStart {
@@ -31,14 +33,36 @@ final class QuickStart {
 	void prepare() throws IOException, ReflectiveOperationException {
 		List<String> language = files.keySet().stream().filter(n -> n.matches("org/(eclipse/xtext|clusterwright/dsl)/.*\\.class")).map(QuickStart::typeOf).toList();
 		files.put(RecordedInjector.TABLE, new Bindings().record(language).getBytes(StandardCharsets.ISO_8859_1));
-		try (InputStream in = QuickStart.class.getResourceAsStream(INJECTOR + CLASS)) {
-			files.put(INJECTOR + CLASS, in.readAllBytes());
+		for (String name : List.of(INJECTOR, FieldSetters.INJECTABLE)) {
+			try (InputStream in = QuickStart.class.getResourceAsStream(name + CLASS)) {
+				files.put(name + CLASS, in.readAllBytes());
+			}
 		}
+		addSetters(language);
+		// Xtext's own configuration is slow to set up, and would log into the verbs' standard output.
+		files.put("log4j.properties", "log4j.rootLogger=OFF\n".getBytes(StandardCharsets.ISO_8859_1));
 		change(SETUP, (method, next) -> method.equals("createInjector") ? recordedInjector(next) : next);
 		change(FACTORY, (method, next) -> method.equals("<clinit>") ? withoutFormats(next) : next);
 		change(READER, (method, next) -> method.equals("createInputStream") ? withoutDate(next) : next);
 		if (changes != 3) {
 			throw new IllegalStateException("the language setup or EMF has changed: " + changes + " of 3 places found");
+		}
+	}
+
+	private void addSetters(List<String> classes) {
+		Map<String, ClassNode> injected = new HashMap<>();
+		for (String name : classes) {
+			ClassNode type = new ClassNode();
+			new ClassReader(files.get(name.replace('.', '/') + CLASS)).accept(type, ClassReader.SKIP_FRAMES);
+			if (!FieldSetters.injected(type).isEmpty()) {
+				injected.put(type.name, type);
+			}
+		}
+		for (ClassNode type : injected.values()) {
+			FieldSetters.add(type, jar.superClasses(type.superName).stream().anyMatch(injected::containsKey));
+			ClassWriter writer = jar.writer();
+			type.accept(writer);
+			files.put(type.name + CLASS, writer.toByteArray());
 		}
 	}
 

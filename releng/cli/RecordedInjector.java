@@ -30,14 +30,22 @@ public final class RecordedInjector implements Injector {
 	static final String BOUND = "?";
 	static final String MEMBERS = "#";
 
-	private final String table;
+	/** Implemented by {@link FieldSetters}. */
+	public interface Injectable {
+		/** Returns false if the field can only be set by reflection. */
+		boolean setInjectedField(String owner, String field, Object value);
+	}
+
+	private final Map<String, String> lines = new HashMap<>();
 	private final Map<String, String[]> rows = new HashMap<>();
 	private final Map<String, Object> singletons = new HashMap<>();
 	/** Objects whose members are being injected. As in Guice, a circular dependency gets the unfinished object. */
 	private final Map<String, Object> unfinished = new HashMap<>();
 
 	RecordedInjector(String table) {
-		this.table = table;
+		for (String line : table.split("\n")) {
+			lines.put(line.substring(0, line.indexOf('\t')), line);
+		}
 		String[] eager = row(EAGER);
 		for (int i = 1; i < eager.length; i++) {
 			get(eager[i]);
@@ -55,23 +63,9 @@ public final class RecordedInjector implements Injector {
 		return key.getAnnotationType() == null ? type : type + "@" + (key.getAnnotation() instanceof Named named ? named.value() : key.getAnnotationType().getName());
 	}
 
-	/** A run needs few of the sorted lines, so they are searched instead of parsed. Empty if there is no such line. */
+	/** Split on first use, since a run needs few. Empty if there is no such line. */
 	private String[] row(String key) {
-		String[] row = rows.get(key);
-		for (int low = 0, high = table.length(); row == null && low < high;) {
-			int start = table.lastIndexOf('\n', (low + high) / 2 - 1) + 1;
-			int end = table.indexOf('\n', start);
-			int order = table.substring(start, table.indexOf('\t', start)).compareTo(key);
-			if (order < 0) {
-				low = end + 1;
-			} else if (order > 0) {
-				high = start;
-			} else {
-				row = table.substring(start, end).split("\t");
-			}
-		}
-		rows.put(key, row == null ? new String[0] : row);
-		return rows.get(key);
+		return rows.computeIfAbsent(key, k -> lines.containsKey(k) ? lines.get(k).split("\t") : new String[0]);
 	}
 
 	private synchronized Object get(String key) {
@@ -127,7 +121,10 @@ public final class RecordedInjector implements Injector {
 			for (int i = 1; i < row.length; i++) {
 				String[] words = row[i].split(" ");
 				if (words.length == 3) {
-					open(type(words[0]).getDeclaredField(words[1])).set(object, get(words[2]));
+					Object value = get(words[2]);
+					if (!(object instanceof Injectable direct && direct.setInjectedField(words[0], words[1], value))) {
+						open(type(words[0]).getDeclaredField(words[1])).set(object, value);
+					}
 				} else {
 					open(type(words[0]).getDeclaredMethod(words[1], types(words))).invoke(object, values(words));
 				}

@@ -2,9 +2,9 @@
 # An archive of loaded classes is made for the JVM found and again when that JVM or the jars change; where that does not work it goes without.
 cli_dir=$root/.build/cli
 cli_path=$(printf '%s:' "$cli_dir"/lib/*.jar)
-# One short run: the quick compiler alone, the simplest collector, no byte code generated for injection or reflection. -Xlog:disable: an archive that does not
+# One short run: the quick compiler alone, the simplest collector, the archive mapped without relocation, no byte code generated for reflection. -Xlog:disable: an archive that does not
 # fit is no news.
-cli_flags="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xlog:disable -Dguice_bytecode_gen_option=DISABLED -Djdk.reflect.useNativeAccessorOnly=true --enable-native-access=ALL-UNNAMED"
+cli_flags="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xlog:disable -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -Djdk.reflect.useNativeAccessorOnly=true --enable-native-access=ALL-UNNAMED"
 
 cli_java() { LC_ALL=C.UTF-8 "$JAVA_HOME/bin/java" $cli_flags ${cli_archive:+"$cli_archive"} -cp "$cli_path" "$@"; }
 

@@ -2,6 +2,7 @@ package org.clusterwright.dsl.ide;
 
 import com.google.inject.Injector;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -10,10 +11,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.antlr.runtime.ANTLRStringStream;
 import org.antlr.runtime.Token;
+import org.clusterwright.dsl.ClusterValueConverters;
 import org.clusterwright.dsl.parser.antlr.internal.InternalClusterDslLexer;
 import org.clusterwright.dsl.parser.antlr.internal.InternalClusterDslParser;
+import org.clusterwright.dsl.stacks.StackRules;
+import org.clusterwright.dsl.validation.NameChecks;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.findings.Code;
@@ -34,6 +39,7 @@ import org.eclipse.xtext.service.OperationCanceledError;
 import org.eclipse.xtext.util.CancelIndicator;
 import org.eclipse.xtext.util.LazyStringInputStream;
 import org.eclipse.xtext.validation.CheckMode;
+import org.eclipse.xtext.validation.ComposedChecks;
 import org.eclipse.xtext.validation.IResourceValidator;
 import org.eclipse.xtext.validation.Issue;
 
@@ -69,6 +75,11 @@ public final class ClusterLanguage {
 			Thread.onSpinWait();
 		}
 		Objects.requireNonNull(InternalClusterDslParser.tokenNames);
+		// Xtext finds converters and rules by annotation, and the first annotation of each kind spins a proxy class.
+		for (Class<?> annotated : List.of(ClusterValueConverters.class, NameChecks.class)) {
+			Stream.of(annotated.getDeclaredMethods()).forEach(Method::getAnnotations);
+		}
+		Stream.of(StackRules.class.getAnnotation(ComposedChecks.class).validators()).forEach(Class::getAnnotations);
 		Stacks.usual().catalog();
 		FindingTexts.message(Code.SYNTAX, List.of("text"));
 	}
