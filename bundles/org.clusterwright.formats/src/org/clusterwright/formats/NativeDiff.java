@@ -165,4 +165,13 @@ public sealed interface NativeDiff {
 			return Objects.equals(before.get(j).source(), after.get(i).source()) && before.get(j).key().equals(after.get(i).key());
 		}
 	}
+
+	/** The line as the edited text has it; empty for one that was removed. */
+	default Optional<NativeLine> newLine() {
+		return switch (this) {
+			case Changed changed -> Optional.of(changed.after());
+			case Added added -> Optional.of(added.after());
+			case Removed removed -> Optional.empty();
+		};
+	}
 }

@@ -52,6 +52,7 @@ public final class TracedEdits {
 	private Function<NativeLine, String> meaning = NativeLine::key;
 	private final Map<NativeLine, String> meanings = new HashMap<>();
 	private Function<NativeLine, List<DesignChange>> fallback = line -> List.of();
+	private Predicate<NativeLine> layout = line -> false;
 	private int trials;
 
 	/** {@code format} generated {@code file}; the other arguments are those of {@link EditableFormat#changes}. */
@@ -76,6 +77,12 @@ public final class TracedEdits {
 	/** Sets what to do with an added or changed line that the trace cannot explain. */
 	public TracedEdits otherwise(Function<NativeLine, List<DesignChange>> ways) {
 		fallback = ways;
+		return this;
+	}
+
+	/** Lines that only structure the file: adding or removing one changes no value. */
+	public TracedEdits ignoring(Predicate<NativeLine> structure) {
+		layout = structure;
 		return this;
 	}
 
@@ -125,8 +132,8 @@ public final class TracedEdits {
 	private boolean isLayout(NativeDiff difference) {
 		return switch (difference) {
 			case NativeDiff.Changed c -> c.before().source().strip().equals(c.after().source().strip());
-			case NativeDiff.Removed r -> r.before().key().isEmpty() || isMoved(r.before());
-			case NativeDiff.Added a -> a.after().source().isBlank() || isMoved(a.after());
+			case NativeDiff.Removed r -> r.before().key().isEmpty() || layout.test(r.before()) || isMoved(r.before());
+			case NativeDiff.Added a -> a.after().source().isBlank() || layout.test(a.after()) || isMoved(a.after());
 		};
 	}
 

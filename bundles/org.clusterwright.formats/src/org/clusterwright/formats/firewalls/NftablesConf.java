@@ -5,14 +5,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import org.clusterwright.formats.EditableFormat;
+import org.clusterwright.formats.NativeChange;
+import org.clusterwright.formats.NativeDiff;
 import org.clusterwright.formats.NativeFile;
-import org.clusterwright.formats.NativeFormat;
+import org.clusterwright.formats.NativeLine;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.formats.RawFragments;
 import org.clusterwright.formats.TracedWriter;
+import org.clusterwright.formats.edits.TracedEdits;
+import org.clusterwright.formats.imports.DesignDraft;
+import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.formats.imports.ImportableFormat;
+import org.clusterwright.formats.imports.NativeFact;
+import org.clusterwright.formats.imports.Probe;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
@@ -23,7 +33,7 @@ import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.values.IpVersion;
 
 /** /etc/nftables.conf: drops all incoming traffic except SSH, ICMP and the design's ports. Raw text goes at the end of the input chain. */
-public final class NftablesConf implements NativeFormat {
+public final class NftablesConf implements EditableFormat, ImportableFormat {
 	private static final NativePath PATH = new NativePath("/etc/nftables.conf");
 	private static final String HEAD = """
 			#!/usr/sbin/nft -f
@@ -40,6 +50,7 @@ public final class NftablesConf implements NativeFormat {
 	private static final String TAIL = "\t}\n}\n";
 	/** nft rejects longer ones. */
 	private static final int LONGEST_COMMENT = 128;
+	private static final Pattern LISTED = Pattern.compile("(?<protocol>tcp|udp) dport (?<range>[0-9-]+) accept");
 
 	@Override
 	public String id() {
@@ -86,5 +97,58 @@ public final class NftablesConf implements NativeFormat {
 
 	private static String match(String side, String address) {
 		return (IpVersion.of(address) == IpVersion.V4 ? "ip " : "ip6 ") + side + " " + address.replaceAll("[^\\w.:/-]", "_") + " ";
+	}
+
+	@Override
+	public boolean wants(String path) {
+		return path.equals(PATH.text());
+	}
+
+	@Override
+	public List<Probe> probes() {
+		return List.of(Probe.files(PATH.text()));
+	}
+
+	@Override
+	public boolean recognises(FoundFile file) {
+		return file.text().contains("hook input") || wants(file.path()) && file.text().contains("flush ruleset");
+	}
+
+	@Override
+	public List<NativeFact> facts(String path, String text) {
+		return NativeLine.split(text).stream().filter(l -> !l.key().isEmpty()).map(l -> new NativeFact("rule " + l.key(), "", l.offset(), l.length())).toList();
+	}
+
+	/** A ruleset is either imported in full or not managed at all. */
+	@Override
+	public boolean leftAlone(NativeFact fact) {
+		return true;
+	}
+
+	@Override
+	public void read(List<FoundFile> files, DesignDraft draft) {
+		// Which ports the design opens anyway is known only after all other formats have finished.
+	}
+
+	@Override
+	public void finish(List<FoundFile> files, DesignDraft draft) {
+		RuleImport rules = new RuleImport(this, draft);
+		if (files.stream().allMatch(f -> hasOurShape(f.text())) && !generate(draft.effective()).isEmpty()) {
+			rules.read(PATH, files, rule -> ListedPorts.in(rule, LISTED));
+		} else {
+			rules.leaveUnmanaged();
+		}
+	}
+
+	/** One chain with one rule on each line. The design's rules come first, which only keeps the meaning if no rule before them drops anything. */
+	private static boolean hasOurShape(String text) {
+		return text.startsWith(HEAD) && text.endsWith(TAIL) && NativeLine.split(text.substring(HEAD.length(), text.length() - TAIL.length())).stream().map(NativeLine::key)
+				.dropWhile(l -> l.isEmpty() || l.contains(" accept")).noneMatch(l -> l.contains(" accept") || l.endsWith("{") || l.startsWith("}"));
+	}
+
+	@Override
+	public List<NativeChange> changes(EffectiveCluster cluster, EffectiveNode node, NativeFile file, String edited) {
+		return new TracedEdits(this, cluster, node, file, edited).changes(d -> d.newLine().filter(l -> d instanceof NativeDiff.Added)
+				.flatMap(l -> ListedPorts.in(l.key(), LISTED)).map(p -> p.addition(cluster.design())).orElseGet(() -> TracedEdits.keepRaw(d, node.design(), PATH)));
 	}
 }

@@ -4,20 +4,39 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.formats.DesignWords;
+import org.clusterwright.formats.EditableFormat;
+import org.clusterwright.formats.NativeChange;
+import org.clusterwright.formats.NativeChange.DesignChange;
+import org.clusterwright.formats.NativeChange.Reach;
+import org.clusterwright.formats.NativeDiff;
 import org.clusterwright.formats.NativeFile;
-import org.clusterwright.formats.NativeFormat;
+import org.clusterwright.formats.NativeLine;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.formats.RawFragments;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.TracedText;
 import org.clusterwright.formats.TracedWriter;
+import org.clusterwright.formats.devices.DeviceEdits;
+import org.clusterwright.formats.edits.TracedEdits;
+import org.clusterwright.formats.imports.DesignDraft;
+import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.formats.imports.ImportableFormat;
+import org.clusterwright.formats.imports.NativeFact;
+import org.clusterwright.formats.imports.Probe;
+import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.Network;
+import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveInterface;
@@ -26,12 +45,14 @@ import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.values.IpVersion;
 
 /** Debian's interfaces(5). The file lies in interfaces.d unless the design takes over the main one; raw text always names the main one. */
-public final class InterfacesFile implements NativeFormat {
+public final class InterfacesFile implements EditableFormat, ImportableFormat {
 	static final NativePath MAIN = new NativePath("/etc/network/interfaces");
 	static final String DIRECTORY = MAIN + ".d";
 	static final String PARAMETER = "interfaces-file";
+	private static final Pattern STANZA = Pattern.compile("(?m)^[ \\t]*+iface[ \\t]++\\S++[ \\t]++inet");
 
 	@Override
 	public String id() {
@@ -83,5 +104,86 @@ public final class InterfacesFile implements NativeFormat {
 	private static Optional<EffectiveNetwork> firstNetwork(EffectiveCluster cluster, EffectiveInterface device) {
 		return device.design() instanceof Network network ? cluster.networks().of(network)
 				: device.nic().map(EffectiveNic::networks).orElseGet(() -> device.bond().orElseThrow().networks()).stream().findFirst();
+	}
+
+	@Override
+	public boolean wants(String path) {
+		return path.equals(MAIN.text()) || path.startsWith(DIRECTORY + "/") && !path.matches(".*(?:~|\\.(?:bak|old|orig|dpkg-\\w+))");
+	}
+
+	@Override
+	public List<Probe> probes() {
+		return List.of(Probe.files(MAIN.text()), Probe.files(DIRECTORY + "/*"));
+	}
+
+	@Override
+	public boolean recognises(FoundFile file) {
+		return STANZA.matcher(file.text()).find();
+	}
+
+	@Override
+	public List<NativeFile> compared(EffectiveCluster cluster) {
+		return files(cluster, cluster.interfaces().unattached());
+	}
+
+	@Override
+	public void read(List<FoundFile> files, DesignDraft draft) {
+		new InterfacesImport(files, draft).read();
+	}
+
+	@Override
+	public void finish(List<FoundFile> files, DesignDraft draft) {
+		new InterfacesImport(files, draft).finish();
+	}
+
+	@Override
+	public List<NativeFact> facts(String path, String text) {
+		return StanzaOption.in(text).stream().map(StanzaOption::fact).toList();
+	}
+
+	/** What the main file keeps, and the empty stanzas of ports. */
+	@Override
+	public boolean leftAlone(NativeFact fact) {
+		return fact.key().matches("(?:lo|source|source-directory) .*|\\S+ auto") || fact.value().equals("manual");
+	}
+
+	@Override
+	public boolean isAddition(NativeFact fact) {
+		return !leftAlone(fact) && !fact.key().endsWith(" vlan-raw-device");
+	}
+
+	@Override
+	public List<NativeChange> changes(EffectiveCluster cluster, EffectiveNode node, NativeFile file, String edited) {
+		Map<NativeLine, StanzaOption> options = StanzaOption.in(edited).stream().collect(Collectors.toMap(StanzaOption::line, o -> o, (a, b) -> a));
+		return new TracedEdits(this, cluster, node, file, edited).changes(difference -> difference.newLine().map(options::get)
+				.map(option -> cluster.interfaces().of(node).stream().filter(d -> d.device().value().equals(option.device())).findFirst()
+						.map(d -> ways(new DeviceEdits(cluster, node, d), option, difference instanceof NativeDiff.Added))
+						.orElseGet(() -> TracedEdits.keepRaw(difference, node.design(), MAIN)))
+				.orElse(List.of()));
+	}
+
+	private static List<DesignChange> ways(DeviceEdits edits, StanzaOption option, boolean isNew) {
+		String value = option.value();
+		return switch (option.key()) {
+			case "address", "inet6.address" -> edits.address(value);
+			case "gateway", "inet6.gateway" -> edits.gateway(value);
+			case "dns-nameservers" -> edits.nameServers(value, Set.of(IpVersion.values()));
+			case "mtu" -> edits.mtu(value);
+			case "bond-slaves", StanzaPrinter.AUTO, StanzaPrinter.METHOD -> List.of();
+			case String key when key.startsWith("bond-") -> edits.bondOption(NodeStanzas.driverName(key), value);
+			case String key when isNew -> option.route().map(edits::newRoute).orElseGet(() -> passedThrough(edits, option));
+			default -> List.of();
+		};
+	}
+
+	private static List<DesignChange> passedThrough(DeviceEdits edits, StanzaOption option) {
+		Node node = edits.node().design();
+		DesignChange keep = new DesignChange(Reach.RAW, DesignWords.title(node) + ": keep \u201c" + option.line().shown() + "\u201d as raw text for " + option.device(), () -> {
+			Raw raw = Insertions.put(node, DesignFactory.eINSTANCE.createRaw());
+			raw.setPath(MAIN.text());
+			raw.setAnchor((option.key().startsWith(StanzaPrinter.INET6) ? StanzaPrinter.INET6 : "") + option.device());
+			raw.setText("\n" + option.line().source());
+		});
+		return Stream.concat(edits.option(option.key(), option.value()).stream(), Stream.of(keep)).toList();
 	}
 }

@@ -35,7 +35,7 @@ final class StanzaPrinter {
 	static final String AUTO = "auto";
 	static final String METHOD = "method";
 	/** The driver options that ifenslave 2.13 knows. It silently ignores all others. */
-	private static final Set<String> IFENSLAVE = Set.of("mode", "miimon", "use_carrier", "updelay", "downdelay", "primary", "primary_reselect", "arp_interval",
+	static final Set<String> IFENSLAVE = Set.of("mode", "miimon", "use_carrier", "updelay", "downdelay", "primary", "primary_reselect", "arp_interval",
 			"arp_ip_target", "arp_validate", "lacp_rate", "ad_select", "xmit_hash_policy", "fail_over_mac", "num_grat_arp", "num_unsol_na", "tlb_dynamic_lb",
 			"packets_per_slave", "active_slave");
 

@@ -17,7 +17,7 @@ public final class FileOwners {
 	private static final String NAME = "([A-Za-z0-9][A-Za-z0-9._-]{0,252})";
 	private static final Pattern HOSTNAME = Pattern.compile("(?m)^[ \\t]*+HOSTNAME=[\"']?" + NAME);
 	private static final Pattern ONLY_NAME = Pattern.compile("\\A" + NAME + "\\s*+\\z");
-	private static final Pattern ADDRESS = Pattern.compile("(?m)^[ \\t]*+IPADDR[0-9]*+=[\"']?([0-9.]{7,15})");
+	private static final Pattern ADDRESS = Pattern.compile("(?m)^[ \\t]*+(?:(?:IPADDR|address)[0-9]*+=[\"']?|address[ \\t]++)([0-9.]{7,15})");
 
 	private final List<EffectiveNode> nodes;
 	private final List<FoundFile> files;
@@ -62,7 +62,8 @@ public final class FileOwners {
 	}
 
 	private Set<String> addresses() {
-		return values(f -> f.fileName().startsWith("ifcfg-"), ADDRESS).filter(a -> !a.startsWith("127.")).collect(Collectors.toSet());
+		return values(f -> f.path().matches(".*(?:/ifcfg-[^/]*|\\.nmconnection|/interfaces(?:\\.d/.*)?)"), ADDRESS)
+				.filter(a -> !a.startsWith("127.")).collect(Collectors.toSet());
 	}
 
 	private Stream<String> values(Predicate<FoundFile> in, Pattern pattern) {

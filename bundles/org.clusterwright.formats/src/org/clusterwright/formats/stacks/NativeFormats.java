@@ -64,11 +64,21 @@ public final class NativeFormats {
 	/** The formats of a stack that can be read into a design, in the order in which they are read: nodes first. They finish in reverse order. */
 	public static List<ImportableFormat> importable(Stack stack) {
 		return switch (stack.name()) {
-			case RHCS3, EL9, DEBIAN12 -> List.of(new ClusterConf(), new IptablesPatch(), new InstallSources(), new LibvirtDomains(),
+			case RHCS3 -> List.of(new ClusterConf(), new IptablesPatch(), new InstallSources(), new LibvirtDomains(),
 					new NetworkHost(), new Hosts(), new RouteFiles(), new Ifcfg(),
 					new PersistentNetRules(), new BondingStatus(), new BondingAliases(), new SysctlPatch(), new NfsPorts(),
 					new DrbdConf(), new RaidArrays(), new MultipathDisks(), new PartitionTables(), new VolumeGroups(), new Fstab(), new LvmConf(), new SystemRelease());
+			case EL9 -> pacemakerReaders(new Keyfiles(), new FirewalldZones());
+			case DEBIAN12 -> pacemakerReaders(new InterfacesFile(), new NftablesConf());
 		};
+	}
+
+	private static List<ImportableFormat> pacemakerReaders(ImportableFormat network, ImportableFormat firewall) {
+		return List.of(
+				// The firewall and NFS finish after whatever makes services and DRBD resources.
+				firewall, new NfsConf(),
+				new InstallSources(), new LibvirtDomains(), new HostnameFile(), new Hosts(), network, new LinkFiles(), new RawSysctl(),
+				new DrbdConf(), new RaidArrays(), new MultipathDisks(), new PartitionTables(), new VolumeGroups(), new Fstab(), new LvmConf());
 	}
 
 	public static List<NativeFormat> of(Stack stack) {

@@ -114,9 +114,13 @@ public final class Bonding {
 		return millisOf(bond, "downdelay", true);
 	}
 
-	/** An option in a bond's block is the driver's if its name is in lower case without a dot or hyphen; others belong to the interface's file. */
+	/** An option in a bond's block is the driver's if its name is in lower case without a dot or hyphen; others, and method, belong to the interface. */
 	public static boolean isDriverOption(Option option) {
-		return option.getKey() != null && option.getKey().matches("[a-z][^.-]*");
+		return option.getKey() != null && isDriverOption(option.getKey());
+	}
+
+	public static boolean isDriverOption(String name) {
+		return name.matches("(?!method$)[a-z][^.-]*");
 	}
 
 	private long millisOf(EffectiveBond bond, String key, boolean defaults) {

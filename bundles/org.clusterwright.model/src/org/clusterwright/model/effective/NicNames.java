@@ -70,7 +70,7 @@ public final class NicNames {
 		return nic.getMac() != null && Settings.flag(nic, "as-written").filter(Effective::value).isEmpty();
 	}
 
-	private static boolean hasKernelName(Nic nic) {
+	public static boolean hasKernelName(Nic nic) {
 		return nic.getName() != null && nic.getName().matches("eth[0-9]+");
 	}
 }
