@@ -3,7 +3,10 @@ package org.clusterwright.formats;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.Secrets;
 
 /**
  * A generated file: for one node, or where {@code node} is absent the same for every node. Owner is root:root always; {@code mode} is the
@@ -22,12 +25,26 @@ public sealed interface NativeFile {
 
 	Optional<EffectiveNode> node();
 
+	/** Whether its placeholders stay on the node too, because a step fills them in as it reads the file. */
+	default boolean keepsPlaceholders() {
+		return false;
+	}
+
+	/** The secrets whose values go into the file when it is written or installed. */
+	default Set<String> secrets() {
+		return keepsPlaceholders() ? Set.of() : Secrets.namesIn(content().text());
+	}
+
 	private static int restricted(int mode, TracedText content, NativeSyntax syntax) {
 		return Passwords.in(content, syntax) ? mode & 0700 : mode;
 	}
 
 	/** A file that is ours whole. */
-	record Whole(NativePath path, int mode, NativeSyntax syntax, TracedText content, Optional<EffectiveNode> node) implements NativeFile {
+	record Whole(NativePath path, int mode, NativeSyntax syntax, TracedText content, Optional<EffectiveNode> node, boolean keepsPlaceholders) implements NativeFile {
+		public Whole(NativePath path, int mode, NativeSyntax syntax, TracedText content, Optional<EffectiveNode> node) {
+			this(path, mode, syntax, content, node, false);
+		}
+
 		public Whole {
 			Objects.requireNonNull(path);
 			Objects.requireNonNull(content);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.bundle.BundleSigner;
 import org.clusterwright.core.compare.WrittenPlace;
@@ -20,6 +21,7 @@ import org.clusterwright.core.write.SecretFile;
 import org.clusterwright.core.write.SecretInsertion;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
+import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.core.runtime.NullProgressMonitor;
 
@@ -94,7 +96,11 @@ final class Export implements Verb {
 		if (plan.isPresent() && secrets.isPresent()) {
 			SecretInsertion filled = SecretInsertion.into(plan.get(), secrets.get());
 			report.add(source.name(), SecretFindings.of(planned.design(), filled));
-			if (filled.missing().containsAll(SecretInsertion.into(plan.get(), SecretSource.NONE).missing())) {
+			Set<String> needed = SecretInsertion.into(plan.get(), SecretSource.NONE).missing();
+			if (needed.isEmpty() && !Secrets.usedIn(planned.design().root().orElseThrow()).isEmpty()) {
+				throw new UsageException("no file of this bundle takes a secret: the step that loads the configuration asks for them");
+			}
+			if (filled.missing().containsAll(needed)) {
 				throw new UsageException("the value of no secret is known; give " + SECRETS + " FILE");
 			}
 		}

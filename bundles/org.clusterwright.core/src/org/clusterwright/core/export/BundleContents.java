@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+
 import org.clusterwright.core.bundle.Bundle;
 import org.clusterwright.core.bundle.BundleEntry;
 import org.clusterwright.core.bundle.BundlePath;
@@ -22,7 +23,6 @@ import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.RequiredPackage;
-import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.stack.Stacks;
 
 /** Makes the bundles of a request: what is in them, not how they are written. */
@@ -75,7 +75,7 @@ final class BundleContents {
 		entries.addAll(scripts);
 		packages.forEach(p -> entries.add(p.entry()));
 		Set<String> secrets = new TreeSet<>();
-		tree.files().forEach(f -> secrets.addAll(Secrets.namesIn(f.content().text())));
+		tree.files().forEach(f -> secrets.addAll(f.secrets()));
 		Manifest manifest = new Manifest(gates, sources);
 		manifest.head(cluster, node, secrets, needed);
 		for (NativeFile file : tree.files()) {

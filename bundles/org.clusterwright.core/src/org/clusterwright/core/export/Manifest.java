@@ -3,13 +3,13 @@ package org.clusterwright.core.export;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+
 import org.clusterwright.core.bundle.BundleEntry;
 import org.clusterwright.core.bundle.BundlePath;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.RequiredPackage;
-import org.clusterwright.model.effective.Secrets;
 
 /** The text of MANIFEST, from which install.sh, verify.sh and rollback.sh know everything about a node. See docs/bundle.md for its columns. */
 final class Manifest {
@@ -50,7 +50,7 @@ final class Manifest {
 	}
 
 	private static String escape(NativeFile file) {
-		return Secrets.PLACEHOLDER.matcher(file.content().text()).find() ? file.syntax().name().toLowerCase(Locale.ROOT) : NOTHING;
+		return !file.secrets().isEmpty() ? file.syntax().name().toLowerCase(Locale.ROOT) : NOTHING;
 	}
 
 	private static String mode(BundleEntry entry) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
+
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.formats.NativeFile;
@@ -34,7 +35,7 @@ public record SecretInsertion(List<TreeFile> files, Set<String> missing, List<Un
 		for (NodeTree tree : plan.trees()) {
 			for (NativeFile file : tree.files()) {
 				String text = file.content().text();
-				boolean secret = Secrets.PLACEHOLDER.matcher(text).find();
+				boolean secret = !file.secrets().isEmpty();
 				String filled = secret ? fill(text, file, secrets, missing, unwritable) : text;
 				files.add(new TreeFile(tree.name(), file.path(), file.mode(), filled.getBytes(StandardCharsets.UTF_8)));
 			}

@@ -2,7 +2,9 @@ package org.clusterwright.formats.services;
 
 import java.util.ArrayList;
 import java.util.List;
+
 import org.clusterwright.formats.NativeFile;
+import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.StepScript;
@@ -12,7 +14,7 @@ import org.clusterwright.model.effective.KeyFile;
 import org.clusterwright.model.effective.Origin;
 
 /** The step that makes the cluster's random keys and brings them to all nodes. The first node does it. */
-final class KeySteps {
+public final class KeySteps implements NativeFormat {
 	private static final String KEY = """
 			# shellcheck disable=SC2029  # the name of the file is known here
 			sum_on() { # host, file; nothing where there is none
@@ -41,7 +43,14 @@ final class KeySteps {
 			}
 			""";
 
-	private KeySteps() {
+	@Override
+	public String id() {
+		return "keys";
+	}
+
+	@Override
+	public List<NativeFile> generate(EffectiveCluster cluster) {
+		return of(cluster);
 	}
 
 	static List<NativeFile> of(EffectiveCluster cluster) {

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 import org.clusterwright.formats.NativeFormat;
+import org.clusterwright.formats.cib.Cib;
 import org.clusterwright.formats.clusterconf.ClusterConf;
+import org.clusterwright.formats.corosync.CorosyncConf;
 import org.clusterwright.formats.drbd.DrbdConf;
 import org.clusterwright.formats.drbd.DrbdSteps;
 import org.clusterwright.formats.fencepeer.FencePeer;
@@ -36,6 +38,7 @@ import org.clusterwright.formats.partitions.MultipathDisks;
 import org.clusterwright.formats.partitions.PartitionSteps;
 import org.clusterwright.formats.partitions.PartitionTables;
 import org.clusterwright.formats.partitions.RaidArrays;
+import org.clusterwright.formats.services.KeySteps;
 import org.clusterwright.formats.services.NfsConf;
 import org.clusterwright.formats.services.NfsPorts;
 import org.clusterwright.formats.services.ServiceSteps;
@@ -95,6 +98,7 @@ public final class NativeFormats {
 		formats.addAll(List.of(new LinkFiles(), new HostnameFile(), new Hosts(), new RawSysctl(), new NfsConf(), new UnitSteps()));
 
 		// the cluster
+		formats.addAll(List.of(new CorosyncConf(), new KeySteps(), new Cib()));
 
 		// storage and guests
 		formats.addAll(List.of(new MultipathAliases(), new PartitionSteps(), new DrbdConf(), new LibvirtDomains()));

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
@@ -193,7 +194,7 @@ public final class EffectiveCluster {
 	}
 
 	/** One instance of each theme for each cluster. */
-	<T> T theme(Class<T> type, Supplier<T> make) {
+	public <T> T theme(Class<T> type, Supplier<T> make) {
 		Object theme = themes.get(type);
 		if (theme == null) {
 			theme = make.get();

@@ -28,6 +28,9 @@ public final class OcfAgents implements ResourceAgents {
 	private static final Set<String> SINGLE = Set.of("fs", "ip", "lvm", "drbd", "nfsserver");
 	private static final Map<String, List<String>> UNIQUE = Map.of("fs", List.of("device", "mountpoint"), "clusterfs", List.of("device", "mountpoint"),
 			"netfs", List.of("mountpoint"), "script", List.of("file"), "drbd", List.of("resource"));
+	private static final Map<String, Map<String, String>> DEFAULTS = Map.of(
+			"debian12 ocf:heartbeat:pgsql", Map.of("pgctl", "/usr/lib/postgresql/15/bin/pg_ctl"),
+			"debian12 ocf:heartbeat:mysql", Map.of("config", "/etc/mysql/my.cnf", "socket", "/run/mysqld/mysqld.sock"));
 	private static final SettingSpec IN_PLACE = SettingSpec.of(INLINE, ValueType.FLAG, "Defined where the service starts it", "Clusterwright").orElse("no");
 
 	private final Map<String, ResourceType> types = new LinkedHashMap<>();
@@ -44,7 +47,7 @@ public final class OcfAgents implements ResourceAgents {
 		}
 		Map<String, List<String>> metadata = new HashMap<>();
 		words("ocf-agents.txt").forEach(w -> metadata.put(w.get(0), w));
-		words("resource-types.txt").forEach(w -> types.put(w.get(0), read(w, metadata.getOrDefault(w.get(1), List.of()))));
+		words("resource-types.txt").forEach(w -> types.put(w.get(0), read(stack, w, metadata.getOrDefault(w.get(1), List.of()))));
 	}
 
 	static synchronized OcfAgents on(StackName stack) {
@@ -106,7 +109,7 @@ public final class OcfAgents implements ResourceAgents {
 		return DataLines.of(OcfAgents.class, file).stream().map(l -> List.of(l.split(" ")));
 	}
 
-	private ResourceType read(List<String> line, List<String> metadata) {
+	private ResourceType read(StackName stack, List<String> line, List<String> metadata) {
 		String type = line.get(0);
 		Optional<String> agent = line.get(1).equals("systemd") ? programOf(type).map(p -> "systemd:" + p.script()) : metadata.stream().findFirst();
 		List<String> own = line.subList(2, line.size());
@@ -129,7 +132,8 @@ public final class OcfAgents implements ResourceAgents {
 		ServiceSettings.OPERATIONS.forEach(s -> specs.put(s.key(), s));
 		specs.put(INLINE, IN_PLACE);
 		ResourceType.Timing timing = metadata.isEmpty() ? ResourceType.Timing.UNIT : new ResourceType.Timing(metadata.get(1), metadata.get(2), metadata.get(3), metadata.get(4));
-		return new ResourceType(agent, timing, nativeNames, new ResourceAgent(type, type.equals("ip") ? "address" : "name", List.copyOf(required), Collections.unmodifiableMap(specs)));
+		return new ResourceType(agent, timing, nativeNames, DEFAULTS.getOrDefault(stack + " " + line.get(1), Map.of()),
+				new ResourceAgent(type, type.equals("ip") ? "address" : "name", List.copyOf(required), Collections.unmodifiableMap(specs)));
 	}
 
 	private static String bare(String marked) {

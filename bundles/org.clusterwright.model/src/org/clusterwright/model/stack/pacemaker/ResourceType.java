@@ -1,7 +1,9 @@
 package org.clusterwright.model.stack.pacemaker;
 
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 import org.clusterwright.model.catalog.ResourceAgents;
 
@@ -10,8 +12,9 @@ import org.clusterwright.model.catalog.ResourceAgents;
  *
  * @param agent       {@code ocf:heartbeat:IPaddr2} or {@code systemd:smb}; absent where the resource names its agent, or needs none
  * @param nativeNames the agent's parameter for each key that is passed to it
+ * @param defaults    parameters whose default in the agent is wrong on the distribution
  */
-public record ResourceType(Optional<String> agent, Timing timing, Map<String, String> nativeNames, ResourceAgents.ResourceAgent language) {
+public record ResourceType(Optional<String> agent, Timing timing, Map<String, String> nativeNames, Map<String, String> defaults, ResourceAgents.ResourceAgent language) {
 	/** The timeouts and the monitor interval that the agent advises, with their unit. */
 	public record Timing(String start, String stop, String interval, String monitor) {
 		/** What Pacemaker advises for systemd units. */
@@ -20,5 +23,6 @@ public record ResourceType(Optional<String> agent, Timing timing, Map<String, St
 
 	public ResourceType {
 		nativeNames = Map.copyOf(nativeNames);
+		defaults = Collections.unmodifiableMap(new TreeMap<>(defaults));
 	}
 }

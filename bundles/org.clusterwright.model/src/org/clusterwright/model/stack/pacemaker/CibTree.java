@@ -1,0 +1,105 @@
+package org.clusterwright.model.stack.pacemaker;
+
+import java.util.List;
+import java.util.Optional;
+
+import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.Origin;
+
+/** The CIB of a design, element for element as cib.xml has it. */
+public final class CibTree {
+	private final EffectiveCluster cluster;
+	private final Origin fixed;
+	private final CibDraft cib;
+	private final ConfigElement root;
+	private final StorageResources storage;
+	private final ServiceResources services;
+
+	private CibTree(EffectiveCluster cluster) {
+		this.cluster = cluster;
+		fixed = new Origin.Default(cluster.design(), "Pacemaker's schema 3.7, the first with the role Promoted");
+		cib = new CibDraft(cluster, fixed);
+		root = new ConfigElement("cib", fixed).set("validate-with", "pacemaker-3.7").set("crm_feature_set", "3.13.0").set("admin_epoch", "0")
+				.set("epoch", cluster.version().map(String::valueOf)).set("num_updates", "0");
+		ConfigElement configuration = root.add("configuration", fixed);
+		root.add("status", fixed);
+
+		NameValues properties = properties();
+		cib.pairs(configuration.add("crm_config", fixed).add("cluster_property_set", fixed).set("id", cib.id("cib-bootstrap-options")), properties);
+		ConfigElement nodes = configuration.add("nodes", fixed);
+		cluster.nodes().forEach(n -> nodes.add("node", Origin.derived(n.design(), "a node")).set("id", n.id().map(String::valueOf)).set("uname", n.uname()));
+		configuration.children().addAll(List.of(cib.resources, cib.constraints));
+
+		storage = new StorageResources(cib, !properties.pairs().get("stonith-enabled").value().equals("false"));
+		services = new ServiceResources(cib, storage);
+		ConfigElement topology = new ConfigElement("fencing-topology", fixed);
+		new FenceResources(cib).write(topology);
+		storage.write();
+		services.write();
+		if (!topology.children().isEmpty()) {
+			configuration.children().add(topology);
+		}
+		defaults(configuration, "rsc_defaults", "resource-defaults");
+		defaults(configuration, "op_defaults", "op-defaults");
+	}
+
+	/** A fresh tree, from {@code <cib>} down. */
+	public static ConfigElement of(EffectiveCluster cluster) {
+		return new CibTree(cluster).root;
+	}
+
+	/** What can run before there is any storage: the properties, fencing and the lock manager. */
+	public static ConfigElement fencingOnly(EffectiveCluster cluster) {
+		ConfigElement tree = of(cluster);
+		ConfigElement configuration = tree.child("configuration").orElseThrow();
+		List<ConfigElement> resources = configuration.child("resources").orElseThrow().children();
+		resources.removeIf(r -> !r.value("class").equals(Optional.of("stonith")) && !lockingId(cluster).equals(Optional.of(r.id())));
+		configuration.child("constraints").orElseThrow().children()
+				.removeIf(c -> !c.tag().equals("rsc_location") || resources.stream().noneMatch(r -> c.value("rsc").equals(Optional.of(r.id()))));
+		return tree;
+	}
+
+	/** The resource that runs a service or guest; absent for a service that only starts storage, which the clones do. */
+	public static Optional<String> resourceId(EffectiveCluster cluster, EffectiveService service) {
+		return cached(cluster).services.id(service);
+	}
+
+	/** The clone of dlm and lvmlockd. */
+	public static Optional<String> lockingId(EffectiveCluster cluster) {
+		return cached(cluster).storage.lockingClone().map(CibDraft.Need::id);
+	}
+
+	public static List<Deviation> deviations(EffectiveCluster cluster) {
+		return cached(cluster).cib.deviations.stream().distinct().toList();
+	}
+
+	private static CibTree cached(EffectiveCluster cluster) {
+		return cluster.theme(CibTree.class, () -> new CibTree(cluster));
+	}
+
+	private NameValues properties() {
+		boolean alone = cluster.nodes().size() == 1 && cluster.fencing().devices().isEmpty();
+		NameValues properties = new NameValues(fixed).put("cluster-name", cluster.name())
+				.put("stonith-enabled", Effective.derived(String.valueOf(!alone), cluster.design(), "only a single node can do without fencing"));
+		if (Locking.isNeeded(cluster)) {
+			properties.put("no-quorum-policy", Effective.derived("freeze", cluster.design(), "GFS2 and shared volume groups cannot be stopped without quorum"));
+		}
+		return properties.putAll(written("pacemaker"));
+	}
+
+	private void defaults(ConfigElement configuration, String tag, String section) {
+		NameValues values = written(section);
+		if (!values.pairs().isEmpty()) {
+			cib.pairs(configuration.add(tag, fixed).add("meta_attributes", fixed).set("id", cib.id(tag + "-meta_attributes")), values);
+		}
+	}
+
+	private NameValues written(String section) {
+		NameValues values = new NameValues(fixed);
+		cluster.daemons().written(section).forEach(p -> values.put(p.key(), p));
+		return values;
+	}
+}

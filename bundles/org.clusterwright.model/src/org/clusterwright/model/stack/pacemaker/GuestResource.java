@@ -1,0 +1,77 @@
+package org.clusterwright.model.stack.pacemaker;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveGuest;
+import org.clusterwright.model.effective.EffectiveNetwork;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.Parameter;
+import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.stack.pacemaker.ResourceType.Timing;
+
+/** A managed guest as a VirtualDomain resource. */
+record GuestResource(CibDraft cib, EffectiveService service) {
+	/** A guest that misses its stop timeout is destroyed, so it gets longer than the agent advises. */
+	private static final Timing TIMING = new Timing("90s", "300s", "10s", "30s");
+
+	List<EffectiveGuest.Disk> disks() {
+		return cib.cluster.guests().of(((VmService) service.design()).getGuest()).map(EffectiveGuest::disks).orElse(List.of());
+	}
+
+	Effective<String> definition() {
+		return service.parameter("xmlfile").map(Parameter::value).orElseGet(() -> {
+			Effective<String> directory = service.parameter("path").orElseThrow().value();
+			return Effective.derived(directory.value().replaceFirst("/*(:.*)?$", "") + "/" + service.name().value() + ".xml", service.design(), "the guest's definition",
+					directory.origin());
+		});
+	}
+
+	void write(Effective<String> id, Policy policy) {
+		Block at = service.design();
+		Origin origin = Origin.derived(at, "a managed guest");
+		NameValues parameters = new NameValues(origin).put("config", definition()).put("hypervisor", "qemu:///system").put("migration_transport", "ssh");
+		service.parameter("hypervisor-uri").filter(u -> !u.value().value().equals("auto")).ifPresent(u -> parameters.put("hypervisor", u));
+		service.parameter("snapshot").ifPresent(p -> parameters.put("snapshot", p));
+		service.parameter("status-program").ifPresent(p -> parameters.put("monitor_scripts", p));
+		Settings.flag(at, "tunnelled").filter(Effective::value).ifPresentOrElse(t -> parameters.put("migrate_options", t.map(on -> "--p2p --tunnelled")),
+				() -> cib.cluster.networks().migrationNetwork().ifPresent(n -> parameters.put("migration_network_suffix", suffix(n))));
+		ConfigElement primitive = cib.primitive(cib.resources, id, new Effective<>("ocf:heartbeat:VirtualDomain", origin), parameters);
+		cib.meta(primitive, new NameValues(origin).put("allow-migrate", migratesLive()).putAll(policy.meta()));
+		List<Operation> operations = new ArrayList<>(Operation.usual(at, TIMING, service.parameters(), policy.onFailure()));
+		operations.addAll(2, List.of(Operation.once("migrate_to", Operation.time(at, service.parameters(), "migrate-timeout", "300s")),
+				Operation.once("migrate_from", Operation.advised(at, "60s"))));
+		cib.operations(primitive, operations);
+	}
+
+	private Effective<String> migratesLive() {
+		EffectiveCluster cluster = cib.cluster;
+		boolean possible = cluster.storageStart().replicasOf(service).stream().allMatch(cluster.replication()::isDualPrimary)
+				&& disks().stream().flatMap(d -> cluster.volumes().at(d.device().value()).flatMap(cluster.volumes()::groupOf).stream()).allMatch(g -> g.clustered().value());
+		Optional<Effective<String>> written = Settings.text(service.design(), "migrate");
+		if (written.filter(w -> w.value().equals("restart")).isPresent()) {
+			return written.get().map(w -> "false");
+		}
+		written.filter(w -> !possible || w.value().equals("pause")).ifPresent(w -> cib.report(Code.NO_EQUIVALENT, w.origin(),
+				"'migrate " + w.value() + (possible ? "'" : "' with disks that are active on one node only"), possible ? "The guest migrates live." : "The guest restarts when it moves."));
+		return Effective.derived(String.valueOf(possible), service.design(), "live migration needs the disks active on two nodes");
+	}
+
+	private static Effective<String> suffix(EffectiveNetwork network) {
+		return Effective.derived("-" + network.name().value().replaceAll("[^A-Za-z0-9-]", "-"), network.design(), "live migration uses the network with that role");
+	}
+
+	/** The name under which the agent looks for a node on the migration network: the suffix goes after the first label. */
+	static Effective<String> migrationName(EffectiveNode node, EffectiveNetwork network) {
+		return suffix(network).map(suffix -> node.uname().value().replaceFirst("^[^.]*", "$0" + suffix));
+	}
+}

@@ -1,0 +1,247 @@
+package org.clusterwright.model.stack.pacemaker;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.Service;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveResource;
+import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.Parameter;
+import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.stack.pacemaker.CibDraft.Need;
+import org.clusterwright.model.stack.pacemaker.ResourceType.Timing;
+
+/** Services as groups and guests as primitives, each tied to the storage that it lies on. A group fits every tree: a service starts in sequence and moves as a whole. */
+final class ServiceResources {
+	private static final Timing ETHMONITOR = new Timing("60s", "20s", "10s", "60s");
+
+	/** One resource: a service, or the services that run the same thing on one node each, which are a clone. */
+	private record Unit(List<EffectiveService> services, Effective<String> id) {
+		EffectiveService first() {
+			return services.getFirst();
+		}
+
+		boolean isClone() {
+			return services.size() > 1;
+		}
+
+		List<EffectiveNode> nodes() {
+			return services.stream().flatMap(s -> s.nodes().stream()).distinct().toList();
+		}
+	}
+
+	private final CibDraft cib;
+	private final EffectiveCluster cluster;
+	private final StorageResources storage;
+	private final Primitives primitives;
+	private final List<Unit> units = new ArrayList<>();
+	private final Map<String, EffectiveService> folded = new LinkedHashMap<>();
+	private final Map<String, String> ids = new HashMap<>();
+	private final Map<String, List<Unit>> owners = new HashMap<>();
+	private final Set<String> monitoredLinks = new HashSet<>();
+
+	/** Claims the names, guests first, before derived resources can take them. */
+	ServiceResources(CibDraft cib, StorageResources storage) {
+		this.cib = cib;
+		this.storage = storage;
+		cluster = cib.cluster;
+		primitives = new Primitives(cib);
+		Map<Object, List<EffectiveService>> alike = new LinkedHashMap<>();
+		for (EffectiveService service : cluster.services().all()) {
+			if (service.isVm()) {
+				units.add(new Unit(List.of(service), cib.id(service.name())));
+			} else if (members(service).isEmpty()) {
+				folded.put(service.id(), service);
+			} else {
+				alike.computeIfAbsent(likeness(service), k -> new ArrayList<>()).add(service);
+			}
+		}
+		for (List<EffectiveService> services : alike.values()) {
+			Service design = (Service) services.getFirst().design();
+			units.add(new Unit(services, cib.id(Effective.set(Objects.toString(design.getName(), ""), design, Literals.NAMED__NAME))));
+		}
+	}
+
+	private Object likeness(EffectiveService service) {
+		if (service.nodes().size() != 1 || ((Service) service.design()).isPerNode()) {
+			return service.design();
+		}
+		return List.of(service.inStartOrder().stream().map(r -> cluster.services().definition(r).design()).toList(),
+				Stream.concat(service.parameters().stream(), service.inStartOrder().stream().flatMap(r -> r.parameters().stream())).map(p -> p.key() + " " + p.value().value()).toList());
+	}
+
+	Optional<String> id(EffectiveService service) {
+		return Optional.ofNullable(ids.get(service.id()));
+	}
+
+	void write() {
+		folded.values().stream().filter(s -> s.all().stream().anyMatch(primitives::isInfrastructure)).forEach(s -> {
+			needs(s);
+			cib.report(Code.STORAGE_SERVICE_FOLDED, s.name().origin(), ((Service) s.design()).getName());
+		});
+		Map<String, Policy> policies = new LinkedHashMap<>();
+		for (Unit unit : units) {
+			EffectiveService service = unit.first();
+			Set<Need> needs = needs(service);
+			Policy policy = new Policy(cib, service, !needs.isEmpty() && folded.values().stream().anyMatch(s -> !s.resources().isEmpty()));
+			String id = write(unit, policy);
+			unit.services().forEach(s -> ids.put(s.id(), id));
+			needs.forEach(n -> cib.require(id, List.of(n), Origin.derived(service.design(), "it needs the storage that it lies on")));
+			if (!unit.isClone()) {
+				policies.put(id, policy);
+			}
+		}
+		policies.forEach((id, policy) -> policy.locate(id));
+		for (Unit unit : units) {
+			String id = ids.get(unit.first().id());
+			dependency(unit.first(), id);
+			exclusion(unit, id);
+			borrowedVolumes(unit.first(), id);
+			linkMonitors(unit.first(), id);
+		}
+	}
+
+	private List<EffectiveResource> members(EffectiveService service) {
+		return service.inStartOrder().stream().filter(r -> primitives.agent(r).isPresent()).toList();
+	}
+
+	private Stream<EffectiveResource> definitions(EffectiveService service) {
+		return service.inStartOrder().stream().map(cluster.services()::definition);
+	}
+
+	private String write(Unit unit, Policy policy) {
+		EffectiveService service = unit.first();
+		if (service.isVm()) {
+			new GuestResource(cib, service).write(unit.id(), policy);
+			return unit.id().value();
+		}
+		Origin origin = Origin.derived(service.design(), unit.isClone() ? "a service on each node is a clone" : "a service is a group");
+		ConfigElement parent = unit.isClone() ? cib.cloneOn(unit.nodes(), unit.id().value(), origin, policy.meta()) : cib.resources;
+		ConfigElement group = parent.add("group", origin).set("id", unit.id());
+		if (!unit.isClone()) {
+			cib.meta(group, policy.meta());
+		}
+		for (EffectiveResource member : members(service)) {
+			primitives.write(group, service, member, policy.onFailure());
+			claim(unit, member);
+			member.tree().filter(primitives::isInfrastructure).findFirst().ifPresent(inner -> cib.report(Code.NO_EQUIVALENT, member.name().origin(),
+					"Starting " + member.text() + " before " + inner.text(), "Storage starts before every service; start what it needs at boot."));
+		}
+		return unit.isClone() ? parent.id() : group.id();
+	}
+
+	/** Two resources for one daemon or volume group would each find the other's running, and stop it. */
+	private void claim(Unit unit, EffectiveResource member) {
+		EffectiveResource defined = cluster.services().definition(member);
+		String agent = primitives.agent(member).orElseThrow().value();
+		String thing = switch (member.type()) {
+			case "lvm" -> primitives.group(defined).filter(g -> !g.clustered().value()).map(g -> "volume group " + g.name().value()).orElse(member.text());
+			case "nfsclient" -> member.text() + " of " + unit.id().value();
+			default -> agent.startsWith("ocf:") && !member.type().equals("nfsserver") ? member.text() : agent;
+		};
+		List<Unit> others = owners.computeIfAbsent(thing, k -> new ArrayList<>());
+		others.stream().filter(o -> o != unit && !Collections.disjoint(o.nodes(), unit.nodes())).findFirst()
+				.ifPresent(o -> cib.report(Code.MANAGED_TWICE, member.name().origin(), thing, o.id().value()));
+		others.add(unit);
+	}
+
+	private Stream<String> devices(EffectiveService service) {
+		return service.isVm() ? new GuestResource(cib, service).disks().stream().map(d -> d.device().value()) : paths(service).filter(p -> p.startsWith("/dev/"));
+	}
+
+	private Stream<String> paths(EffectiveService service) {
+		return service.isVm() ? Stream.concat(Stream.of(new GuestResource(cib, service).definition().value()), service.parameters().stream().map(p -> p.value().value()))
+				: definitions(service).filter(r -> !r.type().equals("clusterfs")).flatMap(r -> r.parameters().stream()).map(p -> p.value().value());
+	}
+
+	private Set<Need> needs(EffectiveService service) {
+		Set<Need> needs = new LinkedHashSet<>();
+		definitions(service).forEach(r -> needs.addAll(needs(r)));
+		devices(service).forEach(d -> storage.provider(d).ifPresent(needs::add));
+		paths(service).flatMap(storage::mountsAbove).forEach(needs::add);
+		service.parameter("depend").map(d -> folded.get(d.value().value())).ifPresent(other -> definitions(other).forEach(r -> needs.addAll(needs(r))));
+		return needs;
+	}
+
+	private List<Need> needs(EffectiveResource defined) {
+		return switch (defined.type()) {
+			case "drbd" -> defined.parameter("resource").flatMap(r -> replica(r.value())).stream().toList();
+			case "clusterfs" -> storage.mountOf(defined).stream().toList();
+			case "lvm" -> primitives.group(defined).map(storage::below).orElse(List.of());
+			default -> List.of();
+		};
+	}
+
+	private Optional<Need> replica(Effective<String> name) {
+		Optional<Need> replica = storage.replica(name.value());
+		if (replica.isEmpty()) {
+			cib.report(Code.CIB_IMPOSSIBLE, name.origin(), "The design has no DRBD resource '" + name.value() + "' to promote");
+		}
+		return replica;
+	}
+
+	/** A volume that another service activates is there only where that service runs. */
+	private void borrowedVolumes(EffectiveService service, String id) {
+		List<Need> lenders = devices(service).flatMap(d -> cluster.volumes().at(d).flatMap(storage::activator).stream())
+				.filter(lvm -> definitions(service).noneMatch(r -> r.design() == lvm.design()))
+				.flatMap(lvm -> units.stream().map(Unit::first).filter(s -> definitions(s).anyMatch(r -> r.design() == lvm.design())))
+				.map(s -> new Need(ids.get(s.id()), false)).distinct().toList();
+		cib.require(id, lenders, Origin.derived(service.design(), "another service activates its volume"));
+	}
+
+	private void dependency(EffectiveService service, String id) {
+		service.parameter("depend").map(Parameter::value).filter(d -> ids.containsKey(d.value())).ifPresent(depend -> {
+			ConfigElement order = cib.order(new Need(ids.get(depend.value()), false), id, Origin.derived(depend.origin().element(), "depend", depend.origin()));
+			Settings.text(service.design(), "depend-mode").filter(m -> m.value().equals("soft")).ifPresent(soft -> order.set("symmetrical", soft.map(s -> "false")));
+		});
+	}
+
+	private void exclusion(Unit unit, String id) {
+		exclusive(unit).ifPresent(origin -> {
+			cib.report(Code.NEAREST_EQUIVALENT, origin, "This becomes anti-colocation with every other service and guest: with no node to itself, '" + id + "' stops");
+			units.stream().filter(o -> o != unit && !o.isClone() && (exclusive(o).isEmpty() || units.indexOf(o) < units.indexOf(unit)))
+					.forEach(o -> cib.colocate(id, new Need(o.id().value(), false), "-INFINITY", origin));
+		});
+	}
+
+	private static Optional<Origin> exclusive(Unit unit) {
+		return Settings.flag(unit.first().design(), "exclusive").filter(Effective::value).map(Effective::origin);
+	}
+
+	/** IPaddr2 does not look at the link. ethmonitor does, and keeps the result in a node attribute. */
+	private void linkMonitors(EffectiveService service, String id) {
+		Map<String, Origin> links = new LinkedHashMap<>();
+		definitions(service).forEach(ip -> ip.parameter("monitor-link").map(NameValues::text).filter(m -> m.value().equals("true")).ifPresent(on -> primitives.network(ip)
+				.map(n -> n.getKey().carrier().value()).filter(link -> !link.isEmpty()).ifPresentOrElse(link -> links.put(link, Origin.derived(on.origin().element(), "monitor-link")),
+						() -> cib.report(Code.NO_EQUIVALENT, on.origin(), "'monitor-link' for an address outside the design's networks", "Add its network."))));
+		links.forEach((link, origin) -> {
+			String attribute = "ethmonitor-" + link;
+			if (monitoredLinks.add(link)) {
+				Effective<String> monitor = cib.id(attribute, origin);
+				ConfigElement primitive = cib.primitive(cib.cloneOf(monitor.value(), origin, new NameValues(origin)), monitor, new Effective<>("ocf:heartbeat:ethmonitor", origin),
+						new NameValues(origin).put("interface", link).put("link_status_only", "true"));
+				cib.operations(primitive, Operation.usual(origin.element(), ETHMONITOR, List.of(), Map.of()));
+			}
+			ConfigElement location = cib.constraints.add("rsc_location", origin).set("id", cib.id("location-" + id + "-" + link)).set("rsc", id);
+			ConfigElement rule = location.add("rule", origin).set("id", cib.id(location.id() + "-rule")).set("score", "-INFINITY");
+			rule.add("expression", origin).set("id", cib.id(rule.id() + "-expr")).set("attribute", attribute).set("operation", "ne").set("value", "1");
+		});
+	}
+}
