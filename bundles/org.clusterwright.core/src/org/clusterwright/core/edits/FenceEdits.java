@@ -3,6 +3,7 @@ package org.clusterwright.core.edits;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+
 import org.clusterwright.core.facts.FenceFacts;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.catalog.FenceAgent;
@@ -49,7 +50,7 @@ public final class FenceEdits {
 		device.setPerNode(perNode);
 		pdu.ifPresent(device::setPdu);
 		FenceWords words = Stacks.fenceWords(cluster);
-		boolean password = Stacks.catalog(cluster).fenceAgents().of(agent).filter(a -> a.needs().stream().anyMatch(n -> n.contains(words.password())) || a.parameters().containsKey(words.password()) && perNode).isPresent();
+		boolean password = Stacks.catalog(cluster).fenceAgents().of(agent).filter(a -> a.needs().stream().anyMatch(n -> n.contains(a.words().password())) || a.parameters().containsKey(words.password()) && perNode).isPresent();
 		if (password) {
 			Parameters.set(device, words.user(), stem.startsWith("apc") ? "apc" : "root");
 			Parameters.set(device, words.password(), Parameters.secret(device.getName()));
@@ -103,8 +104,8 @@ public final class FenceEdits {
 		FenceCall call = MAKE.createFenceCall();
 		call.setDevice(device);
 		Optional<FenceAgent> agent = FenceFacts.agent(device);
-		if (agent.filter(FenceAgent::needsPort).isPresent() && Settings.find(device, agent.get().words().plug()).isEmpty()) {
-			outlet(node, device).ifPresent(p -> Parameters.set(call, agent.get().words().plug(), p));
+		if (agent.filter(FenceAgent::needsPort).isPresent() && Settings.find(device, Stacks.fenceWords(device).plug()).isEmpty()) {
+			outlet(node, device).ifPresent(p -> Parameters.set(call, Stacks.fenceWords(device).plug(), p));
 		}
 		if (agent.filter(a -> a.actions().contains("reboot")).isPresent()) {
 			Parameters.set(call, "action", "reboot");

@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.clusterwright.model.edit.Insertions;
-import org.clusterwright.model.edit.NextFree;
+
+import org.clusterwright.model.catalog.FenceWords;
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
@@ -25,6 +25,8 @@ import org.clusterwright.model.design.Plugged;
 import org.clusterwright.model.design.Psu;
 import org.clusterwright.model.design.Switch;
 import org.clusterwright.model.design.TextValue;
+import org.clusterwright.model.edit.Insertions;
+import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
@@ -114,7 +116,7 @@ public final class NodeEdits {
 	}
 
 	private static void outlets(Cluster cluster, Node made) {
-		String plug = Stacks.fenceWords(cluster).plug();
+		FenceWords words = Stacks.fenceWords(cluster);
 		Map<Pdu, Set<Long>> used = new HashMap<>();
 		Statements.all(cluster, Node.class).stream().filter(n -> n != made).forEach(n -> Statements.all(n, Psu.class).stream().filter(p -> p.getPdu() != null && p.getOutlet() != null)
 				.forEach(p -> used.computeIfAbsent(p.getPdu(), k -> new HashSet<>()).add(p.getOutlet())));
@@ -134,7 +136,7 @@ public final class NodeEdits {
 		for (FenceMethod method : Statements.all(made, FenceMethod.class)) {
 			for (FenceCall call : Statements.all(method, FenceCall.class)) {
 				Map<String, String> outlets = call.getDevice() == null || call.getDevice().getPdu() == null ? Map.of() : renumbered.getOrDefault(call.getDevice().getPdu(), Map.of());
-				call.getParameters().stream().filter(p -> plug.equals(p.getKey())).flatMap(p -> p.getValues().stream()).filter(TextValue.class::isInstance).map(TextValue.class::cast)
+				call.getParameters().stream().filter(p -> words.isPlug(p.getKey())).flatMap(p -> p.getValues().stream()).filter(TextValue.class::isInstance).map(TextValue.class::cast)
 						.filter(v -> outlets.containsKey(v.getText())).forEach(v -> v.setText(outlets.get(v.getText())));
 			}
 		}

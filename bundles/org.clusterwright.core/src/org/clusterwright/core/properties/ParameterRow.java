@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+
 import org.clusterwright.core.facts.DrbdFacts;
 import org.clusterwright.core.facts.FenceFacts;
 import org.clusterwright.model.catalog.Catalog;
@@ -24,6 +25,7 @@ import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
@@ -60,23 +62,23 @@ public record ParameterRow(String section, String key, Property property, boolea
 			List<ParameterRow> rows = new ArrayList<>();
 			Set<String> needed = new LinkedHashSet<>(List.of(a.words().user(), a.words().password()));
 			a.needs().forEach(needed::addAll);
-			ordered(a, device).forEach(k -> rows.add(new ParameterRow("", k, fenceParameter(a.words(), k), needed.contains(k) && !k.equals(a.words().plug()))));
+			ordered(a, device).forEach(k -> rows.add(new ParameterRow("", k, fenceParameter(a.words(), k), needed.contains(a.words().current(k)) && !a.words().isPlug(k))));
 			return rows;
 		}).orElseGet(() -> Statements.all(device, Setting.class).stream().map(s -> new ParameterRow("", s.getKey(), SettingProperty.of(s.getKey()), true)).toList());
 	}
 
 	private static Property fenceParameter(FenceWords words, String key) {
-		return key.equals(words.address()) ? SettingProperty.of(key).derivedBy((c, o) -> FenceFacts.parameter(c, o, key)).about(org.clusterwright.model.findings.Code.MISSING_FENCE_PARAMETER)
+		return words.isAddress(key) ? SettingProperty.of(key).derivedBy((c, o) -> FenceFacts.parameter(c, o, key)).about(org.clusterwright.model.findings.Code.MISSING_FENCE_PARAMETER)
 				: SettingProperty.of(key);
 	}
 
 	/** The parameters of a call that have no field of their own. */
 	public static List<ParameterRow> of(FenceCall call) {
-		String plug = Stacks.fenceWords(call).plug();
+		FenceWords words = Stacks.fenceWords(call);
 		Set<String> keys = new LinkedHashSet<>();
 		CallParameterProperty.device(call).flatMap(FenceFacts::agent).ifPresent(a -> ordered(a, call.getDevice()).forEach(keys::add));
 		call.getParameters().forEach(s -> keys.add(s.getKey()));
-		return keys.stream().filter(k -> k != null && !k.equals(plug) && !k.equals("action")).map(k -> new ParameterRow("", k, CallParameterProperty.of(k), false)).toList();
+		return keys.stream().filter(k -> k != null && !words.isPlug(k) && !k.equals("action")).map(k -> new ParameterRow("", k, CallParameterProperty.of(k), false)).toList();
 	}
 
 	private static Collection<String> ordered(FenceAgent agent, FenceDevice device) {
@@ -90,6 +92,12 @@ public record ParameterRow(String section, String key, Property property, boolea
 		keys.remove(null);
 		// An alias of action that only the agent's own command line uses.
 		keys.remove("option");
+		// A parameter with two names gets one row.
+		agent.words().renamed().forEach((old, current) -> {
+			if (keys.contains(current)) {
+				keys.remove(Settings.find(device, old).isPresent() ? current : old);
+			}
+		});
 		return keys;
 	}
 

@@ -1,9 +1,16 @@
 package org.clusterwright.dsl.stacks;
 
 import org.clusterwright.dsl.validation.ClusterDslValidator;
+import org.clusterwright.dsl.validation.pacemaker.CibChecks;
+import org.clusterwright.dsl.validation.pacemaker.CorosyncChecks;
+import org.clusterwright.dsl.validation.pacemaker.RetiredChecks;
 import org.clusterwright.dsl.validation.rhcs3.BootChecks;
 import org.clusterwright.dsl.validation.rhcs3.ClusterConfChecks;
 import org.clusterwright.dsl.validation.rhcs3.DrbdHandlerChecks;
+import org.clusterwright.dsl.validation.rhcs3.ExclusiveChecks;
+import org.clusterwright.dsl.validation.rhcs3.FencedChecks;
+import org.clusterwright.dsl.validation.rhcs3.QuorumDiskChecks;
+import org.clusterwright.dsl.validation.rhcs3.StorageStartChecks;
 import org.clusterwright.dsl.validation.rhcs3.TotemChecks;
 import org.clusterwright.dsl.validation.rhcs3.VirtInstallChecks;
 import org.eclipse.xtext.validation.ComposedChecks;
@@ -11,7 +18,8 @@ import org.eclipse.xtext.validation.ComposedChecks;
 /** The rules of the language, and the stacks' own. */
 @ComposedChecks(validators = {
 		// the cluster
-		ClusterConfChecks.class, TotemChecks.class,
+		ClusterConfChecks.class, TotemChecks.class, FencedChecks.class, QuorumDiskChecks.class, ExclusiveChecks.class, StorageStartChecks.class,
+		RetiredChecks.class, CorosyncChecks.class, CibChecks.class,
 
 		// the system
 		BootChecks.class,

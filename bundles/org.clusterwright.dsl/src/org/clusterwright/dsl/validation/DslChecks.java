@@ -7,6 +7,7 @@ import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Service;
+import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
@@ -102,5 +103,11 @@ public class DslChecks extends AbstractDeclarativeValidator {
 	private boolean repeatsForInstance(Code code, EObject element, EStructuralFeature feature, int index) {
 		Service service = EcoreUtil2.getContainerOfType(element, Service.class);
 		return service != null && service.isPerNode() && getContext().put(Arrays.asList(code, element, feature, index), true) != null;
+	}
+
+	/** Reports where a value comes from: at what is written of it, else at the name of the element that it follows from. */
+	protected void reportOrigin(Code code, Origin origin, Object... args) {
+		EStructuralFeature name = origin.element() instanceof VmService ? DesignPackage.Literals.VM_SERVICE__GUEST : DesignPackage.Literals.NAMED__NAME;
+		report(code, origin.element(), origin instanceof Origin.Set set ? set.feature() : name, args);
 	}
 }

@@ -9,20 +9,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
-import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.design.Psu;
-import org.clusterwright.model.design.Section;
-import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceCall;
 import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.FenceTarget;
 import org.clusterwright.model.effective.Fencing;
-import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
@@ -30,9 +27,6 @@ import org.eclipse.xtext.validation.Check;
 
 /** Whether a node that is to be fenced really loses its power or its access. From fenced(8), and what the tutorial warns of. */
 public class FenceMethodChecks extends DslChecks {
-	private static final long TUTORIAL_JOIN_DELAY = 30_000;
-	/** Seconds; longer than a start of the agents takes. */
-	private static final long LONG_FAIL_DELAY = 60;
 	/** In seconds; with the time that an agent itself takes, the 120 s of the fence-peer script are over. */
 	private static final long LONGEST_DELAY = 90;
 	private static final Set<String> TAKES_AWAY = Set.of("reboot", "off", "disable", "cycle", "poweroff");
@@ -64,15 +58,7 @@ public class FenceMethodChecks extends DslChecks {
 	}
 
 	private void method(EffectiveCluster cluster, EffectiveNode node, EffectiveFenceMethod method) {
-		Map<EffectiveFenceCall, FenceTarget.Outlet> outlets = new LinkedHashMap<>();
-		for (EffectiveFenceCall call : method.calls()) {
-			if (call.device().isPresent() && cluster.fenceTargets().of(call) instanceof FenceTarget.Outlet outlet) {
-				outlets.put(call, outlet);
-			}
-		}
-		if (new HashSet<>(outlets.values()).size() > 1) {
-			manyOutlets(outlets);
-		}
+		Map<EffectiveFenceCall, FenceTarget.Outlet> outlets = outlets(cluster, method);
 		if (method.calls().stream().noneMatch(c -> TAKES_AWAY.contains(action(c)) && !agent(c).equals(PRETENDS))) {
 			EffectiveFenceCall call = method.calls().get(0);
 			report(Code.NO_POWER_OFF, call.design(), DesignPackage.Literals.FENCE_CALL__DEVICE, agent(call).equals(PRETENDS) ? PRETENDS : "action " + action(call));
@@ -95,29 +81,6 @@ public class FenceMethodChecks extends DslChecks {
 				report(Code.BMC_WITHOUT_POWER, call.design(), DesignPackage.Literals.FENCE_CALL__DEVICE, node.name().value());
 				return;
 			}
-		}
-	}
-
-	private void manyOutlets(Map<EffectiveFenceCall, FenceTarget.Outlet> calls) {
-		Set<FenceTarget.Outlet> all = Set.copyOf(calls.values());
-		Set<FenceTarget.Outlet> off = new HashSet<>();
-		Set<FenceTarget.Outlet> on = new HashSet<>();
-		FenceCall last = null;
-		for (Map.Entry<EffectiveFenceCall, FenceTarget.Outlet> call : calls.entrySet()) {
-			last = call.getKey().design();
-			switch (action(call.getKey())) {
-				case "off" -> off.add(call.getValue());
-				case "on" -> {
-					on.add(call.getValue());
-					if (!off.equals(all)) {
-						report(Code.OUTLETS_ORDER, last, DesignPackage.Literals.FENCE_CALL__DEVICE);
-					}
-				}
-				default -> report(Code.OUTLETS_REBOOT, last, DesignPackage.Literals.FENCE_CALL__DEVICE);
-			}
-		}
-		if (off.equals(all) && !on.equals(all)) {
-			report(Code.OUTLETS_LEFT_OFF, last, DesignPackage.Literals.FENCE_CALL__DEVICE);
 		}
 	}
 
@@ -144,23 +107,6 @@ public class FenceMethodChecks extends DslChecks {
 		}
 	}
 
-	/** With two nodes that lose sight of each other, both shoot; a delay before one of the shots decides who lives. */
-	@Check
-	public void onlyOneNodeWinsTheRace(Cluster cluster) {
-		EffectiveCluster effective = effective(cluster);
-		if (effective.nodes().size() != 2) {
-			return;
-		}
-		List<List<EffectiveFenceMethod>> methods = effective.nodes().stream().map(n -> effective.fencing().methods(n)).toList();
-		if (methods.stream().anyMatch(m -> m.isEmpty() || m.get(0).calls().isEmpty())) {
-			return;
-		}
-		long delays = methods.stream().map(m -> m.get(0).calls().get(0).parameter("delay").map(p -> Fencing.nativeValue(p).value()).orElse("0")).distinct().count();
-		if (delays == 1) {
-			report(Code.FENCE_RACE, effective.nodes().get(0).design(), DesignPackage.Literals.NAMED__NAME);
-		}
-	}
-
 	/** Until a node is fenced, nothing that it shared with the others can go on. */
 	@Check
 	public void fencingBeginsSoon(Cluster cluster) {
@@ -177,36 +123,24 @@ public class FenceMethodChecks extends DslChecks {
 		}
 	}
 
-	@Check
-	public void startOfTheClusterIsSafe(Cluster cluster) {
-		EffectiveCluster effective = effective(cluster);
-		Optional<Section> fencing = effective.daemons().section("fencing");
-		long delay = effective.daemons().millis("fencing", "post-join-delay");
-		Optional<Effective<String>> written = fencing.flatMap(f -> Settings.text(f, "post-join-delay"));
-		if (effective.nodes().size() > 1 && delay <= TUTORIAL_JOIN_DELAY) {
-			Code code = delay < TUTORIAL_JOIN_DELAY ? Code.POST_JOIN_DELAY_SHORT : Code.POST_JOIN_DELAY;
-			var at = written.map(w -> w.origin().element()).orElse(cluster);
-			var feature = written.isPresent() ? DesignPackage.Literals.SETTING__VALUES : DesignPackage.Literals.NAMED__NAME;
-			if (written.filter(w -> w.value().matches("0[a-z]*")).isPresent()) {
-				reportError(code, at, feature, 0); // no second node can ever be in time
-			} else {
-				report(code, at, feature, delay / 1000);
-			}
-		}
-		long failDelay = effective.daemons().millis("fencing", "post-fail-delay") / 1000;
-		fencing.flatMap(f -> Settings.text(f, "post-fail-delay")).filter(w -> failDelay >= LONG_FAIL_DELAY)
-				.ifPresent(w -> report(Code.POST_FAIL_DELAY, w.origin().element(), DesignPackage.Literals.SETTING__VALUES, failDelay));
-		fencing.flatMap(f -> Settings.flag(f, "clean-start")).filter(Effective::value)
-				.ifPresent(c -> report(Code.CLEAN_START, c.origin().element(), DesignPackage.Literals.SETTING__VALUES));
-	}
-
-	static String agent(EffectiveFenceCall call) {
+	public static String agent(EffectiveFenceCall call) {
 		return call.device().map(d -> d.agent().value()).orElse("");
 	}
 
 	/** The action of a call: written, or the agent's own, which is reboot for nearly all. */
-	static String action(EffectiveFenceCall call) {
+	public static String action(EffectiveFenceCall call) {
 		return call.parameter("action").or(() -> call.parameter("option")).map(p -> p.value().value()).orElseGet(() -> call.metadata()
 				.map(a -> a.parameters().get("action")).flatMap(FenceAgent.Parameter::defaultText).orElse("reboot"));
+	}
+
+	/** The calls of a method that switch outlets. */
+	public static Map<EffectiveFenceCall, FenceTarget.Outlet> outlets(EffectiveCluster cluster, EffectiveFenceMethod method) {
+		Map<EffectiveFenceCall, FenceTarget.Outlet> outlets = new LinkedHashMap<>();
+		for (EffectiveFenceCall call : method.calls()) {
+			if (call.device().isPresent() && cluster.fenceTargets().of(call) instanceof FenceTarget.Outlet outlet) {
+				outlets.put(call, outlet);
+			}
+		}
+		return outlets;
 	}
 }

@@ -3,21 +3,16 @@ package org.clusterwright.dsl.validation;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.clusterwright.model.design.Cluster;
+
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Heuristic;
-import org.clusterwright.model.design.Section;
 import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
-import org.clusterwright.model.effective.Settings;
-import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
-import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.values.Address;
-import org.clusterwright.model.values.Counts;
 import org.eclipse.xtext.validation.Check;
 
 /** Heuristics of the quorum disk: whether a node still reaches the world. When they fail everywhere, every node reboots. */
@@ -61,14 +56,5 @@ public class HeuristicChecks extends DslChecks {
 		Optional<EffectiveResource> ip = floating.keySet().stream().filter(r -> floating.get(r).equals(address)).findFirst();
 		return ip.map(r -> cluster.services().all().stream().filter(s -> s.all().stream().anyMatch(x -> x.text().equals(r.text()))).map(EffectiveService::name).map(Effective::value).findFirst()
 				.orElse(r.text()));
-	}
-
-	@Check
-	public void scoreCanBeReached(Section section) {
-		if (!"quorumd".equals(section.getName()) || !(section.eContainer() instanceof Cluster) || Statements.first(section, Heuristic.class).isEmpty()) {
-			return;
-		}
-		long sum = Statements.all(section, Heuristic.class).stream().mapToLong(h -> Settings.parsed(h, "score", Counts::parse).map(Effective::value).orElse(1L)).sum();
-		Settings.parsed(section, "min-score", Counts::parse).filter(m -> m.value() > sum).ifPresent(m -> reportValue(Code.QUORUM_DISK_SCORE, Severity.ERROR, m, section, m.value(), sum));
 	}
 }

@@ -3,20 +3,15 @@ package org.clusterwright.dsl.validation;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
-import org.clusterwright.model.design.Drbd;
-import org.clusterwright.model.design.DrbdResource;
-import org.clusterwright.model.design.Heuristic;
-import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Setting;
-import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Quorum;
 import org.clusterwright.model.effective.Settings;
-import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
@@ -91,9 +86,6 @@ public class QuorumChecks extends DslChecks {
 		}
 		effective.nodes().stream().filter(n -> n.votes().value() != 1)
 				.forEach(n -> report(Code.TWO_NODE_VOTES, n.design(), DesignPackage.Literals.NODE__VOTES, n.name().value(), n.votes().value()));
-		if (quorum.disk().isPresent()) {
-			report(Code.TWO_NODE_DISK, at, DesignPackage.Literals.SETTING__VALUES);
-		}
 	}
 
 	@Check
@@ -102,8 +94,6 @@ public class QuorumChecks extends DslChecks {
 		Quorum quorum = effective.quorum();
 		Optional<Effective<Long>> expected = quorum.expectedVotes().filter(Effective::isSet);
 		if (quorum.twoNode().value()) {
-			expected.filter(e -> e.value() != 1)
-					.ifPresent(e -> report(Code.TWO_NODE_EXPECTED, e.origin().element(), DesignPackage.Literals.SETTING__VALUES, e.value()));
 			return;
 		}
 		// With too few expected, two parts of the cluster can be quorate at the same time.
@@ -119,59 +109,6 @@ public class QuorumChecks extends DslChecks {
 			Optional<Setting> kind = Settings.find(cluster, "quorum");
 			report(Code.TWO_NODE_LOST, kind.<EObject>map(s -> s).orElse(cluster),
 					kind.<EStructuralFeature>map(s -> DesignPackage.Literals.SETTING__VALUES).orElse(DesignPackage.Literals.NAMED__NAME));
-		}
-	}
-
-	@Check
-	public void quorumDiskIsThere(Cluster cluster) {
-		Optional<Setting> kind = Settings.find(cluster, "quorum");
-		if (Settings.text(cluster, "quorum").map(t -> t.value().equals("with-disk")).orElse(false) && Statements.section(cluster, "quorumd").isEmpty()) {
-			report(Code.QUORUM_DISK_MISSING, kind.get(), DesignPackage.Literals.SETTING__VALUES);
-		}
-	}
-
-	@Check
-	public void quorumDiskIsUsable(Section section) {
-		if (!"quorumd".equals(section.getName()) || !(section.eContainer() instanceof Cluster cluster)) {
-			return;
-		}
-		Optional<Effective<String>> device = Settings.text(section, "device");
-		boolean label = Settings.text(section, "label").isPresent();
-		if (device.isEmpty() && !label) {
-			report(Code.QUORUM_DISK_UNNAMED, section, DesignPackage.Literals.NAMED__NAME);
-		}
-		if (device.isPresent() && label) {
-			report(Code.QUORUM_DISK_BOTH, device.get().origin().element(), DesignPackage.Literals.SETTING__KEY);
-		}
-		String path = device.map(Effective::value).orElse("");
-		if (path.startsWith("/dev/drbd") || isBehindDrbd(cluster, path)) {
-			report(Code.QUORUM_DISK_ON_DRBD, device.get().origin().element(), DesignPackage.Literals.SETTING__VALUES, path);
-		}
-		int nodes = effective(section).nodes().size();
-		effective(section).quorum().diskVotes().filter(v -> v.isSet() && v.value() != nodes - 1)
-				.ifPresent(v -> report(Code.QUORUM_DISK_VOTES, v.origin().element(), DesignPackage.Literals.SETTING__VALUES, v.value(), nodes, Arg.of("votes", nodes - 1)));
-		boolean masterWins = Settings.flag(section, "master-wins").map(Effective::value).orElse(false);
-		if (Statements.all(section, Heuristic.class).isEmpty() && !masterWins) {
-			report(Code.QUORUM_DISK_NO_HEURISTIC, section, DesignPackage.Literals.NAMED__NAME);
-		}
-		quorumDiskIsFasterThanTheToken(section);
-	}
-
-	/** The disk of a DRBD resource, or a volume in a group on DRBD. */
-	private static boolean isBehindDrbd(Cluster cluster, String path) {
-		String name = path.replaceFirst("^/dev/", "");
-		return Statements.all(cluster, Drbd.class).stream().flatMap(d -> Statements.all(d, DrbdResource.class).stream())
-				.anyMatch(r -> r.getDisk() != null && r.getDisk().replaceFirst("^/dev/", "").equals(name))
-				|| Statements.all(cluster, VolumeGroup.class).stream()
-						.anyMatch(g -> path.startsWith("/dev/" + g.getName() + "/") && g.getPhysicalVolumes().stream().anyMatch(p -> p.getResource() != null));
-	}
-
-	private void quorumDiskIsFasterThanTheToken(Section section) {
-		long interval = effective(section).daemons().millis("quorumd", "interval");
-		long tko = effective(section).daemons().value("quorumd", "tko").map(Effective::value).filter(t -> t.matches("[0-9]{1,9}")).map(Long::valueOf).orElse(10L);
-		long token = effective(section).daemons().millis("totem", "token");
-		if (interval > 0 && token > 0 && token < 2 * interval * tko) {
-			report(Code.QUORUM_DISK_SLOW, section, DesignPackage.Literals.NAMED__NAME, Arg.of("millis", interval * tko), token);
 		}
 	}
 }

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+
+import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.ResourceAgents;
 import org.clusterwright.model.catalog.ResourceAgents.ResourceAgent;
 import org.clusterwright.model.design.Cluster;
@@ -67,7 +69,7 @@ public class ResourceChecks extends DslChecks {
 			complete(services, resource);
 		} else if (defined.contains(called) && resource.design() instanceof ServiceResource r) {
 			for (Setting setting : Statements.all(r, Setting.class)) {
-				if (setting.getKey() != null && !agents(r).isEverywhere(setting.getKey())) {
+				if (setting.getKey() != null && !agents(r).isEverywhere(setting.getKey()) && catalog(r).retired(Catalog.blockName(r), setting.getKey()).isEmpty()) {
 					report(Code.RESOURCE_PARAMETER, setting, DesignPackage.Literals.SETTING__KEY, resource.type(), resource.name().value(), setting.getKey());
 				}
 			}

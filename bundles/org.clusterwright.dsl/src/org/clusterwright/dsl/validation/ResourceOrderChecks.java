@@ -3,22 +3,26 @@ package org.clusterwright.dsl.validation;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Parameter;
+import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Services;
+import org.clusterwright.model.effective.StorageStart;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.eclipse.xtext.validation.Check;
 
-/** The order in which rgmanager really starts a service's resources, against what each of them needs. */
+/** The order in which the cluster really starts a service's resources, against what each of them needs. */
 public class ResourceOrderChecks extends DslChecks {
 	private static final Set<String> MOUNTS = Set.of("fs", "clusterfs", "netfs");
-	private static final Set<String> NO_PROGRAMS = Set.of("fs", "clusterfs", "netfs", "lvm", "drbd", "ip", "nfsclient", "nfsexport", "nfsserver");
+	private static final Set<String> NO_PROGRAMS = Set.of("fs", "clusterfs", "netfs", "lvm", "drbd", "ip", "nfsclient", "nfsexport", "nfsserver", "agent", "portblock");
 
 	@Check
 	public void whatIsNeededStartsFirst(Cluster cluster) {
@@ -88,9 +92,29 @@ public class ResourceOrderChecks extends DslChecks {
 		for (EffectiveService service : effective(cluster).services().all()) {
 			List<EffectiveResource> order = service.inStartOrder();
 			for (EffectiveResource ip : order.stream().filter(r -> r.type().equals("ip")).toList()) {
-				order.subList(order.indexOf(ip), order.size()).stream().filter(r -> r.type().equals("nfsclient") || r.type().equals("nfsexport")).findFirst()
+				order.subList(order.indexOf(ip), order.size()).stream().filter(r -> Set.of("nfsclient", "nfsexport", "exportfs").contains(r.type())).findFirst()
 						.ifPresent(e -> report(Code.ADDRESS_BEFORE_EXPORT, ip.design(), Literals.NAMED__NAME, ip.name().value(), e.text()));
 			}
 		}
+	}
+
+	/** Devices are numbered in the order of the resources, so after a change a path may be that of another resource than the one started around it. */
+	@Check
+	public void deviceIsOfTheReplicaAround(Cluster cluster) {
+		EffectiveCluster effective = effective(cluster);
+		StorageStart storage = effective.storageStart();
+		for (EffectiveService service : effective.services().all()) {
+			for (EffectiveResource resource : service.inStartOrder()) {
+				storage.needs(resource).stream().filter(p -> p.type().equals("drbd") && !storage.startedBy(service).contains(p)).findFirst()
+						.ifPresent(missing -> replicaAround(effective, service, resource).ifPresent(around -> report(Code.DRBD_OTHER_DEVICE, resource.design(), Literals.NAMED__NAME,
+								resource.text(), missing.name(), around.name().value(), around.volume().device().value())));
+			}
+		}
+	}
+
+	/** The DRBD resource that a resource is nested in. */
+	public static Optional<ReplicatedResource> replicaAround(EffectiveCluster cluster, EffectiveService service, EffectiveResource resource) {
+		return service.inStartOrder().stream().filter(r -> r.type().equals("drbd") && r.tree().anyMatch(x -> x.design() == resource.design())).flatMap(r -> cluster.storageStart().part(r).stream())
+				.flatMap(p -> cluster.replication().resources().stream().filter(r -> r.name().value().equals(p.name()))).findFirst();
 	}
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+
 import org.clusterwright.model.catalog.MountOptions;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
@@ -92,7 +93,7 @@ public class ResourceValueChecks extends DslChecks {
 		EffectiveCluster effective = effective(cluster);
 		Set<Parameter> reported = new HashSet<>();
 		for (EffectiveService service : effective.services().all().stream().filter(s -> s.nodes().size() > 1).toList()) {
-			service.all().stream().filter(r -> r.type().equals("nfsclient")).map(effective.services()::definition).flatMap(r -> r.parameter("options").stream())
+			service.all().stream().filter(r -> r.type().equals("nfsclient") || r.type().equals("exportfs")).map(effective.services()::definition).flatMap(r -> r.parameter("options").stream())
 					.filter(o -> List.of(o.value().value().split(",")).contains("async") && reported.add(o))
 					.forEach(o -> reportValue(Code.NFS_ASYNC, Severity.ERROR, o.value(), service.design(), "'" + service.name().value() + "'"));
 		}

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.FenceDevice;
@@ -30,16 +31,13 @@ public class StorageFenceChecks extends DslChecks {
 		EffectiveCluster effective = effective(cluster);
 		for (EffectiveNode node : effective.nodes()) {
 			List<EffectiveFenceCall> unfence = effective.fencing().unfence(node);
-			// libfence adds no action of its own when it unfences, so an agent's default applies: off or reboot.
-			unfence.stream().filter(c -> !Set.of("on", "enable").contains(FenceMethodChecks.action(c)))
-					.forEach(c -> report(Code.UNFENCE_ACTION, c.design(), Literals.FENCE_CALL__DEVICE, node.name().value(), FenceMethodChecks.action(c)));
 			Set<FenceDevice> back = new HashSet<>();
 			unfence.forEach(c -> back.add(c.design().getDevice()));
 			for (EffectiveFenceMethod method : effective.fencing().methods(node)) {
 				for (EffectiveFenceCall call : method.calls()) {
 					String agent = FenceMethodChecks.agent(call);
-					if ((isOfStorage(call) || agent.equals(BY_NETWORK_SWITCH)) && back.add(call.design().getDevice())) {
-						report(BY_KEYS.contains(agent) ? Code.SCSI_KEY_MISSING : Code.UNFENCE_MISSING, call.design(), Literals.FENCE_CALL__DEVICE, node.name().value(),
+					if ((BY_SAN_SWITCH.contains(agent) || agent.equals(BY_NETWORK_SWITCH)) && back.add(call.design().getDevice())) {
+						report(Code.UNFENCE_MISSING, call.design(), Literals.FENCE_CALL__DEVICE, node.name().value(),
 								call.design().getDevice().getName());
 					}
 				}
@@ -93,7 +91,7 @@ public class StorageFenceChecks extends DslChecks {
 		return device.substring(0, device.lastIndexOf('/') + 1);
 	}
 
-	private static boolean isByKeys(EffectiveFenceCall call) {
+	public static boolean isByKeys(EffectiveFenceCall call) {
 		return BY_KEYS.contains(FenceMethodChecks.agent(call));
 	}
 

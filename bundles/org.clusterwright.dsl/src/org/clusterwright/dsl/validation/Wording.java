@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+
 import org.clusterwright.model.effective.EffectiveNode;
 import org.eclipse.emf.ecore.EClass;
 
@@ -21,7 +22,7 @@ public final class Wording {
 	}
 
 	/** The nodes' names, each once. */
-	static String nodes(Collection<EffectiveNode> nodes) {
+	public static String nodes(Collection<EffectiveNode> nodes) {
 		return list(nodes.stream().map(n -> n.name().value()).distinct().toList());
 	}
 

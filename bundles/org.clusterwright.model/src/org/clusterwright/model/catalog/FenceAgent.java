@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A fence agent; {@code supported} is one that the stack has. {@code needs} are the parameters it cannot work without, each with its alternatives; they are the names before fence-agents 4.1.
+ * A fence agent; {@code supported} is one that the stack has. {@code needs} are the parameters it cannot work without, each with its alternatives.
  * An agent without known actions takes any.
  */
 public record FenceAgent(String name, boolean supported, List<String> actions, List<List<String>> needs, Map<String, Parameter> parameters, FenceWords words) {

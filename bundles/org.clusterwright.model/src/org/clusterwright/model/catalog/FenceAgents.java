@@ -66,6 +66,10 @@ public final class FenceAgents {
 	private void add(Draft draft) {
 		if (draft != null) {
 			common.forEach(p -> draft.parameters.put(p.name(), p));
+			// The lists of fence_xvm and fence_virt come from old man pages.
+			draft.parameters.values().stream().filter(p -> words.isPlug(p.name())).findFirst().ifPresent(p -> draft.parameters.putIfAbsent(words.plug(),
+					new FenceAgent.Parameter(words.plug(), p.type(), p.required(), Optional.of(p.name()), p.defaultText(), p.supported())));
+			draft.needs.replaceAll(n -> n.stream().map(p -> draft.parameters.containsKey(words.current(p)) ? words.current(p) : p).toList());
 			agents.put(draft.name, new FenceAgent(draft.name, draft.supported, draft.actions, draft.needs, Collections.unmodifiableMap(draft.parameters), words));
 		}
 	}

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.Cluster;
@@ -189,7 +190,7 @@ public final class NextFree {
 	public Optional<Long> outlet(Pdu pdu) {
 		Set<String> used = all(Psu.class).filter(p -> p.getPdu() == pdu && p.getOutlet() != null).map(p -> String.valueOf(p.getOutlet())).collect(Collectors.toSet());
 		all(FenceCall.class).filter(c -> c.getDevice() != null && c.getDevice().getPdu() == pdu)
-				.forEach(c -> c.getParameters().stream().filter(s -> Stacks.fenceWords(pdu).plug().equals(s.getKey())).flatMap(s -> s.getValues().stream()).forEach(v -> used.add(Settings.text(v))));
+				.forEach(c -> c.getParameters().stream().filter(s -> Stacks.catalog(pdu).fenceAgents().words().isPlug(s.getKey())).flatMap(s -> s.getValues().stream()).forEach(v -> used.add(Settings.text(v))));
 		return within(first(1, n -> used.contains(String.valueOf(n))), Settings.parsed(pdu, "outlets", Counts::parse));
 	}
 

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Host;
@@ -117,8 +118,9 @@ public final class HostNames {
 		bmcName(node).ifPresent(n -> lines.add(new Line(Effective.set(bmc.get().getAddress(), bmc.get(), DesignPackage.Literals.BMC__ADDRESS), List.of(n))));
 		for (EffectiveNetwork network : cluster.networks().all()) {
 			if (own.isEmpty() || network != own.get()) {
-				cluster.networks().addresses(node, network)
-						.forEach(a -> lines.add(new Line(a, distinct(chosenNames(node, network).orElseGet(() -> List.of(name(node, network)))))));
+				List<Effective<String>> names = new ArrayList<>(chosenNames(node, network).orElseGet(() -> List.of(name(node, network))));
+				cluster.networks().migrationNetwork().filter(m -> m == network).flatMap(m -> cluster.stack().migrationName(node, m)).ifPresent(names::add);
+				cluster.networks().addresses(node, network).forEach(a -> lines.add(new Line(a, distinct(names))));
 			}
 		}
 		return lines;

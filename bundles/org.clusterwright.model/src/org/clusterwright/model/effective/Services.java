@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.catalog.ResourceAgents;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Block;
@@ -213,7 +214,8 @@ public final class Services {
 	/** Whether a resource is defined where it is started: it is said to be, or has parameters that only a definition has. */
 	private boolean isInline(ServiceResource r, Key key) {
 		return Settings.flag(r, ResourceAgents.INLINE).map(Effective::value).orElse(false)
-				|| !shared.containsKey(key) && (Statements.all(r, Setting.class).stream().anyMatch(s -> !agents.isEverywhere(s.getKey()) && !s.getKey().equals(ResourceAgents.INLINE))
+				|| !shared.containsKey(key) && (Statements.all(r, Setting.class).stream().anyMatch(s -> !agents.isEverywhere(s.getKey()) && !s.getKey().equals(ResourceAgents.INLINE)
+						&& cluster.catalog().retired("service", s.getKey()).isEmpty())
 						|| Statements.all(r, Option.class).stream().anyMatch(o -> !String.valueOf(o.getKey()).startsWith("__")));
 	}
 

@@ -2,6 +2,7 @@ package org.clusterwright.model.effective;
 
 import java.util.List;
 import java.util.Optional;
+
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.StackName;
 
@@ -37,6 +38,11 @@ public interface Stack {
 
 	/** Which program of a node a TCP port belongs to, whatever the design. */
 	Optional<String> portOwner(int port);
+
+	/** The name under which the cluster looks for a node on the migration network, if it cannot be told the usual one. */
+	default Optional<Effective<String>> migrationName(EffectiveNode node, EffectiveNetwork network) {
+		return Optional.empty();
+	}
 
 	List<KeyFile> keyFiles(EffectiveCluster cluster);
 

@@ -1,10 +1,14 @@
 package org.clusterwright.model.stack;
 
+import java.util.stream.Stream;
+
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.FenceWords;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
+import org.clusterwright.model.design.FenceCall;
+import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -47,9 +51,17 @@ public final class Stacks {
 		return of(element).catalog();
 	}
 
-	/** What the fence agents of the design that an element is in call their parameters. */
+	/** What the fence agents of the design that an element is in call their parameters. Where there are two names, edits keep to the element's, else the design's. */
 	public static FenceWords fenceWords(EObject element) {
-		return catalog(element).fenceAgents().words();
+		FenceWords words = catalog(element).fenceAgents().words();
+		return words.renamed().isEmpty() ? words : words.spelledLike(Stream.concat(fenceKeys(element), fenceKeys(EcoreUtil.getRootContainer(element))).toList());
+	}
+
+	private static Stream<String> fenceKeys(EObject element) {
+		if (element instanceof Setting setting) {
+			return setting.eContainer() instanceof FenceDevice || setting.eContainer() instanceof FenceCall ? Stream.ofNullable(setting.getKey()) : Stream.empty();
+		}
+		return element.eContents().stream().flatMap(Stacks::fenceKeys);
 	}
 
 	/** Makes a design one for the stack, whatever it says. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
@@ -58,7 +59,7 @@ final class FenceTargetFixes {
 	/** One device for each node, whose address is that of the node's BMC. */
 	private static Stream<Cure> perNode(Problem problem) {
 		Optional<FenceDevice> device = problem.at(FenceDevice.class).or(() -> problem.at(FenceCall.class).map(FenceCall::getDevice));
-		Set<String> address = Set.of(problem.catalog().fenceAgents().words().address());
+		Set<String> address = Set.of(Stacks.fenceWords(problem.cluster()).address());
 		boolean known = device.filter(d -> !d.isPerNode() || d.getPdu() != null || d.getStatements().stream().anyMatch(s -> isParameter(s, address))).filter(d -> problem.catalog().fenceAgents().of(d.getAgent()).filter(FenceAgent::isOfOneMachine).isPresent()).isPresent()
 				&& problem.effective().nodes().stream().allMatch(n -> problem.effective().hostNames().bmcName(n).map(Effective::value).isPresent());
 		return !known ? Stream.empty() : problem.change(device.get(), "Let '" + device.get().getName() + "' reach each node's own BMC", d -> {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.design.FenceDevice;
@@ -27,7 +28,7 @@ final class FenceHover {
 		facts.add("Devices", design.isPerNode() ? devices.stream().map(d -> d.name().value()).collect(Collectors.joining(", ")) : "", "one for each node");
 		for (EffectiveFenceDevice device : devices) {
 			String prefix = design.isPerNode() ? device.node().map(n -> n.name().value() + " ").orElse("") : "";
-			device.parameters().stream().filter(p -> !design.isPerNode() || p.key().equals(cluster.catalog().fenceAgents().words().address())).forEach(p -> facts.add(prefix + p.key(), Fencing.nativeValue(p)));
+			device.parameters().stream().filter(p -> !design.isPerNode() || cluster.catalog().fenceAgents().words().isAddress(p.key())).forEach(p -> facts.add(prefix + p.key(), Fencing.nativeValue(p)));
 		}
 		Optional<FenceAgent> agent = cluster.catalog().fenceAgents().of(design.getAgent());
 		agent.ifPresent(a -> facts.add("Actions", String.join(", ", a.actions()), "the agent's metadata")

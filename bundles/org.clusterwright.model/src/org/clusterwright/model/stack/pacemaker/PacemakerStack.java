@@ -9,7 +9,10 @@ import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.effective.ClusterFile;
 import org.clusterwright.model.effective.DrbdDialect;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNetwork;
+import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Firewall;
 import org.clusterwright.model.effective.KeyFile;
 import org.clusterwright.model.effective.LvmConfiguration;
@@ -70,6 +73,11 @@ public final class PacemakerStack implements Stack {
 	@Override
 	public ClusterFile configuration() {
 		return CONFIGURATION;
+	}
+
+	@Override
+	public Optional<Effective<String>> migrationName(EffectiveNode node, EffectiveNetwork network) {
+		return Optional.of(GuestResource.migrationName(node, network));
 	}
 
 	@Override

@@ -1,4 +1,4 @@
-package org.clusterwright.dsl.validation;
+package org.clusterwright.dsl.validation.rhcs3;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+
+import org.clusterwright.dsl.validation.DslChecks;
+import org.clusterwright.dsl.validation.ForStack;
+import org.clusterwright.dsl.validation.ResourceOrderChecks;
+import org.clusterwright.dsl.validation.Wording;
+import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.FailoverDomain;
@@ -22,7 +28,6 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
-import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.effective.StorageStart;
@@ -33,6 +38,7 @@ import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
 
 /** Who starts DRBD, the locks of shared volume groups and shared file systems: on each node a service that stays there, before the services and guests that need them. */
+@ForStack(StackName.RHCS3)
 public class StorageStartChecks extends DslChecks {
 	/** What a service or guest needs on a node. */
 	private record Need(EffectiveNode node, EffectiveService user, Part part) {
@@ -58,7 +64,6 @@ public class StorageStartChecks extends DslChecks {
 
 	/**
 	 * A DRBD resource with one Primary is Secondary until somebody promotes it. A fragment of the author's may do so, or a script that is not known to start a daemon.
-	 * Devices are numbered in the order of the resources, so after a change a path may be that of another resource than the one started around it.
 	 */
 	@Check
 	public void replicasArePromoted(Cluster cluster) {
@@ -72,20 +77,12 @@ public class StorageStartChecks extends DslChecks {
 				if (missing.isEmpty()) {
 					continue;
 				}
-				Optional<ReplicatedResource> around = replicaAround(effective, service, resource);
-				if (around.isPresent()) {
-					report(Code.DRBD_OTHER_DEVICE, resource.design(), Literals.NAMED__NAME, resource.text(), missing.get().name(), around.get().name().value(), around.get().volume().device().value());
-				} else if (!byAuthor && !startsPrimary(effective, missing.get().name())) {
+				if (ResourceOrderChecks.replicaAround(effective, service, resource).isEmpty() && !byAuthor && !startsPrimary(effective, missing.get().name())) {
 					report(Code.NEVER_PRIMARY, resource.design(), Literals.NAMED__NAME, resource.text(), Arg.of("resource", missing.get().name()));
 					break;
 				}
 			}
 		}
-	}
-
-	private static Optional<ReplicatedResource> replicaAround(EffectiveCluster cluster, EffectiveService service, EffectiveResource resource) {
-		return service.inStartOrder().stream().filter(r -> r.type().equals("drbd") && r.tree().anyMatch(x -> x.design() == resource.design())).flatMap(r -> cluster.storageStart().part(r).stream())
-				.flatMap(p -> cluster.replication().resources().stream().filter(r -> r.name().value().equals(p.name()))).findFirst();
 	}
 
 	private static boolean mayPromote(EffectiveCluster cluster, Part part) {

@@ -1,0 +1,101 @@
+package org.clusterwright.dsl.validation.pacemaker;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import org.clusterwright.dsl.validation.DslChecks;
+import org.clusterwright.dsl.validation.ForStack;
+import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveFenceCall;
+import org.clusterwright.model.effective.Fencing;
+import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.clusterwright.model.stack.pacemaker.Locking;
+import org.clusterwright.model.stack.pacemaker.OcfAgents;
+import org.clusterwright.model.stack.pacemaker.ResourceType;
+import org.clusterwright.model.values.Duration;
+import org.eclipse.emf.ecore.EObject;
+import org.eclipse.xtext.validation.Check;
+
+/** What the CIB cannot express, and what makes it unsafe. */
+@ForStack({StackName.EL9, StackName.DEBIAN12})
+public class CibChecks extends DslChecks {
+	@Check
+	public void cibDoesWhatTheDesignSays(Cluster cluster) {
+		CibTree.deviations(effective(cluster)).forEach(d -> reportOrigin(d.code(), d.origin(), d.arguments().toArray()));
+	}
+
+	@Check
+	public void propertiesProtectTheData(Cluster cluster) {
+		EffectiveCluster effective = effective(cluster);
+		effective.daemons().section("pacemaker").filter(s -> effective.nodes().size() > 1).ifPresent(section -> {
+			for (String key : List.of("stonith-enabled", "startup-fencing")) {
+				Settings.flag(section, key).filter(on -> !on.value())
+						.ifPresent(off -> reportOrigin(Code.UNSAFE_PROPERTY, off.origin(), key + " no", "resources start while a lost node may still run them"));
+			}
+			Settings.text(section, "no-quorum-policy").ifPresent(policy -> {
+				if (policy.value().equals("ignore")) {
+					reportOrigin(Code.UNSAFE_PROPERTY, policy.origin(), "no-quorum-policy ignore", "a minority can fence the majority");
+				} else if (Locking.isNeeded(effective) && Set.of("stop", "demote").contains(policy.value())) {
+					reportOrigin(Code.UNSAFE_PROPERTY, policy.origin(), "no-quorum-policy " + policy.value(), "shared storage fails to stop without quorum, and its nodes are fenced");
+				}
+			});
+		});
+	}
+
+	/** Two nodes that lose sight of each other both shoot, unless only one of them keeps quorum. */
+	@Check
+	public void onlyOneNodeWinsTheRace(Cluster cluster) {
+		EffectiveCluster effective = effective(cluster);
+		List<EffectiveFenceCall> first = effective.nodes().stream().flatMap(n -> effective.fencing().methods(n).stream().flatMap(m -> m.calls().stream()).limit(1)).toList();
+		if (!effective.quorum().twoNode().value() || first.size() != 2 || prioritiesDecide(effective)) {
+			return;
+		}
+		// A delay with a colon lists one for each node.
+		if (first.stream().noneMatch(c -> c.parameter("pcmk_delay_max").isPresent() || delay(c).contains(":")) && delay(first.get(0)).equals(delay(first.get(1)))) {
+			report(Code.FENCE_RACE, effective.nodes().getFirst().design(), Literals.NAMED__NAME);
+		}
+	}
+
+	private static boolean prioritiesDecide(EffectiveCluster cluster) {
+		return cluster.daemons().millis("pacemaker", "priority-fencing-delay") > 0 && (cluster.daemons().value("resource-defaults", "priority").filter(Effective::isSet).isPresent()
+				|| cluster.services().all().stream().anyMatch(s -> s.parameter("priority").isPresent()));
+	}
+
+	private static String delay(EffectiveFenceCall call) {
+		return call.parameter("delay").or(() -> call.parameter("pcmk_delay_base")).map(p -> Fencing.nativeValue(p).value().replaceFirst("s$", "")).orElse("0");
+	}
+
+	@Check
+	public void passwordsAreReadable(Cluster cluster) {
+		effective(cluster).fencing().devices().stream().flatMap(d -> d.parameters().stream()).filter(p -> Secrets.isPassword(p.key())).findFirst()
+				.ifPresent(p -> reportOrigin(Code.CIB_PASSWORDS, p.value().origin()));
+	}
+
+	@Check
+	public void operationsHaveTime(Cluster cluster) {
+		EffectiveCluster effective = effective(cluster);
+		Map<EObject, String> types = new LinkedHashMap<>();
+		Stream.concat(effective.services().defined().stream(), effective.services().all().stream().flatMap(s -> s.all().stream())).forEach(r -> types.put(r.design(), r.type()));
+		types.forEach((design, type) -> OcfAgents.type(effective, type).filter(t -> t.agent().isPresent()).map(ResourceType::timing).ifPresent(advised -> {
+			atLeast((Block) design, "start-timeout", advised.start());
+			atLeast((Block) design, "stop-timeout", advised.stop());
+			atLeast((Block) design, "monitor-timeout", advised.monitor());
+		}));
+	}
+
+	private void atLeast(Block block, String key, String advised) {
+		Settings.parsed(block, key, Duration::parse).filter(t -> t.value().millis() < Duration.parse(advised).millis())
+				.ifPresent(t -> reportOrigin(Code.TIMEOUT_SHORT, t.origin(), key, advised));
+	}
+}
