@@ -5,6 +5,7 @@ public final class Procedure {
 	public static final String BOOT_SERVICES = "10-services.sh";
 	public static final String RICCI = "11-passwd-ricci.sh";
 	public static final String KEYS = "12-key-files.sh";
+	public static final String LVM_BACKING = "25-lvm-below-drbd.sh";
 	public static final String DRBD_METADATA = "30-drbd-create-md.sh";
 	public static final String DRBD_FIRST_START = "31-drbd-first-start.sh";
 	public static final String DRBD_STOP = "32-drbd-stop.sh";
@@ -14,6 +15,7 @@ public final class Procedure {
 	public static final String FILE_SYSTEMS = "41-gfs2-1-create.sh";
 	public static final String MOUNT_POINTS = "41-gfs2-2-mount.sh";
 	public static final String SERVICE_FILE_SYSTEMS = "42-service-file-systems.sh";
+	public static final String STORAGE_RELEASE = "49-release-storage.sh";
 	public static final String LOAD_CIB = "60-load-cib.sh";
 
 	private Procedure() {

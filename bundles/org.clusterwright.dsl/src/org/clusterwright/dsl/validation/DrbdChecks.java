@@ -70,7 +70,7 @@ public class DrbdChecks extends DslChecks {
 			}
 		}
 		int nodes = effective(resource).nodes().size();
-		int most = effective(resource).stack().drbd().hosts();
+		int most = effective(resource).replication().dialect().hosts();
 		if (resource.getHosts().isEmpty() && (nodes < 2 || nodes > most)) {
 			report(Code.DRBD_BETWEEN, resource, Literals.NAMED__NAME, nodes, name);
 		} else if (!resource.getHosts().isEmpty() && (resource.getHosts().size() < 2 || resource.getHosts().size() > most)) {
@@ -87,7 +87,7 @@ public class DrbdChecks extends DslChecks {
 
 	@Check
 	public void volumesArePossible(DrbdVolume volume) {
-		if (!effective(volume).stack().drbd().volumes()) {
+		if (!effective(volume).replication().dialect().volumes()) {
 			report(Code.DRBD_VOLUMES, volume, Literals.DRBD_VOLUME__NUMBER, volume.getNumber());
 		}
 	}

@@ -84,7 +84,7 @@ public class DrbdOptionChecks extends DslChecks {
 		if (!DrbdRaw.isWhole(raw.getText())) {
 			report(Code.DRBD_RAW, raw, Literals.RAW__TEXT);
 		}
-		List<String> anchors = DrbdRaw.anchors(effective(raw).stack().drbd(), raw);
+		List<String> anchors = DrbdRaw.anchors(effective(raw).replication(), raw);
 		if (raw.getAnchor() != null && !anchors.contains(raw.getAnchor()) && !WholeTexts.isWhole(effective(raw).files(), raw)) {
 			report(Code.DRBD_RAW_ANCHOR, raw, Literals.RAW__ANCHOR, raw.getAnchor(), String.join(", ", anchors));
 		}
@@ -95,7 +95,7 @@ public class DrbdOptionChecks extends DslChecks {
 		if (!(section.eContainer() instanceof Block owner) || !isDrbd(owner)) {
 			return;
 		}
-		if (effective(section).stack().drbd().resync().equals(section.getName()) && Settings.find(section, "rate").isPresent() && Settings.find(owner, "rate").isPresent()) {
+		if ("syncer".equals(section.getName()) && Settings.find(section, "rate").isPresent() && Settings.find(owner, "rate").isPresent()) {
 			report(Code.DRBD_SAID_TWICE, Settings.find(section, "rate").get(), Literals.SETTING__KEY, "rate", "the " + section.getName() + " section");
 		}
 		if ("global".equals(section.getName())) {

@@ -64,7 +64,7 @@ public class VolumeChecks extends DslChecks {
 	@Check
 	public void filterFitsTheDevices(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
-		if (effective.lvmConfiguration().parameters().isEmpty()) {
+		if (effective.lvmConfiguration().parameters().isEmpty() && effective.volumes().groups().isEmpty()) {
 			return;
 		}
 		Setting written = Statements.section(cluster, "lvm").flatMap(s -> Settings.find(s, "filter")).orElse(null);
@@ -130,10 +130,11 @@ public class VolumeChecks extends DslChecks {
 			return;
 		}
 		LvmConfiguration lvm = effective(section).lvmConfiguration();
-		if (lvm.clustered() && !lvm.lockingType().value().equals("3")) {
-			Settings.find(section, "locking-type").ifPresent(s -> report(Code.LVM_LOCKING_TYPE, s, DesignPackage.Literals.SETTING__VALUES, lvm.lockingType().value()));
+		String type = Settings.text(section, "locking-type").map(Effective::value).orElse("3");
+		if (lvm.clustered() && lvm.path("locking-type").isPresent() && !type.equals("3")) {
+			Settings.find(section, "locking-type").ifPresent(s -> report(Code.LVM_LOCKING_TYPE, s, DesignPackage.Literals.SETTING__VALUES, type));
 		}
-		if (lvm.clustered() && Settings.flag(section, "fallback-to-local-locking").map(v -> v.value()).orElse(false)) {
+		if (lvm.clustered() && lvm.path("fallback-to-local-locking").isPresent() && Settings.flag(section, "fallback-to-local-locking").map(v -> v.value()).orElse(false)) {
 			Settings.find(section, "fallback-to-local-locking").ifPresent(s -> report(Code.LVM_LOCAL_FALLBACK, s, DesignPackage.Literals.SETTING__VALUES));
 		}
 		List<String> known = lvm.parameters().stream().filter(p -> !(p.values().origin().element() instanceof Option)).map(LvmConfiguration.Parameter::path).toList();
@@ -200,7 +201,7 @@ public class VolumeChecks extends DslChecks {
 	@Check
 	public void volumeListLeavesOutWhatMoves(Cluster cluster) {
 		LvmConfiguration lvm = effective(cluster).lvmConfiguration();
-		List<String> moving = effective(cluster).volumes().groups().stream().filter(lvm::failsOver).map(g -> g.name().value()).toList();
+		List<String> moving = effective(cluster).volumes().groups().stream().filter(lvm::isTagged).map(g -> g.name().value()).toList();
 		Set<String> tags = effective(cluster).nodes().stream().map(n -> "@" + n.hostName().value()).collect(Collectors.toSet());
 		lvm.volumeList().filter(l -> !moving.isEmpty()).ifPresent(list -> list.value().forEach(entry -> {
 			List<String> wide = moving.stream().filter(g -> tags.contains(entry) || entry.equals(g) || entry.startsWith(g + "/")).map(g -> "'" + g + "'").toList();
@@ -245,7 +246,7 @@ public class VolumeChecks extends DslChecks {
 				report(Code.PHYSICAL_VOLUME_NOT_SHARED, volume.design(), DesignPackage.Literals.PHYSICAL_VOLUME__DEVICE, volume.device().value());
 			}
 		}
-		if (cluster.lvmConfiguration().failsOver(group) && !cluster.lvmConfiguration().knowsLocalGroups()) {
+		if (cluster.lvmConfiguration().isTagged(group) && !cluster.lvmConfiguration().knowsLocalGroups()) {
 			report(Code.LVM_VOLUME_LIST, design, DesignPackage.Literals.NAMED__NAME, design.getName());
 		}
 		if (group.local() && group.clustered().value()) {

@@ -41,7 +41,7 @@ record CommonEdits(EffectiveCluster cluster, Drbd drbd, TracedText content) impl
 		Optional<String> typed = typed(was, is);
 		return switch (written) {
 			case Option option -> way(what, () -> Parameters.set(option.getValues(), is));
-			case Setting setting when typed.isPresent() -> way(what, () -> Parameters.set(setting, typed.get()));
+			case Setting setting when typed.isPresent() && !setting.getKey().startsWith("no-") -> way(what, () -> Parameters.set(setting, typed.get()));
 			default -> way(what, () -> {
 				write(was, is, Optional.empty());
 				if (written instanceof Setting setting) {
@@ -75,7 +75,7 @@ record CommonEdits(EffectiveCluster cluster, Drbd drbd, TracedText content) impl
 			return includes(what, patterns -> patterns.add(is.values().get(0)));
 		}
 		boolean known = is.sections().equals(List.of("global")) || is.sections().equals(List.of("common"))
-				|| is.sections().equals(List.of("common", is.section())) && cluster.stack().drbd().sections().contains(is.section());
+				|| is.sections().equals(List.of("common", is.section())) && cluster.replication().dialect().sections().contains(is.section());
 		return known ? way(what, () -> write(is, is.values(), behind.get())) : List.of();
 	}
 
@@ -88,7 +88,7 @@ record CommonEdits(EffectiveCluster cluster, Drbd drbd, TracedText content) impl
 
 	private Optional<String> typed(DrbdLines.Statement statement, List<String> values) {
 		String block = statement.section().equals("common") && statement.key().equals("protocol") ? "drbd" : "drbd." + statement.section();
-		return cluster.catalog().spec(block, statement.key()).flatMap(spec -> DrbdUnits.exact(spec.type(), values));
+		return cluster.catalog().spec(block, statement.key()).flatMap(spec -> DrbdUnits.exact(cluster.replication().dialect(), statement.section(), spec, values));
 	}
 
 	private static boolean isInclude(DrbdLines.Statement statement) {

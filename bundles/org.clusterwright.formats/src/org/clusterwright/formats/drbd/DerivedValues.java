@@ -4,11 +4,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.DrbdPeer;
 import org.clusterwright.model.design.DrbdResource;
+import org.clusterwright.model.design.DrbdVolume;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.NetworkRole;
 import org.clusterwright.model.edit.Insertions;
@@ -40,8 +42,9 @@ final class DerivedValues {
 		if (resources.isEmpty()) {
 			return;
 		}
-		numbers("minor");
-		numbers("port");
+		numbers("minor", resources.stream().<Block>flatMap(r -> Statements.first(r, DrbdVolume.class).isEmpty() ? Stream.of(r)
+				: Statements.all(r, DrbdVolume.class).stream()).toList());
+		numbers("port", resources);
 		if (resources.stream().map(r -> Settings.find(r, DrbdLayout.KEY).map(s -> Parameters.texts(s.getValues()))).distinct().count() == 1) {
 			Settings.find(resources.get(0), DrbdLayout.KEY).ifPresent(layout -> Insertions.put(drbd, layout));
 			resources.forEach(r -> Parameters.unset(r, DrbdLayout.KEY));
@@ -49,8 +52,8 @@ final class DerivedValues {
 	}
 
 	/** A number is derived if it is the next free one when its resource's turn comes. */
-	private void numbers(String key) {
-		List<Long> numbers = resources.stream().map(r -> Settings.parsed(r, key, Counts::parse).map(Effective::value).orElse(-1L)).toList();
+	private void numbers(String key, List<? extends Block> blocks) {
+		List<Long> numbers = blocks.stream().map(r -> Settings.parsed(r, key, Counts::parse).map(Effective::value).orElse(-1L)).toList();
 		long next = draft.effective().replication().first("first-" + key);
 		if (numbers.size() > 1 && numbers.get(0) != next && numbers.get(1) == numbers.get(0) + 1) {
 			next = numbers.get(0);
@@ -62,7 +65,7 @@ final class DerivedValues {
 				next++;
 			}
 			if (numbers.get(i) == next && numbers.lastIndexOf(next) == i) {
-				Parameters.unset(resources.get(i), key);
+				Parameters.unset(blocks.get(i), key);
 			}
 			taken.add(numbers.get(i));
 		}
@@ -84,13 +87,15 @@ final class DerivedValues {
 		for (DrbdPeer peer : peers().toList()) {
 			EffectiveNode node = cluster.node(peer.getNode()).orElseThrow();
 			unset(peer, "uname", node.uname().value());
+			unset(peer, "node-id", String.valueOf(node.id().value()));
 			cluster.networks().replicationNetwork().flatMap(n -> cluster.networks().address(node, n)).ifPresent(a -> unset(peer, "address", a.value().toString()));
 			if (peer.getStatements().isEmpty() && peer.getDisk() == null) {
 				EcoreUtil.remove(peer);
 			}
 		}
 		if (cluster.nodes().size() == 2) {
-			resources.forEach(r -> r.getHosts().clear());
+			// A mesh lists the hosts in their order.
+			resources.stream().filter(r -> !DrbdLayout.MESH.appliesTo(r)).forEach(r -> r.getHosts().clear());
 		}
 	}
 

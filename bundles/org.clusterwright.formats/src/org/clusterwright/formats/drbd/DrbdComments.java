@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.effective.DrbdDialect;
+
 /** What the files say beside an option: the tutorial's explanations in our words. */
 final class DrbdComments {
 	static final List<String> MAIN = List.of("Everything is in drbd.d: the common part, and a file for each resource.");
@@ -27,16 +29,22 @@ final class DrbdComments {
 			Map.entry("after-sb-0pri", List.of("What to do after a split brain, by how many sides are primary then. With two primaries no data can be", "discarded safely: disconnect, and let a person decide.")),
 			Map.entry("rate", List.of("How fast a background synchronisation may be. Much too fast starves the programs, and it can stall if disk", "or network do not keep up: about a third of what was measured on the slower of the two.")));
 
+	/** Where Pacemaker, and not the init script, starts and promotes DRBD. */
+	private static final Map<String, List<String>> SINCE_8_4 = Map.of(
+			"fence-peer", List.of("Called when a peer is lost, to keep it from being promoted until it is up to date again."),
+			"allow-two-primaries", List.of("Whether two nodes may be primary at once, as GFS2 and live migration need."),
+			"c-max-rate", List.of("The highest resync rate: about a third of what the disk and the network sustain."));
+
 	private DrbdComments() {
 	}
 
-	static List<String> of(String option) {
-		return OPTIONS.getOrDefault(option, List.of());
+	static List<String> of(DrbdDialect dialect, String option) {
+		return (dialect != DrbdDialect.V8_3 && SINCE_8_4.containsKey(option) ? SINCE_8_4 : OPTIONS).getOrDefault(option, List.of());
 	}
 
 	/** Whether a line of comment comes and goes with an option. */
 	static boolean explainsAnOption(String line) {
-		return OPTIONS.values().stream().anyMatch(lines -> lines.contains(line));
+		return Stream.of(OPTIONS, SINCE_8_4).flatMap(o -> o.values().stream()).anyMatch(lines -> lines.contains(line));
 	}
 
 	/** Whether Clusterwright, drbdadm or DRBD's package wrote a line of comment, rather than a person. */

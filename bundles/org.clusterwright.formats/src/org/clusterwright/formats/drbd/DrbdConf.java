@@ -20,7 +20,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Replication;
 import org.clusterwright.model.effective.Statements;
 
-/** The configuration of DRBD 8.3, the same on every node: normally /etc/drbd.conf, global_common.conf and a .res file for each resource. */
+/** The configuration of DRBD, the same on every node: normally /etc/drbd.conf, global_common.conf and a .res file for each resource. */
 public final class DrbdConf implements EditableFormat, ImportableFormat {
 	private static final Pattern WANTED = Pattern.compile("(?:/drbd\\.conf|/drbd\\.d/[^/]+|\\.res|/global_common\\.conf|/drbdadm[_-]dump[^/]*)$");
 

@@ -1,6 +1,7 @@
 package org.clusterwright.formats.drbd;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -12,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.formats.ReadError;
 import org.clusterwright.formats.drbd.DrbdFileTree.Entry;
 import org.clusterwright.formats.drbd.DrbdFileTree.Section;
@@ -26,9 +28,11 @@ import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.edit.DrbdDefaults;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.DrbdFiles;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Replication;
+import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Size;
 import org.eclipse.emf.ecore.util.EcoreUtil;
@@ -53,6 +57,7 @@ final class DrbdImport {
 	private final Drbd drbd = DesignFactory.eINSTANCE.createDrbd();
 	private final DrbdFiles paths = new DrbdFiles(drbd);
 	private final List<Piece> raw = new ArrayList<>();
+	private DrbdDialect dialect;
 
 	DrbdImport(DesignDraft draft) {
 		this.draft = draft;
@@ -89,6 +94,7 @@ final class DrbdImport {
 
 	private void convert(List<DrbdSource> sources, List<Piece> pieces) {
 		Insertions.put(draft.design(), drbd);
+		chooseVersion(sources);
 		Optional<DrbdSource> main = sources.stream().filter(s -> s.path().equals(DrbdFiles.MAIN)).findFirst();
 		Stream.of("common", "global").flatMap(name -> pieces.stream().filter(p -> p.is(name))).map(Piece::source).findFirst().or(() -> main).map(DrbdSource::path)
 				.filter(path -> !path.equals(paths.common())).ifPresent(path -> Parameters.set(drbd, DrbdFiles.KEY, path));
@@ -102,6 +108,14 @@ final class DrbdImport {
 		keepRaw();
 	}
 
+	private void chooseVersion(List<DrbdSource> sources) {
+		Stack stack = Stacks.of(drbd);
+		sources.stream().flatMap(s -> DrbdVersions.required(s.read().tree()).stream()).max(Comparator.naturalOrder())
+				.filter(needed -> needed != stack.drbd() && stack.catalog().spec(drbd, DrbdDialect.KEY).isPresent())
+				.ifPresent(needed -> Parameters.set(drbd, DrbdDialect.KEY, needed.version()));
+		dialect = DrbdDialect.of(stack, drbd);
+	}
+
 	/** A section that an earlier file has, as with a dump next to the configuration files, is taken from that one. */
 	private static List<Piece> pieces(List<DrbdSource> sources) {
 		Map<String, DrbdSource> owners = new HashMap<>();
@@ -111,11 +125,11 @@ final class DrbdImport {
 
 	private void piece(Piece piece, Map<ResourceToDesign, Piece> resources) {
 		if (piece.is("global")) {
-			new OptionsToDesign(draft, piece.source).section(drbd, (Section) piece.tree);
+			new OptionsToDesign(draft, piece.source, dialect).section(drbd, (Section) piece.tree);
 		} else if (piece.is("common")) {
 			common(piece.source, (Section) piece.tree);
 		} else if (piece.tree instanceof Section section && section.key().equals("resource")) {
-			ResourceToDesign resource = new ResourceToDesign(draft, piece.source, section);
+			ResourceToDesign resource = new ResourceToDesign(new OptionsToDesign(draft, piece.source, dialect), section);
 			resource.obstacle().ifPresentOrElse(why -> giveUp(piece, why), () -> resources.put(resource, piece));
 		} else if (piece.tree instanceof DrbdFileTree.Stray || piece.source.isInclude(piece.tree)) {
 			draft.comment(drbd, piece.source.comments(piece.tree));
@@ -125,8 +139,8 @@ final class DrbdImport {
 	}
 
 	private void common(DrbdSource source, Section common) {
-		OptionsToDesign options = new OptionsToDesign(draft, source);
-		List<String> known = draft.effective().stack().drbd().sections();
+		OptionsToDesign options = new OptionsToDesign(draft, source, dialect);
+		List<String> known = dialect.sections();
 		draft.comment(drbd, source.comments(common));
 		for (DrbdFileTree piece : common.body()) {
 			if (piece instanceof Section section && known.contains(section.name())) {
@@ -145,14 +159,15 @@ final class DrbdImport {
 		replication.globals().stream().filter(o -> o.name().equals("usage-count")).forEach(o -> compareWithDefault(o.name(), o.text()));
 		compareWithDefault("protocol", replication.protocol().orElseThrow());
 		replication.common().find("disk", "fencing").ifPresent(o -> compareWithDefault(o.name(), o.text()));
-		Replication.STOCK_HANDLERS.forEach(name -> replication.common().find("handlers", name).ifPresent(o -> compareWithDefault(name, o.text())));
+		dialect.handlers().forEach(name -> replication.common().find("handlers", name).ifPresent(o -> compareWithDefault(name, o.text())));
 	}
 
 	private void compareWithDefault(String option, Effective<String> value) {
 		if (!value.isSet()) {
 			DrbdDefaults.leaveOut(drbd, option);
-		} else if (value.origin().element() instanceof Setting setting && draft.comments(setting).isEmpty()
-				&& Stacks.catalog(drbd).spec((Block) setting.eContainer(), option).flatMap(SettingSpec::defaultText).equals(Optional.of(value.value()))) {
+		} else if (value.origin().element() instanceof Setting setting && draft.comments(setting).isEmpty() && Replication.passedThrough(drbd).stream().noneMatch(o -> o.name().equals(option))
+				&& draft.effective().replication().defaultHandler(option)
+						.or(() -> Stacks.catalog(drbd).spec((Block) setting.eContainer(), option).flatMap(SettingSpec::defaultText)).equals(Optional.of(value.value()))) {
 			EcoreUtil.remove(setting);
 		}
 	}
@@ -185,7 +200,7 @@ final class DrbdImport {
 		Set<String> whole = new HashSet<>();
 		for (Piece piece : raw) {
 			if (generated.contains(piece.source.path())) {
-				new OptionsToDesign(draft, piece.source).raw(draft.design(), Optional.empty(), piece.tree);
+				new OptionsToDesign(draft, piece.source, dialect).raw(draft.design(), Optional.empty(), piece.tree);
 			} else if (whole.add(piece.source.path())) {
 				draft.whole(draft.design(), piece.source.path(), piece.source.file());
 			}

@@ -42,7 +42,7 @@ final class DrbdMeaning {
 
 	private void add(String path, DrbdFileTree piece) {
 		if (piece instanceof Entry entry) {
-			boolean repeats = entry.key().equals(DrbdFiles.INCLUDE) || entry.key().equals("host");
+			boolean repeats = entry.key().equals(DrbdFiles.INCLUDE) || entry.key().equals("host") || entry.key().equals("hosts");
 			String key = path + (repeats ? DrbdFileTree.text(entry.words()) : entry.key());
 			facts.putIfAbsent(key, new NativeFact(key, repeats ? "" : value(entry), entry.offset(), entry.bare().length()));
 		} else if (piece instanceof Section section && path.length() + section.name().length() < LONGEST_PATH) {
@@ -52,7 +52,8 @@ final class DrbdMeaning {
 
 	private void section(String path, Section section) {
 		List<String> hosts = section.sections().stream().filter(s -> s.key().equals("on")).map(Section::name).filter(n -> n.length() < LONGEST_PATH).limit(MOST_HOSTS).toList();
-		section.sections().forEach(inner -> add(path, inner));
+		// Connections rarely have names, so their hosts tell them apart.
+		section.sections().forEach(inner -> add(inner.name().equals("connection") ? path + FoundConnections.hostsOf(inner) + " " : path, inner));
 		for (Entry entry : section.entries()) {
 			if (INHERITED.contains(entry.key()) && !hosts.isEmpty()) {
 				hosts.forEach(host -> add(path + host + " > ", entry));

@@ -1,17 +1,21 @@
 package org.clusterwright.formats.drbd;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.TracedText;
 import org.clusterwright.formats.TracedWriter;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Origin;
 
-/** Prints drbd.conf as DRBD 8.3 reads it: quoting, indentation and line ends are decided here. Its strings have no escapes. */
+/** Prints drbd.conf as DRBD reads it: quoting, indentation and line ends are decided here. Its strings have no escapes. */
 final class DrbdPrinter {
 	/** Where values begin, counted from the key. */
 	private static final int COLUMN = 16;
+	private static final Pattern RESERVED = Pattern.compile("[0-9.]+[kKmMgGs]?|on|no|yes|ask|via|net|sdp|sci|ipv[46]|skip|disk|hosts?|path|port|size|rate|after|minor|proxy"
+			+ "|common|device|global|inside|plugin|ssocks|syncer|volume|address|fencing|include|options|outside|startup|timeout|floating|handlers|protocol|resource|connection");
 
 	private final TracedWriter out = new TracedWriter();
 
@@ -24,7 +28,8 @@ final class DrbdPrinter {
 	private void print(DrbdTree node, String indent) {
 		switch (node) {
 			case DrbdTree.Section s -> {
-				String words = s.words().stream().map(w -> quote(w, DrbdTree.Quotes.NEEDED)).collect(Collectors.joining(" "));
+				DrbdTree.Quotes quotes = s.words().getFirst().equals("volume") ? DrbdTree.Quotes.NEVER : DrbdTree.Quotes.NAME;
+				String words = s.words().getFirst() + s.words().stream().skip(1).map(w -> " " + quote(w, quotes)).collect(Collectors.joining());
 				out.line(s.origin(), indent + words + " {");
 				s.body().forEach(n -> print(n, indent + "\t"));
 				out.line(s.origin(), indent + "}");
@@ -66,6 +71,7 @@ final class DrbdPrinter {
 		}
 		return switch (quotes) {
 			case NEVER -> text;
+			case NAME -> quote(text, RESERVED.matcher(text).matches() ? DrbdTree.Quotes.ALWAYS : DrbdTree.Quotes.NEEDED);
 			case ALWAYS -> "\"" + text + "\"";
 			case NEEDED -> text.matches("[A-Za-z0-9_./-]+") ? text : "\"" + text + "\"";
 		};

@@ -5,6 +5,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 import org.clusterwright.formats.ReadResult;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
@@ -18,6 +21,10 @@ record DrbdSource(FoundFile file, String path, ReadResult<DrbdFileTree> read) {
 	static List<DrbdSource> select(List<FoundFile> files, DesignDraft draft) {
 		Map<String, DrbdSource> byName = new LinkedHashMap<>();
 		files.stream().sorted(Comparator.comparing(f -> !hasUsualName(f))).forEach(f -> byName.computeIfAbsent(f.fileName(), name -> of(f)));
+		// A template's common section applies only to the resources that name it.
+		for (String name : byName.values().stream().flatMap(DrbdSource::templates).distinct().toList()) {
+			Optional.ofNullable(byName.remove(name)).ifPresent(template -> draft.whole(draft.design(), template.path, template.file));
+		}
 		List<DrbdSource> sources = new ArrayList<>(byName.values());
 		DrbdSource main = byName.get("drbd.conf");
 		if (main != null && !main.isBroken()) {
@@ -40,6 +47,12 @@ record DrbdSource(FoundFile file, String path, ReadResult<DrbdFileTree> read) {
 		}
 		String path = DrbdFiles.DIRECTORY + file.fileName().replaceAll("^\\W|[^\\w.-]", "_");
 		return DrbdFiles.isAllowed(path) ? new DrbdSource(file, path, main.read) : main;
+	}
+
+	/** The names of the files that resources take their defaults from. */
+	private Stream<String> templates() {
+		return read.tree().stream().flatMap(t -> t instanceof DrbdFileTree.Section s ? s.value("template-file").stream() : Stream.empty())
+				.map(template -> template.substring(template.lastIndexOf('/') + 1));
 	}
 
 	static boolean hasUsualName(FoundFile file) {

@@ -6,15 +6,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+
 import org.clusterwright.formats.DesignWords;
-import org.clusterwright.formats.NativeChange.Reach;
 import org.clusterwright.formats.NativeChange.DesignChange;
+import org.clusterwright.formats.NativeChange.Reach;
 import org.clusterwright.formats.TracedText;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.DrbdPeer;
 import org.clusterwright.model.design.DrbdResource;
+import org.clusterwright.model.design.DrbdVolume;
 import org.clusterwright.model.design.DualPrimary;
 import org.clusterwright.model.design.NodeAddress;
 import org.clusterwright.model.design.Option;
@@ -27,6 +29,7 @@ import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.ReplicaHost;
+import org.clusterwright.model.effective.ReplicaVolume;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
@@ -58,15 +61,31 @@ final class DrbdToDesign implements StatementEdits {
 		if (host.isPresent()) {
 			return changeHost(host.get(), was, is, origin);
 		}
+		Optional<ReplicaVolume> volume = resource.volumes().stream().filter(v -> was.section().equals("volume " + v.number())).findFirst();
+		if (volume.isPresent()) {
+			return changeVolume(volume.get(), was, is, origin);
+		}
 		if (was.sections().size() == 1) {
 			return switch (was.key()) {
-				case "device" -> device(was.values(), is);
+				case "device" -> device(resource.volume(), was.values(), is);
 				case "disk" -> List.of(commonDisk(was.values().get(0), single(is)));
 				case "meta-disk", "protocol" -> values(was.key(), was.values(), is, origin, resource.design());
 				default -> option(origin, was.values(), is).map(List::of).orElse(List.of());
 			};
 		}
-		return section(was.section(), was.key(), was.values(), is, origin);
+		return cluster.replication().dialect().sections().contains(was.section()) ? section(was.section(), was.key(), was.values(), is, origin) : List.of();
+	}
+
+	private List<DesignChange> changeVolume(ReplicaVolume volume, DrbdLines.Statement was, List<String> is, Origin origin) {
+		if (was.key().equals("disk") && origin.element() instanceof DrbdVolume design) {
+			String path = single(is);
+			return List.of(new DesignChange(Reach.HERE, title() + ", " + was.section() + ": disk " + path, () -> design.setDisk(spelled(design.getDisk(), path))));
+		}
+		return switch (was.key()) {
+			case "device" -> device(volume, was.values(), is);
+			case "meta-disk" -> values(was.key(), was.values(), is, origin, volume.design());
+			default -> option(origin, was.values(), is).stream().toList();
+		};
 	}
 
 	@Override
@@ -77,7 +96,7 @@ final class DrbdToDesign implements StatementEdits {
 		if (written.isPresent()) {
 			return List.of(new DesignChange(Reach.HERE, DesignWords.title(written.get()) + what, () -> EcoreUtil.remove(written.get())));
 		}
-		if (origin.element() instanceof DualPrimary && was.key().equals("allow-two-primaries") && cluster.stack().drbd().sections().contains(was.section())) {
+		if (origin.element() instanceof DualPrimary && was.key().equals("allow-two-primaries") && cluster.replication().dialect().sections().contains(was.section())) {
 			return List.of(new DesignChange(Reach.HERE, title() + what, () -> Parameters.set(Parameters.section(resource.design(), was.section()), was.key(), "no")));
 		}
 		return List.of();
@@ -94,16 +113,20 @@ final class DrbdToDesign implements StatementEdits {
 		String said = is.key() + " " + String.join(" ", is.values());
 		if (host.isPresent()) {
 			String where = peerTitle(host.get());
+			if (is.key().equals("disk")) {
+				String path = single(is.values());
+				return List.of(new DesignChange(Reach.HERE, where + ": " + said, () -> peer(host.get()).setDisk(spelled(resource.design().getDisk(), path))));
+			}
 			return is.key().equals("meta-disk") && is.values().size() == 1
 					? List.of(new DesignChange(Reach.HERE, where + ": " + said, () -> Parameters.set(peer(host.get()), "meta-disk", is.values().get(0))))
 					: List.of(new DesignChange(Reach.HERE, where + ": option " + said, () -> Parameters.option(peer(host.get()), is.key(), is.values())));
 		}
 		if (is.sections().size() == 1) {
-			return is.key().equals("protocol") && is.values().size() == 1
+			return is.key().equals("protocol") && is.values().size() == 1 && !cluster.replication().dialect().hasNetProtocol()
 					? List.of(new DesignChange(Reach.HERE, title() + ": " + said, () -> Parameters.set(resource.design(), "protocol", is.values().get(0))))
 					: List.of(new DesignChange(Reach.HERE, title() + ": option " + said, () -> Parameters.option(resource.design(), is.key(), is.values())));
 		}
-		if (is.sections().size() != 2 || !cluster.stack().drbd().sections().contains(is.section())) {
+		if (is.sections().size() != 2 || !cluster.replication().dialect().sections().contains(is.section())) {
 			return List.of();
 		}
 		return written(is.section(), is.key(), is.values(), title() + ", " + is.section() + ": " + said, behind);
@@ -115,8 +138,12 @@ final class DrbdToDesign implements StatementEdits {
 			case "address" -> {
 				return address(host, was, is, where);
 			}
+			case "node-id" -> {
+				String id = single(is);
+				return List.of(new DesignChange(Reach.HERE, where + ": node-id " + id, () -> Parameters.set(peer(host), "node-id", id)));
+			}
 			case "device" -> {
-				return device(was.values(), is);
+				return device(resource.volume(), was.values(), is);
 			}
 			case "disk" -> {
 				String path = single(is);
@@ -152,7 +179,7 @@ final class DrbdToDesign implements StatementEdits {
 	private List<DesignChange> address(ReplicaHost host, DrbdLines.Statement was, List<String> is, String where) {
 		String[] old = was.values().getLast().split(":", 2);
 		String[] now = single(is.stream().dropWhile("ipv4"::equals).toList()).split(":", 2);
-		if (now.length != 2) {
+		if (now.length != 2 || old[0].startsWith("[")) {
 			throw new IllegalArgumentException("it is an IPv4 address, a colon and a port");
 		}
 		Address address = Address.parse(now[0]);
@@ -195,9 +222,9 @@ final class DrbdToDesign implements StatementEdits {
 	}
 
 	/** The device with its minor number. Other resources whose number follows from the order keep theirs: it is written where it would move. */
-	private List<DesignChange> device(List<String> was, List<String> is) {
+	private List<DesignChange> device(ReplicaVolume volume, List<String> was, List<String> is) {
 		if (is.size() == 2 && is.get(0).equals("minor")) {
-			return device(was, List.of("/dev/drbd" + is.get(1)));
+			return device(volume, was, List.of("/dev/drbd" + is.get(1)));
 		}
 		boolean named = is.size() == 3 && is.get(1).equals("minor");
 		if (is.size() != 1 && !named || !is.get(0).startsWith("/")) {
@@ -209,11 +236,11 @@ final class DrbdToDesign implements StatementEdits {
 			throw new IllegalArgumentException("behind a path that is not /dev/drbd and a number, \u2018minor\u2019 and the number must follow");
 		}
 		long minor = Counts.parse(named ? is.get(2) : is.get(0).substring(usual.length()));
-		Block block = resource.volume().design();
+		Block block = volume.design();
 		return List.of(new DesignChange(Reach.HERE, title() + ": device " + String.join(" ", is) + " instead of " + String.join(" ", was), () -> {
 			Map<DrbdResource, Long> minors = new HashMap<>();
 			cluster.replication().resources().forEach(r -> minors.put(r.design(), r.volume().minor().value()));
-			if (minor != resource.volume().minor().value()) {
+			if (minor != volume.minor().value()) {
 				Parameters.set(block, "minor", String.valueOf(minor));
 			}
 			if (!is.get(0).equals(usual + minor)) {
@@ -290,7 +317,7 @@ final class DrbdToDesign implements StatementEdits {
 	private Optional<String> typed(String section, String key, List<String> values) {
 		Optional<SettingSpec> spec = cluster.catalog().spec("drbd." + section, key);
 		try {
-			return spec.map(s -> DrbdUnits.design(s.type(), values));
+			return spec.map(s -> DrbdUnits.design(cluster.replication().dialect(), section, s, values));
 		} catch (IllegalArgumentException e) {
 			return Optional.empty(); // as an option it is DRBD's own affair; the rules know what DRBD refuses
 		}

@@ -11,7 +11,9 @@ public sealed interface DrbdTree {
 
 	/** How a word may be written. Addresses, devices and meta-disks have a syntax of their own that takes no quotes. */
 	enum Quotes {
-		NEEDED, ALWAYS, NEVER
+		NEEDED, ALWAYS, NEVER,
+		/** A host or resource: also quoted if DRBD would take it for a keyword or a number. */
+		NAME
 	}
 
 	/** {@code words { body }}. */

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
+import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.DrbdOptions;
 import org.clusterwright.model.values.Counts;
 import org.clusterwright.model.values.Size;
@@ -17,9 +20,10 @@ final class DrbdUnits {
 	}
 
 	/** The value in the design's units; absent unless it is valid and generates exactly these words again. */
-	static Optional<String> exact(ValueType type, List<String> words) {
+	static Optional<String> exact(DrbdDialect dialect, String section, SettingSpec spec, List<String> words) {
+		ValueType type = spec.type();
 		try {
-			String value = design(type, words);
+			String value = design(dialect, section, spec, words);
 			type.check(value);
 			return Optional.of(value).filter(v -> words.isEmpty() || DrbdOptions.nativeText(type, v).equals(words.get(0)));
 		} catch (IllegalArgumentException e) {
@@ -28,7 +32,14 @@ final class DrbdUnits {
 	}
 
 	/** @throws IllegalArgumentException when the words are not what an option of the type has */
-	static String design(ValueType type, List<String> words) {
+	static String design(DrbdDialect dialect, String section, SettingSpec spec, List<String> words) {
+		ValueType type = spec.type();
+		if (!dialect.keeps(section, spec.key()) || dialect.hasNetProtocol() && spec.key().equals("protocol") && !section.equals("net")) {
+			throw new IllegalArgumentException("DRBD " + dialect.version() + " has a newer spelling for this option");
+		}
+		if (type instanceof ValueType.Flag && dialect.hasBooleans() && !section.equals("global")) {
+			return Optional.of(String.join(" ", words)).filter(w -> w.matches("yes|no")).orElseThrow(() -> new IllegalArgumentException("it must be yes or no"));
+		}
 		if (type instanceof ValueType.Flag) {
 			if (!words.isEmpty()) {
 				throw new IllegalArgumentException("this option takes no value");

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 import org.clusterwright.formats.NativeToken;
 import org.clusterwright.formats.drbd.DrbdFileTree.Entry;
 import org.clusterwright.formats.imports.DesignDraft;
@@ -20,6 +22,7 @@ import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.DrbdOptions;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
@@ -27,10 +30,10 @@ import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** Imports DRBD's options: as a parameter where that generates the same words, else as an option, else as raw text. */
-record OptionsToDesign(DesignDraft draft, DrbdSource source) {
+record OptionsToDesign(DesignDraft draft, DrbdSource source, DrbdDialect dialect) {
 	private static final Pattern KEY = Pattern.compile("[a-z0-9-]+");
 	/** Outside the option sections, only these parameters are named after statements of drbd.conf. */
-	private static final Set<String> OF_BLOCKS = Set.of("protocol", "meta-disk");
+	private static final Set<String> OF_BLOCKS = Set.of("protocol", "meta-disk", "node-id");
 
 	/** Whether an option of the design can hold the statement. */
 	static boolean isPlain(Entry entry) {
@@ -55,18 +58,22 @@ record OptionsToDesign(DesignDraft draft, DrbdSource source) {
 	}
 
 	private Statement option(Block owner, String section, Entry entry) {
-		Optional<String> typed = typed(Stacks.catalog(owner).spec("drbd." + section, entry.key()), entry);
+		Optional<String> typed = typed(section, Stacks.catalog(owner).spec("drbd." + section, entry.key()), entry);
 		Optional<String> policy = DrbdOptions.SPLIT_BRAIN.entrySet().stream().filter(p -> p.getValue().equals(entry.key())).map(Map.Entry::getKey).findFirst();
 		if (typed.isPresent() && policy.isPresent()) {
 			return put(Parameters.section(owner, "split-brain"), policy.get(), typed, entry);
 		}
-		boolean shortForm = typed.isPresent() && (entry.key().equals("rate") || entry.key().equals("usage-count"));
+		boolean isRate = dialect.key("syncer", "rate").equals(new DrbdDialect.Key(section, entry.key()));
+		if (isRate && typed.filter(Stacks.catalog(owner).spec(owner, "rate").orElseThrow().type()::accepts).isPresent()) {
+			return put(owner, "rate", typed, entry);
+		}
+		boolean shortForm = typed.isPresent() && (entry.key().equals("protocol") || entry.key().equals("usage-count"));
 		return put(shortForm ? owner : Parameters.section(owner, section), entry.key(), typed, entry);
 	}
 
 	/** Imports a statement that is in no option section. */
 	void entry(Block block, Entry entry) {
-		put(block, entry.key(), typed(Stacks.catalog(block).spec(block, entry.key()).filter(s -> OF_BLOCKS.contains(s.key())), entry), entry);
+		put(block, entry.key(), typed("", Stacks.catalog(block).spec(block, entry.key()).filter(s -> OF_BLOCKS.contains(s.key())), entry), entry);
 	}
 
 	void raw(Block owner, Optional<String> anchor, DrbdFileTree piece) {
@@ -87,17 +94,17 @@ record OptionsToDesign(DesignDraft draft, DrbdSource source) {
 		return statement;
 	}
 
-	private static Optional<String> typed(Optional<SettingSpec> spec, Entry entry) {
-		return spec.flatMap(s -> DrbdUnits.exact(s.type(), entry.values().stream().map(NativeToken::unquoted).toList()));
+	private Optional<String> typed(String section, Optional<SettingSpec> spec, Entry entry) {
+		return spec.flatMap(s -> DrbdUnits.exact(dialect, section, s, entry.values().stream().map(NativeToken::unquoted).toList()));
 	}
 
 	/** Replaces the two options that {@code dual-primary} stands for, and removes sections with nothing in or about them. */
 	static void shorten(DesignDraft draft, Block block) {
 		Optional<Setting> promoted = setting(block, "startup", "become-primary-on").filter(s -> Parameters.texts(s.getValues()).equals(List.of("both")));
-		Optional<Setting> allowed = setting(block, "net", "allow-two-primaries");
-		if (promoted.isPresent() && allowed.isPresent()) {
+		Optional<Setting> allowed = setting(block, "net", "allow-two-primaries").filter(s -> Parameters.texts(s.getValues()).equals(List.of("yes")));
+		if ((promoted.isPresent() || Stacks.catalog(block).spec("drbd.startup", "become-primary-on").isEmpty()) && allowed.isPresent()) {
 			DualPrimary dual = Insertions.put(block, DesignFactory.eINSTANCE.createDualPrimary());
-			for (Setting setting : List.of(promoted.get(), allowed.get())) {
+			for (Setting setting : Stream.concat(promoted.stream(), allowed.stream()).toList()) {
 				draft.comment(dual, draft.comments(setting));
 				EcoreUtil.remove(setting);
 			}

@@ -72,7 +72,7 @@ public final class FileSystemSteps implements EditableFormat {
 		StepScript script = new StepScript(node, fixed, List.of("Makes the file systems on the logical volumes that this node made. Those that are there are left alone."),
 				"what lies on " + devices + ".");
 		if (volumes.stream().anyMatch(v -> v.gfs2().map(g -> g.lockProtocol().value().equals("lock_dlm")).orElse(false))) {
-			script.line("service cman status >/dev/null || die \"start cman on all nodes first: service cman start\"");
+			script.line(cluster.stack().storageTools().lockManagerCheck());
 		}
 		SoleUse.during(script, cluster, volumes.stream().flatMap(v -> cluster.volumes().groupOf(v).stream()).distinct().toList(), fixed);
 		script.out().put(fixed, HAS);
@@ -159,7 +159,7 @@ public final class FileSystemSteps implements EditableFormat {
 			script.out().put(fixed, "mkdir -p ").put(mount.point().origin(), word(mount.point())).line(fixed, "");
 			switch (mount.owner().value()) {
 				case SERVICE -> script.out().put(mount.owner().origin(), "! in_fstab ").put(mount.point().origin(), word(mount.point())).put(mount.owner().origin(),
-						" || die \"rgmanager mounts ").put(mount.point()).line(mount.owner().origin(), ": take its line out of /etc/fstab\"");
+						" || die \"" + cluster.stack().programs().services() + " mounts ").put(mount.point()).line(mount.owner().origin(), ": take its line out of /etc/fstab\"");
 				case BOOT -> fstab(script, volume, mount);
 			}
 		}

@@ -15,6 +15,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.ServiceFileSystem;
+import org.clusterwright.model.effective.StorageTools;
 
 /** Creates the file systems that services mount directly from DRBD resources and shared disks. */
 public final class ServiceFileSystemStep implements NativeFormat {
@@ -39,8 +40,8 @@ public final class ServiceFileSystemStep implements NativeFormat {
 			as_primary() { # DRBD resource, command
 				resource=$1
 				shift
-				role=$(drbdadm role "$resource") || die "DRBD resource $resource is not up. On both of its nodes run: service drbd start"
-				drbdadm primary "$resource" || die "DRBD resource $resource cannot become Primary here. If a service uses it, stop that first: clusvcadm -d SERVICE"
+				role=$(drbdadm role "$resource") || die "DRBD resource $resource is not up. On both of its nodes run: @START_DRBD@"
+				drbdadm primary "$resource" || die "DRBD resource $resource cannot become Primary here. If a service uses it, stop that first: @STOP_SERVICE@"
 				set +e
 				(set -e; "$@")
 				status=$?
@@ -68,9 +69,10 @@ public final class ServiceFileSystemStep implements NativeFormat {
 
 	private static NativeFile script(EffectiveCluster cluster, EffectiveNode node, List<ServiceFileSystem> fileSystems) {
 		Origin fixed = new Origin.Default(cluster.design(), "mkfs(8)");
-		StepScript script = new StepScript(node, fixed, List.of("Creates the file systems that services mount. Existing ones are left alone.", "Run it once, before rgmanager starts."),
+		StepScript script = new StepScript(node, fixed, List.of("Creates the file systems that services mount. Existing ones are left alone.", "Run it once, before " + cluster.stack().programs().services() + " starts the services."),
 				fileSystems.stream().map(f -> f.device().value()).collect(Collectors.joining(" ", "what is on ", ".")));
-		TracedWriter out = script.out().put(fixed, FUNCTIONS);
+		StorageTools tools = cluster.stack().storageTools();
+		TracedWriter out = script.out().put(fixed, FUNCTIONS.replace("@START_DRBD@", tools.startDrbd()).replace("@STOP_SERVICE@", tools.stopService()));
 		for (ServiceFileSystem fs : fileSystems) {
 			fs.replica().ifPresent(r -> out.put(r.name().origin(), "as_primary " + ShellWords.quote(r.name().value()) + " "));
 			out.put(fixed, "create ").put(fs.device().map(ShellWords::quote)).put(fixed, " ").put(fs.type().map(ShellWords::quote));

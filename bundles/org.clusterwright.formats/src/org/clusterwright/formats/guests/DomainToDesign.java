@@ -1,5 +1,6 @@
 package org.clusterwright.formats.guests;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -9,11 +10,13 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+
 import org.clusterwright.formats.NativeValues;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.design.Bridge;
 import org.clusterwright.model.design.DesignFactory;
+import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
 import org.clusterwright.model.design.GuestNic;
@@ -25,9 +28,11 @@ import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
+import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.values.Mac;
 import org.clusterwright.model.values.Size;
+import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** Changes a guest until it generates a given definition, touching only what differs. Both import and editing in place use it. */
@@ -36,7 +41,7 @@ final class DomainToDesign {
 	/** Parameters, and where the definition has them. */
 	private static final List<String> PARAMETERS = List.of("cpus vcpu", "uuid uuid", "description description", "machine os/type@machine", "cpu-model cpu/model",
 			"sockets cpu/topology@sockets", "cores cpu/topology@cores", "threads cpu/topology@threads", "clock clock@offset", "on-poweroff on_poweroff",
-			"on-reboot on_reboot", "on-crash on_crash");
+			"on-reboot on_reboot", "on-crash on_crash", "cpu-mode cpu@mode");
 
 	private final DesignDraft draft;
 	private final Guest guest;
@@ -65,6 +70,8 @@ final class DomainToDesign {
 		if (!boot.isEmpty() && !boot.equals(before.boot().stream().map(Effective::value).toList())) {
 			Parameters.set(guest, "boot-order", boot.stream().map(Parameters::text).toList());
 		}
+		set("firmware", Optional.of(domain.value("os@firmware").filter("efi"::equals).isPresent() ? "uefi" : "bios"));
+		flag("rng", !domain.all("devices/rng").isEmpty());
 		disks();
 		nics();
 		console();
@@ -81,6 +88,9 @@ final class DomainToDesign {
 	}
 
 	private void set(String key, Optional<String> found) {
+		if (cluster.catalog().spec(guest, key).isEmpty()) {
+			return;
+		}
 		Optional<String> value = found.filter(v -> spec(key).type().accepts(v) && !v.contains("<![CDATA["));
 		Optional<String> now = key.equals("uuid") ? Optional.of(before.uuid().value()) : before.setting(key).map(Effective::value);
 		if (value.isPresent() && !value.equals(now)) {
@@ -91,7 +101,7 @@ final class DomainToDesign {
 	}
 
 	private void flag(String key, boolean value) {
-		if (before.flag(key).value() != value) {
+		if (before.flag(key).value() != value && cluster.catalog().spec(guest, key).isPresent()) {
 			Parameters.set(guest, key, value ? "yes" : "no");
 		}
 	}
@@ -110,18 +120,41 @@ final class DomainToDesign {
 	}
 
 	private void disks() {
-		List<FoundElement> found = domain.all("devices/disk").stream().filter(d -> volume(d).isPresent()).toList();
-		List<LogicalVolume> volumes = found.stream().map(d -> volume(d).orElseThrow()).toList();
-		List<GuestDisk> disks = resize(GuestDisk.class, found.size(), d -> volumes.contains(d.getVolume()), MAKE::createGuestDisk);
-		for (int i = 0; i < found.size(); i++) {
-			disks.get(i).setVolume(volumes.get(i));
-			devices.put("disk" + i, found.get(i));
+		List<FoundElement> all = domain.all("devices/disk");
+		List<FoundElement> found = new ArrayList<>();
+		List<EObject> sources = new ArrayList<>();
+		for (FoundElement disk : all) {
+			volume(disk).ifPresent(v -> {
+				sources.add(v);
+				found.add(disk);
+			});
+			replica(disk).filter(r -> !sources.contains(r.design()) && disksOn(r, all).size() == r.volumes().size()).ifPresent(r -> {
+				sources.add(r.design());
+				found.addAll(disksOn(r, all));
+			});
 		}
+		List<GuestDisk> disks = resize(GuestDisk.class, sources.size(), d -> sources.contains(d.getVolume()) || sources.contains(d.getResource()), MAKE::createGuestDisk);
+		for (int i = 0; i < sources.size(); i++) {
+			disks.get(i).setVolume(sources.get(i) instanceof LogicalVolume volume ? volume : null);
+			disks.get(i).setResource(sources.get(i) instanceof DrbdResource resource ? resource : null);
+		}
+		IntStream.range(0, found.size()).forEach(i -> devices.put("disk" + i, found.get(i)));
 		found.stream().findFirst().ifPresent(disk -> {
 			set("disk-bus", disk.value("target@bus"));
 			set("cache", disk.value("driver@cache"));
 			set("io", disk.value("driver@io"));
 		});
+	}
+
+	/** The DRBD resource that a disk is directly on. */
+	Optional<ReplicatedResource> replica(FoundElement disk) {
+		return disk.value("source@dev").filter(d -> disk.isType("block")).flatMap(cluster.replication()::at);
+	}
+
+	/** In the order of the resource's volumes. */
+	private static List<FoundElement> disksOn(ReplicatedResource resource, List<FoundElement> disks) {
+		return resource.volumes().stream()
+				.flatMap(v -> disks.stream().filter(d -> d.value("source@dev").flatMap(resource::volumeAt).filter(at -> at == v).isPresent()).limit(1)).toList();
 	}
 
 	/** The volume of the design that a disk is on. */

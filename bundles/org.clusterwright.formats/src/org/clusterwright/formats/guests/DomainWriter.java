@@ -9,14 +9,16 @@ import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.values.Mac;
 import org.clusterwright.model.values.Size;
 
-/** Builds a guest's definition from its statements and parameters, in the elements that libvirt 0.8 and 0.9 of EL6 know. */
+/** Builds a guest's definition from its statements and parameters. */
 final class DomainWriter {
 	private final EffectiveGuest guest;
 	private final Origin fixed;
+	private final boolean verbose;
 
 	DomainWriter(EffectiveGuest guest) {
 		this.guest = guest;
-		this.fixed = new Origin.Default(guest.design(), "libvirt 0.9, domain XML");
+		this.fixed = new Origin.Default(guest.design(), guest.libvirt().source());
+		this.verbose = guest.libvirt().spellsOutDefaults();
 	}
 
 	DomainElement write() {
@@ -24,11 +26,10 @@ final class DomainWriter {
 		domain.add("name", guest.name());
 		domain.add("uuid", guest.uuid());
 		guest.setting("description").ifPresent(d -> domain.add("description", d));
-		// In KiB: the attribute unit came with libvirt 0.9.11.
-		Stream.of("memory", "currentMemory").forEach(name -> domain.add(name, guest.memory().map(m -> m.bytes() / Size.KIB)));
+		memory(domain);
 		domain.add("vcpu", guest.cpus());
 		os(domain.add("os"));
-		Stream.of("acpi", "apic", "pae").forEach(domain.add("features")::add);
+		(verbose ? Stream.of("acpi", "apic", "pae") : Stream.of("acpi", "apic")).forEach(domain.add("features")::add);
 		cpu(domain);
 		Effective<String> clock = guest.settingOrDefault("clock");
 		domain.add("clock", "clock", clock.origin()).set("offset", clock);
@@ -37,7 +38,19 @@ final class DomainWriter {
 		return domain;
 	}
 
+	private void memory(DomainElement domain) {
+		Effective<Long> kib = guest.memory().map(m -> m.bytes() / Size.KIB);
+		DomainElement memory = domain.add("memory", kib);
+		if (guest.libvirt().hasUnits()) {
+			memory.set("unit", new Effective<>("KiB", fixed));
+		}
+		if (verbose) {
+			domain.add("currentMemory", kib);
+		}
+	}
+
 	private void os(DomainElement os) {
+		guest.uefi().ifPresent(f -> os.set("firmware", f.map(uefi -> "efi")));
 		DomainElement type = os.add("type", new Effective<>("hvm", fixed)).set("arch", "x86_64");
 		guest.setting("machine").ifPresent(m -> type.set("machine", m));
 		guest.boot().forEach(b -> os.add("boot", "boot", b.origin()).set("dev", b));
@@ -48,7 +61,7 @@ final class DomainWriter {
 			return;
 		}
 		DomainElement cpu = domain.add("cpu");
-		guest.setting("cpu-model").ifPresent(m -> cpu.set("match", "exact").add("model", m));
+		guest.setting("cpu-model").ifPresentOrElse(m -> cpu.set("match", "exact").add("model", m), () -> guest.setting("cpu-mode").ifPresent(m -> cpu.set("mode", m)));
 		List<String> levels = List.of("sockets", "cores", "threads");
 		if (levels.stream().anyMatch(l -> guest.setting(l).isPresent())) {
 			DomainElement topology = cpu.add("topology");
@@ -57,7 +70,9 @@ final class DomainWriter {
 	}
 
 	private void devices(DomainElement devices) {
-		devices.add("emulator", new Effective<>("/usr/libexec/qemu-kvm", fixed));
+		if (verbose) {
+			devices.add("emulator", new Effective<>("/usr/libexec/qemu-kvm", fixed));
+		}
 		for (EffectiveGuest.Disk disk : guest.disks()) {
 			DomainElement element = devices.add("disk", "disk" + guest.disks().indexOf(disk), disk.device().origin()).set("type", "block").set("device", "disk");
 			element.add("driver").set("name", "qemu").set("type", "raw").set("cache", guest.settingOrDefault("cache")).set("io", guest.settingOrDefault("io"));
@@ -72,24 +87,39 @@ final class DomainWriter {
 		}
 		Effective<Boolean> serial = guest.flag("serial");
 		if (serial.value()) {
-			devices.add("serial", "serial", serial.origin()).set("type", "pty").add("target").set("port", "0");
-			devices.add("console", "console", serial.origin()).set("type", "pty").add("target").set("type", "serial").set("port", "0");
+			DomainElement port = devices.add("serial", "serial", serial.origin()).set("type", "pty");
+			DomainElement console = devices.add("console", "console", serial.origin()).set("type", "pty");
+			if (verbose) {
+				port.add("target").set("port", "0");
+				console.add("target").set("type", "serial").set("port", "0");
+			}
 		}
 		if (guest.flag("vnc").value()) {
 			screen(devices, guest.flag("vnc").origin());
 		}
 		devices.add("memballoon").set("model", "virtio");
+		if (guest.flag("rng").value()) {
+			devices.add("rng", "rng", guest.flag("rng").origin()).set("model", "virtio").add("backend", new Effective<>("/dev/urandom", fixed)).set("model", "random");
+		}
 	}
 
 	private void screen(DomainElement devices, Origin vnc) {
 		if (guest.flag("tablet").value()) {
 			devices.add("input", "tablet", guest.flag("tablet").origin()).set("type", "tablet").set("bus", "usb");
 		}
-		devices.add("input", "mouse", fixed).set("type", "mouse").set("bus", "ps2");
+		if (verbose) {
+			devices.add("input", "mouse", fixed).set("type", "mouse").set("bus", "ps2");
+		}
 		Optional<Effective<String>> port = guest.setting("vnc-port");
-		devices.add("graphics", "graphics", vnc).set("type", "vnc").set("port", port.orElse(Effective.byDefault("-1", guest.design(), "the first free port")))
-				.set("autoport", new Effective<>(port.isPresent() ? "no" : "yes", fixed))
-				.set("listen", guest.settingOrDefault("vnc-listen")).set("keymap", guest.settingOrDefault("keymap"));
-		devices.add("video", "video", vnc).add("model").set("type", guest.settingOrDefault("video")).set("vram", "9216").set("heads", "1");
+		DomainElement graphics = devices.add("graphics", "graphics", vnc).set("type", "vnc");
+		if (verbose || port.isPresent()) {
+			graphics.set("port", port.orElse(Effective.byDefault("-1", guest.design(), "the first free port")));
+		}
+		graphics.set("autoport", new Effective<>(port.isPresent() ? "no" : "yes", fixed)).set("listen", guest.settingOrDefault("vnc-listen"));
+		guest.setting("keymap").ifPresent(k -> graphics.set("keymap", k));
+		DomainElement card = devices.add("video", "video", vnc).add("model").set("type", guest.settingOrDefault("video"));
+		if (verbose) {
+			card.set("vram", "9216").set("heads", "1");
+		}
 	}
 }

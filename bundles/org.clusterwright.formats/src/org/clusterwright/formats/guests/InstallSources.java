@@ -63,7 +63,7 @@ public final class InstallSources implements ImportableFormat {
 
 	@Override
 	public List<Probe> probes() {
-		return List.of(Probe.files("/shared/provision/*.sh"));
+		return List.of(Probe.files("/shared/provision/*.sh"), Probe.files("/var/lib/libvirt/cluster/provision/*.sh"));
 	}
 
 	@Override
@@ -75,7 +75,7 @@ public final class InstallSources implements ImportableFormat {
 	@Override
 	public List<NativeFact> facts(String path, String text) {
 		String guest = path.substring(path.lastIndexOf('/') + 1).replaceFirst("\\.\\w+$", "");
-		return ARGUMENT.matcher(text).results().filter(m -> !m.group().endsWith("--os-variant rhel6")).map(m -> {
+		return ARGUMENT.matcher(text).results().filter(m -> !m.group().matches("\\s--os-variant (rhel6|linux2022)")).map(m -> {
 			boolean pxe = m.group(1) == null;
 			return new NativeFact(guest + " " + (pxe ? "install" : PARAMETERS.get(m.group(1))), pxe ? "pxe" : m.group(2).replaceAll("^['\"]|['\"]$", ""),
 					m.start() + 1, m.group().length() - 1);

@@ -30,7 +30,7 @@ import org.clusterwright.model.findings.Place;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
-/** The guests' definitions on the shared file system. rgmanager's vm resources start guests from them. */
+/** The guests' definitions. The cluster starts guests from them. */
 public final class LibvirtDomains implements EditableFormat, ImportableFormat {
 	/** What a raw fragment of a guest names as its file. */
 	static final String RAW_PATH = "libvirt";
@@ -101,12 +101,13 @@ public final class LibvirtDomains implements EditableFormat, ImportableFormat {
 
 	@Override
 	public boolean wants(String path) {
-		return path.matches("(?:/etc|/shared|.*/definitions|.*/libvirt/qemu)/[^/]+\\.xml|.*/virsh_[^/]*dumpxml[^/]*");
+		return path.matches("(?:/etc|/etc/pacemaker(?!/cib)|/shared|.*/definitions|.*/libvirt/qemu)/[^/]+\\.xml|.*/virsh_[^/]*dumpxml[^/]*");
 	}
 
 	@Override
 	public List<Probe> probes() {
-		return List.of(Probe.files("/shared/definitions/*.xml"), Probe.files("/etc/libvirt/qemu/*.xml"));
+		return List.of(Probe.files("/shared/definitions/*.xml"), Probe.files("/var/lib/libvirt/cluster/definitions/*.xml"), Probe.files("/etc/pacemaker/*.xml"),
+				Probe.files("/etc/libvirt/qemu/*.xml"));
 	}
 
 	@Override
@@ -139,6 +140,6 @@ public final class LibvirtDomains implements EditableFormat, ImportableFormat {
 
 	@Override
 	public String precedence(FoundFile used, FoundFile other) {
-		return DomainImport.isLocalCopy(used) == DomainImport.isLocalCopy(other) ? "it was read first" : "rgmanager starts the guest from it";
+		return DomainImport.isLocalCopy(used) == DomainImport.isLocalCopy(other) ? "it was read first" : "the cluster starts the guest from it";
 	}
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.NativePath;
@@ -12,6 +13,7 @@ import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.StepScript;
 import org.clusterwright.formats.TracedText;
 import org.clusterwright.formats.TracedWriter;
+import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.effective.Effective;
@@ -22,9 +24,15 @@ import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.values.Size;
 
-/** A script for each guest that installs it with EL6's virt-install and then hands it over to rgmanager. It knows no option that is younger. */
+/** A script for each guest that installs it with virt-install and then hands it over to the cluster. */
 public final class ProvisionScripts implements NativeFormat {
 	static final String COMMAND = "virt-install --connect qemu:///system --hvm --accelerate --noautoconsole --wait -1";
+
+	private final GuestOwner owner;
+
+	public ProvisionScripts(GuestOwner owner) {
+		this.owner = owner;
+	}
 
 	@Override
 	public String id() {
@@ -41,12 +49,12 @@ public final class ProvisionScripts implements NativeFormat {
 		return files;
 	}
 
-	private static TracedText print(EffectiveCluster cluster, EffectiveGuest guest) {
-		Origin fixed = new Origin.Default(guest.design(), "virt-install(1) of EL6");
+	private TracedText print(EffectiveCluster cluster, EffectiveGuest guest) {
+		Origin fixed = new Origin.Default(guest.design(), "virt-install(1)");
 		String name = guest.name().value();
 		boolean imports = guest.settingOrDefault("install").value().equals("import");
 		List<String> what = new ArrayList<>(List.of((imports ? "Starts the guest " + name + " from what is on its volumes" : "Installs the guest " + name)
-				+ (isManaged(cluster, guest) ? ", and hands it over to rgmanager." : ".")));
+				+ (isManaged(cluster, guest) ? ", and hands it over to " + cluster.stack().programs().services() + "." : ".")));
 		guest.preferred().ifPresent(n -> what.add("Best run on " + n.value().hostName().value() + ", where it normally is; its volumes must be active."));
 		String disks = guest.disks().stream().map(d -> d.device().value()).collect(Collectors.joining(" "));
 		StepScript script = StepScript.forNodes(Optional.empty(), guest.nodes().isEmpty() ? cluster.nodes() : guest.nodes(), fixed, what,
@@ -56,10 +64,10 @@ public final class ProvisionScripts implements NativeFormat {
 		out.put(fixed, "! virsh dominfo ").put(guest.name().origin(), word).put(fixed, " >/dev/null 2>&1 || die \"the guest is defined here already; nothing is changed. After a broken installation: virsh destroy ")
 				.put(guest.name().origin(), word).put(fixed, "; virsh undefine ").put(guest.name().origin(), word).line(fixed, "\"");
 		if (isManaged(cluster, guest)) {
-			out.put(fixed, "case $(clustat -x 2>/dev/null | grep ").put(guest.name().origin(), ShellWords.quote("name=\"vm:" + name + "\"")).line(fixed, " || true) in")
-					.line(fixed, "'' | *'state_str=\"disabled\"'* | *'state_str=\"stopped\"'* | *'state_str=\"failed\"'*) ;;")
-					.put(fixed, "*) die \"rgmanager runs the guest; nothing is changed. To install it anew, first: clusvcadm -d vm:").put(guest.name().origin(), name).line(fixed, "\" ;;").line(fixed, "esac");
+			owner.refuseIfRunning(out, guest, fixed);
 		}
+		guest.replicas().forEach(r -> out.line(r.name().origin(), "drbdadm primary " + word(r.name()) + " || die " + word(r.name())
+				+ " 'cannot become primary here: it must be up, and not in use on another node'"));
 		for (EffectiveGuest.Disk disk : guest.disks()) {
 			String device = word(disk.device());
 			out.put(fixed, "[ -b ").put(disk.device().origin(), device).put(fixed, " ] || die \"").put(disk.device()).line(fixed, " is not active here; nothing is changed\"");
@@ -79,7 +87,7 @@ public final class ProvisionScripts implements NativeFormat {
 		return out.finish();
 	}
 
-	/** Whether rgmanager runs the guest. */
+	/** Whether the cluster runs the guest. */
 	private static boolean isManaged(EffectiveCluster cluster, EffectiveGuest guest) {
 		return cluster.services().all().stream().anyMatch(s -> s.isVm() && s.name().value().equals(guest.name().value()));
 	}
@@ -90,7 +98,10 @@ public final class ProvisionScripts implements NativeFormat {
 		argument(out, fixed, "--uuid", guest.uuid());
 		argument(out, fixed, "--ram", guest.memory().map(m -> m.bytes() / Size.MIB));
 		vcpus(out, guest, fixed);
-		guest.setting("cpu-model").ifPresent(m -> argument(out, fixed, "--cpu", m));
+		guest.setting("cpu-model").or(() -> guest.setting("cpu-mode")).ifPresent(m -> argument(out, fixed, "--cpu", m));
+		// Only where the machine type has a default: EL6's virt-install has no such option.
+		guest.catalog().spec(guest.design(), "machine").flatMap(SettingSpec::defaultText).ifPresent(d -> argument(out, fixed, "--machine", guest.settingOrDefault("machine")));
+		guest.uefi().ifPresent(f -> argument(out, fixed, "--boot", f));
 		guest.setting("description").ifPresent(d -> argument(out, fixed, "--description", d));
 		argument(out, fixed, "--os-variant", guest.settingOrDefault("os-variant"));
 		for (EffectiveGuest.Disk disk : guest.disks()) {
@@ -131,8 +142,8 @@ public final class ProvisionScripts implements NativeFormat {
 			argument(out, fixed, "--graphics", new Effective<>("none", vnc.origin()));
 			return;
 		}
-		String text = "vnc,listen=" + guest.settingOrDefault("vnc-listen").value() + guest.setting("vnc-port").map(p -> ",port=" + p.value()).orElse("") + ",keymap="
-				+ guest.settingOrDefault("keymap").value();
+		String text = "vnc,listen=" + guest.settingOrDefault("vnc-listen").value() + guest.setting("vnc-port").map(p -> ",port=" + p.value()).orElse("")
+				+ guest.setting("keymap").map(k -> ",keymap=" + k.value()).orElse("");
 		argument(out, fixed, "--graphics", new Effective<>(text, vnc.origin()));
 	}
 
@@ -159,13 +170,15 @@ public final class ProvisionScripts implements NativeFormat {
 			return;
 		}
 		String definition = cluster.guests().definitions(guest.design()).value() + "/" + guest.name().value() + ".xml";
-		out.line(fixed, "# rgmanager defines the guest from its file each time it starts it: libvirt must not keep a definition of its own.");
+		out.line(fixed, "# " + cluster.stack().programs().services() + " defines the guest from its file each time it starts it: libvirt must not keep a definition of its own.");
 		out.line(fixed, "tries=60");
 		out.put(fixed, "while [ \"$(virsh domstate ").put(guest.name().origin(), name).line(fixed, ")\" != \"shut off\" ]; do");
 		out.put(fixed, "\t[ \"$tries\" -gt 0 ] || die \"shut the guest down, then: virsh undefine ").put(guest.name().origin(), name).line(fixed, "\"");
 		out.put(fixed, "\tvirsh shutdown ").put(guest.name().origin(), name).line(fixed, " >/dev/null 2>&1 || true");
 		out.line(fixed, "\tsleep 5").line(fixed, "\ttries=$((tries - 1))").line(fixed, "done");
-		out.put(fixed, "virsh undefine ").put(guest.name().origin(), name).line(fixed, "");
+		out.put(fixed, "virsh undefine ").put(guest.name().origin(), name).line(fixed, guest.uefi().isPresent() ? " --keep-nvram" : "");
+		guest.replicas().stream().filter(r -> !cluster.replication().isDualPrimary(r) || r.hosts().size() > 2)
+				.forEach(r -> out.line(r.name().origin(), "drbdadm secondary " + word(r.name())));
 		out.put(fixed, "say ").put(cluster.guests().definitions(guest.design()).origin(), ShellWords.quote("Enable it in the cluster now; its definition is " + definition)).line(fixed, "");
 	}
 

@@ -20,10 +20,11 @@ record LvmCommand(TableLine line, Map<String, String> settings, List<String> ope
 	private static final String NAME = "-n";
 	private static final String SIZE = "size";
 	private static final Map<String, Map<String, String>> KEYS = Map.of(
-			"vgcreate", Map.of("-c", FoundGroup.CLUSTERED, "-s", "extent-size", "-l", "max-volumes", "-p", "max-physical-volumes", "--alloc", "allocation"),
+			"vgcreate", Map.of("-c", FoundGroup.CLUSTERED, "--dataalignment", "data-alignment",
+					"-s", "extent-size", "-l", "max-volumes", "-p", "max-physical-volumes", "--alloc", "allocation"),
 			"lvcreate", Map.of("-L", SIZE, "-l", SIZE, "-i", "stripes", "-I", "stripe-size", "-C", "contiguous", "-p", "permission"));
 	/** What the steps add by themselves. */
-	private static final Set<String> DERIVED = Set.of("-an", "-Zn");
+	private static final Set<String> DERIVED = Set.of("-an", "-Zn", "-asy", "--config=global/use_lvmlockd=0");
 	private static final Pattern AMOUNT = Pattern.compile("(?i)([0-9]{1,15})([bskmgt]?)");
 	private static final Pattern VALID_SIZE = Pattern.compile("(?:[1-9][0-9]?|100)%(?:VG|FREE)|[1-9][0-9]*(?:[KMGT]i)?B");
 
@@ -46,6 +47,11 @@ record LvmCommand(TableLine line, Map<String, String> settings, List<String> ope
 		Map<String, String> keys = KEYS.get(words.pop());
 		words.removeAll(DERIVED);
 		Map<String, String> settings = new LinkedHashMap<>();
+		if (words.remove("--shared")) {
+			settings.put(FoundGroup.CLUSTERED, "yes");
+		} else if (words.remove("--setautoactivation=n")) {
+			settings.put(FoundGroup.CLUSTERED, "no");
+		}
 		while (keys != null && words.size() > 2 && words.peek().startsWith("-")) {
 			String option = words.pop();
 			boolean bare = words.peek().startsWith("-") || words.stream().skip(1).allMatch(w -> w.startsWith("/"));
@@ -59,7 +65,7 @@ record LvmCommand(TableLine line, Map<String, String> settings, List<String> ope
 		return switch (option) {
 			case "-c", "-C" -> Map.of("y", "yes", "n", "no").getOrDefault(word, word);
 			case "-L", "-s" -> size(word, "m");
-			case "-I" -> size(word, "k");
+			case "-I", "--dataalignment" -> size(word, "k");
 			case "-l" -> word.matches("(?i)[0-9]+(%[a-z]+)?") ? word.toUpperCase(Locale.ROOT) : "";
 			default -> word;
 		};

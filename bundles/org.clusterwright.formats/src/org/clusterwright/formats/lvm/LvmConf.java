@@ -59,7 +59,7 @@ public final class LvmConf implements EditableFormat, ImportableFormat {
 		if (lvm.parameters().isEmpty()) {
 			return List.of();
 		}
-		if (cluster.volumes().groups().stream().noneMatch(lvm::failsOver)) {
+		if (cluster.volumes().groups().stream().noneMatch(lvm::isTagged)) {
 			return List.of(write.apply(lvm.parameters(), Optional.empty()));
 		}
 		return cluster.nodes().stream().map(n -> write.apply(lvm.parameters(n), Optional.of(n))).toList();

@@ -101,7 +101,7 @@ final class LvmImport {
 		lists.forEach(entries::addAll);
 		Set<String> nodes = cluster.nodes().stream().map(n -> "@" + n.name().value().split("\\.", 2)[0]).collect(Collectors.toSet());
 		boolean tagged = entries.removeIf(e -> e.startsWith("@") && (nodes.contains(e.split("\\.", 2)[0]) || !lists.stream().allMatch(list -> list.contains(e))));
-		if (tagged && cluster.volumes().groups().stream().noneMatch(cluster.lvmConfiguration()::failsOver)) {
+		if (tagged && cluster.volumes().groups().stream().noneMatch(cluster.lvmConfiguration()::isTagged)) {
 			draft.note(file, first.offset(), first.length(), ImportNote.Kind.LEFT_OUT,
 					"volume_list has each node's own tag, so it stays on the nodes as it is; import /etc/lvm/backup too to have it generated");
 			return Optional.empty();

@@ -97,7 +97,7 @@ public final class LvmSteps implements EditableFormat {
 			files.add(rescan(cluster, node));
 			List<EffectiveVolumeGroup> groups = cluster.volumes().groups().stream().filter(g -> madeOn(g, node) && hasWork(cluster, g)).toList();
 			if (!groups.isEmpty()) {
-				files.add(create(cluster, node, groups));
+				files.add(create(cluster, node, groups, new Clvmd(cluster)).finish(Procedure.LVM_CREATE));
 			}
 			List<EffectiveVolumeGroup> others = cluster.volumes().groups().stream().filter(g -> isPartial(cluster, g) && g.nodes().contains(node) && !madeOn(g, node)).toList();
 			if (!others.isEmpty()) {
@@ -112,7 +112,7 @@ public final class LvmSteps implements EditableFormat {
 		return group.local() ? group.nodes().contains(node) : !group.nodes().isEmpty() && group.nodes().get(0) == node;
 	}
 
-	private static boolean hasWork(EffectiveCluster cluster, EffectiveVolumeGroup group) {
+	static boolean hasWork(EffectiveCluster cluster, EffectiveVolumeGroup group) {
 		return !cluster.volumes().isInstalled(group) || group.volumes().stream().anyMatch(v -> !cluster.volumes().isInstalled(v));
 	}
 
@@ -135,13 +135,13 @@ public final class LvmSteps implements EditableFormat {
 		return script.finish(Procedure.LVM_RESCAN);
 	}
 
-	private static NativeFile create(EffectiveCluster cluster, EffectiveNode node, List<EffectiveVolumeGroup> groups) {
+	static StepScript create(EffectiveCluster cluster, EffectiveNode node, List<EffectiveVolumeGroup> groups, LockDaemon locks) {
 		Origin fixed = new Origin.Default(cluster.design(), "lvm(8)");
 		List<EffectiveVolumeGroup> made = groups.stream().filter(g -> !cluster.volumes().isInstalled(g)).toList();
 		String devices = made.stream().flatMap(g -> g.physicalVolumes().stream()).map(p -> p.device().value()).collect(Collectors.joining(" "));
 		StepScript script = new StepScript(node, fixed, List.of("Makes the volume groups and logical volumes that this node makes for the cluster. Those that are there are left alone."),
 				made.isEmpty() ? "" : "what lies on " + devices + ".");
-		daemons(script, cluster, groups, fixed);
+		locks.require(script, groups, fixed);
 		SoleUse.during(script, cluster, groups, fixed);
 		script.out().put(fixed, HAS);
 		if (!made.isEmpty()) {
@@ -156,13 +156,16 @@ public final class LvmSteps implements EditableFormat {
 			script.line("");
 			if (made.contains(group)) {
 				group(script.out().put(fixed, "if ! "), "has_group ", group, fixed).line(fixed, "; then");
-				commands(script.out(), group, cluster.lvmConfiguration().failsOver(group), fixed);
+				locks.createGroup(script.out(), group, fixed);
 				script.line("fi");
 			}
-			group.volumes().stream().filter(v -> !cluster.volumes().isInstalled(v)).forEach(v -> create(script.out(), v, isPartial(cluster, group), fixed));
+			group.volumes().stream().filter(v -> !cluster.volumes().isInstalled(v)).forEach(v -> {
+				script.out().put(fixed, "if ! has_volume ").put(v.device().origin(), volumePath(v)).line(fixed, "; then");
+				locks.createVolume(script.out(), group, v, fixed);
+				script.line("fi");
+			});
 		}
-		script.line("").line("lvs");
-		return script.finish(Procedure.LVM_CREATE);
+		return script.line("").line("lvs");
 	}
 
 	private static NativeFile activate(EffectiveCluster cluster, EffectiveNode node, List<EffectiveVolumeGroup> groups) {
@@ -204,39 +207,20 @@ public final class LvmSteps implements EditableFormat {
 		script.line("esac");
 	}
 
-	private static void commands(TracedWriter out, EffectiveVolumeGroup group, boolean failsOver, Origin fixed) {
+	static void vgcreate(TracedWriter out, EffectiveVolumeGroup group, String sharing, boolean tagged, Origin fixed) {
 		VolumeGroup design = group.design();
-		for (EffectivePhysicalVolume volume : group.physicalVolumes()) {
-			out.put(fixed, "\tpvcreate ");
-			size(design, "data-alignment").ifPresent(s -> out.put(s.origin(), "--dataalignment " + amount(s.value()) + " "));
-			out.put(volume.device().origin(), word(volume.device())).line(fixed, "");
-		}
-		vgcreate(out.put(fixed, "\t"), group, failsOver, fixed);
-	}
-
-	static void vgcreate(TracedWriter out, EffectiveVolumeGroup group, boolean failsOver, Origin fixed) {
-		VolumeGroup design = group.design();
-		out.put(fixed, "vgcreate ").put(group.clustered().origin(), group.clustered().value() ? "-c y " : "-c n ");
+		out.put(fixed, "vgcreate ").put(group.clustered().origin(), sharing);
 		size(design, "extent-size").ifPresent(s -> out.put(s.origin(), "-s " + amount(s.value()) + " "));
 		flag(out, design, "max-volumes", "-l ");
 		flag(out, design, "max-physical-volumes", "-p ");
 		flag(out, design, "allocation", "--alloc ");
 		options(out, Statements.all(design, Option.class));
-		out.put(fixed, failsOver ? "--addtag " + SoleUse.tag(group) + " " : "");
+		out.put(fixed, tagged ? "--addtag " + SoleUse.tag(group) + " " : "");
 		group(out, "", group, fixed).line(fixed, "");
 	}
 
-	private static void create(TracedWriter out, EffectiveVolume volume, boolean partial, Origin fixed) {
-		out.put(fixed, "if ! has_volume ").put(volume.device().origin(), volumePath(volume)).line(fixed, "; then");
-		lvcreate(out.put(fixed, "\t"), volume, partial, fixed);
-		if (partial) {
-			out.put(fixed, "\tlvchange -aly ").put(volume.device().origin(), volumePath(volume)).line(fixed, "");
-		}
-		out.line(fixed, "fi");
-	}
-
-	static void lvcreate(TracedWriter out, EffectiveVolume volume, boolean partial, Origin fixed) {
-		out.put(fixed, "lvcreate ").put(fixed, partial ? "-an -Zn " : "").put(volume.size().origin(), volume.size().value().option() + " " + volume.size().value().amount() + " ");
+	static void lvcreate(TracedWriter out, EffectiveVolume volume, String activation, Origin fixed) {
+		out.put(fixed, "lvcreate ").put(fixed, activation).put(volume.size().origin(), volume.size().value().option() + " " + volume.size().value().amount() + " ");
 		flag(out, volume.design(), "stripes", "-i ");
 		size(volume.design(), "stripe-size").ifPresent(s -> out.put(s.origin(), "-I " + amount(s.value()) + " "));
 		Settings.flag(volume.design(), "contiguous").ifPresent(c -> out.put(c.origin(), c.value() ? "-C y " : "-C n "));
@@ -272,7 +256,36 @@ public final class LvmSteps implements EditableFormat {
 		return size.bytes() / Size.KIB + "k";
 	}
 
-	private static String word(Effective<String> text) {
+	static String word(Effective<String> text) {
 		return ShellWords.quote(text.value());
+	}
+
+	static Optional<Effective<String>> alignment(EffectiveVolumeGroup group) {
+		return size(group.design(), "data-alignment").map(s -> s.map(size -> "--dataalignment " + amount(size) + " "));
+	}
+
+	private record Clvmd(EffectiveCluster cluster) implements LockDaemon {
+		@Override
+		public void require(StepScript script, List<EffectiveVolumeGroup> groups, Origin fixed) {
+			daemons(script, cluster, groups, fixed);
+		}
+
+		@Override
+		public void createGroup(TracedWriter out, EffectiveVolumeGroup group, Origin fixed) {
+			for (EffectivePhysicalVolume volume : group.physicalVolumes()) {
+				out.put(fixed, "\tpvcreate ");
+				alignment(group).ifPresent(out::put);
+				out.put(volume.device().origin(), word(volume.device())).line(fixed, "");
+			}
+			vgcreate(out.put(fixed, "\t"), group, cluster.lvmConfiguration().createOptions(group), cluster.lvmConfiguration().isTagged(group), fixed);
+		}
+
+		@Override
+		public void createVolume(TracedWriter out, EffectiveVolumeGroup group, EffectiveVolume volume, Origin fixed) {
+			lvcreate(out.put(fixed, "\t"), volume, isPartial(cluster, group) ? "-an -Zn " : "", fixed);
+			if (isPartial(cluster, group)) {
+				out.put(fixed, "\tlvchange -aly ").put(volume.device().origin(), volumePath(volume)).line(fixed, "");
+			}
+		}
 	}
 }

@@ -3,11 +3,13 @@ package org.clusterwright.formats.lvm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.StepScript;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.StorageTools;
 
 /**
  * A volume group that several nodes reach and one at a time may use. Later a service sees to that; before, a node that works on the group takes it first, and gives it back,
@@ -23,7 +25,7 @@ public final class SoleUse {
 	public SoleUse(EffectiveCluster cluster, EffectiveVolumeGroup group) {
 		this.group = group;
 		this.tag = tag(group);
-		this.tagged = cluster.lvmConfiguration().failsOver(group);
+		this.tagged = cluster.lvmConfiguration().isTagged(group);
 		this.resources = group.physicalVolumes().stream().flatMap(p -> p.resource().stream()).flatMap(r -> cluster.replication().resource(r).stream())
 				.filter(r -> !cluster.replication().isDualPrimary(r)).map(r -> ShellWords.quote(r.name().value())).distinct().toList();
 		this.alone = !resources.isEmpty() || !group.local() && !group.clustered().value() && group.nodes().size() > 1;
@@ -85,13 +87,14 @@ public final class SoleUse {
 		if (all.isEmpty()) {
 			return;
 		}
+		StorageTools tools = cluster.stack().storageTools();
 		script.line("# One node at a time may use " + String.join(", ", all.stream().map(u -> ShellWords.comment(u.group.name().value())).toList())
 				+ ": this one while the script runs, then the one where the service starts.");
 		script.line("if [ -z \"${CLUSTERWRIGHT_HOLDS:-}\" ]; then");
 		for (SoleUse use : all) {
 			for (String resource : use.resources) {
 				script.line("\tdrbdadm primary " + resource + " || die \"DRBD resource\" " + resource
-						+ " \"cannot become primary here. Start drbd on both of its nodes (service drbd start), and stop the service that uses it (clusvcadm -d SERVICE)\"");
+						+ " \"cannot become primary here. Start drbd on both of its nodes (" + tools.startDrbd() + "), and stop the service that uses it (" + tools.stopService() + ")\"");
 			}
 			if (use.tagged) {
 				script.line("\tif vgs " + use.name() + " >/dev/null 2>&1; then");

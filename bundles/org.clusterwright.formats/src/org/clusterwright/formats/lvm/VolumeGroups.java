@@ -30,8 +30,8 @@ public final class VolumeGroups implements StorageListing {
 		TracedWriter out = new TracedWriter();
 		Origin fixed = new Origin.Default(cluster.design(), "lvm(8)");
 		for (EffectiveVolumeGroup group : cluster.volumes().groups()) {
-			LvmSteps.vgcreate(out, group, false, fixed);
-			group.volumes().forEach(v -> LvmSteps.lvcreate(out, v, false, fixed));
+			LvmSteps.vgcreate(out, group, cluster.lvmConfiguration().createOptions(group), false, fixed);
+			group.volumes().forEach(v -> LvmSteps.lvcreate(out, v, "", fixed));
 		}
 		return StorageListing.file(LISTING, out, Optional.empty()).toList();
 	}

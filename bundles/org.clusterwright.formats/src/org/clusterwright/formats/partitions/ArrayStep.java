@@ -3,6 +3,7 @@ package org.clusterwright.formats.partitions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
@@ -12,6 +13,7 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.PlannedArray;
+import org.clusterwright.model.effective.StorageTools;
 
 /** The script that makes a software RAID array, unless it is there. */
 final class ArrayStep {
@@ -30,15 +32,15 @@ final class ArrayStep {
 			""";
 	private static final String REMEMBER = """
 			remember() {
-				grep -qs "^ARRAY $array " /etc/mdadm.conf || mdadm --detail --brief "$array" >>/etc/mdadm.conf
+				grep -qs "^ARRAY $array " %1$s || mdadm --detail --brief "$array" >>%1$s
 			}
 			""";
 
 	private ArrayStep() {
 	}
 
-	static NativeFile write(PlannedArray array, Optional<EffectiveNode> node, List<EffectiveNode> nodes) {
-		Origin fixed = new Origin.Default(array.design(), "mdadm(8) of EL6");
+	static NativeFile write(StorageTools tools, PlannedArray array, Optional<EffectiveNode> node, List<EffectiveNode> nodes) {
+		Origin fixed = new Origin.Default(array.design(), "mdadm(8)");
 		String members = array.members().stream().map(Effective::value).collect(Collectors.joining(" "));
 		Origin membersOrigin = array.members().isEmpty() ? fixed : array.members().get(0).origin();
 		StepScript script = StepScript.forNodes(node, nodes, fixed,
@@ -47,7 +49,7 @@ final class ArrayStep {
 		array.bytes().ifPresent(b -> out.line(b.origin(), "# Planned size: " + b.value() / 512 + " sectors of 512 bytes; mdadm has the last word. If it differs, write the true one to the array: sectors N"));
 		out.line(fixed, "array=" + ShellWords.quote(array.device()));
 		out.line(membersOrigin, "members=" + ShellWords.quote(members));
-		out.put(fixed, REMEMBER).put(fixed, members.matches(".*/dev/\\S*/.*") ? MAKE.replace("${member##*/}", PartitionStep.kernelName("member")) : MAKE);
+		out.put(fixed, REMEMBER.formatted(tools.mdadmConf())).put(fixed, members.matches(".*/dev/\\S*/.*") ? MAKE.replace("${member##*/}", PartitionStep.kernelName("member")) : MAKE);
 		out.line(fixed, "# shellcheck disable=SC2086  # a list of paths without blanks");
 		out.put(fixed, "mdadm --create \"$array\" --run --metadata=").put(array.metadata()).put(fixed, " --level=").put(array.level());
 		out.put(membersOrigin, " --raid-devices=" + array.active());

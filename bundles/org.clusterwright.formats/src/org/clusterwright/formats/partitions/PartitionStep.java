@@ -8,6 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.StepScript;
@@ -20,6 +21,7 @@ import org.clusterwright.model.effective.InstalledSystem;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.PlannedPartition;
+import org.clusterwright.model.effective.StorageTools;
 
 /**
  * The script that makes the partitions of a disk which are not there yet. Those that are must be as planned, or it stops before it writes; those of the operating
@@ -91,7 +93,7 @@ final class PartitionStep {
 			}
 			type_of() {
 				case "$missing " in
-				*" $1 "*) sfdisk --change-id "$disk" "$1" "$2" || true ;;
+				*" $1 "*) @SET_TYPE@ "$disk" "$1" "$2" || true ;;
 				esac
 			}
 			# Whether the kernel has every partition of the plan.
@@ -103,7 +105,7 @@ final class PartitionStep {
 			reread() {
 				[ -b "$disk" ] || return 0
 				@REREAD@
-				known || say "The kernel still uses the old table: reboot before the next step. If the cluster runs here, stop it first: service rgmanager stop; service cman stop"
+				known || say "The kernel still uses the old table: reboot before the next step. If the cluster runs here, stop it first: @STOP_CLUSTER@"
 			}
 			""";
 	private static final String USE = """
@@ -152,17 +154,19 @@ final class PartitionStep {
 			reread
 			""";
 
+	private final StorageTools tools;
 	private final PlannedDisk disk;
 	private final InstalledSystem system;
 	/** The only node that may write to a shared disk. */
 	private final Optional<EffectiveNode> writer;
 	private final Origin fixed;
 
-	PartitionStep(PlannedDisk disk, InstalledSystem system, Optional<EffectiveNode> firstNode) {
+	PartitionStep(StorageTools tools, PlannedDisk disk, InstalledSystem system, Optional<EffectiveNode> firstNode) {
+		this.tools = tools;
 		this.disk = disk;
 		this.system = system;
 		this.writer = firstNode.filter(n -> disk.shared().value());
-		this.fixed = new Origin.Default(disk.design(), "the tutorial's partitioning, with parted(8) of EL6");
+		this.fixed = new Origin.Default(disk.design(), "parted(8)");
 	}
 
 	NativeFile write(String name, Optional<EffectiveNode> node, List<EffectiveNode> nodes) {
@@ -207,7 +211,8 @@ final class PartitionStep {
 	private String forDevice(String script) {
 		boolean plain = !disk.name().contains("/");
 		String reread = (disk.isMultipath() ? "kpartx -a -p p" : "partprobe") + " \"$disk\" || true";
-		return script.replace("@PARTITION@", plain ? "/sys/class/block/${disk##*/}$infix$number" : "$disk$infix$number")
+		return script.replace("@SET_TYPE@", tools.partitionType()).replace("@STOP_CLUSTER@", tools.stopCluster())
+				.replace("@PARTITION@", plain ? "/sys/class/block/${disk##*/}$infix$number" : "$disk$infix$number")
 				.replace("@KERNEL_NAME@", plain ? "${disk##*/}" : kernelName("disk"))
 				.replace("@REREAD@", plain ? reread : reread + "\n\tudevadm settle || true");
 	}

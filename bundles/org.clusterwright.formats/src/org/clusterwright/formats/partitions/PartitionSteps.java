@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.formats.EditableFormat;
 import org.clusterwright.formats.NativeChange;
 import org.clusterwright.formats.NativeFile;
@@ -19,6 +20,7 @@ import org.clusterwright.model.effective.PlannedArray;
 import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.PlannedPartition;
 import org.clusterwright.model.effective.StorageLayout;
+import org.clusterwright.model.effective.StorageTools;
 
 /** The steps that partition disks and make arrays. Once for the cluster where all nodes are alike. */
 public final class PartitionSteps implements EditableFormat {
@@ -38,23 +40,23 @@ public final class PartitionSteps implements EditableFormat {
 		Partitions partitions = cluster.partitions();
 		Optional<EffectiveNode> first = cluster.nodes().stream().findFirst();
 		if (cluster.nodes().stream().noneMatch(partitions::isOwn)) {
-			return files(partitions.common(), Optional.empty(), cluster.nodes(), first);
+			return files(cluster.stack().storageTools(), partitions.common(), Optional.empty(), cluster.nodes(), first);
 		}
 		List<NativeFile> files = new ArrayList<>();
-		cluster.nodes().forEach(n -> files.addAll(files(partitions.of(n), Optional.of(n), List.of(n), first)));
+		cluster.nodes().forEach(n -> files.addAll(files(cluster.stack().storageTools(), partitions.of(n), Optional.of(n), List.of(n), first)));
 		return files;
 	}
 
-	private static List<NativeFile> files(StorageLayout layout, Optional<EffectiveNode> node, List<EffectiveNode> nodes, Optional<EffectiveNode> first) {
+	private static List<NativeFile> files(StorageTools tools, StorageLayout layout, Optional<EffectiveNode> node, List<EffectiveNode> nodes, Optional<EffectiveNode> first) {
 		List<NativeFile> files = new ArrayList<>();
 		InstalledSystem system = layout.system();
-		layout.disks().stream().filter(d -> hasWork(d, system)).forEach(d -> files.add(new PartitionStep(d, system, first).write(Procedure.partition(d.name()), node, nodes)));
+		layout.disks().stream().filter(d -> hasWork(d, system)).forEach(d -> files.add(new PartitionStep(tools, d, system, first).write(Procedure.partition(d.name()), node, nodes)));
 		for (PlannedArray array : layout.arrays()) {
 			if (!system.isOn(array)) {
-				files.add(ArrayStep.write(array, node, nodes));
+				files.add(ArrayStep.write(tools, array, node, nodes));
 			}
 			if (hasWork(array.disk(), system)) {
-				files.add(new PartitionStep(array.disk(), system, first).write(Procedure.partitionArray(array.name()), node, nodes));
+				files.add(new PartitionStep(tools, array.disk(), system, first).write(Procedure.partitionArray(array.name()), node, nodes));
 			}
 		}
 		return files;

@@ -9,12 +9,14 @@ import org.clusterwright.formats.clusterconf.ClusterConf;
 import org.clusterwright.formats.corosync.CorosyncConf;
 import org.clusterwright.formats.drbd.DrbdConf;
 import org.clusterwright.formats.drbd.DrbdSteps;
+import org.clusterwright.formats.drbd.DrbdUpSteps;
 import org.clusterwright.formats.fencepeer.FencePeer;
 import org.clusterwright.formats.firewalls.FirewalldZones;
 import org.clusterwright.formats.firewalls.NftablesConf;
 import org.clusterwright.formats.gfs2.FileSystemSteps;
 import org.clusterwright.formats.gfs2.Fstab;
 import org.clusterwright.formats.gfs2.ServiceFileSystemStep;
+import org.clusterwright.formats.guests.GuestOwner;
 import org.clusterwright.formats.guests.InstallSources;
 import org.clusterwright.formats.guests.LibvirtDomains;
 import org.clusterwright.formats.guests.ProvisionScripts;
@@ -25,8 +27,10 @@ import org.clusterwright.formats.ifupdown.InterfacesFile;
 import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.formats.iptables.IptablesPatch;
 import org.clusterwright.formats.keyfiles.Keyfiles;
+import org.clusterwright.formats.lvm.LockdSteps;
 import org.clusterwright.formats.lvm.LvmConf;
 import org.clusterwright.formats.lvm.LvmSteps;
+import org.clusterwright.formats.lvm.ReleaseStep;
 import org.clusterwright.formats.lvm.VolumeGroups;
 import org.clusterwright.formats.netboot.BondingAliases;
 import org.clusterwright.formats.netboot.BondingStatus;
@@ -59,7 +63,7 @@ public final class NativeFormats {
 			// storage
 			new MultipathAliases(), new PartitionSteps(), new DrbdConf(), new FencePeer(), new DrbdSteps(), new LvmConf(), new LvmSteps(), new FileSystemSteps(),
 			// guests and services
-			new LibvirtDomains(), new ProvisionScripts(), new ServiceFileSystemStep(), new ServiceSteps(), new NfsPorts());
+			new LibvirtDomains(), new ProvisionScripts(GuestOwner.RGMANAGER), new ServiceFileSystemStep(), new ServiceSteps(), new NfsPorts());
 
 	private NativeFormats() {
 	}
@@ -101,7 +105,8 @@ public final class NativeFormats {
 		formats.addAll(List.of(new CorosyncConf(), new KeySteps(), new Cib()));
 
 		// storage and guests
-		formats.addAll(List.of(new MultipathAliases(), new PartitionSteps(), new DrbdConf(), new LibvirtDomains()));
+		formats.addAll(List.of(new MultipathAliases(), new PartitionSteps(), new DrbdConf(), new DrbdUpSteps(), new LvmConf(), new LockdSteps(), new FileSystemSteps(),
+				new LibvirtDomains(), new ProvisionScripts(GuestOwner.PACEMAKER), new ServiceFileSystemStep(), new ReleaseStep()));
 		return List.copyOf(formats);
 	}
 }

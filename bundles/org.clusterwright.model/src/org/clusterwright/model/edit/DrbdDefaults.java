@@ -3,9 +3,12 @@ package org.clusterwright.model.edit;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+
 import org.clusterwright.model.design.Drbd;
+import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.Replication;
 import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.stack.Stacks;
 
 /** Edits the list of defaults that a drbd block leaves out. */
 public final class DrbdDefaults {
@@ -29,13 +32,13 @@ public final class DrbdDefaults {
 
 	private static Set<String> read(Drbd drbd) {
 		Set<String> options = new LinkedHashSet<>();
-		Settings.list(drbd, Replication.LEAVE_OUT).forEach(w -> options.addAll(w.value().equals(HANDLERS) ? Replication.STOCK_HANDLERS : List.of(w.value())));
+		Settings.list(drbd, Replication.LEAVE_OUT).forEach(w -> options.addAll(w.value().equals(HANDLERS) ? handlers(drbd) : List.of(w.value())));
 		return options;
 	}
 
 	private static void write(Drbd drbd, Set<String> options) {
-		if (options.containsAll(Replication.STOCK_HANDLERS)) {
-			options.removeAll(Replication.STOCK_HANDLERS);
+		if (options.containsAll(handlers(drbd))) {
+			options.removeAll(handlers(drbd));
 			options.add(HANDLERS);
 		}
 		if (options.isEmpty()) {
@@ -43,5 +46,9 @@ public final class DrbdDefaults {
 		} else {
 			Parameters.set(drbd, Replication.LEAVE_OUT, options.stream().map(Parameters::text).toList());
 		}
+	}
+
+	private static List<String> handlers(Drbd drbd) {
+		return DrbdDialect.of(Stacks.of(drbd), drbd).handlers();
 	}
 }

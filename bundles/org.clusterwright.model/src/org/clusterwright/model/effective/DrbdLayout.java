@@ -15,7 +15,21 @@ public enum DrbdLayout {
 	/** {@code device minor 0}. */
 	MINOR_ONLY,
 	/** {@code address ipv4 ...}. */
-	ADDRESS_FAMILY;
+	ADDRESS_FAMILY,
+	/** Each host names its backing disk, even where {@link #COMMON_DISK} is the default. */
+	DISK_PER_HOST,
+	/** {@code device /dev/drbd0}, even where {@link #EXPLICIT_MINOR} is the default. */
+	IMPLICIT_MINOR,
+	/** {@code flexible-meta-disk} in volumes. */
+	FLEXIBLE_META_DISK,
+	/** DRBD 9 numbers two hosts by itself. */
+	NO_NODE_IDS,
+	/** A connection-mesh even for two hosts. */
+	MESH,
+	/** The addresses are in a connection section for each pair of hosts. */
+	CONNECTIONS,
+	/** The same, inside a path section. */
+	PATHS;
 
 	public static final String KEY = "layout";
 
@@ -27,5 +41,15 @@ public enum DrbdLayout {
 	/** Whether the resource, or the drbd block around it, asks for this. */
 	public boolean appliesTo(DrbdResource resource) {
 		return Stream.of(resource, (Block) resource.eContainer()).flatMap(b -> Settings.list(b, KEY).stream()).anyMatch(w -> w.value().equals(word()));
+	}
+
+	/** The same, counting the dialect's defaults. */
+	public boolean appliesTo(DrbdResource resource, DrbdDialect dialect) {
+		return appliesTo(resource) || dialect.layout().contains(this) && !opposite().appliesTo(resource);
+	}
+
+	/** What switches off one of a dialect's defaults. */
+	public DrbdLayout opposite() {
+		return this == COMMON_DISK ? DISK_PER_HOST : IMPLICIT_MINOR;
 	}
 }

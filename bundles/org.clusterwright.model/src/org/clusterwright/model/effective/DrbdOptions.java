@@ -6,11 +6,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.DualPrimary;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Setting;
@@ -33,9 +35,9 @@ public final class DrbdOptions {
 	private final Map<String, Map<String, DrbdOption>> sections = new LinkedHashMap<>();
 	private final Map<String, Setting> refused = new LinkedHashMap<>();
 
-	DrbdOptions(Stack stack, Block block) {
-		this.catalog = stack.catalog();
-		this.dialect = stack.drbd();
+	DrbdOptions(Catalog catalog, DrbdDialect dialect, Block block) {
+		this.catalog = catalog;
+		this.dialect = dialect;
 		for (String name : dialect.sections()) {
 			sections.put(name, new LinkedHashMap<>());
 		}
@@ -43,7 +45,8 @@ public final class DrbdOptions {
 			return;
 		}
 		Statements.section(block, "split-brain").ifPresent(this::readSplitBrain);
-		Settings.find(block, "rate").ifPresent(s -> read(dialect.resync(), block, s));
+		Settings.find(block, "rate").ifPresent(s -> read("syncer", block, s));
+		Settings.find(block, "protocol").filter(s -> dialect.hasNetProtocol()).ifPresent(s -> read("net", block, s));
 		for (String name : dialect.sections()) {
 			Statements.section(block, name).ifPresent(s -> readSection(name, s));
 		}
@@ -59,18 +62,34 @@ public final class DrbdOptions {
 		return List.copyOf(sections.getOrDefault(section, Map.of()).values());
 	}
 
+	/** Takes the words of any version of DRBD. */
 	public Optional<DrbdOption> find(String section, String name) {
+		DrbdDialect.Key key = dialect.key(section, name);
+		Optional<DrbdOption> found = at(key.section(), key.name());
+		if (dialect.negates(name)) {
+			found = found.map(o -> DrbdOption.of(name, o.text().map(t -> t.equals("no") ? "yes" : "no")));
+		}
+		return found.or(() -> at(section, name));
+	}
+
+	private Optional<DrbdOption> at(String section, String name) {
 		return Optional.ofNullable(sections.getOrDefault(section, Map.of()).get(name));
+	}
+
+	private void put(String section, DrbdOption option) {
+		DrbdDialect.Key key = dialect.key(section, option.name());
+		List<String> values = option.values().isEmpty() && dialect.hasBooleans() ? List.of("yes") : option.values();
+		sections.get(key.section()).put(key.name(), new DrbdOption(key.name(), values, option.origin()));
 	}
 
 	/** How fast a synchronisation may be. */
 	public Optional<DrbdOption> rate() {
-		return find(dialect.resync(), dialect.rate());
+		return find("syncer", "rate");
 	}
 
 	/** The resource whose synchronisation goes first. */
 	public Optional<DrbdOption> after() {
-		return find(dialect.resync(), dialect.after());
+		return find("syncer", "after");
 	}
 
 	/** A switch that is explicitly said to be off: {@code allow-two-primaries no}. */
@@ -85,15 +104,26 @@ public final class DrbdOptions {
 
 	/** Adds what holds when nothing is said. */
 	void complete(String section, DrbdOption option) {
-		if (refused(section, option.name()).isEmpty()) {
-			sections.get(section).putIfAbsent(option.name(), option);
+		if (refused(section, option.name()).isEmpty() && find(section, option.name()).isEmpty()) {
+			put(section, option);
 		}
+	}
+
+	/** What dual-primary means in native options. Where the stack has no become-primary-on, the cluster promotes both nodes. */
+	void completeDualPrimary(DualPrimary dual) {
+		catalog.spec("drbd.startup", "become-primary-on")
+				.ifPresent(s -> complete("startup", new DrbdOption(s.key(), List.of("both"), Origin.derived(dual, "dual-primary promotes both nodes at start"))));
+		complete("net", DrbdOption.flag("allow-two-primaries", Origin.derived(dual, "dual-primary lets both nodes be primary")));
+	}
+
+	Optional<Effective<String>> protocol() {
+		return at("net", "protocol").filter(p -> dialect.hasNetProtocol()).map(DrbdOption::text);
 	}
 
 	/** Keeps these options in place whether they are written or defaults, so that overriding one changes one line of the file. */
 	void moveToFront(String section, List<String> names) {
 		Map<String, DrbdOption> ordered = new LinkedHashMap<>();
-		names.forEach(name -> find(section, name).ifPresent(o -> ordered.put(name, o)));
+		names.forEach(name -> at(section, name).ifPresent(o -> ordered.put(name, o)));
 		ordered.putAll(sections.get(section));
 		sections.put(section, ordered);
 	}
@@ -140,13 +170,15 @@ public final class DrbdOptions {
 		}
 		try {
 			if (spec.get().type() instanceof ValueType.Flag) {
-				if (YesNo.parse(text.get().value())) {
-					sections.get(section).put(setting.getKey(), DrbdOption.flag(setting.getKey(), text.get().origin()));
+				if (dialect.hasBooleans()) {
+					put(section, DrbdOption.of(setting.getKey(), text.get().map(t -> YesNo.parse(t) != dialect.negates(setting.getKey()) ? "yes" : "no")));
+				} else if (YesNo.parse(text.get().value())) {
+					put(section, DrbdOption.flag(setting.getKey(), text.get().origin()));
 				} else {
 					refused.put(section + " " + setting.getKey(), setting);
 				}
 			} else {
-				sections.get(section).put(setting.getKey(), DrbdOption.of(setting.getKey(), text.get().map(t -> nativeText(spec.get().type(), t))));
+				put(section, DrbdOption.of(setting.getKey(), text.get().map(t -> nativeText(spec.get().type(), t))));
 			}
 		} catch (IllegalArgumentException e) {
 			return; // the catalogue's rule reports it

@@ -28,13 +28,21 @@ public final class DrbdRaw {
 	}
 
 	/** The words that may follow {@code at}. */
-	public static List<String> anchors(DrbdDialect dialect, Raw raw) {
+	public static List<String> anchors(Replication replication, Raw raw) {
+		DrbdDialect dialect = replication.dialect();
 		return switch (raw.eContainer()) {
-			case DrbdResource r -> dialect.sections();
+			case DrbdResource r -> Stream.concat(dialect.sections().stream(), replication.resource(r).stream().flatMap(DrbdRaw::places)).toList();
 			case Cluster c when Statements.first(c, Drbd.class).map(d -> new DrbdFiles(d).common()).orElse(GLOBAL_COMMON).equals(raw.getPath()) ->
 				Stream.concat(Stream.of("global", "common"), dialect.sections().stream()).toList();
 			case null, default -> List.of();
 		};
+	}
+
+	/** {@code on HOST}, {@code volume N} and {@code on HOST volume N}. */
+	private static Stream<String> places(ReplicatedResource resource) {
+		List<String> volumes = resource.volumes().stream().filter(v -> v.design() != resource.design()).map(v -> "volume " + v.number()).toList();
+		return Stream.concat(volumes.stream(), resource.hosts().stream().map(h -> "on " + h.name().value())
+				.flatMap(host -> Stream.concat(Stream.of(host), volumes.stream().map(v -> host + " " + v))));
 	}
 
 	/** Whether braces, quotes and the last statement are closed, comments aside, so that nothing around the fragment changes its meaning. */

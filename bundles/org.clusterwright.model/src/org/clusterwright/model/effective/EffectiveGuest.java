@@ -18,11 +18,11 @@ import org.clusterwright.model.values.Size;
  * A guest with what follows for it. {@code memory} is in bytes, {@code nodes} are those that reach all its volumes, {@code preferred} is written at the
  * guest or at the volume group of its first disk. {@code definition} and {@code provision} are the names of its files in their directories.
  */
-public record EffectiveGuest(Catalog catalog, Guest design, Effective<String> name, Effective<String> uuid, Effective<Size> memory, Effective<Long> cpus, List<Disk> disks,
+public record EffectiveGuest(Catalog catalog, LibvirtDialect libvirt, Guest design, Effective<String> name, Effective<String> uuid, Effective<Size> memory, Effective<Long> cpus, List<Disk> disks,
 		List<Nic> nics, List<EffectiveNode> nodes, Optional<Effective<EffectiveNode>> preferred) {
 
-	/** A disk: the node's device, and the guest's name for it (vda, hda, sda). */
-	public record Disk(GuestDisk design, Optional<EffectiveVolume> volume, Effective<String> device, Effective<String> target) {
+	/** A disk on a logical volume or directly on a DRBD resource: the node's device, and the guest's name for it (vda, hda, sda). */
+	public record Disk(GuestDisk design, Optional<EffectiveVolume> volume, Optional<ReplicatedResource> replica, Effective<String> device, Effective<String> target) {
 	}
 
 	/** A network card: the node's bridge and the card's address. */
@@ -50,6 +50,16 @@ public record EffectiveGuest(Catalog catalog, Guest design, Effective<String> na
 				catalog.spec(design, key).map(EffectiveGuest::source).orElse("")));
 	}
 
+	/** The DRBD resources that the guest uses directly. */
+	public List<ReplicatedResource> replicas() {
+		return disks.stream().flatMap(d -> d.replica().stream()).distinct().toList();
+	}
+
+	/** The firmware, if it is UEFI. */
+	public Optional<Effective<String>> uefi() {
+		return setting("firmware").filter(f -> f.value().equals("uefi"));
+	}
+
 	/** What the guest boots from, in order. */
 	public List<Effective<String>> boot() {
 		List<Effective<String>> written = Settings.list(design, "boot-order");
@@ -58,24 +68,30 @@ public record EffectiveGuest(Catalog catalog, Guest design, Effective<String> na
 
 	/** The elements of the definition that take raw XML, and that the paths of options and of {@code leave-out} start with. */
 	public Set<String> anchors() {
-		Set<String> anchors = new TreeSet<>(List.of("domain", "devices", "memory", "currentMemory", "vcpu", "os", "features", "clock", "memballoon"));
+		Set<String> anchors = new TreeSet<>(List.of("domain", "devices", "memory", "vcpu", "os", "features", "clock", "memballoon"));
 		IntStream.range(0, disks.size()).forEach(i -> anchors.add("disk" + i));
 		IntStream.range(0, nics.size()).forEach(i -> anchors.add("net" + i));
-		if (Stream.of("cpu-model", "sockets", "cores", "threads").anyMatch(k -> setting(k).isPresent())) {
+		if (Stream.of("cpu-mode", "cpu-model", "sockets", "cores", "threads").anyMatch(k -> setting(k).isPresent())) {
 			anchors.add("cpu");
 		}
 		if (flag("serial").value()) {
 			anchors.addAll(List.of("serial", "console"));
 		}
 		if (flag("vnc").value()) {
-			anchors.addAll(flag("tablet").value() ? List.of("graphics", "video", "mouse", "tablet") : List.of("graphics", "video", "mouse"));
+			anchors.addAll(flag("tablet").value() ? List.of("graphics", "video", "tablet") : List.of("graphics", "video"));
+		}
+		if (libvirt.spellsOutDefaults()) {
+			anchors.addAll(flag("vnc").value() ? List.of("currentMemory", "mouse") : List.of("currentMemory"));
+		}
+		if (flag("rng").value()) {
+			anchors.add("rng");
 		}
 		return anchors;
 	}
 
 	/** Whether an option sets an attribute of the definition, such as {@code vcpu/placement}, instead of being passed to virt-install. */
 	public static boolean isAttribute(String option) {
-		return option != null && option.matches("\\w+(?:/(?:type|boot|model|topology|driver|source|target|mac|acpi|apic|pae))?/[A-Za-z_][\\w:.-]*");
+		return option != null && option.matches("\\w+(?:/(?:type|boot|model|topology|driver|source|target|mac|acpi|apic|pae|backend))?/[A-Za-z_][\\w:.-]*");
 	}
 
 	private static String source(SettingSpec spec) {

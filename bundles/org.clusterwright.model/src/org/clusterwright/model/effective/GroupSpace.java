@@ -1,12 +1,15 @@
 package org.clusterwright.model.effective;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.model.design.Amount;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.PercentAmount;
 import org.clusterwright.model.design.PercentBase;
+import org.clusterwright.model.design.VolumeGroup;
 
 /**
  * How a volume group is given out, as far as the sizes of its devices are known: lvcreate(8) takes shares of the group's extents, or of those that are left, volume
@@ -22,25 +25,40 @@ public final class GroupSpace {
 	private long free;
 	private boolean enough = true;
 
-	private GroupSpace(long extent, long extents, EffectiveVolumeGroup group) {
+	private GroupSpace(long extent, long extents, VolumeGroup group) {
 		this.extent = extent;
 		this.extents = extents;
 		this.free = extents;
-		group.volumes().forEach(v -> take(v.design(), wanted(v)));
+		Statements.all(group, LogicalVolume.class).forEach(v -> take(v, wanted(v)));
 	}
 
 	/** Absent where the size of a device is not known, or where there is none. */
 	public static Optional<GroupSpace> of(EffectiveCluster cluster, EffectiveVolumeGroup group) {
-		long extent = Math.max(1, group.extentSize().value().bytes());
-		long extents = 0;
-		for (EffectivePhysicalVolume volume : group.physicalVolumes()) {
-			Optional<Long> bytes = bytes(cluster, volume);
-			if (bytes.isEmpty()) {
-				return Optional.empty();
-			}
-			extents += Math.max(0, bytes.get() - BEFORE_EXTENTS) / extent;
+		return of(group.design(), group.physicalVolumes().stream().map(v -> bytes(cluster, v)).toList());
+	}
+
+	private static Optional<GroupSpace> of(VolumeGroup group, List<Optional<Long>> devices) {
+		if (devices.isEmpty() || devices.stream().anyMatch(Optional::isEmpty)) {
+			return Optional.empty();
 		}
-		return group.physicalVolumes().isEmpty() ? Optional.empty() : Optional.of(new GroupSpace(extent, extents, group));
+		long extent = Math.max(1, Volumes.extentSize(group).value().bytes());
+		return Optional.of(new GroupSpace(extent, devices.stream().mapToLong(b -> Math.max(0, b.get() - BEFORE_EXTENTS) / extent).sum(), group));
+	}
+
+	/** The volumes of a node's local groups, by path. DRBD needs them before {@link Volumes} exists, which in turn needs DRBD. */
+	static Map<String, BlockDevice> localVolumes(EffectiveCluster cluster, EffectiveNode node) {
+		Map<String, BlockDevice> devices = new HashMap<>();
+		for (VolumeGroup group : Statements.all(cluster.design(), VolumeGroup.class).stream().filter(VolumeGroup::isLocal).toList()) {
+			Optional<GroupSpace> space = of(group, group.getPhysicalVolumes().stream()
+					.map(p -> Optional.ofNullable(p.getDevice()).flatMap(cluster.partitions().of(node)::device).flatMap(BlockDevice::bytes).map(Effective::value)).toList());
+			for (LogicalVolume volume : Statements.all(group, LogicalVolume.class)) {
+				Effective<VolumeSize> size = Volumes.size(volume);
+				Optional<Long> bytes = space.map(s -> s.bytes(volume)).or(() -> size.value().bytes().stream().boxed().findFirst()).filter(b -> b > 0);
+				String path = "/dev/" + group.getName() + "/" + volume.getName();
+				devices.put(path, new BlockDevice(path, bytes.map(b -> Effective.derived(b, volume, "the volume's size", size.origin())), volume, Optional.empty()));
+			}
+		}
+		return devices;
 	}
 
 	/** The size of a physical volume's device, where it is known. */
@@ -49,9 +67,9 @@ public final class GroupSpace {
 				: cluster.partitions().common().device(volume.device().value()).flatMap(BlockDevice::bytes).map(Effective::value);
 	}
 
-	private long wanted(EffectiveVolume volume) {
-		VolumeSize size = volume.size().value();
-		Amount amount = volume.design().getAmount();
+	private long wanted(LogicalVolume volume) {
+		VolumeSize size = Volumes.size(volume).value();
+		Amount amount = volume.getAmount();
 		if (size.bytes().isPresent()) {
 			return Math.ceilDiv(size.bytes().getAsLong(), extent);
 		}

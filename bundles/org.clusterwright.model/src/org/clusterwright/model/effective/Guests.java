@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
+
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
@@ -69,6 +71,11 @@ public final class Guests {
 		return guest.getStatements().isEmpty() && managed.contains(guest);
 	}
 
+	/** The guest that uses a DRBD resource directly. */
+	public Optional<EffectiveGuest> on(ReplicatedResource resource) {
+		return guests.stream().filter(g -> g.disks().stream().anyMatch(d -> d.design().getResource() == resource.design())).findFirst();
+	}
+
 	/** The guests that get a definition and an installation script. */
 	public List<EffectiveGuest> described() {
 		return guests.stream().filter(g -> !isOnlyNamed(g.design())).toList();
@@ -84,10 +91,10 @@ public final class Guests {
 		return below("files");
 	}
 
-	/** Where the shared file system is mounted; /shared where the design has none. */
+	/** Where the shared file system is mounted; a directory on each node where the design has none. */
 	public Effective<String> sharedDirectory() {
 		return cluster.volumes().shared().flatMap(EffectiveVolume::mount).map(EffectiveMount::point)
-				.orElseGet(() -> Effective.byDefault("/shared", cluster.design(), "the tutorial's shared file system"));
+				.orElseGet(() -> Effective.byDefault(cluster.stack().storageTools().guestDirectory(), cluster.design(), "the design has no shared file system"));
 	}
 
 	private Effective<String> below(String name) {
@@ -111,7 +118,7 @@ public final class Guests {
 		Effective<Long> cpus = Settings.parsed(guest, "cpus", Long::valueOf).orElseGet(() -> Effective.byDefault(1L, guest, "virt-install(1): one processor"));
 		List<EffectiveGuest.Disk> disks = disks(guest);
 		List<EffectiveNode> nodes = reach(disks);
-		return new EffectiveGuest(cluster.catalog(), guest, name, uuid, memory, cpus, disks, nics(guest, name), nodes, preferred(guest, disks));
+		return new EffectiveGuest(cluster.catalog(), cluster.stack().storageTools().libvirt(), guest, name, uuid, memory, cpus, disks, nics(guest, name), nodes, preferred(guest, disks));
 	}
 
 	private byte[] identity(Effective<String> guest) {
@@ -121,15 +128,22 @@ public final class Guests {
 	private List<EffectiveGuest.Disk> disks(Guest guest) {
 		String prefix = switch (Settings.text(guest, "disk-bus").map(Effective::value).orElse("virtio")) {
 			case "ide" -> "hd";
-			case "scsi" -> "sd";
+			case "scsi", "sata" -> "sd";
 			default -> "vd";
 		};
 		List<EffectiveGuest.Disk> disks = new ArrayList<>();
 		for (GuestDisk disk : Statements.all(guest, GuestDisk.class)) {
+			Supplier<Effective<String>> target = () -> Effective.derived(prefix + letters(disks.size()), disk, "the disk's position in the guest");
+			Optional<ReplicatedResource> replica = cluster.replication().resource(disk.getResource());
+			if (replica.isPresent()) {
+				replica.get().volumes().forEach(v -> disks.add(new EffectiveGuest.Disk(disk, Optional.empty(), replica,
+						Effective.set(v.device().value(), disk, DesignPackage.Literals.GUEST_DISK__RESOURCE), target.get())));
+				continue;
+			}
 			Optional<EffectiveVolume> volume = Optional.ofNullable(disk.getVolume()).flatMap(cluster.volumes()::of);
 			Effective<String> device = volume.map(v -> new Effective<>(v.device().value(), (Origin) new Origin.Set(disk, DesignPackage.Literals.GUEST_DISK__VOLUME)))
 					.orElseGet(() -> Effective.derived("", disk, "the volume is not known"));
-			disks.add(new EffectiveGuest.Disk(disk, volume, device, Effective.derived(prefix + letters(disks.size()), disk, "the disk's position in the guest")));
+			disks.add(new EffectiveGuest.Disk(disk, volume, replica, device, target.get()));
 		}
 		return disks;
 	}
@@ -142,6 +156,7 @@ public final class Guests {
 	private List<EffectiveNode> reach(List<EffectiveGuest.Disk> disks) {
 		Set<EffectiveNode> nodes = new LinkedHashSet<>(cluster.nodes());
 		disks.forEach(d -> d.volume().ifPresent(v -> nodes.retainAll(new HashSet<>(v.nodes()))));
+		disks.forEach(d -> d.replica().ifPresent(r -> nodes.retainAll(cluster.volumes().nodesOf(r.design()))));
 		return List.copyOf(nodes);
 	}
 

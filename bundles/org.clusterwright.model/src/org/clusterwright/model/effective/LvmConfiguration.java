@@ -12,14 +12,17 @@ public interface LvmConfiguration {
 		}
 	}
 
-	/** In a stable order: filter, locking, then what the design writes in its order. Empty where the design has no LVM. */
+	/** In a stable order: filter, locking, then what the design writes in its order. Empty where nothing needs to be set. */
 	List<Parameter> parameters();
 
 	/** What the file of one node says: the same as all others, but for the volumes that it may activate. */
 	List<Parameter> parameters(EffectiveNode node);
 
-	/** Whether a service moves the group from node to node, with a tag that says whose it is. A clustered group needs no tag. */
+	/** Whether a service moves the group from node to node. */
 	boolean failsOver(EffectiveVolumeGroup group);
+
+	/** Whether a tag and volume_list say which node owns the group. */
+	boolean isTagged(EffectiveVolumeGroup group);
 
 	/** activation/volume_list as the design has it, for all nodes. */
 	Optional<Effective<List<String>>> volumeList();
@@ -30,8 +33,11 @@ public interface LvmConfiguration {
 	/** Whether a volume group is shared by the nodes. */
 	boolean clustered();
 
-	/** global/locking_type: how commands on several nodes keep out of each other's way. */
-	Effective<String> lockingType();
+	/** Whether lvmdevices(8) decides which devices LVM uses, instead of the filter. */
+	boolean usesDevicesFile();
+
+	/** The options of vgcreate that say how nodes share the group, each followed by a space. */
+	String createOptions(EffectiveVolumeGroup group);
 
 	/** The native path of a parameter of the section lvm, such as devices/filter for filter. */
 	Optional<String> path(String key);

@@ -5,15 +5,15 @@ import java.util.Optional;
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.DrbdResource;
 
-/** A DRBD resource. {@code options} are its own; what it does not say is the common part's. {@code protocol} likewise. */
+/** A DRBD resource. {@code options} are its own; what it does not say is the common part's. {@code protocol} likewise. The metadata has {@code maxPeers} bitmaps. */
 public record ReplicatedResource(DrbdResource design, Effective<String> name, Effective<String> label, List<ReplicaHost> hosts, List<ReplicaVolume> volumes,
-		Optional<Effective<String>> protocol, DrbdOptions options) {
+		Optional<Effective<String>> protocol, DrbdOptions options, Effective<Long> maxPeers) {
 	public ReplicatedResource {
 		hosts = List.copyOf(hosts);
 		volumes = List.copyOf(volumes);
 	}
 
-	/** The one volume that 8.3 knows. */
+	/** The first volume, which is usually the only one. */
 	public ReplicaVolume volume() {
 		return volumes.get(0);
 	}
@@ -25,5 +25,12 @@ public record ReplicatedResource(DrbdResource design, Effective<String> name, Ef
 	/** The path of the file that defines it. */
 	public String file() {
 		return new DrbdFiles((Drbd) design.eContainer()).of(design);
+	}
+
+	/** The volume that a device path stands for. */
+	public Optional<ReplicaVolume> volumeAt(String device) {
+		String link = "/dev/drbd/by-res/" + name.value();
+		return volumes.stream().filter(v -> device.equals(v.device().value()) || device.equals("/dev/drbd" + v.minor().value()) || device.equals(link)
+				|| device.equals(link + "/" + v.number())).findFirst();
 	}
 }

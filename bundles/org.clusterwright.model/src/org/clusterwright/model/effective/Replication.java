@@ -18,13 +18,11 @@ import org.clusterwright.model.design.Section;
 public final class Replication {
 	/** The parameter that lists the defaults which a design does without. */
 	public static final String LEAVE_OUT = "leave-out";
-	/** The handlers that every design has unless it leaves them out. */
-	public static final List<String> STOCK_HANDLERS = List.of("pri-on-incon-degr", "pri-lost-after-sb", "local-io-error", "fence-peer");
-	private static final List<String> GLOBALS = List.of("usage-count", "minor-count", "dialog-refresh", "disable-ip-verification");
+	private static final List<String> GLOBALS = List.of("usage-count", "minor-count", "dialog-refresh", "disable-ip-verification", "udev-always-use-vnr");
 	private static final String SEED = "the tutorial's global_common.conf";
 
 	private final Catalog catalog;
-	private final String fencePeer;
+	private final DrbdDialect dialect;
 	private final Optional<Drbd> drbd;
 	private final DrbdOptions common;
 	private final List<DrbdOption> globals = new ArrayList<>();
@@ -33,12 +31,12 @@ public final class Replication {
 
 	Replication(EffectiveCluster cluster) {
 		catalog = cluster.catalog();
-		fencePeer = cluster.stack().drbd().fencePeer();
 		drbd = Statements.first(cluster.design(), Drbd.class);
-		common = new DrbdOptions(cluster.stack(), drbd.orElse(null));
+		dialect = drbd.map(d -> DrbdDialect.of(cluster.stack(), d)).orElseGet(cluster.stack()::drbd);
+		common = new DrbdOptions(catalog, dialect, drbd.orElse(null));
 		drbd.ifPresent(this::completeCommon);
 		drbd.ifPresent(this::readGlobals);
-		resources = drbd.map(d -> new ResourcePlanner(cluster, d).plan()).orElse(List.of());
+		resources = drbd.map(d -> new ResourcePlanner(cluster, dialect, d).plan()).orElse(List.of());
 		resources.forEach(r -> byDesign.put(r.design(), r));
 		Map<String, String> hosts = new HashMap<>();
 		cluster.nodes().forEach(n -> hosts.put(n.name().value(), n.hostName().value()));
@@ -52,6 +50,25 @@ public final class Replication {
 		return drbd;
 	}
 
+	public DrbdDialect dialect() {
+		return dialect;
+	}
+
+	/** The command that a handler runs unless the design sets it. */
+	public Optional<String> defaultHandler(String name) {
+		return dialect.script(name).or(() -> catalog.spec("drbd.handlers", name).flatMap(SettingSpec::defaultText));
+	}
+
+	/** The stack's own fence-peer handler. */
+	public String fencePeer() {
+		return defaultHandler("fence-peer").orElseThrow();
+	}
+
+	/** Whether DRBD's own quorum keeps a minority of the hosts from writing. */
+	public boolean hasQuorum(ReplicatedResource resource) {
+		return option(resource, "options", "quorum").filter(q -> !q.value().equals("off")).isPresent();
+	}
+
 	/** The paths of DRBD's files; none in a design without DRBD. */
 	public List<String> files() {
 		return drbd.map(d -> new DrbdFiles(d).all()).orElse(List.of());
@@ -60,7 +77,7 @@ public final class Replication {
 	/** The word of {@code leave-out} that switches off the default of an option. */
 	public Optional<Effective<String>> leftOut(String option) {
 		return drbd.stream().flatMap(d -> Settings.list(d, LEAVE_OUT).stream())
-				.filter(w -> w.value().equals(option) || w.value().equals("handlers") && STOCK_HANDLERS.contains(option)).findFirst();
+				.filter(w -> w.value().equals(option) || w.value().equals("handlers") && dialect.handlers().contains(option)).findFirst();
 	}
 
 	/** Where the numbers of resources begin: {@code first-port}, {@code first-minor}. */
@@ -79,8 +96,7 @@ public final class Replication {
 
 	/** The resource of a device's path: /dev/drbdMINOR or, by udev, /dev/drbd/by-res/NAME. */
 	public Optional<ReplicatedResource> at(String device) {
-		return resources.stream().filter(r -> device.equals("/dev/drbd/by-res/" + r.name().value()) || device.equals("/dev/drbd" + r.volume().minor().value())
-				|| device.equals(r.volume().device().value())).findFirst();
+		return device.startsWith("/dev/drbd") ? resources.stream().filter(r -> r.volumeAt(device).isPresent()).findFirst() : Optional.empty();
 	}
 
 	public DrbdOptions common() {
@@ -94,8 +110,12 @@ public final class Replication {
 
 	/** The common protocol; what a resource says goes before it. */
 	public Optional<Effective<String>> protocol() {
-		return drbd.map(d -> Settings.text(d, "protocol").or(() -> passedThrough(d, "protocol"))
+		return drbd.map(d -> protocol(d, common)
 				.orElseGet(() -> Effective.byDefault("C", d, "the tutorial: a write is done when it is on both disks")));
+	}
+
+	static Optional<Effective<String>> protocol(Block block, DrbdOptions options) {
+		return options.protocol().or(() -> Settings.text(block, "protocol")).or(() -> passedThrough(block, "protocol"));
 	}
 
 	public Effective<String> protocol(ReplicatedResource resource) {
@@ -112,14 +132,16 @@ public final class Replication {
 			return leftOut(name).map(w -> w.map(word -> name.equals("fencing") ? "dont-care" : ""));
 		}
 		if (section.equals("net") && name.startsWith("after-sb-")) {
-			return Optional.of(Effective.byDefault("disconnect", resource.design(), "drbd.conf(5), DRBD 8.3"));
+			return Optional.of(Effective.byDefault("disconnect", resource.design(), "drbd.conf(5), DRBD " + dialect.version()));
 		}
-		return catalog.spec("drbd." + section, name).flatMap(s -> s.defaultText().map(t -> Effective.byDefault(DrbdOptions.nativeText(s.type(), t), resource.design(), s.source())));
+		DrbdDialect.Key key = dialect.negates(name) ? new DrbdDialect.Key(section, name) : dialect.key(section, name);
+		return catalog.spec("drbd." + key.section(), key.name()).flatMap(s -> s.defaultText().map(t -> Effective.byDefault(DrbdOptions.nativeText(s.type(), t), resource.design(), s.source())));
 	}
 
 	/** The timeouts without which a resource waits for its peer for ever when it starts. */
 	public List<String> endlessWaits(ReplicatedResource resource) {
-		return List.of("wfc-timeout", "degr-wfc-timeout").stream().filter(t -> option(resource, "startup", t).filter(v -> !v.value().equals("0")).isEmpty()).toList();
+		return List.of("wfc-timeout", "degr-wfc-timeout").stream().filter(t -> catalog.spec("drbd.startup", t).isPresent())
+				.filter(t -> option(resource, "startup", t).filter(v -> !v.value().equals("0")).isEmpty()).toList();
 	}
 
 	public boolean isDualPrimary(ReplicatedResource resource) {
@@ -132,26 +154,26 @@ public final class Replication {
 	}
 
 	private boolean isOurs(DrbdOptions options) {
-		return options.find("handlers", "fence-peer").filter(o -> o.values().equals(List.of(fencePeer))).isPresent();
+		return options.find("handlers", "fence-peer").filter(o -> o.values().equals(List.of(fencePeer()))).isPresent();
 	}
 
 	private void completeCommon(Drbd design) {
-		for (String name : STOCK_HANDLERS) {
-			catalog.spec("drbd.handlers", name).filter(s -> leftOut(name).isEmpty()).ifPresent(s -> common.complete("handlers", stock(design, s)));
+		for (String name : dialect.handlers()) {
+			catalog.spec("drbd.handlers", name).filter(s -> leftOut(name).isEmpty()).ifPresent(s -> common.complete("handlers", stock(design, s.orElse(defaultHandler(name).orElseThrow()))));
 		}
-		common.moveToFront("handlers", STOCK_HANDLERS);
+		common.moveToFront("handlers", dialect.handlers());
 		catalog.spec("drbd.disk", "fencing").filter(s -> leftOut(s.key()).isEmpty()).ifPresent(s -> common.complete("disk", stock(design, s)));
-		Statements.first(design, DualPrimary.class).ifPresent(d -> completeDualPrimary(common, d));
+		Statements.first(design, DualPrimary.class).ifPresent(common::completeDualPrimary);
+		if (dialect.hasNetProtocol()) {
+			catalog.spec("drbd", "protocol").filter(s -> leftOut(s.key()).isEmpty() && passedThrough(design, s.key()).isEmpty())
+					.ifPresent(s -> common.complete("net", stock(design, s)));
+			common.moveToFront("net", List.of("protocol", "fencing", "allow-two-primaries"));
+			common.moveToFront("disk", List.of("fencing"));
+		}
 	}
 
 	private static DrbdOption stock(Drbd design, SettingSpec spec) {
 		return DrbdOption.of(spec.key(), Effective.byDefault(spec.defaultText().orElse(""), design, spec.source()));
-	}
-
-	/** What dual-primary means in native options. */
-	static void completeDualPrimary(DrbdOptions options, DualPrimary dual) {
-		options.complete("startup", new DrbdOption("become-primary-on", List.of("both"), Origin.derived(dual, "dual-primary promotes both nodes at start")));
-		options.complete("net", DrbdOption.flag("allow-two-primaries", Origin.derived(dual, "dual-primary lets both nodes be primary")));
 	}
 
 	private void readGlobals(Drbd design) {
@@ -167,7 +189,7 @@ public final class Replication {
 	}
 
 	private static Optional<DrbdOption> global(String name, Effective<String> text) {
-		if (!name.equals("disable-ip-verification")) {
+		if (!name.equals("disable-ip-verification") && !name.equals("udev-always-use-vnr")) {
 			return Optional.of(DrbdOption.of(name, text));
 		}
 		return text.value().matches("yes|on|true|1") ? Optional.of(DrbdOption.flag(name, text.origin())) : Optional.empty();
@@ -184,6 +206,10 @@ public final class Replication {
 
 	/** How many devices the kernel module makes room for: as said, else drbdadm's own sum. */
 	public long minorCount() {
+		if (dialect.volumes()) {
+			// Since 8.4 minors are allocated on demand.
+			return 1 << 20;
+		}
 		return globals.stream().filter(o -> o.name().equals("minor-count")).map(o -> o.text().value()).filter(t -> t.matches("[0-9]{1,9}")).map(Long::parseLong).findFirst()
 				.orElse(Math.max(32, resources.size() + 11L));
 	}

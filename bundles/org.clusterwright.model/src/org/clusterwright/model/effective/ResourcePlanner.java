@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
+
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignPackage.Literals;
@@ -25,15 +27,18 @@ import org.eclipse.emf.ecore.EStructuralFeature;
 /** Gives the DRBD resources of a design their hosts, minors, ports, addresses and disks: what is not written is the next free number in order. */
 final class ResourcePlanner {
 	private final EffectiveCluster cluster;
+	private final DrbdDialect dialect;
 	private final Drbd drbd;
 	private final Set<Long> takenMinors = new HashSet<>();
 	private final Set<Long> takenPorts = new HashSet<>();
 	private final Effective<String> metaDisk;
+	private final Map<Node, Map<String, BlockDevice>> localVolumes = new HashMap<>();
 	private long nextMinor;
 	private long nextPort;
 
-	ResourcePlanner(EffectiveCluster cluster, Drbd drbd) {
+	ResourcePlanner(EffectiveCluster cluster, DrbdDialect dialect, Drbd drbd) {
 		this.cluster = cluster;
+		this.dialect = dialect;
 		this.drbd = drbd;
 		this.nextMinor = first(cluster.catalog(), drbd, "first-minor");
 		this.nextPort = first(cluster.catalog(), drbd, "first-port");
@@ -58,55 +63,59 @@ final class ResourcePlanner {
 		Map<Node, DrbdPeer> peers = new HashMap<>();
 		Statements.all(design, DrbdPeer.class).stream().filter(p -> p.getNode() != null).forEach(p -> peers.putIfAbsent(p.getNode(), p));
 		List<ReplicaHost> hosts = hosts(design).stream().map(n -> host(n, Optional.ofNullable(peers.get(n.design())), port)).toList();
-		DrbdOptions options = new DrbdOptions(cluster.stack(), design);
-		Statements.first(design, DualPrimary.class).ifPresent(d -> Replication.completeDualPrimary(options, d));
-		return new ReplicatedResource(design, name, label, hosts, volumes(design, hosts),
-				Settings.text(design, "protocol").or(() -> Replication.passedThrough(design, "protocol")), options);
+		DrbdOptions options = new DrbdOptions(cluster.catalog(), dialect, design);
+		Statements.first(design, DualPrimary.class).ifPresent(options::completeDualPrimary);
+		Effective<Long> maxPeers = number(design, "max-peers").or(() -> number(drbd, "max-peers")).filter(n -> dialect.hasMesh())
+				.orElseGet(() -> Effective.derived(Math.max(1L, hosts.size() - 1), design, "one bitmap for each of the other hosts"));
+		List<ReplicaVolume> volumes = volumes(design, hosts, Math.clamp(maxPeers.value(), 1, dialect.hosts() - 1));
+		return new ReplicatedResource(design, name, label, hosts, volumes, Replication.protocol(design, options), options, maxPeers);
 	}
 
 	/** Those that {@code between} names; else all nodes, where DRBD can connect so many. */
 	private Set<EffectiveNode> hosts(DrbdResource design) {
 		Set<EffectiveNode> hosts = new LinkedHashSet<>();
 		design.getHosts().forEach(n -> cluster.node(n).ifPresent(hosts::add));
-		if (design.getHosts().isEmpty() && cluster.nodes().size() > 1 && cluster.nodes().size() <= cluster.stack().drbd().hosts()) {
+		if (design.getHosts().isEmpty() && cluster.nodes().size() > 1 && cluster.nodes().size() <= dialect.hosts()) {
 			hosts.addAll(cluster.nodes());
 		}
 		return hosts;
 	}
 
 	private ReplicaHost host(EffectiveNode node, Optional<DrbdPeer> peer, Effective<Long> port) {
-		Optional<Effective<Address>> address = peer.flatMap(p -> Settings.parsed(p, "address", Address::parse))
+		Optional<Effective<Address>> address = peer.flatMap(p -> Settings.parsed(p, "address", Address::parseAny))
 				.or(() -> cluster.networks().replicationNetwork().flatMap(n -> cluster.networks().address(node, n)));
 		return new ReplicaHost(node, peer, address, peer.flatMap(p -> number(p, "port")).orElse(port));
 	}
 
-	private List<ReplicaVolume> volumes(DrbdResource design, List<ReplicaHost> hosts) {
-		List<ReplicaVolume> volumes = new ArrayList<>();
-		List<DrbdVolume> written = Statements.all(design, DrbdVolume.class);
-		if (written.isEmpty() || design.getDisk() != null) {
-			volumes.add(volume(design, design, 0, design.getDisk(), Literals.DRBD_RESOURCE__DISK, hosts));
+	private List<ReplicaVolume> volumes(DrbdResource resource, List<ReplicaHost> hosts, int peers) {
+		List<Block> designs = new ArrayList<>(Statements.all(resource, DrbdVolume.class));
+		if (designs.isEmpty() || resource.getDisk() != null) {
+			designs.addFirst(resource);
 		}
-		for (DrbdVolume volume : written) {
-			volumes.add(volume(design, volume, volume.getNumber() == null ? volumes.size() : volume.getNumber(), volume.getDisk(), Literals.DRBD_VOLUME__DISK, hosts));
-		}
-		return volumes;
+		return IntStream.range(0, designs.size()).mapToObj(i -> volume(resource, designs.get(i), i, hosts, peers)).toList();
 	}
 
-	private ReplicaVolume volume(DrbdResource resource, Block design, long number, String disk, EStructuralFeature feature, List<ReplicaHost> hosts) {
+	private ReplicaVolume volume(DrbdResource resource, Block design, int position, List<ReplicaHost> hosts, int peers) {
+		long number = design instanceof DrbdVolume v && v.getNumber() != null ? v.getNumber() : position;
 		Effective<Long> minor = number(design, "minor").orElseGet(() -> Effective.derived(freeMinor(), design, "the next free minor number, in the order of the resources"));
 		Effective<String> device = Settings.text(design, "device")
 				.orElseGet(() -> Effective.derived("/dev/drbd" + minor.value(), design, "/dev/drbd and the minor number", minor.origin()));
 		Effective<String> meta = Settings.text(design, "meta-disk").or(() -> Settings.text(resource, "meta-disk")).or(() -> passedMetaDisk(resource)).orElse(metaDisk);
-		Optional<Effective<String>> written = Optional.ofNullable(disk).map(d -> path(d, design, feature));
-		List<ReplicaDisk> disks = hosts.stream().map(h -> disk(h, written, meta)).toList();
-		return new ReplicaVolume(design, number, minor, device, disks);
+		Optional<Effective<String>> written = design instanceof DrbdVolume v ? path(v.getDisk(), v, Literals.DRBD_VOLUME__DISK)
+				: path(resource.getDisk(), resource, Literals.DRBD_RESOURCE__DISK);
+		List<ReplicaDisk> disks = hosts.stream().map(h -> disk(h, ownDisk(h, position).or(() -> written).filter(d -> !h.isDiskless()), meta, peers)).toList();
+		return new ReplicaVolume(design, number, minor, device, written, disks);
 	}
 
-	private ReplicaDisk disk(ReplicaHost host, Optional<Effective<String>> written, Effective<String> meta) {
-		Optional<Effective<String>> disk = host.peer().filter(p -> p.getDisk() != null).map(p -> path(p.getDisk(), p, Literals.DRBD_PEER__DISK)).or(() -> written);
+	private static Optional<Effective<String>> ownDisk(ReplicaHost host, int position) {
+		return host.peer().flatMap(p -> Settings.list(p, "volume-disks").stream().skip(position).findFirst().map(d -> d.map(Partitions::devicePath))
+				.or(() -> path(p.getDisk(), p, Literals.DRBD_PEER__DISK)));
+	}
+
+	private ReplicaDisk disk(ReplicaHost host, Optional<Effective<String>> disk, Effective<String> meta, int peers) {
 		Effective<String> metaDisk = host.peer().flatMap(p -> Settings.text(p, "meta-disk").or(() -> passedMetaDisk(p))).orElse(meta);
-		Optional<BlockDevice> device = disk.flatMap(d -> cluster.partitions().of(host.node()).device(d.value()));
-		Optional<DrbdSums> sums = device.flatMap(BlockDevice::bytes).map(b -> DrbdSums.internal(b.value())).filter(s -> s.bmOffset() > 0);
+		Optional<BlockDevice> device = disk.flatMap(d -> cluster.partitions().of(host.node()).device(d.value()).or(() -> localVolume(host.node(), d.value())));
+		Optional<DrbdSums> sums = device.flatMap(BlockDevice::bytes).map(b -> DrbdSums.internal(b.value(), peers)).filter(s -> s.bmOffset() > 0);
 		return new ReplicaDisk(host, disk, metaDisk, device, metaDisk.value().equals("internal") ? sums : Optional.empty());
 	}
 
@@ -115,8 +124,12 @@ final class ResourcePlanner {
 		return Replication.passedThrough(block, "meta-disk").or(() -> Replication.passedThrough(block, "flexible-meta-disk"));
 	}
 
-	private static Effective<String> path(String written, EObject element, EStructuralFeature feature) {
-		return Effective.set(Partitions.devicePath(written), element, feature);
+	private Optional<BlockDevice> localVolume(EffectiveNode node, String path) {
+		return Optional.ofNullable(localVolumes.computeIfAbsent(node.design(), n -> GroupSpace.localVolumes(cluster, node)).get(path));
+	}
+
+	private static Optional<Effective<String>> path(String written, EObject element, EStructuralFeature feature) {
+		return Optional.ofNullable(written).map(w -> Effective.set(Partitions.devicePath(w), element, feature));
 	}
 
 	/** Where the numbers of resources begin. */

@@ -18,7 +18,10 @@ public interface Stack {
 
 	Limits limits();
 
+	/** The default; {@link Replication#dialect()} is what a design uses. */
 	DrbdDialect drbd();
+
+	StorageTools storageTools();
 
 	Programs programs();
 

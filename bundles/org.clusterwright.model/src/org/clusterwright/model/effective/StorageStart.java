@@ -120,6 +120,7 @@ public final class StorageStart {
 		if (service.design() instanceof VmService vm) {
 			cluster.guests().of(vm.getGuest()).stream().flatMap(g -> g.disks().stream()).flatMap(d -> d.volume().stream()).flatMap(v -> cluster.volumes().groupOf(v).stream())
 					.flatMap(this::replicas).forEach(replicas::add);
+			cluster.guests().of(vm.getGuest()).ifPresent(g -> replicas.addAll(g.replicas()));
 		}
 		for (EffectiveResource resource : service.inStartOrder()) {
 			EffectiveResource defined = cluster.services().definition(resource);
@@ -202,6 +203,7 @@ public final class StorageStart {
 		service.inStartOrder().forEach(r -> needs.addAll(needs(r)));
 		if (service.design() instanceof VmService vm) {
 			cluster.guests().of(vm.getGuest()).ifPresent(g -> g.disks().forEach(d -> d.volume().ifPresent(v -> add(needs, v))));
+			cluster.guests().of(vm.getGuest()).filter(g -> !g.replicas().isEmpty()).ifPresent(g -> needs.add(DRBD));
 			below(service.parameters()).forEach(v -> {
 				add(needs, v);
 				needs.add(part(v));

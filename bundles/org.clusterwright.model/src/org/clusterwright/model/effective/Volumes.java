@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+
 import org.clusterwright.model.design.Amount;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignPackage;
@@ -40,6 +42,7 @@ public final class Volumes {
 	private final Map<DrbdResource, Effective<String>> devices = new HashMap<>();
 	private final Map<String, EffectiveVolume> byPath = new HashMap<>();
 	private final Set<LogicalVolume> guestDisks = new HashSet<>();
+	private final Map<LogicalVolume, ReplicatedResource> replicas = new HashMap<>();
 	/** Null until it is asked for: every guest asks. */
 	private Optional<EffectiveVolume> shared;
 
@@ -58,6 +61,10 @@ public final class Volumes {
 				volume.gfs2().ifPresent(g -> gfs2.putIfAbsent(g.name().value(), volume));
 			}
 		}
+		for (ReplicatedResource resource : cluster.replication().resources()) {
+			resource.volumes().stream().flatMap(v -> v.disks().stream()).flatMap(d -> Stream.concat(d.disk().map(Effective::value).stream(), d.metaDevice().stream()))
+					.forEach(path -> at(path).ifPresent(v -> replicas.putIfAbsent(v.design(), resource)));
+		}
 	}
 
 	/** In the author's order. */
@@ -73,6 +80,20 @@ public final class Volumes {
 		return Optional.ofNullable(volumes.get(design));
 	}
 
+	/** The DRBD resource that keeps its data or metadata on a volume. */
+	public Optional<ReplicatedResource> replicaOn(EffectiveVolume volume) {
+		return Optional.ofNullable(replicas.get(volume.design()));
+	}
+
+	/** A volume below DRBD exists only on the nodes that keep a copy of the resource. */
+	public boolean existsOn(EffectiveVolume volume, EffectiveNode node) {
+		return volume.nodes().contains(node) && replicaOn(volume).stream().allMatch(r -> r.hosts().stream().anyMatch(h -> h.node() == node && !h.isDiskless()));
+	}
+
+	public boolean isBelowDrbd(EffectiveVolume volume) {
+		return replicas.containsKey(volume.design());
+	}
+
 	/** The group of a volume. */
 	public Optional<EffectiveVolumeGroup> groupOf(EffectiveVolume volume) {
 		return volume.design().eContainer() instanceof VolumeGroup group ? of(group) : Optional.empty();
@@ -83,9 +104,9 @@ public final class Volumes {
 		return !group.nodes().isEmpty() && group.nodes().stream().allMatch(n -> cluster.partitions().of(n).system().isOn(group.design()));
 	}
 
-	/** Whether the installer makes the volume: all of the system's group but the guests' disks. */
+	/** Whether the installer makes the volume: all of the system's group but the disks of guests and DRBD. */
 	public boolean isInstalled(EffectiveVolume volume) {
-		return groupOf(volume).filter(this::isInstalled).isPresent() && !guestDisks.contains(volume.design());
+		return groupOf(volume).filter(this::isInstalled).isPresent() && !guestDisks.contains(volume.design()) && !isBelowDrbd(volume);
 	}
 
 	/** The volume with the GFS2 file system of a name: what {@code start clusterfs NAME} of a service means. */
@@ -133,7 +154,7 @@ public final class Volumes {
 		Effective<Boolean> clustered = Settings.flag(group, "clustered")
 				.orElseGet(() -> group.isLocal() ? Effective.set(false, group, DesignPackage.Literals.VOLUME_GROUP__LOCAL)
 						: shared(physical, nodes, group));
-		Effective<Size> extent = Settings.parsed(group, "extent-size", Size::parse).orElseGet(() -> Effective.byDefault(Size.ofBytes(4 * Size.MIB), group, "vgcreate(8) -s"));
+		Effective<Size> extent = extentSize(group);
 		Effective<String> name = name(group.getName(), group);
 		Optional<Effective<EffectiveNode>> preferred = Optional.ofNullable(group.getPrefers()).flatMap(cluster::node)
 				.map(n -> Effective.set(n, group, DesignPackage.Literals.VOLUME_GROUP__PREFERS));
@@ -187,7 +208,11 @@ public final class Volumes {
 		return new EffectiveVolume(volume, name, group, device, size(volume), type, fileSystem, mount, nodes);
 	}
 
-	private static Effective<VolumeSize> size(LogicalVolume volume) {
+	static Effective<Size> extentSize(VolumeGroup group) {
+		return Settings.parsed(group, "extent-size", Size::parse).orElseGet(() -> Effective.byDefault(Size.ofBytes(4 * Size.MIB), group, "vgcreate(8) -s"));
+	}
+
+	static Effective<VolumeSize> size(LogicalVolume volume) {
 		Amount amount = volume.getAmount();
 		VolumeSize size = switch (amount) {
 			case SizeAmount s when s.getSize() != null -> VolumeSize.ofBytes(s.getSize().bytes());

@@ -180,7 +180,7 @@ final class DrbdFixes {
 			return fencing(problem);
 		}
 		return problem.at(Statement.class).filter(s -> s instanceof Setting || s instanceof Option).stream()
-				.flatMap(s -> problem.change(s, "Remove it; the fence-peer handler is then " + problem.effective().stack().drbd().fencePeer().replaceFirst(".*/", ""), x -> {
+				.flatMap(s -> problem.change(s, "Remove it; the fence-peer handler is then " + problem.effective().replication().fencePeer().replaceFirst(".*/", ""), x -> {
 					DrbdDefaults.restore(EcoreUtil2.getContainerOfType(x, Drbd.class), "fence-peer");
 					EcoreUtil.remove(x);
 				}));

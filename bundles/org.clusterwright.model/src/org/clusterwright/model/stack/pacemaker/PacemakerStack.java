@@ -21,6 +21,7 @@ import org.clusterwright.model.effective.NodeFiles;
 import org.clusterwright.model.effective.Quorum;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.effective.Stack;
+import org.clusterwright.model.effective.StorageTools;
 
 /** Corosync 3 and Pacemaker 2 on one distribution. Each theme has a class of its own. */
 public final class PacemakerStack implements Stack {
@@ -63,6 +64,11 @@ public final class PacemakerStack implements Stack {
 	@Override
 	public DrbdDialect drbd() {
 		return StorageTheme.drbd(distribution);
+	}
+
+	@Override
+	public StorageTools storageTools() {
+		return StorageTheme.tools(distribution);
 	}
 
 	@Override
@@ -122,6 +128,6 @@ public final class PacemakerStack implements Stack {
 
 	@Override
 	public LvmConfiguration lvmConfiguration(EffectiveCluster cluster) {
-		return StorageTheme.lvm(cluster, distribution);
+		return new LockdConfiguration(cluster);
 	}
 }

@@ -1,36 +1,89 @@
 package org.clusterwright.model.stack.pacemaker;
 
+import static org.clusterwright.model.catalog.SettingSpec.of;
+import static org.clusterwright.model.catalog.ValueType.FLAG;
+import static org.clusterwright.model.catalog.ValueType.TEXT;
+import static org.clusterwright.model.catalog.ValueType.number;
+import static org.clusterwright.model.catalog.ValueType.word;
+
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.SettingSpec;
+import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.effective.DrbdDialect;
-import org.clusterwright.model.effective.EffectiveCluster;
-import org.clusterwright.model.effective.LvmConfiguration;
+import org.clusterwright.model.effective.LibvirtDialect;
+import org.clusterwright.model.effective.StorageTools;
+import org.clusterwright.model.stack.linux.DrbdSettings;
 import org.clusterwright.model.stack.linux.GuestSettings;
 import org.clusterwright.model.stack.linux.StorageSettings;
 import org.clusterwright.model.stack.linux.VolumeSettings;
-import org.clusterwright.model.stack.rhcs3.Rhcs3;
 
 /** DRBD, LVM and guests. */
 final class StorageTheme {
-	static final List<String> SECTIONS = List.of("lvm", "drbd.startup", "drbd.split-brain", "drbd.handlers", "drbd.disk", "drbd.net", "drbd.syncer", "drbd.global");
+	static final List<String> SECTIONS = List.of("lvm", "drbd.options", "drbd.split-brain", "drbd.handlers", "drbd.disk", "drbd.net", "drbd.global", "drbd.startup",
+			"drbd.syncer");
+	private static final String DOMAIN = LibvirtDialect.V9.source();
 
 	private StorageTheme() {
 	}
 
 	static Stream<Map<String, List<SettingSpec>>> settings(Distribution distribution) {
-		return Stream.of(StorageSettings.BLOCKS, VolumeSettings.BLOCKS, GuestSettings.BLOCKS, new Rhcs3().catalog().blocks().stream().filter(b -> b.startsWith("drbd"))
-				.collect(Collectors.toMap(b -> b, b -> List.copyOf(new Rhcs3().catalog().named(b)))));
+		return Stream.of(StorageSettings.BLOCKS, VolumeSettings.BLOCKS, volumes(distribution), inherited(GuestSettings.BLOCKS, DOMAIN), Map.of("guest", guests()),
+				inherited(DrbdSettings.BLOCKS, "drbd.conf(5)"), DrbdChanges.blocks(drbd(distribution)));
+	}
+
+	private static Map<String, List<SettingSpec>> inherited(Map<String, List<SettingSpec>> blocks, String source) {
+		return blocks.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey,
+				b -> b.getValue().stream().map(s -> new SettingSpec(s.key(), s.type(), s.list(), s.defaultText(), s.doc(), source)).toList()));
+	}
+
+	private static Map<String, List<SettingSpec>> volumes(Distribution distribution) {
+		return Map.of(
+				"lvm", List.of(
+						of("use-devicesfile", FLAG, "Whether LVM uses only the devices listed by lvmdevices(8), and ignores the filter. Setting a filter turns it off",
+								"lvm.conf(5)").orElse(distribution == Distribution.EL9 ? "yes" : "no"),
+						of("global-filter", TEXT, "Like filter, but it also applies to udev and LVM's daemons", "lvm.conf(5)").many(),
+						of("use-lvmlockd", FLAG, "Whether LVM takes cluster-wide locks. Default: yes if a volume group is clustered", "lvmlockd(8)"),
+						of("system-id-source", word("none", "uname", "lvmlocal", "machineid", "appmachineid", "file"),
+								"How a node identifies itself as the owner of a volume group. Default: uname if a group fails over", "lvmsystemid(7)"),
+						of("locking-dir", ValueType.PATH, "The directory of the local lock files", "lvm.conf(5)")),
+				"volumegroup", List.of(
+						of("clustered", FLAG, "Whether nodes share the group through lvmlockd. Default: yes if several use it at once", "vgcreate(8) --shared")),
+				"logicalvolume", List.of(
+						of("mounted-by", word("pacemaker", "init", "rgmanager"), "Who mounts the file system: the cluster, or init from /etc/fstab. "
+								+ "Default: the cluster for GFS2, otherwise init. rgmanager is read as pacemaker", "gfs2(5)")));
+	}
+
+	private static List<SettingSpec> guests() {
+		return List.of(
+				of("cpus", number(1, 255), "The number of virtual CPUs", DOMAIN).orElse("1"),
+				of("cpu-mode", word("host-model", "host-passthrough", "maximum"), "How the guest's CPU follows the node's, unless cpu-model is set", DOMAIN)
+						.orElse("host-model"),
+				of("cpu-model", TEXT, "A CPU from virsh cpu-models x86_64. If the nodes' CPUs differ, live migration needs one that all of them support", DOMAIN),
+				of("machine", TEXT, "The machine type: q35, pc, or a fixed version such as pc-q35-7.2", DOMAIN).orElse("q35"),
+				of("firmware", word("bios", "uefi"), "The firmware. UEFI variables do not fail over, so the guest must boot from EFI/BOOT/BOOTX64.EFI", DOMAIN)
+						.orElse("bios"),
+				of("os-variant", TEXT, "The guest's operating system, from virt-install --osinfo list", "virt-install(1)").orElse("linux2022"),
+				of("autostart", FLAG, "Whether libvirt starts the guest at boot. Not for guests that Pacemaker manages", "virsh(1) autostart").orElse("no"),
+				of("disk-bus", word("virtio", "scsi", "sata", "ide"), "The disk bus; q35 has no IDE", DOMAIN).orElse("virtio"),
+				of("cache", word("none", "directsync", "writethrough", "writeback"), "How the node caches the disks; live migration needs none or directsync", DOMAIN)
+						.orElse("none"),
+				of("nic-model", word("virtio", "e1000e", "e1000", "rtl8139"), "The NIC model", DOMAIN).orElse("virtio"),
+				of("keymap", TEXT, "A fixed VNC keymap, such as de. Current viewers work best without one", DOMAIN),
+				of("video", word("virtio", "vga", "bochs", "cirrus"), "The video card", DOMAIN).orElse("virtio"),
+				of("rng", FLAG, "Whether the guest gets random numbers from the node", DOMAIN).orElse("yes"));
 	}
 
 	static DrbdDialect drbd(Distribution distribution) {
-		return new Rhcs3().drbd();
+		return distribution == Distribution.EL9 ? DrbdDialect.V9 : DrbdDialect.V8_4;
 	}
 
-	static LvmConfiguration lvm(EffectiveCluster cluster, Distribution distribution) {
-		return new Rhcs3().lvmConfiguration(cluster);
+	static StorageTools tools(Distribution distribution) {
+		return new StorageTools("pgrep -x dlm_controld >/dev/null || die \"dlm is not running: start the cluster and load its fencing configuration first\"",
+				"drbdadm up all", "pcs resource disable SERVICE", "pcs cluster stop", "sfdisk --part-type",
+				distribution == Distribution.EL9 ? "/etc/mdadm.conf" : "/etc/mdadm/mdadm.conf", "/var/lib/libvirt/cluster", 30, LibvirtDialect.V9);
 	}
 }

@@ -11,6 +11,7 @@ import org.clusterwright.model.catalog.FenceAgents;
 import org.clusterwright.model.catalog.FenceWords;
 import org.clusterwright.model.catalog.MountOptions;
 import org.clusterwright.model.catalog.RetiredWords;
+import org.clusterwright.model.stack.linux.DrbdSettings;
 import org.clusterwright.model.stack.linux.GuestSettings;
 import org.clusterwright.model.stack.linux.NetworkSettings;
 import org.clusterwright.model.stack.linux.StorageSettings;

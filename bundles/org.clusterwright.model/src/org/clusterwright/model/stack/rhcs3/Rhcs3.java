@@ -12,22 +12,25 @@ import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Firewall;
 import org.clusterwright.model.effective.KeyFile;
+import org.clusterwright.model.effective.LibvirtDialect;
 import org.clusterwright.model.effective.LvmConfiguration;
 import org.clusterwright.model.effective.NetworkDialect;
 import org.clusterwright.model.effective.NodeFiles;
 import org.clusterwright.model.effective.Quorum;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.effective.Stack;
+import org.clusterwright.model.effective.StorageTools;
+import org.clusterwright.model.stack.linux.DrbdSettings;
 
 /** EL6 with cman, corosync 1, fenced, rgmanager, DRBD 8.3, clvmd, GFS2 and KVM: the tutorial's stack. */
 public final class Rhcs3 implements Stack {
 	/** Where our script lies that has cman fence the peer. */
-	public static final String FENCE_PEER = "/sbin/obliterate-peer.sh";
+	public static final String FENCE_PEER = DrbdSettings.FENCE_PEER;
 	/** cman(5): the name must fit into 15 characters; Red Hat supports 16 nodes. */
 	private static final Limits LIMITS = new Limits(15, 16);
 	private static final NetworkDialect NETWORK = new NetworkDialect("the network scripts", NetworkDialect.Naming.UDEV_RULES, false, Pattern.compile("(?s).*"));
-	/** drbd.conf(5) of 8.3. */
-	private static final DrbdDialect DRBD = new DrbdDialect(List.of("handlers", "startup", "disk", "net", "syncer"), "syncer", "rate", "after", 2, false, FENCE_PEER);
+	private static final StorageTools STORAGE_TOOLS = new StorageTools("service cman status >/dev/null || die \"start cman on all nodes first: service cman start\"",
+			"service drbd start", "clusvcadm -d SERVICE", "service rgmanager stop; service cman stop", "sfdisk --change-id", "/etc/mdadm.conf", "/shared", 16, LibvirtDialect.V0_9);
 	private static final ClusterFile CONFIGURATION = new ClusterFile("/etc/cluster/cluster.conf", Pattern.compile(" config_version=\"([0-9]{1,18})\""), Pattern.compile("(?s)<!--.*?-->"));
 	private static final Programs PROGRAMS = new Programs("EL6", "cman", "rgmanager", "clvmd", List.of("/etc/init.d/", "/etc/rc.d/init.d/"));
 
@@ -43,7 +46,12 @@ public final class Rhcs3 implements Stack {
 
 	@Override
 	public DrbdDialect drbd() {
-		return DRBD;
+		return DrbdDialect.V8_3;
+	}
+
+	@Override
+	public StorageTools storageTools() {
+		return STORAGE_TOOLS;
 	}
 
 	@Override

@@ -118,7 +118,7 @@ public final class DrbdPage extends DesignFormPage {
 		section.text("hosts", FormMessages.drbd_between, hosts());
 		section.choice("resource-protocol", FormMessages.drbd_protocol,
 				of("protocol").derivedBy((c, o) -> DrbdFacts.resource(c, o).map(r -> c.replication().protocol(r))));
-		section.text("resource-rate", FormMessages.drbd_rate, of("rate").derivedBy((c, o) -> DrbdFacts.option(c, o, c.stack().drbd().resync(), c.stack().drbd().rate())));
+		section.text("resource-rate", FormMessages.drbd_rate, of("rate").derivedBy((c, o) -> DrbdFacts.option(c, o, "syncer", "rate")));
 		section.check("resource-dual-primary", FormMessages.drbd_resourceDualPrimary, new DualPrimaryProperty());
 		section.text("port", FormMessages.drbd_port, of("port").derivedBy(DrbdFacts::port));
 		section.text("minor", FormMessages.drbd_minor, of("minor").derivedBy(replicated(r -> Optional.of(r.volume().minor()))));

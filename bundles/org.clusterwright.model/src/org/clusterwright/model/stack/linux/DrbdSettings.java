@@ -1,4 +1,4 @@
-package org.clusterwright.model.stack.rhcs3;
+package org.clusterwright.model.stack.linux;
 
 import static org.clusterwright.model.catalog.SettingSpec.of;
 import static org.clusterwright.model.catalog.ValueType.FLAG;
@@ -7,9 +7,10 @@ import static org.clusterwright.model.catalog.ValueType.number;
 import static org.clusterwright.model.catalog.ValueType.seconds;
 import static org.clusterwright.model.catalog.ValueType.word;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.effective.DrbdLayout;
@@ -18,9 +19,11 @@ import org.clusterwright.model.values.Size;
 
 /**
  * Parameters of DRBD and its resources. Names, ranges and defaults are those of drbd.conf(5) and drbdsetup(8) of 8.3.11, in the design's units:
- * a value is written as size, rate or duration and becomes DRBD's sectors, KiB/s or tenths of a second.
+ * a value is written as size, rate or duration and becomes DRBD's sectors, KiB/s or tenths of a second. Later versions override what has changed.
  */
-final class DrbdSettings {
+public final class DrbdSettings {
+	/** The default fence-peer handler of 8.3. */
+	public static final String FENCE_PEER = "/sbin/obliterate-peer.sh";
 	private static final String MAN = "drbd.conf(5), DRBD 8.3";
 	private static final String SEED = "the tutorial's global_common.conf";
 	private static final String STOCK = "the global_common.conf that DRBD 8.3.11 ships";
@@ -41,10 +44,10 @@ final class DrbdSettings {
 	private static final SettingSpec MINOR_NUMBER = of("minor", MINOR, "The device's minor number; the next free one from first-minor.", MAN);
 	private static final SettingSpec PORT_NUMBER = of("port", PORT, "The TCP port of the resource; the next free one from first-port.", MAN);
 
-	private static final SettingSpec LAYOUT = of("layout", word(Stream.of(DrbdLayout.values()).map(DrbdLayout::word).toArray(String[]::new)),
+	private static final SettingSpec LAYOUT = of("layout", word(EnumSet.range(DrbdLayout.DEVICE_PER_HOST, DrbdLayout.ADDRESS_FAMILY).stream().map(DrbdLayout::word).toArray(String[]::new)),
 			"How a resource is laid out in its file. It makes no difference to DRBD; an import uses it to keep a file as it was.", MAN).many();
 
-	static final Map<String, List<SettingSpec>> BLOCKS = Map.ofEntries(
+	public static final Map<String, List<SettingSpec>> BLOCKS = Map.ofEntries(
 			Map.entry("drbd", List.of(
 					of("protocol", PROTOCOL, "When a write counts as done: C when it is on both disks.", MAN).orElse("C"),
 					RATE, META_DISK,
@@ -86,7 +89,7 @@ final class DrbdSettings {
 					handler("pri-lost-after-sb", "This node is primary and lost the recovery after a split brain.")
 							.orElse("/usr/lib/drbd/notify-pri-lost-after-sb.sh; /usr/lib/drbd/notify-emergency-reboot.sh; echo b > /proc/sysrq-trigger ; reboot -f"),
 					handler("pri-lost", "This node is primary and should become the target of a synchronisation."),
-					of("fence-peer", TEXT, "The peer is lost: fence it. Exit code 7 says it was.", SEED).orElse(Rhcs3.FENCE_PEER),
+					of("fence-peer", TEXT, "The peer is lost: fence it. Exit code 7 says it was.", SEED).orElse(FENCE_PEER),
 					handler("local-io-error", "The disk below reports an error.")
 							.orElse("/usr/lib/drbd/notify-io-error.sh; /usr/lib/drbd/notify-emergency-shutdown.sh; echo o > /proc/sysrq-trigger ; halt -f"),
 					handler("initial-split-brain", "A split brain was seen, solved or not."), handler("split-brain", "A split brain needs a person."),
@@ -147,11 +150,11 @@ final class DrbdSettings {
 		return of(name, TEXT, doc, STOCK);
 	}
 
-	private static ValueType tenths(long min, long max) {
+	public static ValueType tenths(long min, long max) {
 		return new ValueType.Time(100, min * 100, max * 100);
 	}
 
-	private static ValueType rate(long minKib, long maxKib) {
+	public static ValueType rate(long minKib, long maxKib) {
 		return new ValueType.Speed(Size.KIB, minKib * Size.KIB, maxKib * Size.KIB);
 	}
 }

@@ -1,0 +1,108 @@
+package org.clusterwright.formats.drbd;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.clusterwright.formats.NativeFile;
+import org.clusterwright.formats.Procedure;
+import org.clusterwright.formats.ShellWords;
+import org.clusterwright.formats.StepScript;
+import org.clusterwright.formats.TracedWriter;
+import org.clusterwright.model.design.LogicalVolume;
+import org.clusterwright.model.design.RaidArray;
+import org.clusterwright.model.effective.DrbdDialect;
+import org.clusterwright.model.effective.DrbdSums;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.ReplicaDisk;
+import org.clusterwright.model.effective.ReplicaVolume;
+import org.clusterwright.model.effective.ReplicatedResource;
+
+/** The step that writes DRBD's metadata on one node. */
+final class MetadataStep {
+	/** What drbdmeta says where there is none, and where the kernel uses the device. */
+	private static final String CREATE = """
+			todo=
+			unused() { # device; refuses one that anything uses or that holds data
+				if grep "^$1 " /proc/mounts /proc/swaps; then die "$1 is in use; nothing is changed"; fi
+				name=$(readlink -f "$1")
+				[ -z "$(ls "/sys/class/block/${name##*/}/holders" 2>/dev/null)" ] || die "$1 is in use; nothing is changed"
+				must_be_blank "$1"
+			}
+			want() { # resource, backing disk, planned bytes or -, and where its meta-data go if not on that disk
+				for device in "$2" ${4:+"$4"}; do
+					[ -b "$device" ] || die "$device is not there: has the disk been partitioned, and has the kernel read its table? Nothing is changed"
+				done
+				[ "$3" = - ] || [ "$(blockdev --getsize64 "$2")" = "$3" ] || die "$2 has $(blockdev --getsize64 "$2") bytes, the plan says $3; nothing is changed"
+				found=$(drbdadm dump-md "$1" 2>&1) && found=meta-data
+				case $found in
+				*"No valid meta data found"*) ;;
+				meta-data | *"unclean"* | *"is configured"*)
+					say "$1: ${4:-$2} has DRBD's meta-data already; left alone"
+					return 0
+					;;
+				*) die "drbdadm dump-md $1 says: $found; nothing is changed" ;;
+				esac
+				for device in "$2" ${4:+"$4"}; do
+					unused "$device"
+				done
+				todo="$todo $1"
+			}
+			drbdadm dump >/dev/null || die "the configuration in /etc/drbd.d has errors; nothing is changed"
+			""";
+	private static final String WRITE = """
+			if [ -z "$todo" ]; then
+				say "nothing to do"
+				exit 0
+			fi
+			confirm "This writes new meta-data for:$todo. What is on their disks is lost."
+			for resource in $todo; do
+			""";
+
+	private MetadataStep() {
+	}
+
+	static NativeFile write(DrbdDialect dialect, Origin fixed, EffectiveNode node, List<ReplicatedResource> resources) {
+		String disks = resources.stream().flatMap(r -> r.volumes().stream()).flatMap(v -> disk(v, node).stream())
+				.flatMap(d -> Stream.concat(Stream.of(d.disk().get().value()), d.metaDevice().stream())).distinct().collect(Collectors.joining(" "));
+		StepScript script = new StepScript(node, fixed, List.of("Writes DRBD's meta-data to the backing disks. Run it on all hosts of each resource.",
+				"A disk that has meta-data already is left alone."), disks.isEmpty() ? "" : "what is on " + disks + ", which DRBD takes for new and empty.");
+		if (disks.isEmpty()) {
+			return script.line("say 'This node is diskless; nothing to do'").finish(Procedure.DRBD_METADATA);
+		}
+		TracedWriter out = script.out();
+		out.put(fixed, CREATE);
+		for (ReplicatedResource resource : resources) {
+			resource.volumes().forEach(volume -> disk(volume, node).ifPresent(d -> {
+				String name = resource.name().value() + (dialect.volumes() ? "/" + volume.number() : "");
+				d.sums().ifPresent(s -> out.line(d.device().flatMap(b -> b.bytes()).get().origin(), "# drbdadm will say: " + sums(s)));
+				out.put(resource.name().origin(), "want " + ShellWords.quote(name)).put(d.disk().get().origin(), " " + ShellWords.quote(d.disk().get().value()));
+				out.put(planned(d).map(Effective::origin).orElse(fixed), " " + planned(d).map(b -> String.valueOf(b.value())).orElse("-"));
+				d.metaDevice().ifPresent(m -> out.put(d.metaDisk().origin(), " " + ShellWords.quote(m)));
+				out.line(fixed, "");
+			}));
+		}
+		out.put(fixed, WRITE);
+		for (ReplicatedResource resource : resources.stream().filter(r -> dialect.hasMesh()).toList()) {
+			out.put(resource.name().origin(), "\t[ \"${resource%/*}\" != " + ShellWords.quote(resource.name().value()) + " ] || peers=").put(resource.maxPeers()).line(fixed, "");
+		}
+		out.line(fixed, "\tdrbdadm create-md " + (dialect.hasMesh() ? "--max-peers=\"$peers\" " : "") + "\"$resource\"").line(fixed, "done");
+		return script.finish(Procedure.DRBD_METADATA);
+	}
+
+	/** The size that the disk must have; absent where it is not known or, for a whole array or a logical volume, only predicted. */
+	private static Optional<Effective<Long>> planned(ReplicaDisk disk) {
+		return disk.device().flatMap(d -> d.bytes().filter(b -> b.isSet() || !(d.design() instanceof RaidArray || d.design() instanceof LogicalVolume)));
+	}
+
+	private static String sums(DrbdSums sums) {
+		return "md_offset " + sums.mdOffset() + ", al_offset " + sums.alOffset() + ", bm_offset " + sums.bmOffset() + "; oos of the new device: " + sums.usableKib();
+	}
+
+	private static Optional<ReplicaDisk> disk(ReplicaVolume volume, EffectiveNode node) {
+		return volume.on(node).filter(d -> d.disk().isPresent());
+	}
+}

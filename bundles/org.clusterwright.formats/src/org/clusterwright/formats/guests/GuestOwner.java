@@ -1,0 +1,34 @@
+package org.clusterwright.formats.guests;
+
+import org.clusterwright.formats.ShellWords;
+import org.clusterwright.formats.TracedWriter;
+import org.clusterwright.model.effective.EffectiveGuest;
+import org.clusterwright.model.effective.Origin;
+
+/** The resource manager that a provision script hands its guest to. */
+public enum GuestOwner {
+	RGMANAGER {
+		@Override
+		void refuseIfRunning(TracedWriter out, EffectiveGuest guest, Origin fixed) {
+			String name = guest.name().value();
+			out.put(fixed, "case $(clustat -x 2>/dev/null | grep ").put(guest.name().origin(), ShellWords.quote("name=\"vm:" + name + "\"")).line(fixed, " || true) in")
+					.line(fixed, "'' | *'state_str=\"disabled\"'* | *'state_str=\"stopped\"'* | *'state_str=\"failed\"'*) ;;")
+					.put(fixed, "*) die \"rgmanager runs the guest; nothing is changed. To install it anew, first: clusvcadm -d vm:").put(guest.name().origin(), name).line(fixed, "\" ;;").line(fixed, "esac");
+		}
+	},
+	PACEMAKER {
+		/** The resource is found by its definition, whatever its id. */
+		@Override
+		void refuseIfRunning(TracedWriter out, EffectiveGuest guest, Origin fixed) {
+			String query = "//primitive[instance_attributes/nvpair[@name=\"config\" and contains(@value, \"/" + guest.name().value() + ".xml\")]]";
+			out.put(fixed, "id=$(cibadmin --query --no-children --xpath ").put(guest.name().origin(), ShellWords.quote(query)).put(fixed, """
+					 2>/dev/null | sed -n 's/.* id="\\([^"]*\\)".*/\\1/p')
+					if [ -n "$id" ] && crm_resource --resource "$id" --locate 2>/dev/null | grep -q 'is running on'; then
+						die "Pacemaker is running the guest; nothing was changed. To reinstall it, first run: pcs resource disable $id"
+					fi
+					""");
+		}
+	};
+
+	abstract void refuseIfRunning(TracedWriter out, EffectiveGuest guest, Origin fixed);
+}

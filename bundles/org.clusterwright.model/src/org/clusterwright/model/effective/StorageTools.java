@@ -1,0 +1,13 @@
+package org.clusterwright.model.effective;
+
+/**
+ * The commands that the storage steps run or recommend, where stacks differ.
+ *
+ * @param lockManagerCheck a line of a step that ends it unless GFS2 can be mounted
+ * @param partitionType sets the type of a partition, given the disk, number and type
+ * @param guestDirectory holds the guests' files in a design without a shared file system
+ * @param lockName the most characters in a GFS2 file system's name
+ */
+public record StorageTools(String lockManagerCheck, String startDrbd, String stopService, String stopCluster, String partitionType, String mdadmConf,
+		String guestDirectory, int lockName, LibvirtDialect libvirt) {
+}
