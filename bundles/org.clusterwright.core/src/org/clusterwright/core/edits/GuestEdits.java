@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.design.Bridge;
 import org.clusterwright.model.design.Cluster;
@@ -12,11 +13,14 @@ import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
 import org.clusterwright.model.design.GuestNic;
-import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveVolume;
+import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
@@ -36,26 +40,27 @@ public final class GuestEdits {
 		made.setName(pattern.map(p -> NextFree.name(String.valueOf(p.getName()), names)).orElseGet(() -> NextFree.first("vm", names)));
 		made.getStatements().removeIf(s -> s instanceof GuestDisk || s instanceof Setting setting && List.of("uuid", "vnc-port").contains(setting.getKey()));
 		Statements.all(made, GuestNic.class).forEach(n -> n.setMac(null));
-		freeVolume(cluster).ifPresent(v -> {
-			GuestDisk disk = MAKE.createGuestDisk();
-			disk.setVolume(v);
-			made.getStatements().add(0, disk);
-		});
+		freeDisk(cluster).ifPresent(made.getStatements()::addFirst);
 		return Insertions.put(cluster, pattern, made);
 	}
 
-	/** A logical volume without a file system that no guest has. */
-	private static Optional<LogicalVolume> freeVolume(Cluster cluster) {
-		Set<LogicalVolume> used = new HashSet<>();
-		Statements.all(cluster, Guest.class).forEach(g -> Statements.all(g, GuestDisk.class).forEach(d -> used.add(d.getVolume())));
-		return ReferenceCandidates.all(cluster, DesignPackage.Literals.LOGICAL_VOLUME).stream().map(LogicalVolume.class::cast)
-				.filter(v -> v.getGfs2() == null && v.getFileSystem() == null && v.getMountPoint() == null && !used.contains(v)).findFirst();
+	/** A disk on the first logical volume, or else DRBD resource, that nothing uses. */
+	private static Optional<GuestDisk> freeDisk(Cluster cluster) {
+		EffectiveCluster effective = Stacks.effective(cluster);
+		Set<EObject> used = new HashSet<>();
+		Statements.all(cluster, Guest.class).forEach(g -> Statements.all(g, GuestDisk.class).forEach(d -> used.addAll(d.eCrossReferences())));
+		effective.volumes().groups().forEach(g -> g.physicalVolumes().forEach(p -> p.resource().ifPresent(used::add)));
+		effective.services().all().forEach(s -> effective.storageStart().replicasOf(s).forEach(r -> used.add(r.design())));
+		GuestDisk disk = MAKE.createGuestDisk();
+		effective.volumes().all().stream().filter(v -> v.fileSystem().isEmpty() && v.mount().isEmpty() && !effective.volumes().isBelowDrbd(v))
+				.map(EffectiveVolume::design).filter(v -> !used.contains(v)).findFirst().ifPresentOrElse(disk::setVolume, () -> effective.replication().resources()
+						.stream().map(ReplicatedResource::design).filter(r -> !used.contains(r)).findFirst().ifPresent(disk::setResource));
+		return Optional.of(disk).filter(d -> !d.eCrossReferences().isEmpty());
 	}
 
 	public static GuestDisk addDisk(Guest guest, Optional<EObject> beside) {
-		GuestDisk disk = MAKE.createGuestDisk();
-		disk.setVolume(freeVolume((Cluster) guest.eContainer())
-				.orElseThrow(() -> new RefusedEdit("Every logical volume is used. Add one in a volume group first, on the page LVM & GFS2 or in the text.")));
+		GuestDisk disk = freeDisk((Cluster) guest.eContainer())
+				.orElseThrow(() -> new RefusedEdit("Every logical volume is used. Add one in a volume group first, on the page LVM & GFS2 or in the text."));
 		return Insertions.put(guest, beside, disk);
 	}
 

@@ -117,7 +117,7 @@ final class Counterparts {
 			case DrbdVolume v -> by(v.getNumber());
 			case DrbdPeer p -> by(target(p.getNode()));
 			case DomainMember m -> by(target(m.getNode()));
-			case GuestDisk d -> by(name(d.getVolume()), d.eClass());
+			case GuestDisk d -> by(name(d.getResource() != null ? d.getResource() : d.getVolume()), d.eClass());
 			case GuestNic n -> by(n.getMac(), n.eClass());
 			case VmService v -> by(name(v.getGuest()));
 			case ResourceDefinition r -> by(r.getType() + " " + r.getName());

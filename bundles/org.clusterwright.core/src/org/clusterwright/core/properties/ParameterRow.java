@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.facts.DrbdFacts;
 import org.clusterwright.core.facts.FenceFacts;
@@ -23,6 +24,7 @@ import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Settings;
@@ -120,6 +122,7 @@ public record ParameterRow(String section, String key, Property property, boolea
 		Catalog catalog = stack.catalog();
 		List<ParameterRow> rows = new ArrayList<>();
 		if (owner instanceof Drbd) {
+			Stream.of(DrbdDialect.KEY, "max-peers").filter(k -> catalog.spec("drbd", k).isPresent()).forEach(k -> rows.add(new ParameterRow("", k, SettingProperty.of(k), false)));
 			rows.add(new ParameterRow("", "minor-count", SettingProperty.of("minor-count"), false));
 			catalog.named("drbd.global").stream().filter(s -> !s.key().equals("usage-count") && !s.key().equals("minor-count"))
 					.forEach(s -> rows.add(new ParameterRow("global", s.key(), SettingProperty.in("global", s.key()), false)));
@@ -127,9 +130,14 @@ public record ParameterRow(String section, String key, Property property, boolea
 			catalog.named("drbd.split-brain").forEach(s -> rows.add(new ParameterRow("split-brain", s.key(),
 					SettingProperty.in("split-brain", s.key()).derivedBy((c, o) -> DrbdFacts.policy(c, o, s.key())), false)));
 		}
+		DrbdDialect dialect = DrbdDialect.of(stack, owner instanceof Drbd drbd ? drbd : (Drbd) owner.eContainer());
 		// Handlers are what one looks at last.
-		for (String section : stack.drbd().sections().stream().sorted(Comparator.comparing("handlers"::equals)).toList()) {
+		for (String section : dialect.sections().stream().sorted(Comparator.comparing("handlers"::equals)).toList()) {
 			for (SettingSpec spec : catalog.named("drbd." + section)) {
+				boolean isSet = Statements.section((Block) owner, section).flatMap(s -> Settings.find(s, spec.key())).isPresent();
+				if (!isSet && (!dialect.keeps(section, spec.key()) || dialect.predates(spec.key()))) {
+					continue;
+				}
 				rows.add(new ParameterRow(section, spec.key(), SettingProperty.in(section, spec.key()).derivedBy((c, o) -> DrbdFacts.option(c, o, section, spec.key())), false));
 			}
 		}

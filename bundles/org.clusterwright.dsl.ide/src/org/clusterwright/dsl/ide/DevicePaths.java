@@ -64,8 +64,8 @@ final class DevicePaths {
 			case Disk d -> "(|/dev/)" + name + "(" + DeviceNames.infix(d.getName()) + "[0-9]+(?:\\[.*)?|)";
 			case RaidArray a -> "(|/dev/)" + name + "(" + DeviceNames.infix(a.getName()) + "[0-9]+(?:\\[.*)?|)";
 			case DrbdResource r -> "(/dev/drbd/by-res/)" + name + "(/.*|)";
-			case VolumeGroup g -> "(/dev/)" + name + "(/.*)";
-			case LogicalVolume v -> v.eContainer() instanceof VolumeGroup g && g.getName() != null ? "(/dev/" + Pattern.quote(g.getName()) + "/)" + name + "()" : null;
+			case VolumeGroup g -> "(|/dev/)" + name + "(/.*)";
+			case LogicalVolume v -> v.eContainer() instanceof VolumeGroup g && g.getName() != null ? "((?:/dev/)?" + Pattern.quote(g.getName()) + "/)" + name + "()" : null;
 			default -> null;
 		}).map(Pattern::compile);
 	}

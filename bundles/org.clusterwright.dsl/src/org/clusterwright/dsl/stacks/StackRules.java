@@ -3,7 +3,9 @@ package org.clusterwright.dsl.stacks;
 import org.clusterwright.dsl.validation.ClusterDslValidator;
 import org.clusterwright.dsl.validation.pacemaker.CibChecks;
 import org.clusterwright.dsl.validation.pacemaker.CorosyncChecks;
+import org.clusterwright.dsl.validation.pacemaker.DrbdVersionChecks;
 import org.clusterwright.dsl.validation.pacemaker.RetiredChecks;
+import org.clusterwright.dsl.validation.pacemaker.StorageToolChecks;
 import org.clusterwright.dsl.validation.rhcs3.BootChecks;
 import org.clusterwright.dsl.validation.rhcs3.ClusterConfChecks;
 import org.clusterwright.dsl.validation.rhcs3.DrbdHandlerChecks;
@@ -25,6 +27,6 @@ import org.eclipse.xtext.validation.ComposedChecks;
 		BootChecks.class,
 
 		// storage and guests
-		DrbdHandlerChecks.class, VirtInstallChecks.class })
+		DrbdHandlerChecks.class, VirtInstallChecks.class, DrbdVersionChecks.class, StorageToolChecks.class })
 public class StackRules extends ClusterDslValidator {
 }

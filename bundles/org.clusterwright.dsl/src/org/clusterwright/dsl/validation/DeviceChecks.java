@@ -21,6 +21,7 @@ import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.PartitionKind;
 import org.clusterwright.model.design.RaidArray;
+import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.effective.BlockDevice;
 import org.clusterwright.model.effective.DeviceNames;
@@ -128,6 +129,7 @@ public class DeviceChecks extends DslChecks {
 		return switch (element) {
 			case DrbdResource r -> Literals.DRBD_RESOURCE__DISK;
 			case DrbdPeer p -> Literals.DRBD_PEER__DISK;
+			case Setting s -> Literals.SETTING__VALUES;
 			default -> Literals.DRBD_VOLUME__DISK;
 		};
 	}

@@ -67,6 +67,8 @@ final class DeviceUses {
 		Statements.section(design, "quorumd").flatMap(q -> Settings.text(q, "device"))
 				.ifPresent(d -> cluster.nodes().forEach(n -> all.add(n, Kind.QUORUM_DISK, d, "", "the quorum disk", d.origin().element())));
 		cluster.services().defined().stream().filter(r -> r.type().equals("fs") || r.type().equals("clusterfs")).forEach(all::mount);
+		cluster.guests().all().forEach(g -> g.disks().stream().filter(d -> d.replica().isPresent())
+				.forEach(d -> cluster.nodes().forEach(n -> all.add(n, Kind.GUEST, d.device(), "", "guest " + g.name().value(), d.design()))));
 		List<Use> uses = new ArrayList<>();
 		all.uses.stream().map(Use::device).distinct().forEach(d -> cluster.volumes().at(d).ifPresent(v -> all.volume(v, uses)));
 		uses.addAll(all.uses);
@@ -80,7 +82,8 @@ final class DeviceUses {
 	}
 
 	private String device(String path) {
-		return cluster.volumes().at(path).map(v -> v.device().value()).or(() -> cluster.replication().at(path).map(r -> r.volume().device().value())).orElse(path.replaceFirst("^/dev/md/([0-9]+)$", "/dev/md$1"));
+		return cluster.volumes().at(path).map(v -> v.device().value()).or(() -> cluster.replication().at(path).flatMap(r -> r.volumeAt(path)).map(v -> v.device().value()))
+				.orElse(path.replaceFirst("^/dev/md/([0-9]+)$", "/dev/md$1"));
 	}
 
 	private void arrays() {

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Drbd;
@@ -13,6 +14,7 @@ import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.DrbdVolume;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.DrbdFiles;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Origin;
@@ -70,11 +72,12 @@ public class DrbdChecks extends DslChecks {
 			}
 		}
 		int nodes = effective(resource).nodes().size();
-		int most = effective(resource).replication().dialect().hosts();
+		DrbdDialect dialect = effective(resource).replication().dialect();
+		int most = dialect.hosts();
 		if (resource.getHosts().isEmpty() && (nodes < 2 || nodes > most)) {
 			report(Code.DRBD_BETWEEN, resource, Literals.NAMED__NAME, nodes, name);
 		} else if (!resource.getHosts().isEmpty() && (resource.getHosts().size() < 2 || resource.getHosts().size() > most)) {
-			report(Code.DRBD_HOSTS, resource, Literals.DRBD_RESOURCE__HOSTS, name, resource.getHosts().size());
+			report(Code.DRBD_HOSTS, resource, Literals.DRBD_RESOURCE__HOSTS, name, resource.getHosts().size(), dialect.version(), most == 2 ? "exactly two" : "2 to " + most);
 		}
 		Optional<ReplicatedResource> planned = planned(resource);
 		for (DrbdPeer peer : Statements.all(resource, DrbdPeer.class)) {
@@ -95,7 +98,8 @@ public class DrbdChecks extends DslChecks {
 	@Check
 	public void hostsHaveDiskAndAddress(DrbdResource resource) {
 		planned(resource).ifPresent(r -> {
-			Optional<ReplicaDisk> bare = r.volume().disks().stream().filter(d -> d.disk().isEmpty()).findFirst();
+			boolean mayBeDiskless = effective(resource).replication().dialect().hasMesh() && !r.volume().copies().isEmpty();
+			Optional<ReplicaDisk> bare = r.volume().disks().stream().filter(d -> d.disk().isEmpty() && !(d.host().isDiskless() && mayBeDiskless)).findFirst();
 			bare.ifPresent(d -> report(Code.DRBD_NO_DISK, resource, Literals.NAMED__NAME, r.name().value(), d.host().node().name().value()));
 			Optional<ReplicaHost> mute = r.hosts().stream().filter(h -> h.address().isEmpty()).findFirst();
 			mute.ifPresent(h -> report(Code.DRBD_NO_ADDRESS, resource, Literals.NAMED__NAME, r.name().value(), h.node().name().value()));

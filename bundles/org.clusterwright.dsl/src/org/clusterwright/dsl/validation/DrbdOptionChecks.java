@@ -6,6 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+
+import org.clusterwright.model.catalog.Catalog;
+import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Drbd;
@@ -18,6 +21,7 @@ import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.design.Value;
+import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.DrbdOption;
 import org.clusterwright.model.effective.DrbdOptions;
 import org.clusterwright.model.effective.DrbdRaw;
@@ -32,7 +36,7 @@ import org.clusterwright.model.findings.Code;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
 
-/** DRBD's options: known to 8.3, sayable in its syntax, and safe together - above all with two primaries. */
+/** DRBD's options: known to its version, sayable in its syntax, and safe together - above all with two primaries. */
 public class DrbdOptionChecks extends DslChecks {
 	private static final String TUTORIAL_RATE = "20MiB/s";
 	private static final String TUTORIAL_DEGRADED_WAIT = "120";
@@ -49,17 +53,29 @@ public class DrbdOptionChecks extends DslChecks {
 			report(Code.DRBD_OPTION_NAME, option, Literals.OPTION__KEY, option.getKey().replaceAll("[\\x00-\\x1f\\x7f]", "?"));
 			return;
 		}
-		boolean known = block instanceof Section section ? catalog(block).spec(block, option.getKey()).isPresent() || OF_LATER_8_3.contains(section.getName() + " " + option.getKey())
-				: BODY.contains(option.getKey());
-		if (!known) {
-			report(Code.DRBD_UNKNOWN_OPTION, option, Literals.OPTION__KEY, option.getKey(), block instanceof Section s ? s.getName() : Wording.kind(block.eClass()));
+		DrbdDialect dialect = effective(option).replication().dialect();
+		if (!isKnown(dialect, block, option.getKey())) {
+			report(Code.DRBD_UNKNOWN_OPTION, option, Literals.OPTION__KEY, option.getKey(), block instanceof Section s ? s.getName() : Wording.kind(block.eClass()), dialect.version());
 		} else if (Statements.all(block, Setting.class).stream().anyMatch(s -> option.getKey().equals(s.getKey()))) {
 			report(Code.DRBD_SAID_TWICE, option, Literals.OPTION__KEY, option.getKey(), "the option");
 		} else if (block instanceof Section) {
 			Optional<String> value = option.getValues().stream().map(Settings::text).reduce((a, b) -> a + "," + b);
-			catalog(block).spec(block, option.getKey()).flatMap(s -> DrbdNativeValue.complaint(s.type(), value))
+			catalog(block).spec(block, option.getKey()).filter(s -> !(s.type() instanceof ValueType.Flag && dialect.hasBooleans() && value.orElse("").matches("yes|no")))
+					.flatMap(s -> DrbdNativeValue.complaint(s.type(), value))
 					.ifPresent(why -> report(Code.DRBD_OPTION_VALUE, option, Literals.OPTION__KEY, option.getKey(), why));
 		}
+	}
+
+	private boolean isKnown(DrbdDialect dialect, Block block, String key) {
+		if (!(block instanceof Section section)) {
+			return BODY.contains(key) || key.equals("include") || dialect.hasMesh() && key.equals(block instanceof DrbdPeer ? "node-id" : "template-file");
+		}
+		// drbdadm reads most options in their old places too, but not these.
+		if ((key.equals("fencing") || key.equals("rate") && dialect.hasMesh()) && !dialect.keeps(section.getName(), key) || dialect.predates(key)) {
+			return false;
+		}
+		return catalog(block).spec(block, key).isPresent() || catalog(block).retired(Catalog.blockName(block), key).isPresent()
+				|| OF_LATER_8_3.contains(section.getName() + " " + key);
 	}
 
 	@Check
@@ -151,10 +167,10 @@ public class DrbdOptionChecks extends DslChecks {
 		if (after.isEmpty()) {
 			return;
 		}
-		ReplicatedResource next = byName.get(after.get().text().value());
+		ReplicatedResource next = byName.get(resourceOf(after.get()));
 		boolean sound = next != null && resource.hosts().stream().allMatch(h -> next.isOn(h.node()));
 		Set<ReplicatedResource> seen = new HashSet<>();
-		for (ReplicatedResource r = next; sound && r != null; r = r.options().after().map(o -> byName.get(o.text().value())).orElse(null)) {
+		for (ReplicatedResource r = next; sound && r != null; r = r.options().after().map(o -> byName.get(resourceOf(o))).orElse(null)) {
 			sound = r != resource;
 			if (!seen.add(r)) {
 				break;
@@ -163,6 +179,10 @@ public class DrbdOptionChecks extends DslChecks {
 		if (!sound) {
 			report(Code.DRBD_AFTER, after.get().origin().element(), null, after.get().text().value());
 		}
+	}
+
+	private static String resourceOf(DrbdOption after) {
+		return after.text().value().replaceFirst("/[0-9]+$", "");
 	}
 
 	/** The rules of one resource with what it takes from the common part; a common option is reported once. */

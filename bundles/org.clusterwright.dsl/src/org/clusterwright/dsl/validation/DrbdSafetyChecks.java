@@ -56,9 +56,10 @@ public class DrbdSafetyChecks extends DslChecks {
 	/** What an imported configuration lacks. With two primaries or a service that moves, other rules make missing fencing an error. */
 	private static void leftOut(EffectiveCluster cluster, ReplicatedResource resource, Findings findings) {
 		Replication replication = cluster.replication();
-		replication.leftOut("protocol").filter(word -> !replication.protocol(resource).isSet() && set(replication, resource, "net", "protocol").isEmpty())
+		replication.leftOut("protocol").filter(word -> !replication.dialect().hasNetProtocol())
+				.filter(word -> !replication.protocol(resource).isSet() && set(replication, resource, "net", "protocol").isEmpty())
 				.ifPresent(word -> findings.add(Code.DRBD_NO_PROTOCOL, Severity.ERROR, word, resource.name().value()));
-		replication.leftOut("fencing").filter(word -> set(replication, resource, "disk", "fencing").isEmpty())
+		replication.leftOut("fencing").filter(word -> set(replication, resource, "disk", "fencing").isEmpty() && !replication.hasQuorum(resource))
 				.filter(word -> !replication.isDualPrimary(resource) && moving(cluster, r -> r == resource).isEmpty())
 				.ifPresent(word -> findings.add(Code.DRBD_UNFENCED, Severity.WARNING, word, resource.name().value()));
 	}
@@ -82,7 +83,7 @@ public class DrbdSafetyChecks extends DslChecks {
 					Wording.list(moving(cluster, r -> replication.protocol(r).origin().element() == protocol.origin().element())));
 		}
 		Effective<String> fencing = replication.option(resource, "disk", "fencing").orElseThrow();
-		if (fencing.value().equals("dont-care")) {
+		if (fencing.value().equals("dont-care") && !replication.hasQuorum(resource)) {
 			findings.add(Code.FAILOVER_FENCING, Severity.ERROR, fencing,
 					Wording.list(moving(cluster, r -> replication.option(r, "disk", "fencing").orElseThrow().origin().element() == fencing.origin().element())));
 		}
@@ -97,12 +98,12 @@ public class DrbdSafetyChecks extends DslChecks {
 	private static void disk(Replication replication, ReplicatedResource resource, Findings findings) {
 		set(replication, resource, "disk", "no-disk-drain").ifPresent(o -> findings.add(Code.DISK_ORDER, Severity.ERROR, o.text()));
 		for (String flush : List.of("no-disk-flushes", "no-md-flushes")) {
-			set(replication, resource, "disk", flush).ifPresent(o -> findings.add(Code.DISK_FLUSHES, Severity.WARNING, o.text(), flush));
+			set(replication, resource, "disk", flush).ifPresent(o -> findings.add(Code.DISK_FLUSHES, Severity.WARNING, o.text(), written(o.text(), flush).equals(flush) ? flush : flush.substring("no-".length()) + " no"));
 		}
 	}
 
 	private static Optional<DrbdOption> set(Replication replication, ReplicatedResource resource, String section, String option) {
-		return resource.options().find(section, option).or(() -> replication.common().find(section, option));
+		return resource.options().find(section, option).or(() -> replication.common().find(section, option)).filter(o -> !o.text().value().equals("no"));
 	}
 
 	/** What is written once for all resources is reported once. */

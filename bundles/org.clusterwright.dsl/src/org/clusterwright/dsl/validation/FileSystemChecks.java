@@ -29,8 +29,6 @@ import org.eclipse.xtext.validation.Check;
 
 /** File systems on logical volumes: GFS2's lock table, journals and its one owner; mount points. */
 public class FileSystemChecks extends DslChecks {
-	/** mkfs.gfs2 of EL6 takes 16 characters for each part; cman's limit for the cluster's name is 15. */
-	private static final int LONGEST = 16;
 	private static final Pattern PART = Pattern.compile("[A-Za-z0-9_-]+");
 	private static final List<String> TYPES = List.of("ext2", "ext3", "ext4", "xfs");
 	private static final long JOURNAL = 128 * Size.MIB;
@@ -45,15 +43,16 @@ public class FileSystemChecks extends DslChecks {
 		Optional<Setting> written = Settings.find(design, "lock-table");
 		String table = gfs2.lockTable().value();
 		String[] parts = table.split(":", -1);
+		int longest = cluster.stack().storageTools().lockName();
 		String complaint = null;
 		if (parts.length != 2) {
 			complaint = "it must be CLUSTER:FILESYSTEM";
 		} else if (!PART.matcher(parts[1]).matches() || !PART.matcher(parts[0]).matches() && written.isPresent()) {
 			complaint = "only letters, digits, - and _ are possible";
-		} else if (parts[1].length() > LONGEST) {
-			complaint = "the file system's name has more than " + LONGEST + " characters";
-		} else if (parts[0].length() > LONGEST && written.isPresent()) {
-			complaint = "the cluster's name has more than " + LONGEST + " characters";
+		} else if (parts[1].length() > longest) {
+			complaint = "the file system's name has more than " + longest + " characters";
+		} else if (parts[0].length() > Math.max(longest, cluster.stack().limits().clusterName()) && written.isPresent()) {
+			complaint = "the cluster's name has more than " + longest + " characters";
 		}
 		if (complaint != null) {
 			reportTable(Code.GFS2_LOCK_TABLE, design, written, table, complaint);

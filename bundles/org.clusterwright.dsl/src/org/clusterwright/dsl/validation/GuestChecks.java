@@ -14,11 +14,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.parsers.SAXParserFactory;
+
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.LogicalVolume;
+import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -41,6 +43,9 @@ import org.xml.sax.helpers.DefaultHandler;
 /** Guests: their disks, cards and sizes, and on which nodes they can run. */
 public class GuestChecks extends DslChecks {
 	private static final Pattern SOURCE = Pattern.compile("import|pxe|/[A-Za-z0-9_.+:@%=,/-]*|(https?|ftp)://[A-Za-z0-9_.+:@%=,/?&~\\[\\]-]+|nfs:[A-Za-z0-9_.+:@%=,/-]+");
+	/** The provision script passes these itself. */
+	private static final Set<String> GENERATED = Set.of("--name", "--ram", "--vcpus", "--uuid", "--disk", "--network", "--graphics", "--os-variant", "--cdrom", "--location",
+			"--import", "--pxe");
 	private static final Pattern UUID = Pattern.compile("[0-9A-Fa-f]{8}(-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}");
 
 	@Check
@@ -102,7 +107,7 @@ public class GuestChecks extends DslChecks {
 				report(Code.GUEST_PREFERENCE, disk.design(), DesignPackage.Literals.GUEST_DISK__VOLUME, design.getName(), preferred.get().name().value(), group.name().value(), Arg.of("node", group.preferred().get().value().name().value()));
 			}
 		}
-		if (cluster.nodes().size() > 1 && !guest.settingOrDefault("cache").value().equals("none")) {
+		if (cluster.nodes().size() > 1 && !guest.settingOrDefault("cache").value().matches("none|directsync")) {
 			Settings.find(design, "cache").ifPresent(s -> report(Code.GUEST_CACHE, s, DesignPackage.Literals.SETTING__VALUES, guest.settingOrDefault("cache").value()));
 		}
 	}
@@ -236,5 +241,21 @@ public class GuestChecks extends DslChecks {
 
 	private static boolean hasRaw(Guest guest, String tag) {
 		return Statements.all(guest, Raw.class).stream().anyMatch(r -> r.getText() != null && r.getText().contains(tag));
+	}
+
+	@Check
+	public void optionIsKnown(Option option) {
+		if (option.eContainer() instanceof Guest guest) {
+			String key = String.valueOf(option.getKey());
+			boolean attribute = EffectiveGuest.isAttribute(key) && effective(guest).guests().of(guest).filter(g -> g.anchors().contains(key.split("/")[0])).isPresent();
+			if (!attribute && !key.matches("--[a-z][a-z0-9-]*") || GENERATED.contains(key)) {
+				report(Code.GUEST_OPTION, option, DesignPackage.Literals.OPTION__KEY, key);
+			}
+			for (int i = 0; i < option.getValues().size(); i++) {
+				if (Settings.text(option.getValues().get(i)).chars().anyMatch(c -> c < ' ' || c == 0x7f)) {
+					reportAt(Code.BAD_VALUE, option, DesignPackage.Literals.OPTION__VALUES, i, key, "a line break or control character is not possible here");
+				}
+			}
+		}
 	}
 }

@@ -59,7 +59,7 @@ final class DomainImport {
 		domains.forEach((guest, found) -> {
 			changes.add(new DomainToDesign(draft, before, guest, found.getValue()));
 			changes.getLast().statements();
-			found.getValue().all("devices/disk").stream().filter(d -> changes.getLast().volume(d).isEmpty()).forEach(d -> noteVolume(found.getKey(), d));
+			found.getValue().all("devices/disk").stream().filter(d -> changes.getLast().volume(d).isEmpty() && changes.getLast().replica(d).isEmpty()).forEach(d -> noteVolume(found.getKey(), d));
 		});
 		EffectiveCluster after = draft.effective();
 		changes.forEach(c -> c.overrides(after, false));

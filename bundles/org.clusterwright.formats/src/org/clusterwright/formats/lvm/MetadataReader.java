@@ -1,10 +1,12 @@
 package org.clusterwright.formats.lvm;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+
 import org.clusterwright.formats.lvm.LvmTree.Group;
 import org.clusterwright.model.values.Size;
 
@@ -26,7 +28,7 @@ final class MetadataReader {
 	private static FoundGroup group(Group group) {
 		long extent = group.number("extent_size") * SECTOR;
 		Map<String, String> settings = new LinkedHashMap<>();
-		settings.put(FoundGroup.CLUSTERED, group.values("status").contains("CLUSTERED") ? "yes" : "no");
+		settings.put(FoundGroup.CLUSTERED, group.values("status").contains("CLUSTERED") || !Collections.disjoint(group.values("lock_type"), List.of("dlm", "sanlock")) ? "yes" : "no");
 		put(settings, "extent-size", Size.ofBytes(extent), extent != 4 * Size.MIB);
 		put(settings, "max-volumes", group.number("max_lv"), group.number("max_lv") > 0);
 		put(settings, "max-physical-volumes", group.number("max_pv"), group.number("max_pv") > 0);

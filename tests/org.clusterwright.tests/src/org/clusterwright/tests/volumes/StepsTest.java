@@ -9,11 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeFormat;
-import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.NativeSyntax;
+import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.gfs2.FileSystemSteps;
+import org.clusterwright.formats.guests.GuestOwner;
 import org.clusterwright.formats.guests.ProvisionScripts;
 import org.clusterwright.formats.lvm.LvmSteps;
 import org.clusterwright.formats.services.ServiceSteps;
@@ -27,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scripts of volumes and services: judged by shells and shellcheck, and run with programs that only write down how they were called. */
 class StepsTest {
-	private static final List<NativeFormat> FORMATS = List.of(new LvmSteps(), new FileSystemSteps(), new ServiceSteps(), new ProvisionScripts());
+	private static final List<NativeFormat> FORMATS = List.of(new LvmSteps(), new FileSystemSteps(), new ServiceSteps(), new ProvisionScripts(GuestOwner.RGMANAGER));
 
 	@TempDir
 	Path directory;

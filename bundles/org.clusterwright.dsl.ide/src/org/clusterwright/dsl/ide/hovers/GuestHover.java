@@ -31,6 +31,7 @@ final class GuestHover {
 			cluster.guests().of(owner).ifPresent(g -> g.disks().stream().filter(d -> d.design() == design).forEach((EffectiveGuest.Disk d) -> {
 				facts.add("On the node", d.device()).add("In the guest", d.target());
 				d.volume().ifPresent(v -> facts.add("Group", v.group()));
+				d.replica().ifPresent(r -> facts.add("DRBD resource", r.name()));
 			}));
 		}
 		return "A disk of the guest";

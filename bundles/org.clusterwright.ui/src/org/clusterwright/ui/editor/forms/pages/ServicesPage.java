@@ -5,17 +5,18 @@ import static org.clusterwright.model.design.DesignPackage.Literals.DOMAIN_MEMBE
 import static org.clusterwright.model.design.DesignPackage.Literals.FAILOVER_DOMAIN__NO_FAILBACK;
 import static org.clusterwright.model.design.DesignPackage.Literals.FAILOVER_DOMAIN__ORDERED;
 import static org.clusterwright.model.design.DesignPackage.Literals.FAILOVER_DOMAIN__RESTRICTED;
-import static org.clusterwright.model.design.DesignPackage.Literals.GUEST_DISK__VOLUME;
 import static org.clusterwright.model.design.DesignPackage.Literals.GUEST_NIC__BRIDGE;
 import static org.clusterwright.model.design.DesignPackage.Literals.GUEST_NIC__MAC;
 import static org.clusterwright.model.design.DesignPackage.Literals.GUEST__PREFERS;
 
 import java.util.List;
 import java.util.Optional;
+
 import org.clusterwright.core.edits.GuestEdits;
 import org.clusterwright.core.edits.ServiceEdits;
 import org.clusterwright.core.properties.FeatureProperty;
 import org.clusterwright.core.properties.FormArea;
+import org.clusterwright.core.properties.GuestDiskProperty;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.properties.ReferenceProperty;
 import org.clusterwright.core.properties.SettingProperty;
@@ -27,11 +28,11 @@ import org.clusterwright.model.design.GuestNic;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Statements;
-import org.clusterwright.ui.editor.forms.FormHost;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.ElementActions;
 import org.clusterwright.ui.editor.forms.ElementColumn;
 import org.clusterwright.ui.editor.forms.ElementTree;
+import org.clusterwright.ui.editor.forms.FormHost;
 import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.editor.forms.FormSection;
 import org.clusterwright.ui.editor.forms.FormState;
@@ -93,7 +94,7 @@ public final class ServicesPage extends DesignFormPage {
 
 	private void disks(FormSection section) {
 		ElementTree disks = ElementTree.table(section, "disks", 3, s -> guests.selectedElement().map(g -> Statements.all((Guest) g, GuestDisk.class)).orElse(List.of()),
-				ElementColumn.of(FormMessages.services_columnVolume, 16, ReferenceProperty.required(GUEST_DISK__VOLUME)),
+				ElementColumn.of(FormMessages.services_columnVolume, 16, new GuestDiskProperty()),
 				ElementColumn.shown(FormMessages.services_columnDevice, 24, e -> disk(e).map(d -> d.device().value() + " → " + d.target().value()).orElse("")));
 		new ElementActions(disks).addIn("add", FormMessages.forms_add, guests::selected, (g, beside) -> GuestEdits.addDisk((Guest) g, beside)).removable().movable();
 	}
