@@ -10,6 +10,7 @@ import org.clusterwright.core.runbook.PlannedTest;
 import org.clusterwright.core.runbook.Runbook;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.TestPlan;
+import org.clusterwright.core.runbook.pacemaker.PacemakerManual;
 import org.clusterwright.core.runbook.rhcs3.Rhcs3Manual;
 import org.clusterwright.model.effective.EffectiveCluster;
 
@@ -34,7 +35,9 @@ public final class Manuals {
 
 	private static RunbookCluster site(EffectiveCluster cluster, Plan plan, Optional<BundleFormat> format) {
 		return new RunbookCluster(cluster, plan, format.orElse(BundleFormat.TAR_GZ), switch (cluster.stack().name()) {
-			case RHCS3, EL9, DEBIAN12 -> new Rhcs3Manual();
+			case RHCS3 -> new Rhcs3Manual();
+			case EL9 -> PacemakerManual.el9();
+			case DEBIAN12 -> PacemakerManual.debian12();
 		});
 	}
 }

@@ -50,7 +50,9 @@ public final class FenceTexts {
 	/** What fenced writes to the agent for a call, with passwords of the design hidden. */
 	public static Map<String, String> input(EffectiveCluster cluster, EffectiveFenceCall call) {
 		Map<String, String> shown = new LinkedHashMap<>();
-		cluster.fencing().input(call).forEach((key, value) -> shown.put(key, shown(key, value)));
+		cluster.fencing().input(call).forEach((key, value) -> shown.put(call.words().current(key), shown(key, value)));
+		// These are for the cluster's fencer, not for the agent.
+		shown.keySet().removeIf(key -> key.startsWith("pcmk_"));
 		return shown;
 	}
 

@@ -50,7 +50,8 @@ public final class BundleChapter {
 	}
 
 	private static void secrets(RunbookCluster site, DocumentBuilder out) {
-		Set<String> names = secretNames(site);
+		Set<String> names = new TreeSet<>();
+		site.plan().trees().forEach(t -> t.files().forEach(f -> names.addAll(f.secrets())));
 		if (names.isEmpty()) {
 			return;
 		}

@@ -96,7 +96,7 @@ public final class HardwareSetup {
 		List<List<String>> rows = new ArrayList<>();
 		for (EffectiveNode node : site.nodes()) {
 			for (EffectiveNic nic : site.cluster().hardware().nics(node)) {
-				rows.add(List.of(RunbookCluster.code(node), RunbookCluster.code(nic.name()), nic.mac().map(m -> RichText.value(m.value())).orElse(RunbookCluster.NOTHING),
+				rows.add(List.of(RunbookCluster.code(node), RunbookCluster.code(site.device(nic)), nic.mac().map(m -> RichText.value(m.value())).orElse(RunbookCluster.NOTHING),
 						nic.bond().map(b -> RunbookCluster.code(b.name()) + nic.link().map(l -> " link " + l.value()).orElse("")).orElse(RunbookCluster.NOTHING), networks(nic.networks()),
 								plug(nic.design())));
 			}

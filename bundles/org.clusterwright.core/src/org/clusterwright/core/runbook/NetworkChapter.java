@@ -109,11 +109,11 @@ public final class NetworkChapter {
 		StringBuilder text = new StringBuilder("Ethernet Channel Bonding Driver: \u2026\n\nBonding Mode: fault-tolerance (active-backup)\nPrimary Slave: ");
 		text.append(site.cluster().bonding().options(bond, node).stream().filter(o -> o.name().equals("primary")).findFirst().map(o -> o.value().value())
 				.orElse("None")).append('\n');
-		text.append("Currently Active Slave: ").append(links.get(0).name().value()).append("\nMII Status: up\n");
+		text.append("Currently Active Slave: ").append(site.device(links.get(0)).value()).append("\nMII Status: up\n");
 		text.append("MII Polling Interval (ms): ").append(site.cluster().bonding().monitorMillis(bond)).append("\nUp Delay (ms): ").append(site.cluster().bonding().upDelayMillis(bond));
 		text.append("\nDown Delay (ms): ").append(site.cluster().bonding().downDelayMillis(bond)).append('\n');
 		for (EffectiveNic link : links) {
-			text.append("\nSlave Interface: ").append(link.name().value()).append("\nMII Status: up\nLink Failure Count: 0\nPermanent HW addr: ").append(link.mac()
+			text.append("\nSlave Interface: ").append(site.device(link).value()).append("\nMII Status: up\nLink Failure Count: 0\nPermanent HW addr: ").append(link.mac()
 					.map(m -> m.value().lowerCase()).orElse("\u2026")).append('\n');
 		}
 		out.expect(RunbookCluster.code(bond.name()) + " on " + RunbookCluster.code(node) + " while its first link is in use:", text.toString());

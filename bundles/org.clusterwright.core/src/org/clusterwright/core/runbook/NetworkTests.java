@@ -134,7 +134,7 @@ final class NetworkTests implements TestChapter {
 		site.cluster().bonding().all().forEach(b -> head.add(RichText.plain(b.name().value())));
 		out.table(head, site.nodes().stream().map(n -> {
 			List<String> row = new ArrayList<>(List.of(RunbookCluster.code(n)));
-			site.cluster().bonding().all().forEach(b -> row.add(RunbookCluster.listed(site.cluster().hardware().members(n, b).stream().map(x -> "\u2610 " + RunbookCluster.code(x.name()))
+			site.cluster().bonding().all().forEach(b -> row.add(RunbookCluster.listed(site.cluster().hardware().members(n, b).stream().map(x -> "\u2610 " + RunbookCluster.code(site.device(x)))
 					.toList()).replace(" and ", " ").replace(", ", " ")));
 			return row;
 		}).toList());
@@ -173,7 +173,7 @@ final class NetworkTests implements TestChapter {
 		out.section(o.number() + "b: " + title(o) + " comes back");
 		out.text("Leave it off for a minute. Then " + (o.isSwitch() ? "plug the power cord in again." : "plug the cables in again."));
 		site.expectEach(out, "Then the log must show", n -> RunbookCluster.lines(o.nics().getOrDefault(n, List.of()).stream()
-				.map(x -> site.system().bondMessages().up().formatted(x.bond().orElseThrow().name().value(), x.name().value())).toList()));
+				.map(x -> site.system().bondMessages().up().formatted(x.bond().orElseThrow().name().value(), site.device(x).value())).toList()));
 		out.warn("Wait five full minutes before you call it a success. Problems can show up late: a port that still has STP blocks all traffic for half a minute after its switch is up.");
 		out.text("Links may bounce while the switch boots. That does no harm as long as they are not in use. "
 				+ each(bonds, b -> "may use a link again " + site.cluster().bonding().upDelayMillis(b) + " ms after it is up (updelay)") + ".");
@@ -208,9 +208,9 @@ final class NetworkTests implements TestChapter {
 	private String failing(EffectiveNode node, List<EffectiveNic> nics) {
 		List<String> lines = new ArrayList<>();
 		for (EffectiveNic nic : nics) {
-			lines.add("kernel: \u2026: " + nic.name().value() + " NIC Link is Down");
-			lines.add(site.system().bondMessages().down().formatted(nic.bond().orElseThrow().name().value(), nic.name().value()));
-			other(node, nic, nics).ifPresent(n -> lines.add(site.system().bondMessages().active().formatted(nic.bond().orElseThrow().name().value(), n.name().value())));
+			lines.add("kernel: \u2026: " + site.device(nic).value() + " NIC Link is Down");
+			lines.add(site.system().bondMessages().down().formatted(nic.bond().orElseThrow().name().value(), site.device(nic).value()));
+			other(node, nic, nics).ifPresent(n -> lines.add(site.system().bondMessages().active().formatted(nic.bond().orElseThrow().name().value(), site.device(n).value())));
 		}
 		return RunbookCluster.lines(lines);
 	}
@@ -223,8 +223,8 @@ final class NetworkTests implements TestChapter {
 
 	private List<List<String>> rows(Outage o) {
 		List<List<String>> rows = new ArrayList<>();
-		o.nics().forEach((node, nics) -> nics.forEach(n -> rows.add(List.of(RunbookCluster.code(node), RunbookCluster.code(n.bond().orElseThrow().name()), RunbookCluster.code(n.name()),
-				other(node, n, nics).map(x -> RunbookCluster.code(x.name())).orElse("**none: both links are on it**")))));
+		o.nics().forEach((node, nics) -> nics.forEach(n -> rows.add(List.of(RunbookCluster.code(node), RunbookCluster.code(n.bond().orElseThrow().name()), RunbookCluster.code(site.device(n)),
+				other(node, n, nics).map(x -> RunbookCluster.code(site.device(x))).orElse("**none: both links are on it**")))));
 		return rows;
 	}
 }

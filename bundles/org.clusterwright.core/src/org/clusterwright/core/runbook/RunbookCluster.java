@@ -21,6 +21,7 @@ import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
+import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Secrets;
@@ -247,5 +248,10 @@ public record RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat f
 	/** The DRBD resources that have a device. */
 	public List<ReplicatedResource> replicated() {
 		return cluster.replication().resources().stream().filter(r -> !r.volumes().isEmpty()).toList();
+	}
+
+	/** A NIC's name on the node. */
+	Effective<String> device(EffectiveNic nic) {
+		return cluster.nicNames().device(nic.design());
 	}
 }

@@ -31,7 +31,7 @@ public final class Storage {
 		this.site = site;
 		this.out = out;
 		Volumes all = site.cluster().volumes();
-		this.volumes = all.all().stream().filter(v -> !all.isInstalled(v)).toList();
+		this.volumes = all.all().stream().filter(v -> !all.isInstalled(v) && !(site.hasStep(Procedure.LVM_BACKING) && all.isBelowDrbd(v))).toList();
 		this.groups = all.groups().stream().filter(g -> !all.isInstalled(g) || g.volumes().stream().anyMatch(volumes::contains)).toList();
 	}
 
@@ -74,7 +74,8 @@ public final class Storage {
 		return group.volumes().stream().filter(volumes::contains).toList();
 	}
 
-	public void create() {
+	/** Begins the section that creates the groups. */
+	public void plan() {
 		out.section("Create groups and volumes");
 		List<List<String>> rows = new ArrayList<>();
 		for (EffectiveVolumeGroup g : groups) {
@@ -90,6 +91,9 @@ public final class Storage {
 		}
 		out.table(List.of("Group", "On", "Volume", "Size", "Normally used by"), rows);
 		out.warn("Everything on these devices is lost." + (site.nodes().size() > 1 ? " Create each group once, on the node named below." : ""));
+	}
+
+	public void createByHand() {
 		List<EffectiveNode> makers = site.withStep(Procedure.LVM_CREATE);
 		for (EffectiveNode node : makers) {
 			List<SoleUse> taken = taken(node, groups);
@@ -108,10 +112,13 @@ public final class Storage {
 			out.text(RunbookCluster.script(Procedure.LVM_CREATE) + " does the same, after it has checked that the devices are blank."
 					+ (site.hasStep(Procedure.LVM_ACTIVATE) ? " Follow it with " + RunbookCluster.script(Procedure.LVM_ACTIVATE) + "." : ""));
 		}
+	}
+
+	public void check() {
 		List<EffectiveVolumeGroup> hidden = groups.stream().filter(g -> new SoleUse(site.cluster(), g).isHidden()).toList();
 		if (!hidden.isEmpty()) {
 			out.text("DRBD lets one node at a time see " + RunbookCluster.listed(hidden.stream().map(g -> RunbookCluster.code(g.name())).toList())
-					+ ", so the last commands release it for the service to activate.");
+					+ ", so it has been released again for the service to activate.");
 		}
 		if (hidden.size() == groups.size()) {
 			return;

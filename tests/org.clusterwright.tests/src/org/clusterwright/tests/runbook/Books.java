@@ -32,6 +32,8 @@ final class Books {
 			}
 			""";
 
+	private static List<Case> pacemaker;
+
 	private Books() {
 	}
 
@@ -90,5 +92,19 @@ final class Books {
 
 	static int count(String text, String pattern) {
 		return (int) Pattern.compile(pattern).matcher(text).results().count();
+	}
+
+	/** The tutorial on EL9, three nodes on EL9, the tutorial with a quorum device on Debian, and services on a SAN on Debian. */
+	static synchronized List<Case> pacemaker() {
+		if (pacemaker == null) {
+			pacemaker = List.of(on("el9", Designs.tutorial()), on("el9", Designs.read("examples/three-nodes.cluster")),
+					on("debian12", Designs.tutorial().replace("quorum two-node", "host arbiter 10.20.0.9\n qdevice { host arbiter }")),
+					on("debian12", Designs.read("testdata/findings/right/mysql-and-apache.cluster")));
+		}
+		return pacemaker;
+	}
+
+	private static Case on(String stack, String design) {
+		return of(stack, design.replace("stack rhcs3", "").replaceFirst("(?m)^cluster .*", "$0\n stack " + stack));
 	}
 }

@@ -3,7 +3,6 @@ package org.clusterwright.tests.runbook;
 import static org.clusterwright.tests.runbook.Books.examples;
 import static org.clusterwright.tests.runbook.Books.of;
 import static org.clusterwright.tests.runbook.Books.tutorial;
-import static org.clusterwright.tests.runbook.Books.without;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,6 +22,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
+
 import org.clusterwright.core.document.Block;
 import org.clusterwright.core.document.Document;
 import org.clusterwright.formats.NativeFile;
@@ -48,6 +48,7 @@ class RunbookTest {
 			return all;
 		}
 		all = new ArrayList<>(examples());
+		all.addAll(Books.pacemaker());
 		for (String name : Designs.root().resolve("testdata/findings/right").toFile().list()) {
 			all.add(of(name, Designs.read("testdata/findings/right/" + name)));
 		}

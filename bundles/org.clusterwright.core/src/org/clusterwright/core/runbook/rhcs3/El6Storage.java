@@ -21,7 +21,9 @@ record El6Storage(RunbookCluster site, DocumentBuilder out, Storage storage) {
 		}
 		if (!storage.groups().isEmpty()) {
 			start();
-			storage.create();
+			storage.plan();
+			storage.createByHand();
+			storage.check();
 		}
 		if (storage.hasFileSystems()) {
 			storage.fileSystems();

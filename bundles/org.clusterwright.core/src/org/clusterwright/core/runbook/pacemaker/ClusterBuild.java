@@ -1,0 +1,111 @@
+package org.clusterwright.core.runbook.pacemaker;
+
+import static org.clusterwright.core.runbook.RunbookCluster.code;
+import static org.clusterwright.core.runbook.RunbookCluster.lines;
+import static org.clusterwright.formats.ShellWords.quote;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.runbook.BundleChapter;
+import org.clusterwright.core.runbook.Headings;
+import org.clusterwright.core.runbook.NodeSections;
+import org.clusterwright.core.runbook.Placement;
+import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.core.runbook.SharedDisks;
+import org.clusterwright.core.runbook.Software;
+import org.clusterwright.formats.Procedure;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.Quorum;
+import org.clusterwright.model.stack.pacemaker.Locking;
+import org.clusterwright.model.stack.pacemaker.QuorumDevice;
+
+/** From an installed operating system to a cluster that has quorum and fencing, but no services yet. */
+record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux system) {
+	static final String COROSYNC = "/etc/corosync/corosync.conf";
+
+	void software() {
+		out.chapter(Software.TITLE);
+		Software.system(site, out);
+		Software.packages(site, out);
+		system.install(site, out);
+		if (site.hasDrbd()) {
+			out.run("Check the DRBD module. " + site.onAll(), "modinfo -F version drbd");
+			out.check(site.boxes(), "the version begins with " + site.cluster().replication().dialect().version());
+		}
+	}
+
+	void nodes() {
+		NodeSections sections = new NodeSections(site, out);
+		out.chapter(Headings.NODE_SETUP);
+		system.prepare(site, out);
+		sections.bootServices();
+		out.text(RunbookCluster.script(Procedure.BOOT_SERVICES) + " set these before the reboot.");
+		out.section("Authenticate pcs");
+		out.text("`pcs` controls the nodes through `pcsd`, as the user `hacluster`. Give that user the same password everywhere. Both commands prompt for it.");
+		out.run(site.onAll(), "systemctl start pcsd\npasswd hacluster");
+		out.run("Then, on " + site.all() + ":", "pcs host auth " + hosts() + " -u hacluster");
+		out.expect("", lines(site.nodes().stream().map(n -> n.uname().value() + ": Authorized").toList()));
+		if (site.nodes().size() > 1) {
+			out.note("The next steps log in to the other nodes as root, and sshd refuses root's password by default. "
+					+ "Either forward your SSH agent, or set `PermitRootLogin yes` until the end of this chapter.");
+		}
+		if (Placement.migrates(site)) {
+			sections.ssh();
+		}
+		sections.keys();
+		QuorumDevice.of(site.cluster()).flatMap(QuorumDevice::host).ifPresent(this::qnetd);
+		SharedDisks.write(site, out);
+	}
+
+	private String hosts() {
+		return site.nodes().stream().map(n -> quote(n.uname().value())).collect(Collectors.joining(" "));
+	}
+
+	private void qnetd(Effective<String> host) {
+		out.section("The quorum device");
+		out.text(code(host) + " casts the deciding vote. It must not be a node or a guest of this cluster, and the nodes must reach it on TCP port "
+				+ site.cluster().daemons().value("qdevice", "port").map(RunbookCluster::code).orElseThrow() + ".");
+		// A listing, because commands can be sent to the nodes and these are not for them.
+		out.file("Run this on " + code(host) + ", unless it already runs qnetd for another cluster:", system.installQnetd() + "\n");
+		out.text("Then create the certificates. The command logs in as root to the qnetd host and to every node.");
+		out.run("Once, on " + code(site.first()) + ":", "corosync-qdevice-net-certutil -Q -n " + quote(site.name()) + " " + quote(host.value()) + " " + hosts());
+	}
+
+	void start() {
+		out.chapter("Start the cluster for the first time");
+		out.section("Check corosync.conf");
+		out.text("The bundle has installed `corosync.conf`, so do not run `pcs cluster setup`.");
+		String keys = site.cluster().keyFiles().stream().map(k -> " " + quote(k.path().value())).collect(Collectors.joining());
+		out.run(site.onAll(), "corosync -t\nsha256sum " + COROSYNC + keys);
+		out.check(site.boxes(), "no errors" + (site.nodes().size() > 1 ? ", and the same checksums on " + site.all() : ""));
+		out.section("Start corosync and Pacemaker");
+		out.run("Watch the log in a second terminal on " + site.all() + ":", system.followLog());
+		out.run(RunbookCluster.on(site.first()), "pcs cluster start --all --wait\ncorosync-cfgtool -s\ncorosync-quorumtool -s");
+		votes();
+		out.text("Pacemaker complains that no fence devices are defined. That is the next step; do not turn `stonith-enabled` off.");
+		out.section("Load the fencing configuration");
+		out.text("Load only fencing" + (Locking.isNeeded(site.cluster()) ? " and the lock manager" : "")
+				+ " for now. The other resources would fail, because nothing is set up for them yet."
+				+ (BundleChapter.secretNames(site).isEmpty() ? "" : " The script asks for the passwords and never puts them on a command line."));
+		out.run("Once, on " + code(site.first()) + ":", "sh steps/" + Procedure.LOAD_CIB + " fencing\npcs stonith status");
+		out.check(List.of(), "every fence device is `Started`");
+	}
+
+	private void votes() {
+		Quorum quorum = site.cluster().quorum();
+		out.expect("The output should include (**predicted**):", """
+				Nodes:            %s
+				Quorate:          Yes
+				Expected votes:   %s
+				Total votes:      %s
+				Quorum:           %s
+				""".formatted(site.nodes().size(), quorum.expectedVotes().map(Effective::value).orElse(quorum.totalVotes()), quorum.totalVotes(), quorum.quorum()));
+		if (site.nodes().size() > 1) {
+			out.text("If a node is missing or `disconnected`, check that the firewall allows UDP port " + quorum.port().value() + " and that the checksums above match.");
+		}
+		QuorumDevice.of(site.cluster()).ifPresent(d -> out.run("The quorum device must be `Connected`. " + site.onAll(), "pcs quorum device status"));
+		out.check(site.boxes(), "the votes are as predicted");
+	}
+}

@@ -1,0 +1,81 @@
+package org.clusterwright.core.runbook.pacemaker;
+
+import java.util.List;
+import java.util.Optional;
+
+import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.formats.Procedure;
+import org.clusterwright.model.values.IpVersion;
+
+/** Debian 12: apt, ifupdown, nftables, and packages that start their services when they are installed. */
+final class Debian12 implements SystemdLinux {
+	@Override
+	public String title() {
+		return "Debian 12";
+	}
+
+	@Override
+	public String nicNames() {
+		return "The bundle names each NIC by its MAC address, so the addresses in the design must be correct.";
+	}
+
+	@Override
+	public String enableMultipath() {
+		return "systemctl enable --now multipathd";
+	}
+
+	@Override
+	public void install(RunbookCluster site, DocumentBuilder out) {
+		if (site.cluster().packages().stream().anyMatch(p -> p.name().equals("drbd-dkms"))) {
+			out.text("Debian's kernel only has DRBD 8.4. Add LINBIT's repository for `drbd-dkms` first. With Secure Boot, enroll the DKMS key with `mokutil`.");
+		}
+		out.run(site.onAll(), "apt update\napt install " + SystemdLinux.packages(site));
+		out.section("Remove Debian's default cluster");
+		out.text("The packages start a one-node cluster named `debian`. Remove it now, **before** you install the bundle.");
+		out.warn("This deletes the node's cluster configuration and keys. Run it only on a freshly installed node.");
+		out.run(site.onAll(), "pcs cluster destroy");
+	}
+
+	@Override
+	public void restartNetwork(RunbookCluster site, DocumentBuilder out) {
+		out.text("Remove the installer's stanzas from `/etc/network/interfaces`; keep only `lo` and the `source` line. Then reboot to rename the NICs.");
+		out.run("At the console of each node in turn:", "editor /etc/network/interfaces\nsh steps/" + Procedure.BOOT_SERVICES + "\nupdate-initramfs -u\nreboot");
+		out.run("After the reboot, on " + site.all() + ":", "ip addr");
+	}
+
+	@Override
+	public void prepare(RunbookCluster site, DocumentBuilder out) {
+		SystemdLinux.clocks(site, out, "/etc/chrony/chrony.conf", "chrony");
+	}
+
+	@Override
+	public Optional<FirewallRules> firewall(IpVersion version) {
+		return Optional.of(new FirewallRules("/etc/nftables.conf", "systemctl reload-or-restart nftables\nnft list ruleset")).filter(r -> version == IpVersion.V4);
+	}
+
+	@Override
+	public String installQnetd() {
+		return "apt install corosync-qnetd\nsystemctl enable --now corosync-qnetd";
+	}
+
+	@Override
+	public String update() {
+		return "apt update\napt full-upgrade";
+	}
+
+	@Override
+	public List<CibSyntax> shells() {
+		return List.of(new PcsSyntax(), new CrmSyntax());
+	}
+
+	@Override
+	public String postgresData() {
+		return "/var/lib/postgresql/15/main";
+	}
+
+	@Override
+	public List<String> initPostgres(String data, String mountPoint) {
+		return List.of("runuser -u postgres -- /usr/lib/postgresql/15/bin/initdb --auth-local=peer --auth-host=scram-sha-256 -D " + data);
+	}
+}

@@ -1,0 +1,100 @@
+package org.clusterwright.core.runbook.pacemaker;
+
+import java.util.List;
+import java.util.Optional;
+
+import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.runbook.BundleChapter;
+import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.formats.Procedure;
+import org.clusterwright.model.stack.pacemaker.Locking;
+import org.clusterwright.model.values.IpVersion;
+
+/** RHEL 9 and its rebuilds: dnf, NetworkManager, firewalld, SELinux. */
+final class El9 implements SystemdLinux {
+	@Override
+	public String title() {
+		return "EL9 (RHEL, AlmaLinux or Rocky Linux 9)";
+	}
+
+	@Override
+	public String nicNames() {
+		return "The bundle identifies each NIC by its MAC address, so the addresses in the design must be correct. "
+				+ "A NIC may keep the name that the kernel gave it, such as `eno1`, where this runbook shows its name in the design.";
+	}
+
+	@Override
+	public String enableMultipath() {
+		return "mpathconf --enable --with_multipathd y";
+	}
+
+	@Override
+	public void install(RunbookCluster site, DocumentBuilder out) {
+		boolean locks = Locking.isNeeded(site.cluster());
+		out.text("The cluster packages are in " + (locks ? "two repositories that are" : "a repository that is") + " disabled by default.");
+		out.run("With AlmaLinux or Rocky Linux, on " + site.all() + ":",
+				"dnf install dnf-plugins-core\ndnf config-manager --set-enabled highavailability" + (locks ? " resilientstorage" : ""));
+		out.run("With RHEL, on " + site.all() + ":", "subscription-manager repos --enable=rhel-9-for-x86_64-highavailability-rpms"
+				+ (locks ? " --enable=rhel-9-for-x86_64-resilientstorage-rpms" : ""));
+		if (site.hasDrbd()) {
+			out.text("EL9 does not ship DRBD; it comes from ELRepo. On RHEL, download `elrepo-release` from the ELRepo site first. "
+					+ "With Secure Boot, enroll ELRepo's key with `mokutil`, or the module will not load.");
+			out.run(site.onAll(), "dnf install elrepo-release");
+		}
+		out.run("Then, on " + site.all() + ":", "dnf install " + SystemdLinux.packages(site));
+		out.text("**Without Internet:** if you exported the bundle with your RPM files, unpack and check it as in [[" + BundleChapter.TITLE + "]], then:");
+		out.run(site.onAll(), "sh verify.sh --bundle && dnf --disablerepo='*' install ./packages/*.rpm");
+	}
+
+	@Override
+	public void restartNetwork(RunbookCluster site, DocumentBuilder out) {
+		out.text("The installer's connection profiles compete with the bundle's for the same NICs. `install.sh` has listed them; "
+				+ "remove each with `nmcli connection delete NAME`, then reboot.");
+		out.run("At the console of each node in turn:", "nmcli -f NAME,DEVICE,FILENAME connection show\nsh steps/" + Procedure.BOOT_SERVICES + "\nreboot");
+		out.run("After the reboot, on " + site.all() + ":", "ip addr");
+	}
+
+	@Override
+	public void prepare(RunbookCluster site, DocumentBuilder out) {
+		SystemdLinux.clocks(site, out, "/etc/chrony.conf", "chronyd");
+		out.section("Keep the journal");
+		out.text("By default EL9 discards the journal at every reboot. Keep it, so that you can read what a node logged before it was fenced:");
+		out.run(site.onAll(), "mkdir -p /var/log/journal\njournalctl --flush");
+		if (site.hasDrbd()) {
+			out.section("SELinux");
+			out.text("Leave SELinux enforcing, but exempt DRBD. If the policy blocks its fence-peer handler, DRBD can freeze I/O at the first failure.");
+			out.run(site.onAll(), "dnf install policycoreutils-python-utils\nsemanage permissive -a drbd_t");
+		}
+	}
+
+	@Override
+	public Optional<FirewallRules> firewall(IpVersion version) {
+		return Optional.of(new FirewallRules("/etc/firewalld/zones", "firewall-cmd --reload\nfirewall-cmd --get-active-zones")).filter(r -> version == IpVersion.V4);
+	}
+
+	@Override
+	public String installQnetd() {
+		return "dnf install pcs corosync-qnetd\npcs qdevice setup model net --enable --start\n"
+				+ "firewall-cmd --permanent --add-service=high-availability\nfirewall-cmd --reload";
+	}
+
+	@Override
+	public String update() {
+		return "dnf upgrade";
+	}
+
+	@Override
+	public List<CibSyntax> shells() {
+		return List.of(new PcsSyntax());
+	}
+
+	@Override
+	public String postgresData() {
+		return "/var/lib/pgsql/data";
+	}
+
+	@Override
+	public List<String> initPostgres(String data, String mountPoint) {
+		return List.of("restorecon -R " + mountPoint, "runuser -u postgres -- initdb --auth-local=peer --auth-host=scram-sha-256 -D " + data);
+	}
+}

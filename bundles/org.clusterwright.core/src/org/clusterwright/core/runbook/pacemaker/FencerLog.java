@@ -1,0 +1,61 @@
+package org.clusterwright.core.runbook.pacemaker;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.runbook.FenceLog;
+import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.core.runbook.Timings;
+import org.clusterwright.model.effective.EffectiveFenceMethod;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.stack.pacemaker.Totem;
+
+/** Fencing by corosync 3.1 and Pacemaker 2.1. */
+record FencerLog(RunbookCluster site) implements FenceLog {
+	@Override
+	public Timings timings() {
+		long token = new Totem(site.cluster()).tokenMillis();
+		Optional<Long> consensus = site.millis("totem", "consensus");
+		return new Timings(token, consensus.orElse(token * 6 / 5), consensus.isPresent(), site.millis("pacemaker", "priority-fencing-delay").orElse(0L));
+	}
+
+	@Override
+	public void explain(DocumentBuilder out) {
+		Timings t = timings();
+		out.section("How long it takes");
+		out.table(List.of("What", "Time", "From"), List.of(
+				List.of("no token from the victim: it is lost", Timings.seconds(t.token()), "`token`, plus `token_coefficient` for each node beyond two"),
+				List.of("the others agree on the new membership", Timings.seconds(t.consensus()), t.consensusWritten() ? "`consensus`" : "1.2 x token"),
+				List.of("head start for the busier node", Timings.seconds(t.postFailDelay()), "`priority-fencing-delay`"),
+				List.of("**until fencing starts**", "**" + Timings.seconds(t.untilFencing()) + "**", "the sum")));
+		out.text("Allow a few more seconds if a new controller (DC) has to be elected" + (site.cluster().quorum().disk().isPresent() ? ", and for the quorum device's vote" : "")
+				+ ". Each method is a fencing level. Pacemaker retries a failed device before it moves on to the next level, which can take up to `stonith-timeout`.");
+	}
+
+	@Override
+	public List<String> lines(EffectiveNode victim, List<EffectiveFenceMethod> failed, EffectiveFenceMethod method) {
+		String host = victim.uname().value();
+		List<String> log = new ArrayList<>(List.of("corosync[\u2026]:   [TOTEM ] A processor failed, forming new configuration\u2026",
+				"pacemaker-controld[\u2026]:  notice: Node " + host + " state is now lost"));
+		failed.forEach(m -> log.add(operation(host, m) + " " + failure()));
+		log.add(operation(host, method) + " returned 0");
+		log.add("pacemaker-controld[\u2026]:  notice: " + success(victim) + " \u2026: OK");
+		return log;
+	}
+
+	private static String operation(String host, EffectiveFenceMethod method) {
+		return "pacemaker-fenced[\u2026]: \u2026 targeting " + host + " using " + method.calls().getFirst().device().map(d -> d.name().value()).orElse("\u2026");
+	}
+
+	@Override
+	public String failure() {
+		return "returned 1";
+	}
+
+	@Override
+	public String success(EffectiveNode victim) {
+		return "Peer " + victim.uname().value() + " was terminated";
+	}
+}

@@ -1,0 +1,96 @@
+package org.clusterwright.core.runbook.pacemaker;
+
+import static org.clusterwright.core.runbook.Headings.link;
+import static org.clusterwright.core.runbook.RunbookCluster.code;
+import static org.clusterwright.core.runbook.RunbookCluster.lines;
+import static org.clusterwright.formats.ShellWords.quote;
+
+import java.util.List;
+
+import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.runbook.Headings;
+import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.formats.Procedure;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveService;
+
+/** Planned work: a node out and back, moves, updates, changes, and stopping the cluster. */
+record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources, SystemdLinux system) {
+	void write() {
+		out.chapter(Headings.PLANNED);
+		if (site.nodes().size() > 1) {
+			takeOut();
+			bringBack();
+			update();
+		}
+		resources.services().stream().findFirst().ifPresent(this::everyday);
+		change();
+		stop();
+	}
+
+	private void takeOut() {
+		out.section(Headings.OUT);
+		out.text("Take out one node at a time, and only while the cluster is healthy."
+				+ (site.hasDrbd() ? " Every DRBD disk must be `UpToDate`; otherwise this node may have the only good copy." : ""));
+		out.run("On the node:", "pcs status" + (site.hasDrbd() ? "\ndrbdadm status" : ""));
+		out.run("Move everything off it, check the result, and stop the cluster there:", "pcs node standby --wait\npcs status\npcs cluster stop");
+		out.text("The node will not be fenced now. You can reboot it, switch it off and unplug it.");
+		if (Troubleshooting.waitsForAll(site)) {
+			out.warn("Do not restart the rest of the cluster in the meantime: it would wait for this node before starting anything.");
+		}
+	}
+
+	private void bringBack() {
+		out.section(Headings.BACK);
+		out.run("On the node:", "pcs cluster start --wait\npcs node unstandby --wait\npcs status");
+		if (site.hasDrbd()) {
+			out.run("DRBD now resyncs. Do not move anything until every disk is `UpToDate` again:", "watch drbdadm status");
+		}
+		for (EffectiveNode node : site.nodes()) {
+			out.run("To move back what belongs on " + code(node) + " and has not returned by itself, on any node:", lines(resources.movable(node).stream()
+					.filter(s -> s.preferred().isPresent() || s.isVm()).map(s -> "pcs resource move " + resources.id(s) + " " + quote(node.uname().value())).toList()));
+		}
+	}
+
+	private void update() {
+		out.section("Install updates");
+		out.text("Update one node at a time, so that the services stay available.");
+		out.items(List.of(link(Headings.OUT) + ".",
+				"Update and reboot it." + (site.hasDrbd() ? " After a kernel update, check that `modinfo drbd` still finds the same major version." : ""),
+				"An update may re-enable services at boot. " + RunbookCluster.script(Procedure.BOOT_SERVICES) + " resets them.",
+				link(Headings.BACK) + ", and check that the cluster is healthy before you start on the next."));
+		out.run("On the node that is out:", system.update() + "\nreboot");
+		out.note("Update " + site.all() + " within a few days. A node with an older Pacemaker may be unable to rejoin once the others are newer.");
+	}
+
+	private void everyday(EffectiveService service) {
+		String id = resources.id(service);
+		out.section("Stop, start or work on a service");
+		out.text("Always go through Pacemaker: it treats anything stopped behind its back as a failure. For " + RichText.value(id) + ":");
+		out.run("To stop it, on any node:", "pcs resource disable " + id + " --wait");
+		out.run("To start it, on any node:", "pcs resource enable " + id + " --wait");
+		out.run("To work on it by hand, with no monitoring or failover, on any node:", "pcs resource meta " + id + " maintenance=true");
+		out.run("To hand it back, on any node:", "pcs resource meta " + id + " maintenance=");
+	}
+
+	private void change() {
+		out.section(Headings.CHANGE);
+		out.text("Change the design, not the cluster: the next load overwrites changes made with `pcs`. Raise the version (it is " + site.cluster().version().value()
+				+ " now), export, and unpack the new bundle on " + site.all() + ". In its directory:");
+		out.run(site.onAll(), "sh install.sh --live --dry-run | less\nsh install.sh --live");
+		out.warn("Load a configuration only while the cluster is healthy" + (site.hasDrbd() ? " and DRBD is in sync" : "")
+				+ ". Resources whose parameters changed are restarted, and those no longer in the design are stopped.");
+		out.run("Then once, on any node:", "pcs cluster reload corosync\nsh steps/" + Procedure.LOAD_CIB + " --replace\npcs status");
+		out.text("`--live` skips the files for storage that is in use; install those while the node is out of the cluster. A new cluster name, transport or link address needs a "
+				+ "restart of the whole cluster. After any change to fencing, power or network, repeat that part of the test plan.");
+	}
+
+	private void stop() {
+		out.section("Stop the whole cluster");
+		out.run("Disable the services first, so that they do not move while the nodes leave. On any node:", resources.command("disable", resources.services()));
+		out.run(site.onAny(), "pcs cluster stop --all");
+		out.run(site.onAll(), "poweroff");
+		out.text("To start it again: " + link(Headings.COLD_START) + ".");
+	}
+}

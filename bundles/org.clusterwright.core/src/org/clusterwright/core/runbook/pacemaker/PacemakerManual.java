@@ -1,0 +1,146 @@
+package org.clusterwright.core.runbook.pacemaker;
+
+import static org.clusterwright.core.runbook.RunbookCluster.code;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.runbook.BundleChapter;
+import org.clusterwright.core.runbook.ClusterCommands;
+import org.clusterwright.core.runbook.Disks;
+import org.clusterwright.core.runbook.FenceLog;
+import org.clusterwright.core.runbook.GuestsChapter;
+import org.clusterwright.core.runbook.HandOver;
+import org.clusterwright.core.runbook.HardwareSetup;
+import org.clusterwright.core.runbook.Headings;
+import org.clusterwright.core.runbook.Manual;
+import org.clusterwright.core.runbook.NetworkChapter;
+import org.clusterwright.core.runbook.OperatingSystem;
+import org.clusterwright.core.runbook.Overview;
+import org.clusterwright.core.runbook.Replacement;
+import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.core.runbook.TestChapter;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.stack.pacemaker.Locking;
+import org.clusterwright.model.stack.pacemaker.QuorumDevice;
+import org.clusterwright.model.stack.pacemaker.Totem;
+
+/** The runbook for corosync 3 and Pacemaker. Fencing is loaded and tested before there is storage; the other resources come last. */
+public final class PacemakerManual implements Manual {
+	private final SystemdLinux system;
+
+	private PacemakerManual(SystemdLinux system) {
+		this.system = system;
+	}
+
+	public static Manual el9() {
+		return new PacemakerManual(new El9());
+	}
+
+	public static Manual debian12() {
+		return new PacemakerManual(new Debian12());
+	}
+
+	@Override
+	public OperatingSystem system() {
+		return system;
+	}
+
+	@Override
+	public ClusterCommands commands() {
+		return new ClusterCommands("pcs status nodes", "corosync-quorumtool -s | grep Nodes", "pcs cluster start", "pcs cluster stop", "pcs status",
+				"drbdadm adjust all", "drbdadm status", "pcs resource disable NAME");
+	}
+
+	@Override
+	public void runbook(RunbookCluster site, DocumentBuilder out) {
+		Resources resources = new Resources(site);
+		new Troubleshooting(site, out, resources).write();
+		new Maintenance(site, out, resources, system).write();
+		Replacement.write(site, out);
+		Overview.write(site, out, facts(site), dependencies(site));
+		HardwareSetup.write(site, out);
+		ClusterBuild build = new ClusterBuild(site, out, system);
+		build.software();
+		BundleChapter.write(site, out);
+		NetworkChapter.write(site, out);
+		build.nodes();
+		build.start();
+		HandOver.firstRound(site, out);
+		Disks.write(site, out);
+		new StorageBuild(site, out).write();
+		GuestsChapter.write(site, out);
+		new ResourcesChapter(site, out, resources).write();
+		HandOver.secondRound(out);
+		HandOver.signOff(site, out);
+		Disks.reference(site, out);
+		system.shells().forEach(shell -> new CibCommands(shell).write(resources.cib(), out));
+		files(site, out);
+	}
+
+	@Override
+	public TestChapter quorumTests(RunbookCluster site, DocumentBuilder out) {
+		return new QuorumTests(site, out);
+	}
+
+	@Override
+	public TestChapter replicationTests(RunbookCluster site, DocumentBuilder out) {
+		return new ReplicationTests(site, out);
+	}
+
+	@Override
+	public FenceLog fenceLog(RunbookCluster site) {
+		return new FencerLog(site);
+	}
+
+	@Override
+	public String id(EffectiveService service) {
+		return service.name().value();
+	}
+
+	@Override
+	public String takeover(EffectiveService service, EffectiveNode from, EffectiveNode to) {
+		return "pacemaker-controld[\u2026]:  notice: Result of start operation for \u2026 on " + to.uname().value() + ": ok";
+	}
+
+	private List<List<String>> facts(RunbookCluster site) {
+		Totem totem = new Totem(site.cluster());
+		List<List<String>> rows = new ArrayList<>();
+		rows.add(List.of("Software", "corosync 3 and Pacemaker 2 on " + system.title()));
+		rows.add(List.of("Transport", code(totem.transport()) + ", UDP port " + site.cluster().quorum().port().value() + ", encryption " + code(totem.cipher())));
+		QuorumDevice.of(site.cluster()).flatMap(QuorumDevice::host).ifPresent(host -> rows.add(List.of("Quorum device", code(host))));
+		return rows;
+	}
+
+	private static List<String> dependencies(RunbookCluster site) {
+		List<String> parts = new ArrayList<>(List.of("corosync provides membership and quorum.",
+				"Pacemaker fences lost nodes and starts everything else. Never start or stop its resources with `systemctl`."));
+		if (site.hasDrbd()) {
+			parts.add("DRBD must be primary on a node before anything there can use its data.");
+		}
+		if (Locking.isNeeded(site.cluster())) {
+			parts.add("Shared volume groups and GFS2 need `dlm`, which blocks until a lost node has been fenced.");
+		}
+		return parts;
+	}
+
+	private static void files(RunbookCluster site, DocumentBuilder out) {
+		out.chapter(Headings.FILES);
+		out.text("These are the files that `install.sh` installs, for comparison when troubleshooting. You do not need to type them in.");
+		out.section("What is installed");
+		BundleChapter.contents(site, out);
+		out.section("corosync.conf");
+		site.list(out, ClusterBuild.COROSYNC);
+		out.section("Network");
+		Stream.of("/etc/NetworkManager/", "/etc/network/", "/etc/systemd/network/", "/etc/hosts").flatMap(p -> site.paths(site.first(), p).stream())
+				.forEach(p -> out.file(RichText.value(p) + " on " + code(site.first()) + ":", RunbookCluster.shown(site.file(site.first(), p).orElseThrow())));
+		if (site.hasDrbd()) {
+			out.section("DRBD's files");
+			site.nodes().stream().flatMap(n -> site.paths(n, "/etc/drbd").stream()).distinct().forEach(p -> site.list(out, p));
+		}
+	}
+}

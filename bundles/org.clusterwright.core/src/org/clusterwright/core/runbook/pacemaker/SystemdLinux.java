@@ -1,0 +1,54 @@
+package org.clusterwright.core.runbook.pacemaker;
+
+import static org.clusterwright.formats.ShellWords.quote;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.runbook.OperatingSystem;
+import org.clusterwright.core.runbook.RunbookCluster;
+
+/** A distribution that runs Pacemaker. */
+interface SystemdLinux extends OperatingSystem {
+	/** Writes how to enable the repositories and install the packages. */
+	void install(RunbookCluster site, DocumentBuilder out);
+
+	/** Writes what else the distribution needs before the cluster starts. */
+	void prepare(RunbookCluster site, DocumentBuilder out);
+
+	/** The commands that set up corosync-qnetd on a host of this distribution. */
+	String installQnetd();
+
+	String update();
+
+	/** The command-line tools that its administrators configure Pacemaker with. */
+	List<CibSyntax> shells();
+
+	@Override
+	default String service(String name, String action) {
+		return "systemctl " + action + " " + name;
+	}
+
+	@Override
+	default String followLog() {
+		return "journalctl -f -n 0";
+	}
+
+	@Override
+	default BondMessages bondMessages() {
+		return new BondMessages("kernel: %s: (slave %s): link status definitely down, disabling slave",
+				"kernel: %s: (slave %s): making interface the new active one", "kernel: %s: (slave %s): link status definitely up");
+	}
+
+	static String packages(RunbookCluster site) {
+		return site.cluster().packages().stream().map(p -> quote(p.name())).collect(Collectors.joining(" "));
+	}
+
+	static void clocks(RunbookCluster site, DocumentBuilder out, String file, String unit) {
+		out.section("Clocks");
+		out.text("You can only compare logs after a failure if the clocks agree. Add your time servers to `" + file + "`, then:");
+		out.run(site.onAll(), "systemctl restart " + unit + "\nchronyc sources");
+		out.check(site.boxes(), "after a minute `chronyc sources` marks a server with `^*`");
+	}
+}
