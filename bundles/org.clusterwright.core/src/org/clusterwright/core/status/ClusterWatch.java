@@ -23,7 +23,7 @@ public final class ClusterWatch implements Closeable {
 	private static final long LOOK_MILLIS = 2000;
 
 	private static final long HURRY_MILLIS = 5000;
-	private static final PlannedCluster NOTHING = new PlannedCluster("", "", 1, Duration.ZERO, List.of(), List.of(), List.of());
+	private static final PlannedCluster NOTHING = new PlannedCluster("", "", "", 1, Duration.ZERO, List.of(), List.of(), List.of());
 
 	private final LiveCluster cluster;
 	private final Clock clock = Clock.systemUTC();

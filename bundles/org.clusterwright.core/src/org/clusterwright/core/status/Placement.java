@@ -23,7 +23,8 @@ final class Placement {
 		Map<String, ServiceState> known = manager();
 		List<Placed> placed = new ArrayList<>();
 		for (Service service : status.design().services()) {
-			Optional<ServiceState> state = known.values().stream().filter(s -> s.name().equals(service.id()) || s.name().equals(service.name())).findFirst();
+			Optional<ServiceState> state = known.values().stream().filter(s -> s.name().equals(service.id()) || s.name().equals(service.name())).findFirst()
+					.or(() -> ServiceState.ofGroup(service.name(), known.values()));
 			state.ifPresent(s -> known.remove(s.name()));
 			placed.add(placed(service.name(), Optional.of(service), state, nodes(service, state)));
 		}

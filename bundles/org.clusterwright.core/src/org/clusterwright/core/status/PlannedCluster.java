@@ -23,9 +23,10 @@ import org.clusterwright.model.effective.ReplicatedResource;
 /**
  * What a design says about the running cluster, as plain words: any thread can hold it while the design is edited. Nodes are named as in the design.
  *
+ * @param manager the program that should run the services
  * @param token how long the other nodes may take to notice that one is dead: token and consensus
  */
-public record PlannedCluster(String name, String stack, long version, Duration token, List<Node> nodes, List<Replica> replicas, List<Service> services) {
+public record PlannedCluster(String name, String stack, String manager, long version, Duration token, List<Node> nodes, List<Replica> replicas, List<Service> services) {
 	public record Node(String name, String hostName, long id, List<Bond> bonds, List<Network> networks, Set<String> mounts) {
 	}
 
@@ -80,7 +81,7 @@ public record PlannedCluster(String name, String stack, long version, Duration t
 				ordered.add(new Service("vm:" + guest.name().value(), true, names(guest.nodes()), guest.preferred().map(n -> n.value().name().value()), false));
 			}
 		}
-		return new PlannedCluster(cluster.name().value(), cluster.stackName().value(), cluster.version().value(), token(cluster), cluster.nodes().stream().map(n -> node(cluster, n)).toList(), cluster.replication().resources().stream().map(PlannedCluster::replica).toList(), ordered);
+		return new PlannedCluster(cluster.name().value(), cluster.stackName().value(), cluster.stack().programs().services(), cluster.version().value(), token(cluster), cluster.nodes().stream().map(n -> node(cluster, n)).toList(), cluster.replication().resources().stream().map(PlannedCluster::replica).toList(), ordered);
 	}
 
 	private static Duration token(EffectiveCluster cluster) {

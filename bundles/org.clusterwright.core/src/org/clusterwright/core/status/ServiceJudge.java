@@ -45,7 +45,7 @@ final class ServiceJudge {
 
 	/** What holds for the whole cluster. */
 	private void options(PacemakerState pacemaker) {
-		if (status.managers().stream().noneMatch(n -> n.facts().membership().filter(m -> m.version().isPresent()).isPresent())) {
+		if (!status.design().manager().equals("Pacemaker") && status.managers().stream().noneMatch(n -> n.facts().membership().filter(m -> m.version().isPresent()).isPresent())) {
 			found.add(Concern.OTHER_STACK, Thing.CLUSTER, status.design().name(), Optional.empty(), "stack", status.design().stack());
 		}
 		if (!pacemaker.fencing()) {
@@ -89,7 +89,8 @@ final class ServiceJudge {
 	private void idle(Placed placed, Service planned) {
 		if (placed.state().isEmpty()) {
 			// Pacemaker has other resources in place of rgmanager's services, and the same guests.
-			if (!planned.guest() && !rgmanager) {
+			boolean group = status.design().manager().equals("Pacemaker") && planned.nodes().size() > 1;
+			if (!planned.guest() && !rgmanager && !group) {
 				return;
 			}
 			add(Concern.SERVICE_MISSING, placed, Optional.empty());

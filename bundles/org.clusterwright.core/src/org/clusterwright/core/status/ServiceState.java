@@ -1,11 +1,13 @@
 package org.clusterwright.core.status;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.core.status.Tags.Tag;
 
 /**
@@ -14,8 +16,9 @@ import org.clusterwright.core.status.Tags.Tag;
  * @param name  rgmanager's, as {@code vm:vm1}, or Pacemaker's id
  * @param word  the manager's own word for its state
  * @param nodes where it is, by the cluster's names
+ * @param group the Pacemaker group that it is in; empty if none
  */
-public record ServiceState(String name, Phase phase, String word, List<String> nodes) {
+public record ServiceState(String name, Phase phase, String word, List<String> nodes, String group) {
 	/** What a state means, whoever manages it. */
 	public enum Phase {
 		RUNNING, MOVING, STOPPED, FAILED
@@ -23,6 +26,15 @@ public record ServiceState(String name, Phase phase, String word, List<String> n
 
 	public ServiceState {
 		nodes = List.copyOf(nodes);
+	}
+
+	public ServiceState(String name, Phase phase, String word, List<String> nodes) {
+		this(name, phase, word, nodes, "");
+	}
+
+	/** A Pacemaker group as one service, which runs only if all its members do. */
+	static Optional<ServiceState> ofGroup(String group, Collection<ServiceState> all) {
+		return all.stream().filter(s -> s.group.equals(group)).reduce((a, b) -> a.phase == Phase.RUNNING ? b : a).map(s -> new ServiceState(group, s.phase, s.word, s.nodes));
 	}
 
 	/** The name without its kind: {@code vm1}. */
@@ -56,8 +68,10 @@ public record ServiceState(String name, Phase phase, String word, List<String> n
 	/** Instances of a clone are one. */
 	private static List<ServiceState> pacemaker(List<Tag> tags) {
 		Map<String, ServiceState> found = new LinkedHashMap<>();
+		Optional<Tag> group = Optional.empty();
 		for (int i = 0; i < tags.size(); i++) {
 			Tag tag = tags.get(i);
+			group = tag.name().equals("group") ? Optional.of(tag) : group.filter(g -> g.depth() < tag.depth());
 			if (!tag.name().equals("resource") || tag.get("id").isEmpty() || tag.get("role").isEmpty()) {
 				continue;
 			}
@@ -66,7 +80,8 @@ public record ServiceState(String name, Phase phase, String word, List<String> n
 				nodes.add(tags.get(j).get("name"));
 			}
 			Phase phase = tag.is("failed") || tag.is("blocked") ? Phase.FAILED : tag.is("active") ? tag.get("pending").isEmpty() ? Phase.RUNNING : Phase.MOVING : Phase.STOPPED;
-			found.merge(tag.get("id"), new ServiceState(tag.get("id"), phase, tag.get("role").toLowerCase(Locale.ROOT), nodes), ServiceState::with);
+			found.merge(tag.get("id"), new ServiceState(tag.get("id"), phase, tag.get("role").toLowerCase(Locale.ROOT), nodes,
+					group.map(g -> g.get("id").replaceFirst(":\\d+$", "")).orElse("")), ServiceState::with);
 		}
 		return List.copyOf(found.values());
 	}
@@ -75,6 +90,6 @@ public record ServiceState(String name, Phase phase, String word, List<String> n
 		List<String> all = new ArrayList<>(nodes);
 		all.addAll(other.nodes);
 		ServiceState said = phase == Phase.FAILED || phase == Phase.RUNNING && other.phase == Phase.STOPPED ? this : other;
-		return new ServiceState(name, said.phase, said.word, all);
+		return new ServiceState(name, said.phase, said.word, all, group);
 	}
 }
