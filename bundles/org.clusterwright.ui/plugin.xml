@@ -149,6 +149,7 @@
     <command id="org.clusterwright.ui.import" name="%command.import" description="%command.import.description" categoryId="org.clusterwright.ui.commands"
         defaultHandler="org.clusterwright.ui.imports.ImportHandler"/>
     <command id="org.clusterwright.ui.exportBundles" name="%command.export" description="%command.export.description" categoryId="org.clusterwright.ui.commands"/>
+    <command id="org.clusterwright.ui.migrate" name="%command.migrate" description="%command.migrate.description" categoryId="org.clusterwright.ui.commands"/>
     <command id="org.clusterwright.ui.openOrigin" name="%command.openOrigin" description="%command.openOrigin.description" categoryId="org.clusterwright.ui.commands"/>
     <command id="org.clusterwright.ui.nextMade" name="%command.nextMade" description="%command.nextMade.description" categoryId="org.clusterwright.ui.commands"/>
     <command id="org.clusterwright.ui.previousMade" name="%command.previousMade" description="%command.previousMade.description" categoryId="org.clusterwright.ui.commands"/>
@@ -261,6 +262,9 @@
       <enabledWhen><reference definitionId="org.clusterwright.ui.designIsEdited"/></enabledWhen>
     </handler>
     <handler commandId="org.clusterwright.ui.generate" class="org.clusterwright.ui.generate.GenerateHandler">
+      <enabledWhen><reference definitionId="org.clusterwright.ui.designIsShown"/></enabledWhen>
+    </handler>
+    <handler commandId="org.clusterwright.ui.migrate" class="org.clusterwright.ui.migrate.MigrateHandler">
       <enabledWhen><reference definitionId="org.clusterwright.ui.designIsShown"/></enabledWhen>
     </handler>
     <handler commandId="org.clusterwright.ui.exportBundles" class="org.clusterwright.ui.export.ExportHandler">
@@ -398,6 +402,7 @@
         <command commandId="org.clusterwright.ui.compareFile"/>
         <command commandId="org.clusterwright.ui.compareFolder"/>
       </menu>
+      <command commandId="org.clusterwright.ui.migrate"/>
       <separator name="org.clusterwright.ui.output" visible="true"/>
       <command commandId="org.clusterwright.ui.generate" icon="icons/generate.svg"/>
       <command commandId="org.clusterwright.ui.exportBundles" icon="icons/bundle.svg"/>

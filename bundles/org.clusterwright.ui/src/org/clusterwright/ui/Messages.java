@@ -206,6 +206,14 @@ public final class Messages extends NLS {
 	public static String generated_whyNothing;
 	public static String guide_progress;
 	public static String guide_tick;
+	public static String migrate_apply;
+	public static String migrate_changed;
+	public static String migrate_copy;
+	public static String migrate_hint;
+	public static String migrate_noDesign;
+	public static String migrate_stack;
+	public static String migrate_title;
+	public static String migrate_working;
 	public static String help_back;
 	public static String help_contents;
 	public static String help_forward;

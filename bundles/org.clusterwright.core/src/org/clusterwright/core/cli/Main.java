@@ -23,7 +23,7 @@ public final class Main {
 	private Main(Once language) {
 		this.language = language;
 		List<Verb> working = List.of(new Validate(language), new Generate(language), new Export(language), new Import(language), new Format(language), new Show(language), new Diagram(language),
-				new RunbookVerb(language), new Logs(language), new Status(language), new Ssh(language), new Explain(), new Version());
+				new RunbookVerb(language), new Migrate(() -> language.stack, language::asWritten), new Logs(language), new Status(language), new Ssh(language), new Explain(), new Version());
 		verbs = new ArrayList<>(working);
 		verbs.add(new Help(working));
 	}
@@ -121,9 +121,13 @@ public final class Main {
 
 		@Override
 		public ClusterLanguage get() {
+			return stack.map(asWritten()::on).orElseGet(this::asWritten);
+		}
+
+		/** Reads each design for the stack that it names. */
+		ClusterLanguage asWritten() {
 			if (language == null) {
-				ClusterLanguage made = new ClusterLanguage();
-				language = stack.map(made::on).orElse(made);
+				language = new ClusterLanguage();
 			}
 			return language;
 		}

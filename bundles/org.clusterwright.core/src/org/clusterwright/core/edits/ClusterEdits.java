@@ -1,17 +1,20 @@
 package org.clusterwright.core.edits;
 
 import java.util.Optional;
+import java.util.stream.Stream;
+
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.Heuristic;
 import org.clusterwright.model.design.Network;
+import org.clusterwright.model.design.Section;
 import org.clusterwright.model.edit.Insertions;
-import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
 
 /** Changes of the cluster as a whole, and what an overview says of it. */
@@ -26,12 +29,11 @@ public final class ClusterEdits {
 
 	/** Adds a test to those of the quorum disk, to be filled in: one that asks the default gateway. */
 	public static Heuristic addHeuristic(Cluster cluster, Optional<EObject> beside) {
-		if (Statements.section(cluster, "quorumd").filter(s -> Settings.find(s, "label").or(() -> Settings.find(s, "device")).isPresent()).isEmpty()) {
-			throw new RefusedEdit("Say first which disk the quorum disk is: by its label or its device.");
-		}
+		Section arbiter = Stacks.effective(cluster).quorum().disk().filter(s -> Stream.of("label", "device", "host").anyMatch(k -> Settings.find(s, k).isPresent()))
+				.orElseThrow(() -> new RefusedEdit("Set up the quorum disk or quorum device first."));
 		Heuristic made = DesignFactory.eINSTANCE.createHeuristic();
 		made.setProgram("ping -c1 -w1 " + Statements.all(cluster, Network.class).stream().flatMap(n -> Settings.text(n, "gateway").stream()).map(Effective::value).findFirst().orElse("192.0.2.1"));
-		return Insertions.put(Parameters.section(cluster, "quorumd"), beside, made);
+		return Insertions.put(arbiter, beside, made);
 	}
 
 	/** "2 nodes, 3 networks, 4 guests, 2 services". */

@@ -8,15 +8,19 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
 import org.clusterwright.formats.clusterconf.ClusterConfStages;
+import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Explanation;
 import org.clusterwright.model.findings.Explanations;
 import org.clusterwright.model.findings.FindingTexts;
+import org.clusterwright.model.stack.Stacks;
 
 /** The help's pages: the chapters, and one for each finding. Addresses are {@code bare}, {@code bare#Divide the disk}, {@code code/not-fenced}. */
 public final class HelpChapters {
@@ -40,9 +44,14 @@ public final class HelpChapters {
 
 	/** The chapters in their order; the last lists the findings. */
 	public static List<Chapter> all() {
+		return all(Stacks.usual());
+	}
+
+	/** The chapters for the designs of one stack. */
+	public static List<Chapter> all(Stack stack) {
 		List<Chapter> chapters = new ArrayList<>();
 		for (String id : IDS) {
-			List<String> lines = source(id).lines().filter(l -> l.startsWith("# ") || l.startsWith("## ")).toList();
+			List<String> lines = source(id, stack).lines().filter(l -> l.startsWith("# ") || l.startsWith("## ")).toList();
 			chapters.add(new Chapter(id, lines.get(0).substring(2), lines.stream().filter(l -> l.startsWith("## ")).map(l -> l.substring(3)).toList()));
 		}
 		chapters.add(new Chapter(FINDINGS, "All findings", List.of()));
@@ -105,8 +114,9 @@ public final class HelpChapters {
 	}
 
 	private static List<String> expand(String id, HelpValues values, Set<String> unknown) {
-		List<ClusterConfStages.Stage> stages = id.equals("stages") ? ClusterConfStages.of(values.cluster()) : List.of();
-		return new HelpTemplate(values, n -> stage(stages, n), unknown).expand(source(id));
+		String source = source(id, values.stack());
+		List<ClusterConfStages.Stage> stages = source.contains("%stage ") ? ClusterConfStages.of(values.cluster()) : List.of();
+		return new HelpTemplate(values, n -> stage(stages, n), unknown).expand(source);
 	}
 
 	private static List<String> stage(List<ClusterConfStages.Stage> stages, int number) {
@@ -148,8 +158,10 @@ public final class HelpChapters {
 		return HelpMarkup.page(FINDINGS, lines);
 	}
 
-	private static String source(String id) {
-		try (InputStream in = HelpChapters.class.getResourceAsStream("chapters/" + id + ".md")) {
+	/** A chapter in the directory named after the stack's resource manager replaces the general one. */
+	private static String source(String id, Stack stack) {
+		String own = "chapters/" + stack.programs().services().toLowerCase(Locale.ROOT) + "/" + id + ".md";
+		try (InputStream in = HelpChapters.class.getResourceAsStream(HelpChapters.class.getResource(own) != null ? own : "chapters/" + id + ".md")) {
 			return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().collect(Collectors.joining("\n"));
 		} catch (IOException e) {
 			throw new UncheckedIOException(e);

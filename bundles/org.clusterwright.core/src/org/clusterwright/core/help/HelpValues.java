@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+
 import org.clusterwright.core.facts.FenceTexts;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveBond;
@@ -21,6 +22,7 @@ import org.clusterwright.model.effective.Fencing;
 import org.clusterwright.model.effective.PlannedPartition;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.values.Duration;
 
@@ -57,6 +59,10 @@ public final class HelpValues {
 
 	EffectiveCluster cluster() {
 		return cluster;
+	}
+
+	public Stack stack() {
+		return cluster.stack();
 	}
 
 	public Optional<String> value(String key) {

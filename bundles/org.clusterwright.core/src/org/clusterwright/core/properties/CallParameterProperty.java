@@ -39,7 +39,12 @@ public record CallParameterProperty(String key, Set<Code> codes) implements Prop
 	}
 
 	private Optional<Setting> setting(EObject owner) {
-		return owner instanceof FenceCall call ? call.getParameters().stream().filter(s -> key.equals(s.getKey())).findFirst() : Optional.empty();
+		return owner instanceof FenceCall call ? call.getParameters().stream().filter(s -> current(owner).equals(Stacks.fenceWords(owner).current(s.getKey()))).findFirst() : Optional.empty();
+	}
+
+	/** The parameter's name on the design's stack; the design may still use an older one. */
+	private String current(EObject owner) {
+		return Stacks.fenceWords(owner).current(key);
 	}
 
 	static Optional<FenceDevice> device(EObject owner) {
@@ -61,7 +66,7 @@ public record CallParameterProperty(String key, Set<Code> codes) implements Prop
 		if (own.isPresent()) {
 			return written(owner).map(t -> Effective.set(t, own.get(), DesignPackage.Literals.SETTING__VALUES));
 		}
-		Optional<Setting> devices = device(owner).flatMap(d -> Settings.find(d, key));
+		Optional<Setting> devices = device(owner).flatMap(d -> Settings.find(d, current(d)).or(() -> Settings.find(d, key)));
 		return devices.flatMap(s -> s.getValues().stream().findFirst().map(v -> Effective.set(TypedText.of(v), s, DesignPackage.Literals.SETTING__VALUES)))
 				.or(() -> spec(owner).flatMap(s -> s.defaultText().map(d -> Effective.byDefault(d, owner, s.source()))));
 	}
@@ -71,7 +76,7 @@ public record CallParameterProperty(String key, Set<Code> codes) implements Prop
 		complaint(owner, text).ifPresent(c -> {
 			throw new RefusedEdit(c);
 		});
-		Parameters.set((FenceCall) owner, key, TypedText.value(text.strip()));
+		Parameters.set((FenceCall) owner, setting(owner).map(Setting::getKey).orElse(current(owner)), TypedText.value(text.strip()));
 	}
 
 	@Override

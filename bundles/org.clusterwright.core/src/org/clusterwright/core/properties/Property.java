@@ -55,6 +55,11 @@ public interface Property {
 		return true;
 	}
 
+	/** Whether a form shows a field for it; not if the design's stack lacks it and it is not set. */
+	default boolean isOffered(EObject owner) {
+		return true;
+	}
+
 	/** Whether the element can do without; a field of another one has no "reset to default". */
 	default boolean isOptional() {
 		return true;

@@ -69,6 +69,11 @@ public record SettingProperty(Optional<String> section, String key, Optional<Der
 		return setting(owner).map(s -> s.getValues().stream().map(TypedText::of).collect(Collectors.joining(", ")));
 	}
 
+	@Override
+	public boolean isOffered(EObject owner) {
+		return spec(owner).isPresent() || setting(owner).isPresent();
+	}
+
 	private Optional<Setting> setting(EObject owner) {
 		return block(owner).flatMap(b -> Settings.find(b, key));
 	}

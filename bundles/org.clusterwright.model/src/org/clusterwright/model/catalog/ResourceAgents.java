@@ -18,6 +18,9 @@ public interface ResourceAgents {
 
 	Set<String> types();
 
+	/** What runs a resource of the type on a node; empty if that depends on the resource. */
+	Optional<String> agentName(String type);
+
 	/** The parameters that are understood on every resource, also on one that is defined elsewhere. */
 	boolean isEverywhere(String key);
 

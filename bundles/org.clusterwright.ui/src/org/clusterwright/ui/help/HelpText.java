@@ -21,7 +21,7 @@ import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Event;
 
 /** One page of the help in a text widget: links are followed by mouse, or by Tab and Enter. */
-final class HelpText {
+public final class HelpText {
 	private static final String PREFIX = "org.clusterwright.ui.colour.help";
 	private static final int MARGIN = 14;
 	private static final int BULLET = 20;
@@ -30,7 +30,7 @@ final class HelpText {
 	private final Consumer<String> follow;
 	private HelpPage page;
 
-	HelpText(Composite parent, Consumer<String> follow, Runnable find) {
+	public HelpText(Composite parent, Consumer<String> follow, Runnable find) {
 		this.follow = follow;
 		text = new StyledText(parent, SWT.MULTI | SWT.V_SCROLL | SWT.WRAP | SWT.READ_ONLY | SWT.FULL_SELECTION);
 		text.setEditable(false);
@@ -55,7 +55,7 @@ final class HelpText {
 		});
 	}
 
-	void show(HelpPage next) {
+	public void show(HelpPage next) {
 		page = next;
 		text.setRedraw(false);
 		text.setText(next.text());

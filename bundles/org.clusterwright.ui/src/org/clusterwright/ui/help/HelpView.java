@@ -6,14 +6,17 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+
 import org.clusterwright.core.help.HelpChapters;
 import org.clusterwright.core.help.HelpPage;
 import org.clusterwright.core.help.HelpValues;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.model.effective.Stack;
+import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.ui.Messages;
-import org.clusterwright.ui.design.OpenDesign;
 import org.clusterwright.ui.design.ActiveDesign;
+import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.jface.action.Action;
 import org.eclipse.jface.action.IToolBarManager;
 import org.eclipse.jface.layout.GridDataFactory;
@@ -112,7 +115,17 @@ public final class HelpView extends ViewPart {
 	private void createContents() {
 		contents = new Tree(sash, SWT.SINGLE | SWT.V_SCROLL | SWT.H_SCROLL);
 		contents.setData("org.clusterwright.id", "help.contents");
-		for (HelpChapters.Chapter chapter : HelpChapters.all()) {
+		contents.addListener(SWT.Selection, e -> go((String) e.item.getData()));
+		listChapters(Stacks.usual());
+	}
+
+	private void listChapters(Stack stack) {
+		if (contents.getData() == stack) {
+			return;
+		}
+		contents.setData(stack);
+		contents.removeAll();
+		for (HelpChapters.Chapter chapter : HelpChapters.all(stack)) {
 			TreeItem item = new TreeItem(contents, SWT.NONE);
 			item.setText(chapter.title());
 			item.setData(chapter.id());
@@ -122,7 +135,6 @@ public final class HelpView extends ViewPart {
 				part.setData(chapter.id() + "#" + heading);
 			}
 		}
-		contents.addListener(SWT.Selection, e -> go((String) e.item.getData()));
 	}
 
 	private void createActions() {
@@ -260,6 +272,7 @@ public final class HelpView extends ViewPart {
 		if (sash.isDisposed() || now == null) {
 			return;
 		}
+		source.values().ifPresent(v -> listChapters(v.stack()));
 		if (shown == null) {
 			show();
 		} else if (now.made() == null) {

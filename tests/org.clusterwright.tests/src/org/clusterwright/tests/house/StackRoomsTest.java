@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Programs and files of one stack are known in its own rooms only; everybody else asks {@code model.effective.Stack}. Comments may name them. */
 class StackRoomsTest {
 	/** The rooms of {@code rhcs3}, by package or class: its facts and rules, its manual, and the native formats that its list in NativeFormats names. */
-	private static final List<String> OWN = List.of("model.stack", "dsl.validation.rhcs3", "core.runbook.rhcs3", "formats.clusterconf", "formats.drbd", "formats.fencepeer", "formats.gfs2",
+	private static final List<String> OWN = List.of("model.stack", "dsl.validation.rhcs3", "core.runbook.rhcs3", "core.migrate.LeavingRhcs3", "formats.clusterconf", "formats.drbd", "formats.fencepeer", "formats.gfs2",
 			"formats.guests", "formats.iptables", "formats.lvm", "formats.netboot", "formats.partitions", "formats.services", "formats.Procedure",
 			// The fields of the section cman.
 			"ui.editor.forms.pages.OverviewPage",

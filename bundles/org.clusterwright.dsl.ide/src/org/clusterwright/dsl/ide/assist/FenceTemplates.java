@@ -3,10 +3,13 @@ package org.clusterwright.dsl.ide.assist;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+
+import org.clusterwright.model.catalog.FenceWords;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.stack.Stacks;
 
 /** Fence devices by the kinds of hardware that people have, and methods that call those of the design. */
 final class FenceTemplates {
@@ -22,18 +25,19 @@ final class FenceTemplates {
 	}
 
 	List<Suggestion> all() {
+		FenceWords words = Stacks.fenceWords(cluster);
 		List<String> names = Statements.all(cluster, FenceDevice.class).stream().map(FenceDevice::getName).filter(Objects::nonNull).toList();
 		List<Suggestion> found = new ArrayList<>();
 		for (String agent : FOR_BMCS) {
 			String name = free(agent.replace("fence_", "").replace("ipmilan", "ipmi"), names);
-			TemplateText t = new TemplateText(indent).text("fence-device ").hole("name", name).text(" per node named \"").hole("name", name).text("_{short}\" agent ").text(agent).text(" { login ");
-			found.add(t.hole("root").text("  passwd secret ").hole("name", name).text(" }").as("fence-device … " + agent, "the BMC of each node"));
+			TemplateText t = new TemplateText(indent).text("fence-device ").hole("name", name).text(" per node named \"").hole("name", name).text("_{short}\" agent ").text(agent).text(" { " + words.user() + " ");
+			found.add(t.hole("root").text("  " + words.password() + " secret ").hole("name", name).text(" }").as("fence-device … " + agent, "the BMC of each node"));
 		}
 		List<Pdu> taken = Statements.all(cluster, FenceDevice.class).stream().map(FenceDevice::getPdu).toList();
 		String pdu = Statements.all(cluster, Pdu.class).stream().filter(p -> p.getName() != null && !taken.contains(p)).map(Pdu::getName).findFirst().orElse("pdu1");
 		for (String agent : FOR_PDUS) {
 			TemplateText t = new TemplateText(indent).text("fence-device ").hole("name", free(pdu, names)).text(" agent ").text(agent).text(" at ").hole(pdu);
-			t.text(" { login ").hole("apc").text("  passwd secret ").hole("pdu").text(" }");
+			t.text(" { " + words.user() + " ").hole("apc").text("  " + words.password() + " secret ").hole("pdu").text(" }");
 			found.add(t.as("fence-device … " + agent, "a power distribution unit"));
 		}
 		return found;
@@ -48,7 +52,7 @@ final class FenceTemplates {
 		return Statements.all(cluster, FenceDevice.class).stream().filter(d -> d.getName() != null).map(d -> {
 			TemplateText t = new TemplateText(indent).text("method ").hole(d.getName()).text(" { call ").text(d.getName());
 			if (d.getPdu() != null) {
-				t.text(" port ").hole("1");
+				t.text(" " + Stacks.fenceWords(cluster).plug() + " ").hole("1");
 			}
 			return t.text(" action ").hole("reboot").text(" }").as("method " + d.getName() + " …", "one call of " + d.getName());
 		}).toList();

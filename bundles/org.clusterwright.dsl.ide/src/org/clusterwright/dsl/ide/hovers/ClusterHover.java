@@ -1,6 +1,8 @@
 package org.clusterwright.dsl.ide.hovers;
 
+import java.util.Optional;
 import java.util.stream.Collectors;
+
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Quorum;
@@ -14,7 +16,7 @@ final class ClusterHover {
 		Quorum quorum = cluster.quorum();
 		facts.add("Version", cluster.version()).add("Stack", cluster.stackName()).add("Domain", cluster.domain());
 		facts.add("Nodes", cluster.nodes().stream().map(n -> n.name().value()).collect(Collectors.joining(", ")));
-		facts.add("Cluster id", quorum.clusterId()).add("Multicast", quorum.multicast()).add("Port", quorum.port());
+		facts.add("Cluster id", Optional.of(quorum.clusterId()).filter(id -> id.value() != 0)).add("Multicast", quorum.multicast()).add("Port", quorum.port());
 		Effective<Boolean> twoNode = quorum.twoNode();
 		facts.add("Two-node mode", twoNode.value() ? "yes" : "no", twoNode.origin()).add("Expected votes", quorum.expectedVotes());
 		facts.add("Quorum", quorum.quorum() + " of " + quorum.totalVotes() + " votes");

@@ -49,7 +49,7 @@ final class ServiceHover {
 				.filter(r -> r.design() == design).findFirst().ifPresent(resource -> {
 					EffectiveResource shown = resource.isReference() ? cluster.services().shared().stream()
 							.filter(r -> r.type().equals(resource.type()) && r.name().value().equals(resource.name().value())).findFirst().orElse(resource) : resource;
-					facts.add("Agent", cluster.catalog().resourceAgents().of(resource.type()).map(a -> a.type() + ".sh").orElse("unknown"));
+					facts.add("Agent", cluster.catalog().resourceAgents().agentName(resource.type()).orElse(""));
 					shown.parameters().forEach(p -> facts.add(p.key(), p.value()));
 					facts.add("Needs", cluster.catalog().resourceAgents().of(resource.type()).map(a -> String.join(", ", a.required())).orElse(""), "the agent's metadata");
 				});

@@ -139,4 +139,9 @@ public final class OcfAgents implements ResourceAgents {
 	private static String bare(String marked) {
 		return marked.replace("!", "").replace("?", "");
 	}
+
+	@Override
+	public Optional<String> agentName(String type) {
+		return Optional.ofNullable(types.get(type)).flatMap(ResourceType::agent);
+	}
 }

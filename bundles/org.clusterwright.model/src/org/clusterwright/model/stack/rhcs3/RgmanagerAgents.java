@@ -100,4 +100,9 @@ final class RgmanagerAgents implements ResourceAgents {
 				: SECONDS.contains(attribute) ? ValueType.seconds(0, YEAR)
 						: Stream.of("mountpoint", "file").anyMatch(attribute::equals) ? ValueType.PATH : ValueType.TEXT;
 	}
+
+	@Override
+	public Optional<String> agentName(String type) {
+		return of(type).map(a -> a.type() + ".sh");
+	}
 }

@@ -50,6 +50,7 @@ public abstract class DesignFormPage extends FormPage {
 	private Field focused;
 	private ElementTree lastTree;
 	private boolean filled;
+	private boolean rowsChanged;
 
 	protected DesignFormPage(FormHost editor, FormArea area, String title) {
 		super(editor.part(), "org.clusterwright.ui.page." + area.name().toLowerCase(Locale.ROOT), title.replace("&", "&&"));
@@ -170,7 +171,7 @@ public abstract class DesignFormPage extends FormPage {
 		keepFocus();
 		writing.forEach(c -> c.setEnabled(shown.isWritable()));
 		List.copyOf(fields).forEach(f -> f.refresh(shown));
-		refreshed(shown);
+		finishRefresh();
 		tellPlace();
 	}
 
@@ -178,7 +179,7 @@ public abstract class DesignFormPage extends FormPage {
 	public final void rebind() {
 		if (filled && shown != null) {
 			List.copyOf(fields).forEach(f -> f.refresh(shown));
-			refreshed(shown);
+			finishRefresh();
 		}
 	}
 
@@ -186,7 +187,21 @@ public abstract class DesignFormPage extends FormPage {
 	final void rebindOthers(Field but) {
 		if (filled && shown != null) {
 			List.copyOf(fields).stream().filter(f -> f != but).forEach(f -> f.refresh(shown));
-			refreshed(shown);
+			finishRefresh();
+		}
+	}
+
+	/** Has the page laid out again at the end of this refresh. */
+	final void rowsChanged() {
+		rowsChanged = true;
+	}
+
+	private void finishRefresh() {
+		refreshed(shown);
+		if (rowsChanged) {
+			rowsChanged = false;
+			getManagedForm().getForm().getBody().layout(true, true);
+			getManagedForm().reflow(true);
 		}
 	}
 

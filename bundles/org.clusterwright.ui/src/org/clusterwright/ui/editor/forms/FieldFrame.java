@@ -203,6 +203,7 @@ final class FieldFrame {
 	/** Shows everything but the value itself; answers the effective value. */
 	Optional<Effective<String>> show(FormState state) {
 		Optional<EObject> owner = owner();
+		owner.ifPresent(o -> section.showRow(property.isOffered(o), mark, label, control, reset));
 		Optional<Effective<String>> effective = owner.flatMap(o -> property.effective(state.effective(), o));
 		boolean written = owner.flatMap(property::written).isPresent();
 		boolean resettable = written && property.isOptional();

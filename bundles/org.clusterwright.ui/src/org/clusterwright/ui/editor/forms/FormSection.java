@@ -2,6 +2,8 @@ package org.clusterwright.ui.editor.forms;
 
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.eclipse.jface.layout.GridDataFactory;
@@ -60,6 +62,26 @@ public final class FormSection {
 		data.exclude = !shown;
 		section.setVisible(shown);
 		return changed;
+	}
+
+	/** Shows or hides the controls of one field. A section is hidden while all of its fields are. */
+	void showRow(boolean shown, Control... row) {
+		if (row[0].getVisible() == shown) {
+			return;
+		}
+		boolean wasEmpty = isEmpty();
+		for (Control control : row) {
+			((GridData) control.getLayoutData()).exclude = !shown;
+			control.setVisible(shown);
+		}
+		if (wasEmpty != isEmpty()) {
+			setShown(wasEmpty);
+		}
+		page.rowsChanged();
+	}
+
+	private boolean isEmpty() {
+		return Stream.of(grid.getChildren()).noneMatch(Control::getVisible);
 	}
 
 	/** A typed value, or one of a fixed set where the property has choices now. */

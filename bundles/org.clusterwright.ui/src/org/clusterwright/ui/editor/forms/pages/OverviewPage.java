@@ -6,7 +6,9 @@ import static org.clusterwright.core.properties.SettingProperty.of;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+
 import org.clusterwright.core.edits.ClusterEdits;
+import org.clusterwright.core.properties.Derivation;
 import org.clusterwright.core.properties.FeatureProperty;
 import org.clusterwright.core.properties.FormArea;
 import org.clusterwright.core.properties.ParameterRow;
@@ -15,15 +17,16 @@ import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Heuristic;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
-import org.clusterwright.ui.editor.forms.FormHost;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.ElementActions;
 import org.clusterwright.ui.editor.forms.ElementColumn;
 import org.clusterwright.ui.editor.forms.ElementTree;
+import org.clusterwright.ui.editor.forms.FormHost;
 import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.editor.forms.FormSection;
 import org.clusterwright.ui.editor.forms.FormState;
 import org.clusterwright.ui.editor.forms.OptionTable;
+import org.clusterwright.ui.migrate.MigrateHandler;
 import org.eclipse.swt.widgets.Composite;
 
 /** The cluster as a whole: its name, how it keeps quorum, its daemons' timings, and what is wrong with the design. */
@@ -32,7 +35,9 @@ public final class OverviewPage extends DesignFormPage {
 	private static final Set<String> FIELDS = Set.of("cman.two-node", "cman.expected-votes", "cman.cluster-id", "cman.multicast", "cman.transport", "cman.port", "cman.keyfile", "totem.token",
 			"totem.consensus", "totem.join", "totem.token-retransmits-before-loss-const", "totem.rrp", "totem.secauth", "fencing.post-join-delay", "fencing.post-fail-delay",
 			"fencing.override-time", "fencing.clean-start", "fencing.skip-undefined", "quorumd.label", "quorumd.device", "quorumd.votes", "quorumd.interval", "quorumd.tko", "quorumd.min-score",
-			"quorumd.master-wins");
+			"quorumd.master-wins",
+			"totem.transport", "totem.port", "totem.crypto-cipher", "totem.crypto-hash", "votequorum.wait-for-all", "votequorum.auto-tie-breaker", "qdevice.host", "qdevice.algorithm",
+			"pacemaker.no-quorum-policy", "pacemaker.stonith-action", "pacemaker.stonith-timeout", "pacemaker.priority-fencing-delay", "resource-defaults.resource-stickiness");
 
 	private FindingsTable findings;
 
@@ -51,6 +56,8 @@ public final class OverviewPage extends DesignFormPage {
 		totem(section(right, FormMessages.overview_totem));
 		fencing(section(right, FormMessages.overview_fencing));
 		quorumDisk(section(left, FormMessages.overview_quorumDisk));
+		pacemaker(section(right, FormMessages.overview_pacemaker));
+		quorumDevice(section(left, FormMessages.overview_qdevice));
 		heuristics(section(left, FormMessages.overview_heuristics));
 		new OptionTable(section(right, FormMessages.overview_parameters), "parameters", 8, false, o -> ParameterRow.cluster(o, FIELDS));
 	}
@@ -61,6 +68,7 @@ public final class OverviewPage extends DesignFormPage {
 		section.button("raise", FormMessages.overview_raise, () -> edit(ClusterEdits::raiseVersion, this::told));
 		section.text("domain", FormMessages.overview_domain, of("domain"));
 		section.choice("stack", FormMessages.overview_stack, of("stack"));
+		section.button("migrate", FormMessages.overview_migrate, () -> MigrateHandler.open(getSite().getShell(), getEditor()));
 		section.fact("counts", FormMessages.overview_counts, (c, o) -> Optional.of(ClusterEdits.counts(c)));
 	}
 
@@ -72,6 +80,9 @@ public final class OverviewPage extends DesignFormPage {
 		section.choice("quorum", FormMessages.overview_quorumKind, of("quorum").about(Code.TWO_NODE_LOST));
 		section.choice("two-node", FormMessages.overview_twoNode, in("cman", "two-node").derivedBy((c, o) -> Optional.of(c.quorum().twoNode())));
 		section.text("expected-votes", FormMessages.overview_expectedVotes, in("cman", "expected-votes").derivedBy((c, o) -> c.quorum().expectedVotes()));
+		section.choice("wait-for-all", FormMessages.overview_waitForAll, in("votequorum", "wait-for-all")
+				.derivedBy((c, o) -> c.daemons().value("votequorum", "wait-for-all").or(() -> Optional.of(c.quorum().twoNode().map(Derivation::text)))));
+		section.choice("auto-tie-breaker", FormMessages.overview_autoTieBreaker, in("votequorum", "auto-tie-breaker"));
 		section.fact("votes", FormMessages.overview_votes, (c, o) -> Optional.of(ClusterEdits.votes(c)));
 	}
 
@@ -81,6 +92,23 @@ public final class OverviewPage extends DesignFormPage {
 		section.choice("transport", FormMessages.overview_transport, in("cman", "transport"));
 		section.text("port", FormMessages.overview_port, in("cman", "port"));
 		section.text("keyfile", FormMessages.overview_keyfile, in("cman", "keyfile"));
+		section.choice("totem-transport", FormMessages.overview_transport, in("totem", "transport"));
+		section.text("totem-port", FormMessages.overview_port, in("totem", "port"));
+		section.choice("crypto-cipher", FormMessages.overview_cipher, in("totem", "crypto-cipher"));
+		section.choice("crypto-hash", FormMessages.overview_hash, in("totem", "crypto-hash"));
+	}
+
+	private void pacemaker(FormSection section) {
+		section.choice("no-quorum-policy", FormMessages.overview_noQuorumPolicy, in("pacemaker", "no-quorum-policy"));
+		section.choice("stonith-action", FormMessages.overview_stonithAction, in("pacemaker", "stonith-action"));
+		section.text("stonith-timeout", FormMessages.overview_stonithTimeout, in("pacemaker", "stonith-timeout"));
+		section.text("priority-fencing-delay", FormMessages.overview_priorityDelay, in("pacemaker", "priority-fencing-delay"));
+		section.text("resource-stickiness", FormMessages.overview_stickiness, in("resource-defaults", "resource-stickiness"));
+	}
+
+	private void quorumDevice(FormSection section) {
+		section.text("qdevice-host", FormMessages.overview_qnetdHost, in("qdevice", "host"));
+		section.choice("qdevice-algorithm", FormMessages.overview_algorithm, in("qdevice", "algorithm"));
 	}
 
 	private void quorumDisk(FormSection section) {
@@ -93,12 +121,13 @@ public final class OverviewPage extends DesignFormPage {
 		section.choice("quorumd-master-wins", FormMessages.overview_quorumdMasterWins, in("quorumd", "master-wins"));
 	}
 
-	/** The tests that qdiskd runs. */
+	/** The tests that the quorum disk or device runs. */
 	private void heuristics(FormSection section) {
-		ElementTree heuristics = ElementTree.table(section, "heuristics", 3, s -> s.effective().quorum().disk().map(d -> Statements.all(d, Heuristic.class)).orElse(List.of()),
-				ElementColumn.of(FormMessages.overview_columnProgram, 26, FeatureProperty.required(DesignPackage.Literals.HEURISTIC__PROGRAM)),
-				ElementColumn.of(FormMessages.overview_columnScore, 6, of("score")), ElementColumn.of(FormMessages.overview_columnInterval, 8, of("interval")),
-				ElementColumn.of(FormMessages.overview_columnTko, 5, of("tko")));
+		ElementTree heuristics = ElementTree.table(section, "heuristics", 3, s -> s.effective().quorum().disk().map(d -> Statements.all(d, Heuristic.class)).orElse(List.of()));
+		ElementColumn program = ElementColumn.of(FormMessages.overview_columnProgram, 26, FeatureProperty.required(DesignPackage.Literals.HEURISTIC__PROGRAM));
+		List<ElementColumn> scored = List.of(program, ElementColumn.of(FormMessages.overview_columnScore, 6, of("score")),
+				ElementColumn.of(FormMessages.overview_columnInterval, 8, of("interval")), ElementColumn.of(FormMessages.overview_columnTko, 5, of("tko")));
+		heuristics.columnsFrom(s -> s.effective().catalog().spec("heuristic", "score").isPresent() ? scored : List.of(program));
 		heuristics.whenEmpty(FormMessages.overview_noHeuristics);
 		new ElementActions(heuristics).add("add", FormMessages.forms_add, ClusterEdits::addHeuristic).removable().movable();
 	}
