@@ -6,12 +6,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.SettingSpec;
+import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
@@ -29,13 +33,15 @@ class ParameterReferenceTest {
 				Every parameter that a block of a design knows: `name value` in the block, or in the section of that name. Written from the catalogue; the language itself
 				is in [language.md](language.md). Parameters of fence devices are their agent's, those of services' resources their resource agent's.
 				""");
-		for (String block : CATALOG.blocks()) {
-			page.append("\n## ").append(block).append("\n\n| Parameter | Value | Default | Meaning | Source |\n| --- | --- | --- | --- | --- |\n");
-			List<SettingSpec> specs = CATALOG.named(block).stream().sorted(Comparator.comparing(SettingSpec::key)).toList();
-			for (SettingSpec spec : specs) {
-				page.append("| `").append(spec.key()).append("` | ").append(cell(spec.type().describe() + (spec.list() ? ", or several with commas" : ""))).append(" | ")
-						.append(spec.defaultText().map(d -> "`" + d + "`").orElse("")).append(" | ").append(cell(spec.doc())).append(" | ").append(cell(spec.source())).append(" |\n");
+		Set<String> blocks = new TreeSet<>();
+		Stream.of(StackName.values()).forEach(s -> blocks.addAll(Stacks.named(s).catalog().blocks()));
+		for (String block : blocks) {
+			page.append("\n## ").append(block).append("\n\n| Parameter | Value | Default | Meaning | Source | Stacks |\n| --- | --- | --- | --- | --- | --- |\n");
+			Map<String, List<String>> rows = new TreeMap<>();
+			for (StackName stack : StackName.values()) {
+				Stacks.named(stack).catalog().named(block).forEach(spec -> rows.computeIfAbsent(row(spec), r -> new ArrayList<>()).add(stack.toString()));
 			}
+			rows.forEach((row, stacks) -> page.append(row).append(stacks.size() == StackName.values().length ? "all" : String.join(", ", stacks)).append(" |\n"));
 		}
 		if (Boolean.getBoolean("golden.update")) {
 			Files.writeString(PAGE, page);
@@ -69,6 +75,11 @@ class ParameterReferenceTest {
 			}
 		}));
 		assertEquals(List.of(), refused);
+	}
+
+	private static String row(SettingSpec spec) {
+		return "| `" + spec.key() + "` | " + cell(spec.type().describe() + (spec.list() ? ", or a comma-separated list" : "")) + " | "
+				+ spec.defaultText().map(d -> "`" + d + "`").orElse("") + " | " + cell(spec.doc()) + " | " + cell(spec.source()) + " | ";
 	}
 
 	private static String cell(String text) {

@@ -46,7 +46,7 @@ class PacemakerRunbookTest {
 			    node b id 2 { method m { call pdu plug 2 } }
 			    disk sdb size 10GiB { partition 1 rest }
 			    drbd { resource r on sdb1 }
-			    failover-domain d ordered { member a priority 1 }
+			    failover-domain d ordered restricted { member a priority 1 }
 			    service s in d { start drbd r { start ip 10.1.0.20/24 } }
 			}
 			""";

@@ -35,7 +35,7 @@ final class CibCommands {
 			Map.entry("nvpair", Set.of("name", "value")),
 			Map.entry("fencing-topology", Set.of("fencing-level")),
 			Map.entry("fencing-level", Set.of("index", "target", "devices")),
-			Map.entry("rsc_location", Set.of("rsc", "node", "score")),
+			Map.entry("rsc_location", Set.of("rsc", "node", "score", "resource-discovery")),
 			Map.entry("rsc_order", Set.of("first", "first-action", "then", "then-action", "kind", "symmetrical")),
 			Map.entry("rsc_colocation", Set.of("rsc", "rsc-role", "with-rsc", "with-rsc-role", "score")));
 
@@ -99,7 +99,7 @@ final class CibCommands {
 
 	private String constraint(ConfigElement constraint) {
 		return switch (isPlain(constraint) ? constraint.tag() : "") {
-			case "rsc_location" -> syntax.location(constraint.id(), constraint.value("rsc").orElse(""), constraint.value("node").orElse(""), constraint.value("score").orElse(""));
+			case "rsc_location" -> syntax.location(constraint);
 			case "rsc_order" -> syntax.order(constraint);
 			case "rsc_colocation" -> syntax.colocation(constraint);
 			default -> xml("constraints", constraint);

@@ -16,7 +16,7 @@ interface CibSyntax {
 
 	List<String> levels(List<ConfigElement> levels);
 
-	String location(String id, String resource, String node, String score);
+	String location(ConfigElement location);
 
 	String order(ConfigElement order);
 

@@ -41,8 +41,9 @@ final class CrmSyntax implements CibSyntax {
 	}
 
 	@Override
-	public String location(String id, String resource, String node, String score) {
-		return CRM + "location " + quote(id) + " " + quote(resource) + " " + quote(score.replace("INFINITY", "inf")) + ": " + quote(node);
+	public String location(ConfigElement location) {
+		return CRM + "location " + word(location, "id") + " " + word(location, "rsc") + location.value("resource-discovery").map(d -> " resource-discovery=" + quote(d)).orElse("")
+				+ " " + word(location, "score").replace("INFINITY", "inf") + ": " + word(location, "node");
 	}
 
 	@Override

@@ -50,8 +50,13 @@ final class PcsSyntax implements CibSyntax {
 	}
 
 	@Override
-	public String location(String id, String resource, String node, String score) {
-		return PCS + "constraint location " + quote(resource) + (score.startsWith("-") ? " avoids " : " prefers ") + quote(node) + "=" + quote(score.replaceFirst("^[-+]", ""));
+	public String location(ConfigElement location) {
+		String score = word(location, "score");
+		if (location.value("resource-discovery").isPresent()) {
+			return PCS + "-- constraint location add " + word(location, "id") + " " + word(location, "rsc") + " " + word(location, "node") + " " + score
+					+ " resource-discovery=" + word(location, "resource-discovery");
+		}
+		return PCS + "constraint location " + word(location, "rsc") + (score.startsWith("-") ? " avoids " : " prefers ") + word(location, "node") + "=" + score.replaceFirst("^[-+]", "");
 	}
 
 	@Override
