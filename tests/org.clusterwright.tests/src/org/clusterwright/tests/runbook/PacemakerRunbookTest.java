@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 
 import org.clusterwright.core.document.Document;
@@ -126,11 +127,14 @@ class PacemakerRunbookTest {
 	private static void assertBuilds(String tool, String design, Path directory) throws Exception {
 		Tool.require(tool);
 		Tool.require("cibadmin");
+		Stream.of("heartbeat/IPaddr2", "linbit/drbd").forEach(agent -> Tool.require("/usr/lib/ocf/resource.d/" + agent));
 		Books.Case c = Books.of("", design);
 		String commands = RunbookSection.of(c.runbook(), List.of()).stream().filter(s -> s.title().endsWith(" " + tool + " commands")).flatMap(s -> s.steps().stream())
 				.flatMap(s -> s.lines().stream()).collect(Collectors.joining("\n"));
+		Files.writeString(directory.resolve("live.xml"), Tool.run(directory, "cibadmin", "--empty").assertOk().output()
+				.replace("<nodes/>", "<nodes><node id='1' uname='a'/><node id='2' uname='b'/></nodes>"));
 		// One process for each line: together they can outlast the time limit on a busy machine.
-		for (String line : ("cibadmin --empty > live.xml\n" + commands.replace("}\n", "}; ")).lines().toList()) {
+		for (String line : commands.replace("}\n", "}; ").lines().toList()) {
 			Tool.Result result = Tool.run(directory, Map.of("CIB_file", "live.xml", "HOME", directory.toString()), "", "bash", "-ec",
 					"systemd-ask-password() { echo 'a&b <\"c|\\1'; }\n" + line);
 			assertEquals(0, result.exit(), line + "\n" + result.output());

@@ -10,7 +10,6 @@ import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Event;
-import org.eclipse.text.undo.DocumentUndoManagerRegistry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +36,7 @@ class MigrateDialogTest {
 		assertTrue(shows("post-join-delay"), "it is still set, so it can be reset here");
 		assertTrue(editor.document().get().contains("stack el9") && editor.document().get().contains("username root"));
 
-		DocumentUndoManagerRegistry.getDocumentUndoManager(editor.document()).undo();
+		Clicks.run("org.eclipse.ui.edit.undo");
 		assertEquals(Workbench.tutorialText(), editor.document().get());
 	}
 
