@@ -90,7 +90,7 @@ flat_modules="bundles/org.clusterwright.model bundles/org.clusterwright.dsl bund
 sources() {
   printf '%s\n' pom.xml targetplatform/pom.xml targetplatform/clusterwright.target releng/cli
   for sources_module in "$@"; do
-    for sources_part in src model META-INF pom.xml build.properties plugin.xml plugin.properties feature.xml icons css intro schema resources splash.png; do
+    for sources_part in src model META-INF pom.xml build.properties plugin.xml plugin.properties feature.xml rootfiles icons css intro schema resources splash.png; do
       [ ! -e "$sources_module/$sources_part" ] || printf '%s\n' "$sources_module/$sources_part"
     done
     for sources_part in "$sources_module"/*.product "$sources_module"/*.ini; do [ ! -e "$sources_part" ] || printf '%s\n' "$sources_part"; done
@@ -98,3 +98,9 @@ sources() {
 }
 
 all_modules() { sed -n 's#.*<module>\(.*\)</module>.*#\1#p' pom.xml | grep -v '^tests/'; }
+
+# Builds the desktop if its sources changed, and sets $product to its directory.
+build_desktop() {
+  build .build/product.stamp .build/product.log "$(sources $(all_modules))" ./mvnx package -DskipTests -pl '!tests/org.clusterwright.tests,!tests/org.clusterwright.ui.tests'
+  product=$root/releng/org.clusterwright.product/target/products/org.clusterwright.product/linux/gtk/x86_64
+}

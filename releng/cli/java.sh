@@ -1,19 +1,28 @@
 # Sourced with $root and JAVA_HOME set: cli_java runs a main class of the flat class path with the flags that start it fastest.
 # An archive of loaded classes is made for the JVM found and again when that JVM or the jars change; where that does not work it goes without.
-cli_dir=$root/.build/cli
-cli_path=$(printf '%s:' "$cli_dir"/lib/*.jar)
+# An installed release sets cli_lib (the jars), cli_dir (the archives) and cli_build (which tells one set of jars from the next).
+cli_path=${cli_lib:=$root/.build/cli/lib}/clusterwright.jar:$cli_lib/openpgp.jar
+: "${cli_dir:=$root/.build/cli}"
 # One short run: the quick compiler alone, the simplest collector, the archive mapped without relocation, no byte code generated for reflection. -Xlog:disable: an archive that does not
 # fit is no news.
 cli_flags="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xlog:disable -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -Djdk.reflect.useNativeAccessorOnly=true --enable-native-access=ALL-UNNAMED"
 
 cli_java() { LC_ALL=C.UTF-8 "$JAVA_HOME/bin/java" $cli_flags ${cli_archive:+"$cli_archive"} -cp "$cli_path" "$@"; }
 
+# cli_run VERB ARG...   replaces the shell with the command line.
+cli_run() {
+  cli_use_archive "$1"
+  cli_progress=false; if [ -t 2 ]; then cli_progress=true; fi
+  export LC_ALL=C.UTF-8
+  exec "$JAVA_HOME/bin/java" $cli_flags ${cli_archive:+"$cli_archive"} -Dclusterwright.progress=$cli_progress -cp "$cli_path" org.clusterwright.core.cli.Main "$@"
+}
+
 # cli_use_archive VERB   sets cli_archive to the option that names the archive. The JVM loads all of an archive at start, so the everyday verbs have a smaller one.
 cli_archive=
 cli_use_archive() {
   [ "${CLUSTERWRIGHT_ARCHIVE-}" != off ] || return 0
   case ${1-} in export|import|runbook|migrate|new|format) cli_kind=full ;; *) cli_kind=small ;; esac
-  cli_file=$cli_dir/archive-$cli_kind-$(echo "$JAVA_HOME" | cat - "$JAVA_HOME/release" | cksum | tr ' ' -).jsa
+  cli_file=$cli_dir/archive-$cli_kind-$(echo "$JAVA_HOME${cli_build-}" | cat - "$JAVA_HOME/release" | cksum | tr ' ' -).jsa
   # What could not be made is tried again after a day.
   [ -s "$cli_file" ] || [ ! -w "$cli_dir" ] || [ -n "$(find "$cli_dir" -name failed -mmin -1440)" ] || cli_make_archive
   [ ! -s "$cli_file" ] || cli_archive="-XX:SharedArchiveFile=$cli_file"
@@ -22,12 +31,11 @@ cli_use_archive() {
 # The classes of the main jobs, linked where the JVM can (since 24). An AOT cache would have profiles too, which the quick compiler has no use for. The archive is
 # kept when a run with it does what it should; a JVM that dies of it does so in the work folder.
 cli_make_archive() {
-  say "preparing a quicker start"
+  [ ! -t 2 ] || echo "clusterwright: building the start-up cache (once)" >&2
   find "$cli_dir" -name 'work.*' -prune -mmin +60 -exec rm -rf {} +
   cli_work=$(mktemp -d "$cli_dir/work.XXXXXX") || return 0
-  cli_linked=; if [ "$(jdk_feature "$JAVA_HOME")" -ge 24 ]; then cli_linked=-XX:+AOTClassLinking; fi
   if cli_main_job "-XX:DumpLoadedClassList=$cli_work/classes" \
-    && cli_java -Xshare:dump $cli_linked "-XX:SharedClassListFile=$cli_work/classes" "-XX:SharedArchiveFile=$cli_work/archive" > /dev/null 2>&1 < /dev/null \
+    && cli_java -Xshare:dump -XX:+IgnoreUnrecognizedVMOptions -XX:+AOTClassLinking "-XX:SharedClassListFile=$cli_work/classes" "-XX:SharedArchiveFile=$cli_work/archive" > /dev/null 2>&1 < /dev/null \
     && cli_main_job -Xshare:on "-XX:SharedArchiveFile=$cli_work/archive"; then
     rm -f "$cli_dir/archive-$cli_kind"-* "$cli_dir/failed"; mv "$cli_work/archive" "$cli_file"
   else

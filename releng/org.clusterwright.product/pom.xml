@@ -13,7 +13,7 @@
       <executions>
         <execution><id>materialize</id><goals><goal>materialize-products</goal></goals></execution>
       </executions>
-      <configuration><products><product><id>org.clusterwright.product</id></product></products><formats><win32>zip</win32><linux>tar.gz</linux><macosx>tar.gz</macosx></formats></configuration>
+      <configuration><products><product><id>org.clusterwright.product</id></product></products></configuration>
     </plugin>
     <!-- The JVM keeps no signed class in its cache, nor what inherits from one; and each start would check the signatures of these two. -->
     <plugin>
@@ -31,12 +31,4 @@
       </target></configuration></execution></executions>
     </plugin>
   </plugins></build>
-  <profiles><profile>
-    <!-- What people download, packed: ./mvnx verify -DskipTests -Parchives -->
-    <id>archives</id>
-    <build><plugins><plugin>
-      <groupId>org.eclipse.tycho</groupId><artifactId>tycho-p2-director-plugin</artifactId><version>${tycho.version}</version>
-      <executions><execution><id>archive</id><phase>integration-test</phase><goals><goal>archive-products</goal></goals></execution></executions>
-    </plugin></plugins></build>
-  </profile></profiles>
 </project>

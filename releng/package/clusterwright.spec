@@ -1,0 +1,27 @@
+# The runtime and the jars are packed as they are.
+%global __os_install_post %{nil}
+%global _build_id_links none
+%global _binary_payload w6.gzdio
+
+Name: clusterwright
+Version: %{product_version}
+Release: 1
+Summary: Workbench for high-availability clusters
+License: EPL-2.0
+AutoReqProv: no
+Requires: libgtk-3.so.0()(64bit), libGL.so.1()(64bit), libXtst.so.6()(64bit), fontconfig, findutils, gawk, util-linux
+
+%description
+Turns one design into every configuration file of every node, checks it,
+exports offline installers and watches the running cluster over SSH.
+
+%install
+cp -al "%{tree}/." "%{buildroot}"
+
+%files
+%defattr(-,root,root,-)
+/opt/clusterwright
+/usr/bin/clusterwright
+/usr/share/applications/clusterwright.desktop
+/usr/share/icons/hicolor/*/apps/clusterwright.*
+/usr/share/mime/packages/clusterwright.xml
