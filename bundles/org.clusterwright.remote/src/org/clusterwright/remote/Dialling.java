@@ -30,7 +30,7 @@ final class Dialling implements SocketFactory {
 
 	@Override
 	public InputStream getInputStream(Socket made) throws IOException {
-		return heard.apply(made.getInputStream());
+		return heard.apply(BatchedInput.of(made.getInputStream()));
 	}
 
 	@Override
