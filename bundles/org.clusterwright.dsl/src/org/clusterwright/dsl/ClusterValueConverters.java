@@ -204,7 +204,7 @@ public class ClusterValueConverters extends AbstractDeclarativeValueConverterSer
 				case 'n' -> out.append('\n');
 				case 't' -> out.append('\t');
 				case '"', '\\' -> out.append(next);
-				default -> throw new IllegalArgumentException("'\\" + next + "' is no escape; a string knows \\\" \\\\ \\n and \\t");
+				default -> throw new IllegalArgumentException("'\\" + next + "' is not a valid escape; use \\\" \\\\ \\n or \\t");
 			}
 		}
 		return out.toString();

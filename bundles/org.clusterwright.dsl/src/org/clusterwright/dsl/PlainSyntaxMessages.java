@@ -8,7 +8,7 @@ import org.eclipse.xtext.parser.antlr.SyntaxErrorMessageProvider;
 
 /** Says syntax errors in the words of a design: "expected" and "found", no token names or grammar rules. */
 public class PlainSyntaxMessages extends SyntaxErrorMessageProvider {
-	private static final Map<String, String> TOKENS = Map.of("RULE_WORD", "a word", "RULE_STRING", "a quoted text", "RULE_PATH", "a path", "RULE_BLOCK_TEXT",
+	private static final Map<String, String> TOKENS = Map.of("RULE_WORD", "a word", "RULE_STRING", "a quoted string", "RULE_PATH", "a path", "RULE_BLOCK_TEXT",
 			"a ''' text", "EOF", "the end of the file");
 
 	@Override

@@ -31,7 +31,7 @@ public final class BundleArchive {
 				if (entry.isFile() && (path.startsWith("files/") || path.startsWith("patches/") || path.startsWith("steps/"))) {
 					left -= entry.getSize();
 					if (left < 0) {
-						throw new IOException(archive + " holds more than " + MOST_BYTES / 1024 / 1024 + " MiB of native files");
+						throw new IOException(archive + " contains more than " + MOST_BYTES / 1024 / 1024 + " MiB of generated files");
 					}
 					texts.put(path, new String(tar.readAllBytes(), StandardCharsets.UTF_8));
 				}

@@ -67,7 +67,7 @@ public record BundleEntry(String path, int mode, long size, String sha256, Conte
 					in.transferTo(out);
 				}
 				if (!HexFormat.of().formatHex(digest.digest()).equals(sha256)) {
-					throw new IOException(d.file() + " changed while it was read");
+					throw new IOException(d.file() + " changed while it was being read");
 				}
 			}
 		}

@@ -57,14 +57,14 @@ public final class BundlePath {
 
 	private static Optional<String> ofSegment(String segment) {
 		if (segment.isEmpty() || segment.equals(".") || segment.equals("..")) {
-			return Optional.of("leads to another place");
+			return Optional.of("points to another directory");
 		}
 		if (segment.startsWith("-")) {
-			return Optional.of("begins with a hyphen, which programs take for an option");
+			return Optional.of("starts with a hyphen and would be mistaken for an option");
 		}
 		// A backslash would make sha256sum write the name in another way.
 		if (segment.chars().anyMatch(c -> c < ' ' || c == 0x7f || c == '\\' || Character.isSurrogate((char) c) && !wellFormed(segment))) {
-			return Optional.of("holds a control character or a backslash");
+			return Optional.of("contains a control character or a backslash");
 		}
 		return segment.getBytes(StandardCharsets.UTF_8).length > MAX_SEGMENT ? Optional.of("is too long") : Optional.empty();
 	}
@@ -76,9 +76,9 @@ public final class BundlePath {
 	/** Why a name cannot be that of an archive and its top directory. */
 	public static Optional<String> complaintOfTop(String name) {
 		if (name.contains("/")) {
-			return Optional.of("holds a slash");
+			return Optional.of("contains a slash");
 		}
-		return name.startsWith(".") ? Optional.of("begins with a dot") : complaint(name);
+		return name.startsWith(".") ? Optional.of("starts with a dot") : complaint(name);
 	}
 
 	/** The first name that is there twice. */

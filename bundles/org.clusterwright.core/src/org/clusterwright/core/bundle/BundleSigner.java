@@ -41,7 +41,7 @@ public final class BundleSigner {
 	/** What is signed, and the signature beside it. */
 	static final String FILE = Bundle.SUMS + ".asc";
 
-	private static final String NO_KEY = "this is not a secret key as gpg --export-secret-keys --armor writes it";
+	private static final String NO_KEY = "not a secret key exported with gpg --export-secret-keys --armor";
 
 	private final PGPPublicKey key;
 	private final PGPPrivateKey secret;
@@ -83,8 +83,8 @@ public final class BundleSigner {
 		}
 		List<PGPSecretKey> able = keys.stream().filter(k -> !k.isPrivateKeyEmpty() && isForSigning(k.getPublicKey())).toList();
 		return able.stream().filter(k -> isRsa(k.getPublicKey())).reduce((a, b) -> b.getPublicKey().getCreationTime().before(a.getPublicKey().getCreationTime()) ? a : b)
-				.orElseThrow(() -> new IllegalArgumentException(able.isEmpty() ? "there is no secret key that may sign, or it is revoked or expired"
-						: "gpg on the nodes may be too old for this kind of key; make one of RSA: gpg --quick-generate-key NAME rsa3072 sign"));
+				.orElseThrow(() -> new IllegalArgumentException(able.isEmpty() ? "no usable signing key: it is missing, revoked or expired"
+						: "gpg on the nodes may be too old for this key type; create an RSA key: gpg --quick-generate-key NAME rsa3072 sign"));
 	}
 
 	private static Stream<PGPSecretKey> keys(PGPSecretKeyRing ring) {

@@ -51,14 +51,14 @@ public final class DirectoryTree {
 		try {
 			Files.setPosixFilePermissions(path, FlushedDirectory.permissions(mode));
 		} catch (FileSystemException e) {
-			throw new IOException("the file system keeps no modes, which matter here; archives (--format tar.gz) can be written to it", e);
+			throw new IOException("the file system does not support file modes; export archives instead (--format tar.gz)", e);
 		}
 	}
 
 	private static Path inside(Path top, String relative) throws IOException {
 		Path path = top.resolve(relative).normalize();
 		if (!path.startsWith(top) || path.equals(top)) {
-			throw new IOException("a path leads out of the bundle: " + relative);
+			throw new IOException("a path points outside the bundle: " + relative);
 		}
 		return path;
 	}

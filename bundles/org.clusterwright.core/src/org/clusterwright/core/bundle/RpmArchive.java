@@ -72,8 +72,8 @@ public final class RpmArchive {
 	private static void describe(RpmBuilder rpm, Labels labels, String directory) {
 		RpmBuilder.PackageInformation about = rpm.getInformation();
 		about.setSummary("Clusterwright bundle " + labels.name());
-		about.setDescription("Native files, procedure and documents of " + labels.name() + ", version " + labels.version()
-				+ ".\nInstalling this package changes nothing on the node. What to do next is said in\n" + directory + "/runbook.html.");
+		about.setDescription("Configuration files, setup scripts and documentation for " + labels.name() + ", version " + labels.version()
+				+ ".\nInstalling this package changes nothing on the node. For the next steps, see\n" + directory + "/runbook.html.");
 		about.setLicense("Not to be distributed");
 		about.setGroup("System Environment/Base");
 		about.setVendor("Clusterwright");

@@ -48,7 +48,7 @@ final class Arguments {
 				} else if (valued.contains(name)) {
 					parsed.add(name, equals < 0 ? next(name, words, ++i) : word.substring(equals + 1), repeated.contains(name));
 				} else {
-					throw new UsageException((plain.contains(name) ? "no value belongs to the option " : "unknown option ") + name);
+					throw new UsageException((plain.contains(name) ? "unexpected value for option " : "unknown option ") + name);
 				}
 			}
 		}
@@ -62,7 +62,7 @@ final class Arguments {
 		}
 		String value = words.get(at);
 		if (value.startsWith("-") && !value.equals(STANDARD_STREAM)) {
-			throw new UsageException(name + " needs a value, but " + value + " looks like an option; a file of that name is ./" + value);
+			throw new UsageException(name + " needs a value, but " + value + " looks like an option; for a file with that name, use ./" + value);
 		}
 		return value;
 	}
@@ -70,7 +70,7 @@ final class Arguments {
 	private void add(String name, String value, boolean repeated) throws UsageException {
 		List<String> given = values.computeIfAbsent(name, n -> new ArrayList<>());
 		if (!given.isEmpty() && !repeated) {
-			throw new UsageException(name + " is written twice");
+			throw new UsageException(name + " is given more than once");
 		}
 		given.add(value);
 	}
@@ -90,12 +90,12 @@ final class Arguments {
 
 	/** The directory to write, which must be said. */
 	Path directory() throws UsageException {
-		String name = value(OUTPUT).orElseThrow(() -> new UsageException("say where to: -o DIR"));
+		String name = value(OUTPUT).orElseThrow(() -> new UsageException("specify an output directory with -o DIR"));
 		if (name.equals(STANDARD_STREAM)) {
-			throw new UsageException("-o takes a directory here, and a tree of files cannot go to standard output; a directory named - is ./-");
+			throw new UsageException("-o needs a directory here, not standard output; for a directory named -, use ./-");
 		}
 		if (name.isEmpty()) {
-			throw new UsageException("the directory after -o has no name");
+			throw new UsageException("the directory name after -o is empty");
 		}
 		return Path.of(name);
 	}
@@ -104,7 +104,7 @@ final class Arguments {
 	Optional<Path> file() throws UsageException {
 		Optional<String> name = value(OUTPUT).filter(n -> !n.equals(STANDARD_STREAM));
 		if (name.filter(String::isEmpty).isPresent()) {
-			throw new UsageException("the file after -o has no name");
+			throw new UsageException("the file name after -o is empty");
 		}
 		return name.map(Path::of);
 	}
@@ -117,7 +117,7 @@ final class Arguments {
 	String format(SequencedMap<String, List<String>> endings) throws UsageException {
 		Optional<String> said = value("--format");
 		if (said.isPresent()) {
-			return said.filter(endings::containsKey).orElseThrow(() -> new UsageException("--format is one of " + String.join(", ", endings.keySet())));
+			return said.filter(endings::containsKey).orElseThrow(() -> new UsageException("--format must be one of " + String.join(", ", endings.keySet())));
 		}
 		String name = file().map(Path::getFileName).map(n -> n.toString().toLowerCase(Locale.ROOT)).orElse("");
 		int dot = name.lastIndexOf('.');
@@ -125,7 +125,7 @@ final class Arguments {
 			return endings.firstEntry().getKey();
 		}
 		return endings.entrySet().stream().filter(e -> e.getValue().contains(name.substring(dot + 1))).findFirst().map(Map.Entry::getKey).orElseThrow(
-				() -> new UsageException("no format is known for " + name.substring(dot) + " files; add --format with one of " + String.join(", ", endings.keySet())));
+				() -> new UsageException("unknown file extension " + name.substring(dot) + "; add --format with one of " + String.join(", ", endings.keySet())));
 	}
 
 	boolean has(String flag) {

@@ -45,9 +45,9 @@ record DesignInput(String name, TextLimits.Decoded content) {
 			return;
 		}
 		if (!name.equals(STANDARD_INPUT) && Files.exists(file.get()) && Files.isSameFile(file.get(), Path.of(name))) {
-			throw new UsageException("that would replace the design itself; give another name after -o");
+			throw new UsageException("that would overwrite the design; choose another file for -o");
 		}
-		OutputFile.write(file.get(), made).ifPresent(k -> streams.warn(file.get() + " had been edited; the edited version is kept as " + k));
+		OutputFile.write(file.get(), made).ifPresent(k -> streams.warn(file.get() + " had been edited; the edited version was saved as " + k));
 	}
 
 	/** Text and findings; of bytes that are no text only the finding. */

@@ -51,21 +51,21 @@ final class Diagram implements Verb {
 
 	@Override
 	public String purpose() {
-		return "draw the storage or the network of a design";
+		return "draw a storage or network diagram";
 	}
 
 	@Override
 	public String details() {
 		return """
-				Prints the picture, or writes it to a file.
-				  --kind storage   disks, partitions, DRBD, LVM, file systems and guests of all nodes (if nothing is said)
+				Prints the diagram, or writes it to a file.
+				  --kind storage   disks, partitions, DRBD, LVM, file systems and guests of all nodes (default)
 				  --kind network   guests, bridges, bonds, NICs, switches, BMCs and power
-				  --format FORMAT  svg, png, or txt as in the tutorial; if nothing is said, by the ending of the name after -o, else txt
-				  --sizes          say how large things are (storage)
-				  --dark           for a dark ground (svg, png)
-				  --comment        each line begins with #, for the head of a file (txt)
-				  --scale N        pixels for a unit, 0.5 to 8 (png; 2 if nothing is said)
-				A design with errors is drawn as far as it can be read; the errors are printed and the exit code is 1.
+				  --format FORMAT  svg, png or txt (default: from the extension of the -o file, otherwise txt)
+				  --sizes          show sizes (storage)
+				  --dark           use a dark background (svg, png)
+				  --comment        start each line with #, for use as a file header (txt)
+				  --scale N        scale factor, 0.5 to 8 (png; default: 2)
+				A design with errors is drawn as far as possible; the errors are printed and the exit code is 1.
 				""";
 	}
 
@@ -73,13 +73,13 @@ final class Diagram implements Verb {
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
 		Arguments arguments = Arguments.parse(words, Set.of("--kind", "--format", Arguments.OUTPUT, "--scale"), Set.of("--sizes", "--dark", "--comment"));
 		if (arguments.operands().size() != 1) {
-			throw new UsageException("name one file");
+			throw new UsageException("specify one file");
 		}
 		String kind = oneOf(arguments, "--kind", List.of("storage", "network")).orElse("storage");
 		Optional<Path> file = arguments.file();
 		String format = arguments.format(FORMATS);
 		if (arguments.has("--comment") && !format.equals("txt")) {
-			throw new UsageException("only a text can be a comment: --comment goes with --format txt");
+			throw new UsageException("--comment requires --format txt");
 		}
 		double scale = scale(arguments);
 		DesignInput source = DesignInput.read(arguments.operands().get(0), streams);
@@ -106,7 +106,7 @@ final class Diagram implements Verb {
 	private static Optional<String> oneOf(Arguments arguments, String option, List<String> allowed) throws UsageException {
 		Optional<String> value = arguments.value(option);
 		if (value.isPresent() && !allowed.contains(value.get())) {
-			throw new UsageException(option + " is one of " + String.join(", ", allowed));
+			throw new UsageException(option + " must be one of " + String.join(", ", allowed));
 		}
 		return value;
 	}
@@ -115,7 +115,7 @@ final class Diagram implements Verb {
 		String text = arguments.value("--scale").orElse("2");
 		double scale = text.matches("[0-9]{1,2}(\\.[0-9]{1,3})?") ? Double.parseDouble(text) : 0;
 		if (scale < 0.5 || scale > 8) {
-			throw new UsageException("--scale is a number from 0.5 to 8");
+			throw new UsageException("--scale must be a number from 0.5 to 8");
 		}
 		return scale;
 	}

@@ -26,13 +26,13 @@ final class Explain implements Verb {
 
 	@Override
 	public String purpose() {
-		return "say what a finding means, why it matters and what to do";
+		return "explain what a problem means, why it matters and how to fix it";
 	}
 
 	@Override
 	public String details() {
 		return """
-				CODE is the word that validate prints after the severity, as two-node-votes. Without CODE it lists all codes.
+				CODE is what validate prints after the severity, such as two-node-votes. Without CODE, lists all codes.
 				""";
 	}
 
@@ -48,7 +48,7 @@ final class Explain implements Verb {
 		List<Code> codes = new ArrayList<>();
 		for (String word : arguments.operands()) {
 			Optional<Code> code = Code.of(word);
-			codes.add(code.orElseThrow(() -> new UsageException("there is no code " + word + similar(word))));
+			codes.add(code.orElseThrow(() -> new UsageException("unknown code " + word + similar(word))));
 		}
 		for (int i = 0; i < codes.size(); i++) {
 			if (i > 0) {
@@ -63,7 +63,7 @@ final class Explain implements Verb {
 		Explanation explanation = Explanations.of(code);
 		out.line(code.id() + " (" + code.severity().label() + ")");
 		out.line("");
-		Paragraph.print("As shown:", FindingTexts.message(code, Collections.nCopies(MOST_ARGUMENTS, "…")), out);
+		Paragraph.print("Message:", FindingTexts.message(code, Collections.nCopies(MOST_ARGUMENTS, "…")), out);
 		Paragraph.print("Meaning:", explanation.meaning(), out);
 		Paragraph.print("Why:", explanation.reason(), out);
 		Paragraph.print("Do:", explanation.cure(), out);

@@ -55,25 +55,25 @@ final class Export implements Verb {
 
 	@Override
 	public String purpose() {
-		return "write a bundle for each node that installs the design without Internet";
+		return "create an offline installation bundle for each node";
 	}
 
 	@Override
 	public String details() {
 		return """
-				Writes DIR/NODE.tar.gz for each node and DIR/CLUSTER.tar.gz with all of them: files, patches, procedure, install.sh, verify.sh, rollback.sh, runbook, test plan,
-				pictures, the design and sums. All are written or none. Of what is in DIR only an earlier export of the same cluster is replaced, and nothing that
-				was edited since. The same design gives the same bytes; SOURCE_DATE_EPOCH sets the time of the files. Prints the SHA-256 of each archive, as sha256sum does. docs/bundle.md says more.
-				  -o DIR                 the directory for the bundles; it is made where it is not there
-				  --node N               the bundle of this node alone; may be given several times
-				  --format FORMAT        tar.gz (if nothing is said), dir for plain directories, rpm for packages that only lie below /usr/share/clusterwright
-				  --packages DIR         put your RPM files *.rpm of DIR into the bundles
-				  --with-secrets         put the values of secrets into the bundles, sealed for gpg -d; without it there are none in them
-				  --secrets FILE         their values, lines NAME=VALUE, as for generate
-				  --passphrase-file FILE the passphrase of the seal, its first line; yours and of mode 0600. Without it you are asked
-				  --sign KEY             sign the bundles: KEY is an RSA key as gpg --export-secret-keys --armor writes it, yours and of mode 0600
-				  --sign-passphrase-file FILE  its passphrase, in the same way; without it you are asked
-				  --json                 print findings, written archives and warnings as one JSON object
+				Writes DIR/NODE.tar.gz for each node and DIR/CLUSTER.tar.gz with all of them: files, patches, step scripts, install.sh, verify.sh, rollback.sh, runbook, test plan,
+				diagrams, the design and checksums. Either all bundles are written or none. Only an earlier, unedited export of the same cluster is ever replaced.
+				Bundles are reproducible; SOURCE_DATE_EPOCH sets their timestamps. Prints the SHA-256 of each archive in sha256sum format. See docs/bundle.md.
+				  -o DIR                 output directory; created if necessary
+				  --node N               export only this node; can be repeated
+				  --format FORMAT        tar.gz (default), dir for plain directories, rpm for packages that only unpack to /usr/share/clusterwright
+				  --packages DIR         include the package files in DIR
+				  --with-secrets         include secret values, encrypted for gpg -d; by default they are left out
+				  --secrets FILE         read the values from NAME=VALUE lines, as for generate
+				  --passphrase-file FILE read the passphrase from the first line of FILE (owned by you, mode 0600) instead of prompting
+				  --sign KEY             sign the bundles with an RSA key from gpg --export-secret-keys --armor (owned by you, mode 0600)
+				  --sign-passphrase-file FILE  like --passphrase-file, for the signing key
+				  --json                 print problems, written archives and warnings as one JSON object
 				""";
 	}
 
@@ -81,11 +81,11 @@ final class Export implements Verb {
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
 		Arguments arguments = Arguments.parse(words, Set.of(Arguments.OUTPUT, NODE, FORMAT, PACKAGES, SECRETS, PASSPHRASE, SIGN, SIGN_PASSPHRASE), Set.of(WITH_SECRETS, JSON), Set.of(NODE));
 		if (arguments.operands().size() != 1) {
-			throw new UsageException("name one file");
+			throw new UsageException("specify one file");
 		}
 		Path directory = arguments.directory();
 		String word = arguments.value(FORMAT).orElse(BundleFormat.TAR_GZ.word());
-		BundleFormat format = BundleFormat.of(word).orElseThrow(() -> new UsageException(FORMAT + " is one of " + String.join(", ", BundleFormat.words())));
+		BundleFormat format = BundleFormat.of(word).orElseThrow(() -> new UsageException(FORMAT + " must be one of " + String.join(", ", BundleFormat.words())));
 		Optional<SecretSource> secrets = secrets(arguments, streams);
 		DesignInput source = DesignInput.read(arguments.operands().get(0), streams);
 		PlannedDesign planned = PlannedDesign.of(source, language.get());
@@ -101,7 +101,7 @@ final class Export implements Verb {
 				throw new UsageException("no file of this bundle takes a secret: the step that loads the configuration asks for them");
 			}
 			if (filled.missing().containsAll(needed)) {
-				throw new UsageException("the value of no secret is known; give " + SECRETS + " FILE");
+				throw new UsageException("no secret values were found; use " + SECRETS + " FILE");
 			}
 		}
 		if (plan.isEmpty() || report.hasErrors() || planned.design().exportBlocker().isPresent()) {
@@ -118,7 +118,7 @@ final class Export implements Verb {
 				written.warnings().forEach(streams::warn);
 				print(report, Optional.of(written), arguments, streams);
 				if (seal.isPresent()) {
-					streams.note("the bundles hold the values of secrets, sealed with your passphrase (secrets.gpg; gpg -d opens it)");
+					streams.note("the bundles contain secrets, sealed with your passphrase (secrets.gpg; decrypt with gpg -d)");
 				}
 				signer.ifPresent(s -> streams.note("the bundles are signed with the key " + s.fingerprint() + "; check them on the node: gpg --verify SHA256SUMS.asc SHA256SUMS && sha256sum -c --quiet SHA256SUMS && sh verify.sh --bundle"));
 				yield OK;
@@ -161,7 +161,7 @@ final class Export implements Verb {
 		Optional<String> file = arguments.value(SECRETS);
 		if (!arguments.has(WITH_SECRETS)) {
 			if (file.isPresent() || arguments.value(PASSPHRASE).isPresent()) {
-				throw new UsageException((file.isPresent() ? SECRETS : PASSPHRASE) + " goes with " + WITH_SECRETS + ": without that the bundles hold no values");
+				throw new UsageException((file.isPresent() ? SECRETS : PASSPHRASE) + " requires " + WITH_SECRETS + "; without it the bundles contain no secrets");
 			}
 			return Optional.empty();
 		}
@@ -183,14 +183,14 @@ final class Export implements Verb {
 		Optional<String> passphrase = arguments.value(SIGN_PASSPHRASE);
 		if (file.isEmpty()) {
 			if (passphrase.isPresent()) {
-				throw new UsageException(SIGN_PASSPHRASE + " goes with " + SIGN);
+				throw new UsageException(SIGN_PASSPHRASE + " requires " + SIGN);
 			}
 			return Optional.empty();
 		}
 		String key = SecretFile.text(Path.of(file.get()));
 		try {
 			String word = passphrase.isPresent() ? SecretFile.firstLine(Path.of(passphrase.get()))
-					: BundleSigner.isLocked(key) ? new String(console(streams, SIGN_PASSPHRASE).readPassword("Passphrase of the signing key: ")) : "";
+					: BundleSigner.isLocked(key) ? new String(console(streams, SIGN_PASSPHRASE).readPassword("Passphrase for the signing key: ")) : "";
 			return Optional.of(BundleSigner.of(key, word));
 		} catch (IllegalArgumentException e) {
 			throw new UsageException(file.get() + ": " + e.getMessage());
@@ -200,7 +200,7 @@ final class Export implements Verb {
 	private static Console console(Streams streams, String option) throws UsageException {
 		Console console = streams.progress() ? System.console() : null;
 		if (console == null) {
-			throw new UsageException("there is no terminal to ask for the passphrase; give " + option + " FILE");
+			throw new UsageException("cannot prompt for the passphrase without a terminal; use " + option + " FILE");
 		}
 		return console;
 	}
@@ -209,9 +209,9 @@ final class Export implements Verb {
 	private static String ask(Streams streams) throws UsageException {
 		Console console = console(streams, PASSPHRASE);
 		char[] first = console.readPassword("Passphrase for the secrets: ");
-		char[] second = console.readPassword("Once more: ");
+		char[] second = console.readPassword("Repeat passphrase: ");
 		if (first == null || second == null || !new String(first).equals(new String(second))) {
-			throw new UsageException("the two passphrases differ");
+			throw new UsageException("the passphrases do not match");
 		}
 		return new String(first);
 	}

@@ -22,9 +22,9 @@ final class FaultLog {
 		}
 		String what = fault instanceof OutOfMemoryError ? "out of memory" : "internal error (" + fault.getClass().getSimpleName() + ")";
 		try {
-			return what + "; the detail is in " + Files.writeString(Files.createTempFile(directory(environment), "clusterwright-fault-", ".log"), detail.toString());
+			return what + "; details are in " + Files.writeString(Files.createTempFile(directory(environment), "clusterwright-fault-", ".log"), detail.toString());
 		} catch (IOException e) {
-			return what + "; the detail could not be kept: " + IoMessages.of(e);
+			return what + "; the details could not be saved: " + IoMessages.of(e);
 		}
 	}
 

@@ -36,15 +36,15 @@ final class Format implements Verb {
 
 	@Override
 	public String purpose() {
-		return "lay out designs, in place; \"-\" from standard input to standard output";
+		return "format designs in place, or standard input (\"-\") to standard output";
 	}
 
 	@Override
 	public String details() {
 		return """
-				A file with syntax errors is left as it is and makes the exit code 1. Each file is replaced whole or not at all.
-				  --check   change nothing; print the files that are not formatted, and exit with 1 if there is one
-				  --json    print findings and changed files as one JSON object
+				Each file is replaced atomically. A file with syntax errors is left unchanged, and the exit code is 1.
+				  --check   change nothing; list the files that need formatting, and exit with 1 if there are any
+				  --json    print problems and changed files as one JSON object
 				""";
 	}
 
@@ -52,7 +52,7 @@ final class Format implements Verb {
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
 		Arguments arguments = Arguments.parse(words, Set.of(), Set.of("--check", "--json"));
 		if (arguments.operands().isEmpty()) {
-			throw new UsageException("name at least one file");
+			throw new UsageException("specify at least one file");
 		}
 		if (arguments.has("--json") && arguments.operands().contains(DesignInput.STANDARD_INPUT)) {
 			throw new UsageException("--json and the formatted text cannot both go to standard output");

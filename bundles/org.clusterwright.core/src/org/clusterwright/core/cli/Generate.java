@@ -56,24 +56,24 @@ final class Generate implements Verb {
 
 	@Override
 	public String purpose() {
-		return "write the native files of each node of a design";
+		return "generate the configuration files for every node";
 	}
 
 	@Override
 	public String details() {
 		return """
-				Writes DIR/NODE/PATH, patches to DIR/NODE/.clusterwright/patches and steps to DIR/NODE/.clusterwright/steps: all of it or nothing. DIR can be new, empty, or
-				written earlier for the same cluster. Files that you have edited since are kept and named, and so is anything else that clusterwright did not write.
-				  -o DIR           the directory to write
-				  --node N         only the files of this node; all others stay as they are
-				  --only GLOB      only the files whose path on the node matches: /etc/drbd.d/*, *.res, **/cluster/**; all others stay as they are
+				Writes DIR/NODE/PATH, patches to DIR/NODE/.clusterwright/patches and steps to DIR/NODE/.clusterwright/steps, all in one atomic step. DIR can be new, empty, or
+				earlier output for the same cluster. Files that you have edited or added are kept and listed.
+				  -o DIR           output directory
+				  --node N         only this node's files; other files are left alone
+				  --only GLOB      only the files whose path on the node matches: /etc/drbd.d/*, *.res, **/cluster/**; other files are left alone
 				  --replace-edited also replace the files that you have edited; your versions go to DIR/.clusterwright-edited
-				  --base ROOT      also apply the patches to the files below ROOT and write the patched files whole
-				  --secrets FILE   values for secrets, lines NAME=VALUE; the file must be yours and have the mode 0600. What it does not name comes from the
-				                   environment, CLUSTERWRIGHT_SECRET_NAME; else @SECRET(NAME)@ is written and a warning given
-				  --for-comparison the configuration files alone, also of a design whose errors are dangers to the cluster and not mistakes in the text:
-				                   to compare them with those that it was imported from, which also have the values of its secrets; never to install them
-				  --json           print findings and written files as one JSON object
+				  --base ROOT      also apply the patches to the files under ROOT and write the results
+				  --secrets FILE   read secrets from NAME=VALUE lines in FILE (owned by you, mode 0600). Any others are taken from the
+				                   environment (CLUSTERWRIGHT_SECRET_NAME), or left as @SECRET(NAME)@ with a warning
+				  --for-comparison write only the configuration files, even if the design is unsafe to run, for comparison with the files it was
+				                   imported from (which also supply its secrets). Never install these files
+				  --json           print problems and written files as one JSON object
 				""";
 	}
 
@@ -81,7 +81,7 @@ final class Generate implements Verb {
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
 		Arguments arguments = Arguments.parse(words, OPTIONS, Set.of(REPLACE_EDITED, FOR_COMPARISON, JSON));
 		if (arguments.operands().size() != 1) {
-			throw new UsageException("name one file");
+			throw new UsageException("specify one file");
 		}
 		Path directory = arguments.directory();
 		Optional<PathGlob> only = glob(arguments.value(ONLY));

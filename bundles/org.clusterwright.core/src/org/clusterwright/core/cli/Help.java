@@ -24,7 +24,7 @@ final class Help implements Verb {
 
 	@Override
 	public String purpose() {
-		return "say what a verb does";
+		return "show help for a command";
 	}
 
 	@Override
@@ -36,27 +36,27 @@ final class Help implements Verb {
 	public int run(List<String> words, Streams streams) throws UsageException {
 		Arguments arguments = Arguments.parse(words, Set.of(), Set.of());
 		if (arguments.operands().size() > 1) {
-			throw new UsageException("name one verb");
+			throw new UsageException("specify one command");
 		}
 		if (arguments.operands().isEmpty()) {
 			overview(streams.out());
 			return OK;
 		}
 		String name = arguments.operands().get(0);
-		Verb verb = name.equals(name()) ? this : others.stream().filter(v -> v.name().equals(name)).findFirst().orElseThrow(() -> new UsageException("there is no verb " + name));
+		Verb verb = name.equals(name()) ? this : others.stream().filter(v -> v.name().equals(name)).findFirst().orElseThrow(() -> new UsageException("unknown command " + name));
 		streams.out().write("usage: clusterwright " + verb.name() + " " + verb.synopsis() + "\n\n" + verb.purpose() + "\n\n" + verb.details());
 		return OK;
 	}
 
 	private void overview(Output out) {
-		out.line("usage: clusterwright                    the desktop");
-		out.line("       clusterwright VERB ARGUMENTS...  without a display:");
+		out.line("usage: clusterwright                       start the desktop");
+		out.line("       clusterwright COMMAND ARGUMENTS...  run a command:");
 		out.line("");
 		others.forEach(v -> out.line("  %-9s %s".formatted(v.name(), v.purpose())));
 		out.line("  %-9s %s".formatted(name(), purpose()));
 		out.line("");
-		out.line("With each verb, --stack NAME plans a design for that stack, whatever the design says: " + String.join(", ", StackName.all()) + ".");
-		out.line("FILE is a .cluster design, or - for standard input. \"clusterwright help VERB\" says more.");
-		out.line("Exit code: 0 well; 1 the design has errors; 2 wrong usage, or a file could not be read or written.");
+		out.line("Every command accepts --stack NAME to override the design's stack: " + String.join(", ", StackName.all()) + ".");
+		out.line("FILE is a .cluster design, or - for standard input. Run \"clusterwright help COMMAND\" for details.");
+		out.line("Exit code: 0 success; 1 the design has errors; 2 usage or I/O error.");
 	}
 }

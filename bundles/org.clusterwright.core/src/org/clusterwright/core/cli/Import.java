@@ -55,11 +55,11 @@ final class Import implements Verb {
 		return """
 				SOURCE is a configuration file with any name; a folder with the root or /etc of one or more nodes; a tar archive of such a folder (a sosreport, a crm
 				report, a bundle); or ssh://[user@]host[:port], which is only read. Write NODE=SOURCE if a source does not say which node it is from.
-				Whatever the language cannot express is kept as raw text. Conflicts, and lines that the design would drop or add, are listed on standard error.
+				Anything the language cannot express is kept as raw text. Conflicts, and lines that the design would drop or add, are listed on standard error.
 				  -o FILE         write the design to FILE instead of standard output
 				  --secrets FILE  save the passwords in a new file with mode 0600, for generate --secrets; the design contains only their names
-				  --report        list what became of every line
-				  --json          print the report and the design's findings as one JSON object
+				  --report        show how each line was imported
+				  --json          print the report and the design's problems as one JSON object
 				""" + NodeLogin.HOST_DETAILS;
 	}
 
@@ -83,7 +83,7 @@ final class Import implements Verb {
 			SecretFile.create(secrets.get(), design.passwords());
 		}
 		if (file.isPresent()) {
-			OutputFile.write(file.get(), design.text().getBytes(StandardCharsets.UTF_8)).ifPresent(k -> streams.warn(file.get() + " existed; its previous content is kept as " + k));
+			OutputFile.write(file.get(), design.text().getBytes(StandardCharsets.UTF_8)).ifPresent(k -> streams.warn(file.get() + " already existed; the previous version was saved as " + k));
 		} else if (!arguments.has(JSON)) {
 			streams.out().write(design.text());
 		}

@@ -83,7 +83,7 @@ sealed interface LogPrinter {
 				out.line("Summary");
 				stories.forEach(s -> out.line("  " + s.text()));
 			}
-			clocks.forEach((host, millis) -> out.line("The clock of " + host + " is about " + Math.abs(Math.round(millis / 1000.0)) + " s " + (millis > 0 ? "ahead" : "behind") + "; the summary above is corrected for this, the single events are not"));
+			clocks.forEach((host, millis) -> out.line("The clock of " + host + " is about " + Math.abs(Math.round(millis / 1000.0)) + " s " + (millis > 0 ? "ahead" : "behind") + "; the summary above is corrected for this, but individual events are not"));
 			for (EventRule rule : seen) {
 				out.line("");
 				out.line(rule.says().replaceAll("\\{\\w+}", "…"));

@@ -55,10 +55,10 @@ public final class Main {
 			told = true;
 		} catch (UsageException e) {
 			boolean known = args.length > 0 && main.verbs.stream().anyMatch(v -> v.name().equals(args[0]));
-			streams.complain(e.getMessage() + " (\"clusterwright help" + (known ? " " + args[0] : "") + "\" says more)");
+			streams.complain(e.getMessage() + " (see \"clusterwright help" + (known ? " " + args[0] : "") + "\")");
 			exit = Verb.FAILED;
 		} catch (InvalidPathException e) {
-			streams.complain("not a path: " + e.getInput());
+			streams.complain("invalid path: " + e.getInput());
 			exit = Verb.FAILED;
 		} catch (IOException e) {
 			streams.complain(IoMessages.of(e));
@@ -83,7 +83,7 @@ public final class Main {
 
 	private int run(List<String> words, Streams streams) throws UsageException, IOException {
 		if (words.isEmpty()) {
-			throw new UsageException("say what to do: one of " + names());
+			throw new UsageException("specify a command: " + names());
 		}
 		String name = switch (words.get(0)) {
 			case "--help", "-h" -> "help";
@@ -91,7 +91,7 @@ public final class Main {
 			default -> words.get(0);
 		};
 		List<String> rest = words.subList(1, words.size());
-		Verb verb = verbs.stream().filter(v -> v.name().equals(name)).findFirst().orElseThrow(() -> new UsageException("there is no verb " + name + "; the verbs are " + names()));
+		Verb verb = verbs.stream().filter(v -> v.name().equals(name)).findFirst().orElseThrow(() -> new UsageException("unknown command " + name + "; the commands are " + names()));
 		if (options(rest).contains("--help") || options(rest).contains("-h")) {
 			return verbs.get(verbs.size() - 1).run(List.of(name), streams);
 		}

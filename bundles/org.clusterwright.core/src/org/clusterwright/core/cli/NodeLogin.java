@@ -57,7 +57,7 @@ final class NodeLogin {
 	/** @throws UsageException when the design cannot be read as far as its nodes */
 	static EffectiveCluster cluster(String design, ClusterLanguage language, Streams streams) throws UsageException, IOException {
 		ParsedDesign parsed = DesignInput.read(design, streams).parse(language);
-		EffectiveCluster cluster = Stacks.effective(parsed.root().orElseThrow(() -> new UsageException(design + " cannot be read as a design; \"clusterwright validate\" says why")));
+		EffectiveCluster cluster = Stacks.effective(parsed.root().orElseThrow(() -> new UsageException(design + " is not a valid design; run \"clusterwright validate\" for details")));
 		if (cluster.nodes().isEmpty()) {
 			throw new UsageException(design + " has no nodes");
 		}

@@ -44,15 +44,15 @@ final class RunbookVerb implements Verb {
 
 	@Override
 	public String purpose() {
-		return "write the steps from bare machines to the running cluster, or the test plan";
+		return "write the runbook or the test plan";
 	}
 
 	@Override
 	public String details() {
 		return """
-				Prints the runbook of a design, or writes it to a file. It holds no passwords.
-				  --test-plan      the tests of fencing and network, with room for the results, in place of the runbook
-				  --format FORMAT  html (one file, to read and to print) or md; if nothing is said, by the ending of the name after -o, else md
+				Prints the runbook of a design, or writes it to a file. It contains no passwords.
+				  --test-plan      write the test plan instead: fencing and network tests, with space for the results
+				  --format FORMAT  html (a single printable file) or md (default: from the extension of the -o file, otherwise md)
 				A design with errors has no runbook; the errors are printed and the exit code is 1.
 				""";
 	}
@@ -61,7 +61,7 @@ final class RunbookVerb implements Verb {
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
 		Arguments arguments = Arguments.parse(words, Set.of("--format", Arguments.OUTPUT), Set.of("--test-plan"));
 		if (arguments.operands().size() != 1) {
-			throw new UsageException("name one file");
+			throw new UsageException("specify one file");
 		}
 		Optional<Path> file = arguments.file();
 		String format = arguments.format(FORMATS);

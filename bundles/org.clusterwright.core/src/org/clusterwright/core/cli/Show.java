@@ -30,14 +30,14 @@ final class Show implements Verb {
 
 	@Override
 	public String purpose() {
-		return "print one native file of a design";
+		return "print one generated file";
 	}
 
 	@Override
 	public String details() {
 		return """
-				PATH is the path on the node, as /etc/hosts. Without PATH it lists the files of each node.
-				  --node N   of this node; needed when the nodes' files differ
+				PATH is the path on the node, such as /etc/hosts. Without PATH, lists the files of each node.
+				  --node N   show this node's file; required if it differs between nodes
 				Secrets are always shown as @SECRET(name)@.
 				""";
 	}
@@ -46,7 +46,7 @@ final class Show implements Verb {
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
 		Arguments arguments = Arguments.parse(words, Set.of("--node"), Set.of());
 		if (arguments.operands().isEmpty() || arguments.operands().size() > 2) {
-			throw new UsageException("name one file and one path");
+			throw new UsageException("specify one file and one path");
 		}
 		DesignInput source = DesignInput.read(arguments.operands().get(0), streams);
 		PlannedDesign planned = PlannedDesign.of(source, language.get());

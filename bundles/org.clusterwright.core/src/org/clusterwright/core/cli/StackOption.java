@@ -23,7 +23,7 @@ record StackOption(Optional<StackName> stack, List<String> others) {
 				continue;
 			}
 			if (stack.isPresent()) {
-				throw new UsageException(NAME + " is written twice");
+				throw new UsageException(NAME + " is given more than once");
 			}
 			if (word.equals(NAME) && ++i == words.size()) {
 				throw new UsageException(NAME + " needs a value: " + names());
@@ -34,7 +34,7 @@ record StackOption(Optional<StackName> stack, List<String> others) {
 	}
 
 	private static StackName named(String written) throws UsageException {
-		return StackName.of(written).orElseThrow(() -> new UsageException("there is no stack " + written + " yet; known: " + names()));
+		return StackName.of(written).orElseThrow(() -> new UsageException("unknown stack " + written + "; the stacks are " + names()));
 	}
 
 	private static String names() {

@@ -32,16 +32,16 @@ final class Validate implements Verb {
 
 	@Override
 	public String purpose() {
-		return "check designs and print what is wrong with them";
+		return "check designs for problems";
 	}
 
 	@Override
 	public String details() {
 		return """
-				Prints one line for each finding: FILE:LINE:COLUMN: SEVERITY CODE MESSAGE
+				Prints one line per problem: FILE:LINE:COLUMN: SEVERITY CODE MESSAGE
 				Several designs are also checked against each other: cluster and host names, addresses, MACs, outlets, switch ports and fencing.
-				  --apart  the clusters are on separate sites: check each design by itself
-				  --json   print the findings as one JSON object instead
+				  --apart  the clusters are on separate sites: check each design separately
+				  --json   print the problems as one JSON object instead
 				""";
 	}
 
@@ -49,7 +49,7 @@ final class Validate implements Verb {
 	public int run(List<String> words, Streams streams) throws UsageException {
 		Arguments arguments = Arguments.parse(words, Set.of(), Set.of("--apart", "--json"));
 		if (arguments.operands().isEmpty()) {
-			throw new UsageException("name at least one file");
+			throw new UsageException("specify at least one file");
 		}
 		FindingReport report = new FindingReport();
 		boolean unread = false;

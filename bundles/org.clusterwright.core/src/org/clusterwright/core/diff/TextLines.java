@@ -156,16 +156,16 @@ public final class TextLines {
 			}
 			Line next = i + 1 < lines.size() ? lines.get(i + 1) : null;
 			if (line.kind() == Kind.ADDED) {
-				return new Difference(places.place(offset, 0), "With this change the design would also write " + quoted(line.text()) + " here.");
+				return new Difference(places.place(offset, 0), "With this change the design would also generate " + quoted(line.text()) + " here.");
 			}
 			Place place = places.place(offset, line.text().stripTrailing().length());
 			if (next != null && next.kind() == Kind.ADDED) {
-				return new Difference(place, "The design would write " + quoted(next.text()) + " in place of this line.");
+				return new Difference(place, "The design would generate " + quoted(next.text()) + " instead of this line.");
 			}
-			String elsewhere = lines.stream().anyMatch(l -> l.kind() == Kind.ADDED && l.text().equals(line.text())) ? " It writes it in another place: put it there." : "";
-			return new Difference(place, "The design would not write " + quoted(line.text()) + " here." + elsewhere);
+			String elsewhere = lines.stream().anyMatch(l -> l.kind() == Kind.ADDED && l.text().equals(line.text())) ? " It belongs elsewhere in the file; move it there." : "";
+			return new Difference(place, "The design would not generate " + quoted(line.text()) + " here." + elsewhere);
 		}
-		return new Difference(Place.START, "The file would be written otherwise.");
+		return new Difference(Place.START, "The generated file would be different.");
 	}
 
 	private static String quoted(String line) {

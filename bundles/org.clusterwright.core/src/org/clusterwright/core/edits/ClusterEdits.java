@@ -40,7 +40,7 @@ public final class ClusterEdits {
 	public static Effective<String> counts(EffectiveCluster cluster) {
 		String text = String.join(", ", count(cluster.nodes().size(), "node"), count(cluster.networks().all().size(), "network"), count(cluster.guests().all().size(), "guest"),
 				count(cluster.services().all().size(), "service"));
-		return Effective.derived(text, cluster.design(), "what the design has");
+		return Effective.derived(text, cluster.design(), "the contents of the design");
 	}
 
 	private static String count(int number, String word) {
@@ -49,6 +49,6 @@ public final class ClusterEdits {
 
 	/** "2 in all, 1 needed". */
 	public static Effective<String> votes(EffectiveCluster cluster) {
-		return Effective.derived(cluster.quorum().totalVotes() + " in all, " + cluster.quorum().quorum() + " needed", cluster.design(), "the nodes' votes, the quorum disk's, and " + cluster.stack().programs().membership() + "(5)");
+		return Effective.derived(cluster.quorum().totalVotes() + " total, " + cluster.quorum().quorum() + " needed", cluster.design(), "the node and quorum disk votes; see " + cluster.stack().programs().membership() + "(5)");
 	}
 }

@@ -17,11 +17,11 @@ public final class DependentWords {
 
 	private static final List<Behind> BEHIND = List.of(
 			new Behind(DesignPackage.Literals.NETWORK__SUBNET, DesignPackage.Literals.NETWORK__SECOND_SUBNET, "Enter the first subnet before the second."),
-			new Behind(DesignPackage.Literals.SERVICE__PER_NODE, DesignPackage.Literals.SERVICE__PATTERN, "Only a service that runs on every node has a name pattern."),
-			new Behind(DesignPackage.Literals.PLUGGED__SWITCH, DesignPackage.Literals.PLUGGED__SWITCH_PORT, "Choose the switch first; a port is said of a switch."),
-			new Behind(DesignPackage.Literals.NIC__BOND, DesignPackage.Literals.NIC__LINK, "Choose the bond first; a link is said of a bond."),
-			new Behind(DesignPackage.Literals.FENCE_DEVICE__PER_NODE, DesignPackage.Literals.FENCE_DEVICE__PATTERN, "Make it one for each node first; the names of those have a pattern."),
-			new Behind(DesignPackage.Literals.PSU__PDU, DesignPackage.Literals.PSU__OUTLET, "Choose the PDU first; an outlet is said of a PDU."));
+			new Behind(DesignPackage.Literals.SERVICE__PER_NODE, DesignPackage.Literals.SERVICE__PATTERN, "Only a per-node service has a name pattern."),
+			new Behind(DesignPackage.Literals.PLUGGED__SWITCH, DesignPackage.Literals.PLUGGED__SWITCH_PORT, "Choose the switch first, then the port."),
+			new Behind(DesignPackage.Literals.NIC__BOND, DesignPackage.Literals.NIC__LINK, "Choose the bond first, then the link."),
+			new Behind(DesignPackage.Literals.FENCE_DEVICE__PER_NODE, DesignPackage.Literals.FENCE_DEVICE__PATTERN, "Only a per-node device has a name pattern. Select \"One per node\" first."),
+			new Behind(DesignPackage.Literals.PSU__PDU, DesignPackage.Literals.PSU__OUTLET, "Choose the PDU first, then the outlet."));
 
 	private DependentWords() {
 	}
@@ -29,7 +29,7 @@ public final class DependentWords {
 	/** Why a feature cannot be written now. */
 	public static Optional<String> missing(EObject owner, EStructuralFeature feature) {
 		if (feature == DesignPackage.Literals.DISK__SECTOR_SIZE && owner instanceof Disk disk && disk.getSectors() == null && disk.getSize() == null) {
-			return Optional.of("Write the disk's size first; the size of a sector is said of it.");
+			return Optional.of("Enter the disk size first, then the sector size.");
 		}
 		return BEHIND.stream().filter(b -> b.dependent() == feature && b.needed().getEContainingClass().isInstance(owner) && !owner.eIsSet(b.needed())).map(Behind::reason).findFirst();
 	}

@@ -30,10 +30,10 @@ public final class DrbdEdits {
 	/** Adds a resource with the next name, on the first partition that nothing uses yet; with more than two nodes it is between the first two. */
 	public static DrbdResource addResource(Cluster cluster, Optional<EObject> beside) {
 		String free = new NextFree(cluster).partitions().stream().findFirst()
-				.orElseThrow(() -> new RefusedEdit("Every partition is in use. Add one on the page Storage first; a DRBD resource needs one on each of its hosts."));
+				.orElseThrow(() -> new RefusedEdit("Every partition is in use. A DRBD resource needs one on each of its nodes; add one on the Storage page first."));
 		List<Node> nodes = Statements.all(cluster, Node.class);
 		if (nodes.size() < 2) {
-			throw new RefusedEdit("A DRBD resource is kept on two nodes. Add another node first, on the page Nodes & Network.");
+			throw new RefusedEdit("A DRBD resource needs two nodes. Add another node on the Nodes & Network page first.");
 		}
 		Drbd drbd = drbd(cluster);
 		List<DrbdResource> there = Statements.all(drbd, DrbdResource.class);

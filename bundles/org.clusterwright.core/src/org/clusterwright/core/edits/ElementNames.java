@@ -55,14 +55,14 @@ public final class ElementNames {
 			case Nic n -> "NIC " + n.getName();
 			case Psu p -> "power supply " + p.getName();
 			case NodeAddress a -> "address on " + name(a.getNetwork());
-			case FenceCall c -> "call of " + name(c.getDevice());
+			case FenceCall c -> "call to " + name(c.getDevice());
 			case Partition p -> "partition " + p.getNumber();
 			case DrbdResource r -> "DRBD resource " + r.getName();
 			case DrbdPeer p -> "peer " + name(p.getNode());
 			case LogicalVolume v -> "volume " + v.getName();
 			case PhysicalVolume v -> "physical volume " + (v.getResource() == null ? v.getDevice() : name(v.getResource()));
 			case GuestDisk d -> "disk " + name(d.getResource() != null ? d.getResource() : d.getVolume());
-			case GuestNic n -> "network card on " + name(n.getBridge());
+			case GuestNic n -> "NIC on " + name(n.getBridge());
 			case DomainMember m -> "member " + name(m.getNode());
 			case ResourceDefinition r -> r.getType() + " " + r.getName();
 			case ServiceResource r -> r.getType() + " " + r.getName();

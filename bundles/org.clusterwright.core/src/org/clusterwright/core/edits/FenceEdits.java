@@ -84,12 +84,12 @@ public final class FenceEdits {
 	/** Adds a call to the method (or unfencing) that is selected or that holds the selected call. */
 	public static FenceCall addCall(Optional<EObject> selected) {
 		EObject owner = selected.map(e -> e instanceof FenceCall ? e.eContainer() : e).filter(e -> e instanceof FenceMethod || e instanceof Unfence)
-				.orElseThrow(() -> new RefusedEdit("Select the method that the call is to be added to."));
+				.orElseThrow(() -> new RefusedEdit("Select the method to add the call to."));
 		org.clusterwright.model.design.Block method = (org.clusterwright.model.design.Block) owner;
 		Node node = (Node) method.eContainer();
 		List<FenceDevice> devices = Statements.all((Cluster) node.eContainer(), FenceDevice.class);
 		if (devices.isEmpty()) {
-			throw new RefusedEdit("Add a fence device first; a call names one.");
+			throw new RefusedEdit("Add a fence device first.");
 		}
 		List<FenceDevice> called = Statements.all(method, FenceCall.class).stream().map(FenceCall::getDevice).toList();
 		FenceCall call = call(node, devices.stream().filter(d -> !called.contains(d)).findFirst().orElse(devices.get(0)));
@@ -125,7 +125,7 @@ public final class FenceEdits {
 	public static Unfence addUnfence(Node node) {
 		Optional<Unfence> there = Statements.first(node, Unfence.class);
 		if (there.isPresent()) {
-			throw new RefusedEdit("The node has an unfence block already.");
+			throw new RefusedEdit("The node already has an unfence block.");
 		}
 		Unfence unfence = Insertions.put(node, MAKE.createUnfence());
 		List<FenceDevice> devices = Statements.all((Cluster) node.eContainer(), FenceDevice.class);

@@ -60,7 +60,7 @@ public final class GuestEdits {
 
 	public static GuestDisk addDisk(Guest guest, Optional<EObject> beside) {
 		GuestDisk disk = freeDisk((Cluster) guest.eContainer())
-				.orElseThrow(() -> new RefusedEdit("Every logical volume is used. Add one in a volume group first, on the page LVM & GFS2 or in the text."));
+				.orElseThrow(() -> new RefusedEdit("Every logical volume is in use. Add one on the LVM & GFS2 page or in the source first."));
 		return Insertions.put(guest, beside, disk);
 	}
 
@@ -68,7 +68,7 @@ public final class GuestEdits {
 		GuestNic nic = MAKE.createGuestNic();
 		List<EObject> bridges = ReferenceCandidates.all(guest, DesignPackage.Literals.BRIDGE);
 		if (bridges.isEmpty()) {
-			throw new RefusedEdit("No network has a bridge. Give one a bridge first, on the page Nodes & Network.");
+			throw new RefusedEdit("No network has a bridge. Add one on the Nodes & Network page first.");
 		}
 		nic.setBridge((Bridge) bridges.get(bridges.size() - 1));
 		return Insertions.put(guest, beside, nic);

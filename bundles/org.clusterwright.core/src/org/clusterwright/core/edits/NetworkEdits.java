@@ -83,7 +83,7 @@ public final class NetworkEdits {
 	public static void separate(Bond bond) {
 		Bonds shared = (Bonds) bond.eContainer();
 		if (shared.getBonds().size() == 1) {
-			throw new RefusedEdit("This bond has its parameters for itself already.");
+			throw new RefusedEdit("This bond already has its own parameters.");
 		}
 		Bonds own = MAKE.createBonds();
 		shared.getStatements().forEach(s -> own.getStatements().add(org.eclipse.emf.ecore.util.EcoreUtil.copy(s)));
@@ -124,7 +124,7 @@ public final class NetworkEdits {
 	/** Adds a route to a network, to be filled in: through the network's gateway, or its first address. */
 	public static Route addRoute(Network network, Optional<EObject> beside) {
 		if (network.getSubnet() == null) {
-			throw new RefusedEdit("Give the network a subnet first; a route goes through a router in it.");
+			throw new RefusedEdit("Give the network a subnet first. The route's gateway must be in it.");
 		}
 		Route route = MAKE.createRoute();
 		IpVersion version = network.getSubnet().version();

@@ -59,8 +59,8 @@ final class PartitionSizes {
 		}
 		if (!before.isEmpty() && bytes().isEmpty()) {
 			throw new RefusedEdit(Statements.all(disk, Partition.class).stream().filter(p -> p.getStart() != null).findFirst()
-					.map(p -> "Partition " + p.getNumber() + " begins at sector " + p.getStart() + ", as written. Remove its start first; then its place follows from the order.")
-					.orElse("The partitions have no room in this order."));
+					.map(p -> "Partition " + p.getNumber() + " has a fixed start at sector " + p.getStart() + ". Clear its first sector before moving it.")
+					.orElse("The partitions do not fit in this order."));
 		}
 	}
 

@@ -85,7 +85,7 @@ public final class Removal {
 		List<Removal> made = new ArrayList<>();
 		List<String> title = new ArrayList<>(List.of(""));
 		EditResult result = new ClusterEditor(language).editSoundly(text, cluster -> {
-			EObject element = path.find(cluster).orElseThrow(() -> new RefusedEdit("This is not in the design any more."));
+			EObject element = path.find(cluster).orElseThrow(() -> new RefusedEdit("This is no longer in the design."));
 			title.set(0, ElementNames.of(element));
 			Removal removal = new Removal(element);
 			made.add(removal);
@@ -122,13 +122,13 @@ public final class Removal {
 			case FailoverDomain domain -> {
 				List<String> users = IncomingReferences.to(Set.of(domain)).stream().map(u -> ElementNames.of(u.from())).toList();
 				if (!users.isEmpty()) {
-					throw new RefusedEdit("Runs in " + domain.getName() + ": " + String.join(", ", users) + ". Choose another failover domain there first; without one, any node may start it.");
+					throw new RefusedEdit(domain.getName() + " is still used by: " + String.join(", ", users) + ". Assign another failover domain first; a service without one can run on any node.");
 				}
 			}
 			case ResourceDefinition definition -> {
 				List<String> users = named(definition, definition.getType(), definition.getName()).map(ElementNames::of).toList();
 				if (!users.isEmpty()) {
-					throw new RefusedEdit("Still started: " + String.join(", ", users) + ". Remove it there first.");
+					throw new RefusedEdit("Still in use: " + String.join(", ", users) + ". Remove it there first.");
 				}
 			}
 			case Network network -> refuse(network, Stacks.effective((Cluster) network.eContainer()));
@@ -140,10 +140,10 @@ public final class Removal {
 
 	private static void refuse(Network network, EffectiveCluster cluster) {
 		if (cluster.networks().clusterNetwork().map(EffectiveNetwork::design).filter(n -> n == network).isPresent()) {
-			throw new RefusedEdit("The nodes speak to each other over " + network.getName() + ". Give another network the role cluster first.");
+			throw new RefusedEdit(network.getName() + " carries the cluster traffic. Give another network the cluster role first.");
 		}
 		if (!cluster.replication().resources().isEmpty() && cluster.networks().replicationNetwork().map(EffectiveNetwork::design).filter(n -> n == network).isPresent()) {
-			throw new RefusedEdit("DRBD replicates over " + network.getName() + ". Give another network the role replication first.");
+			throw new RefusedEdit("DRBD replicates over " + network.getName() + ". Give another network the replication role first.");
 		}
 	}
 
@@ -153,7 +153,7 @@ public final class Removal {
 		}
 		if (element != asked) {
 			boolean before = element instanceof ServiceResource r && Statements.first(r, ServiceResource.class).isPresent();
-			gone.add(new Told(element, before ? " with what starts after it" : ""));
+			gone.add(new Told(element, before ? " and its nested resources" : ""));
 		}
 		Set<EObject> parts = new LinkedHashSet<>(List.of(element));
 		element.eAllContents().forEachRemaining(parts::add);

@@ -46,7 +46,7 @@ public final class Renames {
 	/** A name that a sibling of the kind has would make references ambiguous. */
 	public static Optional<String> complaint(Named element, String name) {
 		if (name.isEmpty()) {
-			return Optional.of("This needs a name.");
+			return Optional.of("A name is required.");
 		}
 		boolean taken = element.eContainer() != null
 				&& element.eContainer().eContents().stream().anyMatch(e -> Names.compete(e, element) && name.equals(((Named) e).getName()));

@@ -56,7 +56,7 @@ public final class Reordering {
 	/** Puts a statement into another block, as its last. */
 	public static void into(Statement statement, Block parent) {
 		if (EcoreUtil.isAncestor(statement, parent)) {
-			throw new RefusedEdit("This cannot be put into itself.");
+			throw new RefusedEdit("An element cannot be moved into itself.");
 		}
 		EcoreUtil.remove(statement);
 		parent.getStatements().add(statement);

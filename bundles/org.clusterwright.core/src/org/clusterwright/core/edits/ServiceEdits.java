@@ -51,7 +51,7 @@ public final class ServiceEdits {
 		List<DomainMember> members = Statements.all(domain, DomainMember.class);
 		Set<Node> there = members.stream().map(DomainMember::getNode).collect(Collectors.toSet());
 		Node node = Statements.all((Cluster) domain.eContainer(), Node.class).stream().filter(n -> !there.contains(n)).findFirst()
-				.orElseThrow(() -> new RefusedEdit("Every node is in this domain already."));
+				.orElseThrow(() -> new RefusedEdit("Every node is already in this domain."));
 		DomainMember member = member(node);
 		if (domain.isOrdered()) {
 			member.setPriority(Math.min(100, members.stream().filter(m -> m.getPriority() != null).mapToLong(DomainMember::getPriority).max().orElse(0) + 1));
@@ -80,7 +80,7 @@ public final class ServiceEdits {
 		Statements.all(cluster, VmService.class).forEach(v -> run.add(v.getGuest()));
 		VmService vm = MAKE.createVmService();
 		vm.setGuest(Statements.all(cluster, Guest.class).stream().filter(g -> !run.contains(g)).findFirst()
-				.orElseThrow(() -> new RefusedEdit("Every guest is run by " + Stacks.of(cluster).programs().services() + " already. Add a guest first.")));
+				.orElseThrow(() -> new RefusedEdit("Every guest is already managed by " + Stacks.of(cluster).programs().services() + ". Add a guest first.")));
 		return Insertions.put(cluster, beside, vm);
 	}
 
@@ -94,7 +94,7 @@ public final class ServiceEdits {
 	/** Adds a resource that starts after the one it is put into, or with its service. */
 	public static ServiceResource addChild(Optional<EObject> parent) {
 		Block block = parent.filter(Block.class::isInstance).map(Block.class::cast).filter(p -> p instanceof Service || p instanceof ServiceResource)
-				.orElseThrow(() -> new RefusedEdit("Select a service, or a resource of one, first."));
+				.orElseThrow(() -> new RefusedEdit("Select a service or one of its resources first."));
 		return Insertions.put(block, resource(block));
 	}
 
@@ -113,14 +113,14 @@ public final class ServiceEdits {
 
 	/** Hangs a resource under the one before it, so that it starts after that. */
 	public static void nest(ServiceResource resource) {
-		Block before = Reordering.neighbour(resource, -1).map(Block.class::cast).orElseThrow(() -> new RefusedEdit("There is no resource before this one to put it into."));
+		Block before = Reordering.neighbour(resource, -1).map(Block.class::cast).orElseThrow(() -> new RefusedEdit("There is no preceding resource to nest this one in."));
 		Reordering.into(resource, before);
 	}
 
 	/** Hangs a resource beside the one that it is in. */
 	public static void unnest(ServiceResource resource) {
 		if (!(resource.eContainer() instanceof ServiceResource parent)) {
-			throw new RefusedEdit("This resource hangs on its service already.");
+			throw new RefusedEdit("This resource is already at the top level of its service.");
 		}
 		Block owner = (Block) parent.eContainer();
 		List<Statement> all = owner.getStatements();

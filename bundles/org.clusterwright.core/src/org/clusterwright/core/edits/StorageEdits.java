@@ -51,7 +51,7 @@ public final class StorageEdits {
 	public static RaidArray addArray(Cluster cluster, Optional<EObject> beside) {
 		List<String> members = new NextFree(cluster).partitions();
 		if (members.size() < 2) {
-			throw new RefusedEdit("An array needs two partitions that nothing uses yet; add them to the disks first.");
+			throw new RefusedEdit("An array needs two unused partitions. Add them to the disks first.");
 		}
 		RaidArray array = MAKE.createRaidArray();
 		Set<String> taken = NextFree.names(cluster, Literals.RAID_ARRAY);
@@ -65,9 +65,9 @@ public final class StorageEdits {
 	public static Disk own(Node node, String name) {
 		Cluster cluster = (Cluster) node.eContainer();
 		Disk common = Statements.all(cluster, Disk.class).stream().filter(d -> name.equals(d.getName())).findFirst()
-				.orElseThrow(() -> new RefusedEdit("There is no disk called '" + name + "' any more."));
+				.orElseThrow(() -> new RefusedEdit("Disk '" + name + "' no longer exists."));
 		if (Statements.all(node, Disk.class).stream().anyMatch(d -> name.equals(d.getName()))) {
-			throw new RefusedEdit(node.getName() + " has a disk " + name + " of its own already.");
+			throw new RefusedEdit(node.getName() + " already has its own disk " + name + ".");
 		}
 		return Insertions.put(node, EcoreUtil.copy(common));
 	}
@@ -85,7 +85,7 @@ public final class StorageEdits {
 		made.setNumber(Stream.iterate(from, n -> n + 1).filter(n -> !numbers.contains(n)).findFirst().orElseThrow());
 		if (!gpt) {
 			if (!extended && made.getNumber() > MOST_PRIMARIES) {
-				throw new RefusedEdit("An msdos table has four primary partitions at most; make one of them extended, or the table gpt.");
+				throw new RefusedEdit("An msdos table allows at most four primary partitions. Make one of them extended, or switch to gpt.");
 			}
 			made.setKind(extended ? PartitionKind.LOGICAL : made.getNumber() == MOST_PRIMARIES ? PartitionKind.EXTENDED : PartitionKind.PRIMARY);
 		}
@@ -107,8 +107,8 @@ public final class StorageEdits {
 		Optional<PlannedDisk> planned = StorageFacts.planned(Stacks.effective((Cluster) EcoreUtil.getRootContainer(disk)), disk).filter(d -> d.sectors().isPresent());
 		List<DiskBarLayout.Part> free = planned.stream().flatMap(d -> DiskBarLayout.of(d, 1, 1).parts().stream()).filter(p -> p.partition().isEmpty() && p.logical() == logical).toList();
 		if (planned.isPresent() && free.isEmpty() || planned.isEmpty() && taker(disk, logical).isPresent()) {
-			throw new RefusedEdit(taker(disk, logical).map(p -> "Partition " + p.getNumber() + " takes the rest of " + name + ". Give it a size of its own first, then there is room for another.")
-					.orElse("The partitions take all of " + name + ". Make one smaller first, then there is room for another."));
+			throw new RefusedEdit(taker(disk, logical).map(p -> "Partition " + p.getNumber() + " takes the rest of " + name + ". Give it a fixed size first to make room for another.")
+					.orElse(name + " is full. Shrink a partition first to make room for another."));
 		}
 		planned.ifPresent(d -> {
 			long mib = Size.MIB / d.sectorSize().value();

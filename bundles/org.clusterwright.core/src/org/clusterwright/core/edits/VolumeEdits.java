@@ -49,7 +49,7 @@ public final class VolumeEdits {
 	}
 
 	private static PhysicalVolume unused(Cluster cluster) {
-		return free(cluster).orElseThrow(() -> new RefusedEdit("Each DRBD resource and each partition is in use; add one on the page Storage or DRBD first."));
+		return free(cluster).orElseThrow(() -> new RefusedEdit("Every DRBD resource and partition is in use. Add one on the Storage or DRBD page first."));
 	}
 
 	private static Optional<PhysicalVolume> free(Cluster cluster) {
@@ -88,13 +88,13 @@ public final class VolumeEdits {
 	private static void needRoom(Cluster cluster, VolumeGroup group) {
 		List<LogicalVolume> there = Statements.all(group, LogicalVolume.class);
 		there.stream().filter(v -> v.getAmount() instanceof RestAmount).findFirst().ifPresent(v -> {
-			throw new RefusedEdit("Volume " + v.getName() + " takes the rest of " + group.getName() + ". Give it a size of its own first, then there is room for another.");
+			throw new RefusedEdit("Volume " + v.getName() + " takes the rest of " + group.getName() + ". Give it a fixed size first to make room for another.");
 		});
 		EffectiveCluster effective = Stacks.effective(cluster);
 		// Shares are rounded down to whole extents, so a little is always left.
 		boolean full = effective.volumes().of(group).flatMap(g -> GroupSpace.of(effective, g).map(s -> s.free() <= there.size() * g.extentSize().value().bytes())).orElse(false);
 		if (full) {
-			throw new RefusedEdit("The volumes take all of " + group.getName() + ". Make one smaller first, then there is room for another.");
+			throw new RefusedEdit(group.getName() + " is full. Shrink a volume first to make room for another.");
 		}
 	}
 

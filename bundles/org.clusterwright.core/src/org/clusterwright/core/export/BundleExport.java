@@ -92,7 +92,7 @@ public final class BundleExport {
 		}
 		Path directory = request.directory().toAbsolutePath().normalize();
 		if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS) ? !Files.isDirectory(directory) : !Files.isDirectory(directory.getParent())) {
-			return new Result.Refused(Files.exists(directory, LinkOption.NOFOLLOW_LINKS) ? request.directory() + " is not a directory" : "there is no directory " + directory.getParent());
+			return new Result.Refused(Files.exists(directory, LinkOption.NOFOLLOW_LINKS) ? request.directory() + " is not a directory" : "no such directory: " + directory.getParent());
 		}
 		List<NodeTree> trees = trees();
 		monitor.beginTask(request.directory().toString(), 2 * trees.size() + 2);
@@ -121,7 +121,7 @@ public final class BundleExport {
 		for (String name : Stream.concat(Stream.of(cluster), nodes.stream()).toList()) {
 			Optional<String> complaint = BundlePath.complaintOfTop(name);
 			if (complaint.isPresent()) {
-				return Optional.of("the name '" + name + "' " + complaint.get() + "; no archive can be called so");
+				return Optional.of("the name '" + name + "' " + complaint.get() + ", so it cannot be used for an archive");
 			}
 		}
 		return BundlePath.twice(nodes).map(n -> "two nodes are called " + n);
@@ -189,7 +189,7 @@ public final class BundleExport {
 			before.put(name, TreeScan.withTop(directory.resolve(name)));
 			Optional<String> reason = marker.whyNotOurs(directory, cluster, name);
 			if (reason.isPresent()) {
-				return new Result.Refused(directory.resolve(name) + " " + reason.get() + "; it is left as it is. Rename it, or export to another directory");
+				return new Result.Refused(directory.resolve(name) + " " + reason.get() + ", so it was not replaced. Rename it, or export to another directory");
 			}
 		}
 		marker.remove(names);
@@ -244,16 +244,16 @@ public final class BundleExport {
 	private List<String> warnings(BundleContents contents, List<Bundle> bundles) {
 		List<String> warnings = new ArrayList<>();
 		request.literalPasswords().map(f -> f.place().line()).distinct()
-				.forEach(l -> warnings.add("a password stands in clear in line " + l + " of the design and so in the bundles; write it as a secret"));
+				.forEach(l -> warnings.add("line " + l + " of the design has a plain-text password, which ends up in the bundles; use a secret instead"));
 		contents.packagesLeftOut().forEach(p -> warnings.add(p + " and is left out; the nodes are " + contents.system() + " on x86_64"));
 		if (!contents.missingPackages().isEmpty()) {
-			warnings.add("the bundles lack packages: " + String.join(", ", contents.missingPackages()));
+			warnings.add("packages missing from the bundles: " + String.join(", ", contents.missingPackages()));
 		}
 		for (Bundle bundle : bundles) {
 			BundlePath.twiceButForCase(bundle.entries().stream().map(BundleEntry::path).toList())
-					.ifPresent(p -> warnings.add("files of " + bundle.top() + " differ by case only (" + p + "): unpack it on Linux alone"));
+					.ifPresent(p -> warnings.add("some file names in " + bundle.top() + " differ only by case (" + p + "); unpack it only on Linux"));
 		}
-		BundlePath.twiceButForCase(bundles.stream().map(Bundle::top).toList()).ifPresent(n -> warnings.add("nodes differ by case only (" + n + "): keep their archives on Linux alone"));
+		BundlePath.twiceButForCase(bundles.stream().map(Bundle::top).toList()).ifPresent(n -> warnings.add("some node names differ only by case (" + n + "); store their archives only on Linux"));
 		return warnings;
 	}
 }

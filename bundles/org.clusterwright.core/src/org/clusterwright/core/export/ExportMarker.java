@@ -59,7 +59,7 @@ final class ExportMarker {
 			return Optional.of("was not written by clusterwright");
 		}
 		if (!owner.get().equals(cluster)) {
-			return Optional.of("is of another cluster, " + owner.get());
+			return Optional.of("belongs to another cluster, " + owner.get());
 		}
 		if (Files.isSymbolicLink(path)) {
 			return Optional.of("is a symbolic link");
@@ -71,7 +71,7 @@ final class ExportMarker {
 		for (Path file : there) {
 			Written written = files.get(directory.relativize(file).toString());
 			if (written == null) {
-				return Optional.of(file.equals(path) ? "was not written by clusterwright" : "holds a file that clusterwright did not write (" + path.relativize(file) + ")");
+				return Optional.of(file.equals(path) ? "was not written by clusterwright" : "contains a file that clusterwright did not write (" + path.relativize(file) + ")");
 			}
 			if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) || !Sha256.of(file).equals(written.sum())) {
 				return Optional.of("was changed after it was exported" + (file.equals(path) ? "" : " (" + path.relativize(file) + ")"));

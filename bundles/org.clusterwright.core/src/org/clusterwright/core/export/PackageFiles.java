@@ -27,7 +27,7 @@ final class PackageFiles {
 	/** The files {@code *.rpm} of a directory in the order of their names. @throws IOException with a message for the user when one of them is no binary package */
 	static List<Found> in(Path directory) throws IOException {
 		if (!Files.isDirectory(directory)) {
-			throw new IOException(directory + (Files.exists(directory) ? " is not a directory" : ": there is no such directory") + "; --packages wants the directory of your RPM files");
+			throw new IOException(directory + (Files.exists(directory) ? " is not a directory" : ": no such directory") + "; --packages wants the directory of your RPM files");
 		}
 		List<Path> files;
 		try (Stream<Path> all = Files.list(directory)) {
@@ -56,7 +56,7 @@ final class PackageFiles {
 			throw new IOException(file + " is not an RPM package, or it is damaged", e);
 		}
 		if (facts.isSource()) {
-			throw new IOException(file + " is a source package, which installs nothing; take the binary one");
+			throw new IOException(file + " is a source package; use the binary package");
 		}
 		String name = file.getFileName().toString();
 		String complaint = BundlePath.complaint(name).orElse(null);

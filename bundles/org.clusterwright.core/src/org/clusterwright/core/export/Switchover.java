@@ -30,7 +30,7 @@ final class Switchover {
 		private final String name;
 
 		Changed(String name) {
-			super(name + " was changed meanwhile");
+			super(name + " has changed in the meantime");
 			this.name = name;
 		}
 
@@ -166,7 +166,7 @@ final class Switchover {
 		Path target = Files.readSymbolicLink(now);
 		Optional<WorkDirectory> left = target.getNameCount() == 2 && StagedExport.isLeftover(target.getName(0)) ? WorkDirectory.takeOver(directory.resolve(target.getName(0))) : Optional.empty();
 		if (left.isEmpty()) {
-			throw new IOException("somebody else's export was interrupted here; they must repeat it first");
+			throw new IOException("another user's export was interrupted here; they must run it again first");
 		}
 		try (WorkDirectory stage = left.get()) {
 			new Switchover(stage, target.getName(0).toString()).settle(target.endsWith(WorkDirectory.NEW) ? WorkDirectory.NEW : WorkDirectory.OLD);

@@ -68,7 +68,7 @@ public final class DrbdFacts {
 	/** What programs can use: the smallest of the hosts'. */
 	public static Optional<Effective<String>> usable(EffectiveCluster cluster, EObject design) {
 		return resource(cluster, design).flatMap(r -> r.volume().usableBytes())
-				.map(b -> Effective.derived(SizeTexts.of(b) + " (" + b / 1024 + " KiB)", design, "the smaller backing disk without DRBD's own data"));
+				.map(b -> Effective.derived(SizeTexts.of(b) + " (" + b / 1024 + " KiB)", design, "the smaller backing disk minus the DRBD metadata"));
 	}
 
 	/** A host's disk of a resource. */
@@ -85,6 +85,6 @@ public final class DrbdFacts {
 	public static Optional<Effective<String>> offset(EffectiveCluster cluster, EObject design, ToLongFunction<DrbdSums> offset) {
 		String offsets = resource(cluster, design).stream().flatMap(r -> r.volume().disks().stream()).flatMap(d -> d.sums().stream()).map(s -> String.valueOf(offset.applyAsLong(s)))
 				.distinct().collect(Collectors.joining(", "));
-		return offsets.isEmpty() ? Optional.empty() : Optional.of(Effective.derived(offsets, design, "the size of the backing disk, from its end: superblock, activity log, bitmap"));
+		return offsets.isEmpty() ? Optional.empty() : Optional.of(Effective.derived(offsets, design, "counted back from the end of the backing disk: superblock, activity log, bitmap"));
 	}
 }

@@ -33,7 +33,7 @@ public final class FencePaths {
 			}
 			List<String> told = new ArrayList<>();
 			calls.forEach((target, over) -> told.add(target + over));
-			paths.add((paths.size() + 1) + ". " + method.name().value() + ": " + (told.isEmpty() ? "calls nothing" : String.join(" and ", told)));
+			paths.add((paths.size() + 1) + ". " + method.name().value() + ": " + (told.isEmpty() ? "no calls" : String.join(" and ", told)));
 		}
 		return paths;
 	}
@@ -48,7 +48,7 @@ public final class FencePaths {
 
 	private String over(EffectiveFenceDevice device, EffectiveNode node) {
 		Optional<? extends Plugged> reached = device.design().getPdu() != null ? Optional.of(device.design().getPdu()) : bmc(device, node);
-		return reached.map(p -> p.getSwitch() == null ? " (the design does not say over which switch)" : " over " + p.getSwitch().getName()).orElse("");
+		return reached.map(p -> p.getSwitch() == null ? " (switch not specified)" : " over " + p.getSwitch().getName()).orElse("");
 	}
 
 	private Optional<Bmc> bmc(EffectiveFenceDevice device, EffectiveNode node) {

@@ -78,18 +78,18 @@ public final class FenceTexts {
 			return "";
 		}
 		List<String> lines = new ArrayList<>();
-		lines.add("# Ask each device; this changes nothing. On any node but " + node.name().value() + ":");
+		lines.add("# Query each device (this changes nothing). On any node except " + node.name().value() + ":");
 		methods.forEach(m -> lines.addAll(commands(cluster, m, "status", false)));
 		lines.add("");
 		lines.add("# Test 1, method " + methods.get(0).name().value() + ": hang " + node.name().value() + ". On " + node.name().value() + " itself:");
 		lines.add("echo c > /proc/sysrq-trigger");
 		for (EffectiveFenceMethod method : methods.subList(1, methods.size())) {
 			lines.add("");
-			lines.add("# Test " + (methods.indexOf(method) + 1) + ", method " + method.name().value() + ": pull the power of " + node.name().value() + ". On another node:");
+			lines.add("# Test " + (methods.indexOf(method) + 1) + ", method " + method.name().value() + ": cut the power to " + node.name().value() + ". On another node:");
 			lines.addAll(commands(cluster, method, "off", false));
 		}
 		lines.add("");
-		lines.add("# After each test wait until " + node.name().value() + " is back and start " + cluster.stack().programs().membership() + " there.");
+		lines.add("# After each test, wait for " + node.name().value() + " to come back and start " + cluster.stack().programs().membership() + " on it.");
 		return String.join("\n", lines) + "\n";
 	}
 

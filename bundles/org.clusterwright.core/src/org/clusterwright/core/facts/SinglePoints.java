@@ -56,7 +56,7 @@ public final class SinglePoints {
 		ways.addAll(pdus);
 		List<Switch> switches = switches(ways);
 		if (!pdus.isEmpty() && areOne(switches)) {
-			add(node, List.of(bmc), switches, "its BMC and " + pdus.stream().map(Pdu::getName).collect(Collectors.joining(", ")) + " are behind " + names(switches) + ": without it nothing can fence the node");
+			add(node, List.of(bmc), switches, "its BMC and " + pdus.stream().map(Pdu::getName).collect(Collectors.joining(", ")) + " are on " + names(switches) + "; if that fails, the node cannot be fenced");
 		}
 	}
 

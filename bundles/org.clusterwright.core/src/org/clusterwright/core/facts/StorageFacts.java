@@ -60,7 +60,7 @@ public final class StorageFacts {
 		String others = Statements.all((Cluster) disk.eContainer(), Node.class).stream()
 				.filter(n -> n.getStatements().stream().anyMatch(s -> s.eClass() == disk.eClass() && name != null && name.equals(((org.clusterwright.model.design.Named) s).getName())))
 				.map(Node::getName).collect(Collectors.joining(", "));
-		return others.isEmpty() ? "all nodes" : "all nodes but " + others;
+		return others.isEmpty() ? "all nodes" : "all nodes except " + others;
 	}
 
 	/** The size of a disk or array in words. */
@@ -138,6 +138,6 @@ public final class StorageFacts {
 
 	/** The sums behind a partition's place, a step on each line. */
 	public static String arithmetic(EffectiveCluster cluster, EObject design) {
-		return partition(cluster, design).map(p -> p.isPlaced() ? String.join("\n", p.arithmetic()) : "Not placed: the disk's size or the amount is not known.").orElse("");
+		return partition(cluster, design).map(p -> p.isPlaced() ? String.join("\n", p.arithmetic()) : "Cannot calculate the position without the disk size and partition size.").orElse("");
 	}
 }

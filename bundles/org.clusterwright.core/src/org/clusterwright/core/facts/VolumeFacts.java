@@ -30,7 +30,7 @@ public final class VolumeFacts {
 	/** The nodes that reach a group. */
 	public static Optional<Effective<String>> nodes(EffectiveCluster cluster, EObject design) {
 		return group(cluster, design).map(g -> Effective.derived(g.nodes().stream().map(EffectiveNode::name).map(Effective::value).collect(Collectors.joining(", ")), design,
-				"the hosts of the DRBD resources that the group is on"));
+				"the nodes that replicate the group's DRBD resources"));
 	}
 
 	/** The device that a row of the tree is: what pvcreate is given, or the volume's path. */
@@ -52,7 +52,7 @@ public final class VolumeFacts {
 
 	/** The size of a group in words. */
 	public static Optional<Effective<String>> groupSize(EffectiveCluster cluster, EObject design) {
-		return space(cluster, design).map(s -> Effective.derived("about " + SizeTexts.of(s.bytes()), design, "the devices' usable sizes, less a MiB each, in whole extents"));
+		return space(cluster, design).map(s -> Effective.derived("about " + SizeTexts.of(s.bytes()), design, "the usable size of each device minus 1 MiB, in whole extents"));
 	}
 
 	/** How lvcreate is told a volume's size, and about how large that is. */

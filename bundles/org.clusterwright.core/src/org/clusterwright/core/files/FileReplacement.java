@@ -48,7 +48,7 @@ public final class FileReplacement {
 	public static void write(Path file, Predicate<byte[]> made, byte[] content) throws IOException {
 		Path real = file.toRealPath();
 		if (isLaidBySomebodyElse(file, real)) {
-			throw new IOException(file + " is a symbolic link of " + Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).getName() + "'s; name the file itself, " + real);
+			throw new IOException(file + " is a symbolic link owned by " + Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).getName() + "; specify its target, " + real);
 		}
 		if (!Files.isRegularFile(real)) {
 			throw new IOException(file + " is not a file");
@@ -72,7 +72,7 @@ public final class FileReplacement {
 	private static void replace(Path file, byte[] content, Optional<Path> old, Predicate<byte[]> made) throws IOException {
 		Path directory = file.toAbsolutePath().getParent();
 		if (!Files.isDirectory(directory)) {
-			throw new IOException("there is no directory " + directory);
+			throw new IOException("no such directory: " + directory);
 		}
 		if (!Files.isWritable(directory)) {
 			throw new IOException((old.isPresent() ? file + " cannot be replaced: " : "") + "no permission to write to " + directory);
@@ -93,10 +93,10 @@ public final class FileReplacement {
 				channel.force(true);
 			}
 			if (!exchange(fresh, work.place().resolve(file.getFileName()), old.isPresent(), made)) {
-				throw new IOException(file + " was changed by somebody else in this moment and is left as it is; try again");
+				throw new IOException(file + " was just changed by another program and was not replaced; try again");
 			}
 		} catch (FileSystemException e) {
-			throw new IOException(file + " cannot be written: " + (e.getReason() == null ? "somebody else is changing " + directory : e.getReason()), e);
+			throw new IOException(file + " cannot be written: " + (e.getReason() == null ? "another program is changing " + directory : e.getReason()), e);
 		}
 		flush(directory);
 	}

@@ -12,7 +12,7 @@ public final class IoMessages {
 
 	public static String of(IOException failure) {
 		if (failure instanceof NoSuchFileException e) {
-			return e.getFile() + ": there is no such file";
+			return e.getFile() + ": no such file";
 		}
 		if (failure instanceof AccessDeniedException e) {
 			return e.getFile() + ": permission denied";

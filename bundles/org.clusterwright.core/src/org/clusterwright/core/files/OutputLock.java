@@ -56,7 +56,7 @@ public final class OutputLock implements AutoCloseable {
 				}
 			}
 			if (System.nanoTime() > deadline) {
-				throw new IOException("another program is writing to it at this moment; try again");
+				throw new IOException("another program is writing to it; try again");
 			}
 			waiting.run();
 			LockSupport.parkNanos(PAUSE);

@@ -131,7 +131,7 @@ public final class WorkDirectory implements AutoCloseable {
 	}
 
 	private static String busy(Path named) {
-		return "somebody else is changing " + named.getParent() + " at this moment; try again";
+		return "another program is changing " + named.getParent() + "; try again";
 	}
 
 	private static Object keyOfOpen(Path one) {

@@ -83,12 +83,12 @@ public final class FieldHelp {
 		}
 		for (SettingSpec spec : specs) {
 			lines.addAll(List.of(HelpChapters.literal(spec.doc()), ""));
-			lines.add("- **Takes** " + HelpChapters.literal(spec.type().describe()) + (spec.list() ? "; several, with commas between" : ""));
+			lines.add("- **Takes** " + HelpChapters.literal(spec.type().describe()) + (spec.list() ? "; separate multiple values with commas" : ""));
 			spec.defaultText().ifPresent(d -> lines.add("- **Default** " + HelpChapters.literal(d)));
 			lines.add("- **Source** " + HelpChapters.literal(spec.source()));
 			lines.add("");
 		}
-		lines.add("A greyed value is derived or a default and is not in the text; typing one writes it, and *Reset* takes it out again. Every change is one edit of the text and can be undone.");
+		lines.add("Gray values are defaults or derived, and are not stored in the design. Type a value to override one; *Reset* removes it again. Every change can be undone.");
 		lines.add("");
 		lines.add("More: [" + (page.chapter().contains("#") ? page.chapter().substring(page.chapter().indexOf('#') + 1) : page.title()) + "](" + page.chapter() + ")");
 		return Optional.of(HelpMarkup.page("field", lines));

@@ -54,7 +54,7 @@ public final class HelpChapters {
 			List<String> lines = source(id, stack).lines().filter(l -> l.startsWith("# ") || l.startsWith("## ")).toList();
 			chapters.add(new Chapter(id, lines.get(0).substring(2), lines.stream().filter(l -> l.startsWith("## ")).map(l -> l.substring(3)).toList()));
 		}
-		chapters.add(new Chapter(FINDINGS, "All findings", List.of()));
+		chapters.add(new Chapter(FINDINGS, "All problems", List.of()));
 		return chapters;
 	}
 
@@ -151,7 +151,7 @@ public final class HelpChapters {
 	}
 
 	private static HelpPage findings() {
-		List<String> lines = new ArrayList<>(List.of("# All findings", "F1 on a row of the Problems view, or on a marked word of the source, opens the page of its finding. At a shell `clusterwright explain CODE` prints it.", ""));
+		List<String> lines = new ArrayList<>(List.of("# All problems", "Press F1 on a row in the Problems view, or on underlined text in the source, to open the page for that problem. On the command line, run `clusterwright explain CODE`.", ""));
 		for (Code code : Code.values()) {
 			lines.add("- [" + code.id() + "](" + address(code) + ") " + literal(Explanations.of(code).meaning()));
 		}

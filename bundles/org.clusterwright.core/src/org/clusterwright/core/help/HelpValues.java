@@ -45,8 +45,8 @@ public final class HelpValues {
 	public static HelpValues of(EffectiveCluster cluster, boolean open) {
 		HelpValues found = new HelpValues(cluster);
 		String name = cluster.name().value();
-		found.put("source", open ? "the open design, " + name : "the tutorial's cluster (no design is open)");
-		found.put("Source", open ? "The open design" : "The tutorial's cluster");
+		found.put("source", open ? "the open design, " + name : "the tutorial cluster (no design is open)");
+		found.put("Source", open ? "The open design" : "The tutorial cluster");
 		found.identity();
 		found.networks();
 		found.fencing();
@@ -252,7 +252,7 @@ public final class HelpValues {
 			put("drbd", "yes");
 		}
 		put("drbd.example", cluster.replication().resources().stream().filter(r -> !r.volumes().isEmpty()).map(r -> r.volume().device().value()).findFirst().orElse("a DRBD device"));
-		put("Rate", cluster.replication().design().flatMap(d -> Settings.text(d, "rate")).map(r -> "In this design it is " + r.value() + ".").orElse("This design says none."));
+		put("Rate", cluster.replication().design().flatMap(d -> Settings.text(d, "rate")).map(r -> "In this design it is " + r.value() + ".").orElse("This design does not set one."));
 	}
 
 	private void volumes() {

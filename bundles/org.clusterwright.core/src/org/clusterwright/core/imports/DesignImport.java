@@ -156,7 +156,7 @@ public final class DesignImport {
 		if (format.isEmpty() && file.alone()) {
 			draft.note(file, 0, 0, Kind.LEFT_OUT, file.text().isBlank() ? "the file is empty" : "not a kind of configuration file that can be imported");
 		} else if (format.isEmpty() && ESSENTIAL.matcher(file.path()).matches() && file.text().lines().anyMatch(l -> !l.isBlank() && !l.strip().startsWith("#"))) {
-			draft.note(file, 0, 0, Kind.LEFT_OUT, "its content was not recognised; the file may be damaged");
+			draft.note(file, 0, 0, Kind.LEFT_OUT, "its content was not recognized; the file may be damaged");
 		}
 		return format;
 	}

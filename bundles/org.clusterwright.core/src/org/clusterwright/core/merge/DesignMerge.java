@@ -132,7 +132,7 @@ public final class DesignMerge {
 	private Merged verified(EditResult.Edited edit, List<Step> taken) {
 		ParsedDesign after = language.validate(Replacement.apply(text(), edit.replacements()));
 		if (!after.isWhole()) {
-			return rejected("The design could not be read after these changes. Take fewer differences, or edit it by hand.");
+			return rejected("These changes would make the design invalid. Select fewer differences, or edit it by hand.");
 		}
 		Cluster merged = after.root().orElseThrow();
 		Set<Subject> left = evidence.against(new DesignFacts(merged), format -> true).keySet();
@@ -143,7 +143,7 @@ public final class DesignMerge {
 	}
 
 	private static String dependent(Step step) {
-		return "\"" + step.difference().title() + "\" depends on a difference above it. Take both or leave both.";
+		return "\"" + step.difference().title() + "\" depends on a difference above it. Select both or neither.";
 	}
 
 	private Merged rejected(String reason) {

@@ -67,7 +67,7 @@ public final class EditableDesign {
 			return propose(node, path, edited);
 		}
 		return TextLines.merge(base, edited, generated.get()).map(merged -> propose(node, path, merged))
-				.orElseGet(() -> refused(Place.START, "The design has changed the same lines of this file since you began to edit it. Your text is kept; discard it to see the file as it is now."));
+				.orElseGet(() -> refused(Place.START, "A change to the design affects the lines you are editing. Your edits are kept; discard them to see the current file."));
 	}
 
 	/** All files that are made here end their lines as Unix does, the last one too; what is typed or pasted otherwise is taken so. */
@@ -86,7 +86,7 @@ public final class EditableDesign {
 		Optional<NodeTree> tree = plan.get().tree(node);
 		Optional<NativeFile> file = tree.flatMap(t -> t.file(path.text()));
 		if (file.isEmpty()) {
-			return refused(Place.START, "The design does not make " + path + " for " + node + " any more.");
+			return refused(Place.START, "The design no longer generates " + path + " for " + node + ".");
 		}
 		if (file.get().content().text().equals(edited)) {
 			return new Unchanged();
@@ -191,7 +191,7 @@ public final class EditableDesign {
 				}
 			}
 			if (reason == null) {
-				reason = changes.isEmpty() ? new Attempt.Failed(Place.START, "The text does not differ in anything that the design says.", Optional.empty())
+				reason = changes.isEmpty() ? new Attempt.Failed(Place.START, "This edit does not change any setting.", Optional.empty())
 						: attempts.refused(changes.stream().filter(c -> !c.spelling()).findFirst().orElse(changes.getFirst()));
 			}
 			return new Refused(reason.place(), reason.reason(), reason.design(), offers);

@@ -111,11 +111,11 @@ final class ReverseSearch {
 				parsed = checked.computeIfAbsent(design, language::validate);
 				Optional<Finding> error = parsed.findings().stream().filter(Finding::isError).findFirst();
 				if (error.isPresent()) {
-					return failed("The design would have an error then: " + error.get().message());
+					return failed("This would cause an error in the design: " + error.get().message());
 				}
 				made = parsed.root().flatMap(r -> file(Stacks.effective(r)));
 				if (made.isEmpty()) {
-					return failed("The design would not make this file any more.");
+					return failed("The design would no longer generate this file.");
 				}
 				String generated = made.get().content().text();
 				Attempt.Made outcome = new Attempt.Made(parsed, replacements, said);

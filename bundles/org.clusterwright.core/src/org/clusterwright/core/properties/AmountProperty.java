@@ -112,12 +112,12 @@ public record AmountProperty(EReference feature, List<PercentBase> bases, Set<Co
 			amount.setSize(Size.parse(text));
 			return amount;
 		} catch (IllegalArgumentException e) {
-			throw new IllegalArgumentException(e.getMessage() + "; or a share like 50% of " + words().get(0) + ", or rest, or 2048 sectors", e);
+			throw new IllegalArgumentException(e.getMessage() + "; or use a percentage such as 50% of " + words().get(0) + ", rest, or 2048 sectors", e);
 		}
 	}
 
 	private String unknown(String base) {
-		return "'" + base + "' is nothing that a share can be of here; write " + String.join(" or ", words());
+		return "A percentage cannot be of '" + base + "' here; use " + String.join(" or ", words());
 	}
 
 	private List<String> words() {
@@ -126,7 +126,7 @@ public record AmountProperty(EReference feature, List<PercentBase> bases, Set<Co
 
 	@Override
 	public void erase(EObject owner) {
-		throw new RefusedEdit("This cannot be left out.");
+		throw new RefusedEdit("A value is required.");
 	}
 
 	@Override

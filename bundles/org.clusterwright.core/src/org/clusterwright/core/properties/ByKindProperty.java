@@ -40,14 +40,14 @@ public record ByKindProperty(Map<EClass, Property> kinds) implements Property {
 	}
 
 	private static String nothing(EObject owner) {
-		return "There is nothing to write here for a " + Wording.kind(owner.eClass()) + ".";
+		return "This does not apply to a " + Wording.kind(owner.eClass()) + ".";
 	}
 
 	@Override
 	public void erase(EObject owner) {
 		of(owner).ifPresent(p -> {
 			if (!p.isOptional()) {
-				throw new RefusedEdit("This cannot be left out.");
+				throw new RefusedEdit("A value is required.");
 			}
 			p.erase(owner);
 		});

@@ -54,7 +54,7 @@ public record ChildProperty(EClass kind, Property inner, boolean essential) impl
 	}
 
 	private String missing() {
-		return "There is no " + Wording.kind(kind) + " yet; fill in its first field first.";
+		return "There is no " + Wording.kind(kind) + " yet; start with its first field.";
 	}
 
 	@Override

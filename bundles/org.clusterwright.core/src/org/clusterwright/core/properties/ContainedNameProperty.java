@@ -68,7 +68,7 @@ public record ContainedNameProperty(EReference feature) implements Property {
 
 	@Override
 	public Optional<String> complaint(EObject owner, String text) {
-		return text.isBlank() ? Optional.of("This needs a name.") : Optional.empty();
+		return text.isBlank() ? Optional.of("A name is required.") : Optional.empty();
 	}
 
 	@Override

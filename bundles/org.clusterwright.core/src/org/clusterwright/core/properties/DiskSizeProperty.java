@@ -60,9 +60,9 @@ public record DiskSizeProperty() implements Property {
 		try {
 			String typed = text.strip();
 			Object parsed = isSectors(typed) ? Counts.parse(typed.replaceFirst(SECTORS, "")) : Size.parse(typed);
-			return parsed.equals(0L) ? Optional.of("A disk has a sector at least.") : Optional.empty();
+			return parsed.equals(0L) ? Optional.of("A disk must have at least one sector.") : Optional.empty();
 		} catch (IllegalArgumentException e) {
-			return Optional.of(e.getMessage() + "; or the number of its sectors");
+			return Optional.of(e.getMessage() + "; or enter the number of sectors");
 		}
 	}
 

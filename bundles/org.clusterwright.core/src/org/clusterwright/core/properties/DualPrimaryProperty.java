@@ -42,7 +42,7 @@ public record DualPrimaryProperty() implements Property {
 	@Override
 	public Optional<Effective<String>> effective(EffectiveCluster cluster, EObject owner) {
 		return own(owner).map(s -> Effective.set("yes", owner, DesignPackage.Literals.BLOCK__STATEMENTS))
-				.or(() -> ofAll(owner).map(s -> Effective.derived("yes", s, "what is said for all resources")));
+				.or(() -> ofAll(owner).map(s -> Effective.derived("yes", s, "the setting for all resources")));
 	}
 
 	@Override

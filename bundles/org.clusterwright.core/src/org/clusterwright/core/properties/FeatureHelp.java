@@ -32,22 +32,22 @@ final class FeatureHelp {
 	private static String takes(EStructuralFeature feature) {
 		String one = switch (feature) {
 			case EReference amount when amount.getEReferenceType() == DesignPackage.Literals.AMOUNT -> "";
-			case EReference named when named.isContainment() -> "a name of your choice";
+			case EReference named when named.isContainment() -> "any name";
 			case EReference other -> "the name of a " + Wording.kind((EClass) other.getEType());
 			default -> feature.getEType() instanceof EEnum words
 					? "one of " + words.getELiterals().stream().filter(l -> l.getValue() != 0).map(l -> l.getLiteral()).collect(Collectors.joining(", "))
 					: type(feature.getEType().getName());
 		};
-		return one.isEmpty() ? "" : "Takes " + one + (feature.isMany() ? "; several, with commas between." : ".");
+		return one.isEmpty() ? "" : "Takes " + one + (feature.isMany() ? "; separate multiple values with commas." : ".");
 	}
 
 	private static String type(String type) {
 		return switch (type) {
 			case "Count" -> "a whole number";
-			case "Address" -> "an IPv4 address, as 10.20.0.1";
-			case "Mac" -> "a MAC address, as 00:E0:81:C7:EC:49";
-			case "Cidr" -> "a subnet without host bits, as 10.20.0.0/16";
-			case "Size" -> "a size with its unit, as 64KiB or 20GiB";
+			case "Address" -> "an IPv4 address, such as 10.20.0.1";
+			case "Mac" -> "a MAC address, such as 00:E0:81:C7:EC:49";
+			case "Cidr" -> "a subnet without host bits, such as 10.20.0.0/16";
+			case "Size" -> "a size with a unit, such as 64KiB or 20GiB";
 			case "EBoolean" -> "yes or no";
 			default -> "a word or a line of text";
 		};

@@ -121,7 +121,7 @@ public record FeatureProperty(EAttribute feature, boolean isOptional, Optional<D
 	@Override
 	public void erase(EObject owner) {
 		if (!isOptional) {
-			throw new RefusedEdit("This cannot be left out.");
+			throw new RefusedEdit("A value is required.");
 		}
 		owner.eUnset(feature);
 		DependentWords.erased(owner, feature);

@@ -55,7 +55,7 @@ public record NativeTextProperty() implements Property {
 	@Override
 	public void erase(EObject owner) {
 		if (!(owner instanceof Option option)) {
-			throw new RefusedEdit("A raw text cannot be empty; remove it instead.");
+			throw new RefusedEdit("Raw text cannot be empty; remove it instead.");
 		}
 		option.getValues().clear();
 	}
@@ -63,9 +63,9 @@ public record NativeTextProperty() implements Property {
 	@Override
 	public Optional<String> complaint(EObject owner, String text) {
 		if (text.isBlank()) {
-			return owner instanceof Raw ? Optional.of("A raw text cannot be empty; remove it instead.") : Optional.empty();
+			return owner instanceof Raw ? Optional.of("Raw text cannot be empty; remove it instead.") : Optional.empty();
 		}
-		return owner instanceof Raw && text.contains(QUOTES) ? Optional.of("Three quotes in a row would end the text.") : Optional.empty();
+		return owner instanceof Raw && text.contains(QUOTES) ? Optional.of("Raw text cannot contain three quotes in a row.") : Optional.empty();
 	}
 
 	@Override

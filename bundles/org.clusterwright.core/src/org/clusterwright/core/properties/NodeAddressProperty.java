@@ -57,7 +57,7 @@ public record NodeAddressProperty(String network, IpVersion version) implements 
 		NodeAddress statement = statement(node).orElseGet(() -> {
 			NodeAddress made = DesignFactory.eINSTANCE.createNodeAddress();
 			made.setNetwork((Network) ReferenceCandidates.find(node, DesignPackage.Literals.NETWORK, network)
-					.orElseThrow(() -> new RefusedEdit("There is no network called '" + network + "' any more.")));
+					.orElseThrow(() -> new RefusedEdit("Network '" + network + "' no longer exists.")));
 			node.getStatements().add(place(node), made);
 			return made;
 		});

@@ -157,7 +157,7 @@ public record ParameterRow(String section, String key, Property property, boolea
 	/** Where a value comes from, in a word or two, seen from an element. */
 	public static String source(Origin origin, EObject owner) {
 		return switch (origin) {
-			case Origin.Set set -> inside(set.element(), owner) ? "written here" : whose(set.element());
+			case Origin.Set set -> inside(set.element(), owner) ? "set here" : whose(set.element());
 			case Origin.Derived derived -> "derived";
 			case Origin.Default fixed -> "default";
 		};

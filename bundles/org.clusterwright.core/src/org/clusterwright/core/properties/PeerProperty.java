@@ -51,7 +51,7 @@ public record PeerProperty(String resource, Property inner, Derivation derivatio
 	@Override
 	public void write(EObject owner, String text) {
 		DrbdPeer peer = peer(owner).orElseGet(() -> {
-			Block block = resource(owner).orElseThrow(() -> new RefusedEdit("There is no DRBD resource called '" + resource + "' any more."));
+			Block block = resource(owner).orElseThrow(() -> new RefusedEdit("DRBD resource '" + resource + "' no longer exists."));
 			DrbdPeer made = DesignFactory.eINSTANCE.createDrbdPeer();
 			made.setNode((Node) owner);
 			return Insertions.put(block, made);

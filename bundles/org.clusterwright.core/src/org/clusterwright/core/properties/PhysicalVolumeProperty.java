@@ -42,7 +42,7 @@ public record PhysicalVolumeProperty() implements Property {
 
 	@Override
 	public void erase(EObject owner) {
-		throw new RefusedEdit("This cannot be left out; remove the physical volume instead.");
+		throw new RefusedEdit("A value is required; remove the physical volume instead.");
 	}
 
 	@Override
@@ -52,7 +52,7 @@ public record PhysicalVolumeProperty() implements Property {
 
 	static Optional<String> wrong(EObject design, String text) {
 		return text.matches("/[^\\s\"]+") || ReferenceCandidates.find(design, Literals.DRBD_RESOURCE, text).isPresent() ? Optional.empty()
-				: Optional.of("There is no DRBD resource called '" + text + "'; a device is written by its path, as /dev/sda5.");
+				: Optional.of("There is no DRBD resource called '" + text + "'. For a device, enter its path, such as /dev/sda5.");
 	}
 
 	@Override

@@ -62,7 +62,7 @@ public record ReferenceProperty(EReference feature, boolean isOptional, Optional
 	@Override
 	public void erase(EObject owner) {
 		if (!isOptional) {
-			throw new RefusedEdit("This cannot be left out.");
+			throw new RefusedEdit("A value is required.");
 		}
 		owner.eUnset(feature);
 		DependentWords.erased(owner, feature);

@@ -87,7 +87,7 @@ public final class TestReport {
 				.map(r -> new PlannedTest(r.number(), r.what(), r.aim(), Optional.empty())).distinct()).map(t -> row(t, last(t, runs))).toList());
 		out.chapter("Details");
 		runs.stream().sorted(Comparator.comparing(TestRun::begun).reversed()).forEach(r -> run(out, r));
-		return out.build("Test report of " + cluster, runs.size() + (runs.size() == 1 ? " test" : " tests"));
+		return out.build("Test report for " + cluster, runs.size() + (runs.size() == 1 ? " test" : " tests"));
 	}
 
 	private static Optional<TestRun> last(PlannedTest test, List<TestRun> runs) {

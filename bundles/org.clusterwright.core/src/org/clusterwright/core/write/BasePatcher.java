@@ -58,7 +58,7 @@ public final class BasePatcher {
 		Path source = base.resolve(patch.target().text().substring(1));
 		boolean there = Files.exists(source, LinkOption.NOFOLLOW_LINKS);
 		if (there && (!Files.isRegularFile(source) || !source.toRealPath().startsWith(base))) {
-			throw new IOException(source + " is not a regular file of the base tree");
+			throw new IOException(source + " is not a regular file in the base tree");
 		}
 		int mode = there ? mode(source) : patch.modeOfNewTarget()
 				.orElseThrow(() -> new IOException("the base tree has no " + patch.target() + ", which the patch for " + tree.name() + " changes; copy it from the node to " + source));
@@ -99,7 +99,7 @@ public final class BasePatcher {
 			if (process.waitFor(SECONDS, TimeUnit.SECONDS)) {
 				return process.exitValue();
 			}
-			throw new IOException("awk does not come to an end with " + program.relative());
+			throw new IOException("awk timed out running " + program.relative());
 		} catch (InterruptedException e) {
 			Thread.currentThread().interrupt();
 			throw new IOException("interrupted", e);

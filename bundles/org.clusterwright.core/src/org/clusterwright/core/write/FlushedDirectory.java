@@ -145,7 +145,7 @@ public final class FlushedDirectory {
 	private static Path inside(Path top, String relative) throws IOException {
 		Path path = top.resolve(relative).normalize();
 		if (!path.startsWith(top) || path.equals(top)) {
-			throw new IOException("a path leads out of the tree: " + relative);
+			throw new IOException("a path points outside the tree: " + relative);
 		}
 		return path;
 	}

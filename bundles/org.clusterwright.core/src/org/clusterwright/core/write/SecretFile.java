@@ -40,7 +40,7 @@ public final class SecretFile implements SecretSource {
 		StringBuilder text = new StringBuilder();
 		for (Map.Entry<String, String> secret : values.entrySet()) {
 			if (secret.getValue().chars().anyMatch(c -> c == '\n' || c == '\r')) {
-				throw new IOException("the secret " + secret.getKey() + " has a line break and cannot stand in a file of secrets");
+				throw new IOException("secret " + secret.getKey() + " contains a line break and cannot be stored in a secrets file");
 			}
 			text.append(secret.getKey()).append('=').append(secret.getValue()).append('\n');
 		}
@@ -61,17 +61,17 @@ public final class SecretFile implements SecretSource {
 		}
 		String mode = PosixFilePermissions.toString(attributes.permissions());
 		if (!mode.equals(MODE)) {
-			throw new IOException(file + " has the mode " + mode + "; a file of secrets must have " + MODE + " (chmod 0600)");
+			throw new IOException(file + " has mode " + mode + "; a secrets file must have mode " + MODE + " (chmod 0600)");
 		}
 		if (!attributes.owner().getName().equals(owner())) {
-			throw new IOException(file + " belongs to " + attributes.owner().getName() + "; a file of secrets must belong to you (" + owner() + ")");
+			throw new IOException(file + " is owned by " + attributes.owner().getName() + "; a secrets file must be owned by you (" + owner() + ")");
 		}
 		byte[] bytes;
 		try (InputStream in = Files.newInputStream(file)) {
 			bytes = in.readNBytes(MAX_BYTES + 1);
 		}
 		if (bytes.length > MAX_BYTES) {
-			throw new IOException(file + " is larger than " + MAX_BYTES + " bytes; that is no file of secrets");
+			throw new IOException(file + " is larger than " + MAX_BYTES + " bytes, too large for a secrets file");
 		}
 		try {
 			return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
@@ -98,10 +98,10 @@ public final class SecretFile implements SecretSource {
 			String name = equals < 0 ? "" : line.substring(0, equals).strip();
 			// The line itself is not quoted: it may hold a password.
 			if (!Secrets.NAME.matcher(name).matches()) {
-				throw new IOException(file + ":" + number + ": not a line of the form name=value");
+				throw new IOException(file + ":" + number + ": expected NAME=VALUE");
 			}
 			if (values.put(name, line.substring(equals + 1)) != null) {
-				throw new IOException(file + ":" + number + ": the secret " + name + " is there twice");
+				throw new IOException(file + ":" + number + ": secret " + name + " is defined twice");
 			}
 		}
 		return values;

@@ -73,7 +73,7 @@ final class TreeComparison {
 		Set<String> parents = parents(generated.keySet());
 		for (String path : scan.entries().keySet()) {
 			if (parents.contains(path) && !scan.isDirectory(path)) {
-				return Optional.of(target.resolve(path) + " is not a directory, but the design has files below it; move it away");
+				return Optional.of(target.resolve(path) + " is not a directory, but files must be generated under it; move it aside");
 			}
 			if (scan.isDirectory(path) && !Files.isWritable(target.resolve(path))) {
 				return Optional.of("no permission to replace " + target.resolve(path) + "; use a directory of your own");

@@ -26,7 +26,7 @@ final class TreePlace {
 			return refused(Cause.PLACE, target + " cannot be replaced");
 		}
 		if (!Files.isDirectory(parent)) {
-			return refused(Cause.PLACE, "there is no directory " + parent + "; create it first");
+			return refused(Cause.PLACE, "directory " + parent + " does not exist; create it first");
 		}
 		if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
 			return Files.isWritable(parent) ? Optional.empty() : refused(Cause.PLACE, "no permission to write to " + parent);
@@ -46,10 +46,10 @@ final class TreePlace {
 		if (marker.isEmpty()) {
 			boolean other = Files.exists(named, LinkOption.NOFOLLOW_LINKS);
 			return refused(Cause.NOT_A_TREE, request.directory() + (other ? " was written by another version of clusterwright" : " is not empty and was not written by clusterwright")
-					+ "; it is left as it is. Use a new or an empty directory");
+					+ ", so it was not changed. Use a new or empty directory");
 		}
 		if (!marker.get().cluster().equals(request.cluster())) {
-			return refused(Cause.OTHER_CLUSTER, request.directory() + " holds the files of the cluster " + marker.get().cluster() + " and is left as it is. Use another directory for "
+			return refused(Cause.OTHER_CLUSTER, request.directory() + " contains the files of cluster " + marker.get().cluster() + " and was not changed. Use another directory for "
 					+ request.cluster());
 		}
 		return Optional.empty();
@@ -72,7 +72,7 @@ final class TreePlace {
 					: "cannot be replaced as a whole, since something is mounted on " + mounted.get());
 		}
 		if (!Files.isWritable(target.getParent())) {
-			return Optional.of("is replaced as a whole, which takes permission to write to " + target.getParent() + "; use a directory inside it");
+			return Optional.of("is replaced as a whole, which requires write permission on " + target.getParent() + "; use a directory inside it");
 		}
 		return Optional.empty();
 	}

@@ -142,7 +142,7 @@ public final class TreeWriter {
 		if (TreeScan.of(fresh).entries().entrySet().stream().anyMatch(e -> !e.getValue().equals(written.entries().get(e.getKey())) && !there.contains(e.getValue().key()))) {
 			Path saved = place.resolveSibling(target.getFileName() + ".saved-" + System.currentTimeMillis());
 			Files.move(fresh, saved, StandardCopyOption.ATOMIC_MOVE);
-			throw new IOException(request.directory() + " is being changed by another program and was not written; what was saved there in the last moment is in " + target.resolveSibling(saved.getFileName()));
+			throw new IOException(request.directory() + " is being changed by another program and was not written; that program's latest changes are in " + target.resolveSibling(saved.getFileName()));
 		}
 	}
 

@@ -93,14 +93,14 @@ public final class ClusterEditor {
 	/** No edit is sound where the model is not all that is written. */
 	private EditResult broken(String text) {
 		ParsedDesign checked = language.validate(text);
-		return new EditResult.Rejected(checked.findings(), checked.syntaxError().map(f -> "Fix line " + f.place().line() + " first: " + f.message() + ".").orElse("The text cannot be read."));
+		return new EditResult.Rejected(checked.findings(), checked.syntaxError().map(f -> "Fix line " + f.place().line() + " first: " + f.message() + ".").orElse("The design cannot be parsed."));
 	}
 
 	/** As {@link #edit(String, Consumer)} for one element; rejected where the path leads to none, or to one of several of a name. */
 	public <T extends EObject> EditResult edit(String text, ElementPath path, Class<T> type, Consumer<T> change) {
 		Optional<EObject> found = language.parse(text).root().flatMap(path::find);
 		if (found.isEmpty() || !type.isInstance(found.get())) {
-			return new EditResult.Rejected(List.of(), "The element is not there any more, or its name is used twice.");
+			return new EditResult.Rejected(List.of(), "The element no longer exists, or its name is not unique.");
 		}
 		return edit(text, cluster -> change.accept(type.cast(path.find(cluster).orElseThrow())));
 	}

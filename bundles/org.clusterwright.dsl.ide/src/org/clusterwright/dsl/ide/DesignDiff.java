@@ -32,7 +32,7 @@ final class DesignDiff {
 		private static final long serialVersionUID = 1L;
 
 		Unsayable(EObject element) {
-			super("the language has no words for this " + element.eClass().getName());
+			super("the language cannot express this " + element.eClass().getName());
 		}
 	}
 

@@ -10,7 +10,7 @@ final class ParameterTexts {
 	static String describe(SettingSpec spec) {
 		StringBuilder text = new StringBuilder();
 		text.append(spec.doc()).append('\n');
-		text.append("Takes ").append(spec.type().describe()).append(spec.list() ? "; several, with commas between." : ".").append('\n');
+		text.append("Takes ").append(spec.type().describe()).append(spec.list() ? "; separate multiple values with commas." : ".").append('\n');
 		spec.defaultText().ifPresent(d -> text.append("Default: ").append(d).append('\n'));
 		return text.append("Source: ").append(spec.source()).toString();
 	}

@@ -54,7 +54,7 @@ public record Reason(Kind kind, String what, Link element, List<Link> inputs) {
 	/** The sentence where words and elements are shown in another way, as links perhaps. */
 	public String sentence(UnaryOperator<String> words, Function<Link, String> link) {
 		return switch (kind) {
-			case WRITTEN -> "Written in the design: " + link.apply(element);
+			case WRITTEN -> "Set in the design: " + link.apply(element);
 			case DERIVED -> "Derived: " + words.apply(what) + "; " + link.apply(element);
 			case DEFAULT -> "By default: " + words.apply(what) + "; " + link.apply(element);
 		};

@@ -66,7 +66,7 @@ public class BondChecks extends DslChecks {
 	/** What an address is that no single network card can have. */
 	static Optional<String> whyNoCard(Mac mac) {
 		if ((Integer.parseInt(mac.text().substring(0, 2), 16) & 1) != 0) {
-			return Optional.of("an address of a multicast group (the first pair of digits is odd)");
+			return Optional.of("a multicast address (the first octet is odd)");
 		}
 		return mac.text().matches("[0:]+") ? Optional.of("zero") : Optional.empty();
 	}

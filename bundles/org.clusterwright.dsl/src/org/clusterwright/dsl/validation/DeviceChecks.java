@@ -109,7 +109,7 @@ public class DeviceChecks extends DslChecks {
 		}
 		if (device.partition().isEmpty()) {
 			boolean divided = layout.partitioned().anyMatch(d -> d.device().equals(device.path()) && !d.partitions().isEmpty());
-			return divided ? Optional.of("divided into partitions") : Optional.empty();
+			return divided ? Optional.of("partitioned") : Optional.empty();
 		}
 		PlannedPartition planned = device.partition().get();
 		Partition partition = planned.design();
@@ -122,7 +122,7 @@ public class DeviceChecks extends DslChecks {
 		if (partition.getMountPoint() != null) {
 			return Optional.of("mounted at " + partition.getMountPoint());
 		}
-		return partition.isBoot() && user != Kind.ARRAY && user != Kind.GROUP ? Optional.of("what the node boots from") : Optional.empty();
+		return partition.isBoot() && user != Kind.ARRAY && user != Kind.GROUP ? Optional.of("the boot device") : Optional.empty();
 	}
 
 	private static EStructuralFeature diskFeature(EObject element) {

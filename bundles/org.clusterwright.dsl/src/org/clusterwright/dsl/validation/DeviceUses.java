@@ -114,7 +114,7 @@ final class DeviceUses {
 	}
 
 	private void metaDisk(EffectiveNode node, Effective<String> path, String index, ReplicatedResource resource) {
-		add(node, Kind.META_DATA, path, index, "the meta-data of " + resource.name().value(), resource.design());
+		add(node, Kind.META_DATA, path, index, "the metadata of " + resource.name().value(), resource.design());
 	}
 
 	private void group(VolumeGroup group) {

@@ -53,11 +53,11 @@ public class DrbdChecks extends DslChecks {
 			return;
 		}
 		if (name.equals("all")) {
-			report(Code.DRBD_NAME, resource, Literals.NAMED__NAME, name, "drbdadm means every resource by it");
+			report(Code.DRBD_NAME, resource, Literals.NAMED__NAME, name, "drbdadm uses that name for all resources");
 		} else if (name.matches("minor-.*")) {
-			report(Code.DRBD_NAME, resource, Literals.NAMED__NAME, name, "drbdadm means a minor number by it");
+			report(Code.DRBD_NAME, resource, Literals.NAMED__NAME, name, "drbdadm would read it as a minor number");
 		} else if (!name.matches("[A-Za-z0-9_.-]*")) {
-			report(Code.DRBD_NAME, resource, Literals.NAMED__NAME, name, "it may hold letters, digits, _ . and -");
+			report(Code.DRBD_NAME, resource, Literals.NAMED__NAME, name, "use only letters, digits, _ . and -");
 		}
 	}
 

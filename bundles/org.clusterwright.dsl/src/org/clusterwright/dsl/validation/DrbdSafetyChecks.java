@@ -23,8 +23,8 @@ import org.eclipse.xtext.validation.Check;
 public class DrbdSafetyChecks extends DslChecks {
 	private static final String ALWAYS = "always-asbp";
 	private static final String AFTER_SB = "after-sb-";
-	private static final String OVERWRITES = "may change the data of a primary while it is in use";
-	private static final String DISCARDS = "discards the writes of one side without asking";
+	private static final String OVERWRITES = "can overwrite data that a primary is using";
+	private static final String DISCARDS = "automatically discards one node's writes";
 	private static final String REBOOTS = "may reboot a primary and discard its data";
 	private static final Map<String, String> RISKS = Map.of("violently-as0p", OVERWRITES, "violently", OVERWRITES, "call-pri-lost-after-sb", REBOOTS, "call-pri-lost", REBOOTS,
 			"discard-younger-primary", DISCARDS, "discard-older-primary", DISCARDS, "discard-least-changes", DISCARDS);
@@ -45,10 +45,10 @@ public class DrbdSafetyChecks extends DslChecks {
 			leftOut(cluster, resource, findings);
 			for (String policy : List.of("after-sb-0pri", "after-sb-1pri", "after-sb-2pri", "rr-conflict")) {
 				replication.option(resource, "net", policy).filter(p -> RISKS.containsKey(p.value())).filter(p -> !(policy.startsWith(AFTER_SB) && replication.isDualPrimary(resource)))
-						.ifPresent(p -> findings.add(Code.DRBD_POLICY, p.value().startsWith("violently") ? Severity.ERROR : Severity.WARNING, p, Arg.of("parameter", written(p, policy)), p.value(), RISKS.get(p.value()), "write " + written(p, policy) + " disconnect"));
+						.ifPresent(p -> findings.add(Code.DRBD_POLICY, p.value().startsWith("violently") ? Severity.ERROR : Severity.WARNING, p, Arg.of("parameter", written(p, policy)), p.value(), RISKS.get(p.value()), "use " + written(p, policy) + " disconnect"));
 			}
 			set(replication, resource, "net", ALWAYS)
-					.ifPresent(o -> findings.add(Code.DRBD_POLICY, Severity.WARNING, o.text(), Arg.of("parameter", ALWAYS), "yes", "lets the policies choose between data that may not be related", "remove it"));
+					.ifPresent(o -> findings.add(Code.DRBD_POLICY, Severity.WARNING, o.text(), Arg.of("parameter", ALWAYS), "yes", "applies the recovery policies even to unrelated data", "remove it"));
 			disk(replication, resource, findings);
 		}
 	}

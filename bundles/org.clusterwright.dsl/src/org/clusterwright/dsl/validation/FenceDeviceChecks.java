@@ -140,7 +140,7 @@ public class FenceDeviceChecks extends DslChecks {
 			try {
 				parameter.type().check(text.getText());
 				if (TIME_LIMIT.matcher(setting.getKey()).matches() && text.getText().matches("0+s?")) {
-					report(Code.FENCE_VALUE, setting, DesignPackage.Literals.SETTING__VALUES, setting.getKey(), "0 leaves the device no time to answer");
+					report(Code.FENCE_VALUE, setting, DesignPackage.Literals.SETTING__VALUES, setting.getKey(), "0 gives the device no time to respond");
 				}
 			} catch (IllegalArgumentException e) {
 				report(Code.FENCE_VALUE, setting, DesignPackage.Literals.SETTING__VALUES, setting.getKey(), e.getMessage());

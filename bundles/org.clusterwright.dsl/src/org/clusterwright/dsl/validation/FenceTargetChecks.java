@@ -80,13 +80,13 @@ public class FenceTargetChecks extends DslChecks {
 		Optional<AddressOwners.Owner> owner = written.flatMap(cluster.addressOwners()::of);
 		Optional<Address> address = written.flatMap(AddressOwners::address).or(() -> owner.map(AddressOwners.Owner::address));
 		if (address.filter(cluster.services().floatingAddresses()::containsValue).isPresent()) {
-			address(call, reported, "that is an address which a service of this cluster carries");
+			address(call, reported, "that is a floating address of a cluster service");
 			return true;
 		}
 		if (owner.filter(o -> o.kind() == AddressOwners.Kind.NODE).isEmpty()) {
 			return false;
 		}
-		address(call, reported, owner.get().node().filter(call.victim()::equals).isPresent() ? "that is the node itself, which does not answer when it is dead" : "that is " + owner.get());
+		address(call, reported, owner.get().node().filter(call.victim()::equals).isPresent() ? "that is the node itself, which cannot respond once it has failed" : "that is " + owner.get());
 		return true;
 	}
 
@@ -117,7 +117,7 @@ public class FenceTargetChecks extends DslChecks {
 		String own = Statements.all(call.victim().design(), Psu.class).stream().filter(p -> p.getPdu() != null && p.getOutlet() != null)
 				.map(p -> "outlet " + p.getOutlet() + " of " + p.getPdu().getName()).collect(Collectors.joining(" and "));
 		if (!outlet.fed().isEmpty() || !own.isEmpty()) {
-			String fed = outlet.fed().isEmpty() ? "nothing that the design knows" : outlet.fed().stream().map(n -> n.name().value()).sorted().collect(Collectors.joining(" and "));
+			String fed = outlet.fed().isEmpty() ? "nothing in the design" : outlet.fed().stream().map(n -> n.name().value()).sorted().collect(Collectors.joining(" and "));
 			report(Code.OUTLET_OF_OTHER, call.design(), Literals.FENCE_CALL__PARAMETERS, outlet.unit(), outlet.plug(), call.victim().name().value(), fed,
 					own.isEmpty() ? "" : ", which is on " + own);
 		}
@@ -153,7 +153,7 @@ public class FenceTargetChecks extends DslChecks {
 		if (!HOST_NAME.matcher(name).matches()) {
 			address(call, reported, "that is neither an address nor a host name");
 		} else if (describesHosts && name.contains(".") && (last.equals("ipmi") || cluster.networks().all().stream().anyMatch(n -> cluster.networks().suffix(n).value().equals(last)))) {
-			address(call, reported, "no line of /etc/hosts has that name" + own);
+			address(call, reported, "that name is not in /etc/hosts" + own);
 		} else {
 			Origin origin = address.get().value().origin();
 			if (reported.add(origin.element())) {

@@ -48,11 +48,11 @@ public class FileSystemChecks extends DslChecks {
 		if (parts.length != 2) {
 			complaint = "it must be CLUSTER:FILESYSTEM";
 		} else if (!PART.matcher(parts[1]).matches() || !PART.matcher(parts[0]).matches() && written.isPresent()) {
-			complaint = "only letters, digits, - and _ are possible";
+			complaint = "only letters, digits, - and _ are allowed";
 		} else if (parts[1].length() > longest) {
-			complaint = "the file system's name has more than " + longest + " characters";
+			complaint = "the file system name is longer than " + longest + " characters";
 		} else if (parts[0].length() > Math.max(longest, cluster.stack().limits().clusterName()) && written.isPresent()) {
-			complaint = "the cluster's name has more than " + longest + " characters";
+			complaint = "the cluster name is longer than " + longest + " characters";
 		}
 		if (complaint != null) {
 			reportTable(Code.GFS2_LOCK_TABLE, design, written, table, complaint);

@@ -34,11 +34,11 @@ public class GroupLockChecks extends DslChecks {
 					.filter(effective.replication()::isDualPrimary).findFirst();
 			Optional<EffectiveService> second = owners.stream().skip(1).filter(s -> !(s.nodes().size() == 1 && s.nodes().equals(owners.get(0).nodes()))).findFirst();
 			if (second.isPresent()) {
-				unlocked(group, "'" + owners.get(0).name().value() + "' and '" + second.get().name().value() + "' can have it on two nodes. Give each a group of its own, or put all into one service");
+				unlocked(group, "'" + owners.get(0).name().value() + "' and '" + second.get().name().value() + "' can activate it on different nodes. Give each its own volume group, or merge them into one service");
 			} else if (owners.isEmpty() && open.isPresent()) {
-				unlocked(group, "DRBD resource " + open.get().name().value() + " is dual-primary, so each node has it open. Leave 'clustered no' out");
+				unlocked(group, "DRBD resource " + open.get().name().value() + " is dual-primary, so both nodes can write to it. Remove 'clustered no'");
 			} else if (owners.isEmpty() && guest.isPresent()) {
-				unlocked(group, "guest '" + guest.get() + "' can run on any of them. Leave 'clustered no' out");
+				unlocked(group, "guest '" + guest.get() + "' can run on any of them. Remove 'clustered no'");
 			} else {
 				activated(effective, group);
 			}

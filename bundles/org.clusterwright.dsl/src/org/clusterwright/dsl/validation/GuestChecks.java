@@ -131,11 +131,11 @@ public class GuestChecks extends DslChecks {
 		List<String> instead = new ArrayList<>();
 		effective(design).guests().of(design).filter(g -> !effective(design).guests().isOnlyNamed(design)).ifPresent(guest -> {
 			if (Settings.find(design, "memory").isEmpty()) {
-				unsaid.add("its memory");
+				unsaid.add("memory");
 				instead.add(guest.memory().value().text());
 			}
 			if (Settings.find(design, "cpus").isEmpty()) {
-				unsaid.add("how many cpus");
+				unsaid.add("cpus");
 				instead.add(guest.cpus().value() + " processor");
 			}
 			if (!unsaid.isEmpty()) {
@@ -192,7 +192,7 @@ public class GuestChecks extends DslChecks {
 	@Check
 	public void definitionCanBeWritten(Guest guest) {
 		Settings.text(guest, "defined-in").filter(d -> ValueType.PATH.accepts(d.value()) && !Guests.isDirectory(d.value())).ifPresent(
-				d -> reportValue(Code.BAD_VALUE, Severity.ERROR, d, guest, Arg.of("parameter", "defined-in"), "use only letters, digits and _ . + -, with no slash at the end"));
+				d -> reportValue(Code.BAD_VALUE, Severity.ERROR, d, guest, Arg.of("parameter", "defined-in"), "use only letters, digits and _ . + -, with no trailing slash"));
 	}
 
 	@Check
@@ -219,10 +219,10 @@ public class GuestChecks extends DslChecks {
 		}
 		EStructuralFeature text = DesignPackage.Literals.RAW__TEXT;
 		if (!"libvirt".equals(raw.getPath())) {
-			report(Code.GUEST_FRAGMENT, raw, DesignPackage.Literals.RAW__PATH, "a guest's fragments are of its libvirt definition; write raw libvirt");
+			report(Code.GUEST_FRAGMENT, raw, DesignPackage.Literals.RAW__PATH, "a guest only accepts 'raw libvirt'");
 		}
 		if (raw.getAnchor() != null && !anchors(guest).contains(raw.getAnchor())) {
-			report(Code.GUEST_FRAGMENT, raw, DesignPackage.Literals.RAW__ANCHOR, "it goes at one of " + String.join(", ", anchors(guest)));
+			report(Code.GUEST_FRAGMENT, raw, DesignPackage.Literals.RAW__ANCHOR, "the anchor must be one of " + String.join(", ", anchors(guest)));
 		}
 		try {
 			SAXParserFactory factory = SAXParserFactory.newInstance();
@@ -253,7 +253,7 @@ public class GuestChecks extends DslChecks {
 			}
 			for (int i = 0; i < option.getValues().size(); i++) {
 				if (Settings.text(option.getValues().get(i)).chars().anyMatch(c -> c < ' ' || c == 0x7f)) {
-					reportAt(Code.BAD_VALUE, option, DesignPackage.Literals.OPTION__VALUES, i, key, "a line break or control character is not possible here");
+					reportAt(Code.BAD_VALUE, option, DesignPackage.Literals.OPTION__VALUES, i, key, "line breaks and control characters are not allowed here");
 				}
 			}
 		}

@@ -49,7 +49,7 @@ public class InterfaceChecks extends DslChecks {
 	private static final Pattern HOST = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,254}");
 	private static final Pattern FILE_SUFFIX = Pattern.compile("[A-Za-z0-9_.+@%=,-]{1,190}");
 	/** What can happen if an ifcfg file lacks the variable. */
-	private static final Map<String, String> IMPORTANT = Map.of("HWADDR", "another card could get this name", "ONBOOT", "the device may stay down at boot",
+	private static final Map<String, String> IMPORTANT = Map.of("HWADDR", "another NIC could get this name", "ONBOOT", "the device may stay down at boot",
 			"NM_CONTROLLED", "NetworkManager may take it over", "DELAY", "the bridge forwards nothing for its first 15 seconds");
 	private static final Pattern DRIVER_OPTION = Pattern.compile("[a-z][a-z0-9_]*");
 	private static final Pattern DRIVER_VALUE = Pattern.compile("[A-Za-z0-9_.,:+-]+");
@@ -214,13 +214,13 @@ public class InterfaceChecks extends DslChecks {
 		String text = option.getValues().stream().map(Settings::text).collect(Collectors.joining(","));
 		if (block instanceof Bonds && Bonding.isDriverOption(option)) {
 			if (!DRIVER_OPTION.matcher(option.getKey()).matches() || !DRIVER_VALUE.matcher(text).matches()) {
-				report(Code.UNSAFE_OPTION, option, DesignPackage.Literals.OPTION__KEY, printable(option.getKey()), "an option of the bonding driver is NAME=VALUE without blanks and quotes");
+				report(Code.UNSAFE_OPTION, option, DesignPackage.Literals.OPTION__KEY, printable(option.getKey()), "a bonding option must be NAME=VALUE without spaces or quotes");
 			}
 		} else if (!effective(block).files().isInterfaceVariable(option.getKey(), text)) {
 			report(Code.UNSAFE_OPTION, option, DesignPackage.Literals.OPTION__KEY, printable(option.getKey()),
-					"root's shell reads ifcfg files, and this is not one of their variables, or could make it run or write something else");
+					"ifcfg files are sourced by a root shell, and this variable is unknown or unsafe");
 		} else if (text.chars().anyMatch(c -> c < ' ' || c == 0x7f)) {
-			report(Code.UNSAFE_OPTION, option, DesignPackage.Literals.OPTION__KEY, option.getKey(), "its value has a line break or control character");
+			report(Code.UNSAFE_OPTION, option, DesignPackage.Literals.OPTION__KEY, option.getKey(), "its value contains a line break or control character");
 		} else if (Secrets.isPassword(option.getKey()) && option.getValues().stream().anyMatch(v -> !(v instanceof SecretValue))) {
 			report(Code.LITERAL_PASSWORD, option, DesignPackage.Literals.OPTION__VALUES, "option " + option.getKey());
 		}

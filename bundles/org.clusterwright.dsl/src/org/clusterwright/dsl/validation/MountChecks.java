@@ -58,7 +58,7 @@ public class MountChecks extends DslChecks {
 				Spelling.nearest(written, groups, 1).stream().findFirst().ifPresent(n -> at(name, resource, Code.RESOURCE_DEVICE, Arg.of("device", written), "volume group; did you mean " + n + "?"));
 			} else {
 				resource.parameter("lv-name").filter(v -> cluster.volumes().at("/dev/" + written + "/" + v.value().value()).isEmpty())
-						.ifPresent(v -> at(v, resource, Code.RESOURCE_DEVICE, Arg.of("device", v.value().value()), "volume of the group " + written));
+						.ifPresent(v -> at(v, resource, Code.RESOURCE_DEVICE, Arg.of("device", v.value().value()), "volume in group " + written));
 			}
 		});
 	}
@@ -87,7 +87,7 @@ public class MountChecks extends DslChecks {
 		if (device.matches("/dev/drbd[0-9]+") && !cluster.replication().resources().isEmpty()) {
 			return Optional.of("DRBD resource");
 		}
-		return cluster.volumes().groups().stream().filter(g -> device.startsWith("/dev/" + g.name().value() + "/")).findFirst().map(g -> "volume of the group " + g.name().value());
+		return cluster.volumes().groups().stream().filter(g -> device.startsWith("/dev/" + g.name().value() + "/")).findFirst().map(g -> "volume in group " + g.name().value());
 	}
 
 	/** Services come and go independently. Within one service the order of its resources counts, which {@link ResourceOrderChecks} looks at. */

@@ -23,10 +23,10 @@ final class MountPoints {
 	/** Why nothing can be mounted there; {@code local} is a disk of the node's own that stays mounted. */
 	static Optional<String> complaint(String point, boolean local) {
 		if (point.equals("/") || TAKEN.contains(point) || !local && RUNNING.matcher(point).matches()) {
-			return Optional.of("the system needs that directory");
+			return Optional.of("that is a system directory");
 		}
 		return PATH.matcher(point).matches() ? Optional.empty()
-				: Optional.of("write an absolute path of letters, digits and _ . + : @ % = -, its parts not beginning with a dot");
+				: Optional.of("use an absolute path made of letters, digits and _ . + : @ % = -, with no component that starts with a dot");
 	}
 
 	static String shown(String point) {

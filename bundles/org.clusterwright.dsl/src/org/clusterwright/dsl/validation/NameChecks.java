@@ -47,7 +47,7 @@ public class NameChecks extends DslChecks {
 		Settings.text(node, "uname").ifPresent(uname -> {
 			boolean taken = effective(node).nodes().stream().anyMatch(n -> n.design() != node && n.uname().value().equals(uname.value()));
 			if (taken || !Names.isSafe(node, uname.value())) {
-				reportValue(Code.BAD_VALUE, Severity.ERROR, uname, node, Arg.of("parameter", "uname"), taken ? "another node has the same host name" : "this is not a host name");
+				reportValue(Code.BAD_VALUE, Severity.ERROR, uname, node, Arg.of("parameter", "uname"), taken ? "another node has the same host name" : "not a valid host name");
 			}
 		});
 	}

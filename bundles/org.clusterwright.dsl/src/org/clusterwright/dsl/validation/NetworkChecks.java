@@ -70,8 +70,8 @@ public class NetworkChecks extends DslChecks {
 		Optional<Effective<Address>> address = cluster.networks().address(node, network, subnet.version());
 		if (address.isEmpty()) {
 			Optional<Effective<String>> rule = cluster.networks().addressRule(network, subnet.version());
-			String why = rule.isPresent() ? "the rule " + rule.get().value() + " gives no address for id " + node.id().value()
-					: "the id " + node.id().value() + " is too large for " + subnet;
+			String why = rule.isPresent() ? "the rule " + rule.get().value() + " gives no address for ID " + node.id().value()
+					: "ID " + node.id().value() + " is too large for " + subnet;
 			report(Code.NO_NODE_ADDRESS, node.design(), DesignPackage.Literals.NAMED__NAME, node.name().value(), network.name().value(), why);
 			return;
 		}

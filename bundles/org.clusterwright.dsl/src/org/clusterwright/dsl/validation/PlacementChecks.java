@@ -51,7 +51,7 @@ public class PlacementChecks extends DslChecks {
 			Optional<DomainMember> member = domain == null ? Optional.empty()
 					: Statements.all(domain, DomainMember.class).stream().filter(m -> without.stream().anyMatch(n -> n.design() == m.getNode())).findFirst();
 			EObject place = member.<EObject>map(m -> m).orElse(domain == null ? service.design() : domain);
-			String cure = member.isPresent() ? "take this member out" : domain == null ? "put it in a restricted failover domain of these nodes" : "write restricted";
+			String cure = member.isPresent() ? "remove this member" : domain == null ? "put it in a restricted failover domain of these nodes" : "make the domain restricted";
 			users.computeIfAbsent(place, k -> new LinkedHashSet<>()).add("'" + service.name().value() + "'");
 			texts.putIfAbsent(place, new Object[] {Wording.nodes(without), Wording.nodes(reached), cure});
 		}

@@ -80,7 +80,7 @@ public class ReplicationLinkChecks extends DslChecks {
 			if (bytes(rate.get().text().value()) > megabits * 1_000_000 / 8) {
 				EObject element = rate.get().origin().element();
 				String written = element instanceof Setting s ? Settings.text(s.getValues().get(0)) : rate.get().text().value();
-				report(Code.RESYNC_ABOVE_LINK, element, element instanceof Setting ? Literals.SETTING__VALUES : null, written, network.get().name().value(), megabits, Arg.of("megabytes", megabits / 8), known.isPresent() ? "" : ". If it is faster, write speed at its NICs");
+				report(Code.RESYNC_ABOVE_LINK, element, element instanceof Setting ? Literals.SETTING__VALUES : null, written, network.get().name().value(), megabits, Arg.of("megabytes", megabits / 8), known.isPresent() ? "" : ". If the link is faster, set the speed of its NICs");
 			}
 		}
 	}

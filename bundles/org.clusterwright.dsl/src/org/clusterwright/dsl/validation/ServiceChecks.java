@@ -94,7 +94,7 @@ public class ServiceChecks extends DslChecks {
 			if (!Names.isSafe(design, name)) {
 				report(Code.SERVICE_INSTANCE_NAME, design, place, name.replaceAll("\\p{Cntrl}", "?"), "is not a valid name");
 			} else if (services.all().stream().anyMatch(s -> s != instance && s.id().equals(instance.id()))) {
-				report(Code.SERVICE_INSTANCE_NAME, design, place, name, "another service has too");
+				report(Code.SERVICE_INSTANCE_NAME, design, place, name, "is already used by another service");
 			}
 		}
 	}

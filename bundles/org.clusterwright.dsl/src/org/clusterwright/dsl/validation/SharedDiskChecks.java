@@ -65,14 +65,14 @@ public class SharedDiskChecks extends DslChecks {
 
 	private static Optional<String> complaint(EffectiveCluster cluster, PlannedDisk disk, String wwid, Map<String, PlannedDisk> seen) {
 		if (!disk.isMultipath()) {
-			return Optional.of("only a multipath disk has one; name the disk mapper/NAME");
+			return Optional.of("only multipath disks have one; name the disk mapper/NAME");
 		}
 		if (!WWID.matcher(wwid).matches()) {
-			return Optional.of("write it as multipath -ll shows it, without the parentheses");
+			return Optional.of("enter it as shown by multipath -ll, without the parentheses");
 		}
 		if (!disk.shared().value() && disk.design().eContainer() instanceof Cluster && cluster.nodes().size() > 1) {
-			return Optional.of("a disk that is not shared has a different one on each node; set it in the nodes");
+			return Optional.of("a disk that is not shared has a different WWID on each node; set it per node");
 		}
-		return Optional.ofNullable(seen.putIfAbsent(wwid, disk)).map(other -> "the disk " + other.name() + " has the same one");
+		return Optional.ofNullable(seen.putIfAbsent(wwid, disk)).map(other -> "disk " + other.name() + " has the same WWID");
 	}
 }

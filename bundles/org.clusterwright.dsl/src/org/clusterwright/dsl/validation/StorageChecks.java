@@ -139,7 +139,7 @@ public class StorageChecks extends DslChecks {
 		RaidArray design = array.design();
 		String point = design.getMountPoint();
 		if ((point != null || design.isSwap()) && !array.disk().partitions().isEmpty()) {
-			report(Code.DEVICE_UNFIT, design, Literals.NAMED__NAME, array.device(), "divided into partitions");
+			report(Code.DEVICE_UNFIT, design, Literals.NAMED__NAME, array.device(), "partitioned");
 		} else if (point != null && design.isSwap()) {
 			report(Code.SWAP_WITH_MOUNT, design, Literals.RAID_ARRAY__MOUNT_POINT, point);
 		} else if (point != null && !array.device().equals(layout.mounts().get(point))) {

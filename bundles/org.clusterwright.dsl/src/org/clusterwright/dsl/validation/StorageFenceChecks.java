@@ -58,7 +58,7 @@ public class StorageFenceChecks extends DslChecks {
 	}
 
 	private static String key(EffectiveFenceCall call) {
-		return call.parameter("key").map(k -> "key " + k.value().value().replaceFirst("^0[xX]0*", "").toLowerCase(Locale.ROOT)).orElse("the key made from its id");
+		return call.parameter("key").map(k -> "key " + k.value().value().replaceFirst("^0[xX]0*", "").toLowerCase(Locale.ROOT)).orElse("the key derived from its ID");
 	}
 
 	@Check

@@ -141,14 +141,14 @@ public class VolumeChecks extends DslChecks {
 		for (Option option : Statements.all(section, Option.class)) {
 			String key = String.valueOf(option.getKey());
 			if (!LVM_PATH.matcher(key).matches() || option.getValues().isEmpty()) {
-				report(Code.LVM_OPTION, option, DesignPackage.Literals.OPTION__KEY, key, "a parameter of lvm.conf: write section/parameter and its values");
+				report(Code.LVM_OPTION, option, DesignPackage.Literals.OPTION__KEY, key, "an lvm.conf parameter; use section/parameter followed by its values");
 			} else if (known.contains(key)) {
-				report(Code.LVM_OPTION, option, DesignPackage.Literals.OPTION__KEY, key, "free: the design says it already or derives it; use the parameter of the section lvm");
+				report(Code.LVM_OPTION, option, DesignPackage.Literals.OPTION__KEY, key, "allowed as an option, because the design already sets it; use the parameter in the lvm section");
 			}
 			plain(option);
 		}
 		Statements.all(section, Raw.class)
-				.forEach(r -> report(Code.LVM_OPTION, r, DesignPackage.Literals.RAW__TEXT, "raw", "possible here, since lvm.conf is patched: write option"));
+				.forEach(r -> report(Code.LVM_OPTION, r, DesignPackage.Literals.RAW__TEXT, "raw", "allowed here, because lvm.conf is patched; use an option"));
 	}
 
 	/** Arguments for vgcreate and lvcreate. */
@@ -165,7 +165,7 @@ public class VolumeChecks extends DslChecks {
 	private void plain(Option option) {
 		for (int i = 0; i < option.getValues().size(); i++) {
 			if (Settings.text(option.getValues().get(i)).chars().anyMatch(c -> c < ' ' || c == 0x7f)) {
-				reportAt(Code.BAD_VALUE, option, DesignPackage.Literals.OPTION__VALUES, i, Arg.of("parameter", option.getKey()), "a line break or control character is not possible here");
+				reportAt(Code.BAD_VALUE, option, DesignPackage.Literals.OPTION__VALUES, i, Arg.of("parameter", option.getKey()), "line breaks and control characters are not allowed here");
 			}
 		}
 	}
@@ -189,11 +189,11 @@ public class VolumeChecks extends DslChecks {
 			return;
 		}
 		if (!NAME.matcher(name).matches()) {
-			report(Code.VOLUME_NAME, element, DesignPackage.Literals.NAMED__NAME, name, "it may hold only letters, digits and + _ . -");
+			report(Code.VOLUME_NAME, element, DesignPackage.Literals.NAMED__NAME, name, "it may contain only letters, digits and + _ . -");
 		} else if (!group && RESERVED.matcher(name).matches()) {
-			report(Code.VOLUME_NAME, element, DesignPackage.Literals.NAMED__NAME, name, "LVM keeps such names for itself");
+			report(Code.VOLUME_NAME, element, DesignPackage.Literals.NAMED__NAME, name, "the name is reserved");
 		} else if (group && DIRECTORIES_OF_DEV.contains(name)) {
-			report(Code.VOLUME_NAME, element, DesignPackage.Literals.NAMED__NAME, name, "/dev/" + name + " is there already");
+			report(Code.VOLUME_NAME, element, DesignPackage.Literals.NAMED__NAME, name, "/dev/" + name + " already exists");
 		}
 	}
 

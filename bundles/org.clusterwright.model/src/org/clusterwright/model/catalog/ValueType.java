@@ -71,13 +71,13 @@ public sealed interface ValueType {
 		@Override
 		public void check(String text) {
 			if (text.chars().anyMatch(c -> c < ' ')) {
-				throw new IllegalArgumentException("a line break or control character is not possible here");
+				throw new IllegalArgumentException("line breaks and control characters are not allowed here");
 			}
 		}
 
 		@Override
 		public String describe() {
-			return "a text";
+			return "any text";
 		}
 	}
 
@@ -90,7 +90,7 @@ public sealed interface ValueType {
 		@Override
 		public void check(String text) {
 			if (!words.contains(text)) {
-				throw new IllegalArgumentException("'" + text + (words.size() == 1 ? "' is not there yet; there is only " : "' is not one of ") + String.join(", ", words));
+				throw new IllegalArgumentException("'" + text + (words.size() == 1 ? "' is not supported yet; use " : "' is not one of ") + String.join(", ", words));
 			}
 		}
 
@@ -121,7 +121,7 @@ public sealed interface ValueType {
 		public void check(String text) {
 			long millis = Duration.parse(text).millis();
 			if (millis % unitMillis != 0) {
-				throw new IllegalArgumentException("'" + text + "' is not exact in the file's unit of " + unit(unitMillis));
+				throw new IllegalArgumentException("'" + text + "' is not a multiple of " + unit(unitMillis));
 			}
 			if (millis < min || millis > max) {
 				throw new IllegalArgumentException("'" + text + "' is out of range; it must be " + min / unitMillis + " to " + max / unitMillis + " (in units of " + unit(unitMillis) + ")");
@@ -130,7 +130,7 @@ public sealed interface ValueType {
 
 		@Override
 		public String describe() {
-			return "a duration, exact in units of " + unit(unitMillis);
+			return "a duration in multiples of " + unit(unitMillis);
 		}
 
 		private static String unit(long millis) {
@@ -144,7 +144,7 @@ public sealed interface ValueType {
 		public void check(String text) {
 			long bytes = Size.parse(text).bytes();
 			if (bytes % unit != 0) {
-				throw new IllegalArgumentException("'" + text + "' is not exact in the file's unit of " + Size.ofBytes(unit));
+				throw new IllegalArgumentException("'" + text + "' is not a multiple of " + Size.ofBytes(unit));
 			}
 			if (bytes < min || bytes > max) {
 				throw new IllegalArgumentException("'" + text + "' is out of range; it must be " + Size.ofBytes(min) + " to " + Size.ofBytes(max));
@@ -163,7 +163,7 @@ public sealed interface ValueType {
 		public void check(String text) {
 			long rate = Rate.parse(text).bytesPerSecond();
 			if (rate % unit != 0) {
-				throw new IllegalArgumentException("'" + text + "' is not exact in the file's unit of " + Size.ofBytes(unit) + "/s");
+				throw new IllegalArgumentException("'" + text + "' is not a multiple of " + Size.ofBytes(unit) + "/s");
 			}
 			if (rate < min || rate > max) {
 				throw new IllegalArgumentException("'" + text + "' is out of range; it must be " + Size.ofBytes(min) + "/s to " + Size.ofBytes(max) + "/s");
@@ -233,7 +233,7 @@ public sealed interface ValueType {
 		@Override
 		public void check(String text) {
 			if (!text.startsWith("/") || List.of(text.split("/")).contains("..") || text.chars().anyMatch(c -> c < ' ')) {
-				throw new IllegalArgumentException("'" + text + "' is not an absolute path without ..");
+				throw new IllegalArgumentException("'" + text + "' must be an absolute path without ..");
 			}
 		}
 
@@ -251,13 +251,13 @@ public sealed interface ValueType {
 		public void check(String text) {
 			PATH.check(text);
 			if (SYSTEM.matcher(text.replace("/./", "/")).matches()) {
-				throw new IllegalArgumentException("root would write to " + text + ", among the system's own files; use a file below /var");
+				throw new IllegalArgumentException("root would write to " + text + ", which is in a system directory; use a file under /var");
 			}
 		}
 
 		@Override
 		public String describe() {
-			return "an absolute path of a file to write, not among the system's own";
+			return "an absolute path to an output file, outside the system directories";
 		}
 	}
 

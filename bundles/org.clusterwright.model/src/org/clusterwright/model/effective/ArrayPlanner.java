@@ -47,7 +47,7 @@ final class ArrayPlanner {
 		}
 		Optional<Effective<Long>> measured = Settings.parsed(array, "measured-sectors", t -> Math.min(Counts.parse(t), 1L << 53) * 512);
 		Optional<Effective<Long>> bytes = !problems.isEmpty() ? Optional.empty() : measured.or(() -> bytes(level, members.subList(0, (int) active), metadata.value(), chunk.value()));
-		Effective<Long> sectorSize = Effective.byDefault(512L, array, "md counts sectors of 512 bytes");
+		Effective<Long> sectorSize = Effective.byDefault(512L, array, "md uses 512-byte sectors");
 		Effective<String> label = Settings.text(array, "label").orElseGet(() -> Effective.byDefault("msdos", array, "the tutorial's partition table"));
 		DiskFacts facts = new DiskFacts(array, name, bytes.map(b -> b.map(n -> n / 512)), sectorSize, label, Optional.empty(), Statements.all(array, Partition.class), problems);
 		return new PlannedArray(array, name, Effective.set(level, array, Literals.RAID_ARRAY__LEVEL), members, spares, metadata, bitmap, chunk, bytes,
@@ -76,7 +76,7 @@ final class ArrayPlanner {
 			default -> sizes.stream().mapToLong(Long::longValue).sum();
 		};
 		return usable <= 0 ? Optional.empty()
-				: Optional.of(Effective.derived(usable, array, "level " + level + " over " + n + " members, less the superblocks; mdadm has the last word",
+				: Optional.of(Effective.derived(usable, array, "level " + level + " across " + n + " members, minus superblocks; mdadm determines the exact size",
 						new Origin.Set(array, Literals.RAID_ARRAY__MEMBERS)));
 	}
 

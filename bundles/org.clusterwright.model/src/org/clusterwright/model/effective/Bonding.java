@@ -141,7 +141,7 @@ public final class Bonding {
 	private Optional<Effective<String>> primary(EffectiveBond bond, EffectiveNode node) {
 		return Settings.text(bond.block(), "primary-link").flatMap(wanted -> cluster.hardware().members(node, bond).stream()
 				.filter(n -> n.link().isPresent() && wanted.value().equals(String.valueOf(n.link().get().value()))).findFirst()
-				.map(n -> Effective.derived(cluster.nicNames().device(n.design()).value(), n.design(), "the node's NIC with the primary link's number", wanted.origin(), n.name().origin())));
+				.map(n -> Effective.derived(cluster.nicNames().device(n.design()).value(), n.design(), "the NIC that is the primary link", wanted.origin(), n.name().origin())));
 	}
 
 	private EffectiveBond effective(Bond bond, Bonds block) {
@@ -155,7 +155,7 @@ public final class Bonding {
 	private static String modeNumber(String text) {
 		int number = MODES.indexOf(text);
 		if (number < 0 && !text.matches("[0-6]")) {
-			throw new IllegalArgumentException("'" + text + "' is not a mode of the bonding driver");
+			throw new IllegalArgumentException("'" + text + "' is not a bonding mode");
 		}
 		return number < 0 ? text : String.valueOf(number);
 	}

@@ -20,10 +20,10 @@ record DiskFacts(Named design, String name, Optional<Effective<Long>> sectors, E
 	static DiskFacts of(Disk disk, Optional<Disk> base) {
 		List<PlanProblem> problems = new ArrayList<>();
 		Effective<Long> sectorSize = either(disk, base, Disk::getSectorSize).map(d -> Effective.set(d.getSectorSize(), d, Literals.DISK__SECTOR_SIZE))
-				.orElseGet(() -> Effective.byDefault(512L, disk, "the usual size of a sector"));
+				.orElseGet(() -> Effective.byDefault(512L, disk, "the standard sector size"));
 		if (sectorSize.value() != 512 && sectorSize.value() != 4096) {
 			problems.add(new PlanProblem(Code.DISK_SECTOR_SIZE, sectorSize.origin().element(), Literals.DISK__SECTOR_SIZE, List.of(sectorSize.value())));
-			sectorSize = Effective.byDefault(512L, disk, "the usual size of a sector");
+			sectorSize = Effective.byDefault(512L, disk, "the standard sector size");
 		}
 		Effective<String> label = either(disk, base, Disk::getLabel).map(d -> Effective.set(d.getLabel(), d, Literals.DISK__LABEL))
 				.orElseGet(() -> Effective.byDefault("msdos", disk, "the tutorial's partition table"));
@@ -57,7 +57,7 @@ record DiskFacts(Named design, String name, Optional<Effective<Long>> sectors, E
 			problems.add(new PlanProblem(Code.DISK_NOT_WHOLE_SECTORS, d, Literals.DISK__SIZE, List.of(d.getSize(), Arg.of("sector", sectorSize))));
 			return Optional.empty();
 		}
-		return Optional.of(Effective.derived(d.getSize().bytes() / sectorSize, d, "size divided by the size of a sector", new Origin.Set(d, Literals.DISK__SIZE)));
+		return Optional.of(Effective.derived(d.getSize().bytes() / sectorSize, d, "size divided by sector size", new Origin.Set(d, Literals.DISK__SIZE)));
 	}
 
 	private static Optional<Disk> either(Disk disk, Optional<Disk> base, Function<Disk, Object> value) {

@@ -112,7 +112,7 @@ public final class DrbdOptions {
 	/** What dual-primary means in native options. Where the stack has no become-primary-on, the cluster promotes both nodes. */
 	void completeDualPrimary(DualPrimary dual) {
 		catalog.spec("drbd.startup", "become-primary-on")
-				.ifPresent(s -> complete("startup", new DrbdOption(s.key(), List.of("both"), Origin.derived(dual, "dual-primary promotes both nodes at start"))));
+				.ifPresent(s -> complete("startup", new DrbdOption(s.key(), List.of("both"), Origin.derived(dual, "dual-primary promotes both nodes at startup"))));
 		complete("net", DrbdOption.flag("allow-two-primaries", Origin.derived(dual, "dual-primary lets both nodes be primary")));
 	}
 

@@ -34,7 +34,7 @@ public final class EffectiveCluster {
 	}
 
 	public Effective<String> name() {
-		return design.getName() == null ? Effective.byDefault("", design, "no name is written")
+		return design.getName() == null ? Effective.byDefault("", design, "no name is set")
 				: Effective.set(design.getName(), design, DesignPackage.Literals.NAMED__NAME);
 	}
 
@@ -87,7 +87,7 @@ public final class EffectiveCluster {
 	private EffectiveNode effective(Node node, long position, Optional<Effective<String>> domain) {
 		Effective<Long> id = node.getNodeId() == null ? Effective.derived(position, node, "the node's position in the design")
 				: Effective.set(node.getNodeId(), node, DesignPackage.Literals.NODE__NODE_ID);
-		Effective<Long> votes = node.getVotes() == null ? Effective.byDefault(1L, node, stack.programs().membership() + "(5): one vote for each node")
+		Effective<Long> votes = node.getVotes() == null ? Effective.byDefault(1L, node, stack.programs().membership() + "(5): one vote per node")
 				: Effective.set(node.getVotes(), node, DesignPackage.Literals.NODE__VOTES);
 		Effective<String> name = Effective.set(node.getName() == null ? "" : node.getName(), node, DesignPackage.Literals.NAMED__NAME);
 		Effective<String> shortName = node.getShortName() == null ? Effective.derived(name.value(), node, "the node's name", name.origin())

@@ -88,7 +88,7 @@ public final class Fencing {
 	}
 
 	private void add(FenceDevice device, Optional<EffectiveNode> node) {
-		Effective<String> agent = device.getAgent() == null ? Effective.byDefault("", device, "no agent is written")
+		Effective<String> agent = device.getAgent() == null ? Effective.byDefault("", device, "no agent is set")
 				: Effective.set(device.getAgent(), device, DesignPackage.Literals.FENCE_DEVICE__AGENT);
 		devices.put(Key.of(device, node), new EffectiveFenceDevice(device, node, name(device, node), agent, cluster.catalog().fenceAgents().of(agent.value()), parameters(device, node)));
 	}
@@ -101,7 +101,7 @@ public final class Fencing {
 		EffectiveNode n = node.get();
 		String pattern = device.getPattern() == null ? NodePattern.usual(written) : device.getPattern();
 		String name = NodePattern.expand(pattern, written, n);
-		return Effective.derived(name, device, "one device for each node, named by the pattern " + pattern, n.shortName().origin());
+		return Effective.derived(name, device, "one device per node, named by the pattern " + pattern, n.shortName().origin());
 	}
 
 	private List<Parameter> parameters(FenceDevice device, Optional<EffectiveNode> node) {

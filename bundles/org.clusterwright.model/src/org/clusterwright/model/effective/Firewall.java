@@ -54,7 +54,7 @@ public final class Firewall {
 
 	/** Whether the design configures the firewall. */
 	public Effective<Boolean> managed() {
-		return section.flatMap(s -> Settings.flag(s, "manage")).orElseGet(() -> Effective.byDefault(Boolean.TRUE, cluster.design(), "the cluster's programs need their ports"));
+		return section.flatMap(s -> Settings.flag(s, "manage")).orElseGet(() -> Effective.byDefault(Boolean.TRUE, cluster.design(), "the cluster daemons need their ports open"));
 	}
 
 	/**
@@ -190,7 +190,7 @@ public final class Firewall {
 
 	/** Ports of a program of the stack, for the nodes of a network; absent while its subnet is not written, since it is never for anybody. */
 	public static Optional<Opening> opening(EffectiveCluster cluster, String purpose, Protocol protocol, PortRange range, EffectiveNetwork network) {
-		Effective<PortRange> ports = Effective.byDefault(range, cluster.design(), "the ports of " + cluster.stack().programs().system() + "'s cluster programs");
+		Effective<PortRange> ports = Effective.byDefault(range, cluster.design(), "the ports of the " + cluster.stack().programs().system() + " cluster daemons");
 		return network.subnet().map(s -> new Opening(purpose, protocol, Optional.of(ports), Optional.of(s.map(String::valueOf)), ports.origin()));
 	}
 

@@ -100,7 +100,7 @@ public final class Guests {
 	private Effective<String> below(String name) {
 		Effective<String> shared = sharedDirectory();
 		String directory = (shared.value().endsWith("/") ? shared.value() : shared.value() + "/") + name;
-		return Effective.derived(directory, shared.origin().element(), "a directory of the shared file system", shared.origin());
+		return Effective.derived(directory, shared.origin().element(), "a directory on the shared file system", shared.origin());
 	}
 
 	private void take(Mac mac) {
@@ -112,10 +112,10 @@ public final class Guests {
 	private EffectiveGuest effective(Guest guest) {
 		Effective<String> name = Effective.set(guest.getName() == null ? "" : guest.getName(), guest, DesignPackage.Literals.NAMED__NAME);
 		Effective<String> uuid = Settings.text(guest, "uuid")
-				.orElseGet(() -> Effective.derived(UUID.nameUUIDFromBytes(identity(name)).toString(), guest, "the names of the cluster and the guest", cluster.name().origin(),
+				.orElseGet(() -> Effective.derived(UUID.nameUUIDFromBytes(identity(name)).toString(), guest, "the cluster and guest names", cluster.name().origin(),
 						name.origin()));
 		Effective<Size> memory = Settings.parsed(guest, "memory", Size::parse).orElseGet(() -> Effective.byDefault(Size.ofBytes(Size.GIB), guest, "Clusterwright's default"));
-		Effective<Long> cpus = Settings.parsed(guest, "cpus", Long::valueOf).orElseGet(() -> Effective.byDefault(1L, guest, "virt-install(1): one processor"));
+		Effective<Long> cpus = Settings.parsed(guest, "cpus", Long::valueOf).orElseGet(() -> Effective.byDefault(1L, guest, "virt-install(1): one CPU"));
 		List<EffectiveGuest.Disk> disks = disks(guest);
 		List<EffectiveNode> nodes = reach(disks);
 		return new EffectiveGuest(cluster.catalog(), cluster.stack().storageTools().libvirt(), guest, name, uuid, memory, cpus, disks, nics(guest, name), nodes, preferred(guest, disks));
@@ -142,7 +142,7 @@ public final class Guests {
 			}
 			Optional<EffectiveVolume> volume = Optional.ofNullable(disk.getVolume()).flatMap(cluster.volumes()::of);
 			Effective<String> device = volume.map(v -> new Effective<>(v.device().value(), (Origin) new Origin.Set(disk, DesignPackage.Literals.GUEST_DISK__VOLUME)))
-					.orElseGet(() -> Effective.derived("", disk, "the volume is not known"));
+					.orElseGet(() -> Effective.derived("", disk, "unknown volume"));
 			disks.add(new EffectiveGuest.Disk(disk, volume, replica, device, target.get()));
 		}
 		return disks;
@@ -165,7 +165,7 @@ public final class Guests {
 			return cluster.node(guest.getPrefers()).map(n -> Effective.set(n, guest, DesignPackage.Literals.GUEST__PREFERS));
 		}
 		return disks.stream().flatMap(d -> d.volume().stream()).findFirst().flatMap(cluster.volumes()::groupOf).flatMap(EffectiveVolumeGroup::preferred)
-				.map(n -> Effective.derived(n.value(), guest, "the node that its volume group prefers", n.origin()));
+				.map(n -> Effective.derived(n.value(), guest, "the preferred node of its volume group", n.origin()));
 	}
 
 	private List<EffectiveGuest.Nic> nics(Guest guest, Effective<String> name) {
@@ -173,7 +173,7 @@ public final class Guests {
 		for (GuestNic nic : Statements.all(guest, GuestNic.class)) {
 			String bridge = nic.getBridge() == null || nic.getBridge().getName() == null ? "" : nic.getBridge().getName();
 			Effective<Mac> mac = nic.getMac() != null ? Effective.set(nic.getMac(), nic, DesignPackage.Literals.GUEST_NIC__MAC)
-					: Effective.derived(free(name, nics.size()), nic, "52:54:00 and a number from the names of the cluster and the guest", name.origin());
+					: Effective.derived(free(name, nics.size()), nic, "52:54:00 plus a hash of the cluster and guest names", name.origin());
 			nics.add(new EffectiveGuest.Nic(nic, Effective.set(bridge, nic, DesignPackage.Literals.GUEST_NIC__BRIDGE), mac));
 		}
 		return nics;

@@ -46,7 +46,7 @@ public final class HostNames {
 		cluster.nodes().forEach(n -> groups.add(new Group(baseName(n), Optional.of(n), lines(n))));
 		add("Fence devices", "tutorial, Updating /etc/hosts",
 				Statements.all(cluster.design(), Pdu.class).stream().map(p -> line(p, p.getAddress(), DesignPackage.Literals.PDU__ADDRESS, names(p, p.getName()))).toList());
-		add("Switches", "the tutorial gives switches a range of addresses but leaves out their lines",
+		add("Switches", "the tutorial reserves addresses for switches but does not list them",
 				Statements.all(cluster.design(), Switch.class).stream().map(s -> line(s, s.getAddress(), DesignPackage.Literals.SWITCH__ADDRESS, names(s, s.getName()))).toList());
 		add("Other hosts", "hosts(5)", Statements.all(cluster.design(), Host.class).stream()
 				.map(h -> line(h, h.getAddress(), DesignPackage.Literals.HOST__ADDRESS, hostNames(h))).toList());
@@ -84,7 +84,7 @@ public final class HostNames {
 	private Effective<String> usualName(EffectiveNode node, EffectiveNetwork network) {
 		Effective<String> base = baseName(node);
 		Effective<String> suffix = cluster.networks().suffix(network);
-		return Effective.derived(base.value() + "." + suffix.value(), node.design(), "the node's name and the network's", base.origin(), suffix.origin());
+		return Effective.derived(base.value() + "." + suffix.value(), node.design(), "the node and network names", base.origin(), suffix.origin());
 	}
 
 	/** The name of the node's BMC: {@code an-node01.ipmi}; absent where the node has none, or none with an address. */

@@ -105,7 +105,7 @@ public final class Interfaces {
 	/** What a network says; where another one makes the link below carry larger packets, the usual size, which the kernel would not give it. */
 	private Optional<Effective<Long>> mtu(EffectiveNetwork network) {
 		return cluster.networks().mtu(network).or(() -> mtu(sharingLink(network)).filter(m -> m.value() > USUAL_MTU)
-				.map(m -> Effective.derived(USUAL_MTU, network.design(), "another network on the same link has larger packets", m.origin())));
+				.map(m -> Effective.derived(USUAL_MTU, network.design(), "another network on the same link has a larger MTU", m.origin())));
 	}
 
 	private List<EffectiveNetwork> sharingLink(EffectiveNetwork network) {

@@ -163,7 +163,7 @@ public final class Networks {
 	/** A parameter of the network's bridge; the catalogue's default where the design says nothing. */
 	public Effective<String> bridgeSetting(EffectiveNetwork network, String key, String otherwise) {
 		return Statements.section(network.design(), "bridge").flatMap(s -> Settings.text(s, key))
-				.orElseGet(() -> Effective.byDefault(otherwise, network.design(), "brctl(8): a forward delay or spanning tree would break the cluster's start"));
+				.orElseGet(() -> Effective.byDefault(otherwise, network.design(), "brctl(8): a forward delay or spanning tree would disrupt cluster startup"));
 	}
 
 	/** The node's IPv4 address on the network. */
@@ -192,10 +192,10 @@ public final class Networks {
 		Optional<Effective<String>> rule = addressRule(network, subnet.value().version());
 		if (rule.isPresent()) {
 			return AddressOwners.address(rule.get().value().replace("{id}", String.valueOf(node.id().value())))
-					.map(a -> Effective.derived(a, network.design(), "the network's address rule with the node's id", rule.get().origin(), node.id().origin()));
+					.map(a -> Effective.derived(a, network.design(), "the network's address rule and the node ID", rule.get().origin(), node.id().origin()));
 		}
 		Address first = subnet.value().network();
-		String how = (first.isIpv6() ? "::100 in the subnet" : "first address of the subnet") + " plus the node's id";
+		String how = (first.isIpv6() ? "::100 in the subnet" : "first address of the subnet") + " plus the node ID";
 		return Optional.of(first.plus((first.isIpv6() ? IPV6_NODES : 0) + node.id().value())).filter(subnet.value()::contains)
 				.map(a -> Effective.derived(a, node.design(), how, subnet.origin(), node.id().origin()));
 	}
@@ -217,7 +217,7 @@ public final class Networks {
 		Effective<String> link = network.getBond() != null && network.getBond().getName() != null
 				? Effective.set(network.getBond().getName(), network, DesignPackage.Literals.NETWORK__BOND)
 				: network.getNic() != null ? Effective.set(cluster.nicNames().device(network.getNic()), network, DesignPackage.Literals.NETWORK__NIC)
-						: Effective.derived("", network, "the network is on no bond and no NIC");
+						: Effective.derived("", network, "the network has no bond or NIC");
 		Effective<String> carrier = network.getVlan() == null ? link : Effective.set(link.value() + "." + network.getVlan(), network, DesignPackage.Literals.NETWORK__VLAN);
 		Effective<String> device = network.getBridge() != null && network.getBridge().getName() != null
 				? Effective.set(network.getBridge().getName(), network.getBridge(), DesignPackage.Literals.NAMED__NAME)

@@ -100,18 +100,18 @@ final class PartitionPlanner {
 			boolean first = logicalEnd < 0;
 			long before = first ? extended.get().start().get().value() : logicalEnd + 1;
 			free = before + mib;
-			rule = first ? "the extended partition's start and room for its table" : "the end of the partition before, and room for this one's table";
+			rule = first ? "the start of the extended partition plus room for the boot record" : "the end of the previous partition plus room for the boot record";
 			steps.add("first free sector: " + (first ? before + " + " + mib : logicalEnd + " + 1 + " + mib) + " = " + free);
 		} else {
 			free = primaryEnd + 1;
-			rule = "the end of the partition before";
+			rule = "the end of the previous partition";
 			steps.add("first free sector: " + primaryEnd + " + 1 = " + free);
 		}
 		long start = grain <= 1 ? free : (free + grain - 1) / grain * grain;
 		if (grain > 1) {
 			steps.add("aligned to " + grain + " sectors: int((" + free + " + " + (grain - 1) + ") / " + grain + ") x " + grain + " = " + start);
 		}
-		return Effective.derived(start, partition, rule + (grain > 1 ? ", up to a multiple of " + grain + " sectors" : ""));
+		return Effective.derived(start, partition, rule + (grain > 1 ? ", rounded up to a multiple of " + grain + " sectors" : ""));
 	}
 
 	/** Sectors that a start is a multiple of: as written, else one MiB, and anything for a logical partition. */
@@ -161,7 +161,7 @@ final class PartitionPlanner {
 	private Effective<Long> ofSectors(Partition partition, long start, long sectors, List<String> steps) {
 		long end = start + Math.min(sectors, 1L << 55) - 1;
 		steps.add("end: " + start + " + " + sectors + " - 1 = " + end);
-		return Effective.derived(end, partition, "start plus length less one", new Origin.Set(partition, Literals.PARTITION__AMOUNT));
+		return Effective.derived(end, partition, "start plus length minus one", new Origin.Set(partition, Literals.PARTITION__AMOUNT));
 	}
 
 	private Optional<Effective<Long>> percent(Partition partition, PercentAmount amount, long start, long last, List<String> steps) {

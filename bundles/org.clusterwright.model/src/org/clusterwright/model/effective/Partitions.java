@@ -121,7 +121,7 @@ public final class Partitions {
 			return Effective.derived("fd", partition, "a member of a software RAID array");
 		}
 		if (physicalVolumes.contains(device)) {
-			return Effective.derived("8e", partition, "a physical volume of LVM");
+			return Effective.derived("8e", partition, "an LVM physical volume");
 		}
 		return partition.isSwap() ? Effective.derived("82", partition, "swap", new Origin.Set(partition, DesignPackage.Literals.PARTITION__SWAP))
 				: Effective.byDefault("83", partition, "fdisk(8): Linux");

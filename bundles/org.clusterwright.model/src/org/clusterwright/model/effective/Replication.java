@@ -111,7 +111,7 @@ public final class Replication {
 	/** The common protocol; what a resource says goes before it. */
 	public Optional<Effective<String>> protocol() {
 		return drbd.map(d -> protocol(d, common)
-				.orElseGet(() -> Effective.byDefault("C", d, "the tutorial: a write is done when it is on both disks")));
+				.orElseGet(() -> Effective.byDefault("C", d, "the tutorial: a write completes once it is on both disks")));
 	}
 
 	static Optional<Effective<String>> protocol(Block block, DrbdOptions options) {

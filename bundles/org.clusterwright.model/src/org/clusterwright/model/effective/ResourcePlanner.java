@@ -59,7 +59,7 @@ final class ResourcePlanner {
 		Effective<String> name = Effective.set(design.getName() == null ? "" : design.getName(), design, Literals.NAMED__NAME);
 		Effective<String> label = design.getLabel() == null ? Effective.derived("DRBD resource " + name.value(), design, "the resource's name", name.origin())
 				: Effective.set(design.getLabel(), design, Literals.DRBD_RESOURCE__LABEL);
-		Effective<Long> port = number(design, "port").orElseGet(() -> Effective.derived(freePort(), design, "the next free port, in the order of the resources"));
+		Effective<Long> port = number(design, "port").orElseGet(() -> Effective.derived(freePort(), design, "the next free port, in resource order"));
 		Map<Node, DrbdPeer> peers = new HashMap<>();
 		Statements.all(design, DrbdPeer.class).stream().filter(p -> p.getNode() != null).forEach(p -> peers.putIfAbsent(p.getNode(), p));
 		List<ReplicaHost> hosts = hosts(design).stream().map(n -> host(n, Optional.ofNullable(peers.get(n.design())), port)).toList();
@@ -97,7 +97,7 @@ final class ResourcePlanner {
 
 	private ReplicaVolume volume(DrbdResource resource, Block design, int position, List<ReplicaHost> hosts, int peers) {
 		long number = design instanceof DrbdVolume v && v.getNumber() != null ? v.getNumber() : position;
-		Effective<Long> minor = number(design, "minor").orElseGet(() -> Effective.derived(freeMinor(), design, "the next free minor number, in the order of the resources"));
+		Effective<Long> minor = number(design, "minor").orElseGet(() -> Effective.derived(freeMinor(), design, "the next free minor number, in resource order"));
 		Effective<String> device = Settings.text(design, "device")
 				.orElseGet(() -> Effective.derived("/dev/drbd" + minor.value(), design, "/dev/drbd and the minor number", minor.origin()));
 		Effective<String> meta = Settings.text(design, "meta-disk").or(() -> Settings.text(resource, "meta-disk")).or(() -> passedMetaDisk(resource)).orElse(metaDisk);

@@ -120,7 +120,7 @@ public final class Services {
 						preferred(s.getDomain()), Parameter.written(cluster.catalog(), s), tree, inStartOrder(tree)));
 			} else if (statement instanceof VmService v) {
 				Optional<Effective<String>> name = reference(v.getGuest(), v, DesignPackage.Literals.VM_SERVICE__GUEST);
-				all.add(new EffectiveService(v, true, name.orElseGet(() -> Effective.byDefault("", v, "no guest is written")),
+				all.add(new EffectiveService(v, true, name.orElseGet(() -> Effective.byDefault("", v, "no guest is set")),
 						reference(v.getDomain(), v, DesignPackage.Literals.VM_SERVICE__DOMAIN), nodes(v.getDomain()), preferred(v.getDomain()), vmParameters(v), List.of(), List.of()));
 			}
 		}
@@ -190,7 +190,7 @@ public final class Services {
 				.sorted(Comparator.comparingInt(n -> n.hostName().value().length())).toList();
 		String mapping = nodes.stream().map(n -> n.hostName().value() + ":" + cluster.hostNames().name(n, network).value()).collect(Collectors.joining(","));
 		return nodes.size() < 2 ? Optional.empty()
-				: Optional.of(Effective.derived(mapping, network.design(), "live migration goes over the network with that role", network.name().origin()));
+				: Optional.of(Effective.derived(mapping, network.design(), "live migration uses the network with the migration role", network.name().origin()));
 	}
 
 	private List<EffectiveResource> tree(Block parent) {
@@ -222,7 +222,7 @@ public final class Services {
 	/** What follows from a resource's type and name. */
 	private List<Parameter> derived(String type, String name, Block at) {
 		return switch (type) {
-			case "script" -> List.of(new Parameter("file", Optional.of(ValueType.PATH), Effective.derived(cluster.stack().programs().scripts().get(0) + name, at, "a script is the init script of its name")));
+			case "script" -> List.of(new Parameter("file", Optional.of(ValueType.PATH), Effective.derived(cluster.stack().programs().scripts().get(0) + name, at, "the init script of the same name")));
 			case "clusterfs" -> clusterfs(name, at);
 			case "fs" -> enclosingDevices.of(name).map(d -> new Parameter("device", Optional.of(ValueType.PATH), d)).stream().toList();
 			case "drbd" -> cluster.replication().resources().stream().filter(r -> r.name().value().equals(name)).limit(1)
@@ -243,7 +243,7 @@ public final class Services {
 		all.add(new Parameter("fstype", Optional.of(ValueType.TEXT), Effective.derived("gfs2", volume, "the volume holds a GFS2 file system")));
 		found.get().mount().map(EffectiveMount::options).filter(Effective::isSet)
 				.ifPresent(o -> all.add(new Parameter("options", Optional.of(ValueType.TEXT), Effective.derived(o.value(), volume, "the volume's mount-options", o.origin()))));
-		all.add(new Parameter("force-unmount", Optional.of(ValueType.FLAG), Effective.byDefault("yes", at, "a service that stops must not leave the file system mounted")));
+		all.add(new Parameter("force-unmount", Optional.of(ValueType.FLAG), Effective.byDefault("yes", at, "a stopped service must not leave the file system mounted")));
 		return all;
 	}
 

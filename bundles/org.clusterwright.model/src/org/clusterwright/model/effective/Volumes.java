@@ -165,7 +165,7 @@ public final class Volumes {
 	private Effective<Boolean> shared(List<EffectivePhysicalVolume> physical, List<EffectiveNode> nodes, VolumeGroup group) {
 		boolean moves = physical.stream().flatMap(p -> p.resource().stream()).anyMatch(this::moves);
 		return Effective.derived(nodes.size() > 1 && !moves, group,
-				nodes.size() < 2 ? "one node alone reaches the group" : moves ? "a service promotes DRBD on one node at a time" : "several nodes reach the group");
+				nodes.size() < 2 ? "only one node has access to the group" : moves ? "a service promotes DRBD on one node at a time" : "several nodes have access to the group");
 	}
 
 	/** Whether a DRBD resource has one Primary, which a service of rgmanager makes it. */
@@ -221,7 +221,7 @@ public final class Volumes {
 			case PercentAmount p when p.getPercent() != null -> VolumeSize.ofFree(p.getPercent().value());
 			case null, default -> VolumeSize.ofFree(100);
 		};
-		return amount == null ? Effective.byDefault(size, volume, "no size is written") : Effective.set(size, volume, DesignPackage.Literals.LOGICAL_VOLUME__AMOUNT);
+		return amount == null ? Effective.byDefault(size, volume, "no size is set") : Effective.set(size, volume, DesignPackage.Literals.LOGICAL_VOLUME__AMOUNT);
 	}
 
 	private EffectiveGfs2 gfs2(LogicalVolume volume, Effective<String> lv, Effective<Boolean> clustered, List<EffectiveNode> nodes) {
@@ -229,9 +229,9 @@ public final class Volumes {
 				: Effective.derived(lv.value().startsWith("lv_") ? lv.value().substring(3) : lv.value(), volume, "the volume's name without lv_", lv.origin());
 		boolean alone = nodes.size() < 2 && !clustered.value();
 		Effective<String> protocol = Settings.text(volume, "lock-protocol").orElseGet(
-				() -> Effective.derived(alone ? "lock_nolock" : "lock_dlm", volume, alone ? "one node alone reaches the volume" : "nodes agree on locks through the dlm", clustered.origin()));
+				() -> Effective.derived(alone ? "lock_nolock" : "lock_dlm", volume, alone ? "only one node has access to the volume" : "the nodes coordinate locks through DLM", clustered.origin()));
 		Effective<String> table = Settings.text(volume, "lock-table").orElseGet(() -> Effective.derived(cluster.name().value() + ":" + name.value(), volume,
-				"the cluster's name and the file system's", cluster.name().origin(), name.origin()));
+				"the cluster and file system names", cluster.name().origin(), name.origin()));
 		Effective<Long> journals = Settings.parsed(volume, "journals", Long::valueOf)
 				.orElseGet(() -> Effective.derived(Math.max(1L, nodes.size()), volume, "one journal for each node that mounts the file system"));
 		return new EffectiveGfs2(name, protocol, table, journals, size(volume, "journal-size"), size(volume, "block-size"), size(volume, "resource-group-size"),
@@ -250,7 +250,7 @@ public final class Volumes {
 		Effective<EffectiveMount.Owner> owner = Settings.text(volume, "mounted-by")
 				.map(t -> t.map(o -> o.equals("init") ? EffectiveMount.Owner.BOOT : EffectiveMount.Owner.SERVICE))
 				.orElseGet(() -> shared ? Effective.derived(EffectiveMount.Owner.SERVICE, volume, cluster.stack().programs().services() + "'s services mount GFS2 after DRBD and " + cluster.stack().programs().volumeLocks())
-						: Effective.derived(EffectiveMount.Owner.BOOT, volume, "a file system of one node is mounted by its init scripts"));
+						: Effective.derived(EffectiveMount.Owner.BOOT, volume, "a single-node file system is mounted at boot"));
 		return new EffectiveMount(point, options, owner, nodes);
 	}
 }

@@ -8,7 +8,7 @@ public final class Counts {
 	/** @throws IllegalArgumentException with a message for the user when the text is no such number */
 	public static Long parse(String text) {
 		if (text.matches("0[0-9]+")) {
-			throw new IllegalArgumentException("'" + text + "' has a leading zero; write " + text.replaceFirst("^0+(?=.)", ""));
+			throw new IllegalArgumentException("'" + text + "' has a leading zero; use " + text.replaceFirst("^0+(?=.)", ""));
 		}
 		if (!text.matches("[0-9]+")) {
 			throw new IllegalArgumentException("'" + text + "' is not a whole number");

@@ -152,7 +152,7 @@ public final class DeviceFilter {
 					Node inner = alternatives();
 					depth--;
 					if (at >= regex.length()) {
-						throw broken("a ( without its )");
+						throw broken("an unmatched (");
 					}
 					at++;
 					yield inner;
@@ -164,7 +164,7 @@ public final class DeviceFilter {
 				case '*', '+', '?' -> throw broken("a " + c + " with nothing before it");
 				case '\\' -> {
 					if (at >= regex.length()) {
-						throw broken("a \\ at its end");
+						throw broken("a trailing \\");
 					}
 					char quoted = regex.charAt(at++);
 					yield step(x -> x == quoted);
@@ -192,7 +192,7 @@ public final class DeviceFilter {
 				}
 			}
 			if (at >= regex.length()) {
-				throw broken("a [ without its ]");
+				throw broken("an unmatched [");
 			}
 			at++;
 			return step(x -> set.get(x) != not);

@@ -21,7 +21,7 @@ final class Ipv6Text {
 		halves.forEach(groups::addAll);
 		boolean complete = halves.size() == 1 ? groups.size() == GROUPS : halves.size() == 2 && groups.size() < GROUPS;
 		if (!complete || !groups.stream().allMatch(GROUP.asMatchPredicate())) {
-			throw new IllegalArgumentException("'" + text + "' is not an IPv6 address; write one like 2001:db8:30::1");
+			throw new IllegalArgumentException("'" + text + "' is not an IPv6 address, such as 2001:db8:30::1");
 		}
 		groups.addAll(halves.get(0).size(), Collections.nCopies(GROUPS - groups.size(), "0"));
 		return new Address(IpVersion.V6, bits(groups.subList(0, 4)), bits(groups.subList(4, GROUPS)));

@@ -10,7 +10,7 @@ public record Mac(String text) {
 	/** @throws IllegalArgumentException with a message for the user when the text is no hardware address */
 	public static Mac parse(String text) {
 		if (!FORM.matcher(text).matches()) {
-			throw new IllegalArgumentException("'" + text + "' is not a MAC address; write six pairs of hexadecimal digits, like 00:E0:81:C7:EC:49");
+			throw new IllegalArgumentException("'" + text + "' is not a MAC address; use six pairs of hexadecimal digits, such as 00:E0:81:C7:EC:49");
 		}
 		return new Mac(text);
 	}

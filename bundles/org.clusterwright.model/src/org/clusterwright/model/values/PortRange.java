@@ -11,12 +11,12 @@ public record PortRange(int first, int last) {
 	/** @throws IllegalArgumentException with a message for the user when the text is no port and no range */
 	public static PortRange parse(String text) {
 		if (!text.matches("[1-9][0-9]{0,4}(-[1-9][0-9]{0,4})?")) {
-			throw new IllegalArgumentException("'" + text + "' is not a port; write a number from 1 to 65535, or a range like 5900-5999");
+			throw new IllegalArgumentException("'" + text + "' is not a port; use a number from 1 to 65535, or a range such as 5900-5999");
 		}
 		String[] ends = text.split("-");
 		PortRange range = new PortRange(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1]));
 		if (range.first > range.last || range.last > 65_535) {
-			throw new IllegalArgumentException("'" + text + "' is not a range of ports within 1 to 65535");
+			throw new IllegalArgumentException("'" + text + "' is not a port range within 1 to 65535");
 		}
 		return range;
 	}

@@ -21,7 +21,7 @@ public record Size(String text, long bytes) implements Comparable<Size> {
 	public static Size parse(String text) {
 		Matcher m = FORM.matcher(text);
 		if (!m.matches()) {
-			throw new IllegalArgumentException("'" + text + "' is not a size; write a whole number and a unit, like 20GiB or 500GB");
+			throw new IllegalArgumentException("'" + text + "' is not a size; use a whole number and a unit, such as 20GiB or 500GB");
 		}
 		Long unit = UNITS.get(m.group(2));
 		if (unit == null) {
@@ -30,7 +30,7 @@ public record Size(String text, long bytes) implements Comparable<Size> {
 		try {
 			return new Size(text, Math.multiplyExact(Long.parseLong(m.group(1)), unit));
 		} catch (ArithmeticException | NumberFormatException e) {
-			throw new IllegalArgumentException("'" + text + "' is too large: at most " + Long.MAX_VALUE + " bytes can be expressed", e);
+			throw new IllegalArgumentException("'" + text + "' is too large; the maximum is " + Long.MAX_VALUE + " bytes", e);
 		}
 	}
 

@@ -10,7 +10,7 @@ public final class YesNo {
 		return switch (text) {
 			case "yes", "on", "true", "1" -> Boolean.TRUE;
 			case "no", "off", "false", "0" -> Boolean.FALSE;
-			default -> throw new IllegalArgumentException("'" + text + "' is neither yes nor no; write one of these");
+			default -> throw new IllegalArgumentException("'" + text + "' must be yes or no");
 		};
 	}
 }

@@ -82,7 +82,7 @@ class TraceIndexTest {
 		assertEquals("10.255.255.254", text.substring(written.element().place().orElseThrow().offset()).lines().findFirst().orElseThrow().replaceAll("^gateway\\s+", ""));
 		Reason derived = index.why(bridge, bridge.content().text().indexOf("10.255.0.1\"")).orElseThrow();
 		assertEquals(Reason.Kind.DERIVED, derived.kind());
-		assertTrue(derived.sentence().startsWith("Derived: first address of the subnet plus the node's id; node an-node01, line "), derived.sentence());
+		assertTrue(derived.sentence().startsWith("Derived: first address of the subnet plus the node ID; node an-node01, line "), derived.sentence());
 		assertEquals(List.of("network ifn", "node an-node01"), derived.inputs().stream().map(Reason.Link::title).toList());
 		assertTrue(index.why(bridge, bridge.content().text().length()).isEmpty());
 	}

@@ -80,17 +80,17 @@ class ExportTest {
 
 	@Test
 	void wrongUsageIsSaid() throws IOException {
-		assertUsage("say where to: -o DIR", "export", design);
-		assertUsage("name one file", "export", "-o", out);
-		assertUsage("--format is one of tar.gz, dir, rpm", "export", design, "-o", out, "--format", "zip");
+		assertUsage("specify an output directory with -o DIR", "export", design);
+		assertUsage("specify one file", "export", "-o", out);
+		assertUsage("--format must be one of tar.gz, dir, rpm", "export", design, "-o", out, "--format", "zip");
 		assertUsage("there is no node x; the nodes are an-node01, an-node02", "export", design, "-o", out, "--node", "x");
-		assertUsage("there is no directory ", "export", design, "-o", out + "/deeper");
+		assertUsage("no such directory: ", "export", design, "-o", out + "/deeper");
 		assertUsage("--packages wants the directory of your RPM files", "export", design, "-o", out, "--packages", top.resolve("none").toString());
 		String values = secret("values", "ipmi=a\n").toString();
-		assertUsage("--secrets goes with --with-secrets", "export", design, "-o", out, "--secrets", values);
-		assertUsage("--passphrase-file goes with --with-secrets", "export", design, "-o", out, "--passphrase-file", values);
-		assertUsage("there is no terminal to ask for the passphrase", "export", design, "-o", out, "--with-secrets", "--secrets", values);
-		assertUsage("the value of no secret is known", "export", design, "-o", out, "--with-secrets", "--passphrase-file", values);
+		assertUsage("--secrets requires --with-secrets", "export", design, "-o", out, "--secrets", values);
+		assertUsage("--passphrase-file requires --with-secrets", "export", design, "-o", out, "--passphrase-file", values);
+		assertUsage("cannot prompt for the passphrase without a terminal", "export", design, "-o", out, "--with-secrets", "--secrets", values);
+		assertUsage("no secret values were found", "export", design, "-o", out, "--with-secrets", "--passphrase-file", values);
 		assertUsage("the passphrase is empty", "export", design, "-o", out, "--with-secrets", "--secrets", values, "--passphrase-file", secret("empty", "\nx\n").toString());
 		String open = Files.writeString(top.resolve("open"), "open\n").toString();
 		assertUsage("must have rw------- (chmod 0600)", "export", design, "-o", out, "--with-secrets", "--secrets", values, "--passphrase-file", open);
@@ -108,8 +108,8 @@ class ExportTest {
 		CommandLine run = CommandLine.run("export", design, "-o", out, "--format", "dir", "--with-secrets", "--secrets", secret("values", "ipmi=qvxw7391\n").toString(), "--passphrase-file",
 				secret("passphrase", "open sesame\n").toString());
 		assertEquals(0, run.exit(), run.err());
-		assertTrue(run.err().contains("the bundles hold the values of secrets, sealed with your passphrase"), run.err());
-		assertTrue(run.err().contains("warning secret-missing No value for the secret 'pdu'"), run.err());
+		assertTrue(run.err().contains("the bundles contain secrets, sealed with your passphrase"), run.err());
+		assertTrue(run.err().contains("warning secret-missing No value for secret 'pdu'"), run.err());
 		assertTrue(Files.exists(Path.of(out, "an-node01/secrets.gpg")));
 		assertFalse(run.err().contains("qvxw7391") || run.out().contains("qvxw7391"));
 	}

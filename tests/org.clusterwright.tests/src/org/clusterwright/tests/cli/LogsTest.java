@@ -214,7 +214,7 @@ class LogsTest {
 	@Test
 	void wrongWordsAreSaid() throws IOException {
 		assertTrue(CommandLine.run("logs").err().contains("specify log files"));
-		assertTrue(CommandLine.run("logs", directory.resolve("none").toString()).err().contains("there is no such file"));
+		assertTrue(CommandLine.run("logs", directory.resolve("none").toString()).err().contains("no such file"));
 		assertTrue(CommandLine.run("logs", directory.toString()).err().contains("no logs found in "));
 		assertTrue(CommandLine.run("logs", write("x", "hello\n").toString()).err().contains("is not a log"));
 		assertTrue(piped(NODE_1, "--since", "yesterday").err().contains("--since must be a time such as"));

@@ -81,7 +81,7 @@ class MainTest {
 	void aMissingFileIsAFailureButTheOthersAreRead() {
 		CommandLine run = CommandLine.run("validate", out, bad);
 		assertEquals(2, run.exit());
-		assertEquals("clusterwright: " + out + ": there is no such file\n", run.err());
+		assertEquals("clusterwright: " + out + ": no such file\n", run.err());
 		assertTrue(run.out().contains("duplicate-name"));
 		assertEquals(2, CommandLine.run("validate", top.toString()).exit());
 	}
@@ -126,7 +126,7 @@ class MainTest {
 		Files.writeString(hosts, "# mine\n", StandardOpenOption.APPEND);
 		CommandLine run = CommandLine.run("generate", good, "-o", out, "--json");
 		assertEquals(0, run.exit(), run.err());
-		assertTrue(run.err().contains("warning: " + hosts + " was edited by hand and is kept"), run.err());
+		assertTrue(run.err().contains("warning: " + hosts + " was edited by hand and has been kept"), run.err());
 		var json = JsonParser.parseString(run.out()).getAsJsonObject();
 		assertTrue(json.get("warnings").toString().contains("was edited by hand"), run.out());
 		assertFalse(json.get("files").toString().contains(nodes().get(0) + "/etc/hosts"), run.out());
@@ -154,7 +154,7 @@ class MainTest {
 			assertFalse(CommandLine.run(verb, file.toString(), "-o", to).err().contains("version-not-raised"));
 			assertFalse(CommandLine.run(verb, file.toString(), "-o", to).err().contains("version-not-raised"));
 			Files.writeString(file, Designs.tutorial().replace("login root", "login admin"));
-			assertTrue(CommandLine.run(verb, file.toString(), "-o", to).err().matches("(?s).*:[0-9]+:[0-9]+: warning version-not-raised [^\n]*write 'version 9'.*"), verb);
+			assertTrue(CommandLine.run(verb, file.toString(), "-o", to).err().matches("(?s).*:[0-9]+:[0-9]+: warning version-not-raised [^\n]*use 'version 9'.*"), verb);
 			Files.writeString(file, Designs.tutorial().replace("version 8", "version 9"));
 			assertFalse(CommandLine.run(verb, file.toString(), "-o", to).err().contains("version-not-raised"));
 		}
@@ -172,7 +172,7 @@ class MainTest {
 			Files.writeString(file, moved);
 			List<String> told = CommandLine.run(verb, file.toString(), "-o", to).err().lines().filter(l -> l.contains("warning renumbered")).toList();
 			assertEquals(3, told.size(), told.toString());
-			assertTrue(told.stream().anyMatch(l -> l.contains("'r0' was /dev/drbd0, port 7789 when") && l.contains("/dev/drbd1, port 7790 now")), told.toString());
+			assertTrue(told.stream().anyMatch(l -> l.contains("'r0' was /dev/drbd0, port 7789 when") && l.contains("is now /dev/drbd1, port 7790")), told.toString());
 		}
 	}
 

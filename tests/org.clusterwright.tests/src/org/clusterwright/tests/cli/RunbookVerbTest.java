@@ -29,7 +29,7 @@ class RunbookVerbTest {
 			assertEquals("", CommandLine.run(write).err(), "nobody had edited it");
 		}
 		Files.writeString(plan, "passed on Monday\n", StandardOpenOption.APPEND);
-		assertTrue(CommandLine.run(write).err().contains("the edited version is kept as " + directory.toRealPath().resolve("plan.md~")));
+		assertTrue(CommandLine.run(write).err().contains("the edited version was saved as " + directory.toRealPath().resolve("plan.md~")));
 		assertTrue(Files.readString(directory.resolve("plan.md~")).endsWith("passed on Monday\n"));
 		assertFalse(Files.readString(plan).contains("Monday"));
 		assertEquals(2, CommandLine.run("runbook", design.toString(), "--format", "md", "-o", design.toString()).exit());

@@ -23,10 +23,10 @@ class StackOptionTest {
 	void aStackThatIsNotThereIsAnErrorThatNamesThoseThatAre() throws IOException {
 		CommandLine run = CommandLine.run("validate", design("stack el9"));
 		assertEquals(1, run.exit());
-		assertTrue(run.out().contains("'el9' is not there yet; there is only rhcs3"), run.out());
+		assertTrue(run.out().contains("'el9' is not supported yet; use rhcs3"), run.out());
 		CommandLine chosen = CommandLine.run("validate", "--stack", "el9", design("stack rhcs3"));
 		assertEquals(2, chosen.exit());
-		assertTrue(chosen.err().contains("there is no stack el9 yet; known: rhcs3"), chosen.err());
+		assertTrue(chosen.err().contains("unknown stack el9; the stacks are rhcs3"), chosen.err());
 		assertTrue(CommandLine.run("validate", design("stack rhcs3"), "--stack").err().contains("--stack needs a value: rhcs3"));
 	}
 

@@ -211,7 +211,7 @@ class FenceTargetTest {
 	@Test
 	void theMessageNamesBothNodesAndTheCure() {
 		String text = Designs.cluster(RACK.formatted("fence-device mine agent fence_ipmilan { ipaddr 10.20.1.1 }\nfence-device theirs agent fence_ipmilan { ipaddr 10.20.1.2 }", "method m { call theirs }"));
-		assertEquals(List.of("This call hits 'b' instead of 'a': 10.20.1.2 belongs to b; call mine"),
+		assertEquals(List.of("This call fences 'b' instead of 'a': 10.20.1.2 belongs to b; call mine"),
 				Designs.LANGUAGE.validate(text).findings().stream().filter(f -> f.code().id().equals("fence-other-node") && f.severity() == Severity.ERROR).map(f -> f.message()).toList());
 	}
 

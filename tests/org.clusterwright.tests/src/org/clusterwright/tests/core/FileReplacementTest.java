@@ -125,7 +125,7 @@ class FileReplacementTest {
 		Path file = Files.writeString(directory.resolve("d.cluster"), "theirs");
 		byte[] read = "mine".getBytes(StandardCharsets.UTF_8);
 		IOException failure = assertThrows(IOException.class, () -> FileReplacement.write(file, now -> Arrays.equals(now, read), "MINE".getBytes(StandardCharsets.UTF_8)));
-		assertTrue(failure.getMessage().contains("was changed by somebody else"), failure.getMessage());
+		assertTrue(failure.getMessage().contains("was just changed by another program"), failure.getMessage());
 		assertEquals("theirs", Files.readString(file));
 		FileReplacement.write(file, now -> Arrays.equals(now, "theirs".getBytes(StandardCharsets.UTF_8)), read);
 		assertEquals("mine", Files.readString(file));

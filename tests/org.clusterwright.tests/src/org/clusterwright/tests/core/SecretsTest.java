@@ -56,7 +56,7 @@ class SecretsTest {
 	void refusesFilesOfSomebodyElse() throws IOException {
 		Path file = file("a=b\n", "rw-------");
 		Assumptions.assumeTrue(Tool.run(directory, "chown", "65534", file.toString()).exit() == 0, "only root can give files away");
-		assertTrue(assertThrows(IOException.class, () -> SecretFile.read(file)).getMessage().contains("must belong to you"));
+		assertTrue(assertThrows(IOException.class, () -> SecretFile.read(file)).getMessage().contains("must be owned by you"));
 	}
 
 	@Test

@@ -195,7 +195,7 @@ class SharedFolderTest {
 		}
 		String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 		process.waitFor(60, TimeUnit.SECONDS);
-		assertTrue(said.contains("holds the files of the cluster d"), said);
+		assertTrue(said.contains("contains the files of cluster d"), said);
 		assertEquals("x3", Files.readString(out.resolve("one/etc/f3")));
 	}
 }

@@ -194,7 +194,7 @@ class TreeWriterTest {
 		TreeMap<String, String> before = tree();
 		TreeUpdate.Refused refused = assertInstanceOf(TreeUpdate.Refused.class, TreeWriter.write(TreeRequest.all(out, "d", FILES), new NullProgressMonitor()));
 		assertEquals(TreeUpdate.Cause.OTHER_CLUSTER, refused.cause());
-		assertTrue(refused.reason().contains("the cluster c") && refused.reason().contains("Use another directory for d"), refused.reason());
+		assertTrue(refused.reason().contains("of cluster c") && refused.reason().contains("Use another directory for d"), refused.reason());
 		assertEquals(before, tree());
 	}
 
@@ -206,7 +206,7 @@ class TreeWriterTest {
 		assertTrue(refusal(out).contains("another version"));
 		assertTrue(refusal(Files.createSymbolicLink(top.resolve("link"), out)).contains("symbolic link"));
 		assertTrue(refusal(Files.writeString(top.resolve("file"), "")).contains("not a directory"));
-		assertTrue(refusal(top.resolve("missing/out")).contains("no directory"));
+		assertTrue(refusal(top.resolve("missing/out")).contains("does not exist"));
 		assertTrue(refusal(Path.of("/")).contains("cannot be replaced"));
 		assertTrue(refusal(Path.of("")).contains("current directory"));
 		assertTrue(refusal(Path.of("/proc")).contains("mount point"));

@@ -145,7 +145,7 @@ class PictureFormatsTest {
 		assertFalse(notes(oneSwitch).contains("an-node02: all links of bond0 are on switch1"));
 		String together = Designs.tutorial().replace("10.20.2.2 via switch2", "10.20.2.2 via switch1");
 		assertEquals(Mark.SINGLE_POINT, markOf(together, "switch1"));
-		assertTrue(notes(together).contains("an-node02: its BMC and pdu2 are behind switch1: without it nothing can fence the node"), notes(together).toString());
+		assertTrue(notes(together).contains("an-node02: its BMC and pdu2 are on switch1; if that fails, the node cannot be fenced"), notes(together).toString());
 		assertEquals(Mark.SINGLE_POINT, markOf(Designs.tutorial(), "pdu2"), "it alone feeds both nodes");
 	}
 
@@ -161,7 +161,7 @@ class PictureFormatsTest {
 	void fencePathsSayTheirSwitch() {
 		List<String> notes = notes(Designs.tutorial());
 		assertTrue(notes.containsAll(List.of("Fence paths", "an-node01", "1. ipmi: BMC 10.20.1.1 over switch1", "2. pdu: pdu2 outlet 1 over switch2", "2. pdu: pdu2 outlet 2 over switch2")), notes.toString());
-		assertTrue(notes(Designs.tutorial().replace("10.20.2.2 via switch2", "10.20.2.2")).contains("2. pdu: pdu2 outlet 1 (the design does not say over which switch)"));
+		assertTrue(notes(Designs.tutorial().replace("10.20.2.2 via switch2", "10.20.2.2")).contains("2. pdu: pdu2 outlet 1 (switch not specified)"));
 		assertTrue(notes(Designs.read("examples/three-nodes.cluster")).contains("2. pdu: pdu1 outlet 3 over switch2 and pdu2 outlet 3 over switch2"));
 		assertTrue(notes("cluster c version 1 {\n    node a id 1\n}\n").isEmpty());
 	}

@@ -128,7 +128,7 @@ class BundleContentsTest {
 		Exports.rpm(packages, "rgmanager.rpm", "rgmanager", "9.el6_9", "ppc64le");
 		Files.writeString(packages.resolve("README"), "no package\n");
 		BundleExport.Result.Written written = Exports.write(Exports.withPackages(Exports.tutorial(out(), BundleFormat.TAR_GZ), packages));
-		assertTrue(written.warnings().stream().anyMatch(w -> w.matches("the bundles lack packages: corosync, .*ricci, .*rgmanager, .*")), written.warnings().toString());
+		assertTrue(written.warnings().stream().anyMatch(w -> w.matches("packages missing from the bundles: corosync, .*ricci, .*rgmanager, .*")), written.warnings().toString());
 		assertTrue(written.warnings().contains("ricci.rpm is for another system (9.el7) and is left out; the nodes are EL6 on x86_64"), written.warnings().toString());
 		assertTrue(written.warnings().contains("rgmanager.rpm is for ppc64le and is left out; the nodes are EL6 on x86_64"), written.warnings().toString());
 		Path node = Exports.unpacked(out().resolve("an-node02.tar.gz"), "tar").resolve("an-node02");
@@ -149,7 +149,7 @@ class BundleContentsTest {
 		Path file = Files.writeString(packages.resolve("cman.rpm"), "x".repeat(200));
 		assertComplaint(file + " is not an RPM package", Exports.withPackages(request, packages));
 		assertComplaint("is not a directory", Exports.withPackages(request, file));
-		assertComplaint("there is no such directory", Exports.withPackages(request, top.resolve("nowhere")));
+		assertComplaint("no such directory", Exports.withPackages(request, top.resolve("nowhere")));
 		byte[] source = Files.readAllBytes(Exports.rpm(packages, "cman.rpm", "cman", "1", "noarch"));
 		source[7] = 1;
 		Files.write(file, source);
@@ -177,7 +177,7 @@ class BundleContentsTest {
 	void aPasswordInClearDoesNotTravelInSilence() throws IOException {
 		String design = Designs.tutorial().replace("passwd secret pdu", "passwd \"letmein\"");
 		BundleExport.Result.Written written = Exports.write(Exports.request(design, Designs.FORMATS, out(), BundleFormat.TAR_GZ));
-		assertTrue(written.warnings().stream().anyMatch(w -> w.matches("a password stands in clear in line [0-9]+ of the design.*")), written.warnings().toString());
+		assertTrue(written.warnings().stream().anyMatch(w -> w.matches("line [0-9]+ of the design has a plain-text password.*")), written.warnings().toString());
 		for (String archive : List.of("an-node01.tar.gz", "an-clusterA.tar.gz")) {
 			assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(out().resolve(archive))), archive);
 			Path bundle = Exports.unpacked(out().resolve(archive), "tar").resolve(archive.replace(".tar.gz", ""));

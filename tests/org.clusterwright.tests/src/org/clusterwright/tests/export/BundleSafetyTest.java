@@ -92,7 +92,7 @@ class BundleSafetyTest {
 		BundleRequest twice = new BundleRequest("x.cluster", request.design(), new Plan("test", List.of(tree, tree)), List.of(), BundleFormat.TAR_GZ, out(), request.packages(), request.seal(), 0);
 		assertEquals("two nodes are called one", Exports.refusal(twice));
 		BundleExport.Result.Written written = Exports.write(pair(PAIR.replace("node two", "node ONE")));
-		assertTrue(written.warnings().stream().anyMatch(w -> w.startsWith("nodes differ by case only")), written.warnings().toString());
+		assertTrue(written.warnings().stream().anyMatch(w -> w.startsWith("some node names differ only by case")), written.warnings().toString());
 	}
 
 	@Test
@@ -106,7 +106,7 @@ class BundleSafetyTest {
 		assertFalse(Files.exists(out()));
 		NativeFormat cases = Plans.format(c -> List.<NativeFile>of(Plans.whole(c, "/etc/a", NativeSyntax.PLAIN, "1\n"), Plans.whole(c, "/etc/A", NativeSyntax.PLAIN, "2\n")));
 		BundleExport.Result.Written written = Exports.write(pair(PAIR, cases));
-		assertTrue(written.warnings().stream().anyMatch(w -> w.startsWith("files of one differ by case only")), written.warnings().toString());
+		assertTrue(written.warnings().stream().anyMatch(w -> w.startsWith("some file names in one differ only by case")), written.warnings().toString());
 	}
 
 	@Test
@@ -127,10 +127,10 @@ class BundleSafetyTest {
 		Exports.write(Exports.tutorial(out(), BundleFormat.TAR_GZ));
 		assertEquals(List.of(".clusterwright-export", "an-clusterA.tar.gz", "an-node01.tar.gz", "an-node02.tar.gz", "notes.txt", "one.tar.gz", "test.tar.gz", "two.tar.gz"), names(out()));
 		assertEquals("mine\n", Files.readString(mine));
-		assertTrue(Exports.refusal(pair(PAIR.replace("cluster test", "cluster other"))).contains("one.tar.gz is of another cluster, test; it is left as it is."));
+		assertTrue(Exports.refusal(pair(PAIR.replace("cluster test", "cluster other"))).contains("one.tar.gz belongs to another cluster, test, so it was not replaced."));
 		Files.delete(out().resolve(".clusterwright-export"));
 		TreeMap<String, String> before = Exports.tree(out());
-		assertTrue(Exports.refusal(pair(PAIR)).contains("one.tar.gz was not written by clusterwright; it is left as it is."));
+		assertTrue(Exports.refusal(pair(PAIR)).contains("one.tar.gz was not written by clusterwright, so it was not replaced."));
 		assertEquals(before, Exports.tree(out()));
 	}
 
@@ -139,7 +139,7 @@ class BundleSafetyTest {
 		Exports.write(Exports.tutorial(out(), BundleFormat.DIRECTORY));
 		Files.writeString(out().resolve("an-node01/files/etc/notes"), "mine\n");
 		TreeMap<String, String> before = Exports.tree(out());
-		assertTrue(Exports.refusal(Exports.tutorial(out(), BundleFormat.DIRECTORY)).contains("holds a file that clusterwright did not write (files/etc/notes)"));
+		assertTrue(Exports.refusal(Exports.tutorial(out(), BundleFormat.DIRECTORY)).contains("contains a file that clusterwright did not write (files/etc/notes)"));
 		assertTrue(Exports.refusal(Exports.tutorial(out(), BundleFormat.TAR_GZ)).contains("files/etc/notes"), "a stale tree is not thrown away either");
 		assertEquals(before, Exports.tree(out()));
 	}
@@ -187,7 +187,7 @@ class BundleSafetyTest {
 		assertTrue(Exports.refusal(pair(PAIR)).endsWith("is not a directory"));
 		Files.delete(out());
 		BundleRequest request = Exports.request(PAIR, List.of(), top.resolve("no/where"), BundleFormat.TAR_GZ);
-		assertTrue(Exports.refusal(request).startsWith("there is no directory "));
+		assertTrue(Exports.refusal(request).startsWith("no such directory: "));
 	}
 
 	/** Cancelled at the last chance that there is, and at earlier ones. */

@@ -167,8 +167,8 @@ class BundleToolsTest {
 			String key = Files.readString(home.resolve("rsa2048"));
 			assertTrue(BundleSigner.isLocked(key));
 			assertComplaint("the passphrase of the signing key is wrong", key, "open");
-			assertComplaint("gpg on the nodes may be too old for this kind of key", Files.readString(home.resolve("ed25519")), "open ü");
-			assertComplaint("this is not a secret key", "letmein", "open ü");
+			assertComplaint("gpg on the nodes may be too old for this key type", Files.readString(home.resolve("ed25519")), "open ü");
+			assertComplaint("not a secret key", "letmein", "open ü");
 			Exports.write(Exports.tutorial(out(), BundleFormat.TAR_GZ).signedBy(BundleSigner.of(key, "open ü")));
 			for (String name : List.of("an-node01", "an-clusterA")) {
 				Path bundle = Exports.unpacked(out().resolve(name + ".tar.gz"), "tar").resolve(name);

@@ -208,7 +208,7 @@ class QuickFixTest {
 		created("member an-node02 priority 2", "member an-node03 priority 2", "Create the node 'an-node03'", "    node an-node03 id 3\n");
 		created("vm vm4 in", "vm vm9 in", "Create the guest 'vm9'", "    guest vm9\n");
 		created("an2-vg0 on r2", "an2-vg0 on r9", "Create the DRBD resource 'r9'", "        resource r9\n");
-		created("bridge vbr2 mac 52:54:00:00:00:01", "bridge vbr9 mac 52:54:00:00:00:01", "Put the bridge 'vbr9' on the network 'sn'", "10.10.0.0/16 on bond1 bridge vbr9 replication");
+		created("bridge vbr2 mac 52:54:00:00:00:01", "bridge vbr9 mac 52:54:00:00:00:01", "Add bridge 'vbr9' to network 'sn'", "10.10.0.0/16 on bond1 bridge vbr9 replication");
 	}
 
 	private static void created(String there, String wrong, String title, String expected) {

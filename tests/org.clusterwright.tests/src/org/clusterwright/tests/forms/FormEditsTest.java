@@ -212,12 +212,12 @@ class FormEditsTest {
 
 	@Test
 	void editsThatCannotBeSaidAreRefusedWithAReason() {
-		assertRefused("a link is said of a bond", c -> FeatureProperty.of(DesignPackage.Literals.NIC__LINK).write(NodeEdits.addNic(node(c, "n01"), Optional.empty()), "1"));
+		assertRefused("Choose the bond first", c -> FeatureProperty.of(DesignPackage.Literals.NIC__LINK).write(NodeEdits.addNic(node(c, "n01"), Optional.empty()), "1"));
 		assertRefused("There is another node called 'n02'", c -> FeatureProperty.name().write(node(c, "n01"), "n02"));
 		assertRefused("There is no bond called 'bond7'", c -> ReferenceProperty.of(DesignPackage.Literals.NIC__BOND).write(nic(c, 0), "bond7"));
-		assertRefused("cannot be left out", c -> FeatureProperty.name().erase(c));
-		assertRefused("Still in use: network card on vbr0 in guest web, network card on vbr0 in guest db", c -> new ContainedNameProperty(DesignPackage.Literals.NETWORK__BRIDGE).erase(find(c, Network.class, "bcn")));
-		assertRefused("Every node is in this domain", c -> ServiceEdits.addMember(find(c, FailoverDomain.class, "any"), Optional.empty()));
+		assertRefused("A value is required", c -> FeatureProperty.name().erase(c));
+		assertRefused("Still in use: NIC on vbr0 in guest web, NIC on vbr0 in guest db", c -> new ContainedNameProperty(DesignPackage.Literals.NETWORK__BRIDGE).erase(find(c, Network.class, "bcn")));
+		assertRefused("Every node is already in this domain", c -> ServiceEdits.addMember(find(c, FailoverDomain.class, "any"), Optional.empty()));
 	}
 
 	private void assertRefused(String reason, Consumer<Cluster> change) {

@@ -132,9 +132,9 @@ class NativeStatementsTest {
 	@Test
 	void whatWouldEndTheTextIsRefused() {
 		EditResult result = editor.edit(TEXT, c -> NativeStatements.text().write(statement(c, FormArea.OVERVIEW, 2), "a '''"));
-		assertEquals("Three quotes in a row would end the text.", assertInstanceOf(EditResult.Rejected.class, result).reason());
+		assertEquals("Raw text cannot contain three quotes in a row.", assertInstanceOf(EditResult.Rejected.class, result).reason());
 		result = editor.edit(TEXT, c -> NativeStatements.text().erase(statement(c, FormArea.OVERVIEW, 2)));
-		assertEquals("A raw text cannot be empty; remove it instead.", assertInstanceOf(EditResult.Rejected.class, result).reason());
+		assertEquals("Raw text cannot be empty; remove it instead.", assertInstanceOf(EditResult.Rejected.class, result).reason());
 	}
 
 	@Test

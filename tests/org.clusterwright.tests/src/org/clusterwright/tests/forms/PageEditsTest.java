@@ -236,31 +236,31 @@ class PageEditsTest {
 
 	@Test
 	void whatCannotBeDoneSaysWhy() {
-		assertRefused("An msdos table has four primary partitions at most", c -> {
+		assertRefused("An msdos table allows at most four primary partitions", c -> {
 			Disk disk = at(c, Disk.class, 0);
 			List.of(7L, 6L, 5L, 4L).forEach(n -> Removal.remove(partition(c, n)));
 			StorageEdits.addPartition(disk).setKind(org.clusterwright.model.design.PartitionKind.PRIMARY);
 			StorageEdits.addPartition(disk);
 		});
 		assertRefused("Partition 7 takes the rest of sda", c -> StorageEdits.addPartition(at(c, Disk.class, 0)));
-		assertRefused("The partitions take all of sda", c -> {
+		assertRefused("sda is full", c -> {
 			AMOUNT.write(partition(c, 7), "100% of rest");
 			StorageEdits.addPartition(at(c, Disk.class, 0));
 		});
 		assertRefused("Every partition is in use", c -> DrbdEdits.addResource(c, Optional.empty()));
 		assertRefused("Volume lv1 takes the rest of vg0", c -> VolumeEdits.addVolume(c, Optional.of(at(c, VolumeGroup.class, 0))));
-		assertRefused("Each DRBD resource and each partition is in use", c -> {
+		assertRefused("Every DRBD resource and partition is in use", c -> {
 			VolumeEdits.addGroup(c, Optional.empty());
 			VolumeEdits.addGroup(c, Optional.empty());
 		});
-		assertRefused("Partition 1 begins at sector 2048, as written", c -> Reordering.step(partition(c, 2), -1));
-		assertRefused("The partitions have no room in this order", c -> {
+		assertRefused("Partition 1 has a fixed start at sector 2048", c -> Reordering.step(partition(c, 2), -1));
+		assertRefused("The partitions do not fit in this order", c -> {
 			partition(c, 1).setStart(null);
 			Reordering.step(partition(c, 4), -1);
 		});
 		assertRefused("Say of what", c -> AMOUNT.write(partition(c, 5), "50%"));
-		assertRefused("'free' is nothing that a share can be of here", c -> AMOUNT.write(partition(c, 5), "50% of free"));
-		assertRefused("'seven' is not one of", c -> CallParameterProperty.of("secure").write(call(c, 0), "seven"), "neither yes nor no");
+		assertRefused("A percentage cannot be of 'free' here", c -> AMOUNT.write(partition(c, 5), "50% of free"));
+		assertRefused("'seven' is not one of", c -> CallParameterProperty.of("secure").write(call(c, 0), "seven"), "must be yes or no");
 		assertRefused("no DRBD resource called 'r9'", c -> new PhysicalVolumeProperty().write(at(c, VolumeGroup.class, 0).getPhysicalVolumes().get(0), "r9"));
 		assertRefused("no node called 'x'", c -> ReferencesProperty.of(Literals.DRBD_RESOURCE__HOSTS).write(resource(c, 0), "a, x"));
 	}

@@ -29,7 +29,7 @@ class RemovalTest {
 		assertGoes("resource r1 ", List.of("volume group an1-vg0", "guest vm1", "vm vm1", "guest vm2", "vm vm2"), List.of());
 		assertGoes("volume vm0001_1 50%", List.of("guest vm1", "vm vm1"), List.of());
 		assertGoes("call pdu2 port 2", List.of("fence method pdu of an-node02"), List.of());
-		assertGoes("network ifn ", List.of("network card on vbr2 in guest vm1", "network card on vbr2 in guest vm2", "network card on vbr2 in guest vm3", "network card on vbr2 in guest vm4"),
+		assertGoes("network ifn ", List.of("NIC on vbr2 in guest vm1", "NIC on vbr2 in guest vm2", "NIC on vbr2 in guest vm3", "NIC on vbr2 in guest vm4"),
 				List.of());
 	}
 
@@ -42,10 +42,10 @@ class RemovalTest {
 
 	@Test
 	void whereOthersWouldWorkOtherwiseItIsRefused() {
-		assertRefused("failover-domain only_n02 ", "Runs in only_n02: service storage_n02. Choose another failover domain there first; without one, any node may start it.");
-		assertRefused("network bcn ", "The nodes speak to each other over bcn. Give another network the role cluster first.");
-		assertRefused("network sn ", "DRBD replicates over sn. Give another network the role replication first.");
-		assertRefused("node an-node01 ", "This would break the design: two-node is for exactly two nodes; there are 1.");
+		assertRefused("failover-domain only_n02 ", "only_n02 is still used by: service storage_n02. Assign another failover domain first; a service without one can run on any node.");
+		assertRefused("network bcn ", "bcn carries the cluster traffic. Give another network the cluster role first.");
+		assertRefused("network sn ", "DRBD replicates over sn. Give another network the replication role first.");
+		assertRefused("node an-node01 ", "This would break the design: two-node requires exactly two nodes; the cluster has 1.");
 	}
 
 	@Test

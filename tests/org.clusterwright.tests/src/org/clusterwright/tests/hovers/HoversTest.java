@@ -49,8 +49,8 @@ class HoversTest {
 	void nodeShowsItsAddressesAndWhereTheyComeFrom() {
 		HoverCard card = hover("node an-node02 id", "an-node02");
 		assertEquals("node an-node02", card.title());
-		says(card, "Host name: an-node02.alteeve.com (from node name and domain)", "Id: 2\n", "Votes: 1 (default: cman(5): one vote for each node)",
-				"On sn: 10.10.0.2 (from first address of the subnet plus the node's id)", "BMC: 10.20.1.2 (an-node02.ipmi)");
+		says(card, "Host name: an-node02.alteeve.com (from node name and domain)", "Id: 2\n", "Votes: 1 (default: cman(5): one vote per node)",
+				"On sn: 10.10.0.2 (from first address of the subnet plus the node ID)", "BMC: 10.20.1.2 (an-node02.ipmi)");
 	}
 
 	/** While an author types, names are missing and references lead nowhere. */

@@ -75,7 +75,7 @@ class HostileSourcesTest {
 	void replacedAndUnrecognisedFilesAreReported() throws IOException {
 		Tool.run(top, "sh", "-ec", "echo junk > drbd.conf; for n in 1 2; do echo 192.0.2.$n a > hosts; tar rf a.tar hosts drbd.conf; done").assertOk();
 		String notes = DesignImportTest.read(top.resolve("a.tar")).notes().toString();
-		assertTrue(notes.contains("more than once") && notes.contains("not recognised"), notes);
+		assertTrue(notes.contains("more than once") && notes.contains("not recognized"), notes);
 	}
 
 	@Test

@@ -76,7 +76,7 @@ class LexerTest {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', value = { "node n id 007|leading zero", "node n id -1|not expected", "network n 10.20.0.1/16|host bits", "network n 10.20.0.0/33|not a subnet",
 			"switch s address 10.20.3|not an IPv4", "switch s address 10.20.3.256|not an IPv4", "disk sda { partition 1 20G }|not a unit", "disk sda { partition 1 101% of rest }|percentage",
-			"node n { nic eth0 mac 00:1B:21:9D:59 }|MAC address", "disk sda { partition 1 9999999999GiB }|too large", "domain \"a\\qb\"|no escape" })
+			"node n { nic eth0 mac 00:1B:21:9D:59 }|MAC address", "disk sda { partition 1 9999999999GiB }|too large", "domain \"a\\qb\"|not a valid escape" })
 	void badValuesSayWhatIsWrong(String statement, String part) {
 		List<Finding> findings = Designs.LANGUAGE.validate(Designs.cluster(statement)).findings();
 		assertTrue(findings.stream().anyMatch(f -> f.message().contains(part)), findings.toString());

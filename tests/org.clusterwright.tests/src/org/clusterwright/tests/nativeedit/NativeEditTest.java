@@ -120,7 +120,7 @@ class NativeEditTest {
 	@Test
 	void aConsequenceOfAnotherChangeIsSeen() {
 		On vbr2 = On.tutorial("an-node01", IFCFG + "vbr2");
-		refused(vbr2.replace("GATEWAY=\"10.255.255.254\"\n", ""), "would not write \u201cDEFROUTE=\"yes\"\u201d");
+		refused(vbr2.replace("GATEWAY=\"10.255.255.254\"\n", ""), "would not generate \u201cDEFROUTE=\"yes\"\u201d");
 		assertLines(vbr2.replace("GATEWAY=\"10.255.255.254\"\n", "", "DEFROUTE=\"yes\"\n", ""), "-        gateway 10.255.255.254");
 	}
 
@@ -135,7 +135,7 @@ class NativeEditTest {
 		refused(eth0.replace("ONBOOT=\"yes\"\n", "ONBOOT=\"yes\"\n# why\n"), "comment or blank line of your own");
 		refused(eth0.replace("ONBOOT=\"yes\"\n", "if true\n"), "not understood");
 		refused(eth0.replace("HWADDR=\"00:E0:81:C7:EC:49\"", "HWADDR=\"00:E0:81\""), "is not a MAC address");
-		refused(On.tutorial("an-node01", IFCFG + "vbr0").replace("10.20.0.1\"", "10.20.0.2\""), "The design would have an error then");
+		refused(On.tutorial("an-node01", IFCFG + "vbr0").replace("10.20.0.1\"", "10.20.0.2\""), "This would cause an error in the design");
 		assertInstanceOf(Unchanged.class, eth0.propose(eth0.text()));
 	}
 
@@ -230,7 +230,7 @@ class NativeEditTest {
 		String base = vbr0.text().replace("DELAY=\"0\"", "DELAY=\"9\"");
 		NativeEdit edit = DESIGN.propose("an-node02", new NativePath(IFCFG + "vbr0"), base, base.replace("10.20.0.2\"", "10.20.0.22\""));
 		assertLines(edit, "+        address bcn 10.20.0.22");
-		refused(DESIGN.propose("an-node02", new NativePath(IFCFG + "vbr0"), base, base.replace("DELAY=\"9\"", "DELAY=\"5\"")), "changed the same lines");
+		refused(DESIGN.propose("an-node02", new NativePath(IFCFG + "vbr0"), base, base.replace("DELAY=\"9\"", "DELAY=\"5\"")), "affects the lines you are editing");
 	}
 
 	@Test
@@ -330,7 +330,7 @@ class NativeEditTest {
 	@Test
 	void brokenDesignsAreRefused() {
 		refused(new EditableDesign(Designs.LANGUAGE, TUTORIAL.replace("id 2", "id 1")).propose("an-node01", new NativePath(HOSTS), "x"), "The design has an error");
-		refused(DESIGN.propose("nobody", new NativePath(HOSTS), "x"), "does not make /etc/hosts for nobody");
+		refused(DESIGN.propose("nobody", new NativePath(HOSTS), "x"), "no longer generates /etc/hosts for nobody");
 		for (String text : List.of("", "\n", "\0", "\ud800", "}".repeat(5000), "\n".repeat(100_000), "x".repeat(300_000), "'''")) {
 			for (String path : List.of(IFCFG + "eth0", HOSTS, R0)) {
 				assertInstanceOf(Refused.class, DESIGN.propose("an-node01", new NativePath(path), text));

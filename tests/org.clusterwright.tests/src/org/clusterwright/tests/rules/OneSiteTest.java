@@ -51,7 +51,7 @@ class OneSiteTest {
 
 	@Test
 	void everythingElseBelongsToOneCluster() {
-		clash("one:1 site-cluster-name There is another cluster 'one' in two:1: two clusters of one name cannot share a network", "cluster two", "cluster one");
+		clash("one:1 site-cluster-name There is another cluster 'one' in two:1; clusters on the same network need different names", "cluster two", "cluster one");
 		clash("one:8 site-taken 10.20.1.1 cannot belong to both the BMC of a and the BMC of b (two:8)", "bmc 10.20.1.2", "bmc 10.20.1.1");
 		clash("one:8 site-taken 10.20.0.1 cannot belong to both the node a and the node b (two:8)", "id 2", "id 1");
 		clash("one:8 site-taken 00:00:5E:00:53:01 cannot belong to both eth0 of a and eth0 of b (two:8)", "53:02", "53:01");
@@ -74,7 +74,7 @@ class OneSiteTest {
 
 	@Test
 	void oneHostIsInOneCluster() {
-		clash("one:8 site-host 'a.example.com' is also a node in two:8: a host can be in one cluster only", "node b", "node a");
+		clash("one:8 site-host 'a.example.com' is also a node in two:8; a host can only be in one cluster", "node b", "node a");
 	}
 
 	@Test
@@ -95,6 +95,6 @@ class OneSiteTest {
 	@Test
 	void oneMulticastAddress() {
 		String address = Designs.effective(ONE).quorum().multicast().orElseThrow().value().toString();
-		clash("one:1 site-multicast The cluster in two:1 also uses multicast address " + address + " and port 5405: write another one in cman", "domain", "cman { multicast " + address + " }  domain");
+		clash("one:1 site-multicast The cluster in two:1 also uses multicast address " + address + " and port 5405; choose a different address or port", "domain", "cman { multicast " + address + " }  domain");
 	}
 }

@@ -176,7 +176,7 @@ class NewDesignTest {
 		NewDesign t = NewDesign.tutorial();
 		for (String name : List.of("", "  ")) {
 			NewDesignReview review = review(new NewDesign(name, "", t.wiring(), t.nodes(), t.bcn(), t.sn(), t.ifn(), t.disk(), t.fencing(), t.rate()));
-			assertEquals(List.of("Give the cluster a name."), review.about("name").stream().filter(r -> r.finding().isError()).map(r -> r.finding().message()).toList());
+			assertEquals(List.of("The cluster needs a name"), review.about("name").stream().filter(r -> r.finding().isError()).map(r -> r.finding().message()).toList());
 		}
 		assertTrue(review(new NewDesign("kse ", "", t.wiring(), t.nodes(), t.bcn(), t.sn(), t.ifn(), t.disk(), t.fencing(), t.rate())).text().contains("\ncluster kse {"));
 	}

@@ -255,7 +255,7 @@ class BesideTest {
 		StyledText source = editor.source().viewer().getTextWidget();
 		assertTrue(source.getSelectionText().contains("10.255.255.254"), source.getSelectionText());
 		assertTrue(text().isFocusControl(), "the focus went away");
-		assertTrue(why().startsWith("Written in the design: <a"), why());
+		assertTrue(why().startsWith("Set in the design: <a"), why());
 	}
 
 	@Test
@@ -315,7 +315,7 @@ class BesideTest {
 		source.setSelection(0);
 		click(text(), text().getText().indexOf("10.255.0.1"));
 		assertEquals("", source.getSelectionText());
-		assertTrue(why().startsWith("Derived: first address of the subnet plus the node's id; <a"), why());
+		assertTrue(why().startsWith("Derived: first address of the subnet plus the node ID; <a"), why());
 		assertTrue(why().contains("node an-node01, line " + line("node an-node01 ")), why());
 		run("org.clusterwright.ui.openOrigin");
 		assertTrue(source.getSelectionText().startsWith("node an-node01"), source.getSelectionText());
@@ -328,7 +328,7 @@ class BesideTest {
 		int offset = text().getText().indexOf("10.255.0.1");
 		ITextHover hover = pane().configuration().getTextHover(pane().viewer(), IDocument.DEFAULT_CONTENT_TYPE);
 		String says = ((ITextHoverExtension2) hover).getHoverInfo2(pane().viewer(), hover.getHoverRegion(pane().viewer(), offset)).toString();
-		assertTrue(says.contains("first address of the subnet plus the node's id"), says);
+		assertTrue(says.contains("first address of the subnet plus the node ID"), says);
 		assertTrue(says.contains("network ifn, line " + line("network ifn ")), says);
 		assertTrue(says.contains("node an-node01, line " + line("node an-node01 ")), says);
 	}

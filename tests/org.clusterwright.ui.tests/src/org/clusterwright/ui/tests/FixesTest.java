@@ -196,7 +196,7 @@ class FixesTest {
 		String text = editor.source().document().get();
 		String shown = hover(editor, text.indexOf("an-node02 id"), "hover-node");
 		assertTrue(shown.startsWith("node an-node02\n"), shown);
-		assertTrue(shown.contains("On sn\t10.10.0.2   from first address of the subnet plus the node's id"), shown);
+		assertTrue(shown.contains("On sn\t10.10.0.2   from first address of the subnet plus the node ID"), shown);
 	}
 
 	@Test

@@ -63,7 +63,7 @@ class GenerateTest {
 			field.getShell().close();
 		});
 		Clicks.run("org.clusterwright.ui.generate");
-		assertTrue(said[0].contains("holds the files of the cluster one"), said[0]);
+		assertTrue(said[0].contains("contains the files of cluster one"), said[0]);
 		assertTrue(Files.exists(generated(one).resolve("a/etc/hosts")));
 	}
 

@@ -63,7 +63,7 @@ class ProjectsTest {
 		file.getProject().build(IncrementalProjectBuilder.FULL_BUILD, new NullProgressMonitor());
 		IMarker[] markers = file.findMarkers(DesignBuilder.MARKER, true, IResource.DEPTH_ZERO);
 		assertEquals(1, markers.length);
-		assertTrue(markers[0].getAttribute(IMarker.MESSAGE, "").startsWith("gone.cluster cannot be read"), markers[0].getAttribute(IMarker.MESSAGE, ""));
+		assertTrue(markers[0].getAttribute(IMarker.MESSAGE, "").startsWith("Cannot read gone.cluster"), markers[0].getAttribute(IMarker.MESSAGE, ""));
 		file.getProject().delete(true, true, new NullProgressMonitor());
 	}
 

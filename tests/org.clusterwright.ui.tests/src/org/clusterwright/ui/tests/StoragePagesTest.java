@@ -261,7 +261,7 @@ class StoragePagesTest {
 		await(() -> text(editor).contains("mount /shared\n        volume lv_shared2 rest\n"), editor);
 		option("volumes.lvm", "locking-type", "2");
 		await(() -> text(editor).contains("lvm {\n        locking-type 2\n    }"), editor);
-		assertTrue(Workbench.until(() -> Arrays.stream(Workbench.find(Table.class, "volumes.lvm").getItems()).anyMatch(i -> i.getText(2).equals("written here"))));
+		assertTrue(Workbench.until(() -> Arrays.stream(Workbench.find(Table.class, "volumes.lvm").getItems()).anyMatch(i -> i.getText(2).equals("set here"))));
 	}
 
 	@Test

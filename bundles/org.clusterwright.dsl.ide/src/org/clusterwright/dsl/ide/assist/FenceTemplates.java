@@ -54,7 +54,7 @@ final class FenceTemplates {
 			if (d.getPdu() != null) {
 				t.text(" " + Stacks.fenceWords(cluster).plug() + " ").hole("1");
 			}
-			return t.text(" action ").hole("reboot").text(" }").as("method " + d.getName() + " …", "one call of " + d.getName());
+			return t.text(" action ").hole("reboot").text(" }").as("method " + d.getName() + " …", "one call to " + d.getName());
 		}).toList();
 	}
 }

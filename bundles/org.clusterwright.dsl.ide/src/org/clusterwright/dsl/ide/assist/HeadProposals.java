@@ -57,7 +57,7 @@ public final class HeadProposals {
 	/** For a feature of a grammar rule; {@code model} is the innermost element before the caret, which may not be of that rule yet. */
 	public List<Suggestion> of(String rule, String feature, EObject model) {
 		return switch (rule + "." + feature) {
-			case "Node.nodeId" -> List.of(Suggestion.of(free.nodeId((Node) above(model, Node.class)), "next free id"));
+			case "Node.nodeId" -> List.of(Suggestion.of(free.nodeId((Node) above(model, Node.class)), "next free ID"));
 			case "Node.name" -> next(Node.class, cluster, "next node");
 			case "Nic.name" -> next(Nic.class, above(model, Node.class), "next NIC");
 			case "Bond.name" -> Statements.all(cluster, Bonds.class).stream().flatMap(b -> b.getBonds().stream()).map(Bond::getName).filter(Objects::nonNull).reduce((a, b) -> b).stream()
@@ -67,13 +67,13 @@ public final class HeadProposals {
 			case "Guest.name" -> next(org.clusterwright.model.design.Guest.class, cluster, "next guest");
 			case "DrbdResource.name" -> next(org.clusterwright.model.design.DrbdResource.class, above(model, org.clusterwright.model.design.Drbd.class), "next resource");
 			case "LogicalVolume.name" -> next(LogicalVolume.class, above(model, org.clusterwright.model.design.VolumeGroup.class), "next volume");
-			case "Bmc.address" -> free.bmcAddress().stream().map(a -> Suggestion.of(a, "next free, behind the other BMCs")).toList();
+			case "Bmc.address" -> free.bmcAddress().stream().map(a -> Suggestion.of(a, "next free address after the other BMCs")).toList();
 			case "Switch.address" -> behind(Statements.all(cluster, Switch.class).stream().map(Switch::getAddress));
 			case "Pdu.address" -> behind(Statements.all(cluster, Pdu.class).stream().map(Pdu::getAddress));
 			case "Host.address" -> behind(Stream.empty());
 			case "NodeAddress.address" -> model instanceof NodeAddress own && own.getNetwork() != null ? within(own.getNetwork()) : List.of();
 			case "Nic.mac" -> macs(above(model, Node.class));
-			case "GuestNic.mac" -> List.of(Suggestion.of(free.guestMac(), "next free of KVM's range"));
+			case "GuestNic.mac" -> List.of(Suggestion.of(free.guestMac(), "next free address in the KVM range"));
 			case "Nic.link" -> model instanceof Nic nic && nic.getBond() != null && nic.eContainer() instanceof Node node
 					? List.of(Suggestion.of(NextFree.link(node, nic.getBond()), "next free link of " + nic.getBond().getName()))
 					: List.of();
@@ -123,13 +123,13 @@ public final class HeadProposals {
 	}
 
 	private List<Suggestion> within(Network network) {
-		return network.getSubnet() == null ? List.of() : free.address(network.getSubnet(), network.getSubnet().network()).stream().map(a -> Suggestion.of(a, "next free of " + network.getName())).toList();
+		return network.getSubnet() == null ? List.of() : free.address(network.getSubnet(), network.getSubnet().network()).stream().map(a -> Suggestion.of(a, "next free address on " + network.getName())).toList();
 	}
 
 	private List<Suggestion> macs(EObject node) {
 		Stream<Suggestion> like = node instanceof Node n ? Statements.all(n, Nic.class).stream().map(Nic::getMac).filter(Objects::nonNull).reduce((a, b) -> b).stream()
-				.map(m -> Suggestion.of(free.macLike(m), "next of the same maker")) : Stream.empty();
-		return Stream.concat(like, Stream.of(Suggestion.of(free.nicMac(), "sample of the documentation's range"))).toList();
+				.map(m -> Suggestion.of(free.macLike(m), "next address from the same vendor")) : Stream.empty();
+		return Stream.concat(like, Stream.of(Suggestion.of(free.nicMac(), "example from the documentation range"))).toList();
 	}
 
 	private Suggestion agent(String name) {
@@ -150,14 +150,14 @@ public final class HeadProposals {
 	}
 
 	private List<Suggestion> partitions(Function<String, String> spelling) {
-		return free.partitions().stream().map(d -> Suggestion.of(spelling.apply(d), "partition that nothing lies on")).toList();
+		return free.partitions().stream().map(d -> Suggestion.of(spelling.apply(d), "unused partition")).toList();
 	}
 
 	/** What is written first may still be the block alone. */
 	private static List<Suggestion> percent(EObject model) {
 		boolean volume = above(model, org.clusterwright.model.design.VolumeGroup.class) != null;
-		return volume ? List.of(Suggestion.of("50% of group", "a share of the group"), Suggestion.of("50% of free", "a share of what is left of it"))
-				: List.of(Suggestion.of("50% of rest", "a share of what is left of the disk"), Suggestion.of("50% of disk", "a share of the disk"));
+		return volume ? List.of(Suggestion.of("50% of group", "a percentage of the group"), Suggestion.of("50% of free", "a percentage of the group's free space"))
+				: List.of(Suggestion.of("50% of rest", "a percentage of the remaining disk space"), Suggestion.of("50% of disk", "a percentage of the disk"));
 	}
 
 	private static List<Suggestion> priority(EObject model) {
@@ -204,7 +204,7 @@ public final class HeadProposals {
 				names.add(s.getSecret());
 			}
 		});
-		return names.stream().map(n -> Suggestion.of(n, "secret of this design")).toList();
+		return names.stream().map(n -> Suggestion.of(n, "secret used in this design")).toList();
 	}
 
 	static EObject above(EObject element, Class<?> type) {

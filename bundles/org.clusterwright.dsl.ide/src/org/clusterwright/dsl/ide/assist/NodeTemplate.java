@@ -81,7 +81,7 @@ final class NodeTemplate {
 				}
 			}
 		}
-		return t.close().as("node …", "two NICs for each bond");
+		return t.close().as("node …", "two NICs per bond");
 	}
 
 	Suggestion nic() {

@@ -79,7 +79,7 @@ public final class ParameterValues {
 			Statements.all(node, Psu.class).stream().filter(p -> p.getPdu() == call.getDevice().getPdu() && p.getOutlet() != null)
 					.forEach(p -> found.add(Suggestion.of(p.getOutlet(), "outlet of " + p.getName())));
 		} else if (key.equals("delay")) {
-			found.add(Suggestion.of("15s", "so that one of two nodes wins"));
+			found.add(Suggestion.of("15s", "settles a two-node fence race"));
 		} else {
 			agent.map(a -> a.parameters().get(key)).ifPresent(p -> {
 				if (p.type() instanceof ValueType.Flag) {

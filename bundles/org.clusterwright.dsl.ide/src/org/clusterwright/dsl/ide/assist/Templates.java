@@ -62,7 +62,7 @@ public final class Templates {
 		t.line().line().text("network bcn \"Back-Channel Network\" ").hole("10.20.0.0/16").text(" on bond0 cluster");
 		t.line().text("network sn \"Storage Network\" ").hole("10.10.0.0/16").text(" on bond1 replication");
 		t.line().text("bond bond0, bond1 { mode active-backup  miimon 100ms }").line();
-		return t.close().as("cluster …", "a design to go on from");
+		return t.close().as("cluster …", "a starter design");
 	}
 
 	/** For the keyword that a statement of a grammar rule begins with. */
@@ -123,7 +123,7 @@ public final class Templates {
 		TemplateText t = new TemplateText(indent).text("disk ").hole(name).text(" size ").hole("500GB").open();
 		if (Statements.all(cluster, Disk.class).stream().flatMap(d -> Statements.all(d, Partition.class).stream()).anyMatch(x -> "/".equals(x.getMountPoint()))) {
 			t.line().text("partition 1 primary ").hole("50% of rest").text(" align 64KiB").line().text("partition 2 primary rest align 64KiB");
-			return t.close().as("disk …", "a disk for data");
+			return t.close().as("disk …", "a data disk");
 		}
 		t.line().text("partition 1 primary 256MiB at 2048 boot mount /boot").line().text("partition 2 primary ").hole("40GiB").text(" mount /");
 		t.line().text("partition 3 primary ").hole("4GiB").text(" swap").line().text("partition 4 extended rest");
@@ -157,7 +157,7 @@ public final class Templates {
 		t.line().text("split-brain { zero-primaries discard-zero-changes  one-primary discard-secondary  two-primaries disconnect }");
 		t.line().text("startup { wfc-timeout 300s  degr-wfc-timeout 120s }");
 		t.line().text("resource r0 \"").hole("Title").text("\" on ").hole(free.partitions().stream().findFirst().orElse("/dev/sda5").replaceFirst("^/dev/", "")).text(between());
-		return t.close().as("drbd …", "replication with two primaries");
+		return t.close().as("drbd …", "dual-primary replication");
 	}
 
 	private String between() {
@@ -214,7 +214,7 @@ public final class Templates {
 		for (Node node : Statements.all(cluster, Node.class)) {
 			t.text(priority == 1 ? " member " : "  member ").text(node.getName()).text(" priority ").hole(priority++);
 		}
-		return t.text(" }").as("failover-domain …", "all nodes, the first preferred");
+		return t.text(" }").as("failover-domain …", "all nodes, preferring the first");
 	}
 
 	private Suggestion sanDisk() {
@@ -228,6 +228,6 @@ public final class Templates {
 		List<Guest> controlled = Statements.all(cluster, VmService.class).stream().map(VmService::getGuest).toList();
 		String guest = Statements.all(cluster, Guest.class).stream().filter(g -> !controlled.contains(g) && g.getName() != null).map(Guest::getName).findFirst().orElse("vm1");
 		String domain = Statements.all(cluster, FailoverDomain.class).stream().filter(d -> d.isOrdered() && d.getName() != null).map(FailoverDomain::getName).findFirst().orElse("domain1");
-		return new TemplateText(indent).text("vm ").hole(guest).text(" in ").hole(domain).text(" { recovery ").hole("restart").text(" }").as("vm …", "a guest under " + effective.stack().programs().services() + "'s control");
+		return new TemplateText(indent).text("vm ").hole(guest).text(" in ").hole(domain).text(" { recovery ").hole("restart").text(" }").as("vm …", "a guest managed by " + effective.stack().programs().services());
 	}
 }

@@ -26,9 +26,9 @@ final class BondFixes {
 	static final List<FixRule> RULES = List.of(
 			of(Code.DUPLICATE_MAC, BondFixes::nextMac),
 			of(Code.INTERFACE_VARIABLE_LEFT_OUT, BondFixes::writeVariables),
-			removing(Code.NODE_NAME_NOT_IN_HOSTS, "Use the usual names"),
+			removing(Code.NODE_NAME_NOT_IN_HOSTS, "Use the default names"),
 			of(Code.MULTICAST_MAC, BondFixes::singleMac),
-			of(Code.NIC_IN_BOND_AND_NETWORK, p -> p.change(Nic.class, "Take the NIC out of its bond", n -> {
+			of(Code.NIC_IN_BOND_AND_NETWORK, p -> p.change(Nic.class, "Remove the NIC from its bond", n -> {
 				n.setBond(null);
 				n.setLink(null);
 			})),
@@ -41,15 +41,15 @@ final class BondFixes {
 						Bonds bonds = (Bonds) x.eContainer();
 						EcoreUtil.remove(bonds.getBonds().size() == 1 ? bonds : x);
 					}))),
-			of(Code.CLUSTER_BOND_MODE, p -> p.change(Bonds.class, "Write 'mode active-backup'", b -> Parameters.set(b, "mode", "active-backup"))),
-			of(Code.BOND_UPDELAY_ZERO, p -> p.change(Bonds.class, "Write 'updelay 120s'", b -> Parameters.set(b, "updelay", "120s"))),
+			of(Code.CLUSTER_BOND_MODE, p -> p.change(Bonds.class, "Set 'mode active-backup'", b -> Parameters.set(b, "mode", "active-backup"))),
+			of(Code.BOND_UPDELAY_ZERO, p -> p.change(Bonds.class, "Set 'updelay 120s'", b -> Parameters.set(b, "updelay", "120s"))),
 			of(Code.BOND_DELAY_NOT_MULTIPLE, BondFixes::roundDelay),
-			of(Code.BOND_UNMONITORED, p -> p.change(Bonds.class, "Write 'miimon 100ms'", b -> Parameters.set(b, "miimon", "100ms"))),
-			of(Code.BOND_TWO_MONITORS, p -> p.change(Bonds.class, "Watch by miimon only", b -> {
+			of(Code.BOND_UNMONITORED, p -> p.change(Bonds.class, "Set 'miimon 100ms'", b -> Parameters.set(b, "miimon", "100ms"))),
+			of(Code.BOND_TWO_MONITORS, p -> p.change(Bonds.class, "Use miimon only", b -> {
 				Parameters.unset(b, "arp-interval");
 				Parameters.unset(b, "arp-ip-target");
 			})),
-			also(Code.BOND_TWO_MONITORS, "arp", p -> p.change(Bonds.class, "Watch by arp-interval only", b -> Parameters.set(b, "miimon", "0ms"))),
+			also(Code.BOND_TWO_MONITORS, "arp", p -> p.change(Bonds.class, "Use arp-interval only", b -> Parameters.set(b, "miimon", "0ms"))),
 			removing(Code.BOND_ARP_WITHOUT_TARGET, "Remove 'arp-interval'"),
 			removing(Code.BOND_PRIMARY_MISSING, "Remove 'primary-link'"));
 
@@ -65,7 +65,7 @@ final class BondFixes {
 		}
 		return problem.at(Nic.class).stream().flatMap(nic -> {
 			Mac mac = problem.free().macLike(nic.getMac());
-			return problem.change(nic, "Change to " + mac + " (look at the card for its own)", n -> n.setMac(mac));
+			return problem.change(nic, "Change to " + mac + " (check the NIC's real address)", n -> n.setMac(mac));
 		});
 	}
 
@@ -98,7 +98,7 @@ final class BondFixes {
 
 	private static Stream<Cure> writeVariables(Problem problem) {
 		List<String> variables = List.of(problem.arg("variables").split(", "));
-		return problem.change(Setting.class, "Write " + problem.arg("variables"), setting -> {
+		return problem.change(Setting.class, "Set " + problem.arg("variables"), setting -> {
 			if (variables.containsAll(Parameters.texts(setting.getValues()))) {
 				EcoreUtil.remove(setting);
 			} else {

@@ -37,34 +37,34 @@ final class DrbdFixes {
 	private static final int MOST = 4;
 
 	static final List<FixRule> RULES = List.of(
-			of(Code.DRBD_TWICE, p -> p.change(Drbd.class, "Move its lines into the first drbd block", DrbdFixes::merge)),
+			of(Code.DRBD_TWICE, p -> p.change(Drbd.class, "Merge into the first drbd block", DrbdFixes::merge)),
 			of(Code.DRBD_NAME, p -> p.at(DrbdResource.class).stream().flatMap(r -> NameFixes.renameTo(p, r, "all".equals(r.getName()) ? "r-all" : r.getName().startsWith("minor-")
 					? r.getName().replaceFirst("minor-", "r")
 					: r.getName().replaceAll("[^A-Za-z0-9_.-]+", "_")))),
 			of(Code.DRBD_BETWEEN, DrbdFixes::between),
-			of(Code.DRBD_HOSTS, p -> p.change(DrbdResource.class, "Keep the first two hosts", DrbdFixes::twoHosts)),
-			of(Code.DRBD_HOST_TWICE, p -> p.change(DrbdResource.class, "Name two different hosts", DrbdFixes::twoHosts)),
+			of(Code.DRBD_HOSTS, p -> p.change(DrbdResource.class, "Keep the first two nodes", DrbdFixes::twoHosts)),
+			of(Code.DRBD_HOST_TWICE, p -> p.change(DrbdResource.class, "Use two different nodes", DrbdFixes::twoHosts)),
 			of(Code.DRBD_PEER_NOT_HOST, p -> p.change(DrbdPeer.class, "Remove this peer", EcoreUtil::remove)),
 			of(Code.DRBD_NO_DISK, p -> p.free().partitions().stream().map(d -> d.replaceFirst("^/dev/", "")).limit(MOST)
-					.flatMap(d -> p.change(DrbdResource.class, "Write 'on " + d + "'", r -> r.setDisk(d)))),
+					.flatMap(d -> p.change(DrbdResource.class, "Add 'on " + d + "'", r -> r.setDisk(d)))),
 			of(Code.DRBD_MINOR_TWICE, p -> number(p, "minor", p.free().minor())),
 			of(Code.DRBD_MINOR_COUNT, p -> number(p, "minor", p.free().minor())),
 			of(Code.DRBD_PORT_TWICE, p -> number(p, "port", p.free().drbdPort())),
 			of(Code.DRBD_PORT_RESERVED, p -> number(p, "port", p.free().drbdPort())),
 			of(Code.DRBD_PORT_RANGE, p -> number(p, "port", p.free().drbdPort())),
-			removing(Code.DRBD_DEVICE, "Remove it; the device then follows from the minor number"),
-			removing(Code.DRBD_DEVICE_TWICE, "Remove it; the device then follows from the minor number"),
-			removing(Code.DRBD_META_DISK, "Remove it; the meta-data are then internal"),
+			removing(Code.DRBD_DEVICE, "Remove it and derive the device from the minor number"),
+			removing(Code.DRBD_DEVICE_TWICE, "Remove it and derive the device from the minor number"),
+			removing(Code.DRBD_META_DISK, "Remove it and use internal metadata"),
 			of(Code.DRBD_UNKNOWN_OPTION, DrbdFixes::option),
-			removing(Code.DRBD_SAID_TWICE, "Remove this one"),
+			removing(Code.DRBD_SAID_TWICE, "Remove this duplicate"),
 			removing(Code.DRBD_SWITCH_STAYS_ON, "Remove it here"),
 			of(Code.DRBD_SECRET, p -> p.at(Statement.class).filter(s -> s.eContainer() instanceof Section).stream()
-					.flatMap(s -> p.change((Section) s.eContainer(), "Write 'cram-hmac-alg sha1'", x -> Parameters.set(x, "cram-hmac-alg", "sha1")))),
+					.flatMap(s -> p.change((Section) s.eContainer(), "Set 'cram-hmac-alg sha1'", x -> Parameters.set(x, "cram-hmac-alg", "sha1")))),
 			of(Code.DRBD_SECRET_LITERAL, DrbdFixes::secret),
 			of(Code.DRBD_SECRET_LENGTH, DrbdFixes::secret),
 			removing(Code.DRBD_AFTER, "Remove 'after'"),
 			removing(Code.DRBD_BECOME_PRIMARY, "Remove 'become-primary-on'"),
-			of(Code.DRBD_BOTH_PRIMARY, p -> p.change(Drbd.class, "Write 'dual-primary'", d -> {
+			of(Code.DRBD_BOTH_PRIMARY, p -> p.change(Drbd.class, "Add 'dual-primary'", d -> {
 				if (Statements.first(d, DualPrimary.class).isEmpty()) {
 					d.getStatements().add(0, DesignFactory.eINSTANCE.createDualPrimary());
 				}
@@ -82,9 +82,9 @@ final class DrbdFixes {
 			removing(Code.DISK_ORDER, "Remove it"),
 			removing(Code.DISK_FLUSHES, "Remove it"),
 			of(Code.DUAL_PRIMARY_POLICY, p -> p.at(Setting.class).stream().flatMap(s -> safePolicies(s, p.arg("policy")).flatMap(v -> p.change(s, "Change to '" + v + "'", x -> Parameters.set(x, v))))),
-			of(Code.RESYNC_ABOVE_LINK, p -> p.change(Setting.class, "Write 'rate " + third(p.arg("megabytes")) + "', 30 % of the link", s -> Parameters.set(s, third(p.arg("megabytes"))))),
+			of(Code.RESYNC_ABOVE_LINK, p -> p.change(Setting.class, "Set 'rate " + third(p.arg("megabytes")) + "' (30% of the link speed)", s -> Parameters.set(s, third(p.arg("megabytes"))))),
 			value(Code.WFC_TIMEOUT, "300s"),
-			of(Code.WFC_FOREVER, p -> p.change(Drbd.class, "Write 'startup { wfc-timeout 300s  degr-wfc-timeout 120s }'", d -> {
+			of(Code.WFC_FOREVER, p -> p.change(Drbd.class, "Add 'startup { wfc-timeout 300s  degr-wfc-timeout 120s }'", d -> {
 				Section startup = Parameters.section(d, "startup");
 				Map.of("wfc-timeout", "300s", "degr-wfc-timeout", "120s").forEach((key, time) -> {
 					if (Settings.text(startup, key).filter(t -> !t.value().matches("0+[a-z]*")).isEmpty()) {
@@ -93,7 +93,7 @@ final class DrbdFixes {
 				});
 			})),
 			value(Code.DEGR_WFC_TIMEOUT, "180s"),
-			also(Code.DRBD_MINOR_TWICE, "derive", p -> p.at(Setting.class).stream().flatMap(s -> p.change(s, "Remove it; the number then follows from the order", EcoreUtil::remove))));
+			also(Code.DRBD_MINOR_TWICE, "derive", p -> p.at(Setting.class).stream().flatMap(s -> p.change(s, "Remove it and assign the number automatically", EcoreUtil::remove))));
 
 	private DrbdFixes() {
 	}
@@ -112,7 +112,7 @@ final class DrbdFixes {
 	private static Stream<Cure> between(Problem problem) {
 		List<Node> nodes = Statements.all(problem.cluster(), Node.class);
 		return nodes.size() < 2 ? Stream.empty()
-				: problem.change(DrbdResource.class, "Write 'between " + nodes.get(0).getName() + ", " + nodes.get(1).getName() + "'",
+				: problem.change(DrbdResource.class, "Add 'between " + nodes.get(0).getName() + ", " + nodes.get(1).getName() + "'",
 						r -> r.getHosts().addAll(Statements.all((Cluster) r.eContainer().eContainer(), Node.class).subList(0, 2)));
 	}
 
@@ -148,8 +148,8 @@ final class DrbdFixes {
 	}
 
 	private static Stream<Cure> secret(Problem problem) {
-		return problem.at(Setting.class).isPresent() ? problem.change(Setting.class, "Keep the value outside: write 'shared-secret secret drbd'", s -> Parameters.set(s, Parameters.secret("drbd")))
-				: problem.change(Option.class, "Keep the value outside: write 'secret drbd'", o -> {
+		return problem.at(Setting.class).isPresent() ? problem.change(Setting.class, "Replace with 'shared-secret secret drbd'", s -> Parameters.set(s, Parameters.secret("drbd")))
+				: problem.change(Option.class, "Replace with 'secret drbd'", o -> {
 					o.getValues().clear();
 					o.getValues().add(Parameters.secret("drbd"));
 				});
@@ -157,7 +157,7 @@ final class DrbdFixes {
 
 	/** Over what is written; an option in the way goes. */
 	private static Stream<Cure> written(Problem problem, String key, String value) {
-		String title = "Write '" + key + " " + value + "'";
+		String title = "Set '" + key + " " + value + "'";
 		return problem.at(Setting.class).isPresent() ? problem.change(Setting.class, title, s -> Parameters.set(s, value))
 				: problem.change(Option.class, title, o -> {
 					o.getValues().clear();
@@ -170,7 +170,7 @@ final class DrbdFixes {
 	}
 
 	private static Stream<Cure> fencing(Problem problem) {
-		return isLeftOut(problem) ? problem.change(Drbd.class, "Fence a lost peer: stop leaving out fencing and its handler", d -> DrbdDefaults.restore(d, "fencing", "fence-peer"))
+		return isLeftOut(problem) ? problem.change(Drbd.class, "Restore DRBD fencing and its handler", d -> DrbdDefaults.restore(d, "fencing", "fence-peer"))
 				: written(problem, "fencing", "resource-and-stonith");
 	}
 
@@ -180,7 +180,7 @@ final class DrbdFixes {
 			return fencing(problem);
 		}
 		return problem.at(Statement.class).filter(s -> s instanceof Setting || s instanceof Option).stream()
-				.flatMap(s -> problem.change(s, "Remove it; the fence-peer handler is then " + problem.effective().replication().fencePeer().replaceFirst(".*/", ""), x -> {
+				.flatMap(s -> problem.change(s, "Remove it and use the default fence-peer handler, " + problem.effective().replication().fencePeer().replaceFirst(".*/", ""), x -> {
 					DrbdDefaults.restore(EcoreUtil2.getContainerOfType(x, Drbd.class), "fence-peer");
 					EcoreUtil.remove(x);
 				}));

@@ -37,7 +37,7 @@ final class FenceDeviceFixes {
 			of(Code.UNKNOWN_FENCE_AGENT, FenceDeviceFixes::agent),
 			of(Code.FENCE_AGENT_NOT_ON_EL6, FenceDeviceFixes::agent),
 			of(Code.FENCE_DEVICE_NAME, FenceDeviceFixes::name),
-			of(Code.DUPLICATE_FENCE_DEVICE, p -> p.change(FenceDevice.class, "Name the devices by \"{name}_{short}\"", d -> d.setPattern("{name}_{short}"))),
+			of(Code.DUPLICATE_FENCE_DEVICE, p -> p.change(FenceDevice.class, "Use the name pattern \"{name}_{short}\"", d -> d.setPattern("{name}_{short}"))),
 			removing(Code.UNUSED_FENCE_DEVICE, "Remove this fence device"),
 			of(Code.UNKNOWN_FENCE_PARAMETER, FenceDeviceFixes::parameter),
 			also(Code.UNKNOWN_FENCE_PARAMETER, "remove", p -> p.change(Setting.class, "Remove '" + p.arg("parameter") + "'", EcoreUtil::remove)),
@@ -63,7 +63,7 @@ final class FenceDeviceFixes {
 		if (written == null || xmlId(written).equals(written)) {
 			return Stream.empty();
 		}
-		return device.getPattern() != null ? problem.change(device, "Name the devices by \"" + xmlId(written) + "\"", d -> d.setPattern(xmlId(written))) : NameFixes.renameTo(problem, device, xmlId(written));
+		return device.getPattern() != null ? problem.change(device, "Use the name pattern \"" + xmlId(written) + "\"", d -> d.setPattern(xmlId(written))) : NameFixes.renameTo(problem, device, xmlId(written));
 	}
 
 	/** cluster.rng: an XML ID. */
@@ -108,7 +108,7 @@ final class FenceDeviceFixes {
 		String parameter = problem.arg("parameter");
 		FenceCall call = problem.at(FenceCall.class).orElse(null);
 		if (call != null) {
-			return port(problem, call).map(p -> problem.change(call, "Write '" + parameter + " " + p + "'", c -> Parameters.set(c, parameter, p))).orElse(Stream.empty());
+			return port(problem, call).map(p -> problem.change(call, "Set '" + parameter + " " + p + "'", c -> Parameters.set(c, parameter, p))).orElse(Stream.empty());
 		}
 		FenceDevice device = problem.at(FenceDevice.class).orElse(null);
 		FenceWords words = problem.catalog().fenceAgents().words();
@@ -116,12 +116,12 @@ final class FenceDeviceFixes {
 			return Stream.empty();
 		}
 		if (parameter.equals(words.password()) || parameter.equals("community")) {
-			return problem.change(device, "Write '" + parameter + " secret " + device.getName() + "'", d -> Parameters.set(d, parameter, Parameters.secret(NameFixes.safe(d.getName()))));
+			return problem.change(device, "Set '" + parameter + " secret " + device.getName() + "'", d -> Parameters.set(d, parameter, Parameters.secret(NameFixes.safe(d.getName()))));
 		}
 		if (parameter.equals(words.user())) {
-			return problem.change(device, "Write '" + parameter + " root'", d -> Parameters.set(d, parameter, "root"));
+			return problem.change(device, "Set '" + parameter + " root'", d -> Parameters.set(d, parameter, "root"));
 		}
-		return !parameter.equals(words.address()) ? Stream.empty() : pdus(problem, device).flatMap(p -> problem.change(device, "It is the PDU '" + p.getName() + "': write 'at " + p.getName() + "'",
+		return !parameter.equals(words.address()) ? Stream.empty() : pdus(problem, device).flatMap(p -> problem.change(device, "Use PDU '" + p.getName() + "': add 'at " + p.getName() + "'",
 				d -> d.setPdu(EObjects.all(EObjects.above(d, org.clusterwright.model.design.Cluster.class), Pdu.class).filter(x -> p.getName().equals(x.getName())).findFirst().orElseThrow())));
 	}
 
@@ -145,7 +145,7 @@ final class FenceDeviceFixes {
 		return problem.at(Setting.class).stream().flatMap(s -> {
 			Named owner = EObjects.above(s, Named.class);
 			String name = NameFixes.safe(device(s).map(Named::getName).orElseGet(() -> owner == null || owner.getName() == null ? s.getKey() : owner.getName()));
-			return problem.change(s, "Keep the value outside: write '" + s.getKey() + " secret " + name + "'", x -> Parameters.set(x, Parameters.secret(name)));
+			return problem.change(s, "Replace with '" + s.getKey() + " secret " + name + "'", x -> Parameters.set(x, Parameters.secret(name)));
 		});
 	}
 }

@@ -32,12 +32,12 @@ final class FenceMethodFixes {
 			of(Code.METHOD_EMPTY, FenceMethodFixes::addCall),
 			also(Code.METHOD_EMPTY, "remove", p -> p.change(FenceMethod.class, "Remove this method", EcoreUtil::remove)),
 			of(Code.OUTLETS_REBOOT, p -> p.change(FenceMethod.class, "Switch all outlets off, then all on", FenceMethodFixes::offThenOn)),
-			of(Code.OUTLETS_ORDER, p -> p.change(FenceMethod.class, "Switch all outlets off before any on", FenceMethodFixes::offFirst)),
-			of(Code.OUTLETS_LEFT_OFF, p -> p.change(FenceMethod.class, "Switch the outlets on again", FenceMethodFixes::addOn)),
-			of(Code.OUTLETS_MISSED, p -> p.change(FenceMethod.class, "Switch all outlets of the node", FenceMethodFixes::addMissed)),
+			of(Code.OUTLETS_ORDER, p -> p.change(FenceMethod.class, "Switch all outlets off first", FenceMethodFixes::offFirst)),
+			of(Code.OUTLETS_LEFT_OFF, p -> p.change(FenceMethod.class, "Switch the outlets back on", FenceMethodFixes::addOn)),
+			of(Code.OUTLETS_MISSED, p -> p.change(FenceMethod.class, "Switch all of the node's outlets", FenceMethodFixes::addMissed)),
 			of(Code.OUTLET_OF_OTHER, FenceMethodFixes::ownOutlet),
 			also(Code.OUTLET_BEYOND_COUNT, "call", FenceMethodFixes::ownOutlet),
-			of(Code.NO_POWER_OFF, p -> p.change(FenceCall.class, "Write 'action reboot'", c -> {
+			of(Code.NO_POWER_OFF, p -> p.change(FenceCall.class, "Set 'action reboot'", c -> {
 				c.getParameters().removeIf(s -> "option".equals(s.getKey()));
 				Parameters.set(c, "action", "reboot");
 			})),
@@ -50,7 +50,7 @@ final class FenceMethodFixes {
 	private static Stream<Cure> addMethods(Problem problem) {
 		Optional<Node> node = problem.at(Node.class);
 		return node.isEmpty() || methods(problem.cluster(), node.get()).isEmpty() ? Stream.empty()
-				: problem.change(node.get(), "Add the fence methods that its hardware allows",
+				: problem.change(node.get(), "Add fence methods for this node's hardware",
 						n -> n.getStatements().addAll(methods((Cluster) n.eContainer(), n)));
 	}
 
@@ -217,7 +217,7 @@ final class FenceMethodFixes {
 	private static Stream<Cure> delay(Problem problem, int index) {
 		List<Node> nodes = Statements.all(problem.cluster(), Node.class);
 		return index >= nodes.size() ? Stream.empty() : firstCall(nodes.get(index)).filter(FenceMethodFixes::canWait).stream()
-				.flatMap(c -> problem.change(c, "Let " + nodes.get(index).getName() + " win: write 'delay 15s' at its first call", x -> {
+				.flatMap(c -> problem.change(c, "Let " + nodes.get(index).getName() + " win: add 'delay 15s' to its first call", x -> {
 					Node winner = EObjects.above(x, Node.class);
 					Statements.all((Cluster) winner.eContainer(), Node.class).stream().filter(n -> n != winner).forEach(n -> firstCall(n).ifPresent(FenceMethodFixes::atOnce));
 					Parameters.set(x, "delay", "15s");

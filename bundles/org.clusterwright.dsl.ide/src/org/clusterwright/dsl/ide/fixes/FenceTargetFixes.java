@@ -32,7 +32,7 @@ final class FenceTargetFixes {
 			also(Code.FENCE_OTHER_NODE, "per-node", FenceTargetFixes::perNode),
 			of(Code.FENCE_ADDRESS, FenceTargetFixes::perNode),
 			of(Code.FENCE_PARAMETER_TWICE, FenceTargetFixes::onlyAtTheCall),
-			of(Code.UNFENCE_ACTION, p -> p.change(FenceCall.class, "Write 'action on'", c -> Parameters.set(c, "action", "on"))),
+			of(Code.UNFENCE_ACTION, p -> p.change(FenceCall.class, "Set 'action on'", c -> Parameters.set(c, "action", "on"))),
 			of(Code.UNFENCE_MISSING, FenceTargetFixes::unfence),
 			of(Code.SCSI_KEY_MISSING, FenceTargetFixes::unfence));
 
@@ -53,7 +53,7 @@ final class FenceTargetFixes {
 	/** Where the plug is a node's name. */
 	private static Stream<Cure> ownPlug(Problem problem) {
 		return problem.at(FenceCall.class).filter(c -> c.getParameters().stream().anyMatch(s -> Stacks.fenceWords(c).plug().equals(s.getKey()) && problem.arg("through").equalsIgnoreCase(problem.arg("hit")))).stream()
-				.flatMap(c -> problem.change(c, "Write '" + Stacks.fenceWords(c).plug() + " " + problem.arg("victim") + "'", x -> Parameters.set(x, Stacks.fenceWords(x).plug(), problem.arg("victim"))));
+				.flatMap(c -> problem.change(c, "Set '" + Stacks.fenceWords(c).plug() + " " + problem.arg("victim") + "'", x -> Parameters.set(x, Stacks.fenceWords(x).plug(), problem.arg("victim"))));
 	}
 
 	/** One device for each node, whose address is that of the node's BMC. */
@@ -62,7 +62,7 @@ final class FenceTargetFixes {
 		Set<String> address = Set.of(Stacks.fenceWords(problem.cluster()).address());
 		boolean known = device.filter(d -> !d.isPerNode() || d.getPdu() != null || d.getStatements().stream().anyMatch(s -> isParameter(s, address))).filter(d -> problem.catalog().fenceAgents().of(d.getAgent()).filter(FenceAgent::isOfOneMachine).isPresent()).isPresent()
 				&& problem.effective().nodes().stream().allMatch(n -> problem.effective().hostNames().bmcName(n).map(Effective::value).isPresent());
-		return !known ? Stream.empty() : problem.change(device.get(), "Let '" + device.get().getName() + "' reach each node's own BMC", d -> {
+		return !known ? Stream.empty() : problem.change(device.get(), "Point '" + device.get().getName() + "' at each node's own BMC", d -> {
 			d.setPerNode(true);
 			d.setPdu(null);
 			d.getStatements().removeIf(s -> isParameter(s, address));
@@ -80,7 +80,7 @@ final class FenceTargetFixes {
 	}
 
 	private static Stream<Cure> unfence(Problem problem) {
-		return problem.at(FenceCall.class).stream().flatMap(c -> problem.change(c, "Switch it on again when the node starts", x -> {
+		return problem.at(FenceCall.class).stream().flatMap(c -> problem.change(c, "Unfence the node when it starts", x -> {
 			Node node = EObjects.above(x, Node.class);
 			Unfence unfence = Statements.first(node, Unfence.class).orElseGet(() -> {
 				Unfence made = DesignFactory.eINSTANCE.createUnfence();

@@ -29,33 +29,33 @@ final class FileSystemFixes {
 
 	static final List<FixRule> RULES = List.of(
 			of(Code.GFS2_LOCK_TABLE, FileSystemFixes::lockTable),
-			removing(Code.GFS2_FOREIGN_CLUSTER, "Remove 'lock-table'; it then follows from the cluster's name"),
+			removing(Code.GFS2_FOREIGN_CLUSTER, "Remove 'lock-table' and derive it from the cluster name"),
 			of(Code.GFS2_NAME_TWICE, FileSystemFixes::otherName),
-			removing(Code.GFS2_JOURNALS, "Remove 'journals'; there is then one for each node"),
-			removing(Code.GFS2_LOCK_PROTOCOL, "Remove 'lock-protocol'; it is then lock_dlm"),
+			removing(Code.GFS2_JOURNALS, "Remove 'journals' and use one per node"),
+			removing(Code.GFS2_LOCK_PROTOCOL, "Remove 'lock-protocol' and use lock_dlm"),
 			of(Code.GFS2_NOT_CLUSTERED, FileSystemFixes::clustered),
 			of(Code.GFS2_TWO_OWNERS, p -> p.at(LogicalVolume.class).stream().flatMap(v -> v.getGfs2() != null
 					? p.change(v, "Let " + manager(p) + " mount it: remove 'mounted-by'", x -> Parameters.unset(x, "mounted-by"))
-					: p.change(v, "Let " + manager(p) + " mount it: write 'mounted-by " + manager(p) + "'", x -> Parameters.set(x, "mounted-by", manager(p))))),
-			of(Code.GFS2_UNMOUNTED, p -> p.change(LogicalVolume.class, "Let the init script mount it: write 'mounted-by init'", v -> Parameters.set(v, "mounted-by", "init"))),
+					: p.change(v, "Let " + manager(p) + " mount it: set 'mounted-by " + manager(p) + "'", x -> Parameters.set(x, "mounted-by", manager(p))))),
+			of(Code.GFS2_UNMOUNTED, p -> p.change(LogicalVolume.class, "Mount it at boot: set 'mounted-by init'", v -> Parameters.set(v, "mounted-by", "init"))),
 			of(Code.MOUNT_POINT, p -> p.at(LogicalVolume.class).stream().flatMap(v -> {
 				String path = "/" + NameFixes.safe(v.getMountPoint().replace('/', '_').replaceFirst("^_+", ""));
-				return p.change(v, "Mount it on " + (path.equals(v.getMountPoint()) ? "/mnt" + path : path), x -> x.setMountPoint(path.equals(x.getMountPoint()) ? "/mnt" + path : path));
+				return p.change(v, "Mount it at " + (path.equals(v.getMountPoint()) ? "/mnt" + path : path), x -> x.setMountPoint(path.equals(x.getMountPoint()) ? "/mnt" + path : path));
 			})),
 			of(Code.MOUNT_POINT_TWICE, p -> p.at(LogicalVolume.class).stream().flatMap(v -> {
 				Set<String> used = EObjects.all(p.cluster(), LogicalVolume.class).map(LogicalVolume::getMountPoint).filter(Objects::nonNull).collect(Collectors.toSet());
 				String point = NextFree.name(v.getMountPoint(), used::contains);
-				return p.change(v, "Mount it on " + point, x -> x.setMountPoint(point));
+				return p.change(v, "Mount it at " + point, x -> x.setMountPoint(point));
 			})),
 			of(Code.MOUNT_WITHOUT_FILE_SYSTEM, p -> p.at(LogicalVolume.class).stream().flatMap(v -> {
 				String name = fileSystemName(v.getName());
-				return p.change(v, "Write 'gfs2 " + name + "'", x -> x.setGfs2(gfs2(name)));
+				return p.change(v, "Add 'gfs2 " + name + "'", x -> x.setGfs2(gfs2(name)));
 			})),
-			also(Code.MOUNT_WITHOUT_FILE_SYSTEM, "unmount", p -> p.change(LogicalVolume.class, "Do not mount it", v -> v.setMountPoint(null))),
+			also(Code.MOUNT_WITHOUT_FILE_SYSTEM, "unmount", p -> p.change(LogicalVolume.class, "Remove the mount point", v -> v.setMountPoint(null))),
 			of(Code.FILE_SYSTEM_TYPE, FileSystemFixes::type),
 			of(Code.FILE_SYSTEM_NOT_SHARED, p -> p.at(LogicalVolume.class).stream().flatMap(v -> {
 				String name = fileSystemName(v.getName());
-				return p.change(v, "Write 'gfs2 " + name + "' instead", x -> {
+				return p.change(v, "Use 'gfs2 " + name + "' instead", x -> {
 					x.setFileSystem(null);
 					x.setGfs2(gfs2(name));
 				});
@@ -82,11 +82,11 @@ final class FileSystemFixes {
 
 	private static Stream<Cure> lockTable(Problem problem) {
 		if (problem.at(Setting.class).isPresent()) {
-			return problem.change(Setting.class, "Remove 'lock-table'; it then follows from the names", EcoreUtil::remove);
+			return problem.change(Setting.class, "Remove 'lock-table' and use the default", EcoreUtil::remove);
 		}
 		return problem.at(LogicalVolume.class).filter(v -> v.getGfs2() != null).stream().flatMap(v -> {
 			String name = fileSystemName(v.getGfs2().getName());
-			return problem.change(v, "Call the file system '" + name + "'", x -> {
+			return problem.change(v, "Rename the file system to '" + name + "'", x -> {
 				EObjects.all(EObjects.above(x, Cluster.class), ServiceResource.class).filter(r -> "clusterfs".equals(r.getType()) && x.getGfs2().getName().equals(r.getName()))
 						.forEach(r -> r.setName(name));
 				x.getGfs2().setName(name);
@@ -98,12 +98,12 @@ final class FileSystemFixes {
 		return problem.at(LogicalVolume.class).filter(v -> v.getGfs2() != null).stream().flatMap(v -> {
 			Set<String> used = EObjects.all(problem.cluster(), Gfs2.class).map(Gfs2::getName).filter(Objects::nonNull).collect(Collectors.toSet());
 			String name = NextFree.name(v.getGfs2().getName(), used::contains);
-			return problem.change(v, "Call the file system '" + name + "'", x -> x.getGfs2().setName(name));
+			return problem.change(v, "Rename the file system to '" + name + "'", x -> x.getGfs2().setName(name));
 		});
 	}
 
 	private static Stream<Cure> clustered(Problem problem) {
-		return problem.at(VolumeGroup.class).stream().flatMap(g -> problem.change(g, "Let the volume group be clustered", x -> {
+		return problem.at(VolumeGroup.class).stream().flatMap(g -> problem.change(g, "Make the volume group clustered", x -> {
 			Parameters.unset(x, "clustered");
 			x.setLocal(false);
 		}));
@@ -112,7 +112,7 @@ final class FileSystemFixes {
 	private static Stream<Cure> type(Problem problem) {
 		LogicalVolume volume = problem.at(LogicalVolume.class).orElse(null);
 		if (volume == null || volume.getGfs2() != null) {
-			return problem.change(LogicalVolume.class, "Take the type away; the volume is GFS2", v -> v.setFileSystem(null));
+			return problem.change(LogicalVolume.class, "Remove the type and keep GFS2", v -> v.setFileSystem(null));
 		}
 		return Spelling.nearestOrAny(problem.arg("type"), List.of("ext4", "ext3", "ext2", "xfs"), MOST).stream().flatMap(t -> problem.change(volume, "Change to '" + t + "'", v -> v.setFileSystem(t)));
 	}

@@ -39,6 +39,6 @@ record FixRule(Code code, String id, Function<Problem, Stream<Cure>> cures) {
 
 	/** Gives the parameter that the finding is at another value. */
 	static FixRule value(Code code, String value) {
-		return of(code, p -> p.at(Setting.class).stream().flatMap(s -> p.change(s, "Write '" + s.getKey() + " " + value + "'", x -> Parameters.set(x, value))));
+		return of(code, p -> p.at(Setting.class).stream().flatMap(s -> p.change(s, "Set '" + s.getKey() + " " + value + "'", x -> Parameters.set(x, value))));
 	}
 }

@@ -30,15 +30,15 @@ final class GuestFixes {
 
 	static final List<FixRule> RULES = List.of(
 			of(Code.GUEST_VOLUME_TWICE, GuestFixes::otherVolume),
-			also(Code.GUEST_VOLUME_TWICE, "remove", p -> p.change(GuestDisk.class, "Take the disk from this guest", EcoreUtil::remove)),
+			also(Code.GUEST_VOLUME_TWICE, "remove", p -> p.change(GuestDisk.class, "Remove the disk from this guest", EcoreUtil::remove)),
 			of(Code.GUEST_VOLUME_FILE_SYSTEM, GuestFixes::otherVolume),
-			of(Code.GUEST_WITHOUT_DISK, p -> free(p).flatMap(v -> p.change(Guest.class, "Write 'volume " + v + "'", g -> {
+			of(Code.GUEST_WITHOUT_DISK, p -> free(p).flatMap(v -> p.change(Guest.class, "Add 'volume " + v + "'", g -> {
 				GuestDisk disk = MAKE.createGuestDisk();
 				disk.setVolume(volume(g, v));
 				g.getStatements().add(0, disk);
 			}))),
 			of(Code.GUEST_WITHOUT_NETWORK, GuestFixes::addCard),
-			of(Code.GUEST_SIZE_UNSAID, p -> p.change(Guest.class, "Write its memory and cpus", g -> {
+			of(Code.GUEST_SIZE_UNSAID, p -> p.change(Guest.class, "Set memory and cpus", g -> {
 				if (Settings.find(g, "memory").isEmpty()) {
 					Parameters.set(g, "memory", memory(p, g));
 				}
@@ -46,14 +46,14 @@ final class GuestFixes {
 					Parameters.set(g, "cpus", "1");
 				}
 			})),
-			of(Code.GUEST_TOPOLOGY, p -> p.change(Guest.class, "Write 'cpus " + p.arg("cpus") + "'", g -> Parameters.set(g, "cpus", p.arg("cpus")))),
-			of(Code.GUEST_PREFERENCE, p -> p.change(Guest.class, "Let it prefer " + p.arg("node") + ", as its data do",
+			of(Code.GUEST_TOPOLOGY, p -> p.change(Guest.class, "Set 'cpus " + p.arg("cpus") + "'", g -> Parameters.set(g, "cpus", p.arg("cpus")))),
+			of(Code.GUEST_PREFERENCE, p -> p.change(Guest.class, "Prefer " + p.arg("node") + ", like its volume group",
 					g -> g.setPrefers(Statements.all((Cluster) g.eContainer(), Node.class).stream().filter(n -> p.arg("node").equals(n.getName())).findFirst().orElseThrow()))),
 			removing(Code.GUEST_AUTOSTART, s -> "Remove 'autostart'; " + s.services() + " starts the guest"),
-			removing(Code.VM_DEFINITION, s -> "Remove it; " + s.services() + " then looks where the definition is"),
+			removing(Code.VM_DEFINITION, s -> "Remove it so that " + s.services() + " uses the generated definition"),
 			value(Code.GUEST_CACHE, "none"),
-			removing(Code.GUEST_UUID, "Remove the UUID; one is derived"),
-			removing(Code.GUEST_UUID_TWICE, "Remove the UUID; one is derived"));
+			removing(Code.GUEST_UUID, "Remove the UUID and use a derived one"),
+			removing(Code.GUEST_UUID_TWICE, "Remove the UUID and use a derived one"));
 
 	private GuestFixes() {
 	}
@@ -85,7 +85,7 @@ final class GuestFixes {
 		List<Bridge> used = EObjects.all(problem.cluster(), GuestNic.class).map(GuestNic::getBridge).toList();
 		Mac mac = problem.free().guestMac();
 		return EObjects.all(problem.cluster(), Bridge.class).filter(b -> b.getName() != null).sorted(java.util.Comparator.comparingLong(b -> -used.stream().filter(u -> u == b).count()))
-				.flatMap(b -> problem.change(Guest.class, "Write 'bridge " + b.getName() + " mac " + mac + "'", g -> {
+				.flatMap(b -> problem.change(Guest.class, "Add 'bridge " + b.getName() + " mac " + mac + "'", g -> {
 					GuestNic nic = MAKE.createGuestNic();
 					nic.setBridge(EObjects.all((Cluster) g.eContainer(), Bridge.class).filter(x -> b.getName().equals(x.getName())).findFirst().orElseThrow());
 					nic.setMac(mac);

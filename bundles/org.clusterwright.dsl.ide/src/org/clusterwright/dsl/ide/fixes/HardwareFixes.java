@@ -22,7 +22,7 @@ final class HardwareFixes {
 			of(Code.SWITCH_PORT_BEYOND_COUNT, HardwareFixes::port),
 			of(Code.OUTLET_TWICE, HardwareFixes::outlet),
 			of(Code.OUTLET_BEYOND_COUNT, HardwareFixes::outlet),
-			of(Code.SWITCHES_STACKED, p -> p.change(Switch.class, "Leave the switches independent", s -> s.setStackedWith(null))),
+			of(Code.SWITCHES_STACKED, p -> p.change(Switch.class, "Unstack the switches", s -> s.setStackedWith(null))),
 			value(Code.SWITCH_STP, "no"));
 
 	private HardwareFixes() {

@@ -43,11 +43,11 @@ final class NameFixes {
 			also(Code.UNRESOLVED_REFERENCE, "create", NameFixes::create),
 			of(Code.DUPLICATE_NAME, p -> p.at(Named.class).filter(n -> !(n instanceof Section)).stream().flatMap(n -> {
 				String name = p.free().name(n.eClass(), n.getName());
-				return p.change(n, "Call this one '" + name + "'", x -> x.setName(name));
+				return p.change(n, "Rename this one to '" + name + "'", x -> x.setName(name));
 			})),
-			also(Code.DUPLICATE_NAME, "section", p -> p.at(Section.class).stream().flatMap(s -> p.change(s, "Remove this section '" + s.getName() + "'", EcoreUtil::remove))),
+			also(Code.DUPLICATE_NAME, "section", p -> p.at(Section.class).stream().flatMap(s -> p.change(s, "Remove this '" + s.getName() + "' section", EcoreUtil::remove))),
 			of(Code.UNSAFE_NAME, NameFixes::rename),
-			of(Code.SECRET_NAME, p -> p.change(org.clusterwright.model.design.SecretValue.class, "Call the secret '" + safe(p.arg("name").replaceAll("[+:@]", "_")) + "'",
+			of(Code.SECRET_NAME, p -> p.change(org.clusterwright.model.design.SecretValue.class, "Rename the secret to '" + safe(p.arg("name").replaceAll("[+:@]", "_")) + "'",
 					s -> s.setSecret(safe(s.getSecret().replaceAll("[+:@]", "_"))))),
 			removing(Code.DUPLICATE_PARAMETER, "Remove this line"));
 
@@ -69,7 +69,7 @@ final class NameFixes {
 		String free = EObjects.all(problem.cluster(), Named.class).anyMatch(n -> n != named && n.eClass() == named.eClass() && name.equals(n.getName()))
 				? problem.free().name(named.eClass(), name)
 				: name;
-		return problem.change(named, "Call it '" + free + "'", n -> n.setName(free));
+		return problem.change(named, "Rename to '" + free + "'", n -> n.setName(free));
 	}
 
 	private static Stream<Cure> nearest(Problem problem) {
@@ -95,7 +95,7 @@ final class NameFixes {
 		return switch (problem.arg("kind")) {
 			case "switch" -> create(problem, "switch", named(MAKE.createSwitch(), name));
 			case "PDU" -> create(problem, "PDU", named(MAKE.createPdu(), name));
-			case "failover domain" -> problem.change(problem.cluster(), "Create the failover domain '" + name + "' of all nodes", c -> {
+			case "failover domain" -> problem.change(problem.cluster(), "Create failover domain '" + name + "' with all nodes", c -> {
 				FailoverDomain domain = named(MAKE.createFailoverDomain(), name);
 				domain.setOrdered(true);
 				for (Node node : new ArrayList<>(Statements.all(c, Node.class))) {
@@ -136,7 +136,7 @@ final class NameFixes {
 				});
 			}
 			case "bridge" -> Statements.all(problem.cluster(), Network.class).stream().filter(n -> n.getBridge() == null && n.getName() != null).limit(MOST)
-					.flatMap(n -> problem.change(n, "Put the bridge '" + name + "' on the network '" + n.getName() + "'", x -> x.setBridge(named(MAKE.createBridge(), name))));
+					.flatMap(n -> problem.change(n, "Add bridge '" + name + "' to network '" + n.getName() + "'", x -> x.setBridge(named(MAKE.createBridge(), name))));
 			default -> Stream.empty();
 		};
 	}

@@ -56,13 +56,13 @@ final class NetworkFixes {
 			of(Code.SUBNETS_OVERLAP, p -> p.at(Network.class).stream().flatMap(n -> p.free().subnet(Cidr.parseAny(p.arg("subnet"))).stream()
 					.flatMap(s -> p.change(n, "Change to " + s, x -> NetworkValues.setSubnet(x, s))))),
 			of(Code.NETWORK_WITHOUT_SUBNET, p -> p.free().subnet(p.effective().networks().all().stream().flatMap(n -> n.subnet().stream()).map(Effective::value).findFirst().orElse(Cidr.parse("10.10.0.0/16")))
-					.stream().flatMap(s -> p.change(Network.class, "Give it the subnet " + s, n -> n.setSubnet(s)))),
+					.stream().flatMap(s -> p.change(Network.class, "Use subnet " + s, n -> n.setSubnet(s)))),
 			of(Code.NETWORK_WITHOUT_DEVICE, NetworkFixes::unusedBonds),
 			of(Code.NO_CLUSTER_NETWORK, p -> Statements.first(p.cluster(), Network.class).stream()
-					.flatMap(n -> p.change(n, "Give '" + n.getName() + "' the role cluster", x -> x.getRoles().add(NetworkRole.CLUSTER)))),
-			of(Code.NETWORK_ROLE_TWICE, p -> p.change(Network.class, "Take the role " + p.arg("role") + " away here", n -> n.getRoles().remove(NetworkRole.get(p.arg("role"))))),
+					.flatMap(n -> p.change(n, "Give '" + n.getName() + "' the cluster role", x -> x.getRoles().add(NetworkRole.CLUSTER)))),
+			of(Code.NETWORK_ROLE_TWICE, p -> p.change(Network.class, "Remove the " + p.arg("role") + " role from this network", n -> n.getRoles().remove(NetworkRole.get(p.arg("role"))))),
 			of(Code.GATEWAY_OUTSIDE_SUBNET, NetworkFixes::lastHost),
-			of(Code.TWO_DEFAULT_ROUTES, p -> p.change(Network.class, "Write 'default-route no' here", n -> Parameters.set(n, "default-route", "no"))),
+			of(Code.TWO_DEFAULT_ROUTES, p -> p.change(Network.class, "Set 'default-route no' here", n -> Parameters.set(n, "default-route", "no"))),
 			removing(Code.DEFAULT_ROUTE_WITHOUT_GATEWAY, "Remove 'default-route'"),
 			also(Code.DEFAULT_ROUTE_WITHOUT_GATEWAY, "add", NetworkFixes::addGateway),
 			removing(Code.GATEWAY_ON_INNER_NETWORK, "Remove the gateway"),
@@ -71,16 +71,16 @@ final class NetworkFixes {
 				long vlan = Math.clamp(n.getVlan(), 1, LAST_VLAN);
 				return p.change(n, "Change to VLAN " + vlan, x -> x.setVlan(vlan));
 			})),
-			also(Code.BAD_VLAN, "remove", p -> p.change(Network.class, "Use no VLAN", n -> n.setVlan(null))),
-			of(Code.MTU_OF_VLAN, p -> p.change(Network.class, "Write 'mtu " + p.arg("mtu") + "': all machines there take such packets", n -> Parameters.set(n, "mtu", p.arg("mtu")))),
+			also(Code.BAD_VLAN, "remove", p -> p.change(Network.class, "Remove the VLAN", n -> n.setVlan(null))),
+			of(Code.MTU_OF_VLAN, p -> p.change(Network.class, "Set 'mtu " + p.arg("mtu") + "' (all hosts on the network must support it)", n -> Parameters.set(n, "mtu", p.arg("mtu")))),
 			of(Code.LINK_SHARED, p -> {
 				long vlan = p.free().vlan(p.arg("link"));
-				return p.change(Network.class, "Put it into VLAN " + vlan, n -> n.setVlan(vlan));
+				return p.change(Network.class, "Put it in VLAN " + vlan, n -> n.setVlan(vlan));
 			}),
 			of(Code.DEVICE_NAME_TOO_LONG, p -> device(p, n -> n.substring(0, Math.min(n.length(), LONGEST_DEVICE_NAME)))),
 			of(Code.DEVICE_NAME_UNSAFE, p -> device(p, n -> NameFixes.safe(n.replaceAll("[.:+@]", "_")))),
 			of(Code.BRIDGE_SORTS_FIRST, p -> p.at(Bridge.class).stream().flatMap(b -> NameFixes.renameTo(p, b, behind(b.getName(), p.arg("link"))))),
-			of(Code.MULTICAST_SNOOPING, p -> p.change(Network.class, "Switch the bridge's multicast snooping off", n -> {
+			of(Code.MULTICAST_SNOOPING, p -> p.change(Network.class, "Disable multicast snooping on the bridge", n -> {
 				org.clusterwright.model.design.Section bridge = Parameters.section(n, "bridge");
 				Parameters.set(bridge, "multicast-snooping", "no");
 			})));
@@ -89,7 +89,7 @@ final class NetworkFixes {
 	}
 
 	private static Stream<Cure> followTheRule(Problem problem) {
-		return problem.change(NodeAddress.class, "Remove it; the address then follows the network's rule", EcoreUtil::remove);
+		return problem.change(NodeAddress.class, "Remove it and use the derived address", EcoreUtil::remove);
 	}
 
 	/** Whatever has an address there gets the next one that nobody has. */
@@ -132,7 +132,7 @@ final class NetworkFixes {
 	private static Stream<Cure> addGateway(Problem problem) {
 		return problem.at(Network.class).filter(n -> n.getSubnet() != null && n.getSubnet().prefix() < n.getSubnet().version().width() - 1).stream().flatMap(n -> {
 			Address last = n.getSubnet().usualGateway();
-			return problem.change(n, "Write 'gateway " + last + "'", x -> Parameters.set(x, "gateway", last.toString()));
+			return problem.change(n, "Set 'gateway " + last + "'", x -> Parameters.set(x, "gateway", last.toString()));
 		});
 	}
 

@@ -36,8 +36,8 @@ final class NumberFixes {
 		List<Cure.OfModel> cures = all.stream().flatMap(NumberFixes::number).toList();
 		return switch (all.size()) {
 			case 1 -> cures.stream().map(Cure.class::cast);
-			case 2 -> together("Write the old numbers of " + all.get(0).arg("name") + " and " + all.get(1).arg("name"), cures);
-			default -> together("Write the old numbers of all " + all.size(), cures);
+			case 2 -> together("Restore the old numbers of " + all.get(0).arg("name") + " and " + all.get(1).arg("name"), cures);
+			default -> together("Restore the old numbers of all " + all.size(), cures);
 		};
 	}
 
@@ -50,10 +50,10 @@ final class NumberFixes {
 		if (!before.find()) {
 			return Stream.empty();
 		}
-		Stream<Cure> cure = problem.at(DrbdResource.class).isPresent() ? problem.change(DrbdResource.class, "Write the old minor " + before.group(1) + " and port " + before.group(2), r -> {
+		Stream<Cure> cure = problem.at(DrbdResource.class).isPresent() ? problem.change(DrbdResource.class, "Restore minor " + before.group(1) + " and port " + before.group(2), r -> {
 			Parameters.set(r, "minor", before.group(1));
 			Parameters.set(r, "port", before.group(2));
-		}) : problem.change(Node.class, "Write the old id " + before.group(1), n -> n.setNodeId(Long.valueOf(before.group(1))));
+		}) : problem.change(Node.class, "Restore ID " + before.group(1), n -> n.setNodeId(Long.valueOf(before.group(1))));
 		return cure.map(Cure.OfModel.class::cast);
 	}
 
@@ -69,6 +69,6 @@ final class NumberFixes {
 		long start = Long.parseLong(before.group(1));
 		boolean taken = disk.get().partitions().stream().takeWhile(p -> p.design() != moved).filter(PlannedPartition::isPlaced).filter(p -> p.kind() != PartitionKind.EXTENDED)
 				.anyMatch(p -> p.end().get().value() >= start);
-		return taken ? Stream.empty() : problem.change(moved, "Write the old start " + start, p -> p.setStart(start));
+		return taken ? Stream.empty() : problem.change(moved, "Restore start sector " + start, p -> p.setStart(start));
 	}
 }

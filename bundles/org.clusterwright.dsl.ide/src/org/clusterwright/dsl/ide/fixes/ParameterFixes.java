@@ -66,7 +66,7 @@ final class ParameterFixes {
 
 	private static Stream<Cure> byDefault(Problem problem) {
 		return spec(problem).flatMap(SettingSpec::defaultText).stream()
-				.flatMap(d -> problem.change(Setting.class, "Remove it; then " + problem.arg("parameter") + " is " + d, EcoreUtil::remove));
+				.flatMap(d -> problem.change(Setting.class, "Reset " + problem.arg("parameter") + " to its default, " + d, EcoreUtil::remove));
 	}
 
 	private static Optional<SettingSpec> spec(Problem problem) {

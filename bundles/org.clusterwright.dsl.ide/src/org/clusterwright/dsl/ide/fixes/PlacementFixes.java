@@ -49,9 +49,9 @@ final class PlacementFixes {
 			of(Code.STORAGE_SERVICE_TWICE, PlacementFixes::tie),
 			of(Code.NODE_WITHOUT_STORAGE, PlacementFixes::copyService),
 			of(Code.STORAGE_BY_HAND, PlacementFixes::storageServices),
-			of(Code.VM_BEFORE_STORAGE, p -> p.change(p.cluster(), "Write 'autostart no'", c -> services(c, quoted(p.arg("services"))).forEach(s -> Parameters.set(s, "autostart", "no")))),
+			of(Code.VM_BEFORE_STORAGE, p -> p.change(p.cluster(), "Set 'autostart no'", c -> services(c, quoted(p.arg("services"))).forEach(s -> Parameters.set(s, "autostart", "no")))),
 			of(Code.RUNS_WITHOUT_DISK, PlacementFixes::keepToDisks),
-			of(Code.NEEDS_DUAL_PRIMARY, p -> p.change(DrbdResource.class, "Write 'dual-primary'", r -> Insertions.put(r, MAKE.createDualPrimary()))),
+			of(Code.NEEDS_DUAL_PRIMARY, p -> p.change(DrbdResource.class, "Add 'dual-primary'", r -> Insertions.put(r, MAKE.createDualPrimary()))),
 			of(Code.GUESTS_APART, p -> p.effective().services().all().stream().filter(s -> s.isVm() && s.name().value().equals(p.arg("other"))).limit(1).flatMap(s -> prefer(p, s.preferred()))),
 			also(Code.GUEST_PREFERENCE, "domain", p -> prefer(p, p.effective().nodes().stream().filter(n -> n.name().value().equals(p.arg("node"))).findFirst())),
 			removing(Code.DEPENDENCY_STAYS, "Remove 'depend'"),
@@ -105,7 +105,7 @@ final class PlacementFixes {
 
 	private static Stream<Cure> tie(Problem problem) {
 		if (problem.at(FailoverDomain.class).isPresent()) {
-			return problem.change(FailoverDomain.class, "Write 'restricted'", d -> d.setRestricted(true));
+			return problem.change(FailoverDomain.class, "Make the domain restricted", d -> d.setRestricted(true));
 		}
 		EffectiveCluster cluster = problem.effective();
 		EffectiveService service = cluster.services().all().stream().filter(s -> s.design() == problem.at(Service.class).orElse(null)).findFirst().orElseThrow();
@@ -114,7 +114,7 @@ final class PlacementFixes {
 				.flatMap(s -> s.nodes().stream()).collect(Collectors.toSet());
 		List<EffectiveNode> nodes = problem.code() == Code.STORAGE_SERVICE_TWICE ? cluster.nodes() : service.nodes();
 		return nodes.stream().filter(n -> !taken.contains(n)).map(n -> n.name().value())
-				.flatMap(n -> problem.change(Service.class, "Tie it to " + n, s -> s.setDomain(restricted((Cluster) s.eContainer(), List.of(n)))));
+				.flatMap(n -> problem.change(Service.class, "Pin it to " + n, s -> s.setDomain(restricted((Cluster) s.eContainer(), List.of(n)))));
 	}
 
 	private static Stream<Cure> copyService(Problem problem) {
@@ -172,14 +172,14 @@ final class PlacementFixes {
 	private static Stream<Cure> keepToDisks(Problem problem) {
 		Optional<DomainMember> member = problem.at(DomainMember.class);
 		if (member.isPresent()) {
-			return problem.change(member.get(), "Take " + member.get().getNode().getName() + " out", EcoreUtil::remove);
+			return problem.change(member.get(), "Remove " + member.get().getNode().getName() + " from the domain", EcoreUtil::remove);
 		}
 		if (problem.at(FailoverDomain.class).isPresent()) {
-			return problem.change(FailoverDomain.class, "Write 'restricted'", d -> d.setRestricted(true));
+			return problem.change(FailoverDomain.class, "Make the domain restricted", d -> d.setRestricted(true));
 		}
 		List<String> nodes = problem.effective().nodes().stream().map(n -> n.name().value()).filter(words(problem.arg("nodes"))::contains).toList();
-		return Stream.concat(problem.change(VmService.class, "Keep it on " + problem.arg("nodes"), v -> v.setDomain(restricted((Cluster) v.eContainer(), nodes))),
-				problem.change(Service.class, "Keep it on " + problem.arg("nodes"), s -> s.setDomain(restricted((Cluster) s.eContainer(), nodes))));
+		return Stream.concat(problem.change(VmService.class, "Restrict it to " + problem.arg("nodes"), v -> v.setDomain(restricted((Cluster) v.eContainer(), nodes))),
+				problem.change(Service.class, "Restrict it to " + problem.arg("nodes"), s -> s.setDomain(restricted((Cluster) s.eContainer(), nodes))));
 	}
 
 	/** Another failover domain of the same nodes, which prefers the one given. */

@@ -120,7 +120,7 @@ public final class QuickFixes {
 			case Cure.OfModel model -> editor.edit(text, model.change());
 			case Cure.OfText words -> new EditResult.Edited(words.replacements());
 		};
-		return result instanceof EditResult.Edited edited && edited.replacements().isEmpty() ? new EditResult.Rejected(List.of(), "The design says this already; the cause is elsewhere.") : result;
+		return result instanceof EditResult.Edited edited && edited.replacements().isEmpty() ? new EditResult.Rejected(List.of(), "The design already has this setting; the cause is elsewhere.") : result;
 	}
 
 	/** How many findings of a text the rule of a fix could cure; one where the text alone does not tell them, so that they cannot be looked for after each cure. */
@@ -155,7 +155,7 @@ public final class QuickFixes {
 				}
 			}
 		}
-		return Optional.of(now.text().equals(text) ? new EditResult.Rejected(List.of(), "Each of these fixes would make another error; look at them one by one.")
+		return Optional.of(now.text().equals(text) ? new EditResult.Rejected(List.of(), "Each of these fixes would cause another error. Review them one at a time.")
 				: new EditResult.Edited(List.of(between(text, now.text())), affected.values().stream().filter(a -> a.isMoved() || a.isSmaller()).toList()));
 	}
 

@@ -23,26 +23,26 @@ final class QuorumFixes {
 			of(Code.CONFIG_VERSION, p -> p.change(p.cluster(), "Change to version 1", c -> c.setVersion(1L))),
 			of(Code.NODE_ID_RANGE, QuorumFixes::nodeId),
 			of(Code.DUPLICATE_NODE_ID, QuorumFixes::nodeId),
-			of(Code.TWO_NODE_COUNT, p -> p.change(p.cluster(), "Count votes: write 'quorum majority'", QuorumFixes::majority)),
+			of(Code.TWO_NODE_COUNT, p -> p.change(p.cluster(), "Use 'quorum majority'", QuorumFixes::majority)),
 			of(Code.TWO_NODE_VOTES, p -> p.change(Node.class, "Give the node one vote", n -> n.setVotes(null))),
-			of(Code.TWO_NODE_DISK, p -> p.change(p.cluster(), "Write 'quorum with-disk'", c -> {
+			of(Code.TWO_NODE_DISK, p -> p.change(p.cluster(), "Set 'quorum with-disk'", c -> {
 				Parameters.set(c, "quorum", "with-disk");
 				c.getStatements().stream().filter(s -> s instanceof Section x && Settings.find(x, "two-node").isPresent()).forEach(s -> Parameters.unset((Section) s, "two-node"));
 			})),
-			also(Code.TWO_NODE_DISK, "no-disk", p -> p.change(p.cluster(), "Use no quorum disk: remove 'quorumd'",
+			also(Code.TWO_NODE_DISK, "no-disk", p -> p.change(p.cluster(), "Remove the quorum disk ('quorumd')",
 					c -> c.getStatements().stream().filter(s -> s instanceof Section x && "quorumd".equals(x.getName())).toList().forEach(EcoreUtil::remove))),
-			removing(Code.TWO_NODE_EXPECTED, "Remove 'expected-votes'; it is then 1"),
-			of(Code.TWO_NODE_LOST, p -> p.change(p.cluster(), "Write 'quorum two-node'", c -> Parameters.set(c, "quorum", "two-node"))),
-			removing(Code.EXPECTED_VOTES_SUM, s -> "Remove 'expected-votes'; " + s.membership() + " then takes the sum"),
+			removing(Code.TWO_NODE_EXPECTED, "Remove 'expected-votes' and use 1"),
+			of(Code.TWO_NODE_LOST, p -> p.change(p.cluster(), "Set 'quorum two-node'", c -> Parameters.set(c, "quorum", "two-node"))),
+			removing(Code.EXPECTED_VOTES_SUM, s -> "Remove 'expected-votes' and let " + s.membership() + " use the total"),
 			also(Code.EXPECTED_VOTES_SUM, "sum", p -> p.change(Setting.class, "Change to " + p.arg("sum"), s -> Parameters.set(s, p.arg("sum")))),
-			of(Code.QUORUM_DISK_MISSING, p -> p.change(p.cluster(), "Add a section 'quorumd' with the label qdisk", QuorumFixes::disk)),
-			also(Code.QUORUM_DISK_MISSING, "no-disk", p -> p.effective().nodes().size() == 2 ? p.change(p.cluster(), "Write 'quorum two-node'", c -> Parameters.set(c, "quorum", "two-node"))
-					: p.change(p.cluster(), "Write 'quorum majority'", QuorumFixes::majority)),
-			of(Code.QUORUM_DISK_UNNAMED, p -> p.change(Section.class, "Look for the disk by its label: write 'label qdisk'", s -> Parameters.set(s, "label", "qdisk"))),
-			removing(Code.QUORUM_DISK_BOTH, "Remove 'device'; the label is enough"),
-			also(Code.QUORUM_DISK_BOTH, "device", p -> p.change(Section.class, "Remove 'label'; use the device", s -> Parameters.unset(s, "label"))),
+			of(Code.QUORUM_DISK_MISSING, p -> p.change(p.cluster(), "Add a 'quorumd' section with the label qdisk", QuorumFixes::disk)),
+			also(Code.QUORUM_DISK_MISSING, "no-disk", p -> p.effective().nodes().size() == 2 ? p.change(p.cluster(), "Set 'quorum two-node'", c -> Parameters.set(c, "quorum", "two-node"))
+					: p.change(p.cluster(), "Set 'quorum majority'", QuorumFixes::majority)),
+			of(Code.QUORUM_DISK_UNNAMED, p -> p.change(Section.class, "Identify the disk by label: set 'label qdisk'", s -> Parameters.set(s, "label", "qdisk"))),
+			removing(Code.QUORUM_DISK_BOTH, "Remove 'device' and use the label"),
+			also(Code.QUORUM_DISK_BOTH, "device", p -> p.change(Section.class, "Remove 'label' and use the device", s -> Parameters.unset(s, "label"))),
 			of(Code.QUORUM_DISK_VOTES, p -> p.change(Setting.class, "Change to " + p.arg("votes"), s -> Parameters.set(s, p.arg("votes")))),
-			of(Code.QUORUM_DISK_NO_HEURISTIC, p -> p.change(Section.class, "Write 'master-wins yes'", s -> Parameters.set(s, "master-wins", "yes"))),
+			of(Code.QUORUM_DISK_NO_HEURISTIC, p -> p.change(Section.class, "Set 'master-wins yes'", s -> Parameters.set(s, "master-wins", "yes"))),
 			of(Code.QUORUM_DISK_SLOW, p -> token(p, 2 * Long.parseLong(p.arg("millis")))));
 
 	private QuorumFixes() {
@@ -62,16 +62,16 @@ final class QuorumFixes {
 	private static Stream<Cure> name(Problem problem, String name) {
 		String plain = name.replaceAll("[^A-Za-z0-9_-]+", "-").replaceFirst("^[^A-Za-z0-9]+", "");
 		String fitting = plain.substring(0, Math.min(problem.effective().stack().limits().clusterName(), plain.length())).replaceFirst("[_-]+$", "");
-		return fitting.isEmpty() ? Stream.empty() : problem.change(problem.cluster(), "Call the cluster '" + fitting + "'", c -> c.setName(fitting));
+		return fitting.isEmpty() ? Stream.empty() : problem.change(problem.cluster(), "Rename the cluster to '" + fitting + "'", c -> c.setName(fitting));
 	}
 
 	private static Stream<Cure> nodeId(Problem problem) {
 		long id = problem.free().nodeId();
-		return problem.change(Node.class, "Change to id " + id, n -> n.setNodeId(id));
+		return problem.change(Node.class, "Change to ID " + id, n -> n.setNodeId(id));
 	}
 
 	private static Stream<Cure> token(Problem problem, long millis) {
 		String text = millis % 1000 == 0 ? millis / 1000 + "s" : millis + "ms";
-		return problem.change(problem.cluster(), "Let totem's token be " + text, c -> Parameters.set(Parameters.section(c, "totem"), "token", text));
+		return problem.change(problem.cluster(), "Set the token timeout to " + text, c -> Parameters.set(Parameters.section(c, "totem"), "token", text));
 	}
 }

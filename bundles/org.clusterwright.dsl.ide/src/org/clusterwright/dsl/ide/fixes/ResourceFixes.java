@@ -31,8 +31,8 @@ final class ResourceFixes {
 	private static final Pattern START = Pattern.compile("start (\\S+) ([^ {}]+)");
 
 	static final List<FixRule> RULES = List.of(
-			of(Code.STARTS_TOO_EARLY, p -> p.change(ServiceResource.class, "Write '" + p.arg("order") + "'", r -> nest(r, p.arg("order")))),
-			of(Code.NEVER_PRIMARY, p -> p.change(ServiceResource.class, "Put it into 'start drbd " + p.arg("resource") + "'", r -> wrap(r, p.arg("resource")))),
+			of(Code.STARTS_TOO_EARLY, p -> p.change(ServiceResource.class, "Set '" + p.arg("order") + "'", r -> nest(r, p.arg("order")))),
+			of(Code.NEVER_PRIMARY, p -> p.change(ServiceResource.class, "Nest it in 'start drbd " + p.arg("resource") + "'", r -> wrap(r, p.arg("resource")))),
 			of(Code.ADDRESS_BEFORE_EXPORT, p -> p.change(ServiceResource.class, "Start it after the exports", ResourceFixes::behindExports)),
 			of(Code.RESOURCE_UNUSED, p -> p.change(ResourceDefinition.class, "Remove the definition", EcoreUtil::remove)),
 			of(Code.RESOURCE_DEVICE, p -> Spelling.nearestOrAny(p.arg("device"), devices(p.effective()), MOST).stream()

@@ -31,21 +31,21 @@ final class ServiceFixes {
 	static final List<FixRule> RULES = List.of(
 			of(Code.DOMAIN_EMPTY, ServiceFixes::allNodes),
 			of(Code.DOMAIN_RESTRICTED_EMPTY, ServiceFixes::allNodes),
-			of(Code.DOMAIN_MEMBER_TWICE, p -> p.change(DomainMember.class, "Remove this one", EcoreUtil::remove)),
+			of(Code.DOMAIN_MEMBER_TWICE, p -> p.change(DomainMember.class, "Remove this duplicate", EcoreUtil::remove)),
 			of(Code.DOMAIN_PRIORITY, p -> p.at(DomainMember.class).stream().flatMap(m -> {
 				long priority = Math.clamp(m.getPriority(), 1, MAX_PRIORITY);
 				return p.change(m, "Change to priority " + priority, x -> x.setPriority(priority));
 			})),
-			of(Code.DOMAIN_PRIORITY_UNUSED, p -> p.change(FailoverDomain.class, "Let the domain be ordered", d -> d.setOrdered(true))),
+			of(Code.DOMAIN_PRIORITY_UNUSED, p -> p.change(FailoverDomain.class, "Make the domain ordered", d -> d.setOrdered(true))),
 			also(Code.DOMAIN_PRIORITY_UNUSED, "remove", p -> p.change(DomainMember.class, "Remove the priority", m -> m.setPriority(null))),
 			of(Code.UNKNOWN_RESOURCE_TYPE, ServiceFixes::type),
 			of(Code.RESOURCE_PARAMETER, p -> p.at(Setting.class).stream().flatMap(s -> p.change(s, "Remove '" + s.getKey() + "' here", EcoreUtil::remove))),
-			of(Code.RESOURCE_TWICE, p -> p.change(ServiceResource.class, "Remove this one", EcoreUtil::remove)),
+			of(Code.RESOURCE_TWICE, p -> p.change(ServiceResource.class, "Remove this duplicate", EcoreUtil::remove)),
 			of(Code.UNKNOWN_FILE_SYSTEM, p -> p.at(ServiceResource.class).stream().flatMap(r -> Spelling.nearestOrAny(r.getName(), fileSystems(p), MOST).stream()
 					.flatMap(n -> p.change(r, "Change to '" + n + "'", x -> x.setName(n))))),
 			removing(Code.EMPTY_SERVICE, "Remove this service"),
 			value(Code.RELOCATE_NOWHERE, "restart"),
-			removing(Code.VM_TWICE, "Remove this one"),
+			removing(Code.VM_TWICE, "Remove this duplicate"),
 			of(Code.UNKNOWN_DEPENDENCY, ServiceFixes::dependency));
 
 	private ServiceFixes() {

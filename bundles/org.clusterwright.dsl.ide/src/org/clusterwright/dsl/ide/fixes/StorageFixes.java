@@ -36,17 +36,17 @@ final class StorageFixes {
 
 	static final List<FixRule> RULES = List.of(
 			of(Code.NO_ROOT_PARTITION, StorageFixes::root),
-			of(Code.DISK_SECTOR_SIZE, p -> p.change(Disk.class, "Change to sectors of 512", d -> d.setSectorSize(512L))),
+			of(Code.DISK_SECTOR_SIZE, p -> p.change(Disk.class, "Use 512-byte sectors", d -> d.setSectorSize(512L))),
 			of(Code.DISK_LABEL, p -> Spelling.nearestOrAny(p.arg("label"), List.of("msdos", "gpt"), 2).stream().flatMap(l -> p.change(Disk.class, "Change to '" + l + "'", d -> d.setLabel(l)))),
-			of(Code.PARTITION_BEYOND_MSDOS, p -> p.change(Disk.class, "Write 'label gpt'", d -> {
+			of(Code.PARTITION_BEYOND_MSDOS, p -> p.change(Disk.class, "Set 'label gpt'", d -> {
 				d.setLabel("gpt");
 				plain(d);
 			})),
 			of(Code.PARTITION_NUMBER, StorageFixes::number),
 			of(Code.PARTITION_NUMBER_TWICE, StorageFixes::number),
 			of(Code.PARTITION_NUMBER_ORDER, p -> p.change(Partition.class, "Change to number " + p.arg("next"), x -> x.setNumber(Long.valueOf(p.arg("next"))))),
-			of(Code.PARTITION_KIND, p -> p.at(Partition.class).stream().flatMap(x -> p.change((Block) x.eContainer(), "Make all of them plain partitions, as a GPT has them", StorageFixes::plain))),
-			of(Code.PARTITION_TYPE, p -> p.change(Partition.class, "Remove the type; it follows from the use", x -> x.setTypeCode(null))),
+			of(Code.PARTITION_KIND, p -> p.at(Partition.class).stream().flatMap(x -> p.change((Block) x.eContainer(), "Convert all to plain GPT partitions", StorageFixes::plain))),
+			of(Code.PARTITION_TYPE, p -> p.change(Partition.class, "Remove the type and use the default", x -> x.setTypeCode(null))),
 			of(Code.PARTITION_ALIGN, p -> p.change(Partition.class, "Change to 'align 64KiB'", x -> x.setAlignment(GRAIN))),
 			of(Code.PARTITION_BEYOND_END, StorageFixes::takeTheRest),
 			of(Code.LOGICAL_WITHOUT_EXTENDED, StorageFixes::extended),
@@ -64,15 +64,15 @@ final class StorageFixes {
 			})),
 			of(Code.PARTITION_PERCENT_BASE, p -> p.at(Partition.class).filter(x -> x.getAmount() instanceof PercentAmount).stream()
 					.flatMap(x -> p.change(x, "Change to 'of rest'", y -> ((PercentAmount) y.getAmount()).setBase(PercentBase.REST)))),
-			of(Code.SWAP_WITH_MOUNT, p -> p.change(Partition.class, "Do not mount it", x -> x.setMountPoint(null))),
-			also(Code.MOUNT_POINT_TWICE, "partition", p -> p.change(Partition.class, "Do not mount this one", x -> x.setMountPoint(null))),
+			of(Code.SWAP_WITH_MOUNT, p -> p.change(Partition.class, "Remove the mount point", x -> x.setMountPoint(null))),
+			also(Code.MOUNT_POINT_TWICE, "partition", p -> p.change(Partition.class, "Remove this mount point", x -> x.setMountPoint(null))),
 			of(Code.DEVICE_UNKNOWN, StorageFixes::devices),
 			of(Code.DEVICE_USED_TWICE, StorageFixes::devices),
 			of(Code.DEVICE_UNFIT, StorageFixes::devices),
 			of(Code.ARRAY_LEVEL, p -> Spelling.nearestOrAny(p.arg("level").replaceFirst("(?i)^raid-?", ""), List.of("0", "1", "4", "5", "6", "10", "linear"), MOST).stream()
 					.flatMap(l -> p.change(RaidArray.class, "Change to level " + l, a -> a.setLevel(l)))),
 			also(Code.DEVICE_USED_TWICE, "remove", p -> p.at(PhysicalVolume.class).filter(v -> ((org.clusterwright.model.design.VolumeGroup) v.eContainer()).getPhysicalVolumes().size() > 1)
-					.stream().flatMap(v -> p.change(v, "Take it out of the volume group", EcoreUtil::remove))));
+					.stream().flatMap(v -> p.change(v, "Remove it from the volume group", EcoreUtil::remove))));
 
 	private StorageFixes() {
 	}
@@ -101,12 +101,12 @@ final class StorageFixes {
 	/** Only where nothing else takes the rest, and nothing comes behind that would find none. */
 	private static Stream<Cure> takeTheRest(Problem problem) {
 		return problem.at(Partition.class).filter(p -> beside(p).getLast() == p && beside(p).stream().noneMatch(o -> o.getAmount() instanceof RestAmount && o.getKind() == p.getKind())).stream()
-				.flatMap(p -> problem.change(p, "Take the rest of the disk", x -> x.setAmount(MAKE.createRestAmount())));
+				.flatMap(p -> problem.change(p, "Use the rest of the disk", x -> x.setAmount(MAKE.createRestAmount())));
 	}
 
 	private static Stream<Cure> extended(Problem problem) {
 		return problem.at(Partition.class).stream().flatMap(p -> LongStream.rangeClosed(1, 4).filter(n -> beside(p).stream().noneMatch(o -> o.getNumber() != null && o.getNumber() == n)).boxed()
-				.reduce((a, b) -> b).stream().flatMap(n -> problem.change(p, "Put 'partition " + n + " extended rest' before it", x -> {
+				.reduce((a, b) -> b).stream().flatMap(n -> problem.change(p, "Insert 'partition " + n + " extended rest' before it", x -> {
 					Partition made = MAKE.createPartition();
 					made.setNumber(n);
 					made.setKind(PartitionKind.EXTENDED);
@@ -138,7 +138,7 @@ final class StorageFixes {
 	private static Stream<Cure> align(Problem problem) {
 		return problem.at(Partition.class).stream().flatMap(p -> {
 			if (p.getStart() == null) {
-				return problem.change(p, "Write 'align 64KiB'", x -> x.setAlignment(GRAIN));
+				return problem.change(p, "Add 'align 64KiB'", x -> x.setAlignment(GRAIN));
 			}
 			long unit = GRAIN.bytes() / sectorSize(problem, p);
 			long start = Math.ceilDiv(p.getStart(), unit) * unit;
@@ -178,6 +178,6 @@ final class StorageFixes {
 		List<String> unused = problem.free().partitions();
 		return problem.effective().partitions().common().partitioned().flatMap(d -> d.partitions().stream()).filter(p -> unused.contains(p.device()))
 				.sorted(Comparator.comparingLong(p -> -p.sectors())).limit(3)
-				.flatMap(p -> problem.change(p.design(), "Write 'mount /' at " + p.device(), x -> x.setMountPoint("/")));
+				.flatMap(p -> problem.change(p.design(), "Add 'mount /' to " + p.device(), x -> x.setMountPoint("/")));
 	}
 }

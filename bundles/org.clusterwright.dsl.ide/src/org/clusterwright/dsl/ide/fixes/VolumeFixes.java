@@ -39,28 +39,28 @@ final class VolumeFixes {
 			also(Code.VOLUME_SHARE_OF_DISK, "free", p -> share(p, PercentBase.FREE)),
 			of(Code.VOLUME_AFTER_REST, VolumeFixes::beforeRest),
 			of(Code.VOLUME_GROUP_EMPTY, VolumeFixes::unusedResources),
-			of(Code.VOLUME_GROUP_LOCAL_DRBD, p -> p.change(VolumeGroup.class, "Take 'local' away", g -> g.setLocal(false))),
-			of(Code.VOLUME_GROUP_LOCAL_CLUSTERED, p -> p.change(VolumeGroup.class, "Take 'local' away", g -> g.setLocal(false))),
+			of(Code.VOLUME_GROUP_LOCAL_DRBD, p -> p.change(VolumeGroup.class, "Remove 'local'", g -> g.setLocal(false))),
+			of(Code.VOLUME_GROUP_LOCAL_CLUSTERED, p -> p.change(VolumeGroup.class, "Remove 'local'", g -> g.setLocal(false))),
 			of(Code.VOLUME_GROUP_PREFERENCE, p -> p.change(VolumeGroup.class, "Remove the preference", g -> g.setPrefers(null))),
 			of(Code.PHYSICAL_VOLUME_BEHIND_DRBD, p -> p.change(PhysicalVolume.class, "Use the DRBD resource '" + p.arg("resource") + "' instead", v -> {
 				v.setDevice(null);
 				v.setResource(resource(EObjects.above(v, Cluster.class), p.arg("resource")));
 			})),
 			of(Code.PHYSICAL_VOLUME_TWICE, p -> p.at(PhysicalVolume.class).filter(v -> ((VolumeGroup) v.eContainer()).getPhysicalVolumes().size() > 1).stream()
-					.flatMap(v -> p.change(v, "Take it out of this group", EcoreUtil::remove))),
+					.flatMap(v -> p.change(v, "Remove it from this group", EcoreUtil::remove))),
 			also(Code.PHYSICAL_VOLUME_TWICE, "other", p -> p.at(PhysicalVolume.class).stream().flatMap(v -> unused(p.cluster()).flatMap(r -> p.change(v, "Change to '" + r.getName() + "'", x -> {
 				x.setDevice(null);
 				x.setResource(resource(EObjects.above(x, Cluster.class), r.getName()));
 			})))),
-			of(Code.PHYSICAL_VOLUME_NOT_SHARED, p -> p.change(VolumeGroup.class, "Say that the group is local", g -> g.setLocal(true))),
+			of(Code.PHYSICAL_VOLUME_NOT_SHARED, p -> p.change(VolumeGroup.class, "Mark the group as local", g -> g.setLocal(true))),
 			of(Code.POWER_OF_TWO, p -> p.at(Setting.class).stream().flatMap(s -> {
 				long bytes = Size.parse(Settings.text(s.getValues().get(0))).bytes();
 				String above = Size.ofBytes(bytes <= 1 ? 1 : Long.highestOneBit(bytes - 1) << 1).text();
 				return p.change(s, "Change to '" + above + "'", x -> Parameters.set(x, above));
 			})),
-			removing(Code.LVM_FILTER_PATTERN, "Remove the filter; the right one is derived"),
-			removing(Code.LVM_FILTER_ACCEPTS_BACKING, "Remove the filter; the right one is derived"),
-			removing(Code.LVM_FILTER_REJECTS_DEVICE, "Remove the filter; the right one is derived"),
+			removing(Code.LVM_FILTER_PATTERN, "Remove the filter and use the derived one"),
+			removing(Code.LVM_FILTER_ACCEPTS_BACKING, "Remove the filter and use the derived one"),
+			removing(Code.LVM_FILTER_REJECTS_DEVICE, "Remove the filter and use the derived one"),
 			of(Code.LVM_FILTER_GLOB, p -> p.change(Setting.class, "Change to '" + p.arg("meant") + "'",
 					s -> Parameters.set(s.getValues(), Parameters.texts(s.getValues()).stream().map(v -> v.equals(p.arg("pattern")) ? p.arg("meant") : v).toList()))),
 			value(Code.LVM_LOCKING_TYPE, "3"),
@@ -100,7 +100,7 @@ final class VolumeFixes {
 	}
 
 	private static Stream<Cure> unusedResources(Problem problem) {
-		return unused(problem.cluster()).flatMap(r -> problem.change(VolumeGroup.class, "Write 'on " + r.getName() + "'", g -> {
+		return unused(problem.cluster()).flatMap(r -> problem.change(VolumeGroup.class, "Add 'on " + r.getName() + "'", g -> {
 			PhysicalVolume volume = org.clusterwright.model.design.DesignFactory.eINSTANCE.createPhysicalVolume();
 			volume.setResource(resource((Cluster) g.eContainer(), r.getName()));
 			g.getPhysicalVolumes().add(volume);

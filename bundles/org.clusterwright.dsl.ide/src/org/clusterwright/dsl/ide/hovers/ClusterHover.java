@@ -16,12 +16,12 @@ final class ClusterHover {
 		Quorum quorum = cluster.quorum();
 		facts.add("Version", cluster.version()).add("Stack", cluster.stackName()).add("Domain", cluster.domain());
 		facts.add("Nodes", cluster.nodes().stream().map(n -> n.name().value()).collect(Collectors.joining(", ")));
-		facts.add("Cluster id", Optional.of(quorum.clusterId()).filter(id -> id.value() != 0)).add("Multicast", quorum.multicast()).add("Port", quorum.port());
+		facts.add("Cluster ID", Optional.of(quorum.clusterId()).filter(id -> id.value() != 0)).add("Multicast", quorum.multicast()).add("Port", quorum.port());
 		Effective<Boolean> twoNode = quorum.twoNode();
 		facts.add("Two-node mode", twoNode.value() ? "yes" : "no", twoNode.origin()).add("Expected votes", quorum.expectedVotes());
 		facts.add("Quorum", quorum.quorum() + " of " + quorum.totalVotes() + " votes");
 		facts.add("Cluster network", cluster.networks().clusterNetwork().map(n -> n.name().value()).orElse(""));
 		facts.add("Replication network", cluster.networks().replicationNetwork().map(n -> n.name().value()).orElse(""));
-		return "The design of one cluster";
+		return "A cluster design";
 	}
 }

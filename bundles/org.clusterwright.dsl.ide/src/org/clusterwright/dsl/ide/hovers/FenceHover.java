@@ -25,7 +25,7 @@ final class FenceHover {
 	static String device(FenceDevice design, EffectiveCluster cluster, HoverCardBuilder facts) {
 		facts.add("Agent", String.valueOf(design.getAgent()));
 		List<EffectiveFenceDevice> devices = cluster.fencing().devices().stream().filter(d -> d.design() == design).toList();
-		facts.add("Devices", design.isPerNode() ? devices.stream().map(d -> d.name().value()).collect(Collectors.joining(", ")) : "", "one for each node");
+		facts.add("Devices", design.isPerNode() ? devices.stream().map(d -> d.name().value()).collect(Collectors.joining(", ")) : "", "one per node");
 		for (EffectiveFenceDevice device : devices) {
 			String prefix = design.isPerNode() ? device.node().map(n -> n.name().value() + " ").orElse("") : "";
 			device.parameters().stream().filter(p -> !design.isPerNode() || cluster.catalog().fenceAgents().words().isAddress(p.key())).forEach(p -> facts.add(prefix + p.key(), Fencing.nativeValue(p)));
@@ -33,8 +33,8 @@ final class FenceHover {
 		Optional<FenceAgent> agent = cluster.catalog().fenceAgents().of(design.getAgent());
 		agent.ifPresent(a -> facts.add("Actions", String.join(", ", a.actions()), "the agent's metadata")
 				.add("Needs", a.needs().stream().map(n -> String.join(" or ", n)).collect(Collectors.joining(", ")), "the agent's metadata"));
-		facts.add("Called by", callers(design, cluster));
-		return "A device that takes a node's power or access away";
+		facts.add("Used by", callers(design, cluster));
+		return "A device that cuts off a node's power or storage access";
 	}
 
 	private static String callers(FenceDevice design, EffectiveCluster cluster) {
@@ -45,13 +45,13 @@ final class FenceHover {
 	static String method(FenceMethod design, EffectiveCluster cluster, HoverCardBuilder facts) {
 		Node owner = (Node) design.eContainer();
 		cluster.node(owner).ifPresent(node -> cluster.fencing().methods(node).stream().filter(m -> m.design() == design).forEach(m -> {
-			facts.add("Tried as", "number " + (cluster.fencing().methods(node).indexOf(m) + 1) + " of " + cluster.fencing().methods(node).size());
+			facts.add("Order", "number " + (cluster.fencing().methods(node).indexOf(m) + 1) + " of " + cluster.fencing().methods(node).size());
 			int number = 1;
 			for (EffectiveFenceCall call : m.calls()) {
 				facts.add("Call " + number++, summary(call));
 			}
 		}));
-		return "A way to fence " + owner.getName() + "; it succeeds only if all its calls do";
+		return "A fence method for " + owner.getName() + "; it succeeds only if all its calls do";
 	}
 
 	static String unfence(Unfence design, EffectiveCluster cluster, HoverCardBuilder facts) {
@@ -63,7 +63,7 @@ final class FenceHover {
 				}
 			});
 		}
-		return "What lets the node back in";
+		return "Restores the node's access after fencing";
 	}
 
 	private static String summary(EffectiveFenceCall call) {
@@ -76,7 +76,7 @@ final class FenceHover {
 			Map<String, Effective<String>> input = cluster.fencing().input(call);
 			input.forEach(facts::add);
 		});
-		return "One call of a fence device: what fenced writes to the agent's standard input";
+		return "A call to a fence device, with the parameters passed to its agent";
 	}
 
 	private static Optional<EffectiveFenceCall> find(FenceCall design, EffectiveCluster cluster) {

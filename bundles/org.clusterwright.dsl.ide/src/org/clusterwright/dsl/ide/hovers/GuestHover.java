@@ -16,7 +16,7 @@ final class GuestHover {
 		cluster.guests().of(design).ifPresent(guest -> {
 			facts.add("Memory", guest.memory()).add("Processors", guest.cpus());
 			guest.disks().forEach(d -> facts.add("Disk " + d.target().value(), d.device()));
-			guest.nics().forEach(n -> facts.add("Card on " + n.bridge().value(), n.mac()));
+			guest.nics().forEach(n -> facts.add("NIC on " + n.bridge().value(), n.mac()));
 			guest.preferred().ifPresent(p -> facts.add("Preferred node", p.value().name().value(), p.origin()));
 			facts.add("Can run on", guest.nodes().stream().map(n -> n.name().value()).collect(Collectors.joining(", ")));
 			facts.add("UUID", guest.uuid()).add("Disk cache", guest.settingOrDefault("cache"));
@@ -34,13 +34,13 @@ final class GuestHover {
 				d.replica().ifPresent(r -> facts.add("DRBD resource", r.name()));
 			}));
 		}
-		return "A disk of the guest";
+		return "A guest disk";
 	}
 
 	static String nic(GuestNic design, EffectiveCluster cluster, HoverCardBuilder facts) {
 		if (design.eContainer() instanceof Guest owner) {
 			cluster.guests().of(owner).ifPresent(g -> g.nics().stream().filter(n -> n.design() == design).forEach(n -> facts.add("Bridge", n.bridge()).add("MAC", n.mac())));
 		}
-		return "A network card of the guest";
+		return "A guest NIC";
 	}
 }

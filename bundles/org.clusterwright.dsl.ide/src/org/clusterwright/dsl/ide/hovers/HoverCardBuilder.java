@@ -54,7 +54,7 @@ final class HoverCardBuilder {
 	/** Written here needs no word; written elsewhere says where. */
 	private String why(Origin origin) {
 		return switch (origin) {
-			case Origin.Set set -> set.element() == element || set.element().eContainer() == element ? "" : "written in line " + line(set.element());
+			case Origin.Set set -> set.element() == element || set.element().eContainer() == element ? "" : "set on line " + line(set.element());
 			case Origin.Derived derived -> "from " + derived.rule();
 			case Origin.Default fixed -> "default: " + fixed.source();
 		};

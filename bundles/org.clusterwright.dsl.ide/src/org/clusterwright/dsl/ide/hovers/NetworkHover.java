@@ -32,7 +32,7 @@ final class NetworkHover {
 		cluster.networks().of(design).ifPresent(network -> {
 			facts.add("Title", network.label()).add("Subnet", network.subnet()).add("IPv6 subnet", network.subnet(IpVersion.V6)).add("Device", network.device());
 			facts.add("Roles", design.getRoles().stream().map(r -> r.getLiteral()).collect(Collectors.joining(", ")));
-			facts.add("Ring", cluster.networks().isRing(network) ? "corosync speaks here" : "");
+			facts.add("Ring", cluster.networks().isRing(network) ? "carries corosync traffic" : "");
 			for (EffectiveNode node : cluster.nodes()) {
 				cluster.networks().addresses(node, network).forEach(a -> facts.add(node.name().value(), a));
 			}
@@ -41,16 +41,16 @@ final class NetworkHover {
 			facts.add("Name servers", cluster.networks().dns(network).stream().map(d -> d.value()).collect(Collectors.joining(", ")));
 			facts.add("MTU", cluster.networks().mtu(network)).add("Host names", cluster.networks().suffix(network).map(s -> "NODE." + s));
 		});
-		return "An IP network of the cluster";
+		return "An IP network";
 	}
 
 	static String bridge(Bridge design, EffectiveCluster cluster, HoverCardBuilder facts) {
 		if (design.eContainer() instanceof Network owner) {
-			cluster.networks().of(owner).ifPresent(n -> facts.add("Network", n.name().value() + n.subnet().map(s -> " " + s.value()).orElse("")).add("Stands on", n.carrier()));
+			cluster.networks().of(owner).ifPresent(n -> facts.add("Network", n.name().value() + n.subnet().map(s -> " " + s.value()).orElse("")).add("Interface", n.carrier()));
 		}
 		facts.add("Guests", Statements.all(cluster.design(), Guest.class).stream().filter(g -> Statements.all(g, GuestNic.class).stream().anyMatch(n -> n.getBridge() == design))
 				.map(g -> String.valueOf(g.getName())).collect(Collectors.joining(", ")));
-		return "A software bridge on every node; guests plug into it";
+		return "A software bridge on every node, for guests to connect to";
 	}
 
 	static String bonds(Bonds design, EffectiveCluster cluster, HoverCardBuilder facts) {
@@ -68,7 +68,7 @@ final class NetworkHover {
 						"BONDING_OPTS on " + cluster.nodes().get(0).name().value());
 			}
 		});
-		return "NICs that stand in for one another, the same on every node";
+		return "A set of redundant NICs, configured the same way on every node";
 	}
 
 	private static String member(EffectiveNic nic) {
@@ -83,7 +83,7 @@ final class NetworkHover {
 				plugged.add(name(p) + (p.getSwitchPort() == null ? "" : " (port " + p.getSwitchPort() + ")"));
 			}
 		});
-		facts.add("Plugged in", String.join(", ", plugged));
+		facts.add("Connections", String.join(", ", plugged));
 		return "A network switch";
 	}
 

@@ -29,7 +29,7 @@ final class NodeHover {
 			facts.add("Fence methods", cluster.fencing().methods(node).stream().map(m -> m.name().value()).collect(Collectors.joining(", then ")));
 			facts.add("DRBD", cluster.replication().resources().stream().filter(r -> r.isOn(node)).map(r -> r.name().value()).collect(Collectors.joining(", ")));
 		});
-		return "A node of the cluster";
+		return "A cluster node";
 	}
 
 	static String nic(Nic design, EffectiveCluster cluster, HoverCardBuilder facts) {
@@ -58,8 +58,8 @@ final class NodeHover {
 	}
 
 	static String psu(Psu design, HoverCardBuilder facts) {
-		facts.add("Fed by", design.getPdu() == null ? "" : design.getPdu().getName() + (design.getOutlet() == null ? "" : " outlet " + design.getOutlet()));
-		return "A power supply of the node";
+		facts.add("Powered by", design.getPdu() == null ? "" : design.getPdu().getName() + (design.getOutlet() == null ? "" : " outlet " + design.getOutlet()));
+		return "A power supply";
 	}
 
 	static String address(NodeAddress design, EffectiveCluster cluster, HoverCardBuilder facts) {
@@ -69,7 +69,7 @@ final class NodeHover {
 				facts.add("Address", cluster.networks().address(node, network, version)).add("Subnet", network.subnet(version)).add("Name", name(cluster.hostNames().name(node, network)));
 			}));
 		}
-		return "The node's own address on a network, instead of the one that the network's rule gives";
+		return "Overrides the node's derived address on a network";
 	}
 
 	private static String name(Effective<String> name) {

@@ -30,10 +30,10 @@ final class ParameterHover {
 		Optional<SettingSpec> spec = design.getKey() != null && design.eContainer() instanceof Block block ? cluster.catalog().spec(block, design.getKey()) : Optional.empty();
 		values(design, facts);
 		if (spec.isEmpty()) {
-			return "Not a parameter that is known here";
+			return "Unknown parameter";
 		}
 		SettingSpec s = spec.get();
-		facts.add("Takes", s.type().describe() + (s.list() ? "; several, with commas between" : ""));
+		facts.add("Takes", s.type().describe() + (s.list() ? "; separate multiple values with commas" : ""));
 		facts.add("Default", s.defaultText().orElse("")).add("Source", s.source());
 		return s.doc();
 	}
@@ -44,7 +44,7 @@ final class ParameterHover {
 		Optional<FenceAgent.Parameter> parameter = agent.map(a -> a.parameters().get(design.getKey()));
 		parameter.ifPresent(p -> {
 			facts.add("Takes", p.name().equals("action") ? "one of " + String.join(", ", agent.orElseThrow().actions()) : p.type().describe());
-			facts.add("Default", p.defaultText().orElse("")).add("On " + cluster.stack().programs().system(), p.supported() ? "" : p.was().map(w -> "called " + w).orElse("not known"));
+			facts.add("Default", p.defaultText().orElse("")).add("On " + cluster.stack().programs().system(), p.supported() ? "" : p.was().map(w -> "called " + w).orElse("unknown"));
 			facts.add("Source", name + " -o metadata");
 		});
 		return parameter.isPresent() ? "A parameter of the fence agent " + name : "Not a parameter of the fence agent " + name;

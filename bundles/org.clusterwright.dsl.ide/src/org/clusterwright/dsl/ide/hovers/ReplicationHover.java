@@ -24,17 +24,17 @@ final class ReplicationHover {
 			}
 		}
 		facts.add("Resources", replication.resources().stream().map(r -> r.name().value()).collect(Collectors.joining(", ")));
-		return "What all DRBD resources have in common (global_common.conf)";
+		return "Settings common to all DRBD resources (global_common.conf)";
 	}
 
 	static String dualPrimary(HoverCardBuilder facts) {
 		facts.add("net", "allow-two-primaries").add("startup", "become-primary-on both");
-		return "Both peers may be Primary at the same time, as live migration and GFS2 need";
+		return "Both peers can be Primary at once, as required for live migration and GFS2";
 	}
 
 	static String resource(DrbdResource design, EffectiveCluster cluster, HoverCardBuilder facts) {
 		cluster.replication().resource(design).ifPresent(resource -> about(resource, cluster, facts));
-		return "A DRBD resource: a device that two nodes keep the same" + (design.getLabel() == null ? "" : ". " + design.getLabel());
+		return "A DRBD resource: a block device replicated between nodes" + (design.getLabel() == null ? "" : ". " + design.getLabel());
 	}
 
 	private static void about(ReplicatedResource resource, EffectiveCluster cluster, HoverCardBuilder facts) {
@@ -47,8 +47,8 @@ final class ReplicationHover {
 			String address = disk.host().address().map(a -> a.value() + ":" + disk.host().port().value()).orElse("no address");
 			facts.add(disk.host().node().name().value(), disk.disk().map(Effective::value).orElse("no disk") + " at " + address);
 		}
-		resource.volume().usableBytes().ifPresent(b -> facts.add("Usable", HoverCardBuilder.bytes(b), "the smaller disk without DRBD's meta-data"));
-		facts.add("Two primaries", cluster.replication().isDualPrimary(resource) ? "yes" : "no");
+		resource.volume().usableBytes().ifPresent(b -> facts.add("Usable", HoverCardBuilder.bytes(b), "the smaller disk minus the DRBD metadata"));
+		facts.add("Dual-primary", cluster.replication().isDualPrimary(resource) ? "yes" : "no");
 		resource.volume().disks().stream().findFirst().ifPresent(d -> facts.add("Meta-data", d.metaDisk()));
 		cluster.replication().option(resource, "disk", "fencing").ifPresent(f -> facts.add("Fencing", f));
 		facts.add("Volume groups", cluster.volumes().groups().stream().filter(g -> g.physicalVolumes().stream().anyMatch(p -> p.resource().filter(r -> r == resource.design()).isPresent()))
@@ -60,6 +60,6 @@ final class ReplicationHover {
 			cluster.replication().resource(owner).ifPresent(r -> r.volume().disks().stream().filter(d -> d.host().node().design() == design.getNode())
 					.forEach(d -> facts.add("Disk", d.disk()).add("Address", d.host().address()).add("Port", d.host().port())));
 		}
-		return "What one host of the resource does differently";
+		return "Overrides the resource's settings on one node";
 	}
 }

@@ -20,7 +20,7 @@ final class ServiceHover {
 		cluster.services().domains().stream().filter(d -> d.design() == design).findFirst().ifPresent(domain -> {
 			facts.add("Members", domain.members().stream().map(m -> m.node().name().value() + m.priority().map(p -> " (" + p.value() + ")").orElse("")).collect(Collectors.joining(", ")));
 			facts.add("Ordered", domain.ordered().value() ? "yes: the lowest priority number is preferred" : "no", domain.ordered().origin());
-			facts.add("Restricted", domain.restricted().value() ? "yes: only on its members" : "no: elsewhere when no member is there", domain.restricted().origin());
+			facts.add("Restricted", domain.restricted().value() ? "yes: only on its members" : "no: runs elsewhere if no member is available", domain.restricted().origin());
 			facts.add("Failback", domain.noFailback().value() ? "no: stays where it is" : "yes: moves back to the preferred node", domain.noFailback().origin());
 			facts.add("Used by", cluster.services().all().stream().filter(s -> s.domain().filter(d -> d.value().equals(domain.name().value())).isPresent())
 					.map(s -> (s.isVm() ? "vm " : "service ") + s.name().value()).collect(Collectors.joining(", ")));
@@ -36,12 +36,12 @@ final class ServiceHover {
 			instances.forEach(s -> facts.add("Failover domain", s.domain()));
 		}
 		instances.stream().findFirst().ifPresent(s -> about(s, facts));
-		return design instanceof org.clusterwright.model.design.VmService ? "A guest under the control of " + cluster.stack().programs().services() : "A service of " + cluster.stack().programs().services();
+		return design instanceof org.clusterwright.model.design.VmService ? "A guest managed by " + cluster.stack().programs().services() : "A service managed by " + cluster.stack().programs().services();
 	}
 
 	private static void about(EffectiveService service, HoverCardBuilder facts) {
 		service.parameters().forEach(p -> facts.add(p.key(), p.value()));
-		facts.add("Starts, in this order", service.inStartOrder().stream().map(EffectiveResource::text).collect(Collectors.joining(", ")));
+		facts.add("Start order", service.inStartOrder().stream().map(EffectiveResource::text).collect(Collectors.joining(", ")));
 	}
 
 	static String resource(EObject design, EffectiveCluster cluster, HoverCardBuilder facts) {
@@ -53,7 +53,7 @@ final class ServiceHover {
 					shown.parameters().forEach(p -> facts.add(p.key(), p.value()));
 					facts.add("Needs", cluster.catalog().resourceAgents().of(resource.type()).map(a -> String.join(", ", a.required())).orElse(""), "the agent's metadata");
 				});
-		return "A resource of " + cluster.stack().programs().services() + "; what is inside starts after it and stops before it";
+		return "A resource managed by " + cluster.stack().programs().services() + "; nested resources start after it and stop before it";
 	}
 
 	private static java.util.stream.Stream<EffectiveResource> flat(EffectiveResource resource) {

@@ -17,11 +17,11 @@ final class VolumeHover {
 		cluster.volumes().of(design).ifPresent(group -> {
 			facts.add("Physical volumes", group.physicalVolumes().stream().map(p -> p.device().value()).collect(Collectors.joining(", ")));
 			facts.add("Clustered", group.clustered().value() ? "yes" : "no", group.clustered().origin()).add("Extent size", group.extentSize());
-			facts.add("Reached by", nodes(group.nodes()));
+			facts.add("Available on", nodes(group.nodes()));
 			group.preferred().ifPresent(p -> facts.add("Preferred node", p.value().name().value(), p.origin()));
 			facts.add("Volumes", group.volumes().stream().map(v -> v.name().value()).collect(Collectors.joining(", ")));
 		});
-		return design.isLocal() ? "A volume group that each node has for itself" : "A volume group of LVM";
+		return design.isLocal() ? "A volume group local to each node" : "An LVM volume group";
 	}
 
 	static String physical(PhysicalVolume design, EffectiveCluster cluster, HoverCardBuilder facts) {
@@ -46,9 +46,9 @@ final class VolumeHover {
 				: "lvcreate " + volume.size().value().option() + " " + volume.size().value().amount(), volume.size().origin());
 		facts.add("File system", volume.fileSystem());
 		volume.gfs2().ifPresent(g -> facts.add("Lock table", g.lockTable()).add("Lock protocol", g.lockProtocol()).add("Journals", g.journals()));
-		volume.mount().ifPresent(m -> facts.add("Mounted on", m.point()).add("Options", m.options())
+		volume.mount().ifPresent(m -> facts.add("Mount point", m.point()).add("Options", m.options())
 				.add("Mounted by", m.owner().value() == org.clusterwright.model.effective.EffectiveMount.Owner.BOOT ? "the init script (/etc/fstab)" : cluster.stack().programs().services(), m.owner().origin()));
-		facts.add("Reached by", nodes(volume.nodes()));
+		facts.add("Available on", nodes(volume.nodes()));
 		facts.add("Guests", cluster.guests().all().stream().filter(g -> g.disks().stream().anyMatch(d -> d.volume().filter(v -> v.design() == volume.design()).isPresent()))
 				.map(g -> g.name().value()).collect(Collectors.joining(", ")));
 	}

@@ -52,7 +52,7 @@ public class DrbdHandlerChecks extends DslChecks {
 	private void handler(DrbdOption handler, ReplicatedResource resource, boolean fences) {
 		String command = handler.text().value().strip();
 		Optional<String> complaint = Stream.of(command.split("[\\s;&|]+")).filter(w -> w.startsWith(FOLDER) && !PACKAGE.contains(w.substring(FOLDER.length()))).findFirst()
-				.map(w -> "DRBD's package has no " + w + meant(w, PACKAGE));
+				.map(w -> "the DRBD package has no " + w + meant(w, PACKAGE));
 		if (complaint.isEmpty() && handler.name().equals("fence-peer") && !command.equals(OURS)) {
 			String program = command.split("[\\s;&|]+")[0];
 			complaint = fencePeer(program, fences);
@@ -79,17 +79,17 @@ public class DrbdHandlerChecks extends DslChecks {
 	private static Optional<String> fencePeer(String program, boolean fences) {
 		String name = name(program);
 		if (FOR_PACEMAKER.contains(name)) {
-			return Optional.of(name + " needs Pacemaker, and this cluster runs cman; write " + OURS);
+			return Optional.of(name + " requires Pacemaker, but this cluster runs cman; use " + OURS);
 		} else if (name.equals(FOR_HEARTBEAT)) {
-			return Optional.of(name + " needs Heartbeat, and this cluster runs cman; write " + OURS);
+			return Optional.of(name + " requires Heartbeat, but this cluster runs cman; use " + OURS);
 		} else if (OTHERS.contains(name) || DOING_NOTHING.contains(name)) {
-			return Optional.of(name + " fences nobody; write " + OURS);
+			return Optional.of(name + " does not fence; use " + OURS);
 		} else if (name.equals(BY_SSH) && fences) {
-			return Optional.of(name + " only asks the peer over SSH and cannot fence it; write " + OURS);
+			return Optional.of(name + " only contacts the peer over SSH and cannot fence it; use " + OURS);
 		} else if (isAlmost(name, name(OURS))) {
-			return Optional.of("nothing installs " + program + "; write " + OURS + (program.equals(OURS) ? " alone" : ""));
+			return Optional.of("nothing installs " + program + "; use " + OURS + (program.equals(OURS) ? " alone" : ""));
 		} else if (!program.startsWith(FOLDER) && isAlmost(name, FOR_CMAN)) {
-			return Optional.of("nothing installs " + program + "; write " + FOLDER + FOR_CMAN);
+			return Optional.of("nothing installs " + program + "; use " + FOLDER + FOR_CMAN);
 		}
 		return Optional.empty();
 	}
