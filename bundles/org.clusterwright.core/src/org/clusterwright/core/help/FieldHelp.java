@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+
+import org.clusterwright.core.start.QuestionTexts;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.effective.Stack;
 
@@ -28,14 +30,13 @@ public final class FieldHelp {
 			"drbd", new Page("DRBD", "drbd", s -> Stream.concat(sections("drbd", s, "drbd.").stream(), Stream.of("drbdresource", "drbdpeer")).toList()),
 			"volumes", new Page("LVM & GFS2", "gfs2", "volumegroup", "logicalvolume", "lvm", "gfs"),
 			"guests", new Page("Guests", "bare#The first guest", "guest"),
-			"services", new Page("Services", "gfs2#One owner", s -> List.of("service", "vmservice", "failoverdomain", s.programs().services(), "guest")),
-			"wizard", new Page("New cluster design", "bare", "cluster", "network", "drbd", "disk"));
+			"services", new Page("Services", "gfs2#One owner", s -> List.of("service", "vmservice", "failoverdomain", s.programs().services(), "guest")));
+	private static final String WIZARD = "wizard_";
 	/** Fields that are no parameter of the catalogue. */
 	private static final Map<String, String> WORDS = Map.ofEntries(
 			Map.entry("address", "An IPv4 address. Empty takes the derived one, which is shown greyed: the subnet's address plus the node's id."),
 			Map.entry("subnet", "An IPv4 network with its prefix length, like 10.20.0.0/16, without host bits. No two networks may overlap."),
 			Map.entry("mac", "The MAC address of the card, as ip link prints it. Without it nothing keeps the card's name the same at each boot."),
-			Map.entry("macs", "One row for each node, one column for each NIC. Paste what ip link prints, or rows of a spreadsheet: every spelling of addresses is read. What is empty is reported until it is filled in."),
 			Map.entry("outlet", "The number of the PDU's outlet that feeds the node. A wrong number fences another machine: compare with the plug, and test."),
 			Map.entry("size", "The disk's size: the number of sectors that fdisk -lu prints, or a size with its unit. Partitions are planned to the sector."),
 			Map.entry("rate", "How fast a resynchronisation may be: about 30 % of what disk and network were measured to sustain."),
@@ -61,6 +62,10 @@ public final class FieldHelp {
 
 	/** Absent for ids that are not of a form. {@code own}: what the field itself says, with what it takes, its default and its source in lines of their own; empty where it says nothing. */
 	public static Optional<HelpPage> of(Stack stack, String id, String own) {
+		if (id.startsWith(WIZARD)) {
+			return QuestionTexts.help(id.substring(WIZARD.length()).replace('_', '.'))
+					.map(help -> HelpMarkup.page("field", List.of("# New design", "", HelpChapters.literal(help))));
+		}
 		int underscore = id.indexOf('_');
 		Page page = underscore < 0 ? null : PAGES.get(id.substring(0, underscore));
 		if (page == null) {

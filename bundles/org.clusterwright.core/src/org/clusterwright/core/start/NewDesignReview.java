@@ -1,54 +1,96 @@
 package org.clusterwright.core.start;
 
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
+
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
-import org.clusterwright.dsl.ide.Replacement;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
+import org.clusterwright.model.findings.Severity;
+import org.eclipse.emf.ecore.EObject;
+import org.eclipse.emf.ecore.util.EcoreUtil;
+import org.eclipse.xtext.nodemodel.util.NodeModelUtils;
 
-/** What answers become: the text, and what the language's own rules say of it, each finding with the field it is about. */
-public record NewDesignReview(NewDesignText written, ParsedDesign design, List<Remark> remarks) {
-	/** A finding and the answer it is about; none where it is about the design as a whole. */
-	public record Remark(Optional<String> field, Finding finding) {
+/** The text of a new design and its problems, worst first. */
+public record NewDesignReview(ParsedDesign design, List<Remark> remarks) {
+	/** A problem and the question that leads to it. An answer that could not be read has no {@code finding}. */
+	public record Remark(Severity severity, String message, Optional<Question> question, Optional<Finding> finding) {
+		@Override
+		public String toString() {
+			return question.map(q -> q.title() + ": ").orElse("") + message;
+		}
 	}
+
+	/** Problems whose cure is another answer than the one at their place. */
+	private static final Map<Code, String> CURES = Map.of(Code.FENCED_BY_BMC_ALONE, "pdus", Code.REPLICATION_ON_USERS_NETWORK, "networks",
+			Code.GATEWAY_ON_INNER_NETWORK, "networks", Code.RINGS_ON_ONE_LINK, "second-link", Code.TWO_LINKS_WITH_DLM, "second-link",
+			Code.CLUSTER_BOND_MODE, "bond-mode");
 
 	public NewDesignReview {
 		remarks = List.copyOf(remarks);
 	}
 
-	/** Builds and validates; asks {@code cancelled} between rules. */
-	public static NewDesignReview of(NewDesign answers, ClusterLanguage language, BooleanSupplier cancelled) {
-		NewDesignText written = NewDesignWriter.write(answers);
-		ParsedDesign design = language.validate(written.text(), cancelled);
+	/** Prints and validates, so not for the UI thread; asks {@code cancelled} between rules. */
+	public static NewDesignReview of(NewDesign draft, ClusterLanguage language, BooleanSupplier cancelled) {
+		Interview interview = draft.interview();
+		String text = new ClusterEditor(language).print(draft.cluster(), s -> interview.comments.getOrDefault(s, "").lines().toList());
+		ParsedDesign design = language.validate(text, cancelled);
 		List<Remark> remarks = new ArrayList<>();
-		Set<String> wrong = new HashSet<>();
+		interview.mistakes.forEach((id, why) -> remarks.add(new Remark(Severity.ERROR, why, draft.question(id), Optional.empty())));
+		Map<String, List<String>> sources = new HashMap<>();
+		interview.sources.forEach((element, ids) -> sources.put(path(element), ids));
+		List<Finding> macs = design.findings().stream().filter(f -> f.code() == Code.NIC_WITHOUT_MAC).toList();
 		for (Finding finding : design.findings()) {
-			Optional<String> field = written.inside(finding.place().offset(), finding.place().length());
-			field.filter(f -> finding.isError()).ifPresent(wrong::add);
-			remarks.add(new Remark(field, finding));
+			Optional<Question> question = source(finding, design, draft, sources);
+			if (macs.indexOf(finding) > 0 || question.filter(q -> interview.mistakes.containsKey(q.id())).isPresent()) {
+				continue;
+			}
+			String message = !macs.contains(finding) ? finding.message()
+					: macs.size() + (macs.size() == 1 ? " MAC address is" : " MAC addresses are") + " missing. You can finish now, but export needs them all";
+			remarks.add(new Remark(finding.severity(), message, question, Optional.of(finding)));
 		}
-		// What is at no answer belongs to the first on its line, unless that is wrong anyway: then it only follows.
-		remarks.replaceAll(r -> r.field().isPresent() ? r : new Remark(written.onLine(r.finding().place().offset()).filter(f -> !wrong.contains(f)), r.finding()));
-		return new NewDesignReview(written, design, remarks);
+		remarks.sort(Comparator.comparing(Remark::severity));
+		return new NewDesignReview(design, remarks);
+	}
+
+	private static Optional<Question> source(Finding finding, ParsedDesign design, NewDesign draft, Map<String, List<String>> sources) {
+		if (CURES.containsKey(finding.code())) {
+			return draft.question(CURES.get(finding.code()));
+		}
+		int offset = finding.place().offset();
+		String quoted = design.text().substring(offset, offset + finding.place().length()).replace("\"", "");
+		EObject element = design.resource().map(r -> NodeModelUtils.findLeafNodeAtOffset(r.getParseResult().getRootNode(), offset))
+				.map(NodeModelUtils::findActualSemanticObjectFor).orElse(null);
+		if (element instanceof Cluster) {
+			return draft.question("name");
+		}
+		for (; element != null; element = element.eContainer()) {
+			List<Question> candidates = sources.getOrDefault(path(element), List.of()).stream().flatMap(id -> draft.question(id).stream()).toList();
+			if (!candidates.isEmpty()) {
+				return candidates.stream().filter(q -> finding.isError() && q.value().strip().equals(quoted)).findFirst().or(() -> Optional.of(candidates.getFirst()));
+			}
+		}
+		return Optional.empty();
+	}
+
+	/** The same for an element as it was built and as it was parsed, even if names clash. */
+	private static String path(EObject element) {
+		return EcoreUtil.getRelativeURIFragmentPath(null, element);
 	}
 
 	public String text() {
-		return written.text();
+		return design.text();
 	}
 
-	/** The text as the formatter lays it out: what a file gets. */
-	public String formatted(ClusterLanguage language) {
-		return Replacement.apply(text(), new ClusterEditor(language).format(text()));
-	}
-
-	/** The remarks on fields that begin with a prefix. */
-	public List<Remark> about(String prefix) {
-		return remarks.stream().filter(r -> r.field().filter(f -> f.startsWith(prefix)).isPresent()).toList();
+	public boolean hasErrors() {
+		return remarks.stream().anyMatch(r -> r.severity() == Severity.ERROR);
 	}
 }

@@ -142,7 +142,7 @@ public class FileSystemChecks extends DslChecks {
 		boolean init = mount.owner().value() == EffectiveMount.Owner.BOOT;
 		if (init && started) {
 			report(Code.GFS2_TWO_OWNERS, design, DesignPackage.Literals.LOGICAL_VOLUME__MOUNT_POINT, name);
-		} else if (!init && !started) {
+		} else if (!init && !started && !cluster.stack().conventions().storageScripts().isEmpty()) {
 			report(Code.GFS2_UNMOUNTED, design, DesignPackage.Literals.LOGICAL_VOLUME__MOUNT_POINT, name);
 		}
 		boolean shared = !started && cluster.volumes().groupOf(volume).map(g -> !g.local() && g.nodes().size() > 1).orElse(false);

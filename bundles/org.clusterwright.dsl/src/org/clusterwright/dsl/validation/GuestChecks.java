@@ -82,7 +82,8 @@ public class GuestChecks extends DslChecks {
 			}
 			if (volume.fileSystem().isPresent()) {
 				report(Code.GUEST_VOLUME_FILE_SYSTEM, disk.design(), DesignPackage.Literals.GUEST_DISK__VOLUME, volume.name().value());
-			} else if (group.clustered().value() && group.volumes().stream().anyMatch(v -> v.gfs2().isPresent())) {
+			} else if (group.clustered().value() && group.physicalVolumes().stream().anyMatch(p -> p.resource().isPresent())
+					&& group.volumes().stream().anyMatch(v -> v.gfs2().isPresent())) {
 				report(Code.GUEST_IN_SHARED_GROUP, disk.design(), DesignPackage.Literals.GUEST_DISK__VOLUME, volume.name().value(), group.name().value());
 			}
 		}

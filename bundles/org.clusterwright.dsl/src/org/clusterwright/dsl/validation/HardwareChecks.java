@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
@@ -30,6 +31,7 @@ import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
 import org.clusterwright.model.values.Counts;
 import org.eclipse.emf.ecore.EObject;
@@ -181,7 +183,7 @@ public class HardwareChecks extends DslChecks {
 				report(Code.FENCE_DEVICE_UNREACHED, device.element(), feature, device, device.address());
 			} else if (device.kind() == AddressOwners.Kind.PDU && far.contains(device)) {
 				report(Code.PDU_BEHIND_ROUTER, device.element(), feature, device.name(), device.address());
-			} else if (device.kind() == AddressOwners.Kind.BMC && !own.get().contains(device.address())) {
+			} else if (device.kind() == AddressOwners.Kind.BMC && !own.get().contains(device.address()) && !isOnManagementNetwork(networks, device.address())) {
 				report(Code.BMC_OFF_CLUSTER_NETWORK, device.element(), feature, device.name(), device.address(), own.get());
 			} else if (own.get().contains(device.address()) && !own.get().isHost(device.address())) {
 				report(Code.ADDRESS_NOT_A_HOST, device.element(), feature, Arg.of("address", device.address()), device, own.get());
@@ -217,5 +219,11 @@ public class HardwareChecks extends DslChecks {
 		if (oneFeed && Statements.all((Cluster) node.eContainer(), Pdu.class).size() > 1) {
 			report(Code.SUPPLIES_ON_ONE_PDU, supplies.get(1), DesignPackage.Literals.PSU__PDU, node.getName(), supplies.get(0).getPdu().getName());
 		}
+	}
+
+	/** A network of the nodes with no role, no gateway and no guests shields a BMC as well as the cluster network does. */
+	private static boolean isOnManagementNetwork(Networks networks, Address address) {
+		return networks.all().stream().filter(n -> n.design().getRoles().isEmpty() && n.design().getBridge() == null && networks.gateways(n).isEmpty())
+				.anyMatch(n -> n.subnet().filter(s -> s.value().isHost(address)).isPresent());
 	}
 }

@@ -154,7 +154,8 @@ public class NetworkChecks extends DslChecks {
 		networks.gateways(network).forEach(g -> {
 			checkGateway(network, g.value(), g.origin().element(), DesignPackage.Literals.SETTING__VALUES);
 			boolean another = networks.all().stream().anyMatch(n -> n != network && n.subnet().isPresent());
-			if (another && design.getRoles().stream().anyMatch(INNER::contains) && !ReplicationLinkChecks.isForUsers(cluster, network)) {
+			// The LAN is the usual place for a second link.
+			if (another && design.getRoles().stream().anyMatch(r -> r != NetworkRole.RING1 && INNER.contains(r)) && !ReplicationLinkChecks.isForUsers(cluster, network)) {
 				report(Code.GATEWAY_ON_INNER_NETWORK, g.origin().element(), DesignPackage.Literals.SETTING__VALUES, network.name().value());
 			}
 		});

@@ -18,6 +18,8 @@ public interface Stack {
 
 	Limits limits();
 
+	Conventions conventions();
+
 	/** The default; {@link Replication#dialect()} is what a design uses. */
 	DrbdDialect drbd();
 

@@ -4,17 +4,28 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import org.clusterwright.ui.Messages;
+import org.clusterwright.core.start.Template;
 import org.clusterwright.ui.design.DesignFiles;
 
 /** The designs that come with the product, to look at and to start from. */
 public enum Example {
-	TUTORIAL("an-clusterA"), THREE_NODES("three-nodes");
+	TUTORIAL("an-clusterA", Messages.example_tutorial, Messages.example_tutorialDescription),
+	THREE_NODES("three-nodes", Messages.example_threeNodes, Messages.example_threeNodesDescription),
+	GUESTS(Template.GUESTS), GFS2(Template.GFS2), NFS(Template.NFS), POSTGRESQL(Template.POSTGRESQL), MARIADB(Template.MARIADB), APACHE(Template.APACHE),
+	DRBD_QUORUM(Template.DRBD_QUORUM), QNETD(Template.QNETD);
 
 	private final String id;
+	private final String label;
+	private final String description;
 
-	Example(String id) {
+	Example(Template template) {
+		this(template.id(), template.label(), template.description());
+	}
+
+	Example(String id, String label, String description) {
 		this.id = id;
+		this.label = label;
+		this.description = description;
 	}
 
 	/** The name of its project, and of its file without the ending. */
@@ -27,17 +38,11 @@ public enum Example {
 	}
 
 	public String label() {
-		return switch (this) {
-			case TUTORIAL -> Messages.example_tutorial;
-			case THREE_NODES -> Messages.example_threeNodes;
-		};
+		return label;
 	}
 
 	public String description() {
-		return switch (this) {
-			case TUTORIAL -> Messages.example_tutorialDescription;
-			case THREE_NODES -> Messages.example_threeNodesDescription;
-		};
+		return description;
 	}
 
 	public String text() {

@@ -1,83 +1,84 @@
 package org.clusterwright.ui.wizards;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.UnaryOperator;
+
 import org.clusterwright.core.start.NewDesign;
 import org.clusterwright.core.start.NewDesignReview;
-import org.clusterwright.model.findings.Code;
-import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.DesignServices;
-import org.clusterwright.ui.Messages;
+import org.clusterwright.ui.Preferences;
 import org.eclipse.core.runtime.Status;
 import org.eclipse.core.runtime.jobs.Job;
 import org.eclipse.swt.widgets.Display;
 
-/** The wizard's answers, and what the language says of them a moment after the last change. */
+/** The wizard's answers, the questions that follow from them, and their review a moment after the last change. */
 final class NewDesignModel implements AutoCloseable {
-	/** What may stay open when the file is made: the design says so until it is done. */
-	private static final Set<Code> LATER = EnumSet.of(Code.NIC_WITHOUT_MAC, Code.NOT_FENCED);
-	private static final long PAUSE = 150;
+	private static final long PAUSE = 250;
 
 	private final List<Runnable> listeners = new ArrayList<>();
 	private final Display display = Display.getCurrent();
-	private NewDesign answers = NewDesign.tutorial();
-	private NewDesignReview review;
+	private final Map<String, String> typed = new HashMap<>();
+	private Map<String, String> inherited = Map.of();
+	private NewDesign draft;
 	private NewDesign reviewed;
+	private NewDesignReview review;
 	private Job job;
-	private boolean closed;
 
 	NewDesignModel() {
-		schedule(0);
+		rebuild();
 	}
 
-	NewDesign answers() {
-		return answers;
+	NewDesign draft() {
+		return draft;
 	}
 
-	/** Whether anything was answered otherwise than it is proposed. */
 	boolean isAnswered() {
-		return !answers.equals(NewDesign.tutorial());
+		return !typed.isEmpty();
 	}
 
-	/** What the language said last; it may be older than the answers. */
+	/** May be older than the answers. */
 	Optional<NewDesignReview> review() {
 		return Optional.ofNullable(review);
 	}
 
-	boolean isUpToDate() {
-		return review != null && reviewed == answers;
+	List<NewDesignReview.Remark> remarks() {
+		return review().map(NewDesignReview::remarks).orElse(List.of());
 	}
 
-	/** Whether nothing is wrong but what may be answered later. */
 	boolean isSound() {
-		return isUpToDate() && review.remarks().stream().noneMatch(r -> severity(r) == Severity.ERROR);
+		return reviewed == draft && !review.hasErrors();
 	}
 
-	/** How bad a remark is here: what may come later is only a warning. */
-	static Severity severity(NewDesignReview.Remark remark) {
-		return LATER.contains(remark.finding().code()) ? Severity.WARNING : remark.finding().severity();
-	}
-
-	void onReview(Runnable listener) {
+	void onChange(Runnable listener) {
 		listeners.add(listener);
 	}
 
-	void change(UnaryOperator<NewDesign> change) {
-		answers = change.apply(answers);
-		schedule(PAUSE);
-		listeners.forEach(Runnable::run);
+	void answer(Map<String, String> answers) {
+		typed.putAll(answers);
+		rebuild();
 	}
 
-	private void schedule(long pause) {
+	/** Takes another design's answers wherever the user has given none. */
+	void inherit(Map<String, String> answers) {
+		inherited = answers;
+		rebuild();
+	}
+
+	private void rebuild() {
+		Map<String, String> answers = new HashMap<>();
+		Preferences.stack().ifPresent(s -> answers.put("stack", s.toString()));
+		Preferences.domain().ifPresent(d -> answers.put("domain", d));
+		answers.putAll(inherited);
+		answers.putAll(typed);
+		NewDesign asked = new NewDesign(answers);
+		draft = asked;
 		if (job != null) {
 			job.cancel();
 		}
-		NewDesign asked = answers;
-		job = Job.createSystem(Messages.session_checking, monitor -> {
+		job = Job.createSystem(Messages.window, monitor -> {
 			NewDesignReview found = NewDesignReview.of(asked, DesignServices.language(), monitor::isCanceled);
 			if (!monitor.isCanceled() && !display.isDisposed()) {
 				display.asyncExec(() -> publish(asked, found));
@@ -85,11 +86,12 @@ final class NewDesignModel implements AutoCloseable {
 			return Status.OK_STATUS;
 		});
 		job.setPriority(Job.SHORT);
-		job.schedule(pause);
+		job.schedule(review == null ? 0 : PAUSE);
+		listeners.forEach(Runnable::run);
 	}
 
 	private void publish(NewDesign asked, NewDesignReview found) {
-		if (!closed && asked == answers) {
+		if (asked == draft) {
 			review = found;
 			reviewed = asked;
 			listeners.forEach(Runnable::run);
@@ -98,7 +100,6 @@ final class NewDesignModel implements AutoCloseable {
 
 	@Override
 	public void close() {
-		closed = true;
 		job.cancel();
 		listeners.clear();
 	}

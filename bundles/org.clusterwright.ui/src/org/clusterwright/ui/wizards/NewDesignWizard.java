@@ -1,73 +1,59 @@
 package org.clusterwright.ui.wizards;
 
-import java.lang.reflect.InvocationTargetException;
-import java.nio.charset.StandardCharsets;
-import java.util.Optional;
-import org.clusterwright.core.start.NewDesignReview;
+import org.clusterwright.core.start.Question;
 import org.clusterwright.ui.DecisionDialog;
-import org.clusterwright.ui.DesignServices;
-import org.clusterwright.ui.Messages;
-import org.clusterwright.ui.design.DesignFiles;
-import org.clusterwright.ui.problems.DesignNature;
-import org.eclipse.core.resources.IContainer;
-import org.eclipse.core.resources.IFile;
-import org.eclipse.core.resources.IFolder;
-import org.eclipse.core.resources.IProject;
-import org.eclipse.core.resources.IResource;
-import org.eclipse.core.resources.ResourcesPlugin;
-import org.eclipse.core.runtime.Adapters;
-import org.eclipse.core.runtime.CoreException;
-import org.eclipse.core.runtime.ILog;
-import org.eclipse.core.runtime.IPath;
-import org.eclipse.core.runtime.IProgressMonitor;
-import org.eclipse.core.runtime.Status;
-import org.eclipse.jface.dialogs.ErrorDialog;
 import org.eclipse.jface.viewers.IStructuredSelection;
 import org.eclipse.jface.wizard.Wizard;
+import org.eclipse.swt.graphics.GC;
+import org.eclipse.swt.graphics.Rectangle;
+import org.eclipse.swt.layout.GridData;
+import org.eclipse.swt.widgets.Composite;
 import org.eclipse.ui.INewWizard;
 import org.eclipse.ui.IWorkbench;
-import org.eclipse.ui.actions.WorkspaceModifyOperation;
-import org.eclipse.ui.ide.IDE;
 
-/** Asks what differs from the tutorial's cluster and writes that as a short design. */
+/** Asks the questions of a new design, one page for each topic, and saves the design. */
 public final class NewDesignWizard extends Wizard implements INewWizard {
-	private IWorkbench workbench;
+	private static final int WIDTH_LINES = 74;
+	private static final int HEIGHT_LINES = 30;
+	/** What the dialog adds above and below a page. */
+	private static final int CHROME_LINES = 5;
+	private static final int CHROME_PIXELS = 150;
+	private static final int SIDE_PIXELS = 50;
+
 	private NewDesignModel model;
-	private IPath start = IPath.EMPTY;
-	private ClusterPage cluster;
+	private ReviewPage review;
 
 	@Override
-	public void init(IWorkbench theWorkbench, IStructuredSelection selection) {
-		workbench = theWorkbench;
-		setWindowTitle(Messages.newDesign_window);
-		setNeedsProgressMonitor(true);
-		setHelpAvailable(true);
-		IResource resource = Adapters.adapt(selection.getFirstElement(), IResource.class);
-		IContainer container = resource instanceof IContainer c ? c : resource == null ? null : resource.getParent();
-		if (container != null && container.getType() != IResource.ROOT && container.isAccessible()) {
-			start = container.getFullPath();
-		}
+	public void init(IWorkbench workbench, IStructuredSelection selection) {
+		setWindowTitle(Messages.window);
 	}
 
 	@Override
 	public void addPages() {
 		model = new NewDesignModel();
-		cluster = new ClusterPage(model, start);
-		addPage(cluster);
-		addPage(new NetworkPage(model));
-		addPage(new FencingPage(model));
-		addPage(new StoragePage(model));
-		addPage(new PreviewPage(model));
-		model.onReview(() -> {
-			if (getContainer() != null && getContainer().getCurrentPage() != null) {
-				getContainer().updateButtons();
-			}
-		});
+		for (Question.Topic topic : Question.Topic.values()) {
+			addPage(new AnswerPage(topic, model));
+		}
+		review = new ReviewPage(model);
+		addPage(review);
+	}
+
+	/** The dialog is not ours, and takes its size from the largest page. */
+	@Override
+	public void createPageControls(Composite container) {
+		super.createPageControls(container);
+		GC gc = new GC(container);
+		int line = gc.getFontMetrics().getHeight();
+		gc.dispose();
+		Rectangle screen = container.getMonitor().getClientArea();
+		GridData size = (GridData) ((Composite) getStartingPage().getControl()).getChildren()[0].getLayoutData();
+		size.widthHint = Math.min(WIDTH_LINES * line, screen.width - SIDE_PIXELS);
+		size.heightHint = Math.min(HEIGHT_LINES * line, screen.height - CHROME_LINES * line - CHROME_PIXELS);
 	}
 
 	@Override
 	public boolean canFinish() {
-		return model.isSound() && cluster.isPageComplete();
+		return review.canFinish();
 	}
 
 	@Override
@@ -77,55 +63,7 @@ public final class NewDesignWizard extends Wizard implements INewWizard {
 
 	@Override
 	public boolean performFinish() {
-		Optional<NewDesignReview> review = model.review().filter(r -> model.isUpToDate());
-		if (review.isEmpty()) {
-			return false;
-		}
-		IFile file = ResourcesPlugin.getWorkspace().getRoot().getFile(cluster.folder().append(cluster.fileName()));
-		String text = review.get().formatted(DesignServices.language());
-		try {
-			getContainer().run(true, false, new WorkspaceModifyOperation() {
-				@Override
-				protected void execute(IProgressMonitor monitor) throws CoreException {
-					write(file, text, monitor);
-				}
-			});
-			IDE.openEditor(workbench.getActiveWorkbenchWindow().getActivePage(), file, true);
-			return true;
-		} catch (InvocationTargetException e) {
-			return failed(e.getCause() instanceof CoreException core ? core : new CoreException(Status.error(e.getCause().getMessage(), e.getCause())));
-		} catch (CoreException e) {
-			return failed(e);
-		} catch (InterruptedException e) {
-			Thread.currentThread().interrupt();
-			return false;
-		}
-	}
-
-	/** Makes project and folders where there are none, then the file. */
-	private static void write(IFile file, String text, IProgressMonitor monitor) throws CoreException {
-		IProject project = file.getProject();
-		if (!project.exists()) {
-			DesignFiles.newProject(project, Optional.empty(), monitor);
-		} else if (!project.isOpen()) {
-			project.open(monitor);
-		}
-		DesignNature.addTo(project, monitor);
-		make(file.getParent(), monitor);
-		file.create(text.getBytes(StandardCharsets.UTF_8), IResource.NONE, monitor);
-	}
-
-	private static void make(IContainer container, IProgressMonitor monitor) throws CoreException {
-		if (container instanceof IFolder folder && !folder.exists()) {
-			make(folder.getParent(), monitor);
-			folder.create(false, true, monitor);
-		}
-	}
-
-	private boolean failed(CoreException e) {
-		ILog.of(getClass()).log(e.getStatus());
-		ErrorDialog.openError(getShell(), getWindowTitle(), null, e.getStatus());
-		return false;
+		return review.finish();
 	}
 
 	@Override

@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.Replacement;
+import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.findings.Finding;
@@ -55,7 +57,7 @@ class ExamplesTest {
 	@MethodSource("examples")
 	void everyFormatGeneratesEachPathOnceAndTraced(String example) {
 		EffectiveCluster cluster = Designs.effective(text(example));
-		TreeMap<String, String> tree = Golden.generate(cluster, Designs.FORMATS);
+		TreeMap<String, String> tree = Golden.generate(cluster, NativeFormats.of(cluster.stack()));
 		for (Map.Entry<String, String> file : tree.entrySet()) {
 			assertTrue(file.getValue().endsWith("\n"), file.getKey() + " does not end in a newline");
 			String where = file.getKey().substring(0, file.getKey().indexOf('/'));

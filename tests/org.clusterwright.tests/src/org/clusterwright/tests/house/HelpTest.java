@@ -129,7 +129,7 @@ class HelpTest {
 	void fieldsAreExplainedByTheCatalogue() {
 		HelpPage page = FieldHelp.of(Stacks.usual(), "overview_post-join-delay", "").orElseThrow();
 		assertTrue(page.text().contains("Takes a duration"), page.text());
-		assertTrue(FieldHelp.of(Stacks.usual(), "wizard_node_0_macs", "").orElseThrow().text().contains("Paste"));
+		assertTrue(FieldHelp.of(Stacks.usual(), "wizard_nic_lan1_1_mac", "").orElseThrow().text().contains("Paste"));
 		assertTrue(FieldHelp.of(Stacks.usual(), "somewhere_else", "").isEmpty());
 		assertTrue(FieldHelp.of(Stacks.usual(), "plain", "").isEmpty());
 	}

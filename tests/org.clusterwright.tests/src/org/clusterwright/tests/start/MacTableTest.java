@@ -3,7 +3,10 @@ package org.clusterwright.tests.start;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Map;
+
 import org.clusterwright.core.start.MacTable;
+import org.clusterwright.core.start.NewDesign;
 import org.junit.jupiter.api.Test;
 
 class MacTableTest {
@@ -23,14 +26,20 @@ class MacTableTest {
 				3: eth1: <BROADCAST,MULTICAST> mtu 1500 qdisc noop state DOWN qlen 1000
 				    link/ether 00:e0:81:c7:ec:48 brd ff:ff:ff:ff:ff:ff
 				""";
-		assertEquals(List.of(List.of("00:E0:81:C7:EC:49", "00:E0:81:C7:EC:48")), MacTable.rows(text, 6));
+		assertEquals(Map.of("nic.lan1.2.mac", "00:E0:81:C7:EC:49", "nic.lan2.2.mac", "00:E0:81:C7:EC:48"), paste("nic.cluster1.2.mac", text));
+		assertEquals("eno1", paste("nic.lan1.1.mac", text.replace(": eth", ": eno")).get("nic.lan2.name"));
+		assertEquals("00:00:5E:00:53:09", paste("nic.lan1.1.mac", text.strip() + " permaddr 00:00:5e:00:53:09").get("nic.lan2.1.mac"));
+	}
+
+	private static Map<String, String> paste(String field, String text) {
+		return MacTable.paste(new NewDesign(Map.of()), field, text);
 	}
 
 	@Test
 	void aSpreadsheetKeepsItsRows() {
-		assertEquals(List.of(List.of("00:00:5E:00:53:01", "00:00:5E:00:53:02"), List.of("00:00:5E:00:53:11", "00:00:5E:00:53:12")),
-				MacTable.rows("node1\t00:00:5e:00:53:01\t00:00:5e:00:53:02\nnode2\t00:00:5e:00:53:11\t00:00:5e:00:53:12\n", 6));
-		assertEquals(List.of(List.of("00:00:5E:00:53:01", "00:00:5E:00:53:02"), List.of("00:00:5E:00:53:03")), MacTable.rows("00:00:5e:00:53:01\n00:00:5e:00:53:02\n00:00:5e:00:53:03", 2));
+		assertEquals(Map.of("nic.lan1.1.mac", "00:00:5E:00:53:01", "nic.lan2.1.mac", "00:00:5E:00:53:02", "nic.lan1.2.mac", "00:00:5E:00:53:11"),
+				paste("nic.lan1.1.mac", "node1\t00:00:5e:00:53:01\t00:00:5e:00:53:02\nnode2\t00:00:5e:00:53:11\n"));
+		assertEquals(Map.of("nic.storage2.1.mac", "00:00:5E:00:53:01", "nic.lan1.2.mac", "00:00:5E:00:53:02"), paste("nic.storage2.1.mac", "00:00:5e:00:53:01\n00:00:5e:00:53:02"));
 	}
 
 	@Test

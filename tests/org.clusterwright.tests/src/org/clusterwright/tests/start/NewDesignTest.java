@@ -4,197 +4,169 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.ArrayList;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.clusterwright.core.cli.Main;
+import org.clusterwright.core.compare.SiteConflicts;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.plan.Planner;
-import org.clusterwright.core.plan.Planning;
 import org.clusterwright.core.start.NewDesign;
-import org.clusterwright.core.start.NewDesign.Disk;
-import org.clusterwright.core.start.NewDesign.Fencing;
-import org.clusterwright.core.start.NewDesign.Network;
-import org.clusterwright.core.start.NewDesign.Node;
-import org.clusterwright.core.start.NewDesign.Unit;
-import org.clusterwright.core.start.NewDesign.Wiring;
 import org.clusterwright.core.start.NewDesignReview;
-import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.core.start.Question;
+import org.clusterwright.core.start.SimilarDesign;
+import org.clusterwright.core.start.Template;
+import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.design.Network;
+import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Finding;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NewDesignTest {
+	/** What the files in examples/ answer besides their template. */
+	private static final Map<Template, String> EXAMPLES = Map.of(Template.GUESTS, "second-link=storage", Template.GFS2, "disk=uefi size=4TB", Template.NFS, "networks=2",
+			Template.POSTGRESQL, "stack=debian12 networks=2", Template.MARIADB, "storage=san wwid=3600a098038303053453f463045727a6b",
+			Template.APACHE, "stack=debian12 networks=2 net.lan.on=nic second-link=lan", Template.DRBD_QUORUM, "guests=3 networks=2",
+			Template.QNETD, "stack=debian12 workload=nfs networks=2");
 
-	private static NewDesignReview review(NewDesign answers) {
-		return NewDesignReview.of(answers, Designs.LANGUAGE, () -> false);
+	/** Answers as KEY=VALUE words, with two PDUs and all MAC addresses unless they say otherwise. */
+	private static Map<String, String> answers(String words) {
+		Map<String, String> answers = new HashMap<>(Map.of("pdus", "2"));
+		Stream.of(words.split(" +")).map(w -> w.split("=", 2)).forEach(w -> answers.put(w[0], w[1]));
+		List<String> macs = new NewDesign(answers).questions().stream().map(Question::id).filter(id -> id.endsWith(".mac")).toList();
+		macs.forEach(id -> answers.putIfAbsent(id, "00:00:5E:00:53:%02X".formatted(macs.indexOf(id) + 1)));
+		return answers;
 	}
 
-	private static List<String> errors(NewDesignReview review) {
-		return review.design().findings().stream().filter(Finding::isError).map(f -> f.place().line() + ": " + f.code().id() + " " + f.message()).toList();
+	private static NewDesignReview review(Map<String, String> answers) {
+		return NewDesignReview.of(new NewDesign(answers), Designs.LANGUAGE, () -> false);
 	}
 
-	private static Plan plan(NewDesignReview review) {
-		Planning planning = new Planner().plan(Stacks.effective(review.design().root().orElseThrow()), review.design().findings());
-		return assertIsPlan(planning, review);
+	/** The files of a design that must not even have a note. */
+	private static Plan clean(String words) {
+		NewDesignReview review = review(answers(words));
+		assertEquals(List.of(), review.remarks().stream().map(r -> r.finding().map(f -> f.code().id() + " ").orElse("") + r).toList(), words);
+		return (Plan) new Planner().plan(Stacks.effective(review.design().root().orElseThrow()), List.of());
 	}
 
-	private static Plan assertIsPlan(Planning planning, NewDesignReview review) {
-		return switch (planning) {
-			case Plan plan -> plan;
-			case Planning.Refused refused -> throw new AssertionError(errors(review) + "\n" + review.text());
-		};
+	private static void assertGenerates(Plan plan, String node, String... facts) {
+		String all = plan.tree(node).orElseThrow().files().stream().map(f -> f.content().text()).collect(Collectors.joining());
+		assertEquals(List.of(), Stream.of(facts).filter(f -> !all.contains(f)).toList());
 	}
 
-	/** Answers with an address for each NIC, all different. */
-	private static NewDesign withMacs(NewDesign answers) {
-		List<Node> nodes = new ArrayList<>();
-		for (int n = 0; n < answers.nodes().size(); n++) {
-			int node = n;
-			Node old = answers.nodes().get(n);
-			nodes.add(new Node(old.name(), old.shortName(), old.bmc(), old.outlet(), IntStream.range(0, 6).mapToObj(i -> "00:00:5E:00:%02X:%02X".formatted(node, i)).toList()));
-		}
-		return answers.withNodes(nodes);
+	static Stream<String> templates() {
+		return Stream.of(StackName.values()).flatMap(s -> Stream.of(Template.values()).filter(t -> t.isAvailable(Stacks.named(s).catalog()))
+				.map(t -> "stack=" + s + " template=" + t.id()));
 	}
 
-	private static NewDesign nodes(int count) {
-		return withMacs(NewDesign.tutorial().withNodeCount(count));
-	}
-
-	private static NewDesign changed(NewDesign d, Wiring wiring, Network bcn, Disk disk, Fencing fencing) {
-		return new NewDesign(d.name(), d.domain(), wiring, d.nodes(), bcn, d.sn(), d.ifn(), disk, fencing, d.rate());
-	}
-
-	@Test
-	void theDefaultsAreTheTutorialsCluster() {
-		NewDesignReview review = review(NewDesign.tutorial());
-		assertEquals(List.of(), errors(review), review.text());
-		Plan plan = plan(review);
-		String conf = plan.trees().get(0).file("/etc/cluster/cluster.conf").orElseThrow().content().text();
-		for (String fact : List.of("<cluster name=\"an-clusterA\" config_version=\"1\">", "<cman expected_votes=\"1\" two_node=\"1\"/>", "<clusternode name=\"an-node02.alteeve.com\" nodeid=\"2\">",
-				"<device name=\"ipmi_an01\" action=\"reboot\" delay=\"15\"/>", "<device name=\"pdu2\" port=\"2\" action=\"reboot\"/>", "agent=\"fence_ipmilan\" ipaddr=\"an-node01.ipmi\" login=\"root\"",
-				"<fence_daemon post_join_delay=\"30\"/>", "<totem rrp_mode=\"none\" secauth=\"off\"/>")) {
-			assertTrue(conf.contains(fact), fact + "\n" + conf);
-		}
-		String ifcfg = plan.tree("an-node01").orElseThrow().file("/etc/sysconfig/network-scripts/ifcfg-eth3").orElseThrow().content().text();
-		assertTrue(ifcfg.contains("Back-Channel Network - Link 2") && ifcfg.contains("00:1B:21:9D:59:FC"), ifcfg);
-		String hosts = plan.tree("an-node01").orElseThrow().file("/etc/hosts").orElseThrow().content().text();
-		assertTrue(hosts.contains("10.20.1.2") && hosts.contains("10.20.2.2") && hosts.contains("10.10.0.2"), hosts);
-		String resource = plan.trees().get(0).file("/etc/drbd.d/r2.res").orElseThrow().content().text();
-		assertTrue(resource.contains("10.10.0.1:7791") && resource.contains("/dev/sda7"), resource);
-		EffectiveCluster effective = Stacks.effective(review.design().root().orElseThrow());
-		assertEquals(555762816, effective.partitions().common().disks().get(0).partitions().stream().filter(p -> p.number() == 7).findFirst().orElseThrow().start().orElseThrow().value());
-	}
-
-	@Test
-	void theTextIsShortFormattedAndSaysNothingThatIsDerived() {
-		NewDesignReview review = review(NewDesign.tutorial());
-		assertEquals(review.text(), review.formatted(Designs.LANGUAGE));
-		assertTrue(review.text().lines().count() < 90, review.text());
-		for (String derived : List.of("quorum", "stack", "version", "miimon", "mode active-backup", " link ", "protocol", "port 77", "minor")) {
-			assertFalse(review.text().contains(derived), derived);
+	@ParameterizedTest
+	@MethodSource("templates")
+	void everyTemplateIsCleanOnEveryStack(String template) {
+		for (String more : List.of("pdus=1", "storage=san workload=apache management=mgmt", "nodes=3 disk=bios networks=2 net.lan.on=nic")) {
+			clean(template + " " + more);
+			new NewDesign(answers(template + " " + more)).questions().forEach(q -> assertFalse(q.help().isBlank()));
 		}
 	}
 
-	@Test
-	void oneTwoThreeAndSixteenNodes() {
-		for (int count : new int[] {1, 2, 3, 4, 5, 16}) {
-			NewDesignReview review = review(nodes(count));
-			assertEquals(List.of(), errors(review), review.text());
-			assertEquals(count, plan(review).trees().size());
-			assertEquals(review.text(), review.formatted(Designs.LANGUAGE));
+	@ParameterizedTest
+	@ValueSource(strings = { "stack=rhcs3 nodes=16 networks=2", "disk=bios size=7.68TB device=/dev/nvme0n1 sector-size=4096", "disk=uefi swap= size=894.3G", "bmc=none",
+			"node.1.name=node node.2.name=disk domain= gateway=", "bmc=fence_redfish pdu.1.agent=fence_apc_snmp pdu.2.user=fence", "template=gfs2 guests=0",
+			"net.cluster.subnet=172.16.0.16/29 net.storage.subnet=10.0.0.0/30", "stack=rhcs3 disk=uefi size=4TB pdu.1.agent=fence_apc_snmp",
+			"stack=rhcs3 bond-mode=802.3ad second-link=storage", "nodes=4 guest.1.peers=node4 live-migration=no" })
+	void otherHardwareIsCleanToo(String words) {
+		clean(words);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void theExamplesAreWhatTheWizardMakes(Template template) throws IOException {
+		NewDesignReview review = review(answers("name=ha-" + template.id() + " template=" + template.id() + " " + EXAMPLES.get(template)));
+		String path = "examples/" + template.id() + ".cluster";
+		if (Boolean.getBoolean("golden.update")) {
+			Files.writeString(Designs.root().resolve(path), review.text());
 		}
-		assertEquals(List.of("an-node01", "an-node02", "an-node03"), NewDesign.tutorial().withNodeCount(3).nodes().stream().map(Node::name).toList());
-		assertEquals("an16", nodes(16).shortName(15));
+		assertEquals(Designs.read(path), review.text());
+		assertEquals(List.of(), review.remarks());
 	}
 
 	@Test
-	void everyChoiceGenerates() {
-		Network small = new Network("Inner", "192.168.7.0/24", "", "");
-		Network odd = new Network("Inner \"quoted\"", "172.16.16.0/20", "", "");
-		int tried = 0;
-		for (Wiring wiring : Wiring.values()) {
-			for (int count : new int[] {1, 2, 3, 6}) {
-				for (Network bcn : List.of(NewDesign.tutorial().bcn(), small, odd)) {
-					for (int pdus = 0; pdus <= 2; pdus++) {
-						for (boolean ipmi : new boolean[] {true, false}) {
-							if (!ipmi && pdus == 0) {
-								continue;
-							}
-							Unit unit = Unit.values()[tried % 3];
-							Disk disk = new Disk(tried % 2 == 0 ? "sda" : "/dev/vda", unit == Unit.BYTES ? "1TB" : unit == Unit.SECTORS_512 ? "976 773 168" : "122096646", unit, "256MiB", "40GiB", "4GiB", "20GiB");
-							Fencing fencing = new Fencing(ipmi, "root", IntStream.range(0, pdus).mapToObj(NewDesign::pdu).toList(), tried % 2 == 0);
-							NewDesignReview review = review(changed(nodes(count), wiring, bcn, disk, fencing));
-							assertEquals(List.of(), errors(review), review.text());
-							assertEquals(count, plan(review).trees().size());
-							assertEquals(review.text(), review.formatted(Designs.LANGUAGE));
-							tried++;
-						}
-					}
-				}
-			}
+	void answersReachTheFiles() {
+		Plan plan = clean("stack=rhcs3 node.1.name=hv-a net.lan.subnet=192.168.5.0/24 net.lan.first=192.168.5.49 net.storage.on=cluster net.storage.vlan=30 "
+				+ "net.cluster.mtu=9000 net.storage.mtu=9000 node.2.2.outlet=7 management=mgmt node.1.bmc=10.30.0.70");
+		assertGenerates(plan, "hv-b", "IPADDR=\"192.168.5.50\"", "GATEWAY=\"192.168.5.1\"", "bond1.30", "MTU=\"9000\"", "name=\"pdu2\" port=\"7\" action=\"off\"", "10.30.0.71");
+		assertTrue(review(answers("template=gfs2 nodes=4 node.1.peer=3")).text().contains("resource r1 on sdb1 between node1, node3"));
+	}
+
+	@Test
+	void noHardwareIsInvented() {
+		NewDesignReview review = review(Map.of());
+		assertFalse(review.hasErrors());
+		assertEquals(List.of(), Stream.of("switch", "pdu", " mac ", "cipher").filter(review.text()::contains).toList());
+		assertTrue(review.design().exportBlocker().isPresent());
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "name=", "name=a-name-that-is-too-long stack=rhcs3", "net.lan.subnet=10.20.0.1/16", "net.lan.first=10.9.9.9", "net.lan.mtu=big", "net.lan.vlan=5000",
+			"gateway=192.168.10.12", "gateway=10.9.9.9", "dns=x", "size=many", "rate=fast", "nic.lan2.2.mac=zz", "node.1.name=$(id)", "node.2.bmc=10.20.0.111", "bmc=none pdus=0",
+			"node.2.1.outlet=1", "label=msdos size=4TB", "guest.2.disk=5TB", "guest.1.peers=nobody nodes=3", "address=192.168.10.11 template=nfs", "template=qnetd stack=rhcs3",
+			"node.2.name=node1", "guest.2.name=vm1" })
+	void aWrongAnswerIsReportedAtItsQuestion(String words) {
+		List<NewDesignReview.Remark> remarks = review(answers(words)).remarks();
+		assertTrue(remarks.stream().anyMatch(r -> r.severity() == Severity.ERROR && r.question().filter(q -> words.startsWith(q.id() + "=")).isPresent()), remarks::toString);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "template=guests", "template=gfs2", "template=nfs", "template=nfs storage=san" })
+	void hostileAnswersStayInsideTheirWords(String words) {
+		for (String evil : List.of("x\" } // */ {", "a\nb", "", "0", "255.255.255.255/32")) {
+			Map<String, String> answers = answers(words);
+			new NewDesign(answers).questions().stream().filter(q -> q.choices().isEmpty()).forEach(q -> answers.put(q.id(), evil));
+			NewDesignReview review = review(answers);
+			assertTrue(review.hasErrors());
+			assertFalse(review.design().hasSyntaxErrors(), review::text);
 		}
-		assertEquals(2 * 4 * 3 * 5, tried);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "an-clusterA", "three-nodes", "qnetd", "guests", "mariadb" })
+	void aSimilarClusterFitsBesideTheOriginal(String example) {
+		ParsedDesign original = Designs.LANGUAGE.validate(Designs.read("examples/" + example + ".cluster"));
+		NewDesignReview similar = review(SimilarDesign.answers(original).orElseThrow());
+		assertFalse(similar.hasErrors(), similar.remarks()::toString);
+		Statements.all(original.root().orElseThrow(), Network.class).forEach(n -> assertTrue(similar.text().contains(n.getSubnet().toString())));
+		assertEquals(List.of(), SiteConflicts.clashes(Map.of("a", original, "b", similar.design())).values().stream().flatMap(List::stream).map(Finding::message).toList());
 	}
 
 	@Test
-	void namesThatAreKeywordsOrHoldBlanksAreQuoted() {
-		List<Node> nodes = List.of(new Node("node", "", "", "", List.of()), new Node("disk", "", "", "", List.of()));
-		NewDesign answers = withMacs(NewDesign.tutorial().withNodes(nodes));
-		NewDesignReview review = review(answers);
-		assertTrue(review.text().contains("node \"node\" id 1 {"), review.text());
-		assertEquals(List.of(), errors(review), review.text());
-		plan(review);
+	void theCommandWritesOnlySoundDesignsAndReplacesNothing(@TempDir Path folder) throws IOException {
+		Path file = folder.resolve("a/files.cluster");
+		assertEquals(1, run("nfs size=big", file));
+		assertEquals(2, run("nfs sise=1TB", file));
+		assertFalse(Files.exists(file));
+		assertEquals(0, run("nfs --stack debian12 name=files", file));
+		assertEquals(2, run("apache", file));
+		assertEquals(review(Map.of("template", "nfs", "stack", "debian12", "name", "files")).text(), Files.readString(file));
 	}
 
-	@Test
-	void unknownMacsAreAClearFindingAtTheirNode() {
-		NewDesignReview review = review(NewDesign.tutorial().withoutSampleMacs());
-		assertEquals(List.of(), errors(review));
-		assertEquals(Optional.of("node.1.mac.5"), review.remarks().stream().filter(r -> r.finding().code().blocksExport()).reduce((a, b) -> b).orElseThrow().field());
-	}
-
-	@Test
-	void wrongAnswersAreFoundAtTheirFields() {
-		NewDesign t = NewDesign.tutorial();
-		assertField("bcn.subnet", changed(t, t.wiring(), new Network("x", "10.20.0.1/16", "", ""), t.disk(), t.fencing()));
-		assertField("bcn.subnet", changed(t, t.wiring(), new Network("x", "not a subnet { }", "", ""), t.disk(), t.fencing()));
-		assertField("bcn.subnet", changed(t, t.wiring(), new Network("x", "", "", ""), t.disk(), t.fencing()));
-		assertField("disk.size", changed(t, t.wiring(), t.bcn(), new Disk("sda", "many", Unit.SECTORS_512, "256MiB", "40GiB", "4GiB", "20GiB"), t.fencing()));
-		assertField("disk.root", changed(t, t.wiring(), t.bcn(), new Disk("sda", "976773168", Unit.SECTORS_512, "256MiB", "40G", "4GiB", "20GiB"), t.fencing()));
-		assertField("name", new NewDesign("a-name-that-is-too-long", "", t.wiring(), t.nodes(), t.bcn(), t.sn(), t.ifn(), t.disk(), t.fencing(), t.rate()));
-		assertField("rate", new NewDesign("c", "", t.wiring(), t.nodes(), t.bcn(), t.sn(), t.ifn(), t.disk(), t.fencing(), "fast"));
-		assertField("node.1.mac.2", t.withNodes(List.of(t.nodes().get(0), new Node("b", "", "", "", List.of("00:00:5E:00:53:20", "00:00:5E:00:53:21", "zz")))));
-		assertField("node.0.name", t.withNodes(List.of(new Node("$(id)", "", "", "", List.of()), t.nodes().get(1))));
-		assertField("node.1.bmc", t.withNodes(List.of(t.nodes().get(0), new Node("b", "", "10.20.1.1", "", List.of()))));
-		assertField("node.0.name", changed(t, t.wiring(), t.bcn(), t.disk(), new Fencing(false, "", List.of(), false)));
-	}
-
-	@Test
-	void aClusterWithoutANameIsAskedForOne() {
-		NewDesign t = NewDesign.tutorial();
-		for (String name : List.of("", "  ")) {
-			NewDesignReview review = review(new NewDesign(name, "", t.wiring(), t.nodes(), t.bcn(), t.sn(), t.ifn(), t.disk(), t.fencing(), t.rate()));
-			assertEquals(List.of("The cluster needs a name"), review.about("name").stream().filter(r -> r.finding().isError()).map(r -> r.finding().message()).toList());
-		}
-		assertTrue(review(new NewDesign("kse ", "", t.wiring(), t.nodes(), t.bcn(), t.sn(), t.ifn(), t.disk(), t.fencing(), t.rate())).text().contains("\ncluster kse {"));
-	}
-
-	private static void assertField(String field, NewDesign answers) {
-		NewDesignReview review = review(answers);
-		assertTrue(review.remarks().stream().anyMatch(r -> r.finding().isError() && r.field().equals(Optional.of(field))),
-				() -> field + " has no error in\n" + review.text() + "\n" + review.remarks().stream().filter(r -> r.finding().isError()).toList());
-	}
-
-	@Test
-	void hostileAnswersStayInsideTheirWords() {
-		String evil = "x\" }\n// */ ''' {";
-		NewDesign t = NewDesign.tutorial();
-		NewDesign answers = new NewDesign(evil, evil, t.wiring(), List.of(new Node(evil, evil, evil, evil, List.of(evil))), new Network(evil, evil, evil, evil), t.sn(), t.ifn(),
-				new Disk(evil, evil, Unit.BYTES, evil, evil, evil, evil), new Fencing(true, evil, List.of(new NewDesign.Pdu(evil, evil, evil, evil)), true), evil);
-		NewDesignReview review = review(answers);
-		assertFalse(errors(review).isEmpty());
-		assertEquals(review.text().indexOf("cluster \""), review.text().indexOf('\n') + 1, review.text());
+	private static int run(String words, Path file) {
+		String[] all = Stream.concat(Stream.of("new", "-o", file.toString()), Stream.of(words.split(" "))).toArray(String[]::new);
+		return Main.run(all, InputStream.nullInputStream(), OutputStream.nullOutputStream(), OutputStream.nullOutputStream());
 	}
 }

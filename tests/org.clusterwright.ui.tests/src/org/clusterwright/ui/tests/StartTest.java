@@ -6,10 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 import org.clusterwright.core.help.Guide;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.findings.Finding;
@@ -20,11 +24,9 @@ import org.clusterwright.ui.wizards.Example;
 import org.clusterwright.ui.wizards.ExamplesWizard;
 import org.clusterwright.ui.wizards.NewDesignWizard;
 import org.eclipse.core.commands.ParameterizedCommand;
-import org.eclipse.core.resources.IFile;
 import org.eclipse.core.resources.IProject;
 import org.eclipse.core.resources.ResourcesPlugin;
 import org.eclipse.core.runtime.CoreException;
-import org.eclipse.core.runtime.IPath;
 import org.eclipse.core.runtime.NullProgressMonitor;
 import org.eclipse.jface.viewers.StructuredSelection;
 import org.eclipse.jface.wizard.IWizard;
@@ -32,10 +34,10 @@ import org.eclipse.jface.wizard.WizardDialog;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Button;
+import org.eclipse.swt.widgets.Combo;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Link;
-import org.eclipse.swt.widgets.Spinner;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.Text;
 import org.eclipse.ui.INewWizard;
@@ -44,9 +46,12 @@ import org.eclipse.ui.commands.ICommandService;
 import org.eclipse.ui.handlers.IHandlerService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Where a user begins: the wizards, the welcome page, the cheat sheets. */
 class StartTest {
+	@TempDir
+	Path folder;
 	private WizardDialog dialog;
 
 	@AfterEach
@@ -67,8 +72,8 @@ class StartTest {
 		return ResourcesPlugin.getWorkspace().getRoot().getProject(name);
 	}
 
-	private <W extends IWizard & INewWizard> W open(W wizard, Object selected) {
-		wizard.init(PlatformUI.getWorkbench(), selected == null ? StructuredSelection.EMPTY : new StructuredSelection(selected));
+	private <W extends IWizard & INewWizard> W open(W wizard) {
+		wizard.init(PlatformUI.getWorkbench(), StructuredSelection.EMPTY);
 		dialog = new WizardDialog(Workbench.window().getShell(), wizard);
 		dialog.setBlockOnOpen(false);
 		dialog.open();
@@ -85,8 +90,8 @@ class StartTest {
 		button.notifyListeners(SWT.Selection, new Event());
 	}
 
-	private static String read(IFile file) throws Exception {
-		return new String(file.getContents().readAllBytes(), StandardCharsets.UTF_8);
+	private static String shown(String id) {
+		return Workbench.find(Text.class, id).getText();
 	}
 
 	private static List<String> errors(String text) {
@@ -96,21 +101,21 @@ class StartTest {
 
 	@Test
 	void theWizardMakesADesignWithoutErrors() throws Exception {
-		NewDesignWizard wizard = open(new NewDesignWizard(), null);
+		NewDesignWizard wizard = open(new NewDesignWizard());
 		type("newDesign.name", "hv-one");
-		assertEquals("/hv-one", Workbench.find(Text.class, "newDesign.folder").getText());
-		type("newDesign.domain", "example.com");
-		type("newDesign.node.0.name", "hv1");
-		type("newDesign.node.1.name", "hv2");
-		dialog.showPage(wizard.getPage("network"));
-		type("newDesign.bcn.subnet", "172.20.0.0/16");
-		assertTrue(Workbench.find(Label.class, "newDesign.macs.note").getText().startsWith("Paste"));
-		Workbench.find(Text.class, "newDesign.node.0.mac.0").insert("00-00-5e-00-53-01 00-00-5e-00-53-02 00-00-5e-00-53-03 00-00-5e-00-53-04 00-00-5e-00-53-05 00-00-5e-00-53-06\n"
-				+ "00-00-5e-00-53-11 00-00-5e-00-53-12 00-00-5e-00-53-13 00-00-5e-00-53-14 00-00-5e-00-53-15 00-00-5e-00-53-16");
-		assertEquals("00:00:5E:00:53:16", Workbench.find(Text.class, "newDesign.node.1.mac.5").getText());
+		type("newDesign.node.1.name", "hv1");
+		assertEquals("hv2", shown("newDesign.node.2.name"));
+		dialog.showPage(wizard.getPage("networks"));
+		type("newDesign.net.cluster.subnet", "172.20.0.0/16");
+		dialog.showPage(wizard.getPage("nics"));
+		Workbench.find(Text.class, "newDesign.nic.lan1.1.mac").insert(IntStream.rangeClosed(1, 12).mapToObj("00-00-5e-00-53-%02d\n"::formatted).collect(Collectors.joining()));
+		assertTrue(Workbench.until(() -> shown("newDesign.nic.storage2.2.mac").equals("00:00:5E:00:53:12")));
 		dialog.showPage(wizard.getPage("fencing"));
-		assertEquals("172.20.1.1", Workbench.find(Text.class, "newDesign.node.0.bmc").getMessage());
-		dialog.showPage(wizard.getPage("preview"));
+		assertEquals("172.20.0.111", shown("newDesign.node.1.bmc"));
+		dialog.showPage(wizard.getPage("review"));
+		assertTrue(shown("newDesign.file").endsWith("hv-one.cluster"));
+		Path file = folder.resolve("hv-one/hv-one.cluster");
+		type("newDesign.file", file.toString());
 		assertTrue(Workbench.until(wizard::canFinish), () -> Workbench.find(StyledText.class, "newDesign.preview").getText());
 		assertTrue(Workbench.find(StyledText.class, "newDesign.preview").getText().contains("node hv1 id 1 {"));
 		assertTrue(Workbench.find(StyledText.class, "newDesign.preview").getStyleRanges().length > 50);
@@ -118,14 +123,13 @@ class StartTest {
 		assertFalse(dialog.close(), "the answers are gone without a question");
 		assertEquals(List.of("Discard Your Entries?"), asked);
 		assertTrue(wizard.performFinish());
-		IFile file = project("hv-one").getFile("hv-one.cluster");
-		assertEquals(List.of(), errors(read(file)), read(file));
+		assertEquals(List.of(), errors(Files.readString(file)));
 		assertTrue(Workbench.until(() -> EditedDesign.of(Workbench.page().getActiveEditor()).isPresent()));
 	}
 
 	@Test
 	void theWizardKeepsUpWithTheTyping() throws Exception {
-		open(new NewDesignWizard(), null);
+		open(new NewDesignWizard());
 		Text name = Workbench.find(Text.class, "newDesign.name");
 		name.setText("");
 		Workbench.settle();
@@ -144,45 +148,48 @@ class StartTest {
 
 	@Test
 	void wrongAnswersAreSaidAtTheirFieldAndKeepFromFinishing() throws Exception {
-		NewDesignWizard wizard = open(new NewDesignWizard(), null);
-		assertTrue(Workbench.until(wizard::canFinish), "the defaults cannot be finished");
-		dialog.showPage(wizard.getPage("network"));
-		type("newDesign.bcn.subnet", "10.20.0.1/16");
-		assertTrue(Workbench.until(() -> wizard.getPage("network").getMessage() != null && wizard.getPage("network").getMessage().contains("host bits")), () -> wizard.getPage("network").getMessage());
+		NewDesignWizard wizard = open(new NewDesignWizard());
+		dialog.showPage(wizard.getPage("networks"));
+		type("newDesign.net.cluster.subnet", "10.20.0.1/16");
+		assertTrue(Workbench.until(() -> String.valueOf(wizard.getPage("networks").getMessage()).contains("10.20.0.0/16")), wizard.getPage("networks")::getMessage);
+		dialog.showPage(wizard.getPage("review"));
 		assertFalse(wizard.canFinish());
-		type("newDesign.bcn.subnet", "10.20.0.0/16");
+		Table problems = Workbench.find(Table.class, "newDesign.findings");
+		Event enter = new Event();
+		enter.item = problems.getItem(0);
+		problems.notifyListeners(SWT.DefaultSelection, enter);
+		assertEquals("networks", dialog.getCurrentPage().getName());
+		type("newDesign.net.cluster.subnet", "10.20.0.0/16");
+		dialog.showPage(wizard.getPage("review"));
 		assertTrue(Workbench.until(wizard::canFinish), "still wrong");
 	}
 
 	@Test
 	void macsMayWaitAndTheNumberOfNodesChangesTheTable() throws Exception {
-		IProject start = Workbench.design("start", "cluster c { node a }\n").getProject();
-		NewDesignWizard wizard = open(new NewDesignWizard(), start);
-		assertEquals("/start", Workbench.find(Text.class, "newDesign.folder").getText());
-		Spinner count = Workbench.find(Spinner.class, "newDesign.count");
-		count.setSelection(3);
+		NewDesignWizard wizard = open(new NewDesignWizard());
+		Combo count = Workbench.find(Combo.class, "newDesign.nodes");
+		count.select(count.indexOf("3"));
 		count.notifyListeners(SWT.Selection, new Event());
-		dialog.showPage(wizard.getPage("network"));
-		assertEquals("", Workbench.find(Text.class, "newDesign.node.2.mac.5").getText());
-		choose("newDesign.nics.4", true);
-		choose("newDesign.nics.6", false);
+		assertEquals("node3", shown("newDesign.node.3.name"));
+		dialog.showPage(wizard.getPage("nics"));
+		assertEquals("", shown("newDesign.nic.lan2.3.mac"));
+		dialog.showPage(wizard.getPage("review"));
 		assertTrue(Workbench.until(wizard::canFinish), "empty MAC addresses keep from finishing");
-		dialog.showPage(wizard.getPage("preview"));
-		assertTrue(Workbench.find(Table.class, "newDesign.findings").getItemCount() > 3);
-		assertTrue(wizard.performFinish());
-		String text = read(start.getFile("an-clusterA.cluster"));
-		assertTrue(text.contains("an-node03") && text.contains("cluster replication") && !text.contains("eth4"), text);
-		assertTrue(errors(text).stream().allMatch(e -> e.contains("MAC")), errors(text).toString());
+		type("newDesign.file", Files.createFile(folder.resolve("taken.cluster")).toString());
+		assertFalse(wizard.canFinish());
 	}
 
 	@Test
-	void theExamplesWizardMakesAProject() throws Exception {
-		ExamplesWizard wizard = open(new ExamplesWizard(), null);
-		choose("examples.an-clusterA", false);
-		choose("examples.three-nodes", true);
-		assertEquals("three-nodes", Workbench.find(Text.class, "examples.project").getText());
+	void theExamplesWizardSavesACopy() throws Exception {
+		ExamplesWizard wizard = open(new ExamplesWizard());
+		Table list = Workbench.find(Table.class, "examples.list");
+		list.select(Example.THREE_NODES.ordinal());
+		list.notifyListeners(SWT.Selection, new Event());
+		assertTrue(shown("examples.file").endsWith("three-nodes.cluster"));
+		Path file = folder.resolve("three-nodes/three-nodes.cluster");
+		type("examples.file", file.toString());
 		assertTrue(wizard.performFinish());
-		assertEquals(List.of(), errors(read(project("three-nodes").getFile(IPath.fromPortableString("three-nodes.cluster")))));
+		assertEquals(Example.THREE_NODES.text(), Files.readString(file));
 		assertEquals("three-nodes.cluster", Workbench.page().getActiveEditor().getTitle());
 	}
 

@@ -8,6 +8,7 @@ import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.effective.ClusterFile;
+import org.clusterwright.model.effective.Conventions;
 import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -54,6 +55,11 @@ public final class PacemakerStack implements Stack {
 	@Override
 	public StackName name() {
 		return distribution.stack();
+	}
+
+	@Override
+	public Conventions conventions() {
+		return UsualServers.on(distribution);
 	}
 
 	@Override

@@ -1,6 +1,7 @@
 package org.clusterwright.model.stack.rhcs3;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -8,6 +9,7 @@ import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.effective.ClusterFile;
+import org.clusterwright.model.effective.Conventions;
 import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Firewall;
@@ -107,6 +109,12 @@ public final class Rhcs3 implements Stack {
 	@Override
 	public LvmConfiguration lvmConfiguration(EffectiveCluster cluster) {
 		return new Lvm2Configuration(cluster);
+	}
+
+	@Override
+	public Conventions conventions() {
+		return new Conventions("ext4", new Conventions.Server("script", "postgresql", "/var/lib/pgsql"), new Conventions.Server("script", "mysqld", "/var/lib/mysql"),
+				new Conventions.Server("script", "httpd", "/var/www"), List.of("drbd", "clvmd"), Map.of());
 	}
 
 	@Override

@@ -1,0 +1,162 @@
+package org.clusterwright.core.start;
+
+import static org.clusterwright.core.start.Elements.MAKE;
+import static org.clusterwright.core.start.Elements.named;
+
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.catalog.FenceAgents;
+import org.clusterwright.model.catalog.Silences;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.FenceCall;
+import org.clusterwright.model.design.FenceDevice;
+import org.clusterwright.model.design.FenceMethod;
+import org.clusterwright.model.design.Network;
+import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.Pdu;
+import org.clusterwright.model.design.Psu;
+import org.clusterwright.model.design.Section;
+import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.values.Address;
+import org.clusterwright.model.values.Counts;
+
+/** BMCs, PDUs and each node's fence methods. */
+final class FenceQuestions {
+	static final List<String> BMC_AGENTS = List.of("fence_ipmilan", "fence_redfish", "fence_idrac", "fence_ilo3", "fence_ilo4", "fence_ilo5", "fence_imm");
+	static final List<String> PDU_AGENTS = List.of("fence_apc", "fence_apc_snmp", "fence_eaton_snmp", "fence_emerson", "fence_ipdu", "fence_raritan", "fence_wti");
+	private static final int BMC_DISTANCE = 100;
+	private static final int PDU_DISTANCE = 190;
+
+	private final Interview ask;
+	private final Cluster cluster;
+	private final NetworkQuestions networks;
+	private final FenceAgents agents;
+	private Optional<Address> lastBmc = Optional.empty();
+
+	FenceQuestions(Interview ask, Cluster cluster, NetworkQuestions networks) {
+		this.ask = ask;
+		this.cluster = cluster;
+		this.networks = networks;
+		this.agents = Stacks.catalog(cluster).fenceAgents();
+	}
+
+	/** {@code race}: whether both halves of a split cluster keep quorum and try to fence each other. */
+	void build(boolean race) {
+		ask.topic(Question.Topic.FENCING);
+		Optional<FenceDevice> bmc = bmcDevice();
+		List<FenceDevice> pdus = IntStream.rangeClosed(1, ask.count("pdus", 0, 0, 2)).mapToObj(this::pdu).toList();
+		if (bmc.isEmpty() && pdus.isEmpty()) {
+			ask.reject("bmc", "A cluster cannot fail over safely without fencing; choose a BMC type or add a PDU");
+			return;
+		}
+		List<Node> nodes = Statements.all(cluster, Node.class);
+		for (Node node : nodes) {
+			ask.row(node.getName());
+			bmc.ifPresent(device -> byBmc(node, device));
+			if (!pdus.isEmpty()) {
+				byPdus(node, pdus);
+			}
+		}
+		if (race) {
+			FenceMethod first = Statements.first(ask.node("survivor", nodes.getFirst(), nodes), FenceMethod.class).orElseThrow();
+			Parameters.set(Statements.first(first, FenceCall.class).orElseThrow(), "delay", "15s");
+			if (Stacks.catalog(cluster).spec("votequorum", "wait-for-all").isPresent()) {
+				Section quorum = Parameters.section(cluster, "votequorum");
+				Parameters.set(quorum, "wait-for-all", "yes");
+				ask.comments.put(quorum, "After both nodes have been down, nothing starts until both are back.");
+			}
+		}
+		if (Statements.all(cluster, FenceDevice.class).stream().anyMatch(d -> Settings.find(d, agents.words().password()).isPresent())) {
+			Stacks.of(cluster).conventions().passwordNotes().forEach((code, why) -> Parameters.set(Parameters.section(cluster, Silences.SECTION), code.id(), why));
+		}
+	}
+
+	private List<String> available(List<String> names) {
+		return names.stream().filter(agents.names()::contains).toList();
+	}
+
+	private Optional<FenceDevice> bmcDevice() {
+		String name = ask.choice("bmc", BMC_AGENTS.getFirst(), Stream.concat(available(BMC_AGENTS).stream(), Stream.of("none")).toList());
+		return agents.of(name).map(agent -> {
+			FenceDevice device = ask.put(cluster, named(MAKE.createFenceDevice(), "bmc"), "bmc-user");
+			device.setPerNode(true);
+			device.setAgent(name);
+			ask.set(device, agents.words().user(), ask.required("bmc-user", "admin"), "bmc-user");
+			Parameters.set(device, agents.words().password(), Parameters.secret("bmc"));
+			if (name.equals("fence_ipmilan")) {
+				// IPMI 2.0. The cipher is left to negotiation: BMCs differ in what they accept.
+				Parameters.set(device, "lanplus", "yes");
+			}
+			return device;
+		});
+	}
+
+	private FenceDevice pdu(int number) {
+		String id = "pdu." + number;
+		ask.row("PDU " + number);
+		String name = ask.required(id + ".name", "pdu" + number);
+		Pdu pdu = ask.put(cluster, named(MAKE.createPdu(), name), id + ".address", id + ".name");
+		pdu.setAddress(networks.address(id + ".address", networks.management(), PDU_DISTANCE));
+		FenceDevice device = ask.put(cluster, named(MAKE.createFenceDevice(), name), id + ".user", id + ".name");
+		device.setPdu(pdu);
+		device.setAgent(ask.choice(id + ".agent", number > 1 ? ask.questions.get("pdu.1.agent").value() : PDU_AGENTS.getFirst(), available(PDU_AGENTS)));
+		boolean snmp = agents.of(device.getAgent()).orElseThrow().parameters().containsKey("community");
+		String user = snmp ? ask.text(id + ".user", "") : ask.required(id + ".user", device.getAgent().equals("fence_apc") ? "apc" : "admin");
+		ask.set(device, agents.words().user(), user, id + ".user");
+		Parameters.set(device, user.isEmpty() ? "community" : agents.words().password(), Parameters.secret("pdu"));
+		if (snmp && !user.isEmpty()) {
+			Parameters.set(device, "snmp_version", "3");
+			Parameters.set(device, "snmp_sec_level", "authNoPriv");
+		}
+		return device;
+	}
+
+	private void byBmc(Node node, FenceDevice device) {
+		String id = "node." + node.getNodeId() + ".bmc";
+		Network network = networks.management();
+		Address address = lastBmc.map(last -> network.getSubnet().contains(last) ? networks.address(id, network, last) : ask.address(id, last.plus(1)))
+				.orElseGet(() -> networks.address(id, network, BMC_DISTANCE));
+		lastBmc = Optional.of(address);
+		ask.put(node, MAKE.createBmc(), id).setAddress(address);
+		call(ask.put(node, named(MAKE.createFenceMethod(), "bmc"), id), device, id);
+	}
+
+	private void byPdus(Node node, List<FenceDevice> pdus) {
+		FenceMethod method = ask.put(node, named(MAKE.createFenceMethod(), "pdu"), "pdus");
+		Map<String, Psu> supplies = new LinkedHashMap<>();
+		long outlet = node.getNodeId();
+		for (int i = 1; i <= pdus.size(); i++) {
+			String id = "node." + node.getNodeId() + "." + i + ".outlet";
+			outlet = ask.value(id, String.valueOf(outlet), Counts::parse, outlet);
+			Psu psu = ask.put(node, named(MAKE.createPsu(), "psu" + i), id);
+			psu.setPdu(pdus.get(i - 1).getPdu());
+			psu.setOutlet(outlet);
+			ask.relabel(id, "Outlet on PDU " + i);
+			supplies.put(id, psu);
+		}
+		// A node with two supplies is down only while both are off.
+		for (String action : pdus.size() == 1 ? List.of("reboot") : List.of("off", "on")) {
+			Iterator<FenceDevice> devices = pdus.iterator();
+			supplies.forEach((id, psu) -> {
+				FenceCall call = call(method, devices.next(), id);
+				Parameters.set(call, agents.words().plug(), psu.getOutlet().toString());
+				Parameters.set(call, "action", action);
+			});
+		}
+	}
+
+	private FenceCall call(FenceMethod method, FenceDevice device, String id) {
+		FenceCall call = ask.put(method, MAKE.createFenceCall(), id);
+		call.setDevice(device);
+		return call;
+	}
+}

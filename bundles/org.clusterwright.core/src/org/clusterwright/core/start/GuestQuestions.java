@@ -1,0 +1,188 @@
+package org.clusterwright.core.start;
+
+import static org.clusterwright.core.start.Elements.MAKE;
+import static org.clusterwright.core.start.Elements.named;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import org.clusterwright.model.design.Amount;
+import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.Drbd;
+import org.clusterwright.model.design.DrbdPeer;
+import org.clusterwright.model.design.DrbdResource;
+import org.clusterwright.model.design.Guest;
+import org.clusterwright.model.design.LogicalVolume;
+import org.clusterwright.model.design.Network;
+import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.PhysicalVolume;
+import org.clusterwright.model.design.Service;
+import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.design.VolumeGroup;
+import org.clusterwright.model.edit.Insertions;
+import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.stack.Stacks;
+
+/** Guests and the storage under them. */
+final class GuestQuestions {
+	static final int MOST_GUESTS = 16;
+	private static final String SHARED = "shared";
+
+	/** A volume group for guests, and the nodes that can reach it. */
+	private record Pool(VolumeGroup group, List<Node> hosts) {
+	}
+
+	private record Row(String id, Guest guest, LogicalVolume volume, Node home) {
+	}
+
+	private final Interview ask;
+	private final Cluster cluster;
+	private final Network lan;
+	private final StorageQuestions storage;
+	private final List<Node> nodes;
+
+	GuestQuestions(Interview ask, Cluster cluster, Network lan, StorageQuestions storage) {
+		this.ask = ask;
+		this.cluster = cluster;
+		this.lan = lan;
+		this.storage = storage;
+		nodes = Statements.all(cluster, Node.class);
+	}
+
+	/** Each guest has a DRBD resource on a local logical volume. */
+	void onOwnResources() {
+		VolumeGroup group = group("vg_guests", "size", pv -> pv.setDevice("/dev/" + storage.allocate(MAKE.createRestAmount(), "size")));
+		group.setLocal(true);
+		List<DrbdResource> resources = new ArrayList<>();
+		guests(1, "/var/lib/libvirt/images", row -> {
+			String name = row.guest().getName();
+			List<Node> hosts = storage.hosts(row.id() + ".peers", row.home());
+			ask.put(group, row.volume(), row.id() + ".disk", row.id() + ".name");
+			DrbdResource resource = storage.resource(name, group.getName() + "/" + name, hosts, row.id() + ".name");
+			Insertions.put(row.guest(), MAKE.createGuestDisk()).setResource(resource);
+			resources.add(resource);
+			manage(row, hosts);
+		});
+		if (ask.flag("live-migration", true)) {
+			resources.forEach(r -> ask.put(r, MAKE.createDualPrimary(), "live-migration"));
+		}
+	}
+
+	/** The tutorial's layout. DRBD has two primaries at most, so more than two nodes get GFS2 only on a SAN. */
+	void onClusteredVolumes() {
+		boolean gfs2 = nodes.size() == 2 || !storage.isReplicated();
+		Map<Node, Pool> pools = storage.isReplicated() ? replicatedPools(gfs2) : sanPool();
+		List<String> scripts = Stacks.of(cluster).conventions().storageScripts().stream().filter(s -> storage.isReplicated() || !s.equals("drbd")).toList();
+		if (!scripts.isEmpty()) {
+			storageService(scripts, gfs2);
+		}
+		guests(0, gfs2 ? "/shared/files" : "/var/lib/libvirt/images", row -> {
+			Pool pool = pools.get(row.home());
+			Insertions.put(row.guest(), MAKE.createGuestDisk()).setVolume(ask.put(pool.group(), row.volume(), row.id() + ".disk", row.id() + ".name"));
+			VmService vm = manage(row, pool.hosts());
+			if (!scripts.isEmpty()) {
+				Parameters.set(vm, "autostart", "no");
+			}
+		});
+		Statements.first(cluster, VmService.class).filter(vm -> !scripts.isEmpty())
+				.ifPresent(vm -> ask.comments.put(vm, "After a cold start, enable the guests once the storage service is up."));
+	}
+
+	private Map<Node, Pool> sanPool() {
+		VolumeGroup group = group("vg_san", "size", pv -> pv.setDevice(storage.lun()));
+		gfs2(group, Elements.amount(ask.size(SHARED, "40GiB")));
+		return nodes.stream().collect(Collectors.toMap(n -> n, n -> new Pool(group, Elements.from(n, nodes))));
+	}
+
+	/** One resource for each node's guests: after a split brain, each resource then has one side that is right. */
+	private Map<Node, Pool> replicatedPools(boolean gfs2) {
+		Insertions.put(Statements.first(cluster, Drbd.class).orElseThrow(), MAKE.createDualPrimary());
+		if (gfs2) {
+			DrbdResource resource = storage.resource("r0", storage.allocate(Elements.amount(ask.size(SHARED, "40GiB")), SHARED), nodes, SHARED);
+			gfs2(group("vg_shared", SHARED, pv -> pv.setResource(resource)), MAKE.createRestAmount());
+		}
+		List<List<Node>> pairs = nodes.stream().map(this::pair).toList();
+		Function<Node, List<Node>> homesOn = node -> pairs.stream().filter(p -> p.contains(node)).map(List::getFirst).toList();
+		List<String> partitions = storage.divide(nodes.stream().mapToInt(n -> homesOn.apply(n).size()).max().orElseThrow());
+		Map<Node, Pool> pools = new HashMap<>();
+		for (List<Node> pair : pairs) {
+			Node home = pair.getFirst();
+			List<String> devices = pair.stream().map(n -> partitions.get(homesOn.apply(n).indexOf(home))).toList();
+			DrbdResource resource = storage.resource("r" + home.getNodeId(), devices.getFirst(), pair, "size");
+			if (!devices.getFirst().equals(devices.getLast())) {
+				DrbdPeer peer = Insertions.put(resource, MAKE.createDrbdPeer());
+				peer.setNode(pair.getLast());
+				peer.setDisk(devices.getLast());
+			}
+			VolumeGroup group = group("vg_" + home.getName(), "size", pv -> pv.setResource(resource));
+			group.setPrefers(home);
+			pools.put(home, new Pool(group, pair));
+		}
+		return pools;
+	}
+
+	private List<Node> pair(Node home) {
+		List<Node> others = Elements.from(home, nodes).subList(1, nodes.size());
+		ask.row("Guests of " + home.getName());
+		return List.of(home, others.size() == 1 ? others.getFirst() : ask.node("node." + home.getNodeId() + ".peer", others.getFirst(), others));
+	}
+
+	private VolumeGroup group(String name, String id, Consumer<PhysicalVolume> place) {
+		VolumeGroup group = ask.put(cluster, named(MAKE.createVolumeGroup(), name), id);
+		group.getPhysicalVolumes().add(MAKE.createPhysicalVolume());
+		place.accept(group.getPhysicalVolumes().getFirst());
+		return group;
+	}
+
+	private void gfs2(VolumeGroup group, Amount amount) {
+		LogicalVolume volume = ask.put(group, Elements.volume("lv_shared", amount), SHARED);
+		volume.setGfs2(MAKE.createGfs2());
+		volume.getGfs2().setName(SHARED);
+		volume.setMountPoint("/shared");
+	}
+
+	private void storageService(List<String> scripts, boolean gfs2) {
+		Service service = Insertions.put(cluster, named(MAKE.createService(), "storage"));
+		service.setPerNode(true);
+		Block parent = service;
+		for (String script : scripts) {
+			parent = Elements.start(parent, "script", script);
+		}
+		if (gfs2) {
+			Elements.start(parent, "clusterfs", SHARED);
+		}
+	}
+
+	private void guests(int least, String images, Consumer<Row> place) {
+		ask.topic(Question.Topic.WORKLOAD);
+		int count = ask.count("guests", 2, least, MOST_GUESTS);
+		for (int i = 1; i <= count; i++) {
+			String id = "guest." + i;
+			ask.row(String.valueOf(i));
+			Guest guest = ask.put(cluster, named(MAKE.createGuest(), ask.required(id + ".name", "vm" + i)), id + ".name");
+			LogicalVolume volume = Elements.volume(guest.getName(), Elements.amount(ask.size(id + ".disk", "50GiB")));
+			ask.set(guest, "memory", ask.size(id + ".memory", "4GiB").text(), id + ".memory");
+			ask.set(guest, "cpus", ask.required(id + ".cpus", "2"), id + ".cpus");
+			Insertions.put(guest, MAKE.createGuestNic()).setBridge(lan.getBridge());
+			place.accept(new Row(id, guest, volume, ask.node(id + ".node", nodes.get((i - 1) % nodes.size()), nodes)));
+		}
+		if (count > 0) {
+			String source = ask.required("install", images + "/install.iso");
+			Statements.all(cluster, Guest.class).forEach(g -> ask.set(g, "install", source, "install"));
+		}
+	}
+
+	private VmService manage(Row row, List<Node> hosts) {
+		VmService vm = ask.put(cluster, MAKE.createVmService(), row.id() + ".name");
+		vm.setGuest(row.guest());
+		vm.setDomain(Elements.domain(cluster, hosts));
+		return vm;
+	}
+}

@@ -1,0 +1,204 @@
+package org.clusterwright.core.start;
+
+import static org.clusterwright.core.start.Elements.MAKE;
+import static org.clusterwright.core.start.Elements.named;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.clusterwright.core.start.Template;
+import org.clusterwright.model.catalog.SettingSpec;
+import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.design.Bonds;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.Named;
+import org.clusterwright.model.design.Network;
+import org.clusterwright.model.design.NetworkRole;
+import org.clusterwright.model.design.Nic;
+import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.NodeAddress;
+import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.edit.TypedText;
+import org.clusterwright.model.effective.Bonding;
+import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.values.Address;
+import org.clusterwright.model.values.Cidr;
+import org.clusterwright.model.values.Counts;
+
+/** Networks, bonds and NICs. */
+final class NetworkQuestions {
+	static final String LAN = "lan";
+	static final String CLUSTER = "cluster";
+	static final String STORAGE = "storage";
+	static final String MANAGEMENT = "mgmt";
+	static final String BOND = "bond";
+	static final String NIC = "nic";
+	private static final int FIRST_NODE = 11;
+
+	private final Interview ask;
+	private final Cluster cluster;
+	private final List<Node> nodes;
+	private final Map<String, Network> networks = new LinkedHashMap<>();
+	/** The networks with NICs of their own, and for each those that share them. */
+	private final Map<Network, List<Network>> links = new LinkedHashMap<>();
+	private final Map<Network, Address> firstNodes = new HashMap<>();
+	private final Set<Address> taken = new HashSet<>();
+	private final Bonds bonds = MAKE.createBonds();
+	private Network management;
+
+	NetworkQuestions(Interview ask, Cluster cluster) {
+		this.ask = ask;
+		this.cluster = cluster;
+		this.nodes = Statements.all(cluster, Node.class);
+	}
+
+	void build(Template workload, boolean replicated) {
+		ask.topic(Question.Topic.NETWORKS);
+		int count = ask.count("networks", replicated ? 3 : 2, 1, 3);
+		String bmcs = ask.choice("management", CLUSTER, List.of(CLUSTER, LAN, MANAGEMENT));
+		Network lan = network(LAN, "192.168.10.0/24");
+		Network heartbeat = count > 1 ? network(CLUSTER, "10.20.0.0/24") : lan;
+		Network storage = count > 2 ? network(STORAGE, "10.10.0.0/24") : heartbeat;
+		management = bmcs.equals(MANAGEMENT) ? network(MANAGEMENT, "10.30.0.0/24") : networks.getOrDefault(bmcs, lan);
+		heartbeat.getRoles().add(NetworkRole.CLUSTER);
+		if (replicated) {
+			storage.getRoles().add(NetworkRole.REPLICATION);
+		}
+		if (workload.hasGuests()) {
+			lan.setBridge(named(MAKE.createBridge(), "vbr0"));
+		}
+		routing(lan);
+		if (!bonds.getBonds().isEmpty()) {
+			ask.put(cluster, bonds, "bond-mode");
+			String mode = ask.choice("bond-mode", "active-backup", Bonding.MODES);
+			ask.set(bonds, "mode", mode, "bond-mode");
+			// LACP itself waits until the switch forwards.
+			Parameters.set(bonds, "updelay", mode.equals("802.3ad") ? "200ms" : "120s");
+			if (!mode.equals("active-backup") && Stacks.catalog(cluster).spec("cluster", "release").map(SettingSpec::type).orElse(null) instanceof ValueType.Word releases) {
+				ask.set(cluster, "release", ask.choice("release", releases.words().getLast(), releases.words()), "release");
+			}
+		}
+		List<String> others = Stream.concat(Stream.of("none"), networks.keySet().stream().filter(n -> networks.get(n) != heartbeat)).toList();
+		Optional.ofNullable(networks.get(ask.choice("second-link", "none", others))).ifPresent(n -> n.getRoles().add(NetworkRole.RING1));
+		nics();
+	}
+
+	Network lan() {
+		return networks.get(LAN);
+	}
+
+	/** Where BMCs and PDUs are. */
+	Network management() {
+		return management;
+	}
+
+	/** Asks for an address, proposing a free one about {@code distance} above the first node's. */
+	Address address(String id, Network network, int distance) {
+		return address(id, network, firstNodes.get(network).plus(distance));
+	}
+
+	Address address(String id, Network network, Address wanted) {
+		Cidr subnet = network.getSubnet();
+		Address proposal = Stream.of(wanted, subnet.network()).flatMap(from -> IntStream.rangeClosed(0, taken.size() + 1).mapToObj(from::plus))
+				.filter(a -> subnet.isHost(a) && !taken.contains(a)).findFirst().orElse(wanted);
+		Address address = ask.address(id, proposal);
+		taken.add(address);
+		return address;
+	}
+
+	private Network network(String name, String proposal) {
+		String id = "net." + name;
+		ask.row(QuestionTexts.text("choice." + name));
+		Network network = ask.put(cluster, named(MAKE.createNetwork(), name), id + ".subnet", id + ".vlan");
+		Cidr subnet = ask.value(id + ".subnet", proposal, Cidr::parse, Cidr.parse(proposal));
+		network.setSubnet(subnet);
+		boolean roomy = subnet.isHost(subnet.network().plus(FIRST_NODE + nodes.size()));
+		Address usual = subnet.network().plus(roomy ? FIRST_NODE : name.equals(LAN) ? 2 : 1);
+		number(network, ask.address(id + ".first", usual), id + ".first");
+		List<String> ways = Stream.concat(Stream.of(BOND, NIC), links.keySet().stream().map(Named::getName)).toList();
+		String way = ask.choice(id + ".on", name.equals(MANAGEMENT) || !networks.isEmpty() && lan().getBond() == null ? NIC : BOND, ways);
+		Network owner = networks.getOrDefault(way, network);
+		if (way.equals(BOND)) {
+			network.setBond(named(MAKE.createBond(), "bond" + bonds.getBonds().size()));
+			bonds.getBonds().add(network.getBond());
+		}
+		network.setBond(owner.getBond());
+		links.computeIfAbsent(owner, k -> new ArrayList<>()).add(network);
+		ask.optional(id + ".vlan", "", Counts::parse).ifPresent(network::setVlan);
+		if (owner != network && Objects.equals(owner.getVlan(), network.getVlan())) {
+			ask.reject(id + ".vlan", "A network that shares NICs needs a VLAN ID of its own");
+		}
+		ask.set(network, "mtu", ask.text(id + ".mtu", ""), id + ".mtu");
+		networks.put(name, network);
+		return network;
+	}
+
+	/** Gives the nodes consecutive addresses in the shortest way that the language has. */
+	private void number(Network network, Address first, String id) {
+		firstNodes.put(network, first);
+		nodes.forEach(n -> taken.add(first.plus(n.getNodeId() - 1)));
+		if (!network.getSubnet().isHost(first) || !network.getSubnet().isHost(first.plus(nodes.size() - 1))) {
+			ask.reject(id, nodes.size() + " addresses starting at " + first + " do not fit into " + network.getSubnet());
+		}
+		if (first.equals(network.getSubnet().network().plus(1))) {
+			return;
+		}
+		String rule = first.toString().replaceFirst("1$", "{id}");
+		if (nodes.stream().allMatch(n -> rule.replace("{id}", n.getNodeId().toString()).equals(first.plus(n.getNodeId() - 1).toString()))) {
+			ask.set(network, "addresses", rule, id);
+			return;
+		}
+		for (Node node : nodes) {
+			NodeAddress address = ask.put(node, MAKE.createNodeAddress(), id);
+			address.setNetwork(network);
+			address.setAddress(first.plus(node.getNodeId() - 1));
+		}
+	}
+
+	private void routing(Network lan) {
+		Address lowest = lan.getSubnet().network().plus(1);
+		ask.optional("gateway", (taken.contains(lowest) ? lan.getSubnet().usualGateway() : lowest).toString(), Address::parse).ifPresent(gateway -> {
+			if (!taken.add(gateway)) {
+				ask.reject("gateway", "A node has this address; change the gateway or the first node's address");
+			}
+			ask.set(lan, "gateway", gateway.toString(), "gateway");
+		});
+		List<String> servers = Interview.words(ask.text("dns", ""));
+		if (!servers.isEmpty()) {
+			ask.put(lan, Parameters.setting("dns", TypedText.values(servers)), "dns");
+		}
+	}
+
+	private void nics() {
+		ask.topic(Question.Topic.NICS);
+		int number = 0;
+		for (Network network : links.keySet()) {
+			boolean bonded = network.getBond() != null;
+			for (int link = 1; link <= (bonded ? 2 : 1); link++) {
+				String id = "nic." + network.getName() + link;
+				ask.row(QuestionTexts.text("choice." + network.getName()) + (bonded ? " " + link : ""));
+				String name = ask.required(id + ".name", "eth" + number++);
+				if (!bonded) {
+					links.get(network).forEach(n -> n.setNic(name));
+				}
+				for (Node node : nodes) {
+					String mac = id + "." + node.getNodeId() + ".mac";
+					Nic nic = ask.put(node, named(MAKE.createNic(), name), mac, id + ".name");
+					nic.setBond(network.getBond());
+					ask.optional(mac, "", MacTable::parse).ifPresent(nic::setMac);
+					ask.relabel(mac, "MAC on " + node.getName());
+				}
+			}
+		}
+	}
+}

@@ -1,0 +1,183 @@
+package org.clusterwright.core.start;
+
+import static org.clusterwright.core.start.Elements.MAKE;
+import static org.clusterwright.core.start.Elements.named;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.catalog.Catalog;
+import org.clusterwright.model.design.Amount;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.Disk;
+import org.clusterwright.model.design.Drbd;
+import org.clusterwright.model.design.DrbdResource;
+import org.clusterwright.model.design.Named;
+import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.Partition;
+import org.clusterwright.model.design.PartitionKind;
+import org.clusterwright.model.design.Section;
+import org.clusterwright.model.design.SizeAmount;
+import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.DeviceNames;
+import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.values.Size;
+
+/** The disk for the cluster's data, and DRBD on it. The workload then takes what it needs. */
+final class StorageQuestions {
+	/** DRBD's quorum needs a third copy; more only cost bandwidth. */
+	private static final int QUORUM_COPIES = 3;
+	private static final long EXTENDED = 4;
+
+	private final Interview ask;
+	private final Cluster cluster;
+	private final List<Node> nodes;
+	private final Disk disk;
+	private final Drbd drbd = MAKE.createDrbd();
+	private final boolean quorum;
+	private boolean mesh;
+	private long used;
+
+	/** With {@code quorum}, every resource must have DRBD's own. */
+	StorageQuestions(Interview ask, Cluster cluster, boolean replicated, boolean quorum) {
+		this.ask = ask;
+		this.cluster = cluster;
+		this.quorum = quorum;
+		nodes = Statements.all(cluster, Node.class);
+		ask.topic(Question.Topic.STORAGE);
+		disk = ask.put(cluster, MAKE.createDisk(), "size", replicated ? "device" : "lun");
+		if (replicated) {
+			localDisk();
+			replication();
+		} else {
+			disk.setName("mapper/" + ask.required("lun", "data"));
+			ask.set(disk, "wwid", ask.text("wwid", ""), "wwid");
+			disk.setSize(ask.size("size", "1TB"));
+		}
+	}
+
+	boolean isReplicated() {
+		return drbd.eContainer() != null;
+	}
+
+	String lun() {
+		return "/dev/" + disk.getName();
+	}
+
+	private void localDisk() {
+		String use = ask.choice("disk", "data", List.of("data", "uefi", "bios"));
+		disk.setName(ask.required("device", use.equals("data") ? "sdb" : "sda").replaceFirst("^/dev/(?=.)", ""));
+		Size size = ask.size("size", "1TB");
+		long sector = Long.parseLong(ask.choice("sector-size", "512", List.of("512", "4096")));
+		disk.setSize(size.isMultipleOf(sector) ? size : Size.ofBytes(size.bytes() / Size.MIB * Size.MIB));
+		disk.setSectorSize(sector == 512 ? null : sector);
+		boolean fitsMsdos = size.bytes() / sector <= 1L << 32;
+		disk.setLabel(ask.choice("label", use.equals("bios") && fitsMsdos ? "msdos" : "gpt", List.of("gpt", "msdos")));
+		if (!fitsMsdos && isMsdos()) {
+			ask.reject("label", "This disk is too large for MBR; choose GPT");
+		}
+		if (use.equals("data")) {
+			return;
+		}
+		if (use.equals("uefi")) {
+			Partition efi = partition(Elements.amount(ask.size("efi", "600MiB")), "efi");
+			efi.setMountPoint("/boot/efi");
+			efi.setTypeCode("ef");
+			efi.setFileSystem("vfat");
+		} else if (!isMsdos()) {
+			partition(Elements.amount(Size.ofBytes(Size.MIB)), "label").setTypeCode("21686148-6449-6e6f-744e-656564454649");
+		}
+		Partition boot = partition(Elements.amount(ask.size("boot", "1GiB")), "boot");
+		boot.setMountPoint("/boot");
+		boot.setBoot(isMsdos());
+		partition(Elements.amount(ask.size("root", "40GiB")), "root").setMountPoint("/");
+		ask.optional("swap", "4GiB", TypedSize::parse).ifPresent(swap -> partition(Elements.amount(swap), "swap").setSwap(true));
+	}
+
+	private void replication() {
+		ask.put(cluster, drbd, "storage");
+		Catalog catalog = Stacks.catalog(cluster);
+		catalog.spec("drbd", "version").ifPresent(spec -> {
+			String version = ask.choice("drbd-version", spec.defaultText().orElse(""), quorum ? List.of("9") : List.of("9", "8.4"));
+			ask.set(drbd, "version", version, "drbd-version");
+			mesh = version.equals("9");
+		});
+		ask.set(drbd, "rate", ask.required("rate", "30MiB/s"), "rate");
+		if (Stacks.of(cluster).conventions().storageScripts().contains("drbd")) {
+			// The init script would wait for the peer forever.
+			Section startup = Parameters.section(drbd, "startup");
+			Parameters.set(startup, "wfc-timeout", "300s");
+			Parameters.set(startup, "degr-wfc-timeout", "180s");
+		}
+	}
+
+	private boolean isMsdos() {
+		return "msdos".equals(disk.getLabel());
+	}
+
+	private Partition partition(Amount amount, String id) {
+		long number = Statements.all(disk, Partition.class).size() + 1L;
+		Partition partition = ask.put(disk, MAKE.createPartition(), id);
+		partition.setNumber(number);
+		if (isMsdos() && number == EXTENDED && amount instanceof SizeAmount) {
+			partition.setKind(PartitionKind.EXTENDED);
+			partition.setAmount(MAKE.createRestAmount());
+			return partition(amount, id);
+		}
+		if (isMsdos()) {
+			partition.setKind(number > EXTENDED ? PartitionKind.LOGICAL : PartitionKind.PRIMARY);
+		}
+		partition.setAmount(amount);
+		used += amount instanceof SizeAmount size ? size.getSize().bytes() : 0;
+		return partition;
+	}
+
+	/** Adds a partition and returns its name without /dev. */
+	String allocate(Amount amount, String id) {
+		return DeviceNames.partition(disk.getName(), partition(amount, id).getNumber()).replaceFirst("^/dev/", "");
+	}
+
+	/** Divides the rest of the disk into equal partitions of whole GiB. */
+	List<String> divide(int parts) {
+		long tables = 2L * (parts + EXTENDED) * Size.MIB;
+		Size each = Size.ofBytes(Math.max(1, (disk.getSize().bytes() - used - tables) / parts / Size.GIB) * Size.GIB);
+		return IntStream.range(0, parts).mapToObj(i -> allocate(Elements.amount(each), "size")).toList();
+	}
+
+	/** The nodes that can reach the data of something that normally runs on {@code home}, which comes first. Asks only if there is a choice. */
+	List<Node> hosts(String id, Node home) {
+		List<Node> all = Elements.from(home, nodes);
+		if (!isReplicated() || nodes.size() == (quorum ? QUORUM_COPIES : 2)) {
+			return all;
+		}
+		List<Node> proposal = all.subList(0, mesh ? QUORUM_COPIES : 2);
+		List<Node> hosts = ask.value(id, proposal.stream().skip(1).map(Named::getName).collect(Collectors.joining(", ")),
+				text -> Stream.concat(Stream.of(home), Interview.words(text).stream().map(this::node)).distinct().toList(), proposal);
+		if (hosts.size() < (quorum ? QUORUM_COPIES : 2) || !mesh && hosts.size() > 2) {
+			ask.reject(id, "Name " + (quorum ? "at least two nodes" : mesh ? "at least one node" : "exactly one node") + " other than " + home.getName());
+			return proposal;
+		}
+		return hosts;
+	}
+
+	private Node node(String name) {
+		return nodes.stream().filter(n -> n.getName().equals(name)).findFirst().orElseThrow(() -> new IllegalArgumentException("There is no node '" + name + "'"));
+	}
+
+	DrbdResource resource(String name, String device, List<Node> hosts, String id) {
+		DrbdResource resource = ask.put(drbd, named(MAKE.createDrbdResource(), name), id);
+		resource.setDisk(device);
+		if (nodes.size() > 2) {
+			resource.getHosts().addAll(nodes.stream().filter(hosts::contains).toList());
+		}
+		if (hosts.size() >= QUORUM_COPIES) {
+			Section options = Parameters.section(resource, "options");
+			Parameters.set(options, "quorum", "majority");
+			Parameters.set(options, "on-no-quorum", "io-error");
+		}
+		return resource;
+	}
+}

@@ -1,0 +1,34 @@
+package org.clusterwright.ui.wizards;
+
+import org.eclipse.osgi.util.NLS;
+
+/** The texts of the wizards; those of the questions are in the core. */
+public final class Messages extends NLS {
+	public static String example_description;
+	public static String example_threeNodes;
+	public static String example_threeNodesDescription;
+	public static String example_title;
+	public static String example_tutorial;
+	public static String example_tutorialDescription;
+	public static String example_window;
+	public static String file;
+	public static String file_browse;
+	public static String file_exists;
+	public static String file_failed;
+	public static String file_relative;
+	public static String like;
+	public static String like_chosen;
+	public static String like_tip;
+	public static String like_unreadable;
+	public static String review_description;
+	public static String review_errors;
+	public static String review_title;
+	public static String window;
+
+	static {
+		initializeMessages("org.clusterwright.ui.wizards.messages", Messages.class);
+	}
+
+	private Messages() {
+	}
+}

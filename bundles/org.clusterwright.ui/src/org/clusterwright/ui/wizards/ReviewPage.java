@@ -1,0 +1,106 @@
+package org.clusterwright.ui.wizards;
+
+import java.util.Optional;
+
+import org.clusterwright.core.start.NewDesignReview;
+import org.clusterwright.core.start.Question;
+import org.clusterwright.ui.Icons;
+import org.eclipse.jface.layout.GridDataFactory;
+import org.eclipse.jface.layout.GridLayoutFactory;
+import org.eclipse.jface.wizard.WizardPage;
+import org.eclipse.swt.SWT;
+import org.eclipse.swt.custom.SashForm;
+import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Event;
+import org.eclipse.swt.widgets.Table;
+import org.eclipse.swt.widgets.TableItem;
+import org.eclipse.ui.PlatformUI;
+
+/** The whole design, its problems, and where to save it. */
+final class ReviewPage extends WizardPage {
+	private final NewDesignModel model;
+	private DesignLocation location;
+	private DesignPreview preview;
+	private SashForm sash;
+	private Table problems;
+
+	ReviewPage(NewDesignModel model) {
+		super("review", Messages.review_title, null);
+		this.model = model;
+		setDescription(Messages.review_description);
+	}
+
+	@Override
+	public void createControl(Composite parent) {
+		Composite page = new Composite(parent, SWT.NONE);
+		GridLayoutFactory.swtDefaults().applyTo(page);
+		location = new DesignLocation(page, "newDesign.file", this::validate);
+		sash = new SashForm(page, SWT.VERTICAL);
+		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(sash);
+		preview = new DesignPreview(sash, "preview");
+		problems = new Table(sash, SWT.SINGLE | SWT.FULL_SELECTION | SWT.BORDER);
+		problems.setData(AnswerField.ID, "newDesign.findings");
+		problems.addListener(SWT.Selection, e -> remark(e).finding().ifPresent(f -> preview.reveal(f.place().offset())));
+		problems.addListener(SWT.DefaultSelection, e -> remark(e).question().ifPresent(this::goTo));
+		// Enter goes to the field instead of pressing Finish.
+		problems.addListener(SWT.Traverse, e -> e.doit &= e.detail != SWT.TRAVERSE_RETURN);
+		sash.setWeights(75, 25);
+		PlatformUI.getWorkbench().getHelpSystem().setHelp(page, "org.clusterwright.ui.wizard_review");
+		setControl(page);
+		model.onChange(() -> {
+			if (isCurrentPage()) {
+				refresh();
+			}
+		});
+	}
+
+	private static NewDesignReview.Remark remark(Event event) {
+		return (NewDesignReview.Remark) event.item.getData();
+	}
+
+	private void goTo(Question question) {
+		AnswerPage page = (AnswerPage) getWizard().getPage(question.topic().id());
+		getContainer().showPage(page);
+		page.setPreviousPage(null);
+		page.focus(question.id());
+	}
+
+	@Override
+	public void setVisible(boolean visible) {
+		super.setVisible(visible);
+		if (visible) {
+			refresh();
+			location.setFocus();
+		}
+	}
+
+	private void refresh() {
+		location.suggest(model.draft().question("name").orElseThrow().value());
+		model.review().ifPresent(r -> preview.show(r.text()));
+		problems.removeAll();
+		for (NewDesignReview.Remark remark : model.remarks()) {
+			TableItem item = new TableItem(problems, SWT.NONE);
+			item.setText(remark.question().map(q -> q.topic().title() + " > ").orElse("") + remark);
+			item.setImage(Icons.of(remark.severity()));
+			item.setData(remark);
+		}
+		problems.setVisible(problems.getItemCount() > 0);
+		sash.layout();
+		validate();
+	}
+
+	private void validate() {
+		Optional<String> problem = model.review().filter(NewDesignReview::hasErrors).map(r -> Messages.review_errors).or(location::problem);
+		setErrorMessage(problem.orElse(null));
+		setPageComplete(problem.isEmpty() && model.isSound());
+	}
+
+	/** Only from this page, so that Enter means Next on all others. */
+	boolean canFinish() {
+		return isCurrentPage() && isPageComplete();
+	}
+
+	boolean finish() {
+		return model.isSound() && location.create(model.review().orElseThrow().text());
+	}
+}
