@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.tests.Designs;
@@ -83,7 +85,9 @@ class FindingsTableTest {
 	}
 
 	private static String rows(String design) {
-		return findings(design).stream().map(f -> "    %-7s %s %d%n".formatted(f.severity().name().toLowerCase(), f.code().id(), f.place().line())).collect(Collectors.joining());
+		// Rules run in the order of reflection, which differs between runs.
+		return findings(design).stream().sorted(Comparator.comparingInt((Finding f) -> f.place().offset()).thenComparing(f -> f.code().id()))
+				.map(f -> "    %-7s %s %d%n".formatted(f.severity().name().toLowerCase(), f.code().id(), f.place().line())).collect(Collectors.joining());
 	}
 
 	private static List<Finding> findings(String design) {
