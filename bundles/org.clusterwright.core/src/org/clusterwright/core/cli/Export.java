@@ -67,7 +67,7 @@ final class Export implements Verb {
 				  -o DIR                 output directory; created if necessary
 				  --node N               export only this node; can be repeated
 				  --format FORMAT        tar.gz (default), dir for plain directories, rpm for packages that only unpack to /usr/share/clusterwright
-				  --packages DIR         include the package files in DIR
+				  --packages DIR         add the .rpm files in DIR (.deb for Debian) to the bundles
 				  --with-secrets         include secret values, encrypted for gpg -d; by default they are left out
 				  --secrets FILE         read the values from NAME=VALUE lines, as for generate
 				  --passphrase-file FILE read the passphrase from the first line of FILE (owned by you, mode 0600) instead of prompting

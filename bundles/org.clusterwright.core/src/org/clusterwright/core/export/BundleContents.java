@@ -22,6 +22,7 @@ import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.stack.Stacks;
 
@@ -49,9 +50,11 @@ final class BundleContents {
 		gates = new InstallGuards(cluster);
 		sources = new FileSources(request.design());
 		needed = cluster.packages();
-		List<PackageFiles.Found> found = request.packages().isPresent() ? PackageFiles.in(request.packages().get()) : List.of();
-		packages = found.stream().filter(p -> p.facts().unfit().isEmpty()).toList();
-		leftOut = found.stream().filter(p -> p.facts().unfit().isPresent()).map(p -> p.file() + " " + p.facts().unfit().get()).toList();
+		Packaging packaging = cluster.stack().packaging();
+		List<PackageFiles.Found> found = request.packages().isPresent() ? PackageFiles.in(request.packages().get(), packaging.format()) : List.of();
+		packages = found.stream().filter(p -> p.facts().unfit(packaging.release()).isEmpty()).toList();
+		leftOut = found.stream().filter(p -> p.facts().unfit(packaging.release()).isPresent())
+				.map(p -> p.file() + " " + p.facts().unfit(packaging.release()).get()).toList();
 		document("runbook", Manuals.runbook(cluster, request.plan(), Optional.of(request.format())));
 		document("testplan", Manuals.testPlan(cluster, request.plan()));
 		picture("diagram", StorageScene.of(cluster, true));

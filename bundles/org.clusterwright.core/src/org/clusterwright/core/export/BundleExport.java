@@ -27,6 +27,9 @@ import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.write.FlushedDirectory;
 import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.model.effective.Packaging;
+import org.clusterwright.model.effective.Stack;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.core.runtime.IProgressMonitor;
 
 /** Writes the bundles of a design: all of them, or none. What the desktop's "Export" and the verb {@code export} do. */
@@ -75,6 +78,10 @@ public final class BundleExport {
 		Optional<String> incomplete = whyIncomplete(request.design());
 		if (incomplete.isPresent()) {
 			return new Result.Refused(incomplete.get());
+		}
+		Stack stack = Stacks.of(request.design().root().get());
+		if (request.format() == BundleFormat.RPM && stack.packaging().format() != Packaging.Format.RPM) {
+			return new Result.Refused(stack.programs().system() + " does not use RPM packages; export tar.gz archives or directories instead");
 		}
 		String name = request.design().root().get().getName();
 		return new BundleExport(request, name == null ? "" : name, monitor).write();

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.clusterwright.model.catalog.StackName;
 
-/** The scripts of a bundle: each stack has its own, in {@code scripts/STACK}. Each stands alone on the node; what they have in common is written once in {@code parts} and put in here. */
+/** The scripts of a bundle. Each stands alone on the node: shared code from {@code parts} and the stack's file from {@code platforms} are inlined. */
 public final class BundleScripts {
 	public static final List<String> NAMES = List.of("install.sh", "verify.sh", "rollback.sh");
 	private static final Pattern INCLUDE = Pattern.compile("(?m)^# include ([a-z]+)$");
@@ -19,11 +19,12 @@ public final class BundleScripts {
 
 	/** The whole text of a script, the same for every bundle of the stack. */
 	public static String text(StackName stack, String name) {
-		return INCLUDE.matcher(resource(stack, name)).replaceAll(m -> Matcher.quoteReplacement(resource(stack, "parts/" + m.group(1) + ".sh").stripTrailing()));
+		return INCLUDE.matcher(resource(name))
+				.replaceAll(m -> Matcher.quoteReplacement(text(stack, (m.group(1).equals("platform") ? "platforms/" + stack : "parts/" + m.group(1)) + ".sh").stripTrailing()));
 	}
 
-	private static String resource(StackName stack, String name) {
-		try (InputStream in = BundleScripts.class.getResourceAsStream("scripts/" + stack + "/" + name)) {
+	private static String resource(String name) {
+		try (InputStream in = BundleScripts.class.getResourceAsStream("scripts/" + name)) {
 			if (in == null) {
 				throw new IllegalStateException("there is no script " + name);
 			}

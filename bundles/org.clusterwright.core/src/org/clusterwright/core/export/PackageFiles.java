@@ -8,13 +8,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+
+import org.clusterwright.core.bundle.Bundle;
 import org.clusterwright.core.bundle.BundleEntry;
 import org.clusterwright.core.bundle.BundlePath;
+import org.clusterwright.model.effective.Packaging;
 
-/** The user's own RPM files, which travel in {@code packages/} of each bundle. What they are is read from their headers, not from their names. */
+/** The user's own package files, which travel in {@code packages/} of each bundle. What they are is read from their headers, not from their names. */
 final class PackageFiles {
 	/** A package: the name of its file, what it says of itself, and the file as an entry of a bundle. */
-	record Found(String file, RpmFacts facts, BundleEntry entry) {
+	record Found(String file, PackageFacts facts, BundleEntry entry) {
 		boolean provides(String name) {
 			return facts.isNative() && facts.name().equals(name);
 		}
@@ -24,38 +27,41 @@ final class PackageFiles {
 	private PackageFiles() {
 	}
 
-	/** The files {@code *.rpm} of a directory in the order of their names. @throws IOException with a message for the user when one of them is no binary package */
-	static List<Found> in(Path directory) throws IOException {
+	/** The packages in a directory in the order of their names. @throws IOException with a message for the user when one of them is no binary package */
+	static List<Found> in(Path directory, Packaging.Format format) throws IOException {
 		if (!Files.isDirectory(directory)) {
-			throw new IOException(directory + (Files.exists(directory) ? " is not a directory" : ": no such directory") + "; --packages wants the directory of your RPM files");
+			throw new IOException(directory + (Files.exists(directory) ? " is not a directory" : ": no such directory") + "; --packages wants the directory of your " + format + " files");
 		}
 		List<Path> files;
 		try (Stream<Path> all = Files.list(directory)) {
-			files = all.filter(f -> f.getFileName().toString().endsWith(".rpm")).sorted(Comparator.comparing(f -> f.getFileName().toString(), BundlePath.ORDER)).toList();
+			files = all.filter(f -> f.getFileName().toString().endsWith(format.extension())).sorted(Comparator.comparing(f -> f.getFileName().toString(), BundlePath.ORDER)).toList();
 		}
 		if (files.isEmpty()) {
-			throw new IOException(directory + " holds no file *.rpm");
+			throw new IOException(directory + " holds no file *" + format.extension());
 		}
 		List<Found> found = new ArrayList<>();
 		for (Path file : files) {
-			found.add(read(file));
+			found.add(read(file, format));
 		}
 		return List.copyOf(found);
 	}
 
-	private static Found read(Path file) throws IOException {
+	private static Found read(Path file, Packaging.Format format) throws IOException {
 		if (!Files.isRegularFile(file)) {
 			throw new IOException(file + " is not a regular file");
 		}
-		RpmFacts facts;
+		PackageFacts facts;
 		try {
-			facts = RpmFacts.of(file);
+			facts = switch (format) {
+				case RPM -> RpmFacts.of(file);
+				case DEB -> DebFacts.of(file);
+			};
 		} catch (FileSystemException e) {
 			throw e;
 		} catch (IOException e) {
-			throw new IOException(file + " is not an RPM package, or it is damaged", e);
+			throw new IOException(file + " is not " + format.noun() + ", or it is damaged", e);
 		}
-		if (facts.isSource()) {
+		if (facts instanceof RpmFacts rpm && rpm.isSource()) {
 			throw new IOException(file + " is a source package; use the binary package");
 		}
 		String name = file.getFileName().toString();

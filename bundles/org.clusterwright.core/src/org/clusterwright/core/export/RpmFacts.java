@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * What a package says of itself, from its header: a file's name may say anything. Read here and not by the RPM library, which also wants to know how the payload is packed, and not all ways are
  * known to it.
  */
-record RpmFacts(String name, String release, String architecture, boolean isSource) {
+record RpmFacts(String name, String release, String architecture, boolean isSource) implements PackageFacts {
 	private static final int LEAD_MAGIC = 0xedabeedb;
 	private static final int LEAD_BYTES = 96;
 	private static final int HEADER_MAGIC = 0x8eade801;
@@ -79,17 +79,17 @@ record RpmFacts(String name, String release, String architecture, boolean isSour
 		}
 	}
 
-	/** Whether it is made for the nodes' processors. 32-bit libraries may lie beside, but do not stand for what is needed. */
-	boolean isNative() {
+	@Override
+	public boolean isNative() {
 		return architecture.equals("x86_64") || architecture.equals("noarch");
 	}
 
-	/** Why no node of EL6 on x86_64 can take it, as in "is for ppc64le". */
-	Optional<String> unfit() {
+	@Override
+	public Optional<String> unfit(String major) {
 		if (!isNative() && !architecture.matches("i[3-6]86")) {
 			return Optional.of("is for " + architecture);
 		}
 		Matcher system = SYSTEM.matcher(release);
-		return system.find() && !"6".equals(system.group(1)) ? Optional.of("is for another system (" + release + ")") : Optional.empty();
+		return system.find() && !major.equals(system.group(1)) ? Optional.of("is for another system (" + release + ")") : Optional.empty();
 	}
 }

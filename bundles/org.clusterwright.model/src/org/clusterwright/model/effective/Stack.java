@@ -33,6 +33,8 @@ public interface Stack {
 
 	NetworkDialect network();
 
+	Packaging packaging();
+
 	BootServices bootServices(EffectiveCluster cluster);
 
 	/** In the order in which they are installed. */

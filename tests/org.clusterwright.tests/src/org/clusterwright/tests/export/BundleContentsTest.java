@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.core.export.BundleRequest;
@@ -20,7 +21,10 @@ import org.clusterwright.core.export.BundleTime;
 import org.clusterwright.core.export.SecretSeal;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.formats.NativeFile;
+import org.clusterwright.formats.stacks.NativeFormats;
+import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.RequiredPackage;
+import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Golden;
 import org.clusterwright.tests.Tool;
@@ -196,5 +200,22 @@ class BundleContentsTest {
 		for (String bad : List.of("-1", "soon", "1.5", "99999999999")) {
 			Assertions.assertThrows(IllegalArgumentException.class, () -> BundleTime.of(Map.of("SOURCE_DATE_EPOCH", bad), 8), bad);
 		}
+	}
+
+	@Test
+	void debianPackagesAreKnownByTheirControlFiles(@TempDir Path work) throws IOException {
+		Tool.require("dpkg-deb");
+		Path debs = Files.createDirectories(work.resolve("debs"));
+		for (String line : List.of("corosync amd64 xz", "pcs all gzip", "pacemaker arm64 none")) {
+			String[] words = line.split(" ");
+			Installation.put(work.resolve("source/DEBIAN/control"), "Package: %s\nVersion: 1\nArchitecture: %s\n".formatted(words[0], words[1]), "rw-r--r--");
+			Tool.run(work, "dpkg-deb", "--nocheck", "-Z" + words[2], "-b", "source", "debs/" + words[2] + ".deb").assertOk();
+		}
+		BundleRequest request = Exports.request(Designs.tutorial().replace("stack rhcs3", "stack debian12"), NativeFormats.of(Stacks.named(StackName.DEBIAN12)),
+				work.resolve("out"), BundleFormat.DIRECTORY);
+		Exports.write(Exports.withPackages(request, debs));
+		assertEquals(List.of("corosync xz.deb", "pcs gzip.deb"), Files.readAllLines(work.resolve("out/an-node01/packages.txt")).stream()
+				.filter(l -> l.endsWith(".deb")).map(l -> l.replaceFirst(" .* ", " ")).toList());
+		assertTrue(Exports.refusal(Exports.to(request, work.resolve("rpm"), BundleFormat.RPM)).contains("does not use RPM"));
 	}
 }

@@ -56,7 +56,7 @@ class InstallCautionTest extends Unpacked {
 		refused(node.install("dash"), "belongs to the cluster other");
 		for (String unclear : List.of("<cluster name=\"&#111;ther\"/>", "<!DOCTYPE cluster []><cluster name=\"an-clusterA\"/>", "<cluster name=\"an-clusterA\" config_ver")) {
 			conf(unclear);
-			refused(node.install("busybox ash", "--older"), "does not clearly say which cluster it is of");
+			refused(node.install("busybox ash", "--older"), "does not clearly say which cluster it belongs to");
 		}
 		node.install("dash", "--replace-cluster").assertOk();
 	}
@@ -106,7 +106,7 @@ class InstallCautionTest extends Unpacked {
 		Installation.put(node.root.resolve("etc/sysconfig/iptables"), "*filter\n:INPUT ACCEPT [0:0]\n# hunter3\nCOMMIT\n", "rw-------");
 		String output = node.install(shell, "--dry-run").assertOk().output();
 		assertFalse(output.contains("hunter"), output);
-		assertTrue(output.contains("of the present file not shown, since others cannot read it)\n+"), output);
+		assertTrue(output.contains("of the current file hidden, because it is not world-readable)\n+"), output);
 		assertTrue(output.contains("<cman expected_votes"), output);
 	}
 

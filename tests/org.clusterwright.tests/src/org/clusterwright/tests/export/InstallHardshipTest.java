@@ -134,7 +134,7 @@ class InstallHardshipTest extends Unpacked {
 				dash "$BUNDLE/install.sh" --root "$ROOT" --dry-run > /dev/null || exit 97
 				dash "$BUNDLE/rollback.sh" --root "$ROOT"
 				""").assertOk().output();
-		assertTrue(output.contains("clusterwright/an-clusterA cannot be made: ") && output.contains("Read-only file system. Nothing was changed"), output);
+		assertTrue(output.contains("cannot create ") && output.contains("Read-only file system. Nothing was changed"), output);
 	}
 
 	@Test
@@ -162,7 +162,7 @@ class InstallHardshipTest extends Unpacked {
 				Tool.Result result = Tool.run(sealed.resolve("an-node01"), environment, "", script);
 				if (passphrase.equals("wrong")) {
 					assertEquals(1, result.exit(), result.output());
-					assertTrue(result.output().contains("gpg could not open ") && result.output().contains("Nothing was changed"), result.output());
+					assertTrue(result.output().contains("gpg could not decrypt ") && result.output().contains("Nothing was changed"), result.output());
 					assertEquals(before, node.tree());
 					Installation.assertClean(node.root);
 				} else {

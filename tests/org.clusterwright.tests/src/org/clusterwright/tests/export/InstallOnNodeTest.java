@@ -130,7 +130,7 @@ class InstallOnNodeTest {
 			program(network, "echo network >> /called");
 		}
 		Map<String, String> before = etc();
-		refuses("there is no terminal to ask on: Install", run("install.sh", "--secrets", "/root/secrets"));
+		refuses("cannot prompt without a terminal: Install", run("install.sh", "--secrets", "/root/secrets"));
 		assertEquals(before, etc());
 		String output = install().assertOk().output();
 		assertTrue(output.contains("install the missing packages: rgmanager"), output);
@@ -161,7 +161,7 @@ class InstallOnNodeTest {
 		refuses("this bundle is for an-node01.alteeve.com, but this machine is localhost.localdomain", install());
 		program("uname", "echo an-node01");
 		fact("sys/class/net/eth0/address", "52:54:00:12:34:56\n");
-		refuses("none of the network cards that the design gives to an-node01: 00:e0:81:c7:ec:49", install());
+		refuses("none of the NICs that the design lists for an-node01: 00:e0:81:c7:ec:49", install());
 		assertEquals(before, etc());
 		install("--force-host").assertOk();
 	}
@@ -174,7 +174,7 @@ class InstallOnNodeTest {
 	@Test
 	void aPlaceholderIsNotInstalledOnTheMachine() throws IOException {
 		Map<String, String> before = etc();
-		refuses("there is no value for the secret ipmi, and no terminal to ask on", run("install.sh", "--yes"));
+		refuses("there is no value for the secret ipmi, and no terminal to prompt on", run("install.sh", "--yes"));
 		Installation.put(root.resolve("root/secrets"), "ipmi=one\n", "rw-------");
 		refuses("there is no value for the secret pdu", install());
 		assertEquals(before, etc());
@@ -185,7 +185,7 @@ class InstallOnNodeTest {
 		assertTrue(Files.readString(root.resolve(Installation.CLUSTER_CONF)).contains("passwd=\"deux\""));
 		run("verify.sh");
 		Files.writeString(root.resolve(Installation.CLUSTER_CONF), Files.readString(bundle.resolve("files/" + Installation.CLUSTER_CONF)));
-		refuses("still holds placeholders of secrets: install.sh --secrets FILE", run("verify.sh"));
+		refuses("still has secret placeholders: install.sh --secrets FILE", run("verify.sh"));
 	}
 
 	@Test
@@ -204,7 +204,7 @@ class InstallOnNodeTest {
 		Process process = new ProcessBuilder("script", "-qec", "chroot '" + root + "' /bin/sh /media/an-node01/install.sh", "/dev/null").redirectErrorStream(true).start();
 		StringBuilder seen = new StringBuilder();
 		try (InputStream out = process.getInputStream(); OutputStream in = process.getOutputStream()) {
-			for (String[] talk : new String[][] {{"secret ipmi: ", "hunter1"}, {"Once more: ", "hunter1"}, {"secret pdu: ", "hunter2"}, {"Once more: ", "hunter2"}, {"[y/N] ", "y"}}) {
+			for (String[] talk : new String[][] {{"secret ipmi: ", "hunter1"}, {"Repeat it: ", "hunter1"}, {"secret pdu: ", "hunter2"}, {"Repeat it: ", "hunter2"}, {"[y/N] ", "y"}}) {
 				int from = seen.length();
 				while (seen.indexOf(talk[0], from) < 0) {
 					int c = out.read();
@@ -218,7 +218,7 @@ class InstallOnNodeTest {
 		}
 		assertEquals(0, process.waitFor(), seen::toString);
 		assertFalse(seen.toString().contains("hunter"), seen::toString);
-		assertTrue(seen.toString().contains("gpg is not installed, so the values in /media/an-node01/secrets.gpg cannot be opened"), seen::toString);
+		assertTrue(seen.toString().contains("gpg is not installed, so the values in /media/an-node01/secrets.gpg cannot be decrypted"), seen::toString);
 		assertTrue(Files.readString(root.resolve(Installation.CLUSTER_CONF)).contains("passwd=\"hunter2\""));
 	}
 
@@ -298,11 +298,11 @@ class InstallOnNodeTest {
 	@Test
 	void whatIsNotFromABundleIsNamedInTheQuestion() throws IOException {
 		String output = install().assertOk().output();
-		assertTrue(output.startsWith("Not from a bundle:\n  /etc/hosts\n  /etc/sysconfig/network\nThese files are replaced as a whole."), output);
+		assertTrue(output.startsWith("Not from a bundle:\n  /etc/hosts\n  /etc/sysconfig/network\nThese files will be overwritten."), output);
 		Files.writeString(root.resolve("etc/hosts"), "10.0.0.9 printer\n");
 		Tool.Result asked = run("install.sh", "--secrets", "/root/secrets");
 		refuses("Edited since they were installed:\n  /etc/hosts\nThese files", asked);
-		refuses("there is no terminal to ask on", asked);
+		refuses("cannot prompt without a terminal", asked);
 		install().assertOk();
 		run("rollback.sh").assertOk();
 		assertEquals("10.0.0.9 printer\n", Files.readString(root.resolve("etc/hosts")));
@@ -312,10 +312,57 @@ class InstallOnNodeTest {
 	void aRefusalOfTheNodesOwnCheckSaysHowToRollBack() throws IOException {
 		program("ccs_config_validate", "echo 'Relax-NG validity error'; exit 1");
 		Tool.Result result = install();
-		refuses("the node's own check rejects them: ccs_config_validate", result);
+		refuses("they fail validation: ccs_config_validate", result);
 		refuses("To restore the old files: sh /media/an-node01/rollback.sh", result);
 		assertTrue(Files.exists(root.resolve(Installation.CLUSTER_CONF)));
 		run("rollback.sh").assertOk();
 		assertFalse(Files.exists(root.resolve(Installation.CLUSTER_CONF)));
+	}
+
+	private void useStack(String stack) throws IOException {
+		Path bundles = directory.resolve(stack);
+		Installation.export(Designs.tutorial().replace("stack rhcs3", "stack " + stack), bundles);
+		Installation.delete(root.resolve("media/an-node01"));
+		Installation.copy(bundles.resolve("an-node01"), root.resolve("media/an-node01"));
+	}
+
+	@Test
+	void anEl9NodeIsGuardedInstalledAndRolledBack() throws IOException {
+		fact("etc/os-release", "PRETTY_NAME=\"AlmaLinux 9.4\"\nVERSION_ID=\"9.4\"\nPLATFORM_ID=\"platform:el9\"\n");
+		refuses("this bundle is for EL6, but this machine runs AlmaLinux 9.4", install());
+		useStack("el9");
+		fact("etc/NetworkManager/system-connections/eno1.nmconnection", "[connection]\nid=eno1\n");
+		fact("etc/corosync/corosync.conf", "totem {\n\tcluster_name: an-clusterA\n}\n");
+		fact("etc/pacemaker/cib.xml", "<cib epoch=\"9\" admin_epoch=\"0\">\n<nvpair id=\"a-password\" name=\"password\" value=\"hunter2\"/>\n");
+		fact("proc/4711/stat", "4711 (corosync) S 1 4711 0 0\n");
+		fact("proc/drbd", "version: 9.2.8 (api:2/proto:86-122)\n");
+		fact("sys/block/drbd0/dev", "147:0\n");
+		Map<String, String> before = etc();
+		String dry = run("install.sh", "--dry-run").assertOk().output();
+		Stream.of("corosync is running", "its epoch is 8", "a DRBD device is up", "eno1.nmconnection").forEach(s -> assertTrue(dry.contains(s), s));
+		assertFalse(dry.contains("hunter2"));
+		Installation.delete(root.resolve("sys/block"));
+		assertTrue(run("install.sh", "--yes", "--live", "--older").assertOk().output().contains("corosync-cfgtool -R"));
+		assertTrue(node.read("etc/pacemaker/cib.xml").contains("@SECRET(ipmi)@"));
+		assertEquals("600\n", Tool.run(root, "stat", "-c", "%a", "etc/NetworkManager/system-connections/bond0.nmconnection").output());
+		run("verify.sh").assertOk();
+		refuses("corosync is running", run("rollback.sh"));
+		run("rollback.sh", "--live").assertOk();
+		assertEquals(before, etc());
+	}
+
+	@Test
+	void debiansSampleClusterIsReplacedButARealOneIsNot() throws IOException {
+		useStack("debian12");
+		refuses("this bundle is for Debian 12", install());
+		fact("etc/os-release", "ID=debian\nVERSION_ID=\"12\"\n");
+		fact("etc/network/interfaces", "iface lo inet loopback\niface eno1 inet dhcp\n");
+		String sample = "totem {\n\tcluster_name: debian\n}\nnodelist {\n\tnode {\n\t\tring0_addr: 127.0.0.1\n\t}\n}\n";
+		fact("etc/corosync/corosync.conf", sample.replace("127.", "10."));
+		refuses("belongs to the cluster debian", install());
+		fact("etc/corosync/corosync.conf", sample);
+		program("dpkg-query", "[ \"$4\" = ifenslave ] || echo installed");
+		String output = install().assertOk().output();
+		Stream.of("missing packages: ifenslave (", "interfaces: iface eno1", "source /etc/network/interfaces.d/*").forEach(s -> assertTrue(output.contains(s), output));
 	}
 }

@@ -61,7 +61,7 @@ class InstallTest extends Unpacked {
 		for (String name : List.of("an-node01", "an-node02")) {
 			Installation one = name.equals("an-node01") ? node : Installation.of(exported, name, Files.createDirectory(directory.resolve("two")));
 			Map<String, TreeFile> planned = planned(name, one.root, SecretSource.NONE);
-			assertTrue(one.install(shell).assertOk().output().contains("have placeholders @SECRET(NAME)@"));
+			assertTrue(one.install(shell).assertOk().output().contains("have @SECRET(NAME)@ placeholders"));
 			for (TreeFile file : planned.values()) {
 				Path there = one.root.resolve(file.path().text().substring(1));
 				assertEquals(file.text(), Files.readString(there), file.path().text());
@@ -337,7 +337,7 @@ class InstallTest extends Unpacked {
 		for (String shell : List.of("dash", "bash", "busybox ash")) {
 			Tool.Result result = node.verify(shell);
 			assertEquals(1, result.exit());
-			for (String problem : List.of("/etc/hosts differs from the bundle (cluster an-clusterA", "/etc/drbd.conf has the mode 664 instead of 644", "/etc/modprobe.d/bonding.conf is missing",
+			for (String problem : List.of("/etc/hosts differs from the bundle (cluster an-clusterA", "/etc/drbd.conf has mode 664 instead of 644", "/etc/modprobe.d/bonding.conf is missing",
 					"/etc/lvm/lvm.conf is not patched", "/etc/cluster/cluster.conf differs from the bundle in more than its secrets", "5 problems")) {
 				assertTrue(result.output().contains(problem), () -> problem + ": " + result.output());
 			}

@@ -19,6 +19,7 @@ import org.clusterwright.model.effective.KeyFile;
 import org.clusterwright.model.effective.LvmConfiguration;
 import org.clusterwright.model.effective.NetworkDialect;
 import org.clusterwright.model.effective.NodeFiles;
+import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.effective.Quorum;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.effective.Stack;
@@ -95,6 +96,11 @@ public final class PacemakerStack implements Stack {
 	@Override
 	public Quorum quorum(EffectiveCluster cluster) {
 		return new VoteQuorum(cluster);
+	}
+
+	@Override
+	public Packaging packaging() {
+		return distribution.choose(new Packaging(Packaging.Format.RPM, "9"), new Packaging(Packaging.Format.DEB, "12"));
 	}
 
 	@Override

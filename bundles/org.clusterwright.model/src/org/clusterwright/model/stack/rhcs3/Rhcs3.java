@@ -18,6 +18,7 @@ import org.clusterwright.model.effective.LibvirtDialect;
 import org.clusterwright.model.effective.LvmConfiguration;
 import org.clusterwright.model.effective.NetworkDialect;
 import org.clusterwright.model.effective.NodeFiles;
+import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.effective.Quorum;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.effective.Stack;
@@ -69,6 +70,11 @@ public final class Rhcs3 implements Stack {
 	@Override
 	public Quorum quorum(EffectiveCluster cluster) {
 		return new CmanQuorum(cluster);
+	}
+
+	@Override
+	public Packaging packaging() {
+		return new Packaging(Packaging.Format.RPM, "6");
 	}
 
 	@Override

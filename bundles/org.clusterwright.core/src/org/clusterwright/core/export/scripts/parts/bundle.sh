@@ -2,7 +2,7 @@ sums_program='
 length($0) < 67 || substr($0, 65, 2) != "  " || substr($0, 1, 64) ~ /[^0-9a-f]/ { print "SHA256SUMS line " NR " is damaged"; bad = 1; next }
 {
 	path = substr($0, 67)
-	if (path ~ /^\// || ("/" path "/") ~ /\/(\.|\.\.|)\// || path ~ /[\\\001-\037\177]/) { print "SHA256SUMS names a path that leads elsewhere: " path; bad = 1 }
+	if (path ~ /^\// || ("/" path "/") ~ /\/(\.|\.\.|)\// || path ~ /[\\\001-\037\177]/) { print "SHA256SUMS lists a path outside the bundle: " path; bad = 1 }
 	if (path in seen) { print "SHA256SUMS names " path " twice"; bad = 1 }
 	seen[path] = 1
 }
@@ -78,11 +78,11 @@ $1 == "file" || $1 == "patch" || $1 == "step" {
 	} else listed($1 == "file" ? "files" $5 : "steps/" $5)
 	if ($1 == "patch" ? $3 != "-" : $3 !~ /^0[0-7][0-7][0-7]$/) complain("not a mode: " $3)
 	if ($1 == "patch" ? $4 != "-" : $4 !~ /^[A-Za-z0-9_][A-Za-z0-9_.-]*:[A-Za-z0-9_][A-Za-z0-9_.-]*$/) complain("not an owner: " $4)
-	if ($6 !~ /^(-|cluster|lvm|drbd|drbd:[A-Za-z0-9_.-]+)$/ && !($6 ~ /^mount:/ && clean(substr($6, 7)))) complain("an unknown gate: " $6)
-	if (!($7 in escapes) || $1 == "patch" && $7 != "-") complain("an unknown way to write secrets: " $7)
+	if ($6 !~ /^(-|cluster|lvm|drbd|drbd:[A-Za-z0-9_.-]+)$/ && !($6 ~ /^mount:/ && clean(substr($6, 7)))) complain("unknown gate: " $6)
+	if (!($7 in escapes) || $1 == "patch" && $7 != "-") complain("unknown escape: " $7)
 	next
 }
-{ complain("an unknown word: " $1) }
+{ complain("unknown keyword: " $1) }
 END {
 	if (!begun) say("MANIFEST is empty")
 	else if (!bad || FNR > 1) {
@@ -165,3 +165,5 @@ pass == 1 { have[FNR] = $0; next }
 { print index($0, "@SECRET(") && fits($0, have[FNR]) ? have[FNR] : $0 }'
 
 holds_placeholder() { awk 'index($0, "@SECRET(") { found = 1 } END { exit !found }' "$1"; }
+
+wrong_system() { set -- "$(os_release PRETTY_NAME)"; say "this bundle is for $system, but this machine runs ${1:-an unknown system}"; }

@@ -45,3 +45,18 @@ manifest_value() { awk -F '\t' -v word="$1" '$1 == word { print $2; exit }' "$he
 
 # Whether a file system is mounted there.
 mounted() { awk -v point="$1" '$2 == point { found = 1 } END { exit !found }' /proc/mounts 2>/dev/null; }
+
+process_runs() { # name
+	for stat in /proc/[0-9]*/stat; do
+		read -r line 2>/dev/null < "$stat" || continue
+		line=${line#* (}
+		[ "${line%)*}" != "$1" ] || return 0
+	done
+	return 1
+}
+
+os_release() { sed -n "s/^$1=//p" /etc/os-release 2>/dev/null | tr -d "\"'"; }
+
+# Whether this run changes a file whose path starts like this. $member is set if the cluster is running meanwhile.
+touched='' member=''
+touches() { case $touched in *" $1"*) ;; *) return 1 ;; esac; }

@@ -45,7 +45,10 @@ function more(text, least,    line) {
 }
 # Prints the value behind a name as stars, and returns what comes after it; the whole text if there is no value.
 function hidden(text, word,    end, close_mark, apart, gap, rest, quote, value) {
-	# A comment may stand before the value.
+	# In a CIB the name and the value are separate attributes.
+	if (text ~ /^" name=/) return text
+	if (sub(/^" value/, "", text)) printf "%s", "\" value"
+	# A comment may precede the value.
 	while (match(text, /^[ \t\n]*(\/\*|#)/)) {
 		apart = RLENGTH
 		close_mark = substr(text, apart, 1) == "#" ? "\n" : "*/"
@@ -130,7 +133,7 @@ private() { # path
 	return 1
 }
 hide_program='
-function tell() { if (hidden) print "(" hidden (hidden == 1 ? " line" : " lines") " of the present file not shown, since others cannot read it)"; hidden = 0 }
+function tell() { if (hidden) print "(" hidden (hidden == 1 ? " line" : " lines") " of the current file hidden, because it is not world-readable)"; hidden = 0 }
 NR > 2 && (/^-/ || patched && /^ /) { hidden++; next }
 { tell(); print }
 END { tell() }'

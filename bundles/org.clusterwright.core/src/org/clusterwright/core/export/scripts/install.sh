@@ -1,12 +1,13 @@
 #!/bin/sh
-# Installs the files of this bundle on the node that it was made for; needs nothing but a POSIX shell, coreutils, awk and sed.
+# Installs this bundle on the node it was exported for. Needs only a POSIX shell, coreutils, awk and sed.
 #
-# What it does, in this order: checks the bundle and the machine; works out what would change; makes all of it ready; backs up what it will touch into
-# /var/lib/clusterwright/CLUSTER/DATE; writes the new files beside the old ones; renames them. Killed at any point, run again it completes, and
-# rollback.sh brings back what was there. It restarts nothing, and it never partitions, makes a file system or writes DRBD's meta-data.
-# shellcheck disable=SC2015,SC2016 # A && B || die is meant so; awk's programs stand in single quotes
+# It checks the bundle and the machine, works out what would change, backs that up in /var/lib/clusterwright/CLUSTER/DATE, writes the new files next to
+# the old ones and renames them. If it is killed, run it again to finish, or run rollback.sh. It restarts nothing, and never partitions a disk, creates
+# a file system or writes DRBD metadata.
+# shellcheck disable=SC2015,SC2016 # A && B || die is intended; awk programs are in single quotes
 set -u
 # include common
+# include platform
 # include bundle
 # include target
 # include earlier
@@ -15,27 +16,27 @@ set -u
 
 help() {
 	cat <<END
-usage: $program [--dry-run] [--yes] [--live] [--keep-going] [--older] [--replace-cluster] [--force-host] [--secrets FILE] [--root DIR]
+usage: $program [--dry-run] [--yes] [--live] [--keep-going] [--older] [--replace-cluster] [--force-host] [--force-os] [--secrets FILE] [--root DIR]
 
-Installs the files of this bundle on the node that it was made for. Run a second time it changes nothing.
-  --dry-run       show what would change, as a unified diff for each file, and change nothing; values of secrets are not shown
-  --yes           answer yes to the questions, none of which destroys anything
-  --live          while cman runs: take a cluster.conf of a higher config_version
-  --keep-going    leave files that cannot be replaced now (their DRBD resource is up, clvmd runs, the new filter hides volumes in use) and
-                  install the others
-  --older         go back to this bundle although the node has a newer cluster.conf
-  --replace-cluster  install although the node belongs to another cluster
-  --force-host    install although this machine does not look like the node
-  --secrets FILE  the values of secrets, lines NAME=VALUE; the file must be yours and have the mode 0600; FILE.gpg is opened by gpg -d
-  --root DIR      install into the tree DIR instead of this machine: its name, MACs and running services do not matter, and without --secrets
-                  files keep their placeholders @SECRET(NAME)@
-Files that are not from a bundle, or were edited since, are named before they are replaced. All that it replaces is kept in
-/var/lib/clusterwright/CLUSTER/DATE; rollback.sh brings it back. verify.sh checks what is installed.
-Exit codes: 0 done, or nothing to do; 1 refused or failed, and why is said; 2 wrong usage.
+Installs this bundle on the node it was exported for. Running it again changes nothing.
+  --dry-run          show a diff for each file and change nothing; secrets are hidden
+  --yes              do not ask for confirmation
+  --live             install even though $daemon is running
+  --keep-going       skip files that are in use by DRBD or LVM, or that would hide active volumes, and install the rest
+  --older            install even though the node has a newer ${version_file##*/}
+  --replace-cluster  install even though the node belongs to another cluster
+  --force-host       install even though the host name or MAC addresses do not match
+  --force-os         install even though this machine does not run $system
+  --secrets FILE     read secrets from NAME=VALUE lines; you must own FILE and its mode must be 0600; FILE.gpg is decrypted with gpg -d
+  --root DIR         install into DIR instead of this machine, without checking the host or its services; without --secrets,
+                     files keep their @SECRET(NAME)@ placeholders
+Files that did not come from a bundle, or were edited since, are listed before they are replaced. Everything replaced is backed up in
+/var/lib/clusterwright/CLUSTER/DATE; rollback.sh restores it. verify.sh checks the installation.
+Exit codes: 0 done or nothing to do; 1 refused or failed; 2 usage error.
 END
 }
 
-dry='' yes='' live='' going='' older='' replacing='' forced='' secret_file=''
+dry='' yes='' live='' going='' older='' replacing='' forced='' any_os='' secret_file=''
 while [ $# -gt 0 ]; do
 	case $1 in
 		-h | --help) help; exit 0 ;;
@@ -46,6 +47,7 @@ while [ $# -gt 0 ]; do
 		--older) older=1 ;;
 		--replace-cluster) replacing=1 ;;
 		--force-host) forced=1 ;;
+		--force-os) any_os=1 ;;
 		--secrets | --root)
 			[ $# -ge 2 ] && [ -n "$2" ] || usage "$1 needs a value"
 			if [ "$1" = --root ]; then root=$2; else secret_file=$2; fi
@@ -90,9 +92,10 @@ check_host() {
 		address=$(say "$address" | tr ABCDEF abcdef)
 		case "$newline$macs$newline" in *"$newline$address$newline"*) return 0 ;; esac
 	done
-	die "this machine has none of the network cards that the design gives to $node:$(say "$macs" | tr '\n' ' ' | sed 's/^/ /; s/ *$//'). If it is $node with new cards, correct the design or use --force-host. Nothing was changed"
+	die "this machine has none of the NICs that the design lists for $node:$(say "$macs" | tr '\n' ' ' | sed 's/^/ /; s/ *$//'). If it is $node with new NICs, correct the design or use --force-host. Nothing was changed"
 }
 [ -n "$root$forced" ] || check_host
+[ -n "$root$any_os" ] || right_system || die "$(wrong_system). Change 'stack' in the design and export again, or use --force-os. Nothing was changed"
 
 # include secrets
 
@@ -182,25 +185,19 @@ check_cluster() {
 	cluster_there
 	next=$(manifest_value config_version)
 	if [ "$there_name" = "?" ]; then
-		[ -n "$replacing" ] || refuse "$root/etc/cluster/cluster.conf does not clearly say which cluster it is of. Look at it; to replace it anyway, use --replace-cluster"
+		[ -n "$replacing" ] || refuse "$root$name_file does not clearly say which cluster it belongs to. Check it; to replace it anyway, use --replace-cluster"
 	elif [ -n "$there_name" ] && [ "$there_name" != "$cluster" ]; then
-		[ -n "$replacing" ] || refuse "$root/etc/cluster/cluster.conf belongs to the cluster $there_name, but this bundle is for $cluster. If this node leaves $there_name, or that is the old name of $cluster, use --replace-cluster"
+		[ -n "$replacing" ] || refuse "$root$name_file belongs to the cluster $there_name, but this bundle is for $cluster. If this node is leaving $there_name, or that is the old name of $cluster, use --replace-cluster"
 	elif [ "$there_version" = "?" ]; then
-		[ -n "$older" ] || refuse "the config_version in $root/etc/cluster/cluster.conf is missing or is not a plain number, so this bundle may be older than what is installed. Correct it there, or use --older to replace the file anyway"
+		[ -n "$older" ] || refuse "the $version_word in $root$version_file is missing or is not a plain number, so this bundle may be older than what is installed. Correct it there, or use --older to replace the file anyway"
 	elif [ -n "$there_version" ] && ! [ "$there_version" -le "$next" ]; then
-		[ -n "$older" ] || refuse "this bundle is older than what is installed: its config_version is $next, and $root/etc/cluster/cluster.conf has $there_version. A node with an older cluster.conf cannot join the others. Use the newest bundle, or raise 'version' in the design above $there_version and export again. To go back anyway, use --older"
+		[ -n "$older" ] || refuse "this bundle is older than what is installed: its $version_word is $next, and $root$version_file has $there_version. Use the newest bundle, or raise 'version' in the design above $there_version and export again. To go back anyway, use --older"
 	fi
 	[ "$there_version" != "?" ] || there_version=
-	if [ -z "$root" ] && cman_runs; then
-		cman=1
-		[ -n "$live" ] || refuse "cman is running. Stop the cluster on this node first (service rgmanager stop; service cman stop), or use --live to install a cluster.conf with a higher config_version while it runs"
+	if [ -z "$root" ] && cluster_runs; then
+		member=1
+		[ -n "$live" ] || refuse "$daemon is running. Stop the cluster on this node first ($stop_cluster), or use --live to update a running node"
 	fi
-}
-check_version() { # while cman runs
-	running=$(cman_tool version 2>/dev/null | sed -n 's/.*config \([0-9][0-9]*\).*/\1/p')
-	for have in $running $there_version; do
-		[ "$next" -gt "$have" ] || { refuse "$path: cman is running with config_version $have, and this one is $next: it must be higher. Raise 'version' in the design and export again"; return; }
-	done
 }
 
 # Whether volumes that are in use could not be found any more with this lvm.conf, the system's own for one: it would not start again. LVM itself is asked, since a device has many names.
@@ -208,13 +205,12 @@ hides_volumes() { # lvm.conf; sets $why
 	command -v pvs >/dev/null && command -v lvs >/dev/null || return 1
 	why=
 	mkdir "$work/lvm" && cp "$1" "$work/lvm/lvm.conf" || die "$work cannot be written; is the disk full? Nothing was changed"
-	unlocked='global { locking_type = 0 }'
 	hidden=$({
-		lvs --noheadings -o vg_name,lv_attr --config "$unlocked" 2>/dev/null
+		lvs --noheadings -o vg_name,lv_attr --config "$no_locks" 2>/dev/null
 		say "---"
-		LVM_SYSTEM_DIR=$work/lvm pvs --noheadings -o pv_uuid --config "$unlocked devices { write_cache_state = 0 cache_dir = \"$work/lvm\" }" 2>/dev/null
+		LVM_SYSTEM_DIR=$work/lvm pvs --noheadings -o pv_uuid --config "$no_locks devices { write_cache_state = 0 cache_dir = \"$work/lvm\" }" 2>/dev/null
 		say "---"
-		pvs --noheadings -o pv_uuid,pv_name,vg_name --config "$unlocked" 2>/dev/null
+		pvs --noheadings -o pv_uuid,pv_name,vg_name --config "$no_locks" 2>/dev/null
 	} | awk '
 		$1 == "---" { part++; next }
 		!part { if (substr($2, 5, 1) == "a") used[$1]; next }
@@ -222,13 +218,13 @@ hides_volumes() { # lvm.conf; sets $why
 		$3 in used && !($1 in found) { printf "%s%s of %s", sep, $2, $3; sep = ", " }')
 	rm -rf "$work/lvm"
 	[ -n "$hidden" ] || return 1
-	why="its filter hides $hidden, which is in use: the system may not start again. Add the device to the filter in the design and export again"
+	why="its filter hides $hidden, which is in use: the system may not boot. Add the device to the filter in the design and export again"
 }
 check_gates() {
 	shut=
 	while IFS=$tab read -r number origin mode owner path gate escape old sum old_mode old_owner source <&3; do
 		if [ -z "$root" ]; then
-			if [ "$gate" = cluster ] && [ -n "$cman" ] && [ -n "$live" ]; then check_version; fi
+			if [ "$gate" = cluster ] && [ -n "$member" ] && [ -n "$live" ]; then check_version "$path" "$next"; fi
 			if gate_shut "$gate" "$path" || { [ "$path" = /etc/lvm/lvm.conf ] && hides_volumes "$work/$number"; }; then
 				shut="$shut$newline  $path: $why"
 				continue
@@ -252,7 +248,7 @@ name_strangers() {
 		END {
 			if (edited != "") print "Edited since they were installed:" edited
 			if (foreign != "") print "Not from a bundle:" foreign
-			if (edited foreign != "") print "These files are replaced as a whole. Their present contents are kept, and rollback.sh restores them."
+			if (edited foreign != "") print "These files will be overwritten. Their current contents are backed up, and rollback.sh restores them."
 		}' pass=1 - pass=2 "$work/changes"
 }
 
@@ -353,7 +349,7 @@ END
 	go_home
 	checked=$(awk -F '\t' -v room="$room/" '{ match($5, /[^\/]*$/); print $9 "  ." substr($5, 1, RSTART - 1) room substr($5, RSTART) }' "$work/changes" | sha256sum -c 2>/dev/null) || {
 		places | clear_rooms
-		die "nothing was replaced. These files are not what was just written; either somebody else is writing in their directory, or the disk or the memory is faulty:$newline$(say "$checked" | sed -n "/: OK\$/!s,^\.\(.*/\)$room/\(.*\): .*,  \1\2,p")"
+		die "nothing was replaced. These files changed right after they were written; either another process is writing to their directory, or the disk or memory is faulty:$newline$(say "$checked" | sed -n "/: OK\$/!s,^\.\(.*/\)$room/\(.*\): .*,  \1\2,p")"
 	}
 	set --
 	while IFS=$tab read -r number origin mode owner path rest <&3; do
@@ -376,54 +372,46 @@ how_to_roll_back() { say "To restore the old files: $(call rollback.sh)"; }
 validate() {
 	[ -z "$root" ] || return 0
 	bad=
-	if command -v ccs_config_validate >/dev/null; then
-		ccs_config_validate || bad="$bad ccs_config_validate"
-	fi
+	check_installed
 	if [ -f ./etc/drbd.conf ] && command -v drbdadm >/dev/null; then
 		drbdadm dump > /dev/null || bad="$bad 'drbdadm dump'"
 	fi
 	[ -n "$bad" ] || return 0
-	warn "the files are installed, but the node's own check rejects them:$bad, see above"
+	warn "the files are installed, but they fail validation:$bad (see above)"
 	how_to_roll_back
 	exit 1
 }
 next_steps() {
 	missing=
-	if [ -z "$root" ] && command -v rpm >/dev/null; then
+	if [ -z "$root" ] && command -v "$packager" >/dev/null; then
 		# shellcheck disable=SC2013 # one word a line
 		for package in $(awk -F '\t' '$1 == "package" { print $2 }' "$here/MANIFEST"); do
-			rpm -q "$package" > /dev/null 2>&1 || missing="$missing $package"
+			has_package "$package" || missing="$missing $package"
 		done
 	fi
 	say "Next:"
 	[ -z "$missing" ] || say "  - install the missing packages:$missing (see packages.txt)"
-	case "$touched" in *" /etc/sysconfig/network"* | *" /etc/udev/"*) say "  - the network has not been restarted: reboot, or run at the console: service network restart" ;; esac
-	case "$touched" in *" /etc/sysconfig/iptables "*) say "  - the firewall keeps the old rules until you run: service iptables restart" ;; esac
-	case "$touched" in *" /etc/sysconfig/ip6tables "*) say "  - the IPv6 firewall keeps the old rules until you run: service ip6tables restart" ;; esac
-	case "$touched" in *" /etc/sysctl.conf "*) say "  - the kernel keeps the old settings until you run: sysctl -p" ;; esac
-	case "$touched" in *" /etc/sysconfig/nfs "*) say "  - NFS keeps its old ports until you run: service nfslock restart; service nfs restart" ;; esac
-	if [ -n "${cman-}" ]; then
-		case "$touched" in *" /etc/cluster/cluster.conf "*) say "  - when all nodes have the new cluster.conf, run on one of them: cman_tool version -r" ;; esac
-	fi
+	activation | sed 's/^/  - /'
 	say "  - check the installation: $(call verify.sh)"
 	say "  - continue with $here/runbook.html (or runbook.md). Its scripts, none of which has been run:"
 	awk -F '\t' '$1 == "step" && $5 ~ /\.sh$/ && ++n <= 3 { print "      steps/" $5 } END { if (n > 3) print "      and " n - 3 " more" }' "$here/MANIFEST"
 }
 tell_later() {
 	forgotten_files
-	[ -z "$later" ] || say "Left for later; run install.sh again then:$later"
+	competitors
+	[ -z "$later" ] || say "Left for later; run install.sh again when this is resolved:$later"
 	[ -z "${shut-}" ] || say "Left unchanged:$shut"
 	[ -z "$forgotten" ] || say "Installed from an earlier bundle and not in this one. They are still in effect; remove what you do not need:$newline$forgotten"
-	[ -z "$waiting" ] || say "These files have placeholders @SECRET(NAME)@ instead of secrets. To fill them in, run install.sh again with --secrets $(if [ -f "$here/secrets.gpg" ]; then typed "$here/secrets.gpg"; else say FILE; fi):$waiting"
+	[ -z "$waiting" ] || say "These files have @SECRET(NAME)@ placeholders instead of secrets. To fill them in, run install.sh again with --secrets $(if [ -f "$here/secrets.gpg" ]; then typed "$here/secrets.gpg"; else say FILE; fi):$waiting"
 }
 
 # ---------------------------------------------------------------- the run
 if [ -n "$dry" ]; then
 	case ${TMPDIR-} in /*) ;; *) TMPDIR=/tmp ;; esac
-	work=$(mktemp -d "$TMPDIR/clusterwright.XXXXXX") || die "no temporary directory can be made in $TMPDIR"
+	work=$(mktemp -d "$TMPDIR/clusterwright.XXXXXX") || die "cannot create a temporary directory in $TMPDIR"
 else
 	leave_tree
-	said=$(make_state 2>&1) || die "$state cannot be made: $said. Nothing was changed"
+	said=$(make_state 2>&1) || die "cannot create $state: $said. Nothing was changed"
 	lock
 	make_work
 	places | clear_rooms
@@ -431,7 +419,6 @@ else
 fi
 [ -z "$secret_file" ] || load_secrets "$secret_file"
 make_plan
-cman=
 check_cluster
 check_gates
 strangers=$(name_strangers)
@@ -463,7 +450,7 @@ fi
 touched=" $(awk -F '\t' '{ printf "%s ", $5 }' "$work/changes")"
 [ -z "$strangers" ] || say "$strangers"
 [ -n "$root" ] || confirm "Install $(files "$count") of $node on this machine ($(uname -n))?"
-progress="run it again to complete, or rollback.sh to bring back what was there"
+progress="run it again to finish, or run rollback.sh to undo it"
 back_up
 write_files
 finish_set

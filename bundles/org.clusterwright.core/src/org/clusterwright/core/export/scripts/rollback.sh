@@ -1,10 +1,10 @@
 #!/bin/sh
-# Brings back what install.sh has replaced: content, mode, owner and time of each file, and that files were not there. Needs nothing but a POSIX
-# shell, coreutils, awk and sed. It reads only the backup in /var/lib/clusterwright/CLUSTER/DATE, so a damaged bundle does not keep it from working.
-# Killed at any point, run again it completes.
-# shellcheck disable=SC2015,SC2016 # A && B || die is meant so; awk's programs stand in single quotes
+# Restores what install.sh replaced (contents, modes, owners, times) and removes what it added. Needs only a POSIX shell, coreutils, awk and sed.
+# It works from the backup in /var/lib/clusterwright/CLUSTER/DATE, even if the bundle is damaged. If it is killed, run it again to finish.
+# shellcheck disable=SC2015,SC2016 # A && B || die is intended; awk programs are in single quotes
 set -u
 # include common
+# include platform
 # include target
 # include state
 # include room
@@ -13,13 +13,13 @@ help() {
 	cat <<END
 usage: $program [--list] [--to DATE] [--yes] [--live] [--root DIR]
 
-Brings back what the last run of install.sh replaced on this machine: content, mode, owner and time of each file; files that were not there go.
-  --list       show the backups that are there, and change nothing
-  --to DATE    bring back what was there before the run of DATE, undoing the later ones too
-  --yes        answer yes to the questions; what was changed by hand since the run is kept aside either way
-  --live       while cman runs: bring back cluster.conf all the same (cman keeps the version that it has, and takes no lower one)
-  --root DIR   in the tree DIR instead of this machine
-Exit codes: 0 done, or nothing to do; 1 refused or failed, and why is said; 2 wrong usage.
+Undoes the last run of install.sh: restores each file's contents, mode, owner and time, and removes the files that it added.
+  --list       list the backups and change nothing
+  --to DATE    undo the run of DATE and all later ones
+  --yes        do not ask for confirmation; files edited since the run are always saved first
+  --live       restore ${name_file##*/} even though $daemon is running; it keeps the configuration it has loaded
+  --root DIR   work in DIR instead of this machine
+Exit codes: 0 done or nothing to do; 1 refused or failed; 2 usage error.
 END
 }
 
@@ -43,11 +43,11 @@ done
 
 work=
 trap unlock EXIT
-trap 'trap - EXIT; exec 2>&9; [ -z "$locked" ] || places | clear_rooms; unlock; warn "interrupted; run it again to complete"; exit 1' HUP INT TERM PIPE
+trap 'trap - EXIT; exec 2>&9; [ -z "$locked" ] || places | clear_rooms; unlock; warn "interrupted; run it again to finish"; exit 1' HUP INT TERM PIPE
 # One that is damaged must not write as root; what else of the bundle is damaged does not matter here.
 sum=$(sed -n "s/^\([0-9a-f]\{64\}\)  $program\$/\1/p" "$here/SHA256SUMS" 2>/dev/null)
 [ -z "$sum" ] || [ "$(sha256sum < "$here/$program")" = "$sum  -" ] || die "$program is damaged; use the one from another node's bundle, which is identical. Nothing was changed"
-[ -r "$here/MANIFEST" ] || die "$here/MANIFEST is missing, which names the cluster"
+[ -r "$here/MANIFEST" ] || die "$here/MANIFEST is missing, so the cluster name is unknown"
 cluster=$(manifest_value cluster)
 case $cluster in '' | [!A-Za-z0-9]* | *[!A-Za-z0-9_.-]*) die "$here/MANIFEST is damaged: it does not name the cluster" ;; esac
 enter_root
@@ -143,7 +143,7 @@ check_work() {
 		[ -z "$root" ] || continue
 		case $gate in
 			cluster)
-				if [ -z "$live" ] && cman_runs; then refused="$refused$newline  $path: cman is running; stop the cluster on this node first (service rgmanager stop; service cman stop), or use --live"; fi ;;
+				if [ -z "$live" ] && cluster_runs; then refused="$refused$newline  $path: $daemon is running; stop the cluster on this node first ($stop_cluster), or use --live"; fi ;;
 			mount:*) mounted "${gate#mount:}" || refused="$refused$newline  $path: ${gate#mount:} is not mounted; mount it first" ;;
 			-) ;;
 			*) ! gate_shut "$gate" "$path" || refused="$refused$newline  $path: $why" ;;
@@ -211,7 +211,7 @@ for date in $chosen; do
 	compare
 	check_work
 	if [ -n "$changed" ]; then
-		confirm "These files were edited after install.sh ran. The old versions are restored, and the present ones kept in $state/saved/$date:$changed${newline}Go on?"
+		confirm "These files were edited after install.sh ran. The old versions will be restored, and the current ones saved in $state/saved/$date:$changed${newline}Continue?"
 	fi
 	count=$(awk 'END { print NR }' "$work/todo")
 	touched="$touched $(awk -F '\t' '{ printf "%s ", $5 }' "$work/todo")"
@@ -229,9 +229,5 @@ for date in $chosen; do
 	[ -z "$blocked" ] || warn "these files could not be restored. Their backup is still in $set; fix this and run rollback.sh again:$blocked"
 	[ -z "$changed" ] || say "The edited versions are in $state/saved/$date:$changed"
 done
-if [ -z "$root" ]; then
-	case "$touched" in *" /etc/sysconfig/network"* | *" /etc/udev/"*) say "The network has not been restarted: reboot, or run at the console: service network restart" ;; esac
-	case "$touched" in *" /etc/sysconfig/iptables "*) say "The firewall keeps the present rules until you run: service iptables restart" ;; esac
-	case "$touched" in *" /etc/sysconfig/ip6tables "*) say "The IPv6 firewall keeps the present rules until you run: service ip6tables restart" ;; esac
-fi
+[ -n "$root" ] || activation | awk '{ print toupper(substr($0, 1, 1)) substr($0, 2) }'
 [ "$status" -eq 0 ]

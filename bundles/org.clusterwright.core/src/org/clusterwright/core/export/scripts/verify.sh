@@ -1,9 +1,10 @@
 #!/bin/sh
-# Checks that what this bundle installs is on the node as it should be: contents, modes, owners, patches, packages. Changes nothing. Needs nothing but a
-# POSIX shell, coreutils, awk and sed.
-# shellcheck disable=SC2015,SC2016 # A && B || die is meant so; awk's programs stand in single quotes
+# Checks the installed contents, modes, owners, patches and packages against this bundle. Changes nothing.
+# Needs only a POSIX shell, coreutils, awk and sed.
+# shellcheck disable=SC2015,SC2016 # A && B || die is intended; awk programs are in single quotes
 set -u
 # include common
+# include platform
 # include bundle
 # include target
 # include earlier
@@ -12,11 +13,11 @@ help() {
 	cat <<END
 usage: $program [--bundle] [--root DIR]
 
-Checks the bundle, and that its files are installed as they should be: contents, modes and owners, that the patches are applied, that the packages are
-there (rpm -q), and that no placeholder @SECRET(NAME)@ is left. One line for each problem. A file with secrets is compared in all but their values.
-  --bundle     check the bundle only: that every file is as it was exported, and that none was added
-  --root DIR   check the tree DIR instead of this machine: no packages, owners only as root, and a placeholder that is left is only noted
-Exit codes: 0 all is as it should be; 1 there are problems; 2 wrong usage.
+Checks the bundle, then the installation: contents, modes, owners, patches, packages and leftover @SECRET(NAME)@ placeholders.
+Prints one line per problem. The values of secrets are not compared.
+  --bundle     only check that the bundle is unchanged since the export and that nothing was added
+  --root DIR   check DIR instead of this machine; skips packages, checks owners only when run as root, and only notes placeholders
+Exit codes: 0 no problems; 1 problems found; 2 usage error.
 END
 }
 
@@ -50,14 +51,15 @@ note() { say "note: $*"; }
 missing_directory() { :; }
 
 check_state() {
+	[ -n "$root" ] || right_system || problem "$(wrong_system)"
 	cluster_there
 	next=$(manifest_value config_version)
 	if [ "$there_name" = "?" ] || [ "$there_version" = "?" ]; then
-		problem "$root/etc/cluster/cluster.conf does not clearly say which cluster and config_version it has"
+		problem "$root$(if [ "$there_name" = "?" ]; then say "$name_file"; else say "$version_file"; fi) does not clearly say which cluster and $version_word it has"
 	elif [ -n "$there_name" ] && [ "$there_name" != "$cluster" ]; then
-		problem "$root/etc/cluster/cluster.conf belongs to the cluster $there_name, but this bundle is for $cluster"
+		problem "$root$name_file belongs to the cluster $there_name, but this bundle is for $cluster"
 	elif [ -n "$there_version" ] && [ "$there_version" -gt "$next" ]; then
-		problem "a newer version is installed: $root/etc/cluster/cluster.conf has the config_version $there_version, this bundle $next"
+		problem "a newer version is installed: $root$version_file has $version_word $there_version, this bundle $next"
 	fi
 	for name in "$root/var/lib/clusterwright/$cluster"/[0-9]*Z*; do
 		case $name in *.restored) continue ;; esac
@@ -88,12 +90,12 @@ check_files() {
 			patch_program "$path"
 			sum_of ".$path"
 			found=$sum
-			if patched=$(awk -f "$patch" < ".$path" | sha256sum) && [ "${patched%% *}" = "$found" ]; then :; else problem "$root$path is not patched; install.sh does it"; fi
+			if patched=$(awk -f "$patch" < ".$path" | sha256sum) && [ "${patched%% *}" = "$found" ]; then :; else problem "$root$path is not patched; run install.sh"; fi
 		else
 			set -- "$@" ".$path"
 			if [ "$escape" != - ]; then
 				if holds_placeholder ".$path"; then
-					if [ -n "$root" ]; then note "$root$path still holds placeholders of secrets"; else problem "$root$path still holds placeholders of secrets: install.sh --secrets FILE"; fi
+					if [ -n "$root" ]; then note "$root$path still has secret placeholders"; else problem "$root$path still has secret placeholders: install.sh --secrets FILE"; fi
 				fi
 				kept=$(awk -v escape="$escape" "$kept_program$kept_lines" pass=1 ".$path" pass=2 "$here/files$path" | sha256sum)
 				sum_of ".$path"
@@ -113,7 +115,7 @@ check_files() {
 			wanted = $3
 			sub(/^0/, "", wanted)
 			if ($7 == "-" && sum[path] != $2) print root $5 " differs from the bundle (" $8 ")"
-			if (mode[path] != wanted) print root $5 " has the mode " mode[path] " instead of " wanted
+			if (mode[path] != wanted) print root $5 " has mode " mode[path] " instead of " wanted
 			if ((root == "" || user == 0) && $4 != names[path] && !($4 == "root:root" && ids[path] == "0:0")) print root $5 " belongs to " names[path] " instead of " $4
 		}' pass=1 - pass=2 "$here/MANIFEST")
 	if [ -n "$differences" ]; then
@@ -123,19 +125,20 @@ check_files() {
 }
 
 check_packages() {
-	if [ -n "$root" ] || ! command -v rpm >/dev/null; then
+	if [ -n "$root" ] || ! command -v "$packager" >/dev/null; then
 		note "packages are not checked${root:+ in a tree}"
 		return 0
 	fi
 	# shellcheck disable=SC2013 # one word a line
 	for package in $(awk -F '\t' '$1 == "package" { print $2 }' "$here/MANIFEST"); do
-		rpm -q "$package" > /dev/null 2>&1 || problem "the package $package is not installed"
+		has_package "$package" || problem "the package $package is not installed"
 	done
 }
 
 check_state
 check_files
 forgotten_files
+competitors
 [ -z "$forgotten" ] || note "these files are from an earlier bundle and not in this one; remove what you do not need:$newline$forgotten"
 check_packages
 if [ "$bad" -gt 0 ]; then

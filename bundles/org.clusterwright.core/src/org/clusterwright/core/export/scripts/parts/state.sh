@@ -128,18 +128,13 @@ reason() {
 
 flush() { dd if=/dev/null of="$1" conv=notrunc,fsync 2>/dev/null; }
 
-process_runs() { # name
-	for stat in /proc/[0-9]*/stat; do
-		read -r line 2>/dev/null < "$stat" || continue
-		line=${line#* (}
-		[ "${line%)*}" != "$1" ] || return 0
-	done
-	return 1
-}
-
-cman_runs() { process_runs corosync || process_runs aisexec || { command -v cman_tool >/dev/null && cman_tool status >/dev/null 2>&1; }; }
-
 drbd_up() { # minor, or nothing for any
+	# DRBD 9 no longer lists its devices in /proc/drbd.
+	if awk '/^version: 9/ { nine = 1 } END { exit !nine }' /proc/drbd 2>/dev/null; then
+		for device in /sys/block/drbd*; do
+			if [ -e "$device" ] && [ "${1:-${device##*drbd}}" = "${device##*drbd}" ]; then return 0; fi
+		done
+	fi
 	awk -v minor="${1-}" '$1 ~ /^[0-9]+:$/ && $2 ~ /^cs:/ && $2 != "cs:Unconfigured" && (minor == "" || $1 == minor ":") { up = 1 } END { exit !up }' /proc/drbd 2>/dev/null
 }
 
@@ -158,20 +153,14 @@ gate_shut() { # gate, path
 			for minor in $minors; do
 				! drbd_up "$minor" || why="the DRBD resource ${1#drbd:} is up; stop what uses it, then: drbdadm down ${1#drbd:}"
 			done ;;
-		lvm)
-			if process_runs clvmd; then
-				why="clvmd is running; stop it first: service clvmd stop"
-			elif command -v lvs >/dev/null && lvs --noheadings -o lv_attr,vg_attr --config 'global{locking_type=0}' 2>/dev/null \
-				| awk 'substr($1, 5, 1) == "a" && substr($2, 6, 1) == "c" { found = 1 } END { exit !found }'; then
-				why="volumes of a clustered volume group are active; deactivate them first: vgchange -an"
-			fi ;;
+		lvm) lvm_busy ;;
 	esac
 	[ -n "$why" ]
 }
 
 confirm() { # question
 	[ -z "$yes" ] || return 0
-	[ -t 0 ] || die "there is no terminal to ask on: $1 Use --yes to answer yes. Nothing was changed"
+	[ -t 0 ] || die "cannot prompt without a terminal: $1 Use --yes to confirm. Nothing was changed"
 	printf '%s [y/N] ' "$1"
 	read -r answer || answer=
 	case $answer in y | Y | yes | YES) ;; *) die "nothing was changed" ;; esac

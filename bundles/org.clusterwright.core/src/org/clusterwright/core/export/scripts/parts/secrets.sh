@@ -17,22 +17,22 @@ load_secrets() { # file
 	case $1 in
 		*.gpg)
 			command -v gpg >/dev/null || die "$1 needs gpg, which is not installed; give the values with --secrets FILE"
-			opened=$(gpg -d "$1") || die "gpg could not open $1. Nothing was changed" ;;
+			opened=$(gpg -d "$1") || die "gpg could not decrypt $1. Nothing was changed" ;;
 		*)
-			[ -f "$1" ] || die "$1 is not a regular file; a file of secrets has lines NAME=VALUE"
+			[ -f "$1" ] || die "$1 is not a regular file; a secrets file has NAME=VALUE lines"
 			set -- "$1" "$(stat -L -c '%a %u' "$1")"
-			[ "${2%% *}" = 600 ] || die "$1 has the mode ${2%% *}; a file of secrets must have 600 (chmod 0600 $1)"
-			[ "${2##* }" = "$user" ] || die "$1 is not yours; a file of secrets must belong to the user who runs this"
+			[ "${2%% *}" = 600 ] || die "$1 has mode ${2%% *}; a secrets file must have mode 600 (chmod 0600 $1)"
+			[ "${2##* }" = "$user" ] || die "$1 is not yours; a secrets file must be owned by the user who runs this script"
 			opened=$(cat "$1") || die "$1 cannot be read" ;;
 	esac
-	secrets=$(printf '%s\n' "$opened" | awk "$read_secrets") || die "$1 is not a file of secrets: see above. Nothing was changed"
+	secrets=$(printf '%s\n' "$opened" | awk "$read_secrets") || die "$1 is not a valid secrets file: see above. Nothing was changed"
 	opened=
 }
 ask_secret() { # name
-	echo_off=$(stty -g) && stty -echo || die "the echo of the terminal cannot be turned off; give the values with --secrets FILE"
+	echo_off=$(stty -g) && stty -echo || die "cannot turn off terminal echo; give the values with --secrets FILE"
 	printf 'Value of the secret %s: ' "$1" >&2
 	IFS= read -r first || first=
-	printf '\nOnce more: ' >&2
+	printf '\nRepeat it: ' >&2
 	IFS= read -r second || second=
 	printf '\n' >&2
 	stty "$echo_off"
@@ -128,7 +128,7 @@ stage_secret() { # path, escape
 			known "$secret" || wanted "$secret"
 		done
 	fi
-	printf '%s\n' "$secrets" | awk -v escape="$2" "$fill_program" pass=1 - pass=2 "$template" > "$new" || die "$root$1 is not written. Nothing was changed"
+	printf '%s\n' "$secrets" | awk -v escape="$2" "$fill_program" pass=1 - pass=2 "$template" > "$new" || die "$root$1 was not written. Nothing was changed"
 	if holds_placeholder "$new"; then
 		[ -n "$root$dry" ] || die "$1 would still contain the text @SECRET(, which marks a missing value; no value may contain it. Nothing was changed"
 		if [ -n "$root" ] && [ -f ".$1" ] && has_passwords ".$1"; then
@@ -148,7 +148,7 @@ wanted() { # secret without a value
 			load_secrets "$here/secrets.gpg"
 			! known "$1" || return 0
 		else
-			warn "gpg is not installed, so the values in $here/secrets.gpg cannot be opened"
+			warn "gpg is not installed, so the values in $here/secrets.gpg cannot be decrypted"
 		fi
 	fi
 	if [ -n "$root" ]; then
@@ -156,6 +156,6 @@ wanted() { # secret without a value
 	elif [ -t 0 ]; then
 		ask_secret "$1"
 	else
-		die "there is no value for the secret $1, and no terminal to ask on. Use --secrets FILE (lines NAME=VALUE, mode 0600). Nothing was changed"
+		die "there is no value for the secret $1, and no terminal to prompt on. Use --secrets FILE (lines NAME=VALUE, mode 0600). Nothing was changed"
 	fi
 }

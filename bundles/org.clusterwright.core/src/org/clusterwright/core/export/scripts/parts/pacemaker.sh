@@ -1,0 +1,57 @@
+# ---------------------------------------------------------------- corosync 3 and Pacemaker
+# shellcheck disable=SC2034 # no script needs all of these
+daemon=corosync stop_cluster='systemctl stop pacemaker corosync' \
+	name_file=/etc/corosync/corosync.conf version_file=/etc/pacemaker/cib.xml version_word=epoch \
+	no_locks='global { use_lvmlockd = 0 }'
+
+cluster_runs() { process_runs corosync || process_runs pacemakerd; }
+
+# Sets $there_name from corosync.conf and $there_version from the last bundle's cib.xml. Each is empty without its file and "?" if it is unclear.
+# The sample configuration that Debian's package installs is no cluster.
+# shellcheck disable=SC2034 # rollback.sh does not need them
+cluster_there() {
+	there_name='' there_version=''
+	[ ! -s ".$name_file" ] || there_name=$(awk '
+		{ sub(/^[ \t]+/, ""); sub(/[ \t\r]+$/, "") }
+		sub(/^cluster_name[ \t]*:[ \t]*/, "") { name = $0; names++ }
+		sub(/^ring0_addr[ \t]*:[ \t]*/, "") { addresses = addresses $0 }
+		END { if (names != 1 || name == "") print "?"; else if (name != "debian" || addresses != "127.0.0.1") print name }' ".$name_file") || there_name="?"
+	if [ -s ".$version_file" ]; then
+		there_version=$(sed -n 's/^<cib\( .*\)* epoch="\([0-9]\{1,18\}\)".*/\2/p' ".$version_file" | head -n 1)
+		there_version=${there_version:-?}
+	fi
+}
+
+# A node whose corosync.conf has a lower config_version than its peers' exits when it joins them. A missing one counts as 0.
+check_version() { # path
+	set -- "$1" "$(corosync_version ".$1")" "$(corosync_version "$here/files$1")"
+	[ "${3:-0}" -ge "${2:-0}" ] || refuse "$1: corosync is running with config_version $2, and the new file has ${3:-none}. Stop the cluster on all nodes first"
+}
+corosync_version() { sed -n 's/^[[:space:]]*config_version:[[:space:]]*\([0-9]\{1,18\}\).*/\1/p' "$1" 2>/dev/null | head -n 1; }
+
+lvm_busy() { # sets $why
+	! process_runs lvmlockd || why="lvmlockd is running; stop the cluster on this node first, then: systemctl stop lvmlockd"
+}
+
+passes() { # command; adds to $bad
+	! command -v "$1" >/dev/null || "$@" > /dev/null || bad="$bad '$*'"
+}
+check_installed() {
+	# corosync -t needs the authkey and the node's address, which a new node does not have yet.
+	[ -z "$member" ] || passes corosync -t
+	check_system_files
+}
+
+activation() {
+	if touches /etc/NetworkManager/ || touches /etc/network/ || touches /etc/systemd/network/ || touches /etc/hostname; then
+		say "network settings and the host name take effect at the next reboot; have console access ready"
+	fi
+	! touches /etc/firewalld/ || say "the firewall keeps its current rules until you run: firewall-cmd --reload"
+	! touches /etc/nftables.conf || say "the firewall keeps its current rules until you run: systemctl reload-or-restart nftables"
+	! touches /etc/sysctl.conf || say "the kernel keeps its current settings until you run: sysctl -p"
+	! touches /etc/nfs.conf.d/ || say "NFS uses its new ports after the next reboot"
+	if [ -n "$member" ]; then
+		! touches "$name_file" || say "when all nodes have the new corosync.conf, run on one of them: corosync-cfgtool -R"
+		! touches "$version_file" || say "Pacemaker does not read cib.xml by itself; load it from one node with the load-cib script in steps/"
+	fi
+}

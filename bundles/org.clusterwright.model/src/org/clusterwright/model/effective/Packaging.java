@@ -1,0 +1,24 @@
+package org.clusterwright.model.effective;
+
+import java.util.Locale;
+
+/** The packages that a stack's nodes can install. {@code release} is the major version of the distribution. */
+public record Packaging(Format format, String release) {
+	public enum Format {
+		RPM("an RPM package"), DEB("a Debian package");
+
+		private final String noun;
+
+		Format(String noun) {
+			this.noun = noun;
+		}
+
+		public String noun() {
+			return noun;
+		}
+
+		public String extension() {
+			return "." + name().toLowerCase(Locale.ROOT);
+		}
+	}
+}
