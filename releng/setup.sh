@@ -36,6 +36,16 @@ install_packages() {
   return $install_status
 }
 
+# unpack PACKAGE ...   unpacks Debian packages into .build/oracles without installing them: their daemons must never manage this machine's network.
+unpack() {
+  unpack_to=$root/.build/oracles
+  [ "$(cat "$unpack_to/packages" 2>/dev/null)" != "$*" ] || return 0
+  rm -rf "$unpack_to"; mkdir -p "$unpack_to"
+  ( cd "$unpack_to" && { apt-get download "$@" || { apt-get update -qq && apt-get download "$@"; }; } || exit 1
+    for unpack_file in ./*.deb; do dpkg-deb -x "$unpack_file" . && rm "$unpack_file" || exit 1; done
+    echo "$*" > packages ) > "$root/.build/unpack.log" 2>&1 < /dev/null || die "could not download $*; see .build/unpack.log"
+}
+
 # A JDK that fits; Debian's own where there is one and we may install it.
 use_jdk() {
   if ! . "$root/releng/jdk.sh" 2>/dev/null; then

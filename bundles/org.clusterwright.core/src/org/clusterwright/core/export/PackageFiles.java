@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.bundle.Bundle;
 import org.clusterwright.core.bundle.BundleEntry;
 import org.clusterwright.core.bundle.BundlePath;
 import org.clusterwright.model.effective.Packaging;

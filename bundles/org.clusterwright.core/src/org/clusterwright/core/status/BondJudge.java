@@ -43,7 +43,7 @@ final class BondJudge {
 		for (Node node : status.design().nodes()) {
 			List<BondState.Link> there = status.node(node.name()).filter(NodeState::answers).stream().flatMap(n -> n.facts().bonds().stream()).flatMap(b -> b.links().stream()).toList();
 			for (Link link : node.bonds().stream().flatMap(b -> b.links().stream()).toList()) {
-				link.via().ifPresent(v -> there.stream().filter(l -> l.name().equals(link.name())).forEach(l -> links.computeIfAbsent(v, s -> new ArrayList<>()).add(l.up())));
+				link.via().ifPresent(v -> there.stream().filter(l -> l.name().equals(device(node.name(), link))).forEach(l -> links.computeIfAbsent(v, s -> new ArrayList<>()).add(l.up())));
 			}
 		}
 		links.forEach((name, up) -> {
@@ -65,13 +65,19 @@ final class BondJudge {
 			return;
 		}
 		for (Link link : planned.links()) {
-			Optional<BondState.Link> there = bond.links().stream().filter(l -> l.name().equals(link.name())).findFirst();
+			Optional<BondState.Link> there = bond.links().stream().filter(l -> l.name().equals(device(node, link))).findFirst();
 			if (there.isEmpty() || !there.get().up() && link.via().filter(down::contains).isEmpty()) {
-				found.add(there.isEmpty() ? Concern.LINK_MISSING : Concern.LINK_DOWN, Thing.LINK, link.name(), Optional.of(node), "link", link.name(), "bond", planned.name(), "via", link.via().map(v -> " on " + v).orElse(""));
+				found.add(there.isEmpty() ? Concern.LINK_MISSING : Concern.LINK_DOWN, Thing.LINK, link.name(), Optional.of(node), "link", device(node, link), "bond", planned.name(), "via", link.via().map(v -> " on " + v).orElse(""));
 			}
 		}
 		planned.primary().filter(p -> bond.active().filter(a -> !a.equals(p)).isPresent() && bond.links().stream().anyMatch(l -> l.name().equals(p) && l.up()))
 				.ifPresent(p -> bond(Concern.WRONG_LINK, planned, node, "link", bond.active().orElseThrow(), "planned", p));
+	}
+
+	/** What the node calls a NIC of the design; that differs where NICs are renamed, or matched by MAC address alone. */
+	private String device(String node, Link link) {
+		List<BondState.Link> there = status.node(node).stream().flatMap(n -> n.facts().bonds().stream()).flatMap(b -> b.links().stream()).toList();
+		return there.stream().filter(l -> link.mac().filter(m -> m.text().equalsIgnoreCase(l.mac())).isPresent()).findFirst().map(BondState.Link::name).orElse(link.name());
 	}
 
 	private void bond(Concern concern, Bond bond, String node, String... words) {
@@ -84,7 +90,7 @@ final class BondJudge {
 	/** The switch that carries a bond now; absent where that is not known. */
 	private Optional<String> via(Node node, Bond bond) {
 		return status.node(node.name()).filter(NodeState::answers).flatMap(n -> n.facts().bonds().stream().filter(b -> b.name().equals(bond.name())).findFirst()).flatMap(BondState::active)
-				.flatMap(a -> bond.links().stream().filter(l -> l.name().equals(a)).findFirst()).flatMap(Link::via);
+				.flatMap(a -> bond.links().stream().filter(l -> device(node.name(), l).equals(a)).findFirst()).flatMap(Link::via);
 	}
 
 	private void crossed(String name) {
@@ -103,11 +109,11 @@ final class BondJudge {
 		for (Map.Entry<String, String> at : switches.entrySet()) {
 			Bond bond = bonds.get(at.getKey());
 			Link first = bond.links().get(0);
-			boolean up = status.node(at.getKey()).orElseThrow().facts().bonds().stream().filter(b -> b.name().equals(name)).flatMap(b -> b.links().stream()).anyMatch(l -> l.name().equals(first.name()) && l.up());
+			boolean up = status.node(at.getKey()).orElseThrow().facts().bonds().stream().filter(b -> b.name().equals(name)).flatMap(b -> b.links().stream()).anyMatch(l -> l.name().equals(device(at.getKey(), first)) && l.up());
 			if (first.via().filter(v -> !v.equals(at.getValue())).isPresent()) {
 				String where = switches.entrySet().stream().map(s -> s.getKey() + " uses " + s.getValue()).collect(Collectors.joining(", "));
 				if (up) {
-					found.add(Concern.CROSSED, Thing.BOND, name, Optional.of(at.getKey()), "bond", name, "where", where, "planned", first.name());
+					found.add(Concern.CROSSED, Thing.BOND, name, Optional.of(at.getKey()), "bond", name, "where", where, "planned", device(at.getKey(), first));
 				}
 				return;
 			}

@@ -7,7 +7,7 @@ import java.util.Optional;
 /** A bond as the kernel has it, from {@code /proc/net/bonding}. {@code active} is the link in use; only active-backup has one. */
 public record BondState(String name, boolean up, Optional<String> active, List<Link> links) {
 	/** @param failures how often it was lost since the bond was made */
-	public record Link(String name, boolean up, long failures) {
+	public record Link(String name, boolean up, long failures, String mac) {
 	}
 
 	public BondState {
@@ -24,17 +24,22 @@ public record BondState(String name, boolean up, Optional<String> active, List<L
 			Link last = links.isEmpty() ? null : links.get(links.size() - 1);
 			switch (colon < 0 ? "" : line.substring(0, colon).strip()) {
 				case "Currently Active Slave" -> active = Optional.of(value).filter(v -> !v.equals("None"));
-				case "Slave Interface" -> links.add(new Link(value, false, 0));
+				case "Slave Interface" -> links.add(new Link(value, false, 0, ""));
 				case "MII Status" -> {
 					if (last == null) {
 						up = value.equals("up");
 					} else {
-						links.set(links.size() - 1, new Link(last.name(), value.equals("up"), last.failures()));
+						links.set(links.size() - 1, new Link(last.name(), value.equals("up"), last.failures(), last.mac()));
 					}
 				}
 				case "Link Failure Count" -> {
 					if (last != null && value.matches("[0-9]{1,18}")) {
-						links.set(links.size() - 1, new Link(last.name(), last.up(), Long.parseLong(value)));
+						links.set(links.size() - 1, new Link(last.name(), last.up(), Long.parseLong(value), last.mac()));
+					}
+				}
+				case "Permanent HW addr" -> {
+					if (last != null) {
+						links.set(links.size() - 1, new Link(last.name(), last.up(), last.failures(), value));
 					}
 				}
 				default -> {

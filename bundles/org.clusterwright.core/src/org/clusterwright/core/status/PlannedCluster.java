@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveBond;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -19,6 +20,7 @@ import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.model.values.Mac;
 
 /**
  * What a design says about the running cluster, as plain words: any thread can hold it while the design is edited. Nodes are named as in the design.
@@ -44,7 +46,7 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 	}
 
 	/** @param via the switch that it hangs on, where the design says so */
-	public record Link(String name, Optional<String> via) {
+	public record Link(String name, Optional<String> via, Optional<Mac> mac) {
 	}
 
 	public record Replica(String name, List<Long> minors, List<String> nodes) {
@@ -111,7 +113,7 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 	}
 
 	private static Link link(EffectiveNic nic) {
-		return new Link(nic.name().value(), Optional.ofNullable(nic.design().getSwitch()).map(s -> s.getName()));
+		return new Link(nic.name().value(), Optional.ofNullable(nic.design().getSwitch()).map(s -> s.getName()), nic.mac().map(Effective::value));
 	}
 
 	private static Replica replica(ReplicatedResource resource) {

@@ -6,11 +6,13 @@ import org.clusterwright.dsl.validation.pacemaker.CorosyncChecks;
 import org.clusterwright.dsl.validation.pacemaker.DrbdVersionChecks;
 import org.clusterwright.dsl.validation.pacemaker.RetiredChecks;
 import org.clusterwright.dsl.validation.pacemaker.StorageToolChecks;
+import org.clusterwright.dsl.validation.pacemaker.DeviceFileChecks;
 import org.clusterwright.dsl.validation.rhcs3.BootChecks;
 import org.clusterwright.dsl.validation.rhcs3.ClusterConfChecks;
 import org.clusterwright.dsl.validation.rhcs3.DrbdHandlerChecks;
 import org.clusterwright.dsl.validation.rhcs3.ExclusiveChecks;
 import org.clusterwright.dsl.validation.rhcs3.FencedChecks;
+import org.clusterwright.dsl.validation.rhcs3.NetworkScriptChecks;
 import org.clusterwright.dsl.validation.rhcs3.QuorumDiskChecks;
 import org.clusterwright.dsl.validation.rhcs3.StorageStartChecks;
 import org.clusterwright.dsl.validation.rhcs3.TotemChecks;
@@ -24,7 +26,7 @@ import org.eclipse.xtext.validation.ComposedChecks;
 		RetiredChecks.class, CorosyncChecks.class, CibChecks.class,
 
 		// the system
-		BootChecks.class,
+		BootChecks.class, NetworkScriptChecks.class, DeviceFileChecks.class,
 
 		// storage and guests
 		DrbdHandlerChecks.class, VirtInstallChecks.class, DrbdVersionChecks.class, StorageToolChecks.class })

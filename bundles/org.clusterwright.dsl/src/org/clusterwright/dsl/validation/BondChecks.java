@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.clusterwright.model.design.Bond;
+
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
@@ -146,27 +146,9 @@ public class BondChecks extends DslChecks {
 		return values.get(0) != null && values.stream().allMatch(values.get(0)::equals) ? Optional.of(values.get(0)) : Optional.empty();
 	}
 
-	/** Follows Red Hat's support policy for cluster interconnects. */
-	private static boolean suitsRing(EffectiveBond bond, EffectiveCluster cluster) {
-		String release = Settings.text(cluster.design(), "release").map(Effective::value).orElse("");
-		return switch (bond.mode().value()) {
-			case "0", "2" -> release.matches("6\\.(?:[4-9]|10)");
-			case "4" -> release.matches("6\\.(?:[6-9]|10)");
-			default -> bond.isActiveBackup();
-		};
-	}
-
 	@Check
 	public void linksAreWatched(Bonds block) {
 		Bonding bonding = effective(block).bonding();
-		for (Bond design : block.getBonds()) {
-			bonding.of(design).ifPresent(b -> {
-				if (!suitsRing(b, effective(block)) && b.networks().stream().anyMatch(effective(block).networks()::isRing)) {
-					EObject element = b.mode().isSet() ? b.mode().origin().element() : design;
-					report(Code.CLUSTER_BOND_MODE, element, valueOrName(element), b.name().value());
-				}
-			});
-		}
 		block.getBonds().stream().findFirst().flatMap(bonding::of).ifPresent(b -> checkMonitors(bonding, b, b.block()));
 	}
 

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.Cluster;
@@ -26,14 +27,11 @@ import org.clusterwright.model.effective.Bonding;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveInterface;
-import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.HostNames;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Settings;
-import org.clusterwright.model.effective.Statements;
-import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.values.Address;
 import org.eclipse.emf.ecore.EObject;
@@ -48,9 +46,6 @@ public class InterfaceChecks extends DslChecks {
 	private static final Pattern DEVICE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]*");
 	private static final Pattern HOST = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,254}");
 	private static final Pattern FILE_SUFFIX = Pattern.compile("[A-Za-z0-9_.+@%=,-]{1,190}");
-	/** What can happen if an ifcfg file lacks the variable. */
-	private static final Map<String, String> IMPORTANT = Map.of("HWADDR", "another NIC could get this name", "ONBOOT", "the device may stay down at boot",
-			"NM_CONTROLLED", "NetworkManager may take it over", "DELAY", "the bridge forwards nothing for its first 15 seconds");
 	private static final Pattern DRIVER_OPTION = Pattern.compile("[a-z][a-z0-9_]*");
 	private static final Pattern DRIVER_VALUE = Pattern.compile("[A-Za-z0-9_.,:+-]+");
 
@@ -102,25 +97,6 @@ public class InterfaceChecks extends DslChecks {
 		}
 		if (!DEVICE.matcher(name).matches()) {
 			report(Code.DEVICE_NAME_UNSAFE, element, feature, printable(name));
-		}
-	}
-
-	@Check
-	public void bridgeStartsAfterItsLink(Network network) {
-		if (network.getBridge() == null || network.getBridge().getName() == null) {
-			return;
-		}
-		EffectiveNetwork effective = effective(network).networks().of(network).orElse(null);
-		if (effective == null) {
-			return;
-		}
-		String link = effective.carrier().value();
-		if (!link.isEmpty() && network.getBridge().getName().compareTo(link) < 0) {
-			report(Code.BRIDGE_SORTS_FIRST, network.getBridge(), DesignPackage.Literals.NAMED__NAME, network.getBridge().getName(), Arg.of("link", link));
-		}
-		boolean off = Statements.section(network, "bridge").flatMap(s -> Settings.flag(s, "multicast-snooping")).filter(s -> !s.value()).isPresent();
-		if (!off && effective(network).networks().isRing(effective)) {
-			report(Code.MULTICAST_SNOOPING, network.getBridge(), DesignPackage.Literals.NAMED__NAME, network.getBridge().getName());
 		}
 	}
 
@@ -176,7 +152,6 @@ public class InterfaceChecks extends DslChecks {
 		}
 		List<String> values = setting.getValues().stream().map(Settings::text).toList();
 		switch (setting.getKey()) {
-			case "leave-out" -> leftOut(setting, values.stream().filter(IMPORTANT::containsKey).toList());
 			case "localhost-names", "localhost6-names" -> values.stream().filter(v -> !HOST.matcher(v).matches())
 					.forEach(v -> report(Code.HOST_NAME_UNSAFE, setting, DesignPackage.Literals.SETTING__VALUES, printable(v)));
 			case "file-suffix" -> values.stream().filter(v -> !FILE_SUFFIX.matcher(v).matches())
@@ -185,13 +160,6 @@ public class InterfaceChecks extends DslChecks {
 			default -> {
 				// checked against the catalogue
 			}
-		}
-	}
-
-	private void leftOut(Setting setting, List<String> important) {
-		if (!important.isEmpty()) {
-			report(Code.INTERFACE_VARIABLE_LEFT_OUT, setting, DesignPackage.Literals.SETTING__KEY, Arg.of("variables", String.join(", ", important)),
-					important.stream().map(IMPORTANT::get).collect(Collectors.joining("; ")));
 		}
 	}
 
@@ -216,14 +184,16 @@ public class InterfaceChecks extends DslChecks {
 			if (!DRIVER_OPTION.matcher(option.getKey()).matches() || !DRIVER_VALUE.matcher(text).matches()) {
 				report(Code.UNSAFE_OPTION, option, DesignPackage.Literals.OPTION__KEY, printable(option.getKey()), "a bonding option must be NAME=VALUE without spaces or quotes");
 			}
-		} else if (!effective(block).files().isInterfaceVariable(option.getKey(), text)) {
-			report(Code.UNSAFE_OPTION, option, DesignPackage.Literals.OPTION__KEY, printable(option.getKey()),
-					"ifcfg files are sourced by a root shell, and this variable is unknown or unsafe");
 		} else if (text.chars().anyMatch(c -> c < ' ' || c == 0x7f)) {
-			report(Code.UNSAFE_OPTION, option, DesignPackage.Literals.OPTION__KEY, option.getKey(), "its value contains a line break or control character");
+			report(Code.UNSAFE_OPTION, option, DesignPackage.Literals.OPTION__KEY, printable(option.getKey()), "its value contains a line break or control character");
 		} else if (Secrets.isPassword(option.getKey()) && option.getValues().stream().anyMatch(v -> !(v instanceof SecretValue))) {
 			report(Code.LITERAL_PASSWORD, option, DesignPackage.Literals.OPTION__VALUES, "option " + option.getKey());
 		}
+	}
+
+	/** Whether an option is meant for the file of a network device rather than for the bonding driver. */
+	public static boolean isForDeviceFile(Option option) {
+		return option.getKey() != null && option.eContainer() instanceof Block block && ofNetworkFiles(block) && !(block instanceof Bonds && Bonding.isDriverOption(option));
 	}
 
 	private static boolean ofNetworkFiles(Block block) {
@@ -234,7 +204,7 @@ public class InterfaceChecks extends DslChecks {
 		return origin instanceof Origin.Set set ? set.feature() : origin.element() instanceof Named ? DesignPackage.Literals.NAMED__NAME : null;
 	}
 
-	private static String printable(String text) {
+	public static String printable(String text) {
 		return text.replaceAll("[\\x00-\\x1f\\x7f]", "?");
 	}
 }

@@ -61,9 +61,13 @@ final class ZonePrinter {
 		networks.clusterNetwork().ifPresent(n -> subnetZone("Cluster", n, "speak with each other"));
 		networks.withRole(NetworkRole.RING1).ifPresent(n -> subnetZone("Ring1", n, "have their second corosync link"));
 		networks.migrationNetwork().ifPresent(n -> subnetZone("Migration", n, "migrate guests"));
-		networks.replicationNetwork().ifPresent(n -> zone("Replication", n.label().map(l -> "DRBD of the other nodes of " + cluster.name().value() + " on the " + l + "."),
+		networks.replicationNetwork().ifPresent(n -> zone("Replication", label(n).map(l -> "DRBD of the other nodes of " + cluster.name().value() + " on the " + l + "."),
 				remaining.stream().flatMap(o -> o.source().stream()).distinct().toList(), remaining));
 		return files;
+	}
+
+	private static Effective<String> label(EffectiveNetwork network) {
+		return network.label().map(l -> network.label().isSet() ? l : l + " network");
 	}
 
 	private List<Opening> take(Predicate<Opening> wanted) {
@@ -79,7 +83,7 @@ final class ZonePrinter {
 				// The zone takes the whole subnet out of the default zone, where SSH was open.
 				Firewall.opening(cluster, "ssh", Protocol.TCP, new PortRange(22, 22), network).ifPresent(openings::addFirst);
 			}
-			zone(title, network.label().map(l -> "The " + l + ", where the nodes of " + cluster.name().value() + " " + purpose + "."), List.of(subnet.map(String::valueOf)), openings);
+			zone(title, label(network).map(l -> "The " + l + ", where the nodes of " + cluster.name().value() + " " + purpose + "."), List.of(subnet.map(String::valueOf)), openings);
 		});
 	}
 

@@ -12,8 +12,8 @@ public record EffectiveNic(Nic design, Effective<String> name, Optional<Effectiv
 		networks = List.copyOf(networks);
 	}
 
-	/** Whether biosdevname takes this name from the card's slot (em1, p2p1), so that it is stable without a MAC address. */
+	/** Whether biosdevname or systemd takes this name from the card's slot (em1, p2p1, eno1, enp3s0), so that it is stable without a MAC address. */
 	public static boolean isNamedBySlot(String name) {
-		return name.matches("(?:em|p[0-9]+p)[0-9]+(?:_[0-9]+)?");
+		return name.matches("(?:em|p[0-9]+p)[0-9]+(?:_[0-9]+)?|en(?:[opsPX][0-9]|x[0-9a-f])[0-9a-z]*");
 	}
 }

@@ -134,7 +134,7 @@ class InstallHardshipTest extends Unpacked {
 				dash "$BUNDLE/install.sh" --root "$ROOT" --dry-run > /dev/null || exit 97
 				dash "$BUNDLE/rollback.sh" --root "$ROOT"
 				""").assertOk().output();
-		assertTrue(output.contains("cannot create ") && output.contains("Read-only file system. Nothing was changed"), output);
+		assertTrue(output.contains("cannot create ") && output.contains("clusterwright/an-clusterA: ") && output.contains("Read-only file system. Nothing was changed"), output);
 	}
 
 	@Test

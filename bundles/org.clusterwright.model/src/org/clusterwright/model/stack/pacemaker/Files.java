@@ -1,6 +1,8 @@
 package org.clusterwright.model.stack.pacemaker;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -10,13 +12,16 @@ import java.util.stream.Stream;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.Network;
+import org.clusterwright.model.design.NetworkRole;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.effective.DrbdRaw;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.Networks;
 import org.clusterwright.model.effective.NodeFiles;
 import org.clusterwright.model.stack.linux.CommandParameters;
 import org.clusterwright.model.stack.linux.RootCommands;
@@ -28,8 +33,7 @@ final class Files implements NodeFiles {
 	private static final String PROFILES = "/etc/NetworkManager/system-connections/";
 	private static final String INTERFACES = "/etc/network/interfaces";
 	private static final String WHOLE = "/etc/(?:hosts|lvm/lvm\\.conf|drbd\\.conf|drbd\\.d/[^/]+|corosync/corosync\\.conf|systemd/network/[\\w.-]+\\.link|%s)";
-	private static final List<String> FIREWALLD = Stream.of("zones/cluster", "zones/ring1", "zones/migration", "zones/replication", "policies/cluster-services")
-			.map(name -> "/etc/firewalld/" + name + ".xml").toList();
+	private static final String ZONES = "/etc/firewalld/zones/";
 	private static final Pattern PROFILE_KEY = Pattern.compile("[a-z0-9][a-z0-9-]*\\.[a-z][\\w.-]*");
 	/** Not the keywords that start a stanza. */
 	private static final Pattern STANZA_KEY = Pattern.compile("(?:inet6\\.)?(?!(?:iface|mapping|auto|source|source-directory|rename|allow-.*|no-.*)$)[a-z][a-z0-9_-]*");
@@ -66,11 +70,21 @@ final class Files implements NodeFiles {
 
 	private void system(Stream<EffectiveNode> nodes, Set<String> paths) {
 		paths.addAll(List.of("/etc/hosts", "/etc/sysctl.conf"));
-		paths.addAll(distribution.choose(FIREWALLD, List.of(INTERFACES, "/etc/nftables.conf")));
+		paths.addAll(distribution.choose(firewalld(), List.of(INTERFACES, "/etc/nftables.conf")));
 		nodes.flatMap(n -> cluster.interfaces().of(n).stream()).forEach(device -> {
 			paths.add(distribution.choose(PROFILES + device.fileSuffix() + ".nmconnection", INTERFACES));
 			device.nic().filter(n -> cluster.nicNames().isPinned(n.design())).ifPresent(n -> paths.add("/etc/systemd/network/10-" + device.device().value() + ".link"));
 		});
+	}
+
+	private List<String> firewalld() {
+		Networks networks = cluster.networks();
+		Map<EffectiveNetwork, String> zones = new HashMap<>();
+		networks.clusterNetwork().ifPresent(n -> zones.put(n, "cluster"));
+		networks.withRole(NetworkRole.RING1).ifPresent(n -> zones.putIfAbsent(n, "ring1"));
+		networks.migrationNetwork().ifPresent(n -> zones.putIfAbsent(n, "migration"));
+		networks.replicationNetwork().ifPresent(n -> zones.putIfAbsent(n, "replication"));
+		return Stream.concat(zones.values().stream().map(z -> ZONES + z + ".xml"), Stream.of("/etc/firewalld/policies/cluster-services.xml")).toList();
 	}
 
 	@Override
