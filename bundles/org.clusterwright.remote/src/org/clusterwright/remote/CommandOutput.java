@@ -42,7 +42,7 @@ final class CommandOutput extends FilterInputStream {
 	@Override
 	public int read(byte[] data, int from, int length) throws IOException {
 		CompletableFuture<Void> answered = new CompletableFuture<>();
-		if (available() == 0) {
+		if (!patience.isZero() && available() == 0) {
 			// Keep-alives do not help here: sshd answers them while the command hangs.
 			answered.orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS).exceptionallyAsync(timeout -> {
 				timedOut = true;

@@ -5,6 +5,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -260,7 +261,9 @@ public final class FollowedLog extends InputStream {
 		if (link == null) {
 			made.connect();
 		}
-		text = made.read("exec sh -c " + quoted(script()) + " follow " + word + " " + inode + " " + (journal && cursor.isEmpty() ? lines : offset) + " " + quoted(cursor) + " " + files.stream().map(FollowedLog::quoted).collect(Collectors.joining(" ")));
+		String command = "exec sh -c " + quoted(script()) + " follow " + word + " " + inode + " " + (journal && cursor.isEmpty() ? lines : offset) + " " + quoted(cursor) + " " + files.stream().map(FollowedLog::quoted).collect(Collectors.joining(" "));
+		// A log may be quiet for hours.
+		text = made.read(command, Duration.ZERO);
 		if (entry.size() > 0) {
 			// The half that came before the connection was lost ends here; the whole one follows.
 			entry.reset();

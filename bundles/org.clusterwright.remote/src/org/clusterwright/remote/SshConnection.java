@@ -189,7 +189,7 @@ public final class SshConnection implements Closeable {
 		return read(command, Duration.ofMinutes(1));
 	}
 
-	/** Reading fails if the command writes nothing for as long as {@code patience}. */
+	/** Reading fails if the command writes nothing for as long as {@code patience}; zero means no limit. */
 	public InputStream read(String command, Duration patience) throws IOException {
 		try {
 			ChannelExec channel = (ChannelExec) session.openChannel("exec");
