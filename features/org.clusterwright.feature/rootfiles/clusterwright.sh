@@ -41,8 +41,8 @@ desktop() {
   option=; if [ -s "$cache" ]; then option=-XX:AOTCache=$cache; fi
   quiet=; if [ "$version" -ge 23 ]; then quiet=--sun-misc-unsafe-memory-access=allow; fi
   library=$(ls "$home"/plugins/org.eclipse.equinox.launcher.*/eclipse_*.so 2>/dev/null | tail -n 1 || true)
-  # The heap begins with what a start needs. Guice still asks for what newer Javas warn of. $CLUSTERWRIGHT_VMARGS is split into words on purpose.
-  exec "$java" -Xms256m -Xmx1g --enable-native-access=ALL-UNNAMED $quiet ${option:+-Xlog:disable "$option"} ${CLUSTERWRIGHT_VMARGS:-} \
+  # Guice still asks for what newer Javas warn of. $CLUSTERWRIGHT_VMARGS is split into words on purpose.
+  exec "$java" $desktop_flags --enable-native-access=ALL-UNNAMED $quiet ${option:+-Xlog:disable "$option"} ${CLUSTERWRIGHT_VMARGS:-} \
     -jar "$launcher" -name Clusterwright -startup "$launcher" ${library:+--launcher.library "$library" -showsplash "$home/splash.png"} "$@"
 }
 if [ "${CLUSTERWRIGHT_ARCHIVE-}" = now ]; then make_cache; exit; fi

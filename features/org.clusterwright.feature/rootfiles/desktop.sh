@@ -1,4 +1,10 @@
-# Sourced: run_desktop COMMAND... runs the desktop, and again whenever it ends with 23, which is how it asks to be restarted. Signals reach it.
+# Sourced by the product and the benchmarks.
+
+# A small young generation keeps collection pauses short while terminals flood. The heap and the class space start large enough to avoid full collections.
+# The serial collector starts fastest and has no threads that wake an idle desktop.
+desktop_flags="-XX:+UseSerialGC -Xms512m -Xmx1g -Xmn32m -XX:MetaspaceSize=256m -XX:-UsePerfData"
+
+# run_desktop COMMAND... runs the desktop, and again whenever it ends with 23, which is how it asks to be restarted. Signals reach it.
 run_desktop() {
   while :; do
     "$@" & desktop=$!
