@@ -248,6 +248,7 @@ public class ClusterValueConverters extends AbstractDeclarativeValueConverterSer
 
 	/** A word cannot begin with a colon, so ::1 is written as 0::1. */
 	private static String addressWord(Object address) {
-		return address.toString().replaceFirst("^:", "0:");
+		String text = address.toString();
+		return text.startsWith(":") ? "0" + text : text;
 	}
 }

@@ -25,7 +25,8 @@ public final class Passwords {
 	public static boolean literalIn(TracedText content, NativeSyntax syntax) {
 		String text = content.text();
 		// Everybody reads /etc/hosts, and nothing in it is secret.
-		return syntax != NativeSyntax.HOSTS && content.spans().stream().anyMatch(s -> s.origin() instanceof Origin.Set && lines(text, s).lines().anyMatch(Passwords::names));
+		return syntax != NativeSyntax.HOSTS && Secrets.mayNamePassword(text)
+				&& content.spans().stream().anyMatch(s -> s.origin() instanceof Origin.Set && lines(text, s).lines().anyMatch(Passwords::names));
 	}
 
 	/** A text as everybody may read it: passwords that are written out are hidden, placeholders stay. */
@@ -40,6 +41,6 @@ public final class Passwords {
 	}
 
 	private static boolean names(String line) {
-		return !line.stripLeading().startsWith("#") && NAMED.matcher(PLACEHOLDER.matcher(line).replaceAll(";")).find();
+		return Secrets.mayNamePassword(line) && !line.stripLeading().startsWith("#") && NAMED.matcher(PLACEHOLDER.matcher(line).replaceAll(";")).find();
 	}
 }

@@ -1,9 +1,13 @@
 package org.clusterwright.formats;
 
+import java.util.regex.Pattern;
 import org.clusterwright.model.effective.Secrets;
 
 /** Words of POSIX shell: the one place that quotes for it. */
 public final class ShellWords {
+	private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:@%+=,-]+");
+	private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
+
 	private ShellWords() {
 	}
 
@@ -12,16 +16,16 @@ public final class ShellWords {
 		if (!Secrets.namesIn(text).isEmpty()) {
 			return doubleQuote(text);
 		}
-		return text.matches("[A-Za-z0-9_./:@%+=,-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+		return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
 	}
 
 	/** In double quotes, with nothing expanded: the style of the files under /etc/sysconfig. */
 	public static String doubleQuote(String text) {
-		return "\"" + text.replaceAll("([\\\\\"$`])", "\\\\$1") + "\"";
+		return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("$", "\\$").replace("`", "\\`") + "\"";
 	}
 
 	/** As the text of a comment: one line, whatever the text holds. */
 	public static String comment(String text) {
-		return text.replaceAll("[\\x00-\\x1f\\x7f]", " ");
+		return CONTROL.matcher(text).replaceAll(" ");
 	}
 }

@@ -45,6 +45,7 @@ final class GrammarPrinter {
 	private final IValueConverterService converters;
 	private final Map<String, Integer> volumeNames;
 	private final UnreadableValues unreadable;
+	private final Map<AbstractElement, List<Assignment>> assignments = new HashMap<>();
 
 	/** Two volumes of one name are told apart by their groups; {@code volumeNames} counts the names of the design being printed. */
 	GrammarPrinter(Grammar grammar, IValueConverterService converters, Map<String, Integer> volumeNames, UnreadableValues unreadable) {
@@ -146,7 +147,7 @@ final class GrammarPrinter {
 			return false;
 		}
 
-		private static boolean needsNothing(AbstractElement part) {
+		private boolean needsNothing(AbstractElement part) {
 			return assignments(part).isEmpty() && !(part instanceof RuleCall);
 		}
 
@@ -228,8 +229,8 @@ final class GrammarPrinter {
 			});
 		}
 
-		private static List<Assignment> assignments(AbstractElement part) {
-			return part instanceof Assignment assignment ? List.of(assignment) : GrammarUtil.containedAssignments(part);
+		private List<Assignment> assignments(AbstractElement part) {
+			return part instanceof Assignment assignment ? List.of(assignment) : assignments.computeIfAbsent(part, GrammarUtil::containedAssignments);
 		}
 
 		private int remaining(EStructuralFeature feature) {

@@ -1,6 +1,8 @@
 package org.clusterwright.model.effective;
 
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,6 +27,8 @@ public final class Secrets {
 	 * name under which a node has reserved a disk, and no secret. A regular expression.
 	 */
 	public static final String PASSWORD = "(?i:(?<![a-z0-9])(?:pass|passwd|password|passphrase|secret|community|session_auth|psk|rootpw|(?-i:KEY|key(?=[0-9])|(?<=[_-])key)[0-9]?)(?:[_-](?!script|file|mgmt)[\\w-]*)?)";
+	/** Every match of {@link #PASSWORD} contains one of these. */
+	private static final List<String> PASSWORD_WORDS = List.of("pass", "secret", "community", "session_auth", "psk", "rootpw", "key");
 	private static final Pattern PASSWORD_NAME = Pattern.compile("(?:.*[^A-Za-z0-9])?" + PASSWORD);
 
 	private static final Pattern AS_PASSWORD = Pattern.compile("(?<![\\w-])([\\w-]{3,60}+)\\s*+=?\\s*+\"" + PLACEHOLDER + "\"");
@@ -48,6 +52,17 @@ public final class Secrets {
 			names.add(m.group(1));
 		}
 		return names;
+	}
+
+	/** False where {@link #PASSWORD} cannot match, and much faster: every generated line is asked about. */
+	public static boolean mayNamePassword(String text) {
+		String lower = text.toLowerCase(Locale.ROOT);
+		for (String word : PASSWORD_WORDS) {
+			if (lower.contains(word)) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	/** Whether every placeholder in a native text is the double-quoted value of a password, the only place where it can be filled in safely. */

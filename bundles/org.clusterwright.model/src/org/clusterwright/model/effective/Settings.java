@@ -8,6 +8,7 @@ import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.SecretValue;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.design.Value;
 import org.clusterwright.model.values.YesNo;
@@ -18,7 +19,13 @@ public final class Settings {
 	}
 
 	public static Optional<Setting> find(Block block, String key) {
-		return block.getStatements().stream().filter(s -> s instanceof Setting setting && key.equals(setting.getKey())).map(Setting.class::cast).findFirst();
+		// Loops, since every check and writer comes through here.
+		for (Statement statement : block.getStatements()) {
+			if (statement instanceof Setting setting && key.equals(setting.getKey())) {
+				return Optional.of(setting);
+			}
+		}
+		return Optional.empty();
 	}
 
 	/** The first value as text; a secret reads as its placeholder. What is passed through under the parameter's native name goes before it, as it does in the files. */
@@ -28,7 +35,12 @@ public final class Settings {
 	}
 
 	private static Optional<Option> passedThrough(Block block, String key) {
-		return block.getStatements().stream().filter(s -> s instanceof Option option && option.getKey() != null && Parameter.isCalled(key, option.getKey())).map(Option.class::cast).findFirst();
+		for (Statement statement : block.getStatements()) {
+			if (statement instanceof Option option && option.getKey() != null && Parameter.isCalled(key, option.getKey())) {
+				return Optional.of(option);
+			}
+		}
+		return Optional.empty();
 	}
 
 	/** All values of a list parameter. */

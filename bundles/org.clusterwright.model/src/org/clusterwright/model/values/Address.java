@@ -37,7 +37,7 @@ public record Address(IpVersion version, long high, long bits) implements Compar
 	}
 
 	static boolean isIpv6(String text) {
-		return text.matches("[0-9A-Fa-f:.]+(/[0-9]+)?") && (text.contains("::") || text.chars().filter(c -> c == ':').count() == 7);
+		return text.indexOf(':') >= 0 && text.matches("[0-9A-Fa-f:.]+(/[0-9]+)?") && (text.contains("::") || text.chars().filter(c -> c == ':').count() == 7);
 	}
 
 	static String ipv6(String text) {
