@@ -19,7 +19,7 @@ public enum NativeSyntax {
 			case AWK -> value.replaceAll("([\\\\\"])", "\\\\$1");
 			case DRBD -> {
 				if (value.indexOf('"') >= 0) {
-					throw new IllegalArgumentException("drbd.conf has no way to write a double quote");
+					throw new IllegalArgumentException("drbd.conf cannot contain a double quote");
 				}
 				yield value;
 			}

@@ -25,35 +25,35 @@ public final class StepScript {
 				printf '%s: %s\\n' "$0" "$*" >&2
 				exit 1
 			}
-			trap '[ "$?" = 0 ] || printf "%s: stopped at the error above. Run it again when the cause is gone: what is done already is left alone.\\n" "$0" >&2' EXIT
+			trap '[ "$?" = 0 ] || printf "%s: stopped at the error above. Fix the cause and run it again; completed work is skipped.\\n" "$0" >&2' EXIT
 			""";
 	private static final String HERE = """
 			here() {
 				case " $hosts " in
 				*" $(uname -n) "*) ;;
-				*) die "this is $(uname -n), the script is for $hosts; nothing is changed" ;;
+				*) die "this is $(uname -n), but the script is for $hosts; nothing was changed" ;;
 				esac
-				[ "$(id -u)" = 0 ] || die "only root can do this"
+				[ "$(id -u)" = 0 ] || die "this script must be run as root"
 			}
 			""";
 	private static final String CONFIRM = """
 			confirm() {
-				printf '%s\\nType yes to go on: ' "$1"
+				printf '%s\\nType yes to continue: ' "$1"
 				read -r answer || answer=
 				case $answer in
 				[Yy][Ee][Ss]) ;;
-				*) die "stopped; nothing is changed" ;;
+				*) die "stopped; nothing was changed" ;;
 				esac
 			}
 			""";
 	/** A partition that is blank may still be described by the table it is in, so what counts is a TYPE or a partition table of its own. */
 	private static final String BLANK = """
-			# Refuses a device that is missing or holds anything that blkid(8) knows.
+			# Refuses a device that is missing or holds anything that blkid(8) recognizes.
 			must_be_blank() {
-				[ -b "$1" ] || die "$1 is not there"
+				[ -b "$1" ] || die "$1 does not exist"
 				found=0
 				what=$(blkid -p -s TYPE -s PTTYPE "$1" 2>&1) || found=$?
-				[ "$found" = 2 ] || [ "$found$what" = 0 ] || die "$1 holds data already; nothing is changed: ${what:-several signatures}. If nobody needs it: dd if=/dev/zero of=$1 bs=1M count=10"
+				[ "$found" = 2 ] || [ "$found$what" = 0 ] || die "$1 already contains data; nothing was changed: ${what:-several signatures}. If you no longer need the data: dd if=/dev/zero of=$1 bs=1M count=10"
 			}
 			""";
 

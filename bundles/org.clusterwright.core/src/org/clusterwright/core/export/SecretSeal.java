@@ -44,7 +44,7 @@ public final class SecretSeal {
 			throw new IllegalArgumentException("the passphrase is empty");
 		}
 		if (passphrase.chars().anyMatch(c -> c < ' ' || c == 0x7f)) {
-			throw new IllegalArgumentException("the passphrase has a line break or control character");
+			throw new IllegalArgumentException("the passphrase contains a line break or control character");
 		}
 		return new SecretSeal(source, passphrase.toCharArray());
 	}

@@ -26,7 +26,7 @@ public final class FieldHelp {
 			"overview", new Page("Overview", "stages", s -> sections("cluster", s, "")),
 			"network", new Page("Nodes & Network", "bare#Plan the networks", "node", "network", "bonds", "nic", "network.bridge", "switch", "pdu"),
 			"fencing", new Page("Fencing", "quorum#Why fencing", "fencing", "fencedevice", "pdu"),
-			"storage", new Page("Storage", "bare#Divide the disk", "disk", "partition", "raidarray"),
+			"storage", new Page("Storage", "bare#Partition the disk", "disk", "partition", "raidarray"),
 			"drbd", new Page("DRBD", "drbd", s -> Stream.concat(sections("drbd", s, "drbd.").stream(), Stream.of("drbdresource", "drbdpeer")).toList()),
 			"volumes", new Page("LVM & GFS2", "gfs2", "volumegroup", "logicalvolume", "lvm", "gfs"),
 			"guests", new Page("Guests", "bare#The first guest", "guest"),

@@ -22,7 +22,7 @@ import org.clusterwright.model.findings.Explanations;
 import org.clusterwright.model.findings.FindingTexts;
 import org.clusterwright.model.stack.Stacks;
 
-/** The help's pages: the chapters, and one for each finding. Addresses are {@code bare}, {@code bare#Divide the disk}, {@code code/not-fenced}. */
+/** The help's pages: the chapters, and one for each finding. Addresses are {@code bare}, {@code bare#Partition the disk}, {@code code/not-fenced}. */
 public final class HelpChapters {
 	/** The page that lists all findings. */
 	public static final String FINDINGS = "findings";

@@ -105,7 +105,7 @@ public record AmountProperty(EReference feature, List<PercentBase> bases, Set<Co
 			amount.setBase(bases.stream().filter(b -> b.getLiteral().equals(share.group(2))).findFirst().orElseThrow(() -> new IllegalArgumentException(unknown(share.group(2)))));
 			return amount;
 		} else if (text.endsWith("%")) {
-			throw new IllegalArgumentException("Say of what: " + text + " of " + String.join(", or of ", words()));
+			throw new IllegalArgumentException("Specify what the percentage refers to: " + text + " of " + String.join(", or of ", words()));
 		}
 		try {
 			SizeAmount amount = MAKE.createSizeAmount();

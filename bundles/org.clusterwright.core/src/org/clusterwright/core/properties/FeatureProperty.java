@@ -113,7 +113,7 @@ public record FeatureProperty(EAttribute feature, boolean isOptional, Optional<D
 
 	private static String plain(String text) {
 		if (text.isEmpty() || text.chars().anyMatch(c -> c < ' ')) {
-			throw new IllegalArgumentException("This needs a word or a line of text.");
+			throw new IllegalArgumentException("A value is required.");
 		}
 		return text;
 	}

@@ -75,7 +75,7 @@ final class AttributeEdits {
 		String text = spec.flatMap(s -> AttributeNames.designText(element.name(), s, is)).orElse(is);
 		List<DesignChange> ways = new ArrayList<>(List.of(new DesignChange(Reach.HERE, where, () -> Parameters.set(setting, text))));
 		if (owner instanceof Block block && text.equals(is)) {
-			ways.add(new DesignChange(Reach.HERE, where + ", as the file's own word", () -> {
+			ways.add(new DesignChange(Reach.HERE, where + ", as a native option", () -> {
 				Parameters.option(block, name, List.of(is));
 				EcoreUtil.remove(setting);
 			}));
@@ -96,7 +96,7 @@ final class AttributeEdits {
 
 	private static Boolean flag(String text) {
 		if (!text.equals("0") && !text.equals("1")) {
-			throw new IllegalArgumentException("it is 1 or 0");
+			throw new IllegalArgumentException("it must be 1 or 0");
 		}
 		return text.equals("1");
 	}

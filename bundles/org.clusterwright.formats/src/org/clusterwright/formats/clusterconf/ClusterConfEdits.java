@@ -46,7 +46,7 @@ final class ClusterConfEdits {
 		if (!now.errors().isEmpty() || root.isEmpty()) {
 			Place place = now.errors().stream().findFirst().map(ReadError::place).orElse(Place.START);
 			String why = now.errors().stream().findFirst().map(ReadError::message).orElse("there is no <cluster> element");
-			return List.of(NativeChange.of(place, List.of(), "The text is not understood: " + why + ".", Optional.empty()));
+			return List.of(NativeChange.of(place, List.of(), "Syntax error: " + why + ".", Optional.empty()));
 		}
 		Element before = root(new XmlParser().read(file.content().text())).orElseThrow();
 		PerNodeEdits perNode = new PerNodeEdits(cluster, before, root.get());
@@ -60,7 +60,7 @@ final class ClusterConfEdits {
 			while (at < Math.min(edited.length(), file.content().text().length()) && edited.charAt(at) == file.content().text().charAt(at)) {
 				at++;
 			}
-			changes.add(NativeChange.spelling(places.place(Math.min(at, Math.max(0, edited.length() - 1)), 0), "Only comments, blanks or quotes differ, and the design has no place for them here."));
+			changes.add(NativeChange.spelling(places.place(Math.min(at, Math.max(0, edited.length() - 1)), 0), "Only comments, whitespace or quoting changed, and the design does not store those."));
 		}
 		return changes;
 	}
@@ -76,23 +76,23 @@ final class ClusterConfEdits {
 		for (Attribute is : now.attributes()) {
 			Optional<Attribute> was = before.attributes().stream().filter(a -> a.name().equals(is.name())).findFirst();
 			if (was.isEmpty()) {
-				add(is.offset(), is.raw().length(), "The design has no word for " + is.name() + " here.", before.offset(), () -> attributes.added(before, is));
+				add(is.offset(), is.raw().length(), "The design has no parameter for " + is.name() + " here.", before.offset(), () -> attributes.added(before, is));
 			} else if (!was.get().value().equals(is.value())) {
-				add(is.offset(), is.raw().length(), "The design has no word for this value of " + is.name() + ".", was.get().offset(), () -> attributes.changed(before, was.get(), is.value()));
+				add(is.offset(), is.raw().length(), "The design cannot express this value of " + is.name() + ".", was.get().offset(), () -> attributes.changed(before, was.get(), is.value()));
 			}
 		}
 		before.attributes().stream().filter(a -> now.attribute(a.name()).isEmpty())
-				.forEach(a -> add(now.offset(), now.open().length(), a.name() + " follows from the design and cannot be left out here.", a.offset(), () -> attributes.removed(before, a)));
+				.forEach(a -> add(now.offset(), now.open().length(), a.name() + " is derived from the design and cannot be removed here.", a.offset(), () -> attributes.removed(before, a)));
 		for (ElementPairs.Pair pair : ElementPairs.of(before.elements(), now.elements()).pairs()) {
 			if (pair.before().isPresent() && pair.now().isPresent()) {
 				compare(pair.before().get(), pair.now().get(), skipped);
 			} else if (pair.now().isPresent()) {
 				Element added = pair.now().get();
 				Optional<Element> previous = pair.previous().flatMap(p -> before.elements().stream().filter(b -> b.source().equals(p.source())).findFirst());
-				add(added.offset(), added.open().length(), "The design has no word for <" + added.name() + "> here.", before.offset(), () -> elements.added(before, added, previous));
+				add(added.offset(), added.open().length(), "The design has no statement for <" + added.name() + "> here.", before.offset(), () -> elements.added(before, added, previous));
 			} else {
 				Element gone = pair.before().orElseThrow();
-				add(now.offset(), now.open().length(), "<" + gone.name() + "> follows from other parts of the design.", gone.offset(), () -> elements.removed(gone));
+				add(now.offset(), now.open().length(), "<" + gone.name() + "> is derived from other parts of the design.", gone.offset(), () -> elements.removed(gone));
 			}
 		}
 	}

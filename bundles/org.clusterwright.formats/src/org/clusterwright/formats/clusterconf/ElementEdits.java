@@ -34,7 +34,7 @@ final class ElementEdits {
 	List<DesignChange> removed(Element gone) {
 		EObject made = content.originAt(gone.offset()).map(Origin::element).orElse(cluster.design());
 		if (made instanceof Raw raw) {
-			return List.of(new DesignChange(Reach.HERE, "raw text: without <" + gone.name() + ">", () -> {
+			return List.of(new DesignChange(Reach.HERE, "raw text: remove <" + gone.name() + ">", () -> {
 				raw.setText(raw.getText().replace(gone.source(), ""));
 				if (raw.getText().isBlank()) {
 					EcoreUtil.remove(raw);

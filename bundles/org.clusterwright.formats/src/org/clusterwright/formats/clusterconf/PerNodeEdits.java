@@ -44,7 +44,7 @@ final class PerNodeEdits {
 			return Optional.of(new DesignChange(Reach.HERE, names + ": split into one service for each node", () -> PerNodeServices.split(cluster, diverging)));
 		}
 		return cluster.services().domains().stream().filter(d -> !(d.design() instanceof FailoverDomain) && isTouched(d.name().value())).findFirst()
-				.map(d -> new DesignChange(Reach.HERE, "the failover domains of the nodes are written out", () -> PerNodeServices.writeDomains(cluster)));
+				.map(d -> new DesignChange(Reach.HERE, "define the per-node failover domains explicitly", () -> PerNodeServices.writeDomains(cluster)));
 	}
 
 	/** Whether an element is the second or a later instance, whose edits repeat those of the first. */

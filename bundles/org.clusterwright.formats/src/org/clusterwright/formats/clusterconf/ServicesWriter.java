@@ -28,7 +28,7 @@ final class ServicesWriter {
 	Element write() {
 		Services services = cluster.services();
 		Origin origin = cluster.daemons().section("rgmanager").<Origin>map(s -> new Origin.Set(s, DesignPackage.Literals.NAMED__NAME))
-				.orElse(new Origin.Default(cluster.design(), "rgmanager: the element of its configuration"));
+				.orElse(new Origin.Default(cluster.design(), "rgmanager's configuration element"));
 		Element rm = new Element(origin, "rm");
 		AttributeNames.set(rm, cluster.daemons().written("rgmanager"));
 		Element domains = new Element(origin, "failoverdomains");

@@ -9,25 +9,25 @@ import org.clusterwright.model.effective.DrbdDialect;
 
 /** What the files say beside an option: the tutorial's explanations in our words. */
 final class DrbdComments {
-	static final List<String> MAIN = List.of("Everything is in drbd.d: the common part, and a file for each resource.");
-	static final List<String> COMMON = List.of("What holds for every DRBD resource of this cluster.");
-	static final List<String> DEVICE = List.of("The block device that programs use.");
-	static final List<String> INTERNAL = List.of("DRBD's own data lies at the end of the backing disk (about 32 MB for each TB).");
-	static final List<String> EXTERNAL = List.of("DRBD's own data.");
-	static final List<String> HOSTS = List.of("Each host by its `uname -n`: its address on the replication network with the port, which no other resource has,",
-			"and the disk below.");
+	static final List<String> MAIN = List.of("The common settings and one file per resource are in drbd.d.");
+	static final List<String> COMMON = List.of("Settings common to all DRBD resources in this cluster.");
+	static final List<String> DEVICE = List.of("The block device that applications use.");
+	static final List<String> INTERNAL = List.of("The metadata is stored at the end of the backing disk (about 32 MB per TB).");
+	static final List<String> EXTERNAL = List.of("Where the metadata is stored.");
+	static final List<String> HOSTS = List.of("One section per host, named as in `uname -n`: its replication address, with a port unique to this resource,",
+			"and its backing disk.");
 	private static final Pattern STOCK = Pattern.compile("DRBD resource \\S+|/etc/drbd\\.conf|resource \\S+ on \\S+: (not )?ignored, (not )?stacked|defined at \\S+"
 			+ "|minor-count dialog-refresh disable-ip-verification|You can find an example in .*");
 	private static final Map<String, List<String>> OPTIONS = Map.ofEntries(
-			Map.entry("pri-on-incon-degr", List.of("The handlers that DRBD ships: they tell root and stop the machine rather than let it go on with bad data.")),
-			Map.entry("fence-peer", List.of("Called when the peer is lost: has the cluster fence it and tells DRBD, by exit code 7, that it is down.")),
-			Map.entry("become-primary-on", List.of("Which node DRBD's start makes primary.")),
-			Map.entry("wfc-timeout", List.of("How many seconds the start waits for the peer. This must be longer than the cluster takes to notice a", "dead node, fence it and let it boot again; too short, and data can be corrupted. 0 waits for ever.")),
-			Map.entry("degr-wfc-timeout", List.of("The same when the peer was already missing before this node went down, so that a cluster of which one", "node is away for long starts sooner.")),
-			Map.entry("fencing", List.of("resource-and-stonith stops all I/O when the peer is lost, until the fence-peer handler has fenced it:", "this is what keeps two primaries from parting ways (split brain).")),
+			Map.entry("pri-on-incon-degr", List.of("DRBD's stock handlers: notify root and stop the machine rather than continue with bad data.")),
+			Map.entry("fence-peer", List.of("Called when the peer is lost. Asks the cluster to fence it, and exits with 7 once it is down.")),
+			Map.entry("become-primary-on", List.of("The node to promote when DRBD starts.")),
+			Map.entry("wfc-timeout", List.of("Seconds to wait for the peer at startup. Allow enough time for the cluster to detect, fence and reboot", "a failed node; too short a timeout risks data corruption. 0 waits forever.")),
+			Map.entry("degr-wfc-timeout", List.of("The timeout if the peer was already missing when this node went down, so that a degraded", "cluster starts sooner.")),
+			Map.entry("fencing", List.of("resource-and-stonith suspends all I/O when the peer is lost, until the fence-peer handler has fenced it.", "This prevents a split brain between two primaries.")),
 			Map.entry("allow-two-primaries", List.of("Both nodes may be primary at once; become-primary-on both needs it.")),
-			Map.entry("after-sb-0pri", List.of("What to do after a split brain, by how many sides are primary then. With two primaries no data can be", "discarded safely: disconnect, and let a person decide.")),
-			Map.entry("rate", List.of("How fast a background synchronisation may be. Much too fast starves the programs, and it can stall if disk", "or network do not keep up: about a third of what was measured on the slower of the two.")));
+			Map.entry("after-sb-0pri", List.of("Split-brain recovery, by the number of primaries. With two primaries, no data can be", "discarded safely, so disconnect and recover manually.")),
+			Map.entry("rate", List.of("The background resync rate. Too high a rate starves applications and can stall the resync.", "Use about a third of the measured disk or network throughput, whichever is lower.")));
 
 	/** Where Pacemaker, and not the init script, starts and promotes DRBD. */
 	private static final Map<String, List<String>> SINCE_8_4 = Map.of(

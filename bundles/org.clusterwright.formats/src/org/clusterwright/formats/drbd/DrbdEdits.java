@@ -67,12 +67,12 @@ final class DrbdEdits {
 	List<NativeChange> changes() {
 		if (!now.errors().isEmpty()) {
 			var first = now.errors().get(0);
-			return List.of(change(first.place(), List.of(), "The text is not understood: " + first.message() + ".", Optional.empty()));
+			return List.of(change(first.place(), List.of(), "Syntax error: " + first.message() + ".", Optional.empty()));
 		}
 		List<NativeDiff> differences = NativeDiff.of(before.lines(), now.lines(), (b, a) -> b.key().endsWith("/{") && a.key().endsWith("/{"), l -> l.key().equals(bodyEnd) || raw.of(l).isPresent());
 		List<NativeChange> changes = new ArrayList<>();
 		for (NativeDiff difference : differences) {
-			changes.add(raw.way(difference).map(w -> change(place(difference), List.of(w), "The text of the raw block cannot be changed so.", Optional.empty()))
+			changes.add(raw.way(difference).map(w -> change(place(difference), List.of(w), "The raw block cannot be changed this way.", Optional.empty()))
 					.orElseGet(() -> change(difference, differences)));
 		}
 		return changes;
@@ -97,10 +97,10 @@ final class DrbdEdits {
 		}
 		if (was.get().values().equals(is.get().values())) {
 			return bare(change.before()).equals(bare(change.after())) ? spelling(place, change.before())
-					: change(place, List.of(), "A comment beside a statement cannot be kept; the design has no word for it.", Optional.empty());
+					: change(place, List.of(), "The design cannot store a comment after a statement.", Optional.empty());
 		}
-		return attempt(place, origin, was.get().key() + " cannot be changed so: ", () -> ways(was.get()).change(was.get(), is.get().values()),
-				"The design has no word for this value of " + was.get().key() + ".");
+		return attempt(place, origin, was.get().key() + " cannot be changed this way: ", () -> ways(was.get()).change(was.get(), is.get().values()),
+				"The design cannot express this value of " + was.get().key() + ".");
 	}
 
 	private NativeChange removed(Place place, NativeLine line, List<NativeDiff> all) {
@@ -112,14 +112,14 @@ final class DrbdEdits {
 			return line.source().isBlank() || isSection(line) && now.hasSection(line.key()) ? spelling(place, line) : form(place, line);
 		}
 		if (now.says(was.get())) {
-			return NativeChange.spelling(place, "The statements of a section stand on lines of their own.");
+			return NativeChange.spelling(place, "Each statement in a section must be on its own line.");
 		}
 		Optional<NativeLine> elsewhere = all.stream().filter(d -> d instanceof NativeDiff.Added a && a.after().key().equals(line.key())).map(d -> ((NativeDiff.Added) d).after()).findFirst();
 		if (elsewhere.isPresent()) {
 			return moved(place, was.get().key(), line, elsewhere.get());
 		}
 		Origin origin = origin(line);
-		return attempt(place, origin, was.get().key() + " cannot be taken away: ", () -> ways(was.get()).remove(was.get(), origin),
+		return attempt(place, origin, was.get().key() + " cannot be removed: ", () -> ways(was.get()).remove(was.get(), origin),
 				was.get().key() + " is always in the file: " + why(origin) + ".");
 	}
 
@@ -131,20 +131,20 @@ final class DrbdEdits {
 			return moved(place, is.get().key(), elsewhere.get(), line);
 		}
 		if (is.isPresent() && (!is.get().sections().isEmpty() || before.says(is.get())) && before.lines().stream().anyMatch(l -> l.key().equals(line.key()))) {
-			return change(place, List.of(), is.get().key() + " is there twice; DRBD takes one. Change the first line instead.", Optional.empty());
+			return change(place, List.of(), is.get().key() + " appears twice. Change the first line instead.", Optional.empty());
 		}
 		List<DrbdLines.Statement> inner = now.inner(line);
 		if (is.isEmpty() && isSection(line) && (inner.isEmpty() ? before.hasSection(line.key()) : inner.stream().allMatch(before::says))) {
-			return NativeChange.spelling(place, "The section stands in another place or on other lines; where it stands is always the same.");
+			return NativeChange.spelling(place, "Sections cannot be moved or reformatted; their layout is fixed.");
 		}
 		List<DesignChange> found = new ArrayList<>(oneLine(inner));
-		String refusal = is.isEmpty() ? "A comment, blank line or section of your own can only stand at the end of the resource or of the file, as a raw block."
-				: "The design cannot say " + is.get().key() + " here.";
+		String refusal = is.isEmpty() ? "Your own comments, blank lines and sections can only go at the end of the resource or file, as a raw block."
+				: "The design cannot express " + is.get().key() + " here.";
 		if (is.isPresent()) {
 			try {
 				found.addAll(ways(is.get()).add(is.get(), behind(line)));
 			} catch (IllegalArgumentException e) {
-				refusal = is.get().key() + " cannot be added so: " + e.getMessage() + ".";
+				refusal = is.get().key() + " cannot be added: " + e.getMessage() + ".";
 			}
 		}
 		if (added.last()) {
@@ -202,17 +202,17 @@ final class DrbdEdits {
 	private static NativeChange label(Place place, NativeLine line, ReplicatedResource resource) {
 		String text = line.source().strip();
 		if (!text.startsWith("#") || text.substring(1).isBlank()) {
-			return change(place, List.of(), "The first line is the resource's label behind \u201c# \u201d; there is always one.", Optional.of(resource.design()));
+			return change(place, List.of(), "The first line must be \u201c# \u201d followed by the resource's label.", Optional.of(resource.design()));
 		}
 		String label = text.substring(1).strip();
 		return change(place, List.of(new DesignChange(Reach.HERE, "resource " + resource.name().value() + ": label \u201c" + label + "\u201d", () -> resource.design().setLabel(label))),
-				"The label of the resource cannot be changed so.", Optional.of(resource.design()));
+				"The resource's label cannot be changed this way.", Optional.of(resource.design()));
 	}
 
 	private NativeChange form(Place place, NativeLine line) {
 		String refusal = line.key().endsWith("{") || line.key().endsWith("}")
-				? "The section of \u201c" + line.shown() + "\u201d stands where the design makes one: its name is a name of the design or DRBD's own, and it is there as long as something is in it."
-				: "The line \u201c" + line.shown() + "\u201d comes with every file of this kind; the design has no word for it.";
+				? "The section at \u201c" + line.shown() + "\u201d is generated. It cannot be renamed here, and it remains as long as it has any settings."
+				: "The line \u201c" + line.shown() + "\u201d is always generated and cannot be changed.";
 		return change(place, List.of(), refusal, Optional.of(origin(line).element()));
 	}
 
@@ -226,20 +226,20 @@ final class DrbdEdits {
 
 	private static String why(Origin origin) {
 		return switch (origin) {
-			case Origin.Set s -> "the design says it at " + DesignWords.title(s.element());
-			case Origin.Derived d -> "it follows from " + d.rule();
+			case Origin.Set s -> "it is set in " + DesignWords.title(s.element());
+			case Origin.Derived d -> "it is derived from " + d.rule();
 			case Origin.Default d -> d.source();
 		};
 	}
 
 	private static NativeChange moved(Place place, String key, NativeLine was, NativeLine is) {
-		String refusal = key + " stands in another place; where it stands is always the same and the design has no word for it.";
+		String refusal = key + " cannot be moved; the order of the lines is fixed.";
 		return new NativeChange(place, List.of(), refusal, Optional.empty(), bare(was).equals(bare(is)));
 	}
 
 	private static NativeChange spelling(Place place, NativeLine line) {
-		return NativeChange.spelling(place, line.source().isBlank() ? "Where empty lines stand is always the same."
-				: "Only the spelling differs. The design keeps values, and this line is always written as \u201c" + line.shown() + "\u201d.");
+		return NativeChange.spelling(place, line.source().isBlank() ? "Blank lines are generated and cannot be changed."
+				: "Only the formatting changed. This line is always written as \u201c" + line.shown() + "\u201d.");
 	}
 
 	private static String bare(NativeLine line) {

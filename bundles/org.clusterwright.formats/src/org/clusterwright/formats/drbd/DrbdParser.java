@@ -78,7 +78,7 @@ public final class DrbdParser implements NativeReader<DrbdFileTree> {
 		private void close(NativeToken brace) {
 			missingEnd();
 			if (frames.size() == 1) {
-				stray(brace, "a brace too many");
+				stray(brace, "unmatched closing brace");
 				return;
 			}
 			Frame frame = frames.pop();
@@ -87,7 +87,7 @@ public final class DrbdParser implements NativeReader<DrbdFileTree> {
 
 		private void end(NativeToken semicolon) {
 			if (words.isEmpty()) {
-				stray(semicolon, "a semicolon too many");
+				stray(semicolon, "unexpected semicolon");
 				return;
 			}
 			body().add(new DrbdFileTree.Entry(words, Optional.of(semicolon)));
@@ -96,7 +96,7 @@ public final class DrbdParser implements NativeReader<DrbdFileTree> {
 
 		private void missingEnd() {
 			if (!words.isEmpty()) {
-				error(words.get(words.size() - 1), "a semicolon is missing behind this");
+				error(words.get(words.size() - 1), "missing semicolon");
 				body().add(new DrbdFileTree.Entry(words, Optional.empty()));
 				words.clear();
 			}

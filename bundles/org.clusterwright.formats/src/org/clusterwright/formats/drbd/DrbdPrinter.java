@@ -67,7 +67,7 @@ final class DrbdPrinter {
 	/** @throws IllegalArgumentException for what no quoting can say; the rules report it before */
 	static String quote(String text, DrbdTree.Quotes quotes) {
 		if (text.chars().anyMatch(c -> c < ' ' || c == '"' || c == 0x7f)) {
-			throw new IllegalArgumentException("drbd.conf cannot say: " + text);
+			throw new IllegalArgumentException("not allowed in drbd.conf: " + text);
 		}
 		return switch (quotes) {
 			case NEVER -> text;

@@ -22,19 +22,19 @@ public final class DrbdSteps implements NativeFormat {
 				tries=0
 				until now=$(drbdadm "$2" "$1") && printf '%s\\n' "$now" | grep -Eqx "$3"; do
 					tries=$((tries + 1))
-					[ "$tries" -le "$4" ] || die "$1: $2 is '$now' and did not become $3 within $4 s. Does this step run on the other host too? See /proc/drbd, the replication network and the firewall, then run it again"
+					[ "$tries" -le "$4" ] || die "$1: $2 is '$now' and did not become $3 within $4 s. Is this step running on the other host too? Check /proc/drbd, the replication network and the firewall, then run it again"
 					sleep 1
 				done
 				say "$1: $2 is $now"
 			}
-			attach() { # resource; one that has its disk is left alone
+			attach() { # resource; skipped if already attached
 				case $(drbdadm dstate "$1" 2>/dev/null || true) in
 				Diskless/*) drbdadm attach "$1" ;;
 				*/*) ;;
 				*) drbdadm attach "$1" ;;
 				esac
 			}
-			# One that looks for its peer or has it is left alone. After a split brain, connecting could discard one side's data.
+			# Skips a resource that is connected or connecting. After a split brain, connecting could discard one side's data.
 			connect() { # resource
 				case $(drbdadm cstate "$1" 2>/dev/null || true) in
 				'' | Unconfigured | StandAlone) ;;
@@ -42,7 +42,7 @@ public final class DrbdSteps implements NativeFormat {
 				esac
 				case $(drbdadm dstate "$1") in
 				Inconsistent/*) drbdadm connect "$1" ;;
-				*) die "$1 has data, so this is not its first start. To start it: /etc/init.d/drbd start. If it stands alone after a split brain, decide first whose data counts" ;;
+				*) die "$1 has data, so this is not its first start. To start it: /etc/init.d/drbd start. If it is StandAlone after a split brain, first decide whose data to keep" ;;
 				esac
 			}
 			modprobe drbd
@@ -77,9 +77,9 @@ public final class DrbdSteps implements NativeFormat {
 	private static NativeFile start(Replication replication, EffectiveNode node, List<ReplicatedResource> resources) {
 		Origin fixed = fixed(replication);
 		StepScript script = new StepScript(node, fixed, List.of("Brings up the DRBD resources for the first time. Start it on all nodes at about the same time,",
-				"after " + Procedure.DRBD_METADATA + " on all of them. Watch it with: watch cat /proc/drbd",
-				"The first host of each resource declares the new, empty device up to date on both sides (--clear-bitmap).",
-				"That is done this one time only, and never where one side has data."), "");
+				"after " + Procedure.DRBD_METADATA + " has run on all of them. Monitor it with: watch cat /proc/drbd",
+				"The first host of each resource marks the new, empty device as up to date on both sides (--clear-bitmap).",
+				"This happens only once, and never if either side has data."), "");
 		TracedWriter out = script.out();
 		out.put(fixed, START);
 		each(out, resources, "attach ", "");
@@ -96,9 +96,9 @@ public final class DrbdSteps implements NativeFormat {
 
 	/** A step of its own: a host that went on at once would be gone before its peer has seen the connection. */
 	private static NativeFile stop(Replication replication, EffectiveNode node) {
-		StepScript script = new StepScript(node, fixed(replication), List.of("Stops DRBD again: from here on the cluster starts and stops it.",
-				"Run it when " + Procedure.DRBD_FIRST_START + " is done on all nodes. DRBD refuses to stop while a device is in use."), "");
-		script.line("! service rgmanager status >/dev/null 2>&1 || die \"rgmanager runs here, and its services use DRBD; nothing is changed\"");
+		StepScript script = new StepScript(node, fixed(replication), List.of("Stops DRBD. From now on, the cluster starts and stops it.",
+				"Run it after " + Procedure.DRBD_FIRST_START + " has finished on all nodes. DRBD refuses to stop while a device is in use."), "");
+		script.line("! service rgmanager status >/dev/null 2>&1 || die \"rgmanager is running here, and its services use DRBD; nothing was changed\"");
 		script.line("/etc/init.d/drbd stop");
 		return script.finish(Procedure.DRBD_STOP);
 	}

@@ -92,7 +92,7 @@ final class DrbdToDesign implements StatementEdits {
 	public List<DesignChange> remove(DrbdLines.Statement was, Origin origin) {
 		Optional<Statement> written = origin instanceof Origin.Set set && (set.element() instanceof Option || set.element() instanceof Setting)
 				? Optional.of((Statement) set.element()) : Optional.empty();
-		String what = ": no " + was.key() + " any more";
+		String what = ": remove " + was.key();
 		if (written.isPresent()) {
 			return List.of(new DesignChange(Reach.HERE, DesignWords.title(written.get()) + what, () -> EcoreUtil.remove(written.get())));
 		}
@@ -180,7 +180,7 @@ final class DrbdToDesign implements StatementEdits {
 		String[] old = was.values().getLast().split(":", 2);
 		String[] now = single(is.stream().dropWhile("ipv4"::equals).toList()).split(":", 2);
 		if (now.length != 2 || old[0].startsWith("[")) {
-			throw new IllegalArgumentException("it is an IPv4 address, a colon and a port");
+			throw new IllegalArgumentException("it must be an IPv4 address, a colon and a port");
 		}
 		Address address = Address.parse(now[0]);
 		long port = Counts.parse(now[1]);
@@ -228,12 +228,12 @@ final class DrbdToDesign implements StatementEdits {
 		}
 		boolean named = is.size() == 3 && is.get(1).equals("minor");
 		if (is.size() != 1 && !named || !is.get(0).startsWith("/")) {
-			throw new IllegalArgumentException("it is a path, which \u2018minor\u2019 and a number may follow");
+			throw new IllegalArgumentException("it must be a path, optionally followed by \u2018minor\u2019 and a number");
 		}
 		String usual = "/dev/drbd";
 		boolean number = is.get(0).matches(usual + "[0-9]{1,7}");
 		if (!named && !number) {
-			throw new IllegalArgumentException("behind a path that is not /dev/drbd and a number, \u2018minor\u2019 and the number must follow");
+			throw new IllegalArgumentException("a path other than /dev/drbdN must be followed by \u2018minor\u2019 and a number");
 		}
 		long minor = Counts.parse(named ? is.get(2) : is.get(0).substring(usual.length()));
 		Block block = volume.design();
@@ -281,11 +281,11 @@ final class DrbdToDesign implements StatementEdits {
 			return written(section, key, is, what, Optional::empty);
 		}
 		if (setting.getValues().stream().anyMatch(SecretValue.class::isInstance)) {
-			throw new IllegalArgumentException("it is a secret; the design names it and the file of secrets holds its value");
+			throw new IllegalArgumentException("it is a secret; change its value in the secrets file");
 		}
 		List<DesignChange> ways = new ArrayList<>();
 		typed(section, key, is).ifPresent(v -> ways.add(new DesignChange(Reach.HERE, what, () -> Parameters.set(setting.getValues(), List.of(v)))));
-		ways.add(new DesignChange(Reach.HERE, what + ", as DRBD's own words", () -> {
+		ways.add(new DesignChange(Reach.HERE, what + ", as a native option", () -> {
 			Section owner = Parameters.section(resource.design(), section);
 			Parameters.option(owner, key, is);
 			EcoreUtil.remove(setting);
@@ -310,7 +310,7 @@ final class DrbdToDesign implements StatementEdits {
 				made.put(DrbdLines.key(List.of("resource " + resource.name().value(), section), key), setting);
 			}));
 		});
-		ways.add(new DesignChange(Reach.HERE, what + ", as DRBD's own words", () -> Parameters.option(Parameters.section(resource.design(), section), key, values)));
+		ways.add(new DesignChange(Reach.HERE, what + ", as a native option", () -> Parameters.option(Parameters.section(resource.design(), section), key, values)));
 		return ways;
 	}
 
@@ -354,7 +354,7 @@ final class DrbdToDesign implements StatementEdits {
 
 	private static String single(List<String> words) {
 		if (words.size() != 1) {
-			throw new IllegalArgumentException("it is one word");
+			throw new IllegalArgumentException("it must be a single word");
 		}
 		return words.get(0);
 	}

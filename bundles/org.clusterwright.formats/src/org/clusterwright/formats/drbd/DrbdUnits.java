@@ -69,7 +69,7 @@ final class DrbdUnits {
 	private static long bytes(String word, long unit) {
 		Matcher amount = AMOUNT.matcher(word);
 		if (!amount.matches()) {
-			throw new IllegalArgumentException("it is a number, which may be followed by K, M or G");
+			throw new IllegalArgumentException("it must be a number, optionally followed by K, M or G");
 		}
 		long factor = switch (amount.group(2)) {
 			case "k", "K" -> Size.KIB;

@@ -26,39 +26,39 @@ final class MetadataStep {
 	/** What drbdmeta says where there is none, and where the kernel uses the device. */
 	private static final String CREATE = """
 			todo=
-			unused() { # device; refuses one that anything uses or that holds data
-				if grep "^$1 " /proc/mounts /proc/swaps; then die "$1 is in use; nothing is changed"; fi
+			unused() { # device; refuses one that is in use or contains data
+				if grep "^$1 " /proc/mounts /proc/swaps; then die "$1 is in use; nothing was changed"; fi
 				name=$(readlink -f "$1")
-				[ -z "$(ls "/sys/class/block/${name##*/}/holders" 2>/dev/null)" ] || die "$1 is in use; nothing is changed"
+				[ -z "$(ls "/sys/class/block/${name##*/}/holders" 2>/dev/null)" ] || die "$1 is in use; nothing was changed"
 				must_be_blank "$1"
 			}
-			want() { # resource, backing disk, planned bytes or -, and where its meta-data go if not on that disk
+			want() { # resource, backing disk, planned bytes or -, external metadata device (optional)
 				for device in "$2" ${4:+"$4"}; do
-					[ -b "$device" ] || die "$device is not there: has the disk been partitioned, and has the kernel read its table? Nothing is changed"
+					[ -b "$device" ] || die "$device does not exist. Has the disk been partitioned, and has the kernel read its table? Nothing was changed"
 				done
-				[ "$3" = - ] || [ "$(blockdev --getsize64 "$2")" = "$3" ] || die "$2 has $(blockdev --getsize64 "$2") bytes, the plan says $3; nothing is changed"
+				[ "$3" = - ] || [ "$(blockdev --getsize64 "$2")" = "$3" ] || die "$2 has $(blockdev --getsize64 "$2") bytes, the plan says $3; nothing was changed"
 				found=$(drbdadm dump-md "$1" 2>&1) && found=meta-data
 				case $found in
 				*"No valid meta data found"*) ;;
 				meta-data | *"unclean"* | *"is configured"*)
-					say "$1: ${4:-$2} has DRBD's meta-data already; left alone"
+					say "$1: ${4:-$2} already has DRBD metadata; left alone"
 					return 0
 					;;
-				*) die "drbdadm dump-md $1 says: $found; nothing is changed" ;;
+				*) die "drbdadm dump-md $1 says: $found; nothing was changed" ;;
 				esac
 				for device in "$2" ${4:+"$4"}; do
 					unused "$device"
 				done
 				todo="$todo $1"
 			}
-			drbdadm dump >/dev/null || die "the configuration in /etc/drbd.d has errors; nothing is changed"
+			drbdadm dump >/dev/null || die "the configuration in /etc/drbd.d has errors; nothing was changed"
 			""";
 	private static final String WRITE = """
 			if [ -z "$todo" ]; then
 				say "nothing to do"
 				exit 0
 			fi
-			confirm "This writes new meta-data for:$todo. What is on their disks is lost."
+			confirm "This creates new metadata for:$todo. Any data on their disks will be lost."
 			for resource in $todo; do
 			""";
 
@@ -68,8 +68,8 @@ final class MetadataStep {
 	static NativeFile write(DrbdDialect dialect, Origin fixed, EffectiveNode node, List<ReplicatedResource> resources) {
 		String disks = resources.stream().flatMap(r -> r.volumes().stream()).flatMap(v -> disk(v, node).stream())
 				.flatMap(d -> Stream.concat(Stream.of(d.disk().get().value()), d.metaDevice().stream())).distinct().collect(Collectors.joining(" "));
-		StepScript script = new StepScript(node, fixed, List.of("Writes DRBD's meta-data to the backing disks. Run it on all hosts of each resource.",
-				"A disk that has meta-data already is left alone."), disks.isEmpty() ? "" : "what is on " + disks + ", which DRBD takes for new and empty.");
+		StepScript script = new StepScript(node, fixed, List.of("Creates the DRBD metadata on the backing disks. Run it on all hosts of each resource.",
+				"Disks that already have metadata are skipped."), disks.isEmpty() ? "" : "all data on " + disks + ", which DRBD treats as new and empty.");
 		if (disks.isEmpty()) {
 			return script.line("say 'This node is diskless; nothing to do'").finish(Procedure.DRBD_METADATA);
 		}
@@ -78,7 +78,7 @@ final class MetadataStep {
 		for (ReplicatedResource resource : resources) {
 			resource.volumes().forEach(volume -> disk(volume, node).ifPresent(d -> {
 				String name = resource.name().value() + (dialect.volumes() ? "/" + volume.number() : "");
-				d.sums().ifPresent(s -> out.line(d.device().flatMap(b -> b.bytes()).get().origin(), "# drbdadm will say: " + sums(s)));
+				d.sums().ifPresent(s -> out.line(d.device().flatMap(b -> b.bytes()).get().origin(), "# Expected drbdadm output: " + sums(s)));
 				out.put(resource.name().origin(), "want " + ShellWords.quote(name)).put(d.disk().get().origin(), " " + ShellWords.quote(d.disk().get().value()));
 				out.put(planned(d).map(Effective::origin).orElse(fixed), " " + planned(d).map(b -> String.valueOf(b.value())).orElse("-"));
 				d.metaDevice().ifPresent(m -> out.put(d.metaDisk().origin(), " " + ShellWords.quote(m)));

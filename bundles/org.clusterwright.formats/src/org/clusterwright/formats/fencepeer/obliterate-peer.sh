@@ -1,13 +1,13 @@
 #!/bin/sh
-# DRBD 8.3's fence-peer handler for a cluster with cman: has the cluster fence the lost peer and tells DRBD whether it is down.
-# Runs on the node that wants to go on; called as root with DRBD_RESOURCE, DRBD_PEER (or DRBD_PEERS) and DRBD_MINOR in the environment.
+# DRBD 8.3 fence-peer handler for cman: asks the cluster to fence the lost peer and tells DRBD whether it is down.
+# Runs on the surviving node as root, with DRBD_RESOURCE, DRBD_PEER (or DRBD_PEERS) and DRBD_MINOR in the environment.
 #
-# Exit codes: 7 when, and only when, fence_node has returned 0 for the peer; DRBD then goes on writing alone.
-#             1 otherwise; I/O stays frozen until somebody says: drbdadm resume-io RESOURCE.
-# DRBD's other codes (3 to 6) speak of the peer's disk, of which nothing is known here, and are never used.
+# Exit codes: 7 only if fence_node succeeded for the peer; DRBD then resumes I/O.
+#             1 otherwise; I/O stays frozen until you run: drbdadm resume-io RESOURCE.
+# DRBD's other codes (3 to 6) describe the peer's disk, whose state is unknown here, so they are never used.
 #
-# It fences only when this node's own disk is UpToDate and this part of the cluster is quorate. Several resources call at once: one of them
-# fences, the others wait for it and share its success. Every wait ends: a fence device that hangs is a failure.
+# It fences only when this node's own disk is UpToDate and this partition is quorate. If several resources call at once, one
+# fences and the others share its success. Every wait has a timeout, so a hung fence device counts as a failure.
 
 : "${OBLITERATE_STATE:=/var/run/obliterate-peer}"
 : "${OBLITERATE_PROC_DRBD:=/proc/drbd}"
@@ -45,7 +45,7 @@ generation() {
 	printf '%s\n' "$1" | sed -n 's/^Cluster Generation: *\([0-9][0-9]*\).*/\1/p'
 }
 
-# Whether a success of before covers this call: it came while we waited, or it is fresh and the membership has not changed since.
+# Whether an earlier success covers this call: it happened while we waited, or it is recent and the membership has not changed since.
 covered() {
 	[ -r "$record" ] || return 1
 	past_boot='' past_before='' past_after='' past_time=''
@@ -66,30 +66,30 @@ boot=
 read -r boot </proc/sys/kernel/random/boot_id
 umask 077
 
-# Who is to be fenced?
+# Identify the peer.
 [ -n "$resource" ] || refuse "DRBD_RESOURCE is not set"
 [ -n "$peer" ] || refuse "DRBD_PEER is not set"
 node='' id=''
-lookup "$(uname -n)" || refuse "this host, $(uname -n), is no node of the cluster"
+lookup "$(uname -n)" || refuse "this host, $(uname -n), is not a node of the cluster"
 own=$node
 node='' id=''
-lookup "$peer" || refuse "the peer '$peer' is no node of the cluster"
+lookup "$peer" || refuse "the peer '$peer' is not a node of the cluster"
 [ "$node" != "$own" ] || refuse "the peer '$peer' is this node itself"
 record=$OBLITERATE_STATE/fenced.$id
 say "the connection to $peer is lost; asked to fence $node"
 
-# One at a time. The lock goes with the process that holds it, however it ends; the programs that it starts do not inherit it.
-mkdir -p "$OBLITERATE_STATE" || refuse "$OBLITERATE_STATE cannot be made"
+# One at a time. The lock is released however this process exits, and child processes do not inherit it.
+mkdir -p "$OBLITERATE_STATE" || refuse "$OBLITERATE_STATE cannot be created"
 (: >>"$OBLITERATE_STATE/lock") || refuse "$OBLITERATE_STATE/lock cannot be written"
 exec 9>>"$OBLITERATE_STATE/lock"
 waits=0
 until flock -n 9; do
 	waits=$((waits + 1))
-	[ "$waits" -le $((OBLITERATE_FENCE_SECONDS + 30)) ] || refuse "another call holds the lock for too long"
+	[ "$waits" -le $((OBLITERATE_FENCE_SECONDS + 30)) ] || refuse "timed out waiting for the lock"
 	sleep 1 9>&-
 done
 
-# May this node go on alone?
+# Check that this node can safely continue alone.
 minor=${DRBD_MINOR:-}
 case $minor in
 '' | *[!0-9]*) minor=$(timeout -s KILL 10 drbdadm sh-minor "$resource" </dev/null 2>/dev/null 9>&-) ;;
@@ -99,11 +99,11 @@ case $minor in
 esac
 disk=$(timeout -s KILL 10 sed -n "s/^ *$minor: cs:.* ds:\([A-Za-z]*\)\/.*/\1/p" "$OBLITERATE_PROC_DRBD" 2>/dev/null 9>&-)
 [ "$disk" = UpToDate ] || refuse "this node's own disk is '${disk:-unknown}', not UpToDate"
-status=$(timeout -s KILL 10 cman_tool status </dev/null 2>/dev/null 9>&-) || refuse "cman does not answer"
+status=$(timeout -s KILL 10 cman_tool status </dev/null 2>/dev/null 9>&-) || refuse "cman is not responding"
 case $status in
-*"Activity blocked"*) refuse "this part of the cluster is not quorate" ;;
+*"Activity blocked"*) refuse "this partition is not quorate" ;;
 *"Membership state: Cluster-Member"*) ;;
-*) refuse "this node is no member of the cluster" ;;
+*) refuse "this node is not a member of the cluster" ;;
 esac
 before=$(generation "$status")
 

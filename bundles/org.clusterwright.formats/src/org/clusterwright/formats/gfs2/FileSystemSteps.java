@@ -30,7 +30,7 @@ public final class FileSystemSteps implements EditableFormat {
 	private static final String HAS = """
 			has_file_system() { # device, type, lock table of a GFS2 that several nodes share
 				[ "$(blkid -p -o value -s TYPE "$1" 2>/dev/null)" = "$2" ] || return 1
-				[ "$#" = 2 ] || [ "$(blkid -p -o value -s LABEL "$1")" = "$3" ] || die "$1 has the lock table $(blkid -p -o value -s LABEL "$1") instead of $3; nothing is changed"
+				[ "$#" = 2 ] || [ "$(blkid -p -o value -s LABEL "$1")" = "$3" ] || die "$1 has the lock table $(blkid -p -o value -s LABEL "$1") instead of $3; nothing was changed"
 			}
 			want() { # device
 				must_be_blank "$1"
@@ -69,15 +69,15 @@ public final class FileSystemSteps implements EditableFormat {
 	private static NativeFile create(EffectiveCluster cluster, EffectiveNode node, List<EffectiveVolume> volumes) {
 		Origin fixed = new Origin.Default(cluster.design(), "mkfs.gfs2(8)");
 		String devices = volumes.stream().map(v -> v.device().value()).collect(Collectors.joining(" "));
-		StepScript script = new StepScript(node, fixed, List.of("Makes the file systems on the logical volumes that this node made. Those that are there are left alone."),
-				"what lies on " + devices + ".");
+		StepScript script = new StepScript(node, fixed, List.of("Creates the file systems on the logical volumes that this node created. Existing ones are left alone."),
+				"all data on " + devices + ".");
 		if (volumes.stream().anyMatch(v -> v.gfs2().map(g -> g.lockProtocol().value().equals("lock_dlm")).orElse(false))) {
 			script.line(cluster.stack().storageTools().lockManagerCheck());
 		}
 		SoleUse.during(script, cluster, volumes.stream().flatMap(v -> cluster.volumes().groupOf(v).stream()).distinct().toList(), fixed);
 		script.out().put(fixed, HAS);
 		volumes.forEach(v -> has(script.out(), v, fixed).put(fixed, " || want ").put(v.device().origin(), word(v.device())).line(fixed, ""));
-		script.line("[ -z \"$todo\" ] || confirm \"This makes file systems on$todo; what is on them is lost.\"");
+		script.line("[ -z \"$todo\" ] || confirm \"This creates file systems on$todo; any data on them will be lost.\"");
 		for (EffectiveVolume volume : volumes) {
 			has(script.out(), volume, fixed).put(fixed, " ||\n\t");
 			make(script.out(), volume, fixed);
@@ -116,12 +116,12 @@ public final class FileSystemSteps implements EditableFormat {
 	/** Mounted aside, since the tree of files may lie at / with its own copies under the mount point. */
 	private static void directories(EffectiveCluster cluster, StepScript script, EffectiveVolume volume) {
 		Origin origin = cluster.guests().sharedDirectory().origin();
-		script.line("").line("# The guests' definitions and scripts of this bundle, or of this generated tree, go onto the shared file system. What is there stays.");
+		script.line("").line("# Copy the guest definitions and scripts to the shared file system. Existing files are kept.");
 		script.line("tree=$(cd \"$(dirname \"$0\")/..\" && pwd)");
 		script.line("if [ -d \"$tree/files\" ]; then tree=$tree/files; else tree=${tree%/*}; fi");
 		Effective<String> point = volume.mount().orElseThrow().point();
 		script.out().put(point.origin(), "if awk -v point=" + word(point) + " '$2 == point { found = 1 } END { exit !found }' /proc/mounts; then\n\tsay \"").put(point)
-				.line(point.origin(), " is mounted: what lies on it is left alone\"").line(point.origin(), "\texit 0").line(point.origin(), "fi");
+				.line(point.origin(), " is mounted; its contents are left alone\"").line(point.origin(), "\texit 0").line(point.origin(), "fi");
 		script.line("work=$(mktemp -d /tmp/clusterwright.XXXXXX)");
 		script.line("(").line("\ttrap 'cd / && umount \"$work\"' EXIT");
 		script.out().put(volume.fileSystem().orElseThrow().origin(), "\tmount -t gfs2 ").put(volume.device().origin(), word(volume.device())).line(origin, " \"$work\"");
@@ -143,15 +143,15 @@ public final class FileSystemSteps implements EditableFormat {
 
 	private static NativeFile mount(EffectiveCluster cluster, EffectiveNode node, List<EffectiveVolume> volumes) {
 		Origin fixed = new Origin.Default(cluster.design(), "fstab(5)");
-		StepScript script = new StepScript(node, fixed, List.of("Makes the mount points, and the lines of /etc/fstab for what the init scripts mount.",
-				"Run it when the file systems are made and their volume groups are active here."), "");
+		StepScript script = new StepScript(node, fixed, List.of("Creates the mount points, and the /etc/fstab entries for file systems that are mounted at boot.",
+				"Run it once the file systems exist and their volume groups are active on this node."), "");
 		script.line("# Whether /etc/fstab has an active line for a mount point.");
 		script.line("in_fstab() {");
 		script.line("\tawk -v point=\"$1\" '$1 !~ /^#/ && $2 == point { found = 1 } END { exit !found }' /etc/fstab");
 		script.line("}");
 		if (volumes.stream().anyMatch(v -> v.mount().orElseThrow().owner().value() == EffectiveMount.Owner.BOOT)) {
 			script.line("[ -e /etc/fstab.before-clusterwright ] || cp -p /etc/fstab /etc/fstab.before-clusterwright");
-			script.line("# A last line without its end would run into the next one.");
+			script.line("# Make sure that the file ends with a newline before appending.");
 			script.line("[ -z \"$(tail -c 1 /etc/fstab)\" ] || echo >> /etc/fstab");
 		}
 		for (EffectiveVolume volume : volumes) {
@@ -159,7 +159,7 @@ public final class FileSystemSteps implements EditableFormat {
 			script.out().put(fixed, "mkdir -p ").put(mount.point().origin(), word(mount.point())).line(fixed, "");
 			switch (mount.owner().value()) {
 				case SERVICE -> script.out().put(mount.owner().origin(), "! in_fstab ").put(mount.point().origin(), word(mount.point())).put(mount.owner().origin(),
-						" || die \"" + cluster.stack().programs().services() + " mounts ").put(mount.point()).line(mount.owner().origin(), ": take its line out of /etc/fstab\"");
+						" || die \"" + cluster.stack().programs().services() + " mounts ").put(mount.point()).line(mount.owner().origin(), ": remove its entry from /etc/fstab\"");
 				case BOOT -> fstab(script, volume, mount);
 			}
 		}

@@ -32,7 +32,7 @@ public final class ServiceFileSystemStep implements NativeFormat {
 					return 0
 				fi
 				must_be_blank "$device"
-				confirm "This creates a file system of type $type on $device; what is on it is lost."
+				confirm "This creates a file system of type $type on $device; any data on it will be lost."
 				"mkfs.$type" "$@" "$device"
 			}
 
@@ -70,7 +70,7 @@ public final class ServiceFileSystemStep implements NativeFormat {
 	private static NativeFile script(EffectiveCluster cluster, EffectiveNode node, List<ServiceFileSystem> fileSystems) {
 		Origin fixed = new Origin.Default(cluster.design(), "mkfs(8)");
 		StepScript script = new StepScript(node, fixed, List.of("Creates the file systems that services mount. Existing ones are left alone.", "Run it once, before " + cluster.stack().programs().services() + " starts the services."),
-				fileSystems.stream().map(f -> f.device().value()).collect(Collectors.joining(" ", "what is on ", ".")));
+				fileSystems.stream().map(f -> f.device().value()).collect(Collectors.joining(" ", "all data on ", ".")));
 		StorageTools tools = cluster.stack().storageTools();
 		TracedWriter out = script.out().put(fixed, FUNCTIONS.replace("@START_DRBD@", tools.startDrbd()).replace("@STOP_SERVICE@", tools.stopService()));
 		for (ServiceFileSystem fs : fileSystems) {

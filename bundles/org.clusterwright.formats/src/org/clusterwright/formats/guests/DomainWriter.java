@@ -65,7 +65,7 @@ final class DomainWriter {
 		List<String> levels = List.of("sockets", "cores", "threads");
 		if (levels.stream().anyMatch(l -> guest.setting(l).isPresent())) {
 			DomainElement topology = cpu.add("topology");
-			levels.forEach(l -> topology.set(l, guest.setting(l).orElse(Effective.byDefault("1", guest.design(), "one of each that is not written"))));
+			levels.forEach(l -> topology.set(l, guest.setting(l).orElse(Effective.byDefault("1", guest.design(), "unset values default to 1"))));
 		}
 	}
 

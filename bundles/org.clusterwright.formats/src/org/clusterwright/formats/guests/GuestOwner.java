@@ -13,7 +13,7 @@ public enum GuestOwner {
 			String name = guest.name().value();
 			out.put(fixed, "case $(clustat -x 2>/dev/null | grep ").put(guest.name().origin(), ShellWords.quote("name=\"vm:" + name + "\"")).line(fixed, " || true) in")
 					.line(fixed, "'' | *'state_str=\"disabled\"'* | *'state_str=\"stopped\"'* | *'state_str=\"failed\"'*) ;;")
-					.put(fixed, "*) die \"rgmanager runs the guest; nothing is changed. To install it anew, first: clusvcadm -d vm:").put(guest.name().origin(), name).line(fixed, "\" ;;").line(fixed, "esac");
+					.put(fixed, "*) die \"rgmanager is running the guest; nothing was changed. To reinstall it, first run: clusvcadm -d vm:").put(guest.name().origin(), name).line(fixed, "\" ;;").line(fixed, "esac");
 		}
 	},
 	PACEMAKER {

@@ -78,7 +78,7 @@ public final class LibvirtDomains implements EditableFormat, ImportableFormat {
 		Guest trial = (Guest) copy.getStatements().get(cluster.design().getStatements().indexOf(guest));
 		Reach reach = update(trial, domain.get()) ? Reach.RAW : Reach.HERE;
 		if (DomainPrinter.print(Stacks.effective(copy).guests().of(trial).orElseThrow()).text().equals(file.content().text())) {
-			return List.of(NativeChange.spelling(place, "Only the layout differs, and the design does not hold that."));
+			return List.of(NativeChange.spelling(place, "Only the layout differs, and the design does not store that."));
 		}
 		boolean sameLines = edited.lines().count() == file.content().text().lines().count();
 		List<NativeChange> traced = sameLines ? new TracedEdits(this, cluster, node, file, edited).changes() : List.of();

@@ -53,15 +53,15 @@ public final class ProvisionScripts implements NativeFormat {
 		Origin fixed = new Origin.Default(guest.design(), "virt-install(1)");
 		String name = guest.name().value();
 		boolean imports = guest.settingOrDefault("install").value().equals("import");
-		List<String> what = new ArrayList<>(List.of((imports ? "Starts the guest " + name + " from what is on its volumes" : "Installs the guest " + name)
+		List<String> what = new ArrayList<>(List.of((imports ? "Starts the guest " + name + " from its existing volumes" : "Installs the guest " + name)
 				+ (isManaged(cluster, guest) ? ", and hands it over to " + cluster.stack().programs().services() + "." : ".")));
-		guest.preferred().ifPresent(n -> what.add("Best run on " + n.value().hostName().value() + ", where it normally is; its volumes must be active."));
+		guest.preferred().ifPresent(n -> what.add("Run it on " + n.value().hostName().value() + ", its preferred node, if possible. Its volumes must be active."));
 		String disks = guest.disks().stream().map(d -> d.device().value()).collect(Collectors.joining(" "));
 		StepScript script = StepScript.forNodes(Optional.empty(), guest.nodes().isEmpty() ? cluster.nodes() : guest.nodes(), fixed, what,
-				imports || disks.isEmpty() ? "" : "what lies on " + disks + ". It refuses volumes that hold anything.");
+				imports || disks.isEmpty() ? "" : "all data on " + disks + ". It refuses volumes that are not blank.");
 		TracedWriter out = script.out();
 		String word = word(guest.name());
-		out.put(fixed, "! virsh dominfo ").put(guest.name().origin(), word).put(fixed, " >/dev/null 2>&1 || die \"the guest is defined here already; nothing is changed. After a broken installation: virsh destroy ")
+		out.put(fixed, "! virsh dominfo ").put(guest.name().origin(), word).put(fixed, " >/dev/null 2>&1 || die \"the guest is already defined here; nothing was changed. After a failed installation: virsh destroy ")
 				.put(guest.name().origin(), word).put(fixed, "; virsh undefine ").put(guest.name().origin(), word).line(fixed, "\"");
 		if (isManaged(cluster, guest)) {
 			owner.refuseIfRunning(out, guest, fixed);
@@ -70,17 +70,17 @@ public final class ProvisionScripts implements NativeFormat {
 				+ " 'cannot become primary here: it must be up, and not in use on another node'"));
 		for (EffectiveGuest.Disk disk : guest.disks()) {
 			String device = word(disk.device());
-			out.put(fixed, "[ -b ").put(disk.device().origin(), device).put(fixed, " ] || die \"").put(disk.device()).line(fixed, " is not active here; nothing is changed\"");
+			out.put(fixed, "[ -b ").put(disk.device().origin(), device).put(fixed, " ] || die \"").put(disk.device()).line(fixed, " is not active here; nothing was changed\"");
 			if (!imports) {
 				out.put(fixed, "must_be_blank ").put(disk.device().origin(), device).line(fixed, "");
 			}
 		}
 		Effective<String> install = guest.settingOrDefault("install");
 		if (install.value().startsWith("/")) {
-			out.put(fixed, "[ -e ").put(install.origin(), word(install)).line(fixed, " ] || die \"the installation source is not there; nothing is changed\"");
+			out.put(fixed, "[ -e ").put(install.origin(), word(install)).line(fixed, " ] || die \"the installation source does not exist; nothing was changed\"");
 		}
 		if (!imports && !disks.isEmpty()) {
-			out.put(fixed, "confirm ").put(guest.name().origin(), ShellWords.quote("This installs " + name + "; what is on its volumes is lost.")).line(fixed, "");
+			out.put(fixed, "confirm ").put(guest.name().origin(), ShellWords.quote("This installs " + name + "; any data on its volumes will be lost.")).line(fixed, "");
 		}
 		command(out, guest, fixed);
 		handOver(out, cluster, guest, fixed);

@@ -70,7 +70,7 @@ final class HostsEdits {
 		List<NativeChange> changes = new ArrayList<>();
 		List<NativeDiff> differences = NativeDiff.of(old, lines, this::isSameAddress, l -> raw.of(l).isPresent());
 		for (NativeDiff difference : differences) {
-			changes.add(raw.way(difference).map(w -> NativeChange.of(place(difference), List.of(w), "The text of the raw block cannot be changed so.", Optional.empty()))
+			changes.add(raw.way(difference).map(w -> NativeChange.of(place(difference), List.of(w), "The raw block cannot be changed this way.", Optional.empty()))
 					.orElseGet(() -> change(difference, differences)));
 		}
 		return changes;
@@ -104,7 +104,7 @@ final class HostsEdits {
 	}
 
 	private static NativeChange moved(Place place, NativeLine line) {
-		return NativeChange.spelling(place, "The line of " + line.key() + " stands in another place; the order is always the same and the design has no word for it.");
+		return NativeChange.spelling(place, "The line for " + line.key() + " cannot be moved; the order of the lines is fixed.");
 	}
 
 	private static NativeChange title(Place place) {
@@ -138,12 +138,12 @@ final class HostsEdits {
 				said.add(names(origin, names, texts(is), changes));
 			}
 		} catch (IllegalArgumentException e) {
-			return change(place, List.of(), "The line of " + line.key() + " cannot be changed so: " + e.getMessage() + ".", Optional.of(origin.element()));
+			return change(place, List.of(), "The line for " + line.key() + " cannot be changed this way: " + e.getMessage() + ".", Optional.of(origin.element()));
 		}
 		if (changes.isEmpty()) {
-			return is.end().isBlank() ? spelling(place, line) : change(place, List.of(), "A comment behind the names cannot be kept; the design has no word for it.", Optional.empty());
+			return is.end().isBlank() ? spelling(place, line) : change(place, List.of(), "The design cannot store a comment after the names.", Optional.empty());
 		}
-		return change(place, List.of(new DesignChange(Reach.HERE, String.join("; ", said), () -> changes.forEach(Runnable::run))), "The design says the line of " + line.key() + " in another way.",
+		return change(place, List.of(new DesignChange(Reach.HERE, String.join("; ", said), () -> changes.forEach(Runnable::run))), "The design generates the line for " + line.key() + " differently.",
 				Optional.of(origin.element()));
 	}
 
@@ -162,7 +162,7 @@ final class HostsEdits {
 			case Origin.Default d -> null;
 		};
 		if (set == null) {
-			throw new IllegalArgumentException("the address is not the design's: " + reason(origin));
+			throw new IllegalArgumentException("the address is not set in the design: " + reason(origin));
 		}
 		changes.add(() -> set.accept(address));
 		return DesignWords.title(origin.element());
@@ -193,13 +193,13 @@ final class HostsEdits {
 		}
 		Optional<EffectiveNode> node = mainLineOf(was);
 		if (node.isEmpty()) {
-			throw new IllegalArgumentException("its names follow from other names of the design; a further name needs a \u2018host\u2019 of its own, or an alias of a node");
+			throw new IllegalArgumentException("its names are derived; for another name, add a \u2018host\u2019 or a node alias");
 		}
 		Node design = node.get().design();
 		List<String> aliases = Settings.list(design, "aliases").stream().map(Effective::value).toList();
 		List<String> derived = was.stream().filter(n -> !aliases.contains(n)).toList();
 		if (is.size() < derived.size() || !is.subList(0, derived.size()).equals(derived)) {
-			throw new IllegalArgumentException(String.join(", ", derived) + " follow from the node's name, the network and the domain; only aliases behind them are free");
+			throw new IllegalArgumentException(String.join(", ", derived) + " are derived from the node name, network and domain; you can only add aliases after them");
 		}
 		List<String> wanted = is.subList(derived.size(), is.size());
 		changes.add(() -> {
@@ -213,7 +213,7 @@ final class HostsEdits {
 				Parameters.set(Settings.find(design, "aliases").orElseThrow().getValues(), wanted);
 			}
 		});
-		return "node " + design.getName() + ": " + (wanted.isEmpty() ? "no aliases any more" : "aliases " + String.join(", ", wanted));
+		return "node " + design.getName() + ": " + (wanted.isEmpty() ? "remove the aliases" : "aliases " + String.join(", ", wanted));
 	}
 
 	/** The node whose first line this is: the one that may have aliases. */
@@ -249,14 +249,14 @@ final class HostsEdits {
 			case NodeAddress address -> Optional.of(() -> EcoreUtil.remove(address));
 			default -> Optional.empty();
 		};
-		return change(place, removal.map(r -> List.of(new DesignChange(Reach.HERE, DesignWords.title(origin.element()) + ": no line \u201c" + line.shown() + "\u201d any more", r))).orElse(List.of()),
-				"The line of " + line.key() + " cannot be taken away: " + reason(origin) + ".", Optional.of(origin.element()));
+		return change(place, removal.map(r -> List.of(new DesignChange(Reach.HERE, DesignWords.title(origin.element()) + ": remove the line \u201c" + line.shown() + "\u201d", r))).orElse(List.of()),
+				"The line for " + line.key() + " cannot be removed: " + reason(origin) + ".", Optional.of(origin.element()));
 	}
 
 	private NativeChange added(Place place, NativeDiff.Added added, List<NativeDiff> all) {
 		ReadError error = errors.get(place.line());
 		if (error != null) {
-			return change(place, List.of(), "This line is not understood: " + error.message() + ".", Optional.empty());
+			return change(place, List.of(), "Syntax error: " + error.message() + ".", Optional.empty());
 		}
 		if (added.after().source().strip().equals(OTHERS)) {
 			return title(place);
@@ -266,15 +266,15 @@ final class HostsEdits {
 		}
 		List<DesignChange> ways = new ArrayList<>();
 		HostsTree.Entry entry = now.get(added.after().offset());
-		String refusal = "A comment or blank line of your own can only stand at the end of the file, as a raw block.";
+		String refusal = "Your own comments and blank lines can only go at the end of the file, as a raw block.";
 		if (entry != null) {
 			refusal = "Additional hosts go below the heading \u201c" + OTHERS + "\u201d at the end of the file";
 			try {
 				Address address = Address.parseAny(entry.address().text());
 				ways.add(new DesignChange(Reach.HERE, "host " + entry.names().get(0).text() + " with the address " + address, () -> host(address, texts(entry))));
-				refusal += ", behind an empty line, with its names from column 17.";
+				refusal += ", after a blank line, with names starting in column 17.";
 			} catch (IllegalArgumentException e) {
-				refusal = "The design cannot say this line: " + e.getMessage() + ".";
+				refusal = "The design cannot express this line: " + e.getMessage() + ".";
 			}
 		}
 		if (added.last()) {
@@ -293,12 +293,12 @@ final class HostsEdits {
 	}
 
 	private static NativeChange spelling(Place place, NativeLine line) {
-		return NativeChange.spelling(place, "Only the spacing differs. The design keeps values, and this line is always written as \u201c" + line.shown() + "\u201d.");
+		return NativeChange.spelling(place, "Only the spacing changed. This line is always written as \u201c" + line.shown() + "\u201d.");
 	}
 
 	private NativeChange fixed(Place place, NativeLine line) {
 		if (line.source().isBlank()) {
-			return NativeChange.spelling(place, "An empty line stands above each group of the file.");
+			return NativeChange.spelling(place, "Each group in the file is preceded by a blank line.");
 		}
 		Origin origin = origin(line.offset());
 		return change(place, List.of(), "The line \u201c" + line.shown() + "\u201d cannot be edited: " + reason(origin) + ".", Optional.of(origin.element()));
@@ -306,10 +306,10 @@ final class HostsEdits {
 
 	private static String reason(Origin origin) {
 		return switch (origin) {
-			case Origin.Set s when s.feature() == DesignPackage.Literals.NAMED__NAME -> "it is the name of " + DesignWords.title(s.element()) + ", which other files have too; rename it in the design";
-			case Origin.Set s -> "the design says it at " + DesignWords.title(s.element());
-			case Origin.Derived d -> "it follows from " + d.rule();
-			case Origin.Default d -> "it is always there (" + d.source() + ")";
+			case Origin.Set s when s.feature() == DesignPackage.Literals.NAMED__NAME -> "it is the name of " + DesignWords.title(s.element()) + ", which other files also use; rename it in the design";
+			case Origin.Set s -> "it is set in " + DesignWords.title(s.element());
+			case Origin.Derived d -> "it is derived from " + d.rule();
+			case Origin.Default d -> "it is always generated (" + d.source() + ")";
 		};
 	}
 

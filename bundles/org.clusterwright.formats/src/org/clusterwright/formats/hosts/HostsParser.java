@@ -41,7 +41,7 @@ public final class HostsParser implements NativeReader<HostsTree> {
 			return new HostsTree.Entry(words, text.substring(at, end));
 		}
 		if (!words.isEmpty()) {
-			String complaint = words.size() < 2 ? "an address needs a name, and a name an address" : "the line does not begin with an address";
+			String complaint = words.size() < 2 ? "a line needs both an address and a name" : "the line does not begin with an address";
 			errors.add(new ReadError(lines.place(words.get(0).offset(), words.get(0).text().length()), complaint));
 		}
 		return new HostsTree.Verbatim(start, text.substring(start, end));

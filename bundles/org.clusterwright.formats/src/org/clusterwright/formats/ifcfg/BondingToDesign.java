@@ -40,7 +40,7 @@ final class BondingToDesign {
 		Map<String, String> before = options(was);
 		Map<String, String> now = options(is);
 		if (before.equals(now)) {
-			throw new IllegalArgumentException("the order and the blanks of the options are always the same");
+			throw new IllegalArgumentException("the order and spacing of the options are fixed");
 		}
 		Map<String, Origin> origins = new LinkedHashMap<>();
 		cluster.bonding().options(bond, node).forEach(o -> origins.put(o.name(), o.value().origin()));
@@ -59,7 +59,7 @@ final class BondingToDesign {
 		for (String name : before.keySet()) {
 			if (!now.containsKey(name)) {
 				changes.add(removal(name, origins.get(name)));
-				said.add("no " + name + " any more");
+				said.add("remove " + name);
 			}
 		}
 		String where = "bonds " + String.join(", ", bond.block().getBonds().stream().map(b -> b.getName()).toList());
@@ -68,7 +68,7 @@ final class BondingToDesign {
 
 	private Runnable change(String name, String value, Origin origin) {
 		if (origin instanceof Origin.Derived derived) {
-			throw new IllegalArgumentException(name + " follows from " + derived.rule());
+			throw new IllegalArgumentException(name + " is derived from " + derived.rule());
 		}
 		Bonds block = bond.block();
 		if (origin instanceof Origin.Set set && set.element() instanceof Option option) {
@@ -103,7 +103,7 @@ final class BondingToDesign {
 			return value;
 		}
 		if (!value.matches("[0-6]")) {
-			throw new IllegalArgumentException("mode is written as its number, 0 to 6");
+			throw new IllegalArgumentException("mode must be a number from 0 to 6");
 		}
 		return Bonding.MODES.get(Integer.parseInt(value));
 	}
@@ -114,7 +114,7 @@ final class BondingToDesign {
 			case ValueType.Flag f -> switch (value) {
 				case "1" -> "yes";
 				case "0" -> "no";
-				default -> throw new IllegalArgumentException("it is 0 or 1");
+				default -> throw new IllegalArgumentException("it must be 0 or 1");
 			};
 			default -> value;
 		};
@@ -126,7 +126,7 @@ final class BondingToDesign {
 		for (String word : text.strip().split("\\s+")) {
 			int equals = word.indexOf('=');
 			if (equals <= 0 || found.put(word.substring(0, equals), word.substring(equals + 1)) != null) {
-				throw new IllegalArgumentException("BONDING_OPTS is NAME=VALUE with blanks between, each name once");
+				throw new IllegalArgumentException("BONDING_OPTS must be space-separated NAME=VALUE pairs with no duplicates");
 			}
 		}
 		return found;

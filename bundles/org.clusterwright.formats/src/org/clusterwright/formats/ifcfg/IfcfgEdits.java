@@ -30,10 +30,10 @@ final class IfcfgEdits {
 	/** Variables that say what the device is and what it is part of. */
 	private static final Map<String, String> STRUCTURE = Map.of(
 			"DEVICE", "the name of a device; it is also in the file's name and in other files, so rename it in the design",
-			"MASTER", "the bond that the NIC is in; move the NIC to another bond in the design (\u2018in BOND\u2019 at the NIC)",
-			"SLAVE", "the NIC being in a bond; take it out of the bond in the design",
-			"BRIDGE", "the bridge of the network; rename the bridge or take it away in the design (\u2018bridge NAME\u2019 at the network)",
-			"TYPE", "the kind of the device", "VLAN", "the kind of the device; the network's \u2018vlan\u2019 says it");
+			"MASTER", "the bond that the NIC is in; change it in the design (\u2018in BOND\u2019 on the NIC)",
+			"SLAVE", "the NIC's bond membership; remove it from the bond in the design",
+			"BRIDGE", "the network's bridge; rename or remove it in the design (\u2018bridge NAME\u2019 on the network)",
+			"TYPE", "the interface type", "VLAN", "the interface type, which depends on the network's \u2018vlan\u2019");
 
 	private final EffectiveNode node;
 	private final NativeFile file;
@@ -64,7 +64,7 @@ final class IfcfgEdits {
 		List<NativeChange> changes = new ArrayList<>();
 		for (NativeDiff difference : differences) {
 			Optional<DesignChange> inRaw = raw.way(difference);
-			changes.add(inRaw.isPresent() ? change(place(difference), List.of(inRaw.get()), "The text of the raw block cannot be changed so.", Optional.empty()) : change(difference, differences));
+			changes.add(inRaw.isPresent() ? change(place(difference), List.of(inRaw.get()), "The raw block cannot be changed this way.", Optional.empty()) : change(difference, differences));
 		}
 		return changes;
 	}
@@ -105,7 +105,7 @@ final class IfcfgEdits {
 		}
 		if (was.value().equals(is.value())) {
 			return is.end().isBlank() ? spelling(place, change.before())
-					: change(place, List.of(), "A comment behind a value cannot be kept; the design has no word for it.", Optional.empty());
+					: change(place, List.of(), "The design cannot store a comment after a value.", Optional.empty());
 		}
 		// Every hardware address is written in capitals.
 		if (was.name().equals("HWADDR") && was.value().equalsIgnoreCase(is.value()) && is.end().isBlank()) {
@@ -131,18 +131,18 @@ final class IfcfgEdits {
 		if (STRUCTURE.containsKey(was.name()) && !IfcfgToDesign.isOption(origin)) {
 			return change(place, List.of(), structure(was.name()), Optional.of(origin.element()));
 		}
-		return attempt(place, was.name() + " cannot be taken away: ", origin, () -> ways.remove(was.name(), origin, was.value()), () -> ways.always(was.name(), origin));
+		return attempt(place, was.name() + " cannot be removed: ", origin, () -> ways.remove(was.name(), origin, was.value()), () -> ways.always(was.name(), origin));
 	}
 
 	private NativeChange added(NativeDiff.Added change, List<NativeDiff> all, Place place) {
 		Assignment is = assignments.get(change.after().offset());
 		ReadError error = errors.get(place.line());
 		if (error != null) {
-			return change(place, List.of(), "This line is not understood: " + error.message() + ".", Optional.empty());
+			return change(place, List.of(), "Syntax error: " + error.message() + ".", Optional.empty());
 		}
 		List<DesignChange> raw = change.last() ? List.of(raw(change.after())) : List.of();
 		if (is == null) {
-			return new NativeChange(place, raw, "A comment or blank line of your own can only stand at the end of the file, as a raw block of node " + node.name().value() + ".", Optional.empty(),
+			return new NativeChange(place, raw, "Your own comments and blank lines can only go at the end of the file, as a raw block in node " + node.name().value() + ".", Optional.empty(),
 					change.after().source().isBlank());
 		}
 		Optional<Assignment> elsewhere = all.stream().filter(d -> d instanceof NativeDiff.Removed r && r.before().key().equals(is.name())).map(d -> before.get(((NativeDiff.Removed) d).before().offset())).findFirst();
@@ -150,14 +150,14 @@ final class IfcfgEdits {
 			return moved(place, elsewhere.get(), is);
 		}
 		if (before.values().stream().anyMatch(a -> a.name().equals(is.name()))) {
-			return change(place, raw, is.name() + " is in the file twice; the shell that reads it takes the last. Change the first line instead.", Optional.empty());
+			return change(place, raw, is.name() + " appears twice, and only the last value would count. Change the first line instead.", Optional.empty());
 		}
 		Origin origin = device.device().origin();
 		if (STRUCTURE.containsKey(is.name())) {
 			return change(place, List.of(), structure(is.name()), Optional.of(origin.element()));
 		}
 		if (is.name().equals("IPV6INIT") && is.value().equals("yes") && device.nic().isEmpty() && assignments.values().stream().anyMatch(a -> a.name().equals("IPV6ADDR"))) {
-			return change(place, raw, "IPV6INIT follows from the IPv6 subnet of the network, which is the same on every node.", Optional.empty());
+			return change(place, raw, "IPV6INIT is derived from the network's IPv6 subnet, which is the same on every node.", Optional.empty());
 		}
 		NativeChange said = attempt(place, is.name() + " cannot be " + quoted(is.value()) + ": ", origin, () -> ways.add(is.name(), is.value()), () -> ways.shared(is.name()));
 		List<DesignChange> found = new ArrayList<>(said.ways());
@@ -182,9 +182,9 @@ final class IfcfgEdits {
 
 	private String comment(NativeLine line, Origin origin) {
 		String why = switch (origin) {
-			case Origin.Derived d -> "it follows from " + d.rule() + ". Change those in the design";
-			case Origin.Default d -> "it comes with every file of this kind (" + d.source() + ")";
-			case Origin.Set s -> "it is made from the design";
+			case Origin.Derived d -> "it is derived from " + d.rule() + ". Change those in the design";
+			case Origin.Default d -> "it is always generated (" + d.source() + ")";
+			case Origin.Set s -> "it is generated from the design";
 		};
 		return "The line \u201c" + line.shown() + "\u201d cannot be edited: " + why + ".";
 	}
@@ -194,12 +194,12 @@ final class IfcfgEdits {
 	}
 
 	private static NativeChange moved(Place place, Assignment was, Assignment is) {
-		String refusal = was.name() + " stands in another place; the order of the lines is always the same and the design has no word for it.";
+		String refusal = was.name() + " cannot be moved; the order of the lines is fixed.";
 		return new NativeChange(place, List.of(), refusal, Optional.empty(), was.value().equals(is.value()) && is.end().isBlank());
 	}
 
 	private static NativeChange spelling(Place place, NativeLine line) {
-		return NativeChange.spelling(place, "Only the spelling differs. The design keeps values, and this line is always written as \u201c" + line.shown() + "\u201d.");
+		return NativeChange.spelling(place, "Only the formatting changed. This line is always written as \u201c" + line.shown() + "\u201d.");
 	}
 
 	private Origin origin(NativeLine line, Assignment assignment) {

@@ -56,7 +56,7 @@ public final class IfcfgParser implements NativeReader<IfcfgTree> {
 			String rest = text.substring(at, end).strip();
 			if (!rest.isEmpty() && !rest.startsWith("#")) {
 				// The shell reads no line of this value again, and neither do we.
-				return lines(start, end, "something follows the value");
+				return lines(start, end, "unexpected text after the value");
 			}
 			tree.add(new IfcfgTree.Assignment(head.group(1), head.group(2), head.end(), text.substring(head.end(), at), value.toString(), text.substring(at, end)));
 			return end;

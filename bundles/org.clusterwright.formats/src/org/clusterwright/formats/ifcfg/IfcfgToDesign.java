@@ -81,7 +81,7 @@ final class IfcfgToDesign {
 			}
 			default -> null;
 		};
-		return removal == null ? List.of() : List.of(new DesignChange(Reach.HERE, DesignWords.title(set.element()) + ": no " + name + " any more (was \u201c" + was + "\u201d)", removal));
+		return removal == null ? List.of() : List.of(new DesignChange(Reach.HERE, DesignWords.title(set.element()) + ": remove " + name + " (was \u201c" + was + "\u201d)", removal));
 	}
 
 	List<DesignChange> add(String name, String value) {
@@ -101,18 +101,18 @@ final class IfcfgToDesign {
 	/** Why a variable cannot be another one for this file alone. */
 	String shared(String name) {
 		return switch (device.kind()) {
-			case NIC -> "The design has no word for " + name + " of this NIC alone.";
-			case BOND -> name + " of " + device.device().value() + " is the same on every node: the design says it for the bond and not for one node.";
-			case VLAN, BRIDGE -> name + " of " + device.device().value() + " is the same on every node: the design says it for the network and not for one node.";
+			case NIC -> "The design has no parameter for " + name + " on this NIC alone.";
+			case BOND -> name + " of " + device.device().value() + " is the same on every node, because it is set on the bond.";
+			case VLAN, BRIDGE -> name + " of " + device.device().value() + " is the same on every node, because it is set on the network.";
 		};
 	}
 
 	/** Why a variable cannot be taken away. */
 	String always(String name, Origin origin) {
 		return switch (origin) {
-			case Origin.Derived derived -> name + " follows from " + derived.rule() + ", so the line is always there.";
+			case Origin.Derived derived -> name + " is derived from " + derived.rule() + " and cannot be removed.";
 			case Origin.Default fixed -> name + " is always written (" + fixed.source() + "); give it another value instead.";
-			case Origin.Set set -> name + " follows from what the design says, so the line is always there.";
+			case Origin.Set set -> name + " is derived from the design and cannot be removed.";
 		};
 	}
 
@@ -141,7 +141,7 @@ final class IfcfgToDesign {
 				texts.set(index, said(name, is, texts.get(index)));
 				yield () -> Parameters.set(setting.getValues(), texts);
 			}
-			default -> throw new IllegalArgumentException("it is written in the design as part of something else");
+			default -> throw new IllegalArgumentException("it is part of another setting in the design");
 		};
 	}
 
@@ -249,7 +249,7 @@ final class IfcfgToDesign {
 			case "BRIDGING_OPTS" -> switch (value) {
 				case "multicast_snooping=0" -> flag("no", old);
 				case "multicast_snooping=1" -> flag("yes", old);
-				default -> throw new IllegalArgumentException("only multicast_snooping=0 or =1 has a word in the design");
+				default -> throw new IllegalArgumentException("the design only supports multicast_snooping=0 or =1");
 			};
 			default -> value;
 		};
@@ -261,7 +261,7 @@ final class IfcfgToDesign {
 
 	private static String flag(String value, String old) {
 		if (!value.equals("yes") && !value.equals("no")) {
-			throw new IllegalArgumentException("it is yes or no");
+			throw new IllegalArgumentException("it must be yes or no");
 		}
 		boolean on = value.equals("yes");
 		return switch (old) {
@@ -276,7 +276,7 @@ final class IfcfgToDesign {
 		long bits = Address.parse(mask).bits();
 		int prefix = Long.bitCount(bits);
 		if (bits != (prefix == 0 ? 0 : 0xFFFFFFFFL << 32 - prefix & 0xFFFFFFFFL)) {
-			throw new IllegalArgumentException("the ones of a netmask stand together at its beginning");
+			throw new IllegalArgumentException("the bits of a netmask must be contiguous");
 		}
 		return Cidr.parse(old.network() + "/" + prefix);
 	}

@@ -103,8 +103,8 @@ public final class LvmConf implements EditableFormat, ImportableFormat {
 	private static NativeFile patch(EffectiveCluster cluster, List<LvmConfiguration.Parameter> parameters, Optional<EffectiveNode> node) {
 		TracedWriter out = new TracedWriter();
 		Origin fixed = new Origin.Default(cluster.design(), "lvm.conf(5): a patch, never a replacement");
-		out.line(fixed, "# Settings of /etc/lvm/lvm.conf: awk -f THIS < lvm.conf > lvm.conf.new. Applying it twice changes nothing more.");
-		out.line(fixed, "# Each setting replaces the one in the file, or the comment that shows it, or is added to its section.");
+		out.line(fixed, "# Patches /etc/lvm/lvm.conf: awk -f THIS < lvm.conf > lvm.conf.new. Running it again changes nothing.");
+		out.line(fixed, "# Each setting replaces the existing or commented-out one, or is added to its section.");
 		out.line(fixed, "BEGIN {");
 		for (LvmConfiguration.Parameter parameter : parameters) {
 			out.put(parameter.values().origin(), "\twant(" + quote(parameter.path()) + ", " + quote(value(parameter)) + ", " + quote(note(parameter)))

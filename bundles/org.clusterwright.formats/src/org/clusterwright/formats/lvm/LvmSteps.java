@@ -37,11 +37,11 @@ public final class LvmSteps implements EditableFormat {
 			# The groups of all active volumes, from the names that device-mapper has: GROUP-VOLUME, with each - inside of a name doubled.
 			for group in $(dmsetup info -c --noheadings --separator ' ' -o name,uuid | awk '$2 ~ /^LVM-/ { print $1 }' | sed 's|--|/|g; s|-.*||; s|/|-|g' | sort -u); do
 				vgs --ignorelockingfailure --noheadings -o vg_name | awk -v group="$group" '$1 == group { found = 1 } END { exit !found }' ||
-					die "LVM no longer finds the volume group $group, which is in use. Do not reboot: put the old /etc/lvm/lvm.conf back (rollback.sh), then describe the group in the design, or write a filter there that accepts its devices: lvm { filter ... }"
+					die "LVM no longer finds the volume group $group, which is in use. Do not reboot: restore /etc/lvm/lvm.conf (rollback.sh), then add the group to the design, or set a filter that accepts its devices: lvm { filter ... }"
 			done
 			case $(awk '$2 == "/" { print $1 }' /proc/mounts) in
 			*/dev/mapper/* | */dev/dm-*)
-				say "The root file system may be on LVM. The initramfs has a copy of lvm.conf: make it anew with dracut -f."
+				say "The root file system may be on LVM. The initramfs has a copy of lvm.conf: rebuild it with dracut -f."
 				;;
 			esac
 			""";
@@ -54,15 +54,15 @@ public final class LvmSteps implements EditableFormat {
 			real() {
 				for device; do readlink -f "$device"; done | sort | tr '\\n' ' '
 			}
-			# Whether the group is there; it must be on these devices then.
+			# Whether the group exists. If it does, it must be on these devices.
 			has_group() { # group, devices
 				name=$1
 				shift
 				found=$(vgs --noheadings -o pv_name "$name" 2>/dev/null) || return 1
-				# shellcheck disable=SC2086  # one device a line, with blanks before it
-				[ "$(real $found)" = "$(real "$@")" ] || die "there is a volume group $name already, on other devices; nothing is changed: $found"
+				# shellcheck disable=SC2086  # one device per line, with leading spaces
+				[ "$(real $found)" = "$(real "$@")" ] || die "volume group $name already exists on other devices; nothing was changed: $found"
 			}
-			# A device must be blank, or what an earlier run has left: a physical volume without a group.
+			# A device must be blank, or a physical volume without a group, left by an earlier run.
 			want() { # group, devices
 				shift
 				for device; do
@@ -126,8 +126,8 @@ public final class LvmSteps implements EditableFormat {
 
 	private static NativeFile rescan(EffectiveCluster cluster, EffectiveNode node) {
 		Origin fixed = new Origin.Default(cluster.design(), "lvm.conf(5): after a change of the filter");
-		StepScript script = new StepScript(node, fixed, List.of("Makes LVM forget the devices that it saw through the old filter, and sees that it still finds what the system uses.",
-				"Run it when /etc/lvm/lvm.conf is in place."), "");
+		StepScript script = new StepScript(node, fixed, List.of("Clears LVM's device cache and checks that the new filter still finds the volume groups in use.",
+				"Run it after /etc/lvm/lvm.conf has been patched."), "");
 		LvmConfiguration.Parameter filter = cluster.lvmConfiguration().parameters().get(0);
 		script.out().put(fixed, "grep -Fq -e ").put(filter.values().origin(), ShellWords.quote("filter = " + LvmConf.value(filter))).line(fixed,
 				" /etc/lvm/lvm.conf || die \"/etc/lvm/lvm.conf does not have this design's filter yet\"");
@@ -139,8 +139,8 @@ public final class LvmSteps implements EditableFormat {
 		Origin fixed = new Origin.Default(cluster.design(), "lvm(8)");
 		List<EffectiveVolumeGroup> made = groups.stream().filter(g -> !cluster.volumes().isInstalled(g)).toList();
 		String devices = made.stream().flatMap(g -> g.physicalVolumes().stream()).map(p -> p.device().value()).collect(Collectors.joining(" "));
-		StepScript script = new StepScript(node, fixed, List.of("Makes the volume groups and logical volumes that this node makes for the cluster. Those that are there are left alone."),
-				made.isEmpty() ? "" : "what lies on " + devices + ".");
+		StepScript script = new StepScript(node, fixed, List.of("Creates the volume groups and logical volumes that this node is responsible for. Existing ones are left alone."),
+				made.isEmpty() ? "" : "all data on " + devices + ".");
 		locks.require(script, groups, fixed);
 		SoleUse.during(script, cluster, groups, fixed);
 		script.out().put(fixed, HAS);
@@ -150,7 +150,7 @@ public final class LvmSteps implements EditableFormat {
 				group(script.out(), "has_group ", group, fixed).put(fixed, " || ");
 				group(script.out(), "want ", group, fixed).line(fixed, "");
 			}
-			script.line("[ -z \"$todo\" ] || confirm \"This makes physical volumes of$todo; what is on them is lost.\"");
+			script.line("[ -z \"$todo\" ] || confirm \"This creates physical volumes on$todo; any data on them will be lost.\"");
 		}
 		for (EffectiveVolumeGroup group : groups) {
 			script.line("");
@@ -170,8 +170,8 @@ public final class LvmSteps implements EditableFormat {
 
 	private static NativeFile activate(EffectiveCluster cluster, EffectiveNode node, List<EffectiveVolumeGroup> groups) {
 		Origin fixed = new Origin.Default(cluster.design(), "vgchange(8)");
-		StepScript script = new StepScript(node, fixed, List.of("Activates here the volumes that another node has made with " + Procedure.LVM_CREATE + ".",
-				"Later clvmd does it when it starts."), "");
+		StepScript script = new StepScript(node, fixed, List.of("Activates the volumes that another node created with " + Procedure.LVM_CREATE + ".",
+				"From then on, clvmd does this when it starts."), "");
 		daemons(script, cluster, groups, fixed);
 		groups.forEach(g -> script.out().put(fixed, "vgchange -aly ").put(g.name().origin(), word(g.name())).line(fixed, ""));
 		script.line("lvs");
@@ -182,7 +182,7 @@ public final class LvmSteps implements EditableFormat {
 	private static void daemons(StepScript script, EffectiveCluster cluster, List<EffectiveVolumeGroup> groups, Origin fixed) {
 		boolean clustered = groups.stream().anyMatch(g -> g.clustered().value());
 		if (clustered) {
-			script.line("# clvmd needs cman to run first, on all nodes.");
+			script.line("# clvmd needs cman to be running on all nodes.");
 			script.line("service cman status >/dev/null || die \"start cman on all nodes first: service cman start\"");
 		}
 		groups.stream().filter(g -> !new SoleUse(cluster, g).isHidden()).forEach(g -> g.physicalVolumes().forEach(p -> p.resource().ifPresent(r -> primary(script, p, r.getName(), fixed))));

@@ -59,7 +59,7 @@ public final class PersistentNetRules implements EditableFormat, ImportableForma
 		List<NativeFile> files = new ArrayList<>();
 		for (EffectiveNode node : cluster.nodes()) {
 			TracedWriter out = new TracedWriter();
-			out.line(new Origin.Default(node.design(), "udev(7): names of NICs by their hardware addresses"), "# Names of the NICs by their hardware addresses.");
+			out.line(new Origin.Default(node.design(), "udev(7): names of NICs by their hardware addresses"), "# Persistent NIC names, by MAC address.");
 			cluster.hardware().nics(node).forEach(n -> n.mac().ifPresent(mac -> rule(n, mac, out)));
 			raw.append(out, PATH, Optional.of(node));
 			files.add(new NativeFile.Whole(PATH, 0644, NativeSyntax.PLAIN, out.finish(), Optional.of(node)));

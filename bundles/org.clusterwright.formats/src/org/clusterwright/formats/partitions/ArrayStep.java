@@ -19,16 +19,16 @@ import org.clusterwright.model.effective.StorageTools;
 final class ArrayStep {
 	private static final String MAKE = """
 			if mdadm --detail "$array" >/dev/null 2>&1; then
-				say "$array is there already; nothing to do"
+				say "$array already exists; nothing to do"
 				remember
 				exit 0
 			fi
 			for member in $members; do
 				must_be_blank "$member"
-				[ -z "$(ls "/sys/class/block/${member##*/}/holders")" ] || die "$member is in use; nothing is changed"
-				if grep "^$member " /proc/mounts /proc/swaps; then die "$member is in use; nothing is changed"; fi
+				[ -z "$(ls "/sys/class/block/${member##*/}/holders")" ] || die "$member is in use; nothing was changed"
+				if grep "^$member " /proc/mounts /proc/swaps; then die "$member is in use; nothing was changed"; fi
 			done
-			confirm "This makes $array of $members; what is on them is lost."
+			confirm "This creates $array from $members; any data on them will be lost."
 			""";
 	private static final String REMEMBER = """
 			remember() {
@@ -44,13 +44,13 @@ final class ArrayStep {
 		String members = array.members().stream().map(Effective::value).collect(Collectors.joining(" "));
 		Origin membersOrigin = array.members().isEmpty() ? fixed : array.members().get(0).origin();
 		StepScript script = StepScript.forNodes(node, nodes, fixed,
-				List.of("Makes the software RAID array " + array.device() + ". Run it on every node that has these disks, after partitioning them all alike."), "all data on " + members + ".");
+				List.of("Creates the software RAID array " + array.device() + ". Run it on every node that has these disks, after partitioning them identically."), "all data on " + members + ".");
 		TracedWriter out = script.out();
-		array.bytes().ifPresent(b -> out.line(b.origin(), "# Planned size: " + b.value() / 512 + " sectors of 512 bytes; mdadm has the last word. If it differs, write the true one to the array: sectors N"));
+		array.bytes().ifPresent(b -> out.line(b.origin(), "# Estimated size: " + b.value() / 512 + " sectors of 512 bytes. If mdadm reports a different size, set measured-sectors N on the array."));
 		out.line(fixed, "array=" + ShellWords.quote(array.device()));
 		out.line(membersOrigin, "members=" + ShellWords.quote(members));
 		out.put(fixed, REMEMBER.formatted(tools.mdadmConf())).put(fixed, members.matches(".*/dev/\\S*/.*") ? MAKE.replace("${member##*/}", PartitionStep.kernelName("member")) : MAKE);
-		out.line(fixed, "# shellcheck disable=SC2086  # a list of paths without blanks");
+		out.line(fixed, "# shellcheck disable=SC2086  # a list of paths without spaces");
 		out.put(fixed, "mdadm --create \"$array\" --run --metadata=").put(array.metadata()).put(fixed, " --level=").put(array.level());
 		out.put(membersOrigin, " --raid-devices=" + array.active());
 		if (array.spares().value() > 0) {
@@ -65,7 +65,7 @@ final class ArrayStep {
 		out.line(fixed, " $members");
 		out.line(fixed, "remember");
 		array.bytes().ifPresent(b -> out.line(b.origin(), "say \"$array has $(cat \"/sys/class/block/${array##*/}/size\") sectors, the plan says " + b.value() / 512 + "\""));
-		out.line(fixed, "say \"$array is being built; it can be used already. Watch: cat /proc/mdstat\"");
+		out.line(fixed, "say \"$array is syncing and can already be used. Monitor it with: cat /proc/mdstat\"");
 		return script.finish(Procedure.createArray(array.name()));
 	}
 }

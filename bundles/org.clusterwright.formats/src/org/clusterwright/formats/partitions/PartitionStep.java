@@ -33,7 +33,7 @@ final class PartitionStep {
 				parted -s -m "$disk" unit s print 2>/dev/null | sed -n 's/;$//; /^[0-9][0-9]*:/p'
 			}
 
-			# Is this the disk of the plan?
+			# Check that this is the planned disk.
 			if [ -b "$disk" ]; then
 				bytes=$(blockdev --getsize64 "$disk")
 				size=$(blockdev --getss "$disk")
@@ -41,12 +41,12 @@ final class PartitionStep {
 				bytes=$(stat -c %s "$disk")
 				size=$sector
 			else
-				die "$disk is not a block device; nothing is changed"
+				die "$disk is not a block device; nothing was changed"
 			fi
-			[ "$size" = "$sector" ] || die "$disk has sectors of $size bytes, the plan says $sector; nothing is changed"
-			[ $((bytes / size)) = "$sectors" ] || die "$disk has $((bytes / size)) sectors, the plan says $sectors; nothing is changed"
+			[ "$size" = "$sector" ] || die "$disk has sectors of $size bytes, the plan says $sector; nothing was changed"
+			[ $((bytes / size)) = "$sectors" ] || die "$disk has $((bytes / size)) sectors, the plan says $sectors; nothing was changed"
 
-			# What is there already must be as planned.
+			# Existing partitions must match the plan.
 			blank=no
 			if ! found=$(parted -s -m "$disk" unit s print 2>&1); then
 				case $found in
@@ -56,7 +56,7 @@ final class PartitionStep {
 			fi
 			[ "$blank" = yes ] || case $found in
 			*":$label:"*) ;;
-			*) die "$disk has another kind of partition table than $label; nothing is changed" ;;
+			*) die "the partition table of $disk is not $label; nothing was changed" ;;
 			esac
 			missing=
 			planned=' '
@@ -68,13 +68,13 @@ final class PartitionStep {
 				}
 				case $line in
 				"$1:$2s:$3s:"*) ;;
-				*) die "partition $1 is there, but not from sector $2 to $3; nothing is changed: $line" ;;
+				*) die "partition $1 exists, but not from sector $2 to $3; nothing was changed: $line" ;;
 				esac
 			}
-			system() { # the same, of a partition that the installer makes
+			system() { # like want, for a partition created by the installer
 				want "$@"
 				case "$missing " in
-				*" $1 "*) die "partition $1 belongs to the operating system, but is not there: is $disk the right disk? Nothing is changed" ;;
+				*" $1 "*) die "partition $1 belongs to the operating system, but is missing. Is $disk the right disk? Nothing was changed" ;;
 				esac
 			}
 			make() {
@@ -105,18 +105,18 @@ final class PartitionStep {
 			reread() {
 				[ -b "$disk" ] || return 0
 				@REREAD@
-				known || say "The kernel still uses the old table: reboot before the next step. If the cluster runs here, stop it first: @STOP_CLUSTER@"
+				known || say "The kernel still uses the old table: reboot before the next step. If the cluster is running here, stop it first: @STOP_CLUSTER@"
 			}
 			""";
 	private static final String USE = """
 			for number in $(table | cut -d: -f1); do
 				case $planned in
 				*" $number "*) ;;
-				*) die "partition $number is there, but not in the plan; nothing is changed" ;;
+				*) die "partition $number exists, but is not in the plan; nothing was changed" ;;
 				esac
 			done
 			if [ -z "$missing" ]; then
-				say "$disk: all partitions are there as planned; nothing to do"
+				say "$disk: all partitions match the plan; nothing to do"
 				[ ! -b "$disk" ] || known || reread
 				exit 0
 			fi
@@ -130,27 +130,27 @@ final class PartitionStep {
 					[ ! -e "@PARTITION@" ] || die "the kernel knows a partition $number that is not in the table; reboot first"
 				done
 				if [ "$blank" = yes ]; then
-					[ -z "$(ls "/sys/class/block/@KERNEL_NAME@/holders")" ] || die "$disk is in use; nothing is changed"
-					if grep "^$disk " /proc/mounts /proc/swaps; then die "$disk is in use; nothing is changed"; fi
+					[ -z "$(ls "/sys/class/block/@KERNEL_NAME@/holders")" ] || die "$disk is in use; nothing was changed"
+					if grep "^$disk " /proc/mounts /proc/swaps; then die "$disk is in use; nothing was changed"; fi
 					must_be_blank "$disk"
 				fi
 			fi
 
-			[ "$blank" = no ] || say "$disk has no partition table; it gets a new one ($label)."
-			confirm "Partitions to make on $disk:$missing"
+			[ "$blank" = no ] || say "$disk has no partition table; a new one ($label) will be created."
+			confirm "Partitions to create on $disk:$missing"
 
 			[ "$blank" = no ] || parted -s "$disk" mklabel "$label"
 			""";
 	private static final Pattern IDENTIFIER = Pattern.compile("(?i)0x([0-9a-f]{2})([0-9a-f]{2})([0-9a-f]{2})([0-9a-f]{2})");
 	private static final String END = """
 
-			# Is it what was planned?
+			# Verify the result.
 			made=$missing
 			missing=
 			planned=' '
 			verify
-			[ -z "$missing" ] || die "partitions$missing were not made; the table is: $(table | tr '\\n' ' ')"
-			say "$disk: made$made"
+			[ -z "$missing" ] || die "partitions$missing were not created; the table is: $(table | tr '\\n' ' ')"
+			say "$disk: created$made"
 			reread
 			""";
 
@@ -170,7 +170,7 @@ final class PartitionStep {
 	}
 
 	NativeFile write(String name, Optional<EffectiveNode> node, List<EffectiveNode> nodes) {
-		StepScript script = StepScript.forDisk(node, nodes, fixed, head(), "what lies in the unpartitioned part of " + disk.device() + ".");
+		StepScript script = StepScript.forDisk(node, nodes, fixed, head(), "any data in the unpartitioned space on " + disk.device() + ".");
 		TracedWriter out = script.out();
 		plan(out);
 		out.line(fixed, "disk=${1:-" + ShellWords.quote(disk.device()) + "}");
@@ -225,12 +225,12 @@ final class PartitionStep {
 	private static void checkWwid(Effective<String> wwid, TracedWriter out) {
 		out.line(wwid.origin(), "wwid=" + ShellWords.quote(wwid.value()));
 		out.line(wwid.origin(), "[ ! -b \"$disk\" ] || [ \"$(dmsetup info -c --noheadings -o uuid \"${disk##*/}\")\" = \"mpath-$wwid\" ] ||");
-		out.line(wwid.origin(), "\tdie \"$disk is not the disk with the WWID $wwid; nothing is changed\"");
+		out.line(wwid.origin(), "\tdie \"$disk is not the disk with the WWID $wwid; nothing was changed\"");
 	}
 
 	private void onlyOn(EffectiveNode node, TracedWriter out) {
 		out.line(node.uname().origin(), "writer=" + ShellWords.quote(node.uname().value()));
-		out.line(disk.shared().origin(), "[ ! -b \"$disk\" ] || [ \"$(uname -n)\" = \"$writer\" ] || die \"$disk is shared: run this script on $writer first; nothing is changed\"");
+		out.line(disk.shared().origin(), "[ ! -b \"$disk\" ] || [ \"$(uname -n)\" = \"$writer\" ] || die \"$disk is shared: run this script on $writer first; nothing was changed\"");
 	}
 
 	/** Four bytes before the first entry of an msdos table, the lowest first. parted has no word for them and keeps them. */
@@ -245,18 +245,18 @@ final class PartitionStep {
 	private List<String> head() {
 		String where = writer.map(n -> "The disk is shared: run this on " + n.name().value() + " first. On the other nodes it only loads the new table.")
 				.orElse("Run it on every node that has this disk, before DRBD.");
-		List<String> lines = new ArrayList<>(List.of("Makes the partitions of " + disk.device() + " that are not there yet. " + where,
-				"Partitions that exist are compared with the plan and never changed: if one differs, nothing is written."));
+		List<String> lines = new ArrayList<>(List.of("Creates the partitions of " + disk.device() + " that do not exist yet. " + where,
+				"Existing partitions are compared with the plan and never changed. If one differs, nothing is written."));
 		if (disk.partitions().stream().anyMatch(system::isOn)) {
-			lines.add("Those of the operating system are the installer's: they must be there.");
+			lines.add("The operating system partitions must already have been created by the installer.");
 		}
-		lines.add("For a rehearsal give it an image file of the disk's size: sh SCRIPT IMAGE");
+		lines.add("To try it safely, pass an image file the size of the disk: sh SCRIPT IMAGE");
 		return lines;
 	}
 
 	private void plan(TracedWriter out) {
 		out.line(fixed, "");
-		out.line(fixed, "# The plan, in sectors of " + disk.sectorSize().value() + " bytes, and how each place was found:");
+		out.line(fixed, "# The plan, in sectors of " + disk.sectorSize().value() + " bytes, and how each position was calculated:");
 		for (PlannedPartition p : disk.partitions()) {
 			String what = p.design().getLabel() != null ? " " + p.design().getLabel() : "";
 			out.line(of(p), ShellWords.comment("#   " + p.device() + " " + p.kind().getLiteral() + " " + p.start().orElseThrow().value() + " to " + p.end().orElseThrow().value() + ", "
@@ -265,7 +265,7 @@ final class PartitionStep {
 		}
 		if (!disk.isGpt()) {
 			out.line(fixed, "#");
-			out.line(fixed, "# The same by hand: fdisk -c -u " + disk.device() + ", then these lines:");
+			out.line(fixed, "# To do this manually, run fdisk -c -u " + disk.device() + " and enter:");
 			PartitionSteps.fdiskKeys(disk, system).forEach((p, keys) -> out.line(of(p), "#   " + String.join(" ", keys)));
 			out.line(fixed, "#   w");
 		}

@@ -18,7 +18,7 @@ final class TableReader {
 	private static final String DISK = "/dev/([A-Za-z][\\w.+-]{0,99}+(?:/[\\w.+-]{1,99}+){0,2})";
 	private static final String PART = "/dev/\\S{0,250}[^0-9\\s]([0-9]{1,3})";
 	private static final int MOST_PARTITIONS = 128;
-	private static final Pattern HEADER = Pattern.compile("^(?:# partition table of|device:|# Makes the partitions of|Disk(?= \\S+:)) " + DISK + "|^" + DISK + ":[0-9]");
+	private static final Pattern HEADER = Pattern.compile("^(?:# partition table of|device:|# (?:Makes|Creates) the partitions of|Disk(?= \\S+:)) " + DISK + "|^" + DISK + ":[0-9]");
 	private static final Pattern SFDISK_NAME = Pattern.compile("name=\"([^\"]*)\"");
 
 	private record Rule(Pattern pattern, BiConsumer<TableReader, MatchResult> action) {

@@ -17,7 +17,7 @@ import org.clusterwright.model.effective.Origin;
 public final class KeySteps implements NativeFormat {
 	private static final String KEY = """
 			# shellcheck disable=SC2029  # the name of the file is known here
-			sum_on() { # host, file; nothing where there is none
+			sum_on() { # host, file; prints nothing if the file is missing
 				ssh "root@$1" "test ! -s '$2' || cksum < '$2'"
 			}
 			key() { # file, bytes
@@ -25,19 +25,19 @@ public final class KeySteps implements NativeFormat {
 					sum=$(sum_on "$host" "$1")
 					if [ -n "$sum" ] && [ ! -s "$1" ]; then
 						scp -pq "root@$host:$1" "$1"
-						say "$1: taken from $host"
+						say "$1: copied from $host"
 					fi
 				done
 				if [ ! -s "$1" ]; then
 					(umask 077 && dd if=/dev/urandom of="$1.new" bs="$2" count=1 2>/dev/null)
 					mv "$1.new" "$1"
-					say "$1: made"
+					say "$1: created"
 				fi
 				for host in $others; do
 					sum=$(sum_on "$host" "$1")
 					[ -n "$sum" ] || scp -pq "$1" "root@$host:$1"
 					[ "${sum:-$(cksum < "$1")}" = "$(cksum < "$1")" ] ||
-						die "$host has another $1, which is left alone. Stop the cluster, remove the wrong one, and run this again"
+						die "$host has a different $1, which is left alone. Stop the cluster, remove the wrong one, and run this again"
 					say "$1: $host has it"
 				done
 			}
@@ -58,10 +58,10 @@ public final class KeySteps implements NativeFormat {
 		if (keys.isEmpty() || cluster.nodes().isEmpty()) {
 			return List.of();
 		}
-		Origin fixed = new Origin.Default(cluster.design(), "random keys that no package brings");
+		Origin fixed = new Origin.Default(cluster.design(), "random keys that no package provides");
 		EffectiveNode first = cluster.nodes().get(0);
-		List<String> what = new ArrayList<>(List.of("Makes the cluster's key files, and copies them to the other nodes as root, by SSH. A key that is there is never replaced."));
-		keys.stream().filter(KeyFile::outside).forEach(k -> what.add("A machine outside of the cluster reads " + k.path().value() + " too: if it has one, put that here first, else copy this one there."));
+		List<String> what = new ArrayList<>(List.of("Creates the cluster's key files and copies them to the other nodes over SSH as root. Existing keys are never replaced."));
+		keys.stream().filter(KeyFile::outside).forEach(k -> what.add("A machine outside the cluster also needs " + k.path().value() + ". If it has one, copy that here first; otherwise copy this one there."));
 		StepScript script = new StepScript(first, fixed, what, "");
 		script.out().put(fixed, "others='");
 		for (EffectiveNode node : cluster.nodes().subList(1, cluster.nodes().size())) {

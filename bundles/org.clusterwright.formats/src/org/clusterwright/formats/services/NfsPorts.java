@@ -20,7 +20,7 @@ public final class NfsPorts extends SettingsPatch {
 	private static final String SECTION = "firewall";
 
 	public NfsPorts() {
-		super(new NativePath("/etc/sysconfig/nfs"), "Sets the ports of mountd, statd and lockd in /etc/sysconfig/nfs, so that the firewall can let them in.");
+		super(new NativePath("/etc/sysconfig/nfs"), "Pins the mountd, statd and lockd ports in /etc/sysconfig/nfs so that they can be opened in the firewall.");
 	}
 
 	@Override

@@ -51,8 +51,8 @@ public final class ServiceSteps implements NativeFormat {
 
 	private static NativeFile boot(EffectiveCluster cluster, EffectiveNode node) {
 		Origin fixed = new Origin.Default(cluster.design(), "chkconfig(8)");
-		StepScript script = new StepScript(node, fixed, List.of("Says which services start when this node boots, and starts what the cluster's services need.",
-				"The network, the cluster and its storage are neither started nor stopped now. Services of EL6 that are not installed are named at the end."), "");
+		StepScript script = new StepScript(node, fixed, List.of("Sets which services start at boot, and starts those that the cluster relies on.",
+				"It does not start or stop the network, the cluster or its storage. Services that are not installed are listed at the end."), "");
 		script.out().put(fixed, AT_BOOT);
 		for (BootServices.Service service : cluster.bootServices().of(node)) {
 			Effective<Boolean> on = service.on();
@@ -68,8 +68,8 @@ public final class ServiceSteps implements NativeFormat {
 	private static NativeFile ricci(EffectiveCluster cluster, EffectiveNode node) {
 		Origin fixed = new Origin.Default(cluster.design(), "ricci(8)");
 		StepScript script = new StepScript(node, fixed,
-				List.of("Asks for a password for the user ricci and starts ricci: cman_tool version -r and ccs send cluster.conf", "to the other nodes through it."),
-				"the password that ricci had.");
+				List.of("Sets the ricci user's password and starts ricci, which cman_tool version -r and ccs use to send cluster.conf", "to the other nodes."),
+				"ricci's current password.");
 		script.line("id ricci >/dev/null || die \"ricci is not installed: yum install ricci\"");
 		script.line("confirm 'This sets a new password for the user ricci.'");
 		script.line("passwd ricci");

@@ -38,14 +38,14 @@ public final class SysctlPatch extends SettingsPatch {
 		if (bridged.isEmpty()) {
 			return List.of();
 		}
-		Origin origin = Origin.derived(bridged.get(0).design().getBridge(), "there is a bridge, and the host's firewall must not judge its guests",
+		Origin origin = Origin.derived(bridged.get(0).design().getBridge(), "there is a bridge, and the host firewall must not filter guest traffic",
 				bridged.stream().map(n -> n.device().origin()).toArray(Origin[]::new));
 		return BRIDGE.stream().map(line -> new Effective<>(line, origin)).toList();
 	}
 
 	@Override
 	protected Optional<String> heading(EffectiveCluster cluster) {
-		return cluster.networks().bridged().isEmpty() ? Optional.empty() : Optional.of("Packets of guests on bridges do not pass the host's firewall.");
+		return cluster.networks().bridged().isEmpty() ? Optional.empty() : Optional.of("Bridged guest traffic bypasses the host firewall.");
 	}
 
 	@Override

@@ -1,18 +1,18 @@
 #!/bin/sh
 # Installs the guest vm1, and hands it over to rgmanager.
-# Best run on an-node01.alteeve.com, where it normally is; its volumes must be active.
-# Destroys: what lies on /dev/an1-vg0/vm0001_1. It refuses volumes that hold anything.
+# Run it on an-node01.alteeve.com, its preferred node, if possible. Its volumes must be active.
+# Destroys: all data on /dev/an1-vg0/vm0001_1. It refuses volumes that are not blank.
 # Runs on: an-node01.alteeve.com, an-node02.alteeve.com, as root.
 …
-! virsh dominfo vm1 >/dev/null 2>&1 || die "the guest is defined here already; nothing is changed. After a broken installation: virsh destroy vm1; virsh undefine vm1"
+! virsh dominfo vm1 >/dev/null 2>&1 || die "the guest is already defined here; nothing was changed. After a failed installation: virsh destroy vm1; virsh undefine vm1"
 case $(clustat -x 2>/dev/null | grep 'name="vm:vm1"' || true) in
 '' | *'state_str="disabled"'* | *'state_str="stopped"'* | *'state_str="failed"'*) ;;
-*) die "rgmanager runs the guest; nothing is changed. To install it anew, first: clusvcadm -d vm:vm1" ;;
+*) die "rgmanager is running the guest; nothing was changed. To reinstall it, first run: clusvcadm -d vm:vm1" ;;
 esac
-[ -b /dev/an1-vg0/vm0001_1 ] || die "/dev/an1-vg0/vm0001_1 is not active here; nothing is changed"
+[ -b /dev/an1-vg0/vm0001_1 ] || die "/dev/an1-vg0/vm0001_1 is not active here; nothing was changed"
 must_be_blank /dev/an1-vg0/vm0001_1
-[ -e /shared/files/el6.iso ] || die "the installation source is not there; nothing is changed"
-confirm 'This installs vm1; what is on its volumes is lost.'
+[ -e /shared/files/el6.iso ] || die "the installation source does not exist; nothing was changed"
+confirm 'This installs vm1; any data on its volumes will be lost.'
 virt-install --connect qemu:///system --hvm --accelerate --noautoconsole --wait -1 \
 	--name vm1 \
 	--uuid a7e1e841-75e3-3ae8-85fd-da7976bf4589 \

@@ -1,17 +1,17 @@
 …
 # Installs the guest vm3, and hands it over to rgmanager.
-# Best run on an-node02.alteeve.com, where it normally is; its volumes must be active.
-# Destroys: what lies on /dev/an2-vg0/vm0003_1. It refuses volumes that hold anything.
+# Run it on an-node02.alteeve.com, its preferred node, if possible. Its volumes must be active.
+# Destroys: all data on /dev/an2-vg0/vm0003_1. It refuses volumes that are not blank.
 …
-! virsh dominfo vm3 >/dev/null 2>&1 || die "the guest is defined here already; nothing is changed. After a broken installation: virsh destroy vm3; virsh undefine vm3"
+! virsh dominfo vm3 >/dev/null 2>&1 || die "the guest is already defined here; nothing was changed. After a failed installation: virsh destroy vm3; virsh undefine vm3"
 case $(clustat -x 2>/dev/null | grep 'name="vm:vm3"' || true) in
 …
-*) die "rgmanager runs the guest; nothing is changed. To install it anew, first: clusvcadm -d vm:vm3" ;;
+*) die "rgmanager is running the guest; nothing was changed. To reinstall it, first run: clusvcadm -d vm:vm3" ;;
 …
-[ -b /dev/an2-vg0/vm0003_1 ] || die "/dev/an2-vg0/vm0003_1 is not active here; nothing is changed"
+[ -b /dev/an2-vg0/vm0003_1 ] || die "/dev/an2-vg0/vm0003_1 is not active here; nothing was changed"
 must_be_blank /dev/an2-vg0/vm0003_1
 …
-confirm 'This installs vm3; what is on its volumes is lost.'
+confirm 'This installs vm3; any data on its volumes will be lost.'
 …
 	--name vm3 \
 	--uuid b45b5b62-1590-39ba-a995-17ef04a5c7cb \

@@ -3,7 +3,7 @@
 
 BEGIN {
 	count = 0
-	heading = "# Packets of guests on bridges do not pass the host's firewall."
+	heading = "# Bridged guest traffic bypasses the host firewall."
 	set("net.bridge.bridge-nf-call-ip6tables = 0")
 	set("net.bridge.bridge-nf-call-iptables = 0")
 	set("net.bridge.bridge-nf-call-arptables = 0")

@@ -1,5 +1,5 @@
-# Opens the cluster's ports in /etc/sysconfig/iptables, before the first rule of INPUT that turns packets away.
-# An empty file becomes a filter table that lets all in. Run again, it changes nothing: awk -f THIS < FILE > NEW
+# Opens the cluster's ports in /etc/sysconfig/iptables, before the first INPUT rule that rejects packets.
+# An empty file becomes a filter table that accepts everything. Running it again changes nothing: awk -f THIS < FILE > NEW
 
 function block() {
 	print BEGINNING
@@ -22,13 +22,13 @@ function block() {
 	print ENDING
 }
 
-# A chain's rule without conditions: its target, else nothing.
+# The target of an unconditional rule in the chain, or an empty string.
 function target(text, chain,    part, count) {
 	count = split(text, part, " ")
 	return count >= 4 && part[1] == "-A" && part[2] == chain && part[3] == "-j" ? part[4] : ""
 }
 
-# Whether packets can be turned away at this rule of INPUT, by itself or by a chain that ends so.
+# Whether this INPUT rule can reject packets, directly or through another chain.
 function stops(text,    to) {
 	if (text ~ /^-A INPUT .*-j REJECT( |$)/) return 1
 	to = target(text, "INPUT")

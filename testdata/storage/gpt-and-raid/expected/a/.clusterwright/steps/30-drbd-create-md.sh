@@ -1,11 +1,11 @@
 …
-# Destroys: what is on /dev/md1p2 /dev/sdc2, which DRBD takes for new and empty.
+# Destroys: all data on /dev/md1p2 /dev/sdc2, which DRBD treats as new and empty.
 # Runs on: a, as root.
 …
 hosts='a'
 …
-# drbdadm will say: md_offset 1056022974464, al_offset 1056022941696, bm_offset 1055990714368; oos of the new device: 1031240932
+# Expected drbdadm output: md_offset 1056022974464, al_offset 1056022941696, bm_offset 1055990714368; oos of the new device: 1031240932
 want r0 /dev/md1p2 1056022978560
-# drbdadm will say: md_offset 5937362345984, al_offset 5937362313216, bm_offset 5937181118464; oos of the new device: 5798028436
+# Expected drbdadm output: md_offset 5937362345984, al_offset 5937362313216, bm_offset 5937181118464; oos of the new device: 5798028436
 want r1 /dev/sdc2 5937362353664
 …

@@ -1,7 +1,7 @@
 …
-# Makes the partitions of /dev/sdc that are not there yet. Run it on every node that has this disk, before DRBD.
+# Creates the partitions of /dev/sdc that do not exist yet. Run it on every node that has this disk, before DRBD.
 …
-# Destroys: what lies in the unpartitioned part of /dev/sdc.
+# Destroys: any data in the unpartitioned space on /dev/sdc.
 # Runs on: a, b, as root.
 …
 hosts='a b'

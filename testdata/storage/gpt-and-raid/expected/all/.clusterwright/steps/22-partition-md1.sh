@@ -1,7 +1,7 @@
 …
-# Makes the partitions of /dev/md1 that are not there yet. Run it on every node that has this disk, before DRBD.
+# Creates the partitions of /dev/md1 that do not exist yet. Run it on every node that has this disk, before DRBD.
 …
-# Destroys: what lies in the unpartitioned part of /dev/md1.
+# Destroys: any data in the unpartitioned space on /dev/md1.
 # Runs on: a, b, as root.
 …
 hosts='a b'
@@ -16,7 +16,7 @@ hosts='a b'
 #     aligned to 2048 sectors: int((83888128 + 2047) / 2048) x 2048 = 83888128
 #     end: the last free sector, 2146433007
 …
-# The same by hand: fdisk -c -u /dev/md1, then these lines:
+# To do this manually, run fdisk -c -u /dev/md1 and enter:
 #   n p 2 83888128 2146433007
 …
 disk=${1:-/dev/md1}

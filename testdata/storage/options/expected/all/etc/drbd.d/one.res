@@ -1,7 +1,7 @@
 # it's "quoted"; } resource evil { $(reboot) `reboot`
 resource one {
 	protocol        B;
-	# The block device that programs use.
+	# The block device that applications use.
 	device          /dev/drbd0;
 	flexible-meta-disk internal;
 
@@ -14,8 +14,8 @@ resource one {
 		use-rle;
 	}
 
-	# Each host by its `uname -n`: its address on the replication network with the port, which no other resource has,
-	# and the disk below.
+	# One section per host, named as in `uname -n`: its replication address, with a port unique to this resource,
+	# and its backing disk.
 	on a {
 		address         10.0.0.1:7789;
 		disk            /dev/vg/one;

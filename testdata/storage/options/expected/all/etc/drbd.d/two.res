@@ -1,14 +1,14 @@
 # DRBD resource two
 resource two {
-	# The block device that programs use.
+	# The block device that applications use.
 	device          /dev/drbd_two minor 7;
 
 	syncer {
 		after           one;
 	}
 
-	# Each host by its `uname -n`: its address on the replication network with the port, which no other resource has,
-	# and the disk below.
+	# One section per host, named as in `uname -n`: its replication address, with a port unique to this resource,
+	# and its backing disk.
 	on a {
 		address         10.0.0.1:7790;
 		disk            /dev/vg/two;

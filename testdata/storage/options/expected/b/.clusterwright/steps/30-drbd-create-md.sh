@@ -1,5 +1,5 @@
 …
-# Destroys: what is on /dev/vg/one /dev/vg/two /dev/vg/meta, which DRBD takes for new and empty.
+# Destroys: all data on /dev/vg/one /dev/vg/two /dev/vg/meta, which DRBD treats as new and empty.
 # Runs on: b, as root.
 …
 hosts='b'

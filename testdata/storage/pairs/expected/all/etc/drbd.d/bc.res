@@ -1,13 +1,13 @@
 # DRBD resource bc
 resource bc {
-	# The block device that programs use.
+	# The block device that applications use.
 	device          /dev/drbd5;
 
-	# DRBD's own data lies at the end of the backing disk (about 32 MB for each TB).
+	# The metadata is stored at the end of the backing disk (about 32 MB per TB).
 	meta-disk       internal;
 
-	# Each host by its `uname -n`: its address on the replication network with the port, which no other resource has,
-	# and the disk below.
+	# One section per host, named as in `uname -n`: its replication address, with a port unique to this resource,
+	# and its backing disk.
 	on b.example.org {
 		address         10.0.0.2:7801;
 		disk            /dev/sdb2;

@@ -1,11 +1,11 @@
 …
-# Destroys: what is on /dev/sdb1 /dev/sdb2, which DRBD takes for new and empty.
+# Destroys: all data on /dev/sdb1 /dev/sdb2, which DRBD treats as new and empty.
 # Runs on: b.example.org, as root.
 …
 hosts='b.example.org'
 …
-# drbdadm will say: md_offset 53686038528, al_offset 53686005760, bm_offset 53684367360; oos of the new device: 52426140
+# Expected drbdadm output: md_offset 53686038528, al_offset 53686005760, bm_offset 53684367360; oos of the new device: 52426140
 want ab /dev/sdb1 53686042624
-# drbdadm will say: md_offset 53687087104, al_offset 53687054336, bm_offset 53685415936; oos of the new device: 52427164
+# Expected drbdadm output: md_offset 53687087104, al_offset 53687054336, bm_offset 53685415936; oos of the new device: 52427164
 want bc /dev/sdb2 53687091200
 …

@@ -1,8 +1,8 @@
 …
-# Makes the partitions of /dev/sdb that are not there yet. Run it on every node that has this disk, before DRBD.
+# Creates the partitions of /dev/sdb that do not exist yet. Run it on every node that has this disk, before DRBD.
 …
 …
-# Destroys: what lies in the unpartitioned part of /dev/sdb.
+# Destroys: any data in the unpartitioned space on /dev/sdb.
 # Runs on: c.example.org, as root.
 …
 hosts='c.example.org'
@@ -18,7 +18,7 @@ hosts='c.example.org'
 #     aligned to 2048 sectors: int((134217728 + 2047) / 2048) x 2048 = 134217728
 #     end: the last free sector, 268435455
 …
-# The same by hand: fdisk -c -u /dev/sdb, then these lines:
+# To do this manually, run fdisk -c -u /dev/sdb and enter:
 #   n p 1 2048 134217727
 #   n p 2 134217728 268435455
 …

@@ -1,11 +1,11 @@
 …
-# Destroys: what is on /dev/sdb2 /dev/sdb1, which DRBD takes for new and empty.
+# Destroys: all data on /dev/sdb2 /dev/sdb1, which DRBD treats as new and empty.
 # Runs on: c.example.org, as root.
 …
 hosts='c.example.org'
 …
-# drbdadm will say: md_offset 68719472640, al_offset 68719439872, bm_offset 68717342720; oos of the new device: 67106780
+# Expected drbdadm output: md_offset 68719472640, al_offset 68719439872, bm_offset 68717342720; oos of the new device: 67106780
 want bc /dev/sdb2 68719476736
-# drbdadm will say: md_offset 68718424064, al_offset 68718391296, bm_offset 68716294144; oos of the new device: 67105756
+# Expected drbdadm output: md_offset 68718424064, al_offset 68718391296, bm_offset 68716294144; oos of the new device: 67105756
 want ca /dev/sdb1 68718428160
 …

@@ -1,13 +1,13 @@
 #!/bin/sh
-# Makes the partitions of /dev/sda that are not there yet. Run it on every node that has this disk, before DRBD.
-# Partitions that exist are compared with the plan and never changed: if one differs, nothing is written.
-# Those of the operating system are the installer's: they must be there.
-# For a rehearsal give it an image file of the disk's size: sh SCRIPT IMAGE
-# Destroys: what lies in the unpartitioned part of /dev/sda.
+# Creates the partitions of /dev/sda that do not exist yet. Run it on every node that has this disk, before DRBD.
+# Existing partitions are compared with the plan and never changed. If one differs, nothing is written.
+# The operating system partitions must already have been created by the installer.
+# To try it safely, pass an image file the size of the disk: sh SCRIPT IMAGE
+# Destroys: any data in the unpartitioned space on /dev/sda.
 # Runs on: an-node01.alteeve.com, an-node02.alteeve.com, as root.
 …
 
-# The plan, in sectors of 512 bytes, and how each place was found:
+# The plan, in sectors of 512 bytes, and how each position was calculated:
 #   /dev/sda1 primary 2048 to 526335, 524288 sectors, bootable, mounted at /boot
 #     start as written: 2048
 #     256MiB / 512 = 524288 sectors
@@ -41,7 +41,7 @@
 #     aligned to 128 sectors: int((555762712 + 127) / 128) x 128 = 555762816
 #     end: the last free sector, 976773167
 #
-# The same by hand: fdisk -c -u /dev/sda, then these lines:
+# To do this manually, run fdisk -c -u /dev/sda and enter:
 #   n e 92801024 976773167
 #   n 92803072 134746111
 #   n 134748160 555760663
@@ -57,7 +57,7 @@ table() {
 	parted -s -m "$disk" unit s print 2>/dev/null | sed -n 's/;$//; /^[0-9][0-9]*:/p'
 }
 
-# Is this the disk of the plan?
+# Check that this is the planned disk.
 if [ -b "$disk" ]; then
 	bytes=$(blockdev --getsize64 "$disk")
 	size=$(blockdev --getss "$disk")
@@ -65,12 +65,12 @@ elif [ -f "$disk" ]; then
 	bytes=$(stat -c %s "$disk")
 	size=$sector
 else
-	die "$disk is not a block device; nothing is changed"
+	die "$disk is not a block device; nothing was changed"
 fi
-[ "$size" = "$sector" ] || die "$disk has sectors of $size bytes, the plan says $sector; nothing is changed"
-[ $((bytes / size)) = "$sectors" ] || die "$disk has $((bytes / size)) sectors, the plan says $sectors; nothing is changed"
+[ "$size" = "$sector" ] || die "$disk has sectors of $size bytes, the plan says $sector; nothing was changed"
+[ $((bytes / size)) = "$sectors" ] || die "$disk has $((bytes / size)) sectors, the plan says $sectors; nothing was changed"
 
-# What is there already must be as planned.
+# Existing partitions must match the plan.
 blank=no
 if ! found=$(parted -s -m "$disk" unit s print 2>&1); then
 	case $found in
@@ -80,7 +80,7 @@ if ! found=$(parted -s -m "$disk" unit s print 2>&1); then
 fi
 [ "$blank" = yes ] || case $found in
 *":$label:"*) ;;
-*) die "$disk has another kind of partition table than $label; nothing is changed" ;;
+*) die "the partition table of $disk is not $label; nothing was changed" ;;
 esac
 missing=
 planned=' '
@@ -92,13 +92,13 @@ want() { # number, first sector, last sector
 	}
 	case $line in
 	"$1:$2s:$3s:"*) ;;
-	*) die "partition $1 is there, but not from sector $2 to $3; nothing is changed: $line" ;;
+	*) die "partition $1 exists, but not from sector $2 to $3; nothing was changed: $line" ;;
 	esac
 }
-system() { # the same, of a partition that the installer makes
+system() { # like want, for a partition created by the installer
 	want "$@"
 	case "$missing " in
-	*" $1 "*) die "partition $1 belongs to the operating system, but is not there: is $disk the right disk? Nothing is changed" ;;
+	*" $1 "*) die "partition $1 belongs to the operating system, but is missing. Is $disk the right disk? Nothing was changed" ;;
 	esac
 }
 make() {
@@ -129,7 +129,7 @@ known() {
 reread() {
 	[ -b "$disk" ] || return 0
 	partprobe "$disk" || true
-	known || say "The kernel still uses the old table: reboot before the next step. If the cluster runs here, stop it first: service rgmanager stop; service cman stop"
+	known || say "The kernel still uses the old table: reboot before the next step. If the cluster is running here, stop it first: service rgmanager stop; service cman stop"
 }
 verify() {
 	system 1 2048 526335
@@ -144,11 +144,11 @@ verify
 for number in $(table | cut -d: -f1); do
 	case $planned in
 	*" $number "*) ;;
-	*) die "partition $number is there, but not in the plan; nothing is changed" ;;
+	*) die "partition $number exists, but is not in the plan; nothing was changed" ;;
 	esac
 done
 if [ -z "$missing" ]; then
-	say "$disk: all partitions are there as planned; nothing to do"
+	say "$disk: all partitions match the plan; nothing to do"
 	[ ! -b "$disk" ] || known || reread
 	exit 0
 fi
@@ -159,14 +159,14 @@ if [ -b "$disk" ]; then
 		[ ! -e "/sys/class/block/${disk##*/}$infix$number" ] || die "the kernel knows a partition $number that is not in the table; reboot first"
 	done
 	if [ "$blank" = yes ]; then
-		[ -z "$(ls "/sys/class/block/${disk##*/}/holders")" ] || die "$disk is in use; nothing is changed"
-		if grep "^$disk " /proc/mounts /proc/swaps; then die "$disk is in use; nothing is changed"; fi
+		[ -z "$(ls "/sys/class/block/${disk##*/}/holders")" ] || die "$disk is in use; nothing was changed"
+		if grep "^$disk " /proc/mounts /proc/swaps; then die "$disk is in use; nothing was changed"; fi
 		must_be_blank "$disk"
 	fi
 fi
 
-[ "$blank" = no ] || say "$disk has no partition table; it gets a new one ($label)."
-confirm "Partitions to make on $disk:$missing"
+[ "$blank" = no ] || say "$disk has no partition table; a new one ($label) will be created."
+confirm "Partitions to create on $disk:$missing"
 
 [ "$blank" = no ] || parted -s "$disk" mklabel "$label"
 make 4 extended 92801024 976773167
@@ -174,11 +174,11 @@ make 5 logical ext2 92803072 134746111
 make 6 logical ext2 134748160 555760663
 make 7 logical ext2 555762816 976773167
 
-# Is it what was planned?
+# Verify the result.
 made=$missing
 missing=
 planned=' '
 verify
-[ -z "$missing" ] || die "partitions$missing were not made; the table is: $(table | tr '\n' ' ')"
-say "$disk: made$made"
+[ -z "$missing" ] || die "partitions$missing were not created; the table is: $(table | tr '\n' ' ')"
+say "$disk: created$made"
 reread

@@ -1,47 +1,47 @@
 #!/bin/sh
-# Writes DRBD's meta-data to the backing disks. Run it on all hosts of each resource.
-# A disk that has meta-data already is left alone.
-# Destroys: what is on /dev/sda5 /dev/sda6 /dev/sda7, which DRBD takes for new and empty.
+# Creates the DRBD metadata on the backing disks. Run it on all hosts of each resource.
+# Disks that already have metadata are skipped.
+# Destroys: all data on /dev/sda5 /dev/sda6 /dev/sda7, which DRBD treats as new and empty.
 # Runs on: an-node01.alteeve.com, as root.
 …
 todo=
-unused() { # device; refuses one that anything uses or that holds data
-	if grep "^$1 " /proc/mounts /proc/swaps; then die "$1 is in use; nothing is changed"; fi
+unused() { # device; refuses one that is in use or contains data
+	if grep "^$1 " /proc/mounts /proc/swaps; then die "$1 is in use; nothing was changed"; fi
 	name=$(readlink -f "$1")
-	[ -z "$(ls "/sys/class/block/${name##*/}/holders" 2>/dev/null)" ] || die "$1 is in use; nothing is changed"
+	[ -z "$(ls "/sys/class/block/${name##*/}/holders" 2>/dev/null)" ] || die "$1 is in use; nothing was changed"
 	must_be_blank "$1"
 }
-want() { # resource, backing disk, planned bytes or -, and where its meta-data go if not on that disk
+want() { # resource, backing disk, planned bytes or -, external metadata device (optional)
 	for device in "$2" ${4:+"$4"}; do
-		[ -b "$device" ] || die "$device is not there: has the disk been partitioned, and has the kernel read its table? Nothing is changed"
+		[ -b "$device" ] || die "$device does not exist. Has the disk been partitioned, and has the kernel read its table? Nothing was changed"
 	done
-	[ "$3" = - ] || [ "$(blockdev --getsize64 "$2")" = "$3" ] || die "$2 has $(blockdev --getsize64 "$2") bytes, the plan says $3; nothing is changed"
+	[ "$3" = - ] || [ "$(blockdev --getsize64 "$2")" = "$3" ] || die "$2 has $(blockdev --getsize64 "$2") bytes, the plan says $3; nothing was changed"
 	found=$(drbdadm dump-md "$1" 2>&1) && found=meta-data
 	case $found in
 	*"No valid meta data found"*) ;;
 	meta-data | *"unclean"* | *"is configured"*)
-		say "$1: ${4:-$2} has DRBD's meta-data already; left alone"
+		say "$1: ${4:-$2} already has DRBD metadata; left alone"
 		return 0
 		;;
-	*) die "drbdadm dump-md $1 says: $found; nothing is changed" ;;
+	*) die "drbdadm dump-md $1 says: $found; nothing was changed" ;;
 	esac
 	for device in "$2" ${4:+"$4"}; do
 		unused "$device"
 	done
 	todo="$todo $1"
 }
-drbdadm dump >/dev/null || die "the configuration in /etc/drbd.d has errors; nothing is changed"
-# drbdadm will say: md_offset 21474832384, al_offset 21474799616, bm_offset 21474144256; oos of the new device: 20970844
+drbdadm dump >/dev/null || die "the configuration in /etc/drbd.d has errors; nothing was changed"
+# Expected drbdadm output: md_offset 21474832384, al_offset 21474799616, bm_offset 21474144256; oos of the new device: 20970844
 want r0 /dev/sda5 21474836480
-# drbdadm will say: md_offset 215558397952, al_offset 215558365184, bm_offset 215551782912; oos of the new device: 210499788
+# Expected drbdadm output: md_offset 215558397952, al_offset 215558365184, bm_offset 215551782912; oos of the new device: 210499788
 want r1 /dev/sda6 215558402048
-# drbdadm will say: md_offset 215557296128, al_offset 215557263360, bm_offset 215550681088; oos of the new device: 210498712
+# Expected drbdadm output: md_offset 215557296128, al_offset 215557263360, bm_offset 215550681088; oos of the new device: 210498712
 want r2 /dev/sda7 215557300224
 if [ -z "$todo" ]; then
 	say "nothing to do"
 	exit 0
 fi
-confirm "This writes new meta-data for:$todo. What is on their disks is lost."
+confirm "This creates new metadata for:$todo. Any data on their disks will be lost."
 for resource in $todo; do
 	drbdadm create-md "$resource"
 done

@@ -3,8 +3,8 @@
 …
 hosts='box'
 …
-# It mounts what /etc/fstab has.
+# It mounts the entries in /etc/fstab.
 at_boot gfs2 on
-# The file system that is mounted at boot needs it.
+# A file system that is mounted at boot needs it.
 at_boot cman on
 …

@@ -1,5 +1,5 @@
 …
-# Destroys: what lies on /dev/sdb1 /dev/sdc1.
+# Destroys: all data on /dev/sdb1 /dev/sdc1.
 # Runs on: box, as root.
 …
 hosts='box'

@@ -4,7 +4,7 @@
 hosts='box'
 …
 [ -e /etc/fstab.before-clusterwright ] || cp -p /etc/fstab /etc/fstab.before-clusterwright
-# A last line without its end would run into the next one.
+# Make sure that the file ends with a newline before appending.
 [ -z "$(tail -c 1 /etc/fstab)" ] || echo >> /etc/fstab
 mkdir -p /home
 if in_fstab /home; then

@@ -4,12 +4,12 @@
 hosts='a.example.net'
 …
 …
-# It mounts what /etc/fstab has.
+# It mounts the entries in /etc/fstab.
 at_boot gfs2 on
-# A file system that is mounted at boot lies on it.
+# It holds a file system that is mounted at boot.
 at_boot clvmd on
-# A file system that is mounted at boot lies on it.
+# It holds a file system that is mounted at boot.
 at_boot drbd on
-# The file system that is mounted at boot needs it.
+# A file system that is mounted at boot needs it.
 at_boot cman on
 …

@@ -1,5 +1,5 @@
 …
-# Destroys: what lies on /dev/drbd0 /dev/sda3.
+# Destroys: all data on /dev/drbd0 /dev/sda3.
 # Runs on: a.example.net, as root.
 …
 hosts='a.example.net'

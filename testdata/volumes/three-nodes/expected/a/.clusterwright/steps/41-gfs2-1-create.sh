@@ -1,5 +1,5 @@
 …
-# Destroys: what lies on /dev/vg-ab/data /dev/scratch/tmp.
+# Destroys: all data on /dev/vg-ab/data /dev/scratch/tmp.
 # Runs on: a.example.net, as root.
 …
 hosts='a.example.net'

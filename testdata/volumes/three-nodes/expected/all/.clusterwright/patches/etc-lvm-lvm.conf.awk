@@ -1,5 +1,5 @@
-# Settings of /etc/lvm/lvm.conf: awk -f THIS < lvm.conf > lvm.conf.new. Applying it twice changes nothing more.
-# Each setting replaces the one in the file, or the comment that shows it, or is added to its section.
+# Patches /etc/lvm/lvm.conf: awk -f THIS < lvm.conf > lvm.conf.new. Running it again changes nothing.
+# Each setting replaces the existing or commented-out one, or is added to its section.
 BEGIN {
 	want("devices/filter", "[ \"a|^/dev/drbd[0-9]+$|\", \"a|^/dev/sda3$|\", \"r|^/dev/sdb1$|\", \"r|^/dev/sdb2$|\", \"r|^/dev/vg-ab/|\", \"r|^/dev/vg-bc/|\", \"r|^/dev/scratch/|\" ]", "a regular expression: the tutorial's /dev/drbd* means drb and any number of d")
 	want("global/locking_type", "3", "")
@@ -21,7 +21,7 @@ function want(path, value, note) {
 	sections[section[path]] = 1
 }
 
-# The line without its comment and with strings as \001, so that braces and signs in them do not count.
+# The line without its comment and with strings as \001, so that braces and operators in them are ignored.
 function mask(line,    i, c, out, n) {
 	if (!instring && line !~ /["#]/)
 		return line
@@ -59,7 +59,7 @@ function noted(path) {
 	return key[path] " = " values[path] (notes[path] == "" ? "" : " # " notes[path])
 }
 
-# The wanted settings of a section that no line of the file has.
+# The wanted settings of a section that are missing from the file.
 function missing(name, indent,    i) {
 	for (i = 1; i <= count; i++)
 		if (section[paths[i]] == name && !active[paths[i]] && !candidate[paths[i]])
@@ -67,7 +67,7 @@ function missing(name, indent,    i) {
 	complete[name] = 1
 }
 
-# A comment that shows a wanted setting: the last one of its section is where the setting goes when no line sets it.
+# A commented-out wanted setting. If no line sets it, it goes at the last such comment in its section.
 function comment(pass, i,    path, text, word, last) {
 	if (depth < 1 || mode != "key" || lines[i] !~ /^[ \t]*#/)
 		return 0
@@ -98,7 +98,7 @@ function comment(pass, i,    path, text, word, last) {
 	return 1
 }
 
-# Ends a value; of a wanted setting the file's text is taken up again behind it.
+# Ends a value. After a replaced setting, copying resumes from here.
 function ended(j) {
 	mode = "key"
 	name = ""
@@ -226,7 +226,7 @@ function scan(pass,    i) {
 END {
 	scan(1)
 	if (depth != 0 || mode != "key" || instring) {
-		print "lvm.conf: the braces, brackets or quotes do not match; nothing is changed" | "cat 1>&2"
+		print "lvm.conf: the braces, brackets or quotes do not match; nothing was changed" | "cat 1>&2"
 		exit 1
 	}
 	scan(2)

@@ -1,5 +1,5 @@
 …
-# Destroys: what lies on /dev/drbd7 /dev/sda3.
+# Destroys: all data on /dev/drbd7 /dev/sda3.
 # Runs on: b.example.net, as root.
 …
 hosts='b.example.net'

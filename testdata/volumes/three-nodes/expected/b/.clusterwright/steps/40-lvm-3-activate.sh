@@ -1,10 +1,10 @@
 #!/bin/sh
-# Activates here the volumes that another node has made with 40-lvm-2-create.sh.
-# Later clvmd does it when it starts.
+# Activates the volumes that another node created with 40-lvm-2-create.sh.
+# From then on, clvmd does this when it starts.
 # Destroys: nothing.
 # Runs on: b.example.net, as root.
 …
-# clvmd needs cman to run first, on all nodes.
+# clvmd needs cman to be running on all nodes.
 service cman status >/dev/null || die "start cman on all nodes first: service cman start"
 case $(drbdadm role ab) in
 Primary/*) ;;

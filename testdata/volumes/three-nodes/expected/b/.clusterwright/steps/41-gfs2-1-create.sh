@@ -1,5 +1,5 @@
 …
-# Destroys: what lies on /dev/scratch/tmp.
+# Destroys: all data on /dev/scratch/tmp.
 # Runs on: b.example.net, as root.
 …
 hosts='b.example.net'

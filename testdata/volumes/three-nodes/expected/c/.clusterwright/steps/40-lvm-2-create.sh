@@ -1,5 +1,5 @@
 …
-# Destroys: what lies on /dev/sda3.
+# Destroys: all data on /dev/sda3.
 # Runs on: c.example.net, as root.
 …
 hosts='c.example.net'

@@ -1,5 +1,5 @@
 …
-# Destroys: what lies on /dev/scratch/tmp.
+# Destroys: all data on /dev/scratch/tmp.
 # Runs on: c.example.net, as root.
 …
 hosts='c.example.net'

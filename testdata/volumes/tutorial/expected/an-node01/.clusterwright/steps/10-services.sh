@@ -1,6 +1,6 @@
 #!/bin/sh
-# Says which services start when this node boots, and starts what the cluster's services need.
-# The network, the cluster and its storage are neither started nor stopped now. Services of EL6 that are not installed are named at the end.
+# Sets which services start at boot, and starts those that the cluster relies on.
+# It does not start or stop the network, the cluster or its storage. Services that are not installed are listed at the end.
 # Destroys: nothing.
 # Runs on: an-node01.alteeve.com, as root.
 …
@@ -19,16 +19,16 @@ at_boot() { # init script, on or off, now
 }
 at_boot network on
 at_boot iptables on
-# Logs of several nodes can be compared only if their clocks agree.
+# Comparing logs across nodes requires synchronized clocks.
 at_boot ntpd on now
 at_boot ricci on
 at_boot modclusterd on
 at_boot libvirtd on now
-# rgmanager stops and starts guests; libvirt-guests would do it too.
+# It would interfere with rgmanager, which starts and stops the guests.
 at_boot libvirt-guests off
-# It does not know bridges and bonds of this kind.
+# It does not support these bridges and bonds.
 at_boot NetworkManager off
-# With it an IPMI power off becomes a shutdown, which a hung node never ends.
+# It turns an IPMI power-off into a shutdown, which a hung node never completes.
 at_boot acpid off now
 # rgmanager mounts it.
 at_boot gfs2 off
@@ -36,7 +36,7 @@ at_boot gfs2 off
 at_boot clvmd off
 # rgmanager starts it.
 at_boot drbd off
-# A node that was fenced should come back only when someone has looked at it.
+# A fenced node should be checked before it rejoins.
 at_boot cman off
 at_boot rgmanager off
 [ -z "$missing" ] || die "not installed:$missing. The others are set; install these and run it again"

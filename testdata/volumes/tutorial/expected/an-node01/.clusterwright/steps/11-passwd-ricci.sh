@@ -1,7 +1,7 @@
 #!/bin/sh
-# Asks for a password for the user ricci and starts ricci: cman_tool version -r and ccs send cluster.conf
-# to the other nodes through it.
-# Destroys: the password that ricci had.
+# Sets the ricci user's password and starts ricci, which cman_tool version -r and ccs use to send cluster.conf
+# to the other nodes.
+# Destroys: ricci's current password.
 # Runs on: an-node01.alteeve.com, as root.
 …
 id ricci >/dev/null || die "ricci is not installed: yum install ricci"

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Makes LVM forget the devices that it saw through the old filter, and sees that it still finds what the system uses.
-# Run it when /etc/lvm/lvm.conf is in place.
+# Clears LVM's device cache and checks that the new filter still finds the volume groups in use.
+# Run it after /etc/lvm/lvm.conf has been patched.
 # Destroys: nothing.
 # Runs on: an-node01.alteeve.com, as root.
 …
@@ -10,10 +10,10 @@ vgscan --ignorelockingfailure
 # The groups of all active volumes, from the names that device-mapper has: GROUP-VOLUME, with each - inside of a name doubled.
 for group in $(dmsetup info -c --noheadings --separator ' ' -o name,uuid | awk '$2 ~ /^LVM-/ { print $1 }' | sed 's|--|/|g; s|-.*||; s|/|-|g' | sort -u); do
 	vgs --ignorelockingfailure --noheadings -o vg_name | awk -v group="$group" '$1 == group { found = 1 } END { exit !found }' ||
-		die "LVM no longer finds the volume group $group, which is in use. Do not reboot: put the old /etc/lvm/lvm.conf back (rollback.sh), then describe the group in the design, or write a filter there that accepts its devices: lvm { filter ... }"
+		die "LVM no longer finds the volume group $group, which is in use. Do not reboot: restore /etc/lvm/lvm.conf (rollback.sh), then add the group to the design, or set a filter that accepts its devices: lvm { filter ... }"
 done
 case $(awk '$2 == "/" { print $1 }' /proc/mounts) in
 */dev/mapper/* | */dev/dm-*)
-	say "The root file system may be on LVM. The initramfs has a copy of lvm.conf: make it anew with dracut -f."
+	say "The root file system may be on LVM. The initramfs has a copy of lvm.conf: rebuild it with dracut -f."
 	;;
 esac

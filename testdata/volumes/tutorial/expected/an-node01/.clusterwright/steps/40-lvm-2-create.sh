@@ -1,9 +1,9 @@
 #!/bin/sh
-# Makes the volume groups and logical volumes that this node makes for the cluster. Those that are there are left alone.
-# Destroys: what lies on /dev/drbd0 /dev/drbd1 /dev/drbd2.
+# Creates the volume groups and logical volumes that this node is responsible for. Existing ones are left alone.
+# Destroys: all data on /dev/drbd0 /dev/drbd1 /dev/drbd2.
 # Runs on: an-node01.alteeve.com, as root.
 …
-# clvmd needs cman to run first, on all nodes.
+# clvmd needs cman to be running on all nodes.
 service cman status >/dev/null || die "start cman on all nodes first: service cman start"
 case $(drbdadm role r0) in
 Primary/*) ;;
@@ -24,15 +24,15 @@ has_volume() { # group/volume
 real() {
 	for device; do readlink -f "$device"; done | sort | tr '\n' ' '
 }
-# Whether the group is there; it must be on these devices then.
+# Whether the group exists. If it does, it must be on these devices.
 has_group() { # group, devices
 	name=$1
 	shift
 	found=$(vgs --noheadings -o pv_name "$name" 2>/dev/null) || return 1
-	# shellcheck disable=SC2086  # one device a line, with blanks before it
-	[ "$(real $found)" = "$(real "$@")" ] || die "there is a volume group $name already, on other devices; nothing is changed: $found"
+	# shellcheck disable=SC2086  # one device per line, with leading spaces
+	[ "$(real $found)" = "$(real "$@")" ] || die "volume group $name already exists on other devices; nothing was changed: $found"
 }
-# A device must be blank, or what an earlier run has left: a physical volume without a group.
+# A device must be blank, or a physical volume without a group, left by an earlier run.
 want() { # group, devices
 	shift
 	for device; do
@@ -47,7 +47,7 @@ todo=
 has_group shared-vg0 /dev/drbd0 || want shared-vg0 /dev/drbd0
 has_group an1-vg0 /dev/drbd1 || want an1-vg0 /dev/drbd1
 has_group an2-vg0 /dev/drbd2 || want an2-vg0 /dev/drbd2
-[ -z "$todo" ] || confirm "This makes physical volumes of$todo; what is on them is lost."
+[ -z "$todo" ] || confirm "This creates physical volumes on$todo; any data on them will be lost."
 
 if ! has_group shared-vg0 /dev/drbd0; then
 	pvcreate /dev/drbd0

@@ -1,12 +1,12 @@
 #!/bin/sh
-# Makes the file systems on the logical volumes that this node made. Those that are there are left alone.
-# Destroys: what lies on /dev/shared-vg0/lv_shared.
+# Creates the file systems on the logical volumes that this node created. Existing ones are left alone.
+# Destroys: all data on /dev/shared-vg0/lv_shared.
 # Runs on: an-node01.alteeve.com, as root.
 …
 service cman status >/dev/null || die "start cman on all nodes first: service cman start"
 has_file_system() { # device, type, lock table of a GFS2 that several nodes share
 	[ "$(blkid -p -o value -s TYPE "$1" 2>/dev/null)" = "$2" ] || return 1
-	[ "$#" = 2 ] || [ "$(blkid -p -o value -s LABEL "$1")" = "$3" ] || die "$1 has the lock table $(blkid -p -o value -s LABEL "$1") instead of $3; nothing is changed"
+	[ "$#" = 2 ] || [ "$(blkid -p -o value -s LABEL "$1")" = "$3" ] || die "$1 has the lock table $(blkid -p -o value -s LABEL "$1") instead of $3; nothing was changed"
 }
 want() { # device
 	must_be_blank "$1"
@@ -14,15 +14,15 @@ want() { # device
 }
 todo=
 has_file_system /dev/shared-vg0/lv_shared gfs2 an-clusterA:shared || want /dev/shared-vg0/lv_shared
-[ -z "$todo" ] || confirm "This makes file systems on$todo; what is on them is lost."
+[ -z "$todo" ] || confirm "This creates file systems on$todo; any data on them will be lost."
 has_file_system /dev/shared-vg0/lv_shared gfs2 an-clusterA:shared ||
 	mkfs.gfs2 -p lock_dlm -j 2 -t an-clusterA:shared /dev/shared-vg0/lv_shared
 
-# The guests' definitions and scripts of this bundle, or of this generated tree, go onto the shared file system. What is there stays.
+# Copy the guest definitions and scripts to the shared file system. Existing files are kept.
 tree=$(cd "$(dirname "$0")/.." && pwd)
 if [ -d "$tree/files" ]; then tree=$tree/files; else tree=${tree%/*}; fi
 if awk -v point=/shared '$2 == point { found = 1 } END { exit !found }' /proc/mounts; then
-	say "/shared is mounted: what lies on it is left alone"
+	say "/shared is mounted; its contents are left alone"
 	exit 0
 fi
 work=$(mktemp -d /tmp/clusterwright.XXXXXX)

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Makes the mount points, and the lines of /etc/fstab for what the init scripts mount.
-# Run it when the file systems are made and their volume groups are active here.
+# Creates the mount points, and the /etc/fstab entries for file systems that are mounted at boot.
+# Run it once the file systems exist and their volume groups are active on this node.
 # Destroys: nothing.
 # Runs on: an-node01.alteeve.com, as root.
 …
@@ -9,4 +9,4 @@ in_fstab() {
 	awk -v point="$1" '$1 !~ /^#/ && $2 == point { found = 1 } END { exit !found }' /etc/fstab
 }
 mkdir -p /shared
-! in_fstab /shared || die "rgmanager mounts /shared: take its line out of /etc/fstab"
+! in_fstab /shared || die "rgmanager mounts /shared: remove its entry from /etc/fstab"

@@ -286,7 +286,7 @@ class MainTest {
 		assertEquals(0, one.exit(), one.err());
 		assertTrue(one.out().startsWith("two-node-votes (error)\n") && one.out().contains("Meaning:   ") && one.out().contains("Do:        "), one.out());
 		assertTrue(one.out().lines().allMatch(l -> l.length() <= 100), one.out());
-		assertTrue(CommandLine.run("explain").out().contains("not-fenced                   error   This node has no way to be fenced."));
+		assertTrue(CommandLine.run("explain").out().contains("not-fenced                   error   This node cannot be fenced."));
 		CommandLine wrong = CommandLine.run("explain", "two-node");
 		assertEquals(2, wrong.exit());
 		assertTrue(wrong.err().contains("did you mean two-node-count, two-node-votes"), wrong.err());

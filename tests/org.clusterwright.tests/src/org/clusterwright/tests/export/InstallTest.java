@@ -193,7 +193,7 @@ class InstallTest extends Unpacked {
 		assertTrue(output.contains("@@ -1,1 +1,"), output);
 		assertTrue(output.contains(" @@\n-127.0.0.1 localhost\n+"), output);
 		// Three lines before and behind what changes, as in a unified diff.
-		assertTrue(output.contains("\n net.ipv4.tcp_syncookies = 1\n+# Packets of guests"), output);
+		assertTrue(output.contains("\n net.ipv4.tcp_syncookies = 1\n+# Bridged guest traffic"), output);
 	}
 
 	@Test

@@ -258,7 +258,7 @@ class PageEditsTest {
 			partition(c, 1).setStart(null);
 			Reordering.step(partition(c, 4), -1);
 		});
-		assertRefused("Say of what", c -> AMOUNT.write(partition(c, 5), "50%"));
+		assertRefused("Specify what the percentage refers to", c -> AMOUNT.write(partition(c, 5), "50%"));
 		assertRefused("A percentage cannot be of 'free' here", c -> AMOUNT.write(partition(c, 5), "50% of free"));
 		assertRefused("'seven' is not one of", c -> CallParameterProperty.of("secure").write(call(c, 0), "seven"), "must be yes or no");
 		assertRefused("no DRBD resource called 'r9'", c -> new PhysicalVolumeProperty().write(at(c, VolumeGroup.class, 0).getPhysicalVolumes().get(0), "r9"));

@@ -125,9 +125,9 @@ class GuestsTest {
 		assertEquals(1, node.run(script, "no\n").exit());
 		node.run(script, "yes\n").assertOk();
 		assertTrue(node.calls().startsWith("virt-install [--connect]") && node.calls().endsWith("virsh [undefine] [vm1]\n"), node.calls());
-		for (String[] trouble : new String[][] { { "DEFINED", "0", "defined here already" }, { "STATE_STR", "started", "rgmanager runs the guest" }, { "DATA", "yes", "holds data already" } }) {
+		for (String[] trouble : new String[][] { { "DEFINED", "0", "already defined here" }, { "STATE_STR", "started", "rgmanager is running the guest" }, { "DATA", "yes", "already contains data" } }) {
 			String output = node.with(trouble[0], trouble[1]).run(script, "yes\n").output();
-			assertTrue(output.contains(trouble[2]) && output.contains("nothing is changed"), output);
+			assertTrue(output.contains(trouble[2]) && output.contains("nothing was changed"), output);
 			assertEquals("", node.calls());
 			node.with(trouble[0], trouble[0].equals("DEFINED") ? "1" : "");
 		}

@@ -77,7 +77,7 @@ class ClusterConfEditTest {
 	@Test
 	void whatCannotBeSaidIsRefusedWithTheReason() {
 		Refused refused = assertInstanceOf(Refused.class, replace("<totem ", "<totem <"));
-		assertTrue(refused.reason().startsWith("The text is not understood: "), refused.reason());
+		assertTrue(refused.reason().startsWith("Syntax error: "), refused.reason());
 		assertInstanceOf(Refused.class, replace("config_version=\"8\"", "config_version=\"eight\""));
 		assertInstanceOf(Refused.class, replace("domain=\"only_n01\"", "domain=\"nowhere\""));
 	}

@@ -128,12 +128,12 @@ class NativeEditTest {
 	void namesAndCommentsAreRefusedByName() {
 		On eth0 = On.tutorial("an-node01", IFCFG + "eth0");
 		refused(eth0.replace("MASTER=\"bond0\"", "MASTER=\"bond1\""), "MASTER is the bond that the NIC is in");
-		refused(On.tutorial("an-node01", IFCFG + "bond0").replace("BRIDGE=\"vbr0\"", "BRIDGE=\"vbr9\""), "BRIDGE is the bridge of the network");
-		Refused comment = refused(eth0.replace("# Back-Channel Network - Link 1", "# Management"), "follows from the networks' labels");
+		refused(On.tutorial("an-node01", IFCFG + "bond0").replace("BRIDGE=\"vbr0\"", "BRIDGE=\"vbr9\""), "BRIDGE is the network's bridge");
+		Refused comment = refused(eth0.replace("# Back-Channel Network - Link 1", "# Management"), "derived from the networks' labels");
 		assertEquals(1, comment.place().line());
 		assertTrue(comment.design().isPresent());
-		refused(eth0.replace("ONBOOT=\"yes\"\n", "ONBOOT=\"yes\"\n# why\n"), "comment or blank line of your own");
-		refused(eth0.replace("ONBOOT=\"yes\"\n", "if true\n"), "not understood");
+		refused(eth0.replace("ONBOOT=\"yes\"\n", "ONBOOT=\"yes\"\n# why\n"), "Your own comments and blank lines");
+		refused(eth0.replace("ONBOOT=\"yes\"\n", "if true\n"), "Syntax error");
 		refused(eth0.replace("HWADDR=\"00:E0:81:C7:EC:49\"", "HWADDR=\"00:E0:81\""), "is not a MAC address");
 		refused(On.tutorial("an-node01", IFCFG + "vbr0").replace("10.20.0.1\"", "10.20.0.2\""), "This would cause an error in the design");
 		assertInstanceOf(Unchanged.class, eth0.propose(eth0.text()));
@@ -145,7 +145,7 @@ class NativeEditTest {
 		Refused refused = refused(eth0.replace("ONBOOT=\"yes\"\n", "USERCTL=no\nONBOOT=no\n"), "formats this differently");
 		assertEquals(List.of(OfferKind.RESPELLED), refused.offers().stream().map(Offer::kind).toList());
 		assertEquals(eth0.text().replace("ONBOOT=\"yes\"", "ONBOOT=\"no\"") + "USERCTL=\"no\"\n", refused.offers().get(0).text());
-		assertEquals(List.of(), refused(eth0.replace("ONBOOT=\"yes\"", "ONBOOT=yes"), "Only the spelling differs").offers());
+		assertEquals(List.of(), refused(eth0.replace("ONBOOT=\"yes\"", "ONBOOT=yes"), "Only the formatting changed").offers());
 	}
 
 	@Test
@@ -155,8 +155,8 @@ class NativeEditTest {
 		assertLines(hosts.replace("10.20.1.2\t", "10.20.1.22\t", "10.20.3.2 ", "10.20.3.9 ", "10.20.2.1 ", "10.20.2.9 "), "-    switch switch2 address 10.20.3.2", "-    pdu pdu1 address 10.20.2.1",
 				"+    switch switch2 address 10.20.3.9", "+    pdu pdu1 address 10.20.2.9", "-        bmc 10.20.1.2 via switch1", "+        bmc 10.20.1.22 via switch1");
 		assertLines(hosts.replace("an-node01.alteeve.com\n", "an-node01.alteeve.com big an1\n"), "+        aliases big, an1");
-		refused(hosts.replace("an-node01.sn", "an-node01.storage"), "follow from other names");
-		refused(hosts.replace("127.0.0.1 ", "127.0.0.2 "), "always there");
+		refused(hosts.replace("an-node01.sn", "an-node01.storage"), "its names are derived");
+		refused(hosts.replace("127.0.0.1 ", "127.0.0.2 "), "always generated");
 		On more = hosts.after(hosts.propose(hosts.text() + "\n# Other hosts\n10.20.9.9       backup backup.alteeve.com\n"));
 		assertEquals(List.of("+    host backup address 10.20.9.9 named backup.alteeve.com".replace(" address", "")), lines(TUTORIAL, more.design()));
 		assertEquals(List.of("-    host backup 10.20.9.9 named backup.alteeve.com"), lines(more.design(), more.propose(hosts.text())));
@@ -182,14 +182,14 @@ class NativeEditTest {
 		assertLines(r0.replace("# This is the resource used for the shared GFS2 partition.", "# Shared"), "-" + resource, "+        resource r0 Shared on sda5".replace("Shared", "\"Shared\""));
 		On three = new On(Designs.read("examples/three-nodes.cluster"), "hv2", "/etc/drbd.d/r23.res");
 		assertEquals(List.of("-            peer hv3 on sda5", "+            peer hv3 on sda5 {", "+                port 7799", "+            }"), lines(three.design(), three.replace("10.21.0.3:7790", "10.21.0.3:7799")));
-		refused(r0.replace("resource r0 {", "resource r9 {"), "its name is a name of the design");
-		refused(r0.replace("/dev/sda5;", "/dev/sda5"), "a semicolon is missing");
+		refused(r0.replace("resource r0 {", "resource r9 {"), "cannot be renamed here");
+		refused(r0.replace("/dev/sda5;", "/dev/sda5"), "missing semicolon");
 	}
 
 	@Test
 	void drbdOptions() {
 		On r0 = On.tutorial("an-node01", R0);
-		String before = "\n\t# Each host";
+		String before = "\n\t# One section per host";
 		On with = r0.after(r0.replace(before, "\n\tnet {\n\t\tmax-buffers     8192;\n\t\tsndbuf-size     512K;\n\t}\n\n\tsyncer {\n\t\trate            30M;\n\t\tal-extents      257;\n\t}\n" + before));
 		assertTrue(with.design().contains("""
 				            rate 30MiB/s
@@ -206,7 +206,7 @@ class NativeEditTest {
 		assertTrue(with.after(with.replace("\t\tmax-buffers     8192;\n", "\t\tmax-buffers     8192;\n\t\tping-timeout    10;\n")).design().contains("max-buffers 8192\n                ping-timeout 1s\n"));
 		// DRBD's own words stand behind those of the design
 		assertTrue(refused(with.replace("30M;", "3000;"), "3000K").offers().get(0).proposal().design().contains("option rate 3000"));
-		Refused raw = refused(r0.replace("\t}\n}\n", "\t}\n\t# by hand\n}\n"), "can only stand at the end");
+		Refused raw = refused(r0.replace("\t}\n}\n", "\t}\n\t# by hand\n}\n"), "can only go at the end");
 		assertEquals(List.of(OfferKind.RAW), raw.offers().stream().map(Offer::kind).toList());
 		On kept = r0.after(raw.offers().get(0).proposal());
 		assertTrue(kept.design().contains("raw /etc/drbd.d/r0.res"), kept.design());
@@ -240,7 +240,7 @@ class NativeEditTest {
 		assertEquals(List.of(OfferKind.RESPELLED), refused.offers().stream().map(Offer::kind).toList());
 		assertEquals(eth0.text().replace("EC:49", "EC:77"), refused.offers().get(0).text());
 		assertTrue(refused.offers().get(0).proposal().design().contains("nic eth0 mac 00:e0:81:c7:ec:77"));
-		refused(eth0.replace("00:E0:81:C7:EC:49", "00:e0:81:c7:ec:49"), "Only the spelling differs");
+		refused(eth0.replace("00:E0:81:C7:EC:49", "00:e0:81:c7:ec:49"), "Only the formatting changed");
 	}
 
 	@Test

@@ -50,7 +50,7 @@ class DrbdStepsTest {
 	void metaDataIsWrittenOnce() {
 		run(Procedure.DRBD_METADATA, "yes\n").assertOk();
 		assertEquals(CREATED, node.calls());
-		assertTrue(run(Procedure.DRBD_METADATA, "yes\n").assertOk().output().contains("r0: /dev/sda5 has DRBD's meta-data already; left alone"));
+		assertTrue(run(Procedure.DRBD_METADATA, "yes\n").assertOk().output().contains("r0: /dev/sda5 already has DRBD metadata; left alone"));
 		assertEquals("", node.calls());
 	}
 
@@ -59,7 +59,7 @@ class DrbdStepsTest {
 		node.with("BROKEN", "r1");
 		Tool.Result stopped = run(Procedure.DRBD_METADATA, "yes\n");
 		assertEquals(1, stopped.exit());
-		assertTrue(stopped.output().contains("Run it again when the cause is gone"), stopped.output());
+		assertTrue(stopped.output().contains("Fix the cause and run it again"), stopped.output());
 		node.with("BROKEN", "");
 		run(Procedure.DRBD_METADATA, "yes\n").assertOk();
 		assertEquals("drbdadm [create-md] [r1]\ndrbdadm [create-md] [r2]\n", node.calls());
@@ -67,9 +67,9 @@ class DrbdStepsTest {
 
 	@Test
 	void noMetaDataOverDataOrWithoutAYesOrElsewhere() {
-		assertTrue(run(Procedure.DRBD_METADATA, "no\n").output().contains("nothing is changed"));
+		assertTrue(run(Procedure.DRBD_METADATA, "no\n").output().contains("nothing was changed"));
 		assertTrue(node.with("BLKID", "0").program("blkid", "echo TYPE=ext4").run(StorageGoldenTest.file(Designs.tutorial(), "an-node01/.clusterwright/steps/" + Procedure.DRBD_METADATA), "yes\n")
-				.output().contains("/dev/sda5 holds data already; nothing is changed: TYPE=ext4"));
+				.output().contains("/dev/sda5 already contains data; nothing was changed: TYPE=ext4"));
 		node.program("uname", "echo an-node02.alteeve.com");
 		assertTrue(run(Procedure.DRBD_METADATA, "yes\n").output().contains("the script is for an-node01.alteeve.com"));
 		assertEquals("", node.calls());
@@ -81,7 +81,7 @@ class DrbdStepsTest {
 		String design = Designs.tutorial().replace("on sda5\n", "on sda5 { meta-disk \"/dev/sdb1[0]\" }\n");
 		String step = StorageGoldenTest.file(design, "an-node01/.clusterwright/steps/" + Procedure.DRBD_METADATA);
 		node.program("blkid", "for device; do :; done; [ \"$device\" != /dev/sdb1 ] || { echo PTTYPE=dos; exit 0; }; exit 2");
-		assertTrue(node.run(step, "yes\n").output().contains("/dev/sdb1 holds data already; nothing is changed: PTTYPE=dos"));
+		assertTrue(node.run(step, "yes\n").output().contains("/dev/sdb1 already contains data; nothing was changed: PTTYPE=dos"));
 		assertEquals("", node.calls());
 		node.program("blkid", "exit 2");
 		node.run(step, "yes\n").assertOk();

@@ -200,13 +200,13 @@ class FencePeerTest {
 	@Test
 	void unknownPeerIsRefused() throws IOException {
 		environment.put("DRBD_PEER", "somebody.else");
-		refuses("the peer 'somebody.else' is no node of the cluster");
+		refuses("the peer 'somebody.else' is not a node of the cluster");
 	}
 
 	@Test
 	void severalPeersAreRefused() throws IOException {
 		environment.put("DRBD_PEER", "an-node02.alteeve.com an-node01.alteeve.com");
-		refuses("is no node of the cluster");
+		refuses("is not a node of the cluster");
 	}
 
 	@Test
@@ -231,7 +231,7 @@ class FencePeerTest {
 	@Test
 	void foreignHostIsRefused() throws IOException {
 		fake("uname", "echo elsewhere");
-		refuses("this host, elsewhere, is no node of the cluster");
+		refuses("this host, elsewhere, is not a node of the cluster");
 	}
 
 	@Test
@@ -243,13 +243,13 @@ class FencePeerTest {
 	@Test
 	void nodeOutsideTheClusterIsRefused() throws IOException {
 		StorageGoldenTest.write(directory, "status", STATUS.replace("Cluster-Member", "Joining"));
-		refuses("no member of the cluster");
+		refuses("not a member of the cluster");
 	}
 
 	@Test
 	void silentCmanIsRefused() throws IOException {
 		fake("cman_tool", "exit 1");
-		refuses("cman does not answer");
+		refuses("cman is not responding");
 	}
 
 	@Test
@@ -277,7 +277,7 @@ class FencePeerTest {
 	void hostileEnvironmentRunsNothing() throws IOException {
 		environment.put("DRBD_PEER", "$(touch evil)`touch evil`; touch evil");
 		environment.put("DRBD_RESOURCE", "r0'; touch evil; $(touch evil)");
-		refuses("is no node of the cluster");
+		refuses("is not a node of the cluster");
 		assertTrue(!Files.exists(directory.resolve("evil")));
 	}
 

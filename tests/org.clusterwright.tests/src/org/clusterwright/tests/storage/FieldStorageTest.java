@@ -61,7 +61,7 @@ class FieldStorageTest {
 		String script = SAN.file("partition-mapper-san").replace("${1:-/dev/mapper/san}", "image").replace("[ ! -b \"$disk\" ]", "false");
 		assertHas(sanNode("n2", WWID).run(script, "yes\n").output(), "run this script on n1.example.com first");
 		assertHas(sanNode("n1", "36009").run(script, "yes\n").output(), "is not the disk with the WWID");
-		assertHas(sanNode("n1", WWID).run(script, "yes\n").assertOk().output(), "made 1 2");
+		assertHas(sanNode("n1", WWID).run(script, "yes\n").assertOk().output(), "created 1 2");
 		StagedNode second = sanNode("n2", WWID);
 		second.run(script, "").assertOk();
 		assertHas(second.calls(), "kpartx [-a] [-p] [p] [image]");

@@ -127,7 +127,7 @@ class PartitionToolsTest {
 		assertNotEquals(0, refused.exit());
 		assertEquals(3, table(image).lines().count(), "nothing was written");
 		Tool.Result made = Tool.run(directory, Map.of(), "yes\n", "sh", step.toString(), image.toString()).assertOk();
-		assertTrue(made.output().contains("made 4 5 6 7"), made.output());
+		assertTrue(made.output().contains("created 4 5 6 7"), made.output());
 		assertEquals(SEED, table(image));
 		assertTrue(Tool.run(directory, "sh", step.toString(), image.toString()).assertOk().output().contains("nothing to do"));
 	}
@@ -138,7 +138,7 @@ class PartitionToolsTest {
 		Tool.require("sfdisk");
 		Path image = imageWith("[1-5]");
 		Path step = StorageGoldenTest.write(directory, "step.sh", StorageGoldenTest.file(Designs.tutorial(), STEPS + "20-partition-sda.sh"));
-		assertTrue(Tool.run(directory, Map.of(), "yes\n", "sh", step.toString(), image.toString()).assertOk().output().contains("made 6 7"));
+		assertTrue(Tool.run(directory, Map.of(), "yes\n", "sh", step.toString(), image.toString()).assertOk().output().contains("created 6 7"));
 		assertEquals(SEED, table(image));
 	}
 
@@ -146,8 +146,8 @@ class PartitionToolsTest {
 	void stepNeverMakesThePartitionsOfTheSystem() throws IOException {
 		Tool.require("parted");
 		Path step = StorageGoldenTest.write(directory, "step.sh", StorageGoldenTest.file(Designs.tutorial(), STEPS + "20-partition-sda.sh"));
-		stops(step, image(SECTORS), "partition 1 belongs to the operating system, but is not there");
-		stops(step, imageWith("[12]"), "partition 3 belongs to the operating system, but is not there");
+		stops(step, image(SECTORS), "partition 1 belongs to the operating system, but is missing");
+		stops(step, imageWith("[12]"), "partition 3 belongs to the operating system, but is missing");
 	}
 
 	@Test
@@ -162,10 +162,10 @@ class PartitionToolsTest {
 		stops(step, image, "not from sector 2048 to 526335");
 		image = imageWith("[1-5]");
 		Tool.run(directory, Map.of(), image + "6 : start=134748160, size=1000000, type=83\n", "sfdisk", "--no-reread", "--no-tell-kernel", "--append", image.toString()).assertOk();
-		stops(step, image, "partition 6 is there, but not from sector 134748160 to 555760663");
+		stops(step, image, "partition 6 exists, but not from sector 134748160 to 555760663");
 		image = image(SECTORS);
 		sfdisk(image, "label: gpt\n\n");
-		stops(step, image, "another kind of partition table");
+		stops(step, image, "is not msdos");
 	}
 
 	private void stops(Path step, Path image, String why) {
@@ -183,7 +183,7 @@ class PartitionToolsTest {
 		Path image = image(8589934592L);
 		Path step = StorageGoldenTest.write(directory, "step.sh", StorageGoldenTest.file(GPT, STEPS + "20-partition-sdz.sh"));
 		Tool.Result made = Tool.run(directory, Map.of(), "yes\n", "sh", step.toString(), image.toString()).assertOk();
-		assertTrue(made.output().contains("has no partition table; it gets a new one (gpt)"), made.output());
+		assertTrue(made.output().contains("has no partition table; a new one (gpt) will be created"), made.output());
 		String table = table(image);
 		assertEquals(4, table.lines().count());
 		assertTrue(table.lines().skip(3).findFirst().get().split(" ")[2].equals("8589934558"), table);

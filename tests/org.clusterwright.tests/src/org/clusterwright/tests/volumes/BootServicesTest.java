@@ -34,13 +34,13 @@ class BootServicesTest {
 	@Test
 	void theReasonIsTheTrueOne() {
 		String group = "volume-group vg0 on r0 { volume v 1GiB }\n";
-		assertEquals("off: No service of this design starts it: start it by hand, after cman and before rgmanager.", boot(STORAGE + group, "clvmd"));
+		assertEquals("off: No service starts it. Start it manually, after cman and before rgmanager.", boot(STORAGE + group, "clvmd"));
 		assertEquals("off: rgmanager starts it.", boot(STORAGE + group + "service s { start script drbd { start script clvmd } }", "clvmd"));
 		assertEquals("on: No service starts it, and the cluster starts at boot.", boot(STORAGE + group + "boot-services { cman yes }", "drbd"));
 		assertEquals("on: Its resources come up as Secondary, which needs no cluster.", boot(STORAGE.replace("dual-primary", ""), "drbd"));
 		String init = "volume-group vg0 on r0 { volume v 1GiB gfs2 v mount /v { mounted-by init } }\n";
-		assertEquals("on: A file system that is mounted at boot lies on it.", boot(STORAGE + init, "drbd"));
-		assertEquals("on: The file system that is mounted at boot needs it.", boot(STORAGE + init, "cman"));
+		assertEquals("on: It holds a file system that is mounted at boot.", boot(STORAGE + init, "drbd"));
+		assertEquals("on: A file system that is mounted at boot needs it.", boot(STORAGE + init, "cman"));
 	}
 
 	@Test
@@ -48,9 +48,9 @@ class BootServicesTest {
 		String services = "node a id 1\nservice w { start apache www  start nfsexport e { start nfsclient c }  start script app }";
 		assertEquals("off: rgmanager starts it.", boot(services, "httpd"));
 		assertEquals("off: rgmanager starts it.", boot(services, "app"));
-		assertEquals("on: A service of the cluster needs it running already.", boot(services, "nfs"));
+		assertEquals("on: A cluster service needs it to be running.", boot(services, "nfs"));
 		assertEquals("on: nfs needs it.", boot(services, "rpcbind"));
-		assertEquals("on: The shared disk has the name that it gives.", boot("node a id 1\nvolume-group san on /dev/mapper/mpathb", "multipathd"));
+		assertEquals("on: It provides the device name of the shared disk.", boot("node a id 1\nvolume-group san on /dev/mapper/mpathb", "multipathd"));
 	}
 
 	@Test
@@ -89,9 +89,9 @@ class BootServicesTest {
 		node.run(script, "").assertOk();
 		assertEquals("", node.calls());
 		directory.resolve("key").toFile().delete();
-		assertTrue(node.run(script, "").assertOk().output().contains("taken from b.example.com"), "a node that was set up anew gets the old key");
+		assertTrue(node.run(script, "").assertOk().output().contains("copied from b.example.com"), "a node that was set up anew gets the old key");
 		Tool.run(directory, "sh", "-c", "echo other > key-c.example.com").assertOk();
-		assertTrue(node.run(script, "").output().contains("c.example.com has another"));
+		assertTrue(node.run(script, "").output().contains("c.example.com has a different"));
 		assertEquals("", node.calls());
 		assertEquals(List.of(), files(Designs.tutorial(), Procedure.KEYS));
 	}

@@ -122,7 +122,7 @@ class LvmConfTest {
 				command.addAll(List.of("-f", "patch.awk"));
 				Tool.Result result = Tool.run(directory, Map.of(), before, command.toArray(String[]::new));
 				assertNotEquals(0, result.exit());
-				assertEquals("lvm.conf: the braces, brackets or quotes do not match; nothing is changed", result.output().strip());
+				assertEquals("lvm.conf: the braces, brackets or quotes do not match; nothing was changed", result.output().strip());
 			}
 		}
 	}

@@ -101,7 +101,7 @@ class StepsTest {
 	void aHalfDoneRunGoesOn() {
 		String script = step(Designs.tutorial(), "an-node01", Procedure.LVM_CREATE);
 		StagedNode node = stage("an-node01.alteeve.com").with("FULL", "yes");
-		assertTrue(node.run(script, "yes\n").output().contains("Run it again when the cause is gone"));
+		assertTrue(node.run(script, "yes\n").output().contains("Fix the cause and run it again"));
 		node.with("FULL", "").run(script, "yes\n").assertOk();
 		assertTrue(node.calls().contains("vgcreate [-c] [y] [shared-vg0] [/dev/drbd0]\nlvcreate"), node.calls());
 	}
@@ -146,14 +146,14 @@ class StepsTest {
 			for (String status : List.of("0", "8")) {
 				Tool.Result result = node.with("BLKID", status).run(script, "yes\n");
 				assertEquals(1, result.exit());
-				assertTrue(result.output().contains("holds data already"), result.output());
+				assertTrue(result.output().contains("already contains data"), result.output());
 				assertFalse(node.calls().contains("create"), node.calls());
 				assertFalse(node.calls().contains("mkfs"), node.calls());
 			}
 		}
 		Tool.Result result = stage("an-node01.alteeve.com").program("vgs", "echo /dev/sdx1").run(step(Designs.tutorial(), "an-node01", Procedure.LVM_CREATE), "yes\n");
 		assertEquals(1, result.exit());
-		assertTrue(result.output().contains("there is a volume group shared-vg0 already, on other devices; nothing is changed"), result.output());
+		assertTrue(result.output().contains("volume group shared-vg0 already exists on other devices; nothing was changed"), result.output());
 	}
 
 	/** One node at a time may use the group: the step takes it, and leaves it free for the service even when it stops. */
@@ -214,7 +214,7 @@ class StepsTest {
 		String script = step(Designs.tutorial(), "an-node01", Procedure.LVM_CREATE);
 		assertTrue(stage("an-node01.alteeve.com").with("ROLE", "Secondary/Primary").run(script, "yes\n").output().contains("r0 is not primary here"));
 		StagedNode node = stage("an-node02.alteeve.com");
-		assertEquals("this is an-node02.alteeve.com, the script is for an-node01.alteeve.com; nothing is changed",
+		assertEquals("this is an-node02.alteeve.com, but the script is for an-node01.alteeve.com; nothing was changed",
 				node.run(script, "yes\n").output().replaceFirst(".*?: ", "").strip());
 		assertEquals("", node.calls());
 	}

@@ -36,108 +36,108 @@ public final class DrbdSettings {
 	private static final ValueType PORT = number(1, 65535);
 	private static final ValueType MINOR = number(0, 1023);
 
-	private static final SettingSpec RATE = of("rate", rate(1, 4194304), "How fast a background synchronisation may be: about 30 % of what disk and network are measured to sustain.", MAN)
+	private static final SettingSpec RATE = of("rate", rate(1, 4194304), "The background resync rate: about 30% of the measured disk and network throughput.", MAN)
 			.orElse("250KiB/s");
-	private static final SettingSpec META_DISK = of("meta-disk", TEXT, "Where DRBD keeps its own data: internal, or a device, with [index] where several resources share one.", MAN)
+	private static final SettingSpec META_DISK = of("meta-disk", TEXT, "Where DRBD stores its metadata: internal, or a device, with [index] if several resources share it.", MAN)
 			.orElse("internal");
-	private static final SettingSpec DEVICE = of("device", ValueType.PATH, "The device that programs use; /dev/drbd and the minor number.", MAN);
-	private static final SettingSpec MINOR_NUMBER = of("minor", MINOR, "The device's minor number; the next free one from first-minor.", MAN);
-	private static final SettingSpec PORT_NUMBER = of("port", PORT, "The TCP port of the resource; the next free one from first-port.", MAN);
+	private static final SettingSpec DEVICE = of("device", ValueType.PATH, "The device that applications use. The default is /dev/drbd plus the minor number.", MAN);
+	private static final SettingSpec MINOR_NUMBER = of("minor", MINOR, "The device's minor number. The default is the next free one from first-minor.", MAN);
+	private static final SettingSpec PORT_NUMBER = of("port", PORT, "The resource's TCP port. The default is the next free one from first-port.", MAN);
 
 	private static final SettingSpec LAYOUT = of("layout", word(EnumSet.range(DrbdLayout.DEVICE_PER_HOST, DrbdLayout.ADDRESS_FAMILY).stream().map(DrbdLayout::word).toArray(String[]::new)),
 			"How a resource is laid out in its file. It makes no difference to DRBD; an import uses it to keep a file as it was.", MAN).many();
 
 	public static final Map<String, List<SettingSpec>> BLOCKS = Map.ofEntries(
 			Map.entry("drbd", List.of(
-					of("protocol", PROTOCOL, "When a write counts as done: C when it is on both disks.", MAN).orElse("C"),
+					of("protocol", PROTOCOL, "When a write completes. With C, once it is on both disks.", MAN).orElse("C"),
 					RATE, META_DISK,
-					of("first-port", PORT, "The TCP port of the first resource; the others follow.", "the tutorial's resources").orElse("7789"),
-					of("first-minor", MINOR, "The minor number of the first resource; the others follow.", "the tutorial's resources").orElse("0"),
-					of("usage-count", word("yes", "no", "ask"), "Whether installing DRBD counts at LINBIT.", MAN).orElse("yes"),
-					of("minor-count", number(1, 255), "How many devices the kernel module makes room for.", MAN),
+					of("first-port", PORT, "The TCP port of the first resource. Later resources count up from it.", "the tutorial's resources").orElse("7789"),
+					of("first-minor", MINOR, "The minor number of the first resource. Later resources count up from it.", "the tutorial's resources").orElse("0"),
+					of("usage-count", word("yes", "no", "ask"), "Whether to take part in LINBIT's usage counter.", MAN).orElse("yes"),
+					of("minor-count", number(1, 255), "The number of devices that the kernel module supports.", MAN),
 					of("leave-out", word("usage-count", "protocol", "fencing", "handlers", "fence-peer", "pri-on-incon-degr", "pri-lost-after-sb", "local-io-error"),
 							"Defaults that Clusterwright must not add to the global and common sections; handlers stands for all four handlers.", SEED).many(),
 					of("file", ValueType.PATH, "The file with the global and common sections. If it is not the default, the resources go there too.", MAN)
 							.orElse(DrbdRaw.GLOBAL_COMMON),
 					of("include", TEXT, "The include patterns of /etc/drbd.conf. Generated files that no pattern matches are included as well.", MAN).many(), LAYOUT)),
 			Map.entry("drbdresource", List.of(
-					of("protocol", PROTOCOL, "When a write counts as done, for this resource.", MAN), RATE, META_DISK, DEVICE, MINOR_NUMBER, PORT_NUMBER,
+					of("protocol", PROTOCOL, "The replication protocol for this resource.", MAN), RATE, META_DISK, DEVICE, MINOR_NUMBER, PORT_NUMBER,
 					of("file", ValueType.PATH, "The file with this resource: /etc/drbd.conf or one in /etc/drbd.d. Derived: /etc/drbd.d/NAME.res.", MAN), LAYOUT)),
 			Map.entry("drbdpeer", List.of(
-					of("address", ValueType.IP, "The host's address for this resource; its address on the replication network.", MAN),
+					of("address", ValueType.IP, "The node's address for this resource. The default is its address on the replication network.", MAN),
 					META_DISK, PORT_NUMBER, of("uname", TEXT, "What uname -n prints on the host, if that is not its name in the cluster.", MAN))),
 			Map.entry("drbdvolume", List.of(META_DISK, DEVICE, MINOR_NUMBER)),
 			Map.entry("drbd.global", List.of(
-					of("usage-count", word("yes", "no", "ask"), "Whether installing DRBD counts at LINBIT.", MAN).orElse("yes"),
-					of("minor-count", number(1, 255), "How many devices the kernel module makes room for.", MAN),
-					of("dialog-refresh", number(0, 600), "How often the waiting init script redraws its seconds; 0 is never.", MAN).orElse("1"),
-					flag("disable-ip-verification", "Do not check that the address is this host's."))),
+					of("usage-count", word("yes", "no", "ask"), "Whether to take part in LINBIT's usage counter.", MAN).orElse("yes"),
+					of("minor-count", number(1, 255), "The number of devices that the kernel module supports.", MAN),
+					of("dialog-refresh", number(0, 600), "How often the init script updates its countdown; 0 disables updates.", MAN).orElse("1"),
+					flag("disable-ip-verification", "Do not check that the address belongs to this node."))),
 			Map.entry("drbd.startup", List.of(
-					of("wfc-timeout", seconds(0, 86400), "How long the start waits for the peer; 0s is for ever. Longer than fencing and a reboot of the peer take.", MAN).orElse("0s"),
-					of("degr-wfc-timeout", seconds(0, 86400), "How long it waits when the peer was already missing; 0s is for ever.", MAN).orElse("0s"),
-					of("outdated-wfc-timeout", seconds(0, 86400), "How long it waits when the peer's disk was outdated; 0s is for ever.", MAN).orElse("0s"),
-					flag("wait-after-sb", "Go on waiting after a split brain."),
-					of("become-primary-on", TEXT, "Which node the start promotes: a node's name or both. Follows from dual-primary.", MAN),
-					flag("stacked-timeouts", "Mind the timeouts for stacked devices too."))),
+					of("wfc-timeout", seconds(0, 86400), "How long to wait for the peer at startup; 0s waits forever. Allow enough time to fence and reboot the peer.", MAN).orElse("0s"),
+					of("degr-wfc-timeout", seconds(0, 86400), "How long to wait if the peer was already missing; 0s waits forever.", MAN).orElse("0s"),
+					of("outdated-wfc-timeout", seconds(0, 86400), "How long to wait if the peer's disk was outdated; 0s waits forever.", MAN).orElse("0s"),
+					flag("wait-after-sb", "Keep waiting after a split brain."),
+					of("become-primary-on", TEXT, "The node to promote at startup: a node name, or both. Set by dual-primary.", MAN),
+					flag("stacked-timeouts", "Apply the timeouts to stacked devices too."))),
 			Map.entry("drbd.split-brain", List.of(
-					of("zero-primaries", ZERO_PRIMARIES, "after-sb-0pri: after a split brain in which no side is primary.", MAN).orElse("disconnect"),
-					of("one-primary", ONE_PRIMARY, "after-sb-1pri: one side is primary.", MAN).orElse("disconnect"),
-					of("two-primaries", TWO_PRIMARIES, "after-sb-2pri: both are; no data can be discarded safely, so disconnect.", MAN).orElse("disconnect"))),
+					of("zero-primaries", ZERO_PRIMARIES, "after-sb-0pri: the split-brain policy when neither node is primary.", MAN).orElse("disconnect"),
+					of("one-primary", ONE_PRIMARY, "after-sb-1pri: the split-brain policy when one node is primary.", MAN).orElse("disconnect"),
+					of("two-primaries", TWO_PRIMARIES, "after-sb-2pri: the split-brain policy when both nodes are primary. Only disconnect is safe.", MAN).orElse("disconnect"))),
 			Map.entry("drbd.handlers", List.of(
-					handler("pri-on-incon-degr", "This node is primary, alone, and its data is inconsistent.")
+					handler("pri-on-incon-degr", "Called when this node is primary, degraded and inconsistent.")
 							.orElse("/usr/lib/drbd/notify-pri-on-incon-degr.sh; /usr/lib/drbd/notify-emergency-reboot.sh; echo b > /proc/sysrq-trigger ; reboot -f"),
-					handler("pri-lost-after-sb", "This node is primary and lost the recovery after a split brain.")
+					handler("pri-lost-after-sb", "Called when this node is primary and loses automatic split-brain recovery.")
 							.orElse("/usr/lib/drbd/notify-pri-lost-after-sb.sh; /usr/lib/drbd/notify-emergency-reboot.sh; echo b > /proc/sysrq-trigger ; reboot -f"),
-					handler("pri-lost", "This node is primary and should become the target of a synchronisation."),
-					of("fence-peer", TEXT, "The peer is lost: fence it. Exit code 7 says it was.", SEED).orElse(FENCE_PEER),
-					handler("local-io-error", "The disk below reports an error.")
+					handler("pri-lost", "Called when this node is primary but should become the resync target."),
+					of("fence-peer", TEXT, "Called to fence a lost peer. Exit code 7 means that it was fenced.", SEED).orElse(FENCE_PEER),
+					handler("local-io-error", "Called when the backing disk reports an I/O error.")
 							.orElse("/usr/lib/drbd/notify-io-error.sh; /usr/lib/drbd/notify-emergency-shutdown.sh; echo o > /proc/sysrq-trigger ; halt -f"),
-					handler("initial-split-brain", "A split brain was seen, solved or not."), handler("split-brain", "A split brain needs a person."),
-					handler("before-resync-target", "Before this node is synchronised."), handler("after-resync-target", "After it was."),
-					handler("before-resync-source", "Before this node becomes the source of a synchronisation."), handler("out-of-sync", "A verification found differences."))),
+					handler("initial-split-brain", "Called for every split brain, whether or not it is resolved automatically."), handler("split-brain", "Called when a split brain needs manual recovery."),
+					handler("before-resync-target", "Called on the target before a resync."), handler("after-resync-target", "Called on the target after a resync."),
+					handler("before-resync-source", "Called on the source before a resync."), handler("out-of-sync", "Called when online verification finds differences."))),
 			Map.entry("drbd.disk", List.of(
-					of("size", new ValueType.Bytes(SECTOR, 0, 34359738368L * SECTOR), "Use only so much of the backing disk.", MAN),
-					of("on-io-error", word("pass_on", "call-local-io-error", "detach"), "What an error of the disk below leads to.", MAN).orElse("pass_on"),
-					of("fencing", word("dont-care", "resource-only", "resource-and-stonith"), "What the loss of the peer leads to: resource-and-stonith freezes I/O until it is fenced.", SEED)
+					of("size", new ValueType.Bytes(SECTOR, 0, 34359738368L * SECTOR), "Use only this much of the backing disk.", MAN),
+					of("on-io-error", word("pass_on", "call-local-io-error", "detach"), "What to do when the backing disk reports an I/O error.", MAN).orElse("pass_on"),
+					of("fencing", word("dont-care", "resource-only", "resource-and-stonith"), "What to do when the peer is lost. resource-and-stonith suspends I/O until it is fenced.", SEED)
 							.orElse("resource-and-stonith"),
-					flag("use-bmbv", "Trust that the disks below have the same limits."), flag("no-disk-barrier", "No barriers."),
-					flag("no-disk-flushes", "No flushes of the disk: only with a battery-backed cache."), flag("no-disk-drain", "No ordering at all: dangerous."),
-					flag("no-md-flushes", "No flushes of the meta-data device."),
-					of("max-bio-bvecs", number(0, 128), "A limit on the pieces of one request; 0 is none.", MAN).orElse("0"))),
+					flag("use-bmbv", "Assume that the backing disks have the same request limits."), flag("no-disk-barrier", "Disable write barriers."),
+					flag("no-disk-flushes", "Disable disk flushes. Only safe with a battery-backed cache."), flag("no-disk-drain", "Disable write ordering entirely. Dangerous."),
+					flag("no-md-flushes", "Disable flushes on the metadata device."),
+					of("max-bio-bvecs", number(0, 128), "The maximum number of segments per request; 0 means no limit.", MAN).orElse("0"))),
 			Map.entry("drbd.net", List.of(
-					of("timeout", tenths(1, 600), "After how long without an answer the peer is dead; less than connect-int and ping-int.", MAN).orElse("6s"),
-					of("connect-int", seconds(1, 120), "How often a connection is tried.", MAN).orElse("10s"),
-					of("ping-int", seconds(1, 120), "How often an idle connection is probed.", MAN).orElse("10s"),
-					of("ping-timeout", tenths(1, 100), "How long the probe's answer may take.", MAN).orElse("500ms"),
+					of("timeout", tenths(1, 600), "How long to wait for a response before declaring the peer dead. Must be less than connect-int and ping-int.", MAN).orElse("6s"),
+					of("connect-int", seconds(1, 120), "The interval between connection attempts.", MAN).orElse("10s"),
+					of("ping-int", seconds(1, 120), "The keepalive interval on an idle connection.", MAN).orElse("10s"),
+					of("ping-timeout", tenths(1, 100), "How long to wait for a keepalive reply.", MAN).orElse("500ms"),
 					of("sndbuf-size", new ValueType.Bytes(1, 0, 10485760), "The TCP send buffer; 0B lets the kernel tune it.", MAN).orElse("0B"),
 					of("rcvbuf-size", new ValueType.Bytes(1, 0, 10485760), "The TCP receive buffer; 0B lets the kernel tune it.", MAN).orElse("0B"),
-					of("max-buffers", number(32, 131072), "Pages for received data.", MAN).orElse("2048"),
-					of("max-epoch-size", number(1, 20000), "Blocks between two write barriers.", MAN).orElse("2048"),
-					of("unplug-watermark", number(1, 131072), "Pending writes at which the disk below is unplugged.", MAN).orElse("128"),
-					of("ko-count", number(0, 200), "After how many timeouts of one write the peer is given up; 0 is never.", MAN).orElse("0"),
-					flag("allow-two-primaries", "Both peers may be primary. Follows from dual-primary."),
-					of("cram-hmac-alg", TEXT, "The digest with which the peers prove that they know the shared secret.", MAN),
+					of("max-buffers", number(32, 131072), "The maximum number of pages for received data.", MAN).orElse("2048"),
+					of("max-epoch-size", number(1, 20000), "The maximum number of blocks between write barriers.", MAN).orElse("2048"),
+					of("unplug-watermark", number(1, 131072), "The number of pending writes at which the backing disk's queue is unplugged.", MAN).orElse("128"),
+					of("ko-count", number(0, 200), "How many times a write may time out before the peer is dropped; 0 means no limit.", MAN).orElse("0"),
+					flag("allow-two-primaries", "Allow both peers to be primary. Set by dual-primary."),
+					of("cram-hmac-alg", TEXT, "The HMAC algorithm for authenticating peers with the shared secret.", MAN),
 					of("shared-secret", TEXT, "The peers' shared secret, at most 64 characters.", MAN),
-					of("after-sb-0pri", ZERO_PRIMARIES, "split-brain's zero-primaries by its native name.", MAN),
-					of("after-sb-1pri", ONE_PRIMARY, "split-brain's one-primary by its native name.", MAN),
-					of("after-sb-2pri", TWO_PRIMARIES, "split-brain's two-primaries by its native name.", MAN),
-					flag("always-asbp", "Use the split-brain policies even with a third node's data."),
-					of("rr-conflict", word("disconnect", "call-pri-lost", "violently"), "When a synchronisation would go against a role.", MAN).orElse("disconnect"),
-					of("data-integrity-alg", TEXT, "A digest over all data on the network; for tests.", MAN), flag("no-tcp-cork", "Do not use TCP_CORK."),
-					of("on-congestion", word("block", "pull-ahead"), "When the send queue is full.", MAN).orElse("block"),
+					of("after-sb-0pri", ZERO_PRIMARIES, "The native name for zero-primaries in split-brain.", MAN),
+					of("after-sb-1pri", ONE_PRIMARY, "The native name for one-primary in split-brain.", MAN),
+					of("after-sb-2pri", TWO_PRIMARIES, "The native name for two-primaries in split-brain.", MAN),
+					flag("always-asbp", "Apply the split-brain policies even if the data may have come from a third node."),
+					of("rr-conflict", word("disconnect", "call-pri-lost", "violently"), "What to do when the resync direction conflicts with the current roles.", MAN).orElse("disconnect"),
+					of("data-integrity-alg", TEXT, "The checksum algorithm for all replicated data. Intended for testing.", MAN), flag("no-tcp-cork", "Do not use TCP_CORK."),
+					of("on-congestion", word("block", "pull-ahead"), "What to do when the send queue is full.", MAN).orElse("block"),
 					of("congestion-fill", new ValueType.Bytes(SECTOR, 0, 20971520L * SECTOR), "How full the send queue may be before pull-ahead.", MAN).orElse("0B"),
-					of("congestion-extents", number(7, 3833), "How many active extents before pull-ahead.", MAN).orElse("127"))),
+					of("congestion-extents", number(7, 3833), "The number of active extents that triggers pull-ahead.", MAN).orElse("127"))),
 			Map.entry("drbd.syncer", List.of(RATE,
-					of("after", TEXT, "Synchronise only when this resource is done.", MAN),
-					of("al-extents", number(7, 3833), "Extents of 4 MiB that may be active at once.", MAN).orElse("127"),
-					of("csums-alg", TEXT, "A digest to compare blocks by before they are sent.", MAN), of("verify-alg", TEXT, "The digest of an online verification.", MAN),
-					of("cpu-mask", TEXT, "The processors of DRBD's threads, hexadecimal.", MAN), flag("use-rle", "Compress the bitmap on the network."),
-					of("on-no-data-accessible", word("io-error", "suspend-io"), "When no data can be reached.", MAN).orElse("io-error"),
-					of("c-plan-ahead", tenths(0, 300), "The speed controller's horizon; 0s is a fixed rate.", MAN).orElse("0s"),
-					of("c-delay-target", tenths(1, 100), "The delay that the controller aims for.", MAN).orElse("1s"),
-					of("c-fill-target", new ValueType.Bytes(SECTOR, 0, 1048576L * SECTOR), "The amount in flight that the controller aims for.", MAN).orElse("0B"),
-					of("c-max-rate", rate(250, 4194304), "The controller's highest rate.", MAN).orElse("100MiB/s"),
-					of("c-min-rate", rate(0, 4194304), "The rate below which programs do not push a synchronisation.", MAN).orElse("4MiB/s"))));
+					of("after", TEXT, "Resync only after the named resource has finished.", MAN),
+					of("al-extents", number(7, 3833), "The size of the activity log, in 4 MiB extents.", MAN).orElse("127"),
+					of("csums-alg", TEXT, "The checksum algorithm for skipping identical blocks during a resync.", MAN), of("verify-alg", TEXT, "The checksum algorithm for online verification.", MAN),
+					of("cpu-mask", TEXT, "The CPU affinity mask for DRBD threads, in hexadecimal.", MAN), flag("use-rle", "Compress the bitmap for transfer."),
+					of("on-no-data-accessible", word("io-error", "suspend-io"), "What to do when no up-to-date data is accessible.", MAN).orElse("io-error"),
+					of("c-plan-ahead", tenths(0, 300), "How far the resync controller plans ahead; 0s uses a fixed rate.", MAN).orElse("0s"),
+					of("c-delay-target", tenths(1, 100), "The resync controller's target delay.", MAN).orElse("1s"),
+					of("c-fill-target", new ValueType.Bytes(SECTOR, 0, 1048576L * SECTOR), "The resync controller's target amount of data in flight.", MAN).orElse("0B"),
+					of("c-max-rate", rate(250, 4194304), "The maximum dynamic resync rate.", MAN).orElse("100MiB/s"),
+					of("c-min-rate", rate(0, 4194304), "The minimum resync rate under application load.", MAN).orElse("4MiB/s"))));
 
 	private DrbdSettings() {
 	}

@@ -20,7 +20,7 @@ public final class FenceVirtKey {
 	public static Optional<KeyFile> of(EffectiveCluster cluster, List<KeyFile> others) {
 		return cluster.fencing().devices().stream().filter(d -> d.agent().value().equals("fence_xvm")).map(FenceVirtKey::fenceKey)
 				.filter(k -> others.stream().noneMatch(f -> f.path().value().equals(k.value()))).findFirst()
-				.map(k -> new KeyFile(k, 4096, "fence_xvm shows it to fence_virtd", true));
+				.map(k -> new KeyFile(k, 4096, "fence_xvm uses it to authenticate to fence_virtd", true));
 	}
 
 	private static Effective<String> fenceKey(EffectiveFenceDevice device) {

@@ -45,7 +45,7 @@ public record LvmFilter(EffectiveCluster cluster, Optional<Section> section) {
 		}
 		if (filterIsClosed()) {
 			patterns.add("r|.*|");
-			return Effective.derived(List.copyOf(patterns), cluster.design(), "DRBD devices and the devices of local volume groups, never a disk behind DRBD",
+			return Effective.derived(List.copyOf(patterns), cluster.design(), "DRBD devices and the devices of local volume groups, but no DRBD backing disks",
 					inputs.toArray(Origin[]::new));
 		}
 		for (Effective<String> disk : behindDrbd()) {
@@ -53,7 +53,7 @@ public record LvmFilter(EffectiveCluster cluster, Optional<Section> section) {
 			inputs.add(disk.origin());
 		}
 		cluster.volumes().groups().forEach(g -> patterns.add("r|^/dev/" + quoted(g.name().value()) + "/|"));
-		return Effective.derived(List.copyOf(patterns), cluster.design(), "not the disks behind DRBD, nor what is inside of volumes; the system's own volume groups stay",
+		return Effective.derived(List.copyOf(patterns), cluster.design(), "everything except DRBD backing disks and the contents of logical volumes",
 				inputs.toArray(Origin[]::new));
 	}
 

@@ -37,7 +37,7 @@ final class CmanQuorum implements Quorum {
 			return kind.get().map("two-node"::equals);
 		}
 		boolean follows = cluster.nodes().size() == 2 && disk().isEmpty() && cluster.nodes().stream().allMatch(n -> n.votes().value() == 1);
-		return Effective.derived(follows, cluster.design(), "two nodes of one vote and no quorum disk");
+		return Effective.derived(follows, cluster.design(), "two nodes with one vote each and no quorum disk");
 	}
 
 	/** expected_votes of cluster.conf; absent where cman's own sum of the nodes' votes is meant. */
@@ -51,14 +51,14 @@ final class CmanQuorum implements Quorum {
 			return Optional.of(Effective.derived(1L, cluster.design(), "cman(5): two_node needs expected_votes 1", twoNode().origin()));
 		}
 		return diskVotes().map(d -> Effective.derived(nodeVotes() + d.value(), disk().map(Block.class::cast).orElse(cluster.design()),
-				"the nodes' votes and those of the quorum disk", d.origin()));
+				"the sum of the node and quorum disk votes", d.origin()));
 	}
 
 	/** Votes of the quorum disk, where there is one: written, or one less than there are nodes. */
 	@Override
 	public Optional<Effective<Long>> diskVotes() {
 		return disk().map(d -> Settings.parsed(d, "votes", Counts::parse)
-				.orElseGet(() -> Effective.derived(Math.max(0L, cluster.nodes().size() - 1L), d, "qdisk(5): one less than there are nodes")));
+				.orElseGet(() -> Effective.derived(Math.max(0L, cluster.nodes().size() - 1L), d, "qdisk(5): the number of nodes minus one")));
 	}
 
 	@Override
@@ -84,7 +84,7 @@ final class CmanQuorum implements Quorum {
 	@Override
 	public Effective<Long> clusterId() {
 		Optional<Effective<Long>> written = cman().flatMap(c -> Settings.parsed(c, "cluster-id", Counts::parse));
-		return written.orElseGet(() -> Effective.derived(idOf(cluster.name().value()), cluster.design(), "predicted: FNV-1a of the cluster's name, folded to 16 bits",
+		return written.orElseGet(() -> Effective.derived(idOf(cluster.name().value()), cluster.design(), "the FNV-1a hash of the cluster name, folded to 16 bits",
 				cluster.name().origin()));
 	}
 
@@ -97,7 +97,7 @@ final class CmanQuorum implements Quorum {
 		}
 		Optional<Effective<Address>> written = cman().flatMap(c -> Settings.parsed(c, "multicast", Address::parse));
 		Effective<Long> id = clusterId();
-		return written.or(() -> Optional.of(Effective.derived(predicted(id.value()), cluster.design(), "predicted: 239.192 and the cluster's number", id.origin())));
+		return written.or(() -> Optional.of(Effective.derived(predicted(id.value()), cluster.design(), "239.192 followed by the cluster ID", id.origin())));
 	}
 
 	@Override

@@ -23,7 +23,7 @@ import org.eclipse.emf.ecore.EObject;
 /** The init scripts that a node of EL6 runs when it boots. */
 final class InitScripts implements BootServices {
 	private static final Set<String> NOW = Set.of("ntpd", "libvirtd", "multipathd", "acpid");
-	private static final String SOURCE = "Clusterwright: rgmanager starts DRBD, clvmd and GFS2, people start the cluster";
+	private static final String SOURCE = "Clusterwright: rgmanager starts DRBD, clvmd and GFS2; you start the cluster";
 
 	private final EffectiveCluster cluster;
 
@@ -40,23 +40,23 @@ final class InitScripts implements BootServices {
 		if (cluster.networks().usesIpv6()) {
 			add(services, "ip6tables", on(design), "");
 		}
-		add(services, "ntpd", on(design), "Logs of several nodes can be compared only if their clocks agree.");
+		add(services, "ntpd", on(design), "Comparing logs across nodes requires synchronized clocks.");
 		add(services, "ricci", on(design), "");
 		add(services, "modclusterd", on(design), "");
 		if (!cluster.guests().all().isEmpty()) {
 			add(services, "libvirtd", on(design), "");
-			add(services, "libvirt-guests", off(design), "rgmanager stops and starts guests; libvirt-guests would do it too.");
+			add(services, "libvirt-guests", off(design), "It would interfere with rgmanager, which starts and stops the guests.");
 		}
-		add(services, "NetworkManager", off(design), "It does not know bridges and bonds of this kind.");
-		add(services, "acpid", off(design), "With it an IPMI power off becomes a shutdown, which a hung node never ends.");
+		add(services, "NetworkManager", off(design), "It does not support these bridges and bonds.");
+		add(services, "acpid", off(design), "It turns an IPMI power-off into a shutdown, which a hung node never completes.");
 		if (needsMultipath()) {
-			add(services, "multipathd", on(design), "The shared disk has the name that it gives.");
+			add(services, "multipathd", on(design), "It provides the device name of the shared disk.");
 		}
 		programs(services);
 		storage(node, services);
 		Effective<Boolean> cman = atBoot("cman", node);
-		add(services, "cman", cman, !cman.value() ? "A node that was fenced should come back only when someone has looked at it."
-				: mountedByInit(node).isPresent() ? "The file system that is mounted at boot needs it." : "The design says so.");
+		add(services, "cman", cman, !cman.value() ? "A fenced node should be checked before it rejoins."
+				: mountedByInit(node).isPresent() ? "A file system that is mounted at boot needs it." : "Set in the design.");
 		add(services, "rgmanager", atBoot("rgmanager", node), "");
 		return List.copyOf(services.values());
 	}
@@ -86,14 +86,14 @@ final class InitScripts implements BootServices {
 			String script = used.program().script();
 			used.program().beside().forEach(b -> services.putIfAbsent(b, new Service(b, new Effective<>(true, used.origin()), script + " needs it.", true)));
 			services.putIfAbsent(script, new Service(script, new Effective<>(used.mustRun(), used.origin()),
-					used.mustRun() ? "A service of the cluster needs it running already." : "rgmanager starts it.", used.mustRun()));
+					used.mustRun() ? "A cluster service needs it to be running." : "rgmanager starts it.", used.mustRun()));
 		}
 	}
 
 	private void storage(EffectiveNode node, Map<String, Service> services) {
 		Optional<Effective<EffectiveMount.Owner>> init = mountedByInit(node);
 		if (cluster.volumes().all().stream().anyMatch(v -> v.gfs2().isPresent())) {
-			add(services, "gfs2", init.map(m -> m.map(o -> true)).orElseGet(() -> off(cluster.design())), init.isPresent() ? "It mounts what /etc/fstab has." : "rgmanager mounts it.");
+			add(services, "gfs2", init.map(m -> m.map(o -> true)).orElseGet(() -> off(cluster.design())), init.isPresent() ? "It mounts the entries in /etc/fstab." : "rgmanager mounts it.");
 		}
 		if (cluster.lvmConfiguration().clustered()) {
 			layer("clvmd", node, services);
@@ -109,14 +109,14 @@ final class InitScripts implements BootServices {
 		Optional<Origin> service = cluster.services().all().stream().filter(s -> cluster.storageStart().startedBy(s).contains(new StorageStart.Part("script", script))).findFirst()
 				.map(s -> s.name().origin());
 		if (init.isPresent()) {
-			add(services, script, init.get().map(o -> true), "A file system that is mounted at boot lies on it.");
+			add(services, script, init.get().map(o -> true), "It holds a file system that is mounted at boot.");
 		} else if (service.isPresent()) {
 			add(services, script, new Effective<>(false, service.get()), "rgmanager starts it.");
 		} else if (script.equals("drbd") && cluster.replication().resources().stream().noneMatch(cluster.replication()::isDualPrimary)) {
 			add(services, script, on(cluster.design()), "Its resources come up as Secondary, which needs no cluster.");
 		} else {
 			Effective<Boolean> cman = atBoot("cman", node);
-			add(services, script, cman, cman.value() ? "No service starts it, and the cluster starts at boot." : "No service of this design starts it: start it by hand, after cman and before rgmanager.");
+			add(services, script, cman, cman.value() ? "No service starts it, and the cluster starts at boot." : "No service starts it. Start it manually, after cman and before rgmanager.");
 		}
 	}
 

@@ -30,7 +30,7 @@ final class Lvm2Configuration implements LvmConfiguration {
 		parameters.add(new Parameter("global/locking_type", true, false, lockingType().map(List::of)));
 		if (clustered() || section.number("fallback-to-local-locking").isPresent()) {
 			Effective<String> fallback = section.number("fallback-to-local-locking")
-					.orElseGet(() -> Effective.derived("0", cluster.design(), "without its cluster a node must not touch clustered volume groups"));
+					.orElseGet(() -> Effective.derived("0", cluster.design(), "a node outside the cluster must not touch clustered volume groups"));
 			parameters.add(new Parameter("global/fallback_to_local_locking", true, false, fallback.map(List::of)));
 		}
 		section.addTo(parameters);
@@ -90,7 +90,7 @@ final class Lvm2Configuration implements LvmConfiguration {
 	/** global/locking_type: 3 is clvmd's. */
 	private Effective<String> lockingType() {
 		return section.number("locking-type").orElseGet(() -> clustered() ? Effective.derived("3", cluster.design(), "a volume group is clustered, so clvmd locks for all nodes")
-				: Effective.derived("1", cluster.design(), "no volume group is clustered, so each node locks for itself"));
+				: Effective.derived("1", cluster.design(), "no volume group is clustered, so locking is local"));
 	}
 
 	@Override

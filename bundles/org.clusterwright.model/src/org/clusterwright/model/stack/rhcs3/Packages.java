@@ -27,14 +27,14 @@ public final class Packages {
 		needed.add(new RequiredPackage("cman", HIGH_AVAILABILITY, "membership and quorum"));
 		needed.add(new RequiredPackage("corosync", HIGH_AVAILABILITY, "totem"));
 		needed.add(new RequiredPackage("fence-agents", HIGH_AVAILABILITY, "fence devices"));
-		needed.add(new RequiredPackage("ricci", HIGH_AVAILABILITY, "cluster.conf goes from node to node"));
-		needed.add(new RequiredPackage("modcluster", HIGH_AVAILABILITY, "cluster.conf goes from node to node"));
+		needed.add(new RequiredPackage("ricci", HIGH_AVAILABILITY, "distributing cluster.conf"));
+		needed.add(new RequiredPackage("modcluster", HIGH_AVAILABILITY, "distributing cluster.conf"));
 		if (!cluster.services().isEmpty()) {
 			needed.add(new RequiredPackage("rgmanager", HIGH_AVAILABILITY, "services"));
 		}
-		needed.add(new RequiredPackage("ntp", BASE, "clocks that agree"));
-		needed.add(new RequiredPackage("openssh-clients", BASE, "copies between nodes, live migration"));
-		needed.add(new RequiredPackage("rsync", BASE, "copies between nodes"));
+		needed.add(new RequiredPackage("ntp", BASE, "time synchronization"));
+		needed.add(new RequiredPackage("openssh-clients", BASE, "copying files between nodes, live migration"));
+		needed.add(new RequiredPackage("rsync", BASE, "copying files between nodes"));
 		if (cluster.nodes().stream().anyMatch(n -> cluster.interfaces().of(n).stream().anyMatch(i -> i.kind() == EffectiveInterface.Kind.BRIDGE))) {
 			needed.add(new RequiredPackage("bridge-utils", BASE, "bridges"));
 		}
@@ -61,7 +61,7 @@ public final class Packages {
 			needed.add(new RequiredPackage("python-virtinst", BASE, "guests"));
 		}
 		if (cluster.bootServices().needsMultipath()) {
-			needed.add(new RequiredPackage("device-mapper-multipath", BASE, "several paths to a shared disk"));
+			needed.add(new RequiredPackage("device-mapper-multipath", BASE, "multipath access to a shared disk"));
 		}
 		for (ServicePrograms.Used used : cluster.servicePrograms().all()) {
 			used.program().packages().stream().filter(p -> needed.stream().noneMatch(n -> n.name().equals(p)))

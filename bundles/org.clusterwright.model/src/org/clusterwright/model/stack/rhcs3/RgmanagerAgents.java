@@ -25,7 +25,7 @@ final class RgmanagerAgents implements ResourceAgents {
 			"clusterfs fstype", new String[] {"gfs2", "gfs"}, "netfs fstype", new String[] {"nfs", "nfs4", "cifs"}, "ip family", new String[] {"auto", "inet", "inet6"},
 			"oracledb type", new String[] {"base", "base-em", "10g", "ias", "10g-ias"}, "SAPDatabase DBTYPE", new String[] {"ORA", "DB6", "ADA"});
 
-	private static final SettingSpec INLINE = SettingSpec.of(ResourceAgents.INLINE, ValueType.FLAG, "Defined where the service starts it, not among the shared resources", "rgmanager").orElse("no");
+	private static final SettingSpec INLINE = SettingSpec.of(ResourceAgents.INLINE, ValueType.FLAG, "Define it inline in the service instead of as a shared resource", "rgmanager").orElse("no");
 
 	private final Map<String, ResourceAgent> agents = read(DataLines.of(RgmanagerAgents.class, "resource-agents.txt"));
 	private final List<ServiceProgram> programs = DataLines.of(RgmanagerAgents.class, "service-programs.txt").stream().map(ServiceProgram::read).toList();

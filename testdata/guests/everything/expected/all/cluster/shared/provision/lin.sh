@@ -1,13 +1,13 @@
 #!/bin/sh
 # Installs the guest lin.
-# Best run on n1, where it normally is; its volumes must be active.
-# Destroys: what lies on /dev/g1/l1. It refuses volumes that hold anything.
+# Run it on n1, its preferred node, if possible. Its volumes must be active.
+# Destroys: all data on /dev/g1/l1. It refuses volumes that are not blank.
 # Runs on: n1, n2, as root.
 …
-! virsh dominfo lin >/dev/null 2>&1 || die "the guest is defined here already; nothing is changed. After a broken installation: virsh destroy lin; virsh undefine lin"
-[ -b /dev/g1/l1 ] || die "/dev/g1/l1 is not active here; nothing is changed"
+! virsh dominfo lin >/dev/null 2>&1 || die "the guest is already defined here; nothing was changed. After a failed installation: virsh destroy lin; virsh undefine lin"
+[ -b /dev/g1/l1 ] || die "/dev/g1/l1 is not active here; nothing was changed"
 must_be_blank /dev/g1/l1
-confirm 'This installs lin; what is on its volumes is lost.'
+confirm 'This installs lin; any data on its volumes will be lost.'
 virt-install --connect qemu:///system --hvm --accelerate --noautoconsole --wait -1 \
 	--name lin \
 	--uuid 0cc8422f-3cbf-39df-946b-9cf59867a116 \

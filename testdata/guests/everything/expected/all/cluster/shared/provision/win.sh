@@ -1,16 +1,16 @@
 #!/bin/sh
 # Installs the guest win.
-# Best run on n1, where it normally is; its volumes must be active.
-# Destroys: what lies on /dev/g1/w1 /dev/g1/w2. It refuses volumes that hold anything.
+# Run it on n1, its preferred node, if possible. Its volumes must be active.
+# Destroys: all data on /dev/g1/w1 /dev/g1/w2. It refuses volumes that are not blank.
 # Runs on: n1, n2, as root.
 …
-! virsh dominfo win >/dev/null 2>&1 || die "the guest is defined here already; nothing is changed. After a broken installation: virsh destroy win; virsh undefine win"
-[ -b /dev/g1/w1 ] || die "/dev/g1/w1 is not active here; nothing is changed"
+! virsh dominfo win >/dev/null 2>&1 || die "the guest is already defined here; nothing was changed. After a failed installation: virsh destroy win; virsh undefine win"
+[ -b /dev/g1/w1 ] || die "/dev/g1/w1 is not active here; nothing was changed"
 must_be_blank /dev/g1/w1
-[ -b /dev/g1/w2 ] || die "/dev/g1/w2 is not active here; nothing is changed"
+[ -b /dev/g1/w2 ] || die "/dev/g1/w2 is not active here; nothing was changed"
 must_be_blank /dev/g1/w2
-[ -e /cluster/shared/files/win2k8.iso ] || die "the installation source is not there; nothing is changed"
-confirm 'This installs win; what is on its volumes is lost.'
+[ -e /cluster/shared/files/win2k8.iso ] || die "the installation source does not exist; nothing was changed"
+confirm 'This installs win; any data on its volumes will be lost.'
 virt-install --connect qemu:///system --hvm --accelerate --noautoconsole --wait -1 \
 	--name win \
 	--uuid 12345678-9abc-def0-1234-56789abcdef0 \
