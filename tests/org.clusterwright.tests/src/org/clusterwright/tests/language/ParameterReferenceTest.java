@@ -30,8 +30,8 @@ class ParameterReferenceTest {
 		StringBuilder page = new StringBuilder("""
 				# Parameters
 
-				Every parameter that a block of a design knows: `name value` in the block, or in the section of that name. Written from the catalogue; the language itself
-				is in [language.md](language.md). Parameters of fence devices are their agent's, those of services' resources their resource agent's.
+				The parameters of each block or section, set as `name value`. This page is generated from the catalog; the language itself
+				is in [language.md](language.md). Fence devices and service resources take the parameters of their agents.
 				""");
 		Set<String> blocks = new TreeSet<>();
 		Stream.of(StackName.values()).forEach(s -> blocks.addAll(Stacks.named(s).catalog().blocks()));
