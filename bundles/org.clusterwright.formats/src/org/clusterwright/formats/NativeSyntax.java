@@ -10,11 +10,12 @@ public enum NativeSyntax {
 	 * @throws IllegalArgumentException when the syntax cannot say the value
 	 */
 	public String escape(String value) {
-		if (value.chars().anyMatch(c -> c < ' ' || c == 0x7f)) {
+		if (value.chars().anyMatch(c -> (c < ' ' || c == 0x7f) && !(this == XML && "\t\n\r".indexOf(c) >= 0))) {
 			throw new IllegalArgumentException("the value has a line break or control character");
 		}
 		return switch (this) {
-			case XML -> value.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;");
+			case XML -> value.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;")
+					.replace("\t", "&#9;").replace("\n", "&#10;").replace("\r", "&#13;");
 			case SHELL, IFCFG -> value.replaceAll("([\\\\\"$`])", "\\\\$1");
 			case AWK -> value.replaceAll("([\\\\\"])", "\\\\$1");
 			case DRBD -> {

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+
 import org.clusterwright.core.compare.WrittenPlace;
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.imports.ImportedSecrets;
@@ -88,7 +89,9 @@ final class Generate implements Verb {
 		SecretSource secrets = secrets(arguments.value("--secrets"), streams);
 		DesignInput source = DesignInput.read(arguments.operands().get(0), streams);
 		boolean compared = arguments.has(FOR_COMPARISON);
-		PlannedDesign planned = compared ? PlannedDesign.forComparison(source, language.get()) : PlannedDesign.of(source, language.get());
+		PlannedDesign whole = compared ? PlannedDesign.forComparison(source, language.get()) : PlannedDesign.of(source, language.get());
+		Optional<PlannedDesign> partial = only.flatMap(whole::despiteErrors);
+		PlannedDesign planned = partial.orElse(whole);
 		FindingReport report = new FindingReport();
 		report.add(source.name(), planned.design().findings());
 		Optional<Plan> plan = planned.plan(arguments.value(NODE)).map(p -> only.map(p::only).orElse(p));
@@ -104,14 +107,20 @@ final class Generate implements Verb {
 			report.print(streams.err());
 		}
 		List<String> files = List.of();
-		boolean refused = compared ? plan.isEmpty() : report.hasErrors();
+		boolean refused = compared || partial.isPresent() ? filled.filter(f -> f.unwritable().isEmpty()).isEmpty() : report.hasErrors();
+		if (partial.isPresent() && !refused) {
+			streams.note("the design's errors do not affect the selected configuration files, so those are written");
+		}
 		if (refused && !compared && only.isPresent() && planned.design().findings().stream().filter(Finding::isError).allMatch(f -> f.code().isHazard())) {
 			streams.note("nothing was written; to see the files of an incomplete or unsafe design, add " + FOR_COMPARISON);
 		}
 		if (plan.isPresent() && !refused) {
 			try {
 				TreeRequest.Edited edited = arguments.has(REPLACE_EDITED) ? TreeRequest.Edited.PUT_ASIDE : TreeRequest.Edited.KEEP;
-				files = write(new TreeRequest(directory, plan.get().cluster(), files(arguments.value(BASE), plan.get(), filled.get()), scope(plan.get(), arguments, only), edited), streams);
+				List<TreeFile> made = files(arguments.value(BASE), plan.get(), filled.get());
+				// A file that an incomplete design lacks may still be needed, so nothing is removed then.
+				Predicate<String> scope = partial.isPresent() ? made.stream().map(TreeFile::relative).toList()::contains : scope(plan.get(), arguments, only);
+				files = write(new TreeRequest(directory, plan.get().cluster(), made, scope, edited), streams);
 			} catch (IOException e) {
 				// Told here, so that JSON has the findings too.
 				streams.complain(IoMessages.of(e));

@@ -1,6 +1,5 @@
 package org.clusterwright.core.cli;
 
-import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,18 +7,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.imports.ImportedDesign;
 import org.clusterwright.core.imports.ImportedFile;
 import org.clusterwright.core.imports.ImportedLine;
 import org.clusterwright.core.imports.ImportedLine.Outcome;
+import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.ImportNote;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.model.findings.Severity;
+
+import com.google.gson.stream.JsonWriter;
 
 /** Prints the report of an import. {@code file} is where the design was written. */
 record ImportPrinter(ImportedDesign design, Optional<Path> file, Streams streams) {
@@ -84,8 +86,7 @@ record ImportPrinter(ImportedDesign design, Optional<Path> file, Streams streams
 	}
 
 	private List<String> masked() {
-		Set<String> known = design.passwords().keySet();
-		return design.secrets().keySet().stream().filter(n -> !known.contains(n)).toList();
+		return design.secrets().keySet().stream().filter(n -> DesignDraft.isMasked(design.secrets().get(n))).toList();
 	}
 
 	void json() throws IOException {

@@ -4,15 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.compare.Renumbered;
 import org.clusterwright.core.compare.StaleVersion;
 import org.clusterwright.core.compare.WrittenPlace;
 import org.clusterwright.core.compare.WrittenTree;
 import org.clusterwright.core.plan.ComparedFiles;
 import org.clusterwright.core.plan.ParallelTask;
+import org.clusterwright.core.plan.PathGlob;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.plan.Planner;
 import org.clusterwright.core.plan.Planning;
+import org.clusterwright.core.plan.UnaffectedFiles;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.design.DesignPackage;
@@ -41,6 +44,12 @@ record PlannedDesign(ParsedDesign design, Planning planning) {
 		ParsedDesign design = source.validate(language);
 		boolean whole = design.root().isPresent() && design.findings().stream().noneMatch(f -> f.isError() && !f.code().isHazard());
 		return new PlannedDesign(design, whole ? ComparedFiles.plan(Stacks.effective(design.root().get())) : new Planning.Refused(design.findings()));
+	}
+
+	/** If the design has errors, but none of them affects the files that match, the plan of those files. */
+	Optional<PlannedDesign> despiteErrors(PathGlob only) {
+		return design.root().filter(root -> planning instanceof Planning.Refused)
+				.flatMap(root -> UnaffectedFiles.plan(Stacks.effective(root), design.findings(), only)).map(plan -> new PlannedDesign(design, plan));
 	}
 
 	/** The plan, of one node where that is asked for; absent when the design has errors. */

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+
 import org.apache.commons.compress.MemoryLimitException;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -55,8 +56,8 @@ final class ArchiveSource {
 			if (wanted && member.isLink() && contents.containsKey(member.getLinkName())) {
 				tree.add(entry, tree.read(new ByteArrayInputStream(contents.get(member.getLinkName()))));
 			} else if (member.isLink() || member.isSymbolicLink()) {
-				// A sosreport has shortcuts to its own files at the top.
-				if (wanted && !member.getLinkName().startsWith("sos_commands/")) {
+				// A sosreport has shortcuts to its own files at the top, and a crm report keeps the files that all nodes share there.
+				if (wanted && !member.getLinkName().startsWith("sos_commands/") && !member.getLinkName().equals(".." + entry.substring(entry.lastIndexOf('/')))) {
 					tree.skip(entry, "a link to " + member.getLinkName() + ", which was not followed");
 				}
 			} else if (wanted || entry.contains("/sysconfig/networking/")) {

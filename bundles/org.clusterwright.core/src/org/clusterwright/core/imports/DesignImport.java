@@ -15,10 +15,12 @@ import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.imports.ImportedLine.Outcome;
 import org.clusterwright.core.plan.ParallelTask;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.trace.TraceIndex;
+import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
@@ -29,10 +31,14 @@ import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportNote;
 import org.clusterwright.formats.imports.ImportNote.Kind;
 import org.clusterwright.formats.imports.ImportableFormat;
+import org.clusterwright.formats.patches.SettingsPatch;
 import org.clusterwright.formats.stacks.NativeFormats;
+import org.clusterwright.formats.stacks.StackDetection;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.effective.Stack;
+import org.clusterwright.model.findings.Place;
 import org.clusterwright.model.stack.Stacks;
 
 /** Makes one design from the files of one cluster. */
@@ -44,12 +50,11 @@ public final class DesignImport {
 	/** Characters that command a terminal or reverse the direction of text. They are replaced, because removing one could join quotes into a delimiter. */
 	private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069&&[^\\n\\t]]");
 	/** These are reported if they are not recognised; the formats' other paths are guesses. */
-	private static final Pattern ESSENTIAL = Pattern.compile("/etc/(?:cluster/cluster\\.conf|drbd\\.conf|drbd\\.d/[^/]+\\.(?:res|conf)|hosts|lvm/lvm\\.conf)");
+	private static final Pattern ESSENTIAL = Pattern.compile("/etc/(?:cluster/cluster\\.conf|drbd\\.conf|drbd\\.d/[^/]+\\.(?:res|conf)|hosts|corosync/corosync\\.conf|lvm/lvm\\.conf)");
 	private static final Map<Outcome, Kind> NOTED = Map.of(Outcome.KEPT_RAW, Kind.KEPT_RAW, Outcome.CONTRADICTED, Kind.CONTRADICTED, Outcome.LEFT_OUT, Kind.LEFT_OUT);
 
 	private final ClusterLanguage language;
 	private final ClusterEditor editor;
-	private final List<ImportableFormat> formats = NativeFormats.importable(Stacks.usual());
 
 	public DesignImport(ClusterLanguage language) {
 		this.language = language;
@@ -77,12 +82,25 @@ public final class DesignImport {
 		List<ImportNote> notes = new ArrayList<>(draft.notes());
 		read.forEach((format, own) -> {
 			LineReport report = new LineReport(format, own, new GeneratedFacts(format, cluster, secrets), trace);
+			notes.addAll(LostComments.in(own, () -> format.generate(cluster), design.text()));
 			imported.addAll(report.files(draft));
 			notes.addAll(report.additions());
 		});
 		imported.forEach(file -> notes.addAll(notes(file, draft.notes())));
+		secrets.keySet().stream().filter(name -> ImportedDesign.hasLineBreak(secrets.get(name)))
+				.map(name -> "the password " + name + " contains a line break, so it cannot go into a secrets file; set " + SecretSource.variable(name) + " instead")
+				.forEach(text -> notes.add(new ImportNote(imported.getFirst().file().name(), Place.START, Kind.MISSING, text)));
 		notes.sort(Comparator.comparing(ImportNote::file).thenComparingInt(n -> n.place().line()));
+		notes.addAll(unsourced(cluster, imported));
 		return new ImportedDesign(design.text(), secrets, notes, imported, checked.result().findings());
+	}
+
+	/** The files on the nodes that the design would patch although no source shows them. */
+	private static List<ImportNote> unsourced(EffectiveCluster cluster, List<ImportedFile> imported) {
+		Set<String> read = imported.stream().map(ImportedFile::format).collect(Collectors.toSet());
+		return NativeFormats.importable(cluster.stack()).stream().filter(f -> f instanceof SettingsPatch && !read.contains(f.id()))
+				.flatMap(f -> f.compared(cluster).stream()).map(f -> f.path().text()).distinct()
+				.map(path -> new ImportNote(path, Place.START, Kind.ADDED, "the design also changes this file, which is not among the sources")).toList();
 	}
 
 	private ParsedDesign parsed(String text) {
@@ -101,32 +119,35 @@ public final class DesignImport {
 	/** Returns the files that each format read. */
 	private Map<ImportableFormat, List<FoundFile>> fill(DesignDraft draft, List<FoundFile> found) {
 		refuseTooManyLines(found);
+		Stack stack = Stacks.named(language.stack().orElseGet(() -> StackDetection.of(found)));
+		if (stack != Stacks.usual() || language.stack().isPresent()) {
+			Stacks.choose(draft.design(), stack.name());
+		}
+		List<ImportableFormat> formats = NativeFormats.importable(stack);
 		Map<String, ImportableFormat> kinds = new HashMap<>();
-		found.forEach(file -> formatOf(file, draft).ifPresent(format -> kinds.put(file.name(), format)));
-		// The first format lists the nodes, and the others need to know whose files they read.
-		ImportableFormat first = formats.getFirst();
-		read(first, found.stream().filter(f -> kinds.get(f.name()) == first).toList(), draft);
+		found.forEach(file -> formatOf(file, formats, draft).ifPresent(format -> kinds.put(file.name(), format)));
+		formats.stream().filter(ImportableFormat::listsNodes).forEach(format -> read(format, found.stream().filter(f -> kinds.get(f.name()) == format).toList(), draft));
 		Set<List<Object>> seen = new HashSet<>();
 		List<FoundFile> files = FileOwners.assign(found, draft).stream().filter(f -> seen.add(List.of(f.node(), f.path(), f.text()))).toList();
 		SequencedMap<ImportableFormat, List<FoundFile>> read = new LinkedHashMap<>();
 		formats.forEach(format -> read.put(format, files.stream().filter(f -> kinds.get(f.name()) == format).toList()));
-		formats.stream().skip(1).forEach(format -> read(format, read.get(format), draft));
+		formats.stream().filter(format -> !format.listsNodes()).forEach(format -> read(format, read.get(format), draft));
 		read.values().removeIf(List::isEmpty);
+		if (draft.design().getName() == null) {
+			draft.design().setName("imported");
+		}
 		read.reversed().forEach((format, own) -> format.finish(own, draft));
 		stopIfRefused(draft);
 		if (read.isEmpty()) {
 			throw new ImportRefused(draft.notes().stream().findFirst().map(n -> n.file() + ": " + n.text())
 					.orElse("no cluster configuration found; choose a node's root or /etc, a sosreport, or single configuration files"));
 		}
-		if (draft.design().getName() == null) {
-			draft.design().setName("imported");
-		}
 		return read;
 	}
 
 	private static void refuseTooManyLines(List<FoundFile> files) {
 		ToLongFunction<FoundFile> lines = file -> file.text().lines().count();
-		if (files.stream().mapToLong(lines).sum() > MOST_LINES) {
+		if (files.stream().map(FoundFile::text).distinct().mapToLong(text -> text.lines().count()).sum() > MOST_LINES) {
 			String longest = Collections.max(files, Comparator.comparingLong(lines)).name();
 			throw new ImportRefused("the files have more than " + MOST_LINES + " lines, too many for one design; the longest is " + longest);
 		}
@@ -146,14 +167,20 @@ public final class DesignImport {
 	}
 
 	/** In a tree both the path and the content must fit; for a file that the user named, the path only breaks ties. */
-	private Optional<ImportableFormat> formatOf(FoundFile file, DesignDraft draft) {
+	private static Optional<ImportableFormat> formatOf(FoundFile file, List<ImportableFormat> formats, DesignDraft draft) {
+		if (StackDetection.namesTheSystem(file.path())) {
+			return Optional.empty();
+		}
 		if (file.problem().isPresent()) {
 			draft.note(file, 0, 0, Kind.LEFT_OUT, file.problem().get());
 			return Optional.empty();
 		}
 		Optional<ImportableFormat> format = Stream.concat(formats.stream().filter(f -> f.wants(file.path())), formats.stream().filter(f -> file.alone()))
 				.filter(f -> f.recognises(file)).findFirst();
-		if (format.isEmpty() && file.alone()) {
+		if (format.isEmpty() && !FileOwners.namesTheMachine(file.path())
+				&& NativeFormats.importable().stream().anyMatch(f -> (file.alone() || f.wants(file.path())) && f.recognises(file))) {
+			draft.note(file, 0, 0, Kind.LEFT_OUT, "not read: the stack " + draft.effective().stackName().value() + " does not use this kind of file");
+		} else if (format.isEmpty() && file.alone()) {
 			draft.note(file, 0, 0, Kind.LEFT_OUT, file.text().isBlank() ? "the file is empty" : "not a kind of configuration file that can be imported");
 		} else if (format.isEmpty() && ESSENTIAL.matcher(file.path()).matches() && file.text().lines().anyMatch(l -> !l.isBlank() && !l.strip().startsWith("#"))) {
 			draft.note(file, 0, 0, Kind.LEFT_OUT, "its content was not recognized; the file may be damaged");

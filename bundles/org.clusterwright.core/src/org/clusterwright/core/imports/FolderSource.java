@@ -33,9 +33,13 @@ final class FolderSource extends SimpleFileVisitor<Path> {
 	}
 
 	@Override
-	public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+	public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) throws IOException {
 		boolean skipped = !directory.equals(top) && (SKIPPED.matcher(entry(directory)).find()
 				|| SourceTree.NOT_CONFIGURATION.contains(directory.getFileName().toString()) && Files.isDirectory(directory.resolveSibling("etc")));
+		Path cib = directory.resolveSibling(SourceTree.LIVE_CIB.substring(1));
+		if (skipped && cib.startsWith(directory) && Files.exists(cib)) {
+			visitFile(cib, attributes);
+		}
 		return skipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
 	}
 

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.ImportNote;
 import org.clusterwright.model.findings.Finding;
@@ -25,10 +26,15 @@ public record ImportedDesign(String text, Map<String, String> secrets, List<Impo
 		findings = List.copyOf(findings);
 	}
 
-	/** The secrets whose values are known: sosreport replaces some with asterisks. */
+	/** The secrets that can be saved: sosreport replaces some with asterisks. */
 	public Map<String, String> passwords() {
 		Map<String, String> known = new LinkedHashMap<>(secrets);
-		known.values().removeIf(DesignDraft::isMasked);
+		known.values().removeIf(value -> DesignDraft.isMasked(value) || hasLineBreak(value));
 		return known;
+	}
+
+	/** A secrets file has one line for each value. */
+	static boolean hasLineBreak(String password) {
+		return password.contains("\n") || password.contains("\r");
 	}
 }

@@ -9,12 +9,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
 import org.clusterwright.dsl.ide.TextLimits;
 import org.clusterwright.formats.imports.FileOwners;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.formats.stacks.NativeFormats;
-import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.formats.stacks.StackDetection;
 
 /** Collects the configuration files of a folder, an archive or a running node, and works out where each machine's root is. Entries are paths inside the source, starting with a slash. */
 final class SourceTree {
@@ -24,12 +25,17 @@ final class SourceTree {
 	/** Directories of a root that hold samples and chroots rather than the machine's configuration. */
 	static final Set<String> NOT_CONFIGURATION = Set.of("usr", "var", "opt", "home", "root", "tmp", "mnt", "media", "srv", "lib", "lib64", "sys", "dev", "run", "boot");
 
+	/** The one configuration file below those directories. */
+	static final String LIVE_CIB = "/var/lib/pacemaker/cib/cib.xml";
+	/** Files that matter to a cluster, but that no format reads. */
+	private static final Pattern RELEVANT = Pattern.compile("/etc/(?:(?:cluster|corosync|pacemaker|booth|drbd\\.d|dlm)/.*[^/]|exports|(?:resolv|ntp|chrony|chrony/chrony)\\.conf"
+			+ "|(?:sysconfig|default)/(?:cman|rgmanager|corosync|pacemaker|sbd|dlm|libvirt-guests)|iscsi/\\w+\\.\\w+|libvirt/(?:libvirtd|qemu)\\.conf|netplan/.+)");
 	private static final int MAX_TOTAL_BYTES = 16 << 20;
 	private static final int MOST_FILES = 10_000;
 	private static final int MOST_ENTRIES = 1_000_000;
 	private static final int LONGEST_PATH = 4096;
-	private static final List<String> TOP_DIRECTORIES = List.of("/.clusterwright/", "/sos_commands/", "/etc/", "/proc/", "/shared/", "/sbin/");
-	private static final Pattern ETC_DIRECTORY = Pattern.compile("(?s)/(?:sysconfig|drbd\\.d|lvm|udev|modprobe\\.d|libvirt)/|/cluster/[^/]*$|/[^/]*$");
+	private static final List<String> TOP_DIRECTORIES = List.of("/.clusterwright/", "/sos_commands/", LIVE_CIB, "/etc/", "/proc/", "/shared/", "/sbin/");
+	private static final Pattern ETC_DIRECTORY = Pattern.compile("(?s)/(?:sysconfig|drbd\\.d|lvm|udev|modprobe\\.d|libvirt|NetworkManager|firewalld|systemd)/|/network/interfaces|/(?:cluster|corosync|pacemaker|dlm)/[^/]*$|/[^/]*$");
 	private static final Pattern COPY = Pattern.compile("(?:~|\\.(?:bak|orig|old|rpmnew|rpmorig|rpmsave|swp|augnew|augtmp))$|/\\.clusterwright-|/\\._|/sysconfig/networking/");
 
 	/** The source is too large, or the user cancelled: unlike a damaged file, this ends the import. */
@@ -44,7 +50,7 @@ final class SourceTree {
 	private record Location(String root, String path) {
 	}
 
-	private final List<ImportableFormat> formats = NativeFormats.importable(Stacks.usual());
+	private final List<ImportableFormat> formats = NativeFormats.importable();
 	private final String source;
 	private final Optional<String> node;
 	/** Sorted, so that a folder and its archive give the same design. */
@@ -69,7 +75,11 @@ final class SourceTree {
 			return false;
 		}
 		String path = locate(entry).path();
-		return FileOwners.namesTheMachine(path) || formats.stream().anyMatch(f -> f.wants(path));
+		boolean wanted = FileOwners.namesTheMachine(path) || StackDetection.namesTheSystem(path) || formats.stream().anyMatch(f -> f.wants(path));
+		if (!wanted && RELEVANT.matcher(path).matches()) {
+			skip(entry, "not read: a design does not describe this file, so copy it to new nodes yourself");
+		}
+		return wanted;
 	}
 
 	/** Reads a file, up to one byte more than is allowed. */
@@ -111,7 +121,8 @@ final class SourceTree {
 	}
 
 	private static boolean isSample(FoundFile file, String root) {
-		return file.name().startsWith(root) && NOT_CONFIGURATION.contains(file.name().substring(root.length()).split("/", 2)[0]);
+		return file.name().startsWith(root) && !file.name().equals(root + LIVE_CIB.substring(1))
+				&& NOT_CONFIGURATION.contains(file.name().substring(root.length()).split("/", 2)[0]);
 	}
 
 	private void put(String entry, String text, Optional<String> problem) throws Aborted {

@@ -14,11 +14,11 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.Probe;
 import org.clusterwright.formats.stacks.NativeFormats;
-import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.remote.SshConfig;
 import org.clusterwright.remote.SshConnection;
 import org.clusterwright.remote.SshHost;
@@ -119,8 +119,8 @@ public final class SshSource {
 
 	private static String script(String marker) {
 		StringBuilder script = new StringBuilder("marker=" + marker + " size=" + (SourceTree.MAX_FILE_BYTES + 1) + "\n" + FUNCTIONS);
-		Stream<Probe> probes = NativeFormats.importable(Stacks.usual()).stream().flatMap(f -> f.probes().stream());
-		Stream.concat(Stream.of(Probe.command("/etc/hostname", "uname -n")), probes).distinct()
+		Stream<Probe> probes = NativeFormats.importable().stream().flatMap(f -> f.probes().stream());
+		Stream.concat(Stream.of(Probe.command("/etc/hostname", "uname -n"), Probe.files("/etc/os-release")), probes).distinct()
 				.forEach(p -> script.append(p.command().map(c -> "output " + p.path() + " " + ShellWords.quote(c)).orElse("files " + p.path())).append('\n'));
 		return script.append("mark end /").toString();
 	}

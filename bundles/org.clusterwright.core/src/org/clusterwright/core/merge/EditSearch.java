@@ -12,9 +12,9 @@ import java.util.concurrent.CancellationException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.merge.DesignFacts.Entry;
 import org.clusterwright.core.merge.Evidence.Subject;
-import org.clusterwright.formats.clusterconf.ClusterConf;
 import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.model.design.Cluster;
 
@@ -149,7 +149,7 @@ final class EditSearch {
 
 	/** A name missing from /etc/hosts is no reason to remove a node. Only the file that lists nodes and services may take their other files with them. */
 	private boolean removesUnseen(State next, Set<Subject> resolved, List<Entry> sideEffects) {
-		if (resolved.stream().anyMatch(s -> s.format() instanceof ClusterConf)) {
+		if (resolved.stream().anyMatch(s -> s.format().listsNodes())) {
 			return false;
 		}
 		Set<String> keys = resolved.stream().map(Subject::key).collect(Collectors.toSet());

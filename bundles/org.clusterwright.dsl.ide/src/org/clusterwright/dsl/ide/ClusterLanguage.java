@@ -1,6 +1,5 @@
 package org.clusterwright.dsl.ide;
 
-import com.google.inject.Injector;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+
 import org.antlr.runtime.ANTLRStringStream;
 import org.antlr.runtime.Token;
 import org.clusterwright.dsl.ClusterValueConverters;
@@ -42,6 +42,8 @@ import org.eclipse.xtext.validation.CheckMode;
 import org.eclipse.xtext.validation.ComposedChecks;
 import org.eclipse.xtext.validation.IResourceValidator;
 import org.eclipse.xtext.validation.Issue;
+
+import com.google.inject.Injector;
 
 /** The language of .cluster files for one process: text to model and findings. Make one and share it; it is safe for several threads. */
 public final class ClusterLanguage {
@@ -82,6 +84,11 @@ public final class ClusterLanguage {
 		Stream.of(StackRules.class.getAnnotation(ComposedChecks.class).validators()).forEach(Class::getAnnotations);
 		Stacks.usual().catalog();
 		FindingTexts.message(Code.SYNTAX, List.of("text"));
+	}
+
+	/** The stack that was chosen with {@link #on}. */
+	public Optional<StackName> stack() {
+		return stack;
 	}
 
 	Injector injector() {

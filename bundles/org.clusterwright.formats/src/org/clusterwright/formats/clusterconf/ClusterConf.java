@@ -3,12 +3,14 @@ package org.clusterwright.formats.clusterconf;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+
 import org.clusterwright.formats.EditableFormat;
 import org.clusterwright.formats.NativeChange;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.formats.imports.DesignDraft;
+import org.clusterwright.formats.imports.FencingByHardware;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportNote;
 import org.clusterwright.formats.imports.ImportableFormat;
@@ -53,6 +55,11 @@ public final class ClusterConf implements EditableFormat, ImportableFormat {
 	}
 
 	@Override
+	public boolean listsNodes() {
+		return true;
+	}
+
+	@Override
 	public List<Probe> probes() {
 		return List.of(Probe.files(PATH.text()));
 	}
@@ -82,7 +89,7 @@ public final class ClusterConf implements EditableFormat, ImportableFormat {
 		ClusterConfImport.reviewStorage(files, draft);
 		new GuestLocations(draft).find();
 		noteNodesWithoutSource(files.getFirst(), draft);
-		new FencingByHardware(draft).find();
+		new FencingByHardware(draft, () -> generate(draft.effective()).getFirst().content().text()).find();
 		new ServiceFolding(draft).fold();
 	}
 

@@ -12,10 +12,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 import org.clusterwright.formats.imports.ImportNote.Kind;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
+import org.clusterwright.model.design.NetworkRole;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Statement;
@@ -45,6 +47,7 @@ public final class DesignDraft {
 	private final List<ImportNote> notes = new ArrayList<>();
 	private final Map<Optional<String>, Map<String, String>> multipathDisks = new HashMap<>();
 	private final Map<List<Object>, String> leftAlone = new HashMap<>();
+	private final Map<String, NetworkRole> links = new HashMap<>();
 	private Optional<String> refusal = Optional.empty();
 	private final Map<String, List<String>> hostNames = new LinkedHashMap<>();
 
@@ -104,6 +107,11 @@ public final class DesignDraft {
 	/** The names of addresses, as the nodes' own lists of hosts have them. */
 	public Map<String, List<String>> hostNames() {
 		return hostNames;
+	}
+
+	/** The addresses or host names that carry cluster traffic, where the cluster's configuration spells them out. */
+	public Map<String, NetworkRole> links() {
+		return links;
 	}
 
 	/** For the node of a file, the multipath disk behind each path: {@code sdb} to {@code mapper/data}. */

@@ -1,6 +1,7 @@
 package org.clusterwright.formats.imports;
 
 import java.util.List;
+
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -17,6 +18,11 @@ public interface ImportableFormat extends NativeFormat {
 
 	/** Whether a file is in this format, judging by its content. */
 	boolean recognises(FoundFile file);
+
+	/** Whether the files describe the whole cluster and name its nodes. They are read before it is known which node any file belongs to. */
+	default boolean listsNodes() {
+		return false;
+	}
 
 	/** Adds what the files say to the draft. */
 	void read(List<FoundFile> files, DesignDraft draft);

@@ -2,6 +2,7 @@ package org.clusterwright.formats.stacks;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.cib.Cib;
@@ -51,6 +52,7 @@ import org.clusterwright.formats.sysctl.SysctlPatch;
 import org.clusterwright.formats.systemd.HostnameFile;
 import org.clusterwright.formats.systemd.LinkFiles;
 import org.clusterwright.formats.systemd.UnitSteps;
+import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.Stack;
 
 /** The registry: the native formats and steps of each stack, in the order in which files are listed. */
@@ -70,7 +72,16 @@ public final class NativeFormats {
 
 	/** The formats of a stack that can be read into a design, in the order in which they are read: nodes first. They finish in reverse order. */
 	public static List<ImportableFormat> importable(Stack stack) {
-		return switch (stack.name()) {
+		return importable(stack.name());
+	}
+
+	/** The readers of all stacks, for collecting files before their stack is known. */
+	public static List<ImportableFormat> importable() {
+		return Stream.of(StackName.values()).flatMap(name -> importable(name).stream()).toList();
+	}
+
+	static List<ImportableFormat> importable(StackName stack) {
+		return switch (stack) {
 			case RHCS3 -> List.of(new ClusterConf(), new IptablesPatch(), new InstallSources(), new LibvirtDomains(),
 					new NetworkHost(), new Hosts(), new RouteFiles(), new Ifcfg(),
 					new PersistentNetRules(), new BondingStatus(), new BondingAliases(), new SysctlPatch(), new NfsPorts(),

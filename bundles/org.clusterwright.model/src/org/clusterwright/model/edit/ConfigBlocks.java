@@ -26,6 +26,11 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 public final class ConfigBlocks {
 	private final BiConsumer<Entry, ConfigEntry> added;
 
+	public ConfigBlocks() {
+		this((entry, statement) -> {
+		});
+	}
+
 	/** {@code added} is told of each new statement, outer ones first. */
 	public ConfigBlocks(BiConsumer<Entry, ConfigEntry> added) {
 		this.added = added;

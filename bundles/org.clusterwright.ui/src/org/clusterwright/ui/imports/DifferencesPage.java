@@ -2,13 +2,16 @@ package org.clusterwright.ui.imports;
 
 import java.io.File;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.imports.ImportedDesign;
 import org.clusterwright.core.merge.DesignMerge;
 import org.clusterwright.core.merge.DesignMerge.Merged;
@@ -44,6 +47,7 @@ import org.eclipse.swt.widgets.TableItem;
 
 /** The differences between the open design and the sources, each taken or left, with a preview of the edit. */
 final class DifferencesPage extends ImportPage {
+	private static final int VALUES_SHOWN = 3;
 
 	private static final int MOST_MISMATCHES = 100;
 
@@ -150,9 +154,11 @@ final class DifferencesPage extends ImportPage {
 	}
 
 	private static String values(Difference difference, Function<Mismatch, Optional<String>> side) {
-		List<String> values = difference.mismatches().stream().map(side).flatMap(Optional::stream).map(v -> v.toLowerCase(Locale.ROOT)).distinct().toList();
-		List<Mismatch> present = difference.mismatches().stream().filter(m -> side.apply(m).isPresent()).toList();
-		return values.size() > 1 ? NLS.bind(Messages.differences_values, values.size()) : value(present.stream().findFirst().flatMap(side));
+		Set<String> seen = new HashSet<>();
+		List<String> values = difference.mismatches().stream().map(side).filter(Optional::isPresent).map(v -> value(v))
+				.filter(v -> seen.add(v.toLowerCase(Locale.ROOT))).toList();
+		String first = values.isEmpty() ? Messages.differences_unset : values.stream().limit(VALUES_SHOWN).collect(Collectors.joining(", "));
+		return values.size() > VALUES_SHOWN ? NLS.bind(Messages.differences_values, first, values.size() - VALUES_SHOWN) : first;
 	}
 
 	private static String value(Optional<String> value) {

@@ -4,17 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
+
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
+import com.google.gson.JsonParser;
 
 class ImportTest {
 	@TempDir
@@ -73,5 +75,34 @@ class ImportTest {
 		try (Stream<Path> files = Files.walk(out.resolve("an-node01/etc"))) {
 			assertEquals(List.of(out.resolve("an-node01/etc/cluster/cluster.conf")), files.filter(Files::isRegularFile).toList());
 		}
+	}
+
+	@Test
+	void onlyWritesTheFilesThatNoErrorAffects() throws IOException {
+		String host = "on %s { device /dev/drbd0; disk /dev/sdb1; address 10.0.0.%d:7789; meta-disk internal; }\n";
+		Path source = Files.writeString(directory.resolve("r0.res"), "resource r0 {\n" + host.formatted("a", 1) + host.formatted("b", 2) + "}\n");
+		String design = directory.resolve("r0.cluster").toString();
+		Path out = directory.resolve("out");
+		CommandLine.run("import", source.toString(), "-o", design);
+		assertEquals(1, CommandLine.run("generate", design, "--only", "/etc/**", "-o", out.toString()).exit(), "cluster.conf would have no fencing");
+		assertFalse(Files.exists(out));
+		CommandLine run = CommandLine.run("generate", design, "--only", "r0.res", "-o", out.toString());
+		assertEquals(0, run.exit(), run.err());
+		assertTrue(Files.readString(out.resolve("b/etc/drbd.d/r0.res")).contains("10.0.0.2:7789"));
+	}
+
+	@Test
+	void nothingIsLostOrAddedSilently() throws IOException {
+		Path etc = Files.createDirectories(directory.resolve("web1/etc/cluster")).getParent();
+		Files.writeString(etc.resolve("cluster/cluster.conf"), Designs.read("testdata/import/nfs-and-web/cluster.conf")
+				.replace("s3cret &amp; more", "two&#10;lines").replace("</cluster>", "<!-- ask Bob first --></cluster>"));
+		Files.writeString(etc.resolve("ntp.conf"), "server 192.0.2.1\n");
+		String design = directory.resolve("web.cluster").toString();
+		String report = CommandLine.run("import", etc.toString(), "-o", design, "--secrets", directory.resolve("secrets").toString()).err();
+		for (String note : List.of("ilo contains a line break", "does not keep this comment", "ntp.conf:1: left-out: not read", "/etc/sysconfig/nfs:1: added")) {
+			assertTrue(report.contains(note), report);
+		}
+		assertEquals(0, CommandLine.run("generate", design, "--for-comparison", "-o", directory.resolve("out").toString()).exit());
+		assertTrue(Files.readString(directory.resolve("out/web1/etc/cluster/cluster.conf")).contains("passwd=\"two&#10;lines\""));
 	}
 }

@@ -2,6 +2,7 @@ package org.clusterwright.tests.fixes;
 
 import java.util.ArrayList;
 import java.util.List;
+
 import org.clusterwright.tests.Designs;
 
 /** For each rule of the quick fixes a design that is wrong in the way it cures: an example with something changed, and what must be in the mended text. */
@@ -116,6 +117,8 @@ record FixCase(String rule, String text, String expected) {
 	}
 
 	private static void bonds(List<FixCase> all) {
+		all.add(new FixCase("bond-without-nics", TWO.replaceAll(".*mac 00:00:5E.*\n", ""), "nic eth5 in bond2 link 2\n"));
+		all.add(new FixCase("network-nic-missing", Designs.cluster("network lan 10.0.0.0/24 on nic em1 cluster\nnode a { nic em1 mac 00:00:5E:00:53:01 }\nnode b { }\n"), "nic em1"));
 		all.add(two("duplicate-mac", "mac 00:E0:81:C7:EC:4A in bond0", "mac 00:E0:81:C7:EC:48", "mac 00:E0:81:C7:EC:49"));
 		all.add(two("duplicate-mac", "mac 52:54:00:00:00:02", "mac 52:54:00:00:00:02", "mac 52:54:00:00:00:01"));
 		all.add(two("multicast-mac", "mac 00:E0:81:C7:EC:49", "mac 00:E0:81:C7:EC:49", "mac 01:E0:81:C7:EC:49"));

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.imports.DesignImport;
 import org.clusterwright.core.imports.ImportRefused;
 import org.clusterwright.core.imports.ImportSources;
@@ -31,7 +32,6 @@ import org.clusterwright.formats.lvm.LvmParser;
 import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.formats.xml.XmlParser;
 import org.clusterwright.model.findings.Code;
-import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Tool;
 
@@ -44,7 +44,7 @@ public final class ImportFuzzer {
 	private static final int READINGS_PER_IMPORT = 300;
 	private static final int LONGEST_SAMPLE = 8_000;
 
-	private final List<ImportableFormat> formats = NativeFormats.importable(Stacks.usual());
+	private final List<ImportableFormat> formats = NativeFormats.importable();
 	private final Map<ImportableFormat, List<FoundFile>> samples = new LinkedHashMap<>();
 	private final List<FoundFile> tutorial = new ArrayList<>();
 	private final Map<String, FoundFile> failures = new LinkedHashMap<>();

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+
 import org.clusterwright.core.imports.DesignImport;
 import org.clusterwright.core.imports.ImportedDesign;
 import org.clusterwright.formats.ifcfg.IfcfgTree.Assignment;
@@ -66,7 +67,8 @@ class NetworkImportTest {
 		ImportedDesign design = lone("notes.txt", lines.replace(';', '\n') + "\n");
 		assertTrue(design.text().contains(statement) && !design.text().contains("raw "), design.text());
 		assertNoNotes(design, ImportNote.Kind.LEFT_OUT);
-		assertNoNotes(design, ImportNote.Kind.ADDED);
+		assertEquals(lines.contains("Bridge") ? List.of("/etc/sysctl.conf") : List.of(),
+				design.notes().stream().filter(n -> n.kind() == ImportNote.Kind.ADDED).map(ImportNote::file).toList());
 	}
 
 	@Test

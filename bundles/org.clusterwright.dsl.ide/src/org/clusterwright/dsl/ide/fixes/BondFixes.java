@@ -6,16 +6,22 @@ import static org.clusterwright.dsl.ide.fixes.FixRule.removing;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.Bonds;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.GuestNic;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.values.Duration;
 import org.clusterwright.model.values.Mac;
@@ -25,6 +31,8 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 final class BondFixes {
 	static final List<FixRule> RULES = List.of(
 			of(Code.DUPLICATE_MAC, BondFixes::nextMac),
+			of(Code.BOND_WITHOUT_NICS, BondFixes::copyNics),
+			of(Code.NETWORK_NIC_MISSING, BondFixes::copyNics),
 			of(Code.INTERFACE_VARIABLE_LEFT_OUT, BondFixes::writeVariables),
 			removing(Code.NODE_NAME_NOT_IN_HOSTS, "Use the default names"),
 			of(Code.MULTICAST_MAC, BondFixes::singleMac),
@@ -105,5 +113,29 @@ final class BondFixes {
 				setting.getValues().removeIf(v -> variables.contains(Settings.text(v)));
 			}
 		});
+	}
+
+	/** For nodes that have no NICs at all, as after importing only one node. */
+	private static Stream<Cure> copyNics(Problem problem) {
+		List<Node> nodes = Statements.all(problem.cluster(), Node.class);
+		String bare = nodes.stream().filter(BondFixes::hasNoNics).map(Node::getName).collect(Collectors.joining(", "));
+		return nodes.stream().filter(n -> !bare.isEmpty() && !hasNoNics(n)).limit(1)
+				.flatMap(n -> problem.change(n, "Copy the NICs of " + n.getName() + " to " + bare + ", without MAC addresses", BondFixes::copyNicsFrom));
+	}
+
+	private static void copyNicsFrom(Node model) {
+		for (Node node : Statements.all((Cluster) model.eContainer(), Node.class).stream().filter(BondFixes::hasNoNics).toList()) {
+			for (Nic nic : Statements.all(model, Nic.class)) {
+				Nic copy = DesignFactory.eINSTANCE.createNic();
+				copy.setName(nic.getName());
+				copy.setBond(nic.getBond());
+				copy.setLink(nic.getLink());
+				Insertions.put(node, copy);
+			}
+		}
+	}
+
+	private static boolean hasNoNics(Node node) {
+		return Statements.first(node, Nic.class).isEmpty();
 	}
 }

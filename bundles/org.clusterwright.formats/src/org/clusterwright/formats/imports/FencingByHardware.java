@@ -1,4 +1,4 @@
-package org.clusterwright.formats.clusterconf;
+package org.clusterwright.formats.imports;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.clusterwright.formats.imports.DesignDraft;
+
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.FenceCall;
@@ -23,20 +23,21 @@ import org.clusterwright.model.effective.Statements;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** Leads the addresses of fence devices back to the hardware of the design: a device at a PDU, and one device for each node where all are alike but for their BMC. The file stays the same, or the change is taken back. */
-final class FencingByHardware {
+public final class FencingByHardware {
 	private final DesignDraft draft;
 	private final Cluster design;
 	private final String address;
 	private final Supplier<String> made;
 
-	FencingByHardware(DesignDraft draft) {
+	/** {@code made} generates the file that holds the fence devices. */
+	public FencingByHardware(DesignDraft draft, Supplier<String> made) {
 		this.draft = draft;
 		this.design = draft.design();
 		this.address = draft.effective().catalog().fenceAgents().words().address();
-		this.made = () -> new ClusterConfPrinter().print(new ClusterConfWriter(draft.effective()).write()).text();
+		this.made = made;
 	}
 
-	void find() {
+	public void find() {
 		EffectiveCluster cluster = draft.effective();
 		for (Pdu pdu : Statements.all(design, Pdu.class)) {
 			String name = cluster.hostNames().fullName(pdu, pdu.getName()).value();

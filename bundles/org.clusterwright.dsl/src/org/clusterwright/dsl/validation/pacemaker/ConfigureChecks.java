@@ -1,0 +1,170 @@
+package org.clusterwright.dsl.validation.pacemaker;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.clusterwright.dsl.validation.DslChecks;
+import org.clusterwright.dsl.validation.ForStack;
+import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.config.CibView;
+import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.config.ConfigFile;
+import org.clusterwright.model.config.Overrides;
+import org.clusterwright.model.config.Vocabulary;
+import org.clusterwright.model.design.ConfigEntry;
+import org.clusterwright.model.design.Configure;
+import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.clusterwright.model.stack.pacemaker.CorosyncTree;
+import org.eclipse.xtext.validation.Check;
+
+/** Whether Pacemaker and corosync accept their files once the {@code configure} blocks are applied. */
+@ForStack({ StackName.EL9, StackName.DEBIAN12 })
+public class ConfigureChecks extends DslChecks {
+	private static final Pattern XML_NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_.:-]*");
+	private static final Pattern COROSYNC_KEY = Pattern.compile("[\\w./-]+(?::[0-9]+)?");
+	private static final Pattern SCORE = Pattern.compile("[+-]?(?:INFINITY|[0-9]+)");
+	private static final Pattern TIME = Pattern.compile("(?i)[0-9.]+ *(?:ms|msec|us|usec|s|sec|m|min|h|hr)?|P[0-9TYMWDHS]+");
+	private static final Pattern NOT_IN_XML = Pattern.compile("[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f]");
+	private static final Pattern NOT_IN_COROSYNC = Pattern.compile("[\\x00-\\x08\\x0a-\\x1f]|\\{\\s*$");
+	/** Their ids refer to other elements. */
+	private static final Set<String> REFERENCES = Set.of("resource_ref", "obj_ref", "role");
+	/** What an element needs: one of the alternatives, each a list of attributes or children. */
+	private static final Map<String, List<String>> NEEDS = Map.of("primitive", List.of("class type", "template"), "group", List.of("primitive"),
+			"clone", List.of("primitive", "group"), "rsc_order", List.of("first then", "resource_set"), "rsc_colocation", List.of("rsc with-rsc", "resource_set"),
+			"rsc_location", List.of("node score", "rule"), "fencing-level", List.of("target", "target-pattern", "target-attribute target-value"),
+			"cib", List.of("configuration"), "configuration", List.of("crm_config nodes resources constraints"));
+
+	@Check
+	public void resultIsValid(Configure block) {
+		EffectiveCluster cluster = effective(block);
+		ConfigFile.of(block).ifPresent(file -> {
+			ConfigElement tree = file == ConfigFile.CIB ? CibTree.derived(cluster) : CorosyncTree.derived(cluster);
+			Overrides.apply(file, cluster.design(), tree).forEach(m -> report(m.code(), m.entry(), Literals.CONFIG_ENTRY__KEY, m.args().toArray()));
+			if (file == ConfigFile.CIB) {
+				tree.all().forEach(element -> syntax(element, XML_NAME, NOT_IN_XML));
+				cib(tree);
+			} else {
+				tree.all().forEach(section -> syntax(section, COROSYNC_KEY, NOT_IN_COROSYNC));
+			}
+		});
+	}
+
+	private void syntax(ConfigElement element, Pattern name, Pattern forbidden) {
+		if (!element.tag().isEmpty() && !name.matcher(element.tag()).matches()) {
+			invalid(element.origin(), element.tag(), "the file cannot have such a name");
+		}
+		element.attributes().forEach((key, value) -> {
+			if (isWritten(value.origin()) && (!name.matcher(key).matches() || forbidden.matcher(value.value()).find())) {
+				invalid(value.origin(), key, "it contains a character that the file cannot hold");
+			}
+		});
+	}
+
+	private void cib(ConfigElement root) {
+		List<ConfigElement> all = root.children("configuration").stream().flatMap(ConfigElement::all).toList();
+		Set<String> ids = ids(all);
+		CibView cib = new CibView(root);
+		Set<String> nodes = new HashSet<>(ids);
+		cib.section("nodes").forEach(node -> node.value("uname").ifPresent(nodes::add));
+		cib.resources().stream().map(r -> CibView.meta(r).get("remote-node")).filter(Objects::nonNull).forEach(name -> nodes.add(name.value()));
+		complete(root);
+		for (ConfigElement element : all) {
+			complete(element);
+			element.attributes().forEach((name, value) -> {
+				problem(element, name, value, ids).ifPresent(why -> invalid(value.origin(), title(element), why));
+				if ((name.equals("node") || name.equals("target")) && !nodes.contains(value.value())) {
+					at(Code.CONFIG_UNKNOWN_NODE, value.origin(), value.value());
+				}
+			});
+			literalPassword(element);
+		}
+	}
+
+	private Set<String> ids(List<ConfigElement> all) {
+		Map<String, ConfigElement> ids = new HashMap<>();
+		for (ConfigElement element : all) {
+			if (element.value("id").isPresent() && !REFERENCES.contains(element.tag()) && !Set.of("node", "acl_target", "acl_group").contains(element.tag())) {
+				ConfigElement other = ids.putIfAbsent(element.id(), element);
+				if (other != null) {
+					invalid(isWritten(element.origin()) ? element.origin() : other.origin(), title(element), "another element has the same id");
+				} else if (!XML_NAME.matcher(element.id()).matches()) {
+					invalid(element.origin(), title(element), "an id starts with a letter and has only letters, digits, '.', '_' and '-'");
+				}
+			}
+		}
+		return ids.keySet();
+	}
+
+	private void complete(ConfigElement element) {
+		if (element.value("id-ref").isPresent()) {
+			return;
+		}
+		kind(element).attributes().values().stream().filter(a -> a.required() && element.value(a.name()).isEmpty())
+				.forEach(a -> invalid(element.origin(), title(element), "it needs " + a.name()));
+		List<String> choices = NEEDS.getOrDefault(element.tag(), List.of());
+		Predicate<String> has = part -> element.value(part).isPresent() || element.child(part).isPresent();
+		if (!choices.isEmpty() && choices.stream().noneMatch(choice -> Stream.of(choice.split(" ")).allMatch(has))) {
+			String needs = choices.stream().map(c -> c.replace("class type", "agent").replace("resource_set", "set").replace(" ", " and ")).collect(Collectors.joining(", or "));
+			invalid(element.origin(), title(element), "it needs " + needs);
+		}
+	}
+
+	private static Optional<String> problem(ConfigElement element, String name, Effective<String> found, Set<String> ids) {
+		String value = found.value();
+		List<String> choices = Optional.ofNullable(kind(element).attributes().get(name)).map(Vocabulary.Attribute::choices).orElse(List.of());
+		return switch (name.equals("id") && REFERENCES.contains(element.tag()) ? "id-ref" : name) {
+			case "rsc", "with-rsc", "first", "then", "template", "id-ref", "reference", "devices" ->
+				Stream.of(value.split(",")).filter(id -> !ids.contains(id) && !id.equals("watchdog")).findFirst().map(id -> "nothing has the id " + id);
+			case "score" -> unless(SCORE.matcher(value).matches(), "score must be a number, INFINITY or \"-INFINITY\"");
+			case "interval", "timeout" -> unless(!isWritten(found.origin()) || TIME.matcher(value).matches(), name + " must be a time such as 30s");
+			default -> unless(choices.isEmpty() || choices.contains(value), name + " must be one of " + String.join(", ", choices));
+		};
+	}
+
+	private void literalPassword(ConfigElement pair) {
+		Effective<String> value = pair.attributes().get("value");
+		if (value != null && isWritten(value.origin()) && !value.value().isEmpty() && !value.value().contains(Secrets.MARK)) {
+			pair.value("name").filter(Secrets::isPassword).ifPresent(name -> at(Code.CONFIG_PASSWORD, value.origin(), name));
+		}
+	}
+
+	private static Optional<String> unless(boolean fine, String problem) {
+		return fine ? Optional.empty() : Optional.of(problem);
+	}
+
+	private static Vocabulary.Kind kind(ConfigElement element) {
+		return ConfigFile.CIB.vocabulary().kind(element.tag());
+	}
+
+	private static String title(ConfigElement element) {
+		return (kind(element).word() + " " + element.id()).strip();
+	}
+
+	private static boolean isWritten(Origin origin) {
+		return origin.element() instanceof ConfigEntry;
+	}
+
+	private void invalid(Origin origin, String what, String why) {
+		at(Code.CONFIG_INVALID, origin, what, why);
+	}
+
+	/** If a generated element is at fault, the block has removed something that it needs. */
+	private void at(Code code, Origin origin, Object... args) {
+		reportValue(code, code.severity(), new Effective<>("", isWritten(origin) ? origin : Origin.derived(getCurrentObject(), "")), getCurrentObject(), args);
+	}
+}

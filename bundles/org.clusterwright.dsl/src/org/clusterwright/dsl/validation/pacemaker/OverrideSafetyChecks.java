@@ -1,0 +1,152 @@
+package org.clusterwright.dsl.validation.pacemaker;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.clusterwright.dsl.validation.DslChecks;
+import org.clusterwright.dsl.validation.ForStack;
+import org.clusterwright.dsl.validation.Wording;
+import org.clusterwright.model.catalog.FenceAgents;
+import org.clusterwright.model.catalog.FenceWords;
+import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.config.CibView;
+import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.config.ConfigFile;
+import org.clusterwright.model.design.ConfigEntry;
+import org.clusterwright.model.design.Configure;
+import org.clusterwright.model.design.DesignFactory;
+import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.FenceCall;
+import org.clusterwright.model.effective.AddressOwners;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveFenceCall;
+import org.clusterwright.model.effective.EffectiveFenceDevice;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.FenceTarget;
+import org.clusterwright.model.effective.Parameter;
+import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.clusterwright.model.stack.pacemaker.CorosyncTree;
+import org.eclipse.xtext.validation.Check;
+
+/**
+ * The fencing and quorum rules judge the design's own statements. These make sure that a {@code configure} block does not undo what those rules have checked,
+ * and that the fence devices it adds hit the right node.
+ */
+@ForStack({ StackName.EL9, StackName.DEBIAN12 })
+public class OverrideSafetyChecks extends DslChecks {
+	private static final String FALSE = "(?i)false|no?|off|0";
+	private static final Map<String, String> UNSAFE_PROPERTIES = Map.of("stonith-enabled", FALSE, "startup-fencing", FALSE, "no-quorum-policy", "ignore");
+	private static final List<String> QUORUM = List.of("two_node", "expected_votes", "wait_for_all", "last_man_standing", "auto_tie_breaker");
+
+	@Check
+	public void overridesAreSafe(Configure block) {
+		EffectiveCluster cluster = effective(block);
+		ConfigFile.of(block).filter(file -> cluster.nodes().size() > 1).ifPresent(file -> {
+			if (file == ConfigFile.COROSYNC) {
+				membership(cluster, CorosyncTree.derived(cluster), CorosyncTree.of(cluster));
+				return;
+			}
+			CibView designed = new CibView(CibTree.derived(cluster));
+			CibView actual = new CibView(CibTree.of(cluster));
+			actual.section("crm_config").stream().flatMap(ConfigElement::all).forEach(this::property);
+			cluster.nodes().forEach(node -> fencing(cluster, node, designed.fencing(node.uname().value()), actual.fencing(node.uname().value())));
+		});
+	}
+
+	private void property(ConfigElement pair) {
+		String name = pair.value("name").orElse("");
+		Effective<String> value = pair.attributes().get("value");
+		if (value != null && value.origin().element() instanceof ConfigEntry && UNSAFE_PROPERTIES.containsKey(name) && value.value().matches(UNSAFE_PROPERTIES.get(name))) {
+			unsafe(Stream.of(value), "it sets " + name + " to " + value.value());
+		}
+	}
+
+	private void fencing(EffectiveCluster cluster, EffectiveNode node, List<List<ConfigElement>> designed, List<List<ConfigElement>> actual) {
+		Function<List<ConfigElement>, Set<Object>> effect = level -> level.stream().map(d -> aim(cluster, d, node)).collect(Collectors.toSet());
+		List<Set<Object>> checked = designed.stream().map(effect).toList();
+		List<List<ConfigElement>> others = actual.stream().filter(level -> !checked.contains(effect.apply(level))).toList();
+		Set<ConfigElement> wrong = others.stream().flatMap(List::stream).distinct().filter(d -> hitsAnother(cluster, d, node)).collect(Collectors.toSet());
+		List<Set<Object>> kept = actual.stream().map(effect).toList();
+		designed.stream().filter(level -> wrong.isEmpty() && !kept.contains(effect.apply(level))).limit(1)
+				.forEach(level -> unsafe(others.stream().flatMap(List::stream).flatMap(d -> CibView.parameters(d).values().stream()), node.name().value()
+						+ " is no longer fenced through " + Wording.list(level.stream().map(ConfigElement::id).toList()) + " as its method says"));
+		others.stream().filter(level -> kept.containsAll(checked) && checked.stream().anyMatch(whole -> whole.containsAll(effect.apply(level)))).limit(1)
+				.forEach(level -> unsafe(Stream.empty(), "a fencing level of " + node.name().value() + " has only some of the devices of its method"));
+	}
+
+	/** What decides which machine a device switches off. */
+	private static Map<String, String> aim(EffectiveCluster cluster, ConfigElement device, EffectiveNode victim) {
+		FenceWords words = cluster.catalog().fenceAgents().words();
+		Map<String, String> aim = new HashMap<>();
+		Optional.ofNullable(CibView.targets(device).get(victim.uname().value())).filter(plug -> !plug.isEmpty()).ifPresent(plug -> aim.put(words.plug(), plug));
+		CibView.parameters(device).forEach((name, value) -> aim.put(words.current(name), value.value()));
+		aim.keySet().retainAll(List.of(words.address(), words.plug(), "ipport", "switch", "nodename", "pcmk_host_argument"));
+		Stream.of("pcmk_reboot_action", "pcmk_off_action")
+				.forEach(key -> CibView.parameter(device, key).filter(action -> !action.matches("off|reboot")).ifPresent(action -> aim.put(key, action)));
+		aim.put("agent", device.value("type").orElse(""));
+		return aim;
+	}
+
+	private boolean hitsAnother(EffectiveCluster cluster, ConfigElement device, EffectiveNode victim) {
+		Optional<String> hit = CibView.targets(device).isEmpty() ? Optional.empty() : switch (cluster.fenceTargets().of(asCall(cluster, device, victim))) {
+			case FenceTarget.OfNode target when target.node() != victim -> Optional.of(target.node().name().value());
+			case FenceTarget.Outlet outlet when !outlet.fed().isEmpty() && !outlet.fed().contains(victim) ->
+				Optional.of(outlet + ", which feeds " + Wording.list(outlet.fed().stream().map(n -> n.name().value()).sorted().toList()));
+			default -> Optional.empty();
+		};
+		hit.ifPresent(what -> unsafe(CibView.parameters(device).values().stream(), "to fence " + victim.name().value() + ", " + device.id() + " would switch off " + what));
+		return hit.isPresent();
+	}
+
+	private static EffectiveFenceCall asCall(EffectiveCluster cluster, ConfigElement device, EffectiveNode victim) {
+		FenceAgents agents = cluster.catalog().fenceAgents();
+		FenceCall call = DesignFactory.eINSTANCE.createFenceCall();
+		call.setDevice(DesignFactory.eINSTANCE.createFenceDevice());
+		Function<String, Effective<String>> value = text -> new Effective<>(text, device.origin());
+		List<Parameter> parameters = aim(cluster, device, victim).entrySet().stream().map(p -> new Parameter(p.getKey(), Optional.empty(), value.apply(p.getValue()))).toList();
+		String agent = device.value("type").orElse("");
+		EffectiveFenceDevice called = new EffectiveFenceDevice(call.getDevice(), Optional.empty(), value.apply(device.id()), value.apply(agent), agents.of(agent), parameters);
+		return new EffectiveFenceCall(call, victim, Optional.of(called), List.of(), agents.words());
+	}
+
+	private void membership(EffectiveCluster cluster, ConfigElement designed, ConfigElement actual) {
+		actual.children("quorum").forEach(quorum -> QUORUM.forEach(key -> same(designed.child("quorum").orElseThrow(), quorum, key)));
+		actual.children("totem").forEach(totem -> same(designed.child("totem").orElseThrow(), totem, "cluster_name"));
+		List<ConfigElement> nodes = designed.child("nodelist").orElseThrow().children();
+		for (ConfigElement list : actual.children("nodelist")) {
+			if (list.children("node").size() != nodes.size()) {
+				unsafe(list.children().stream().flatMap(n -> n.attributes().values().stream()), "corosync.conf would not list the design's nodes");
+				continue;
+			}
+			for (ConfigElement node : list.children("node")) {
+				nodes.stream().filter(n -> n.origin().element() == node.origin().element()).forEach(own -> {
+					Stream.of("name", "nodeid", "quorum_votes").forEach(key -> same(own, node, key));
+					// A host name may well resolve to the designed address.
+					if (cluster.networks().clusterNetwork().isPresent() && node.value("ring0_addr").flatMap(AddressOwners::address).isPresent()) {
+						same(own, node, "ring0_addr");
+					}
+				});
+			}
+		}
+	}
+
+	private void same(ConfigElement designed, ConfigElement actual, String key) {
+		String expected = designed.value(key).orElse(key.equals("two_node") ? "0" : "");
+		actual.value(key).filter(value -> !value.equals(expected)).ifPresent(value -> unsafe(Stream.of(actual.attributes().get(key)),
+				"the rest of the design does not know that " + key + " is " + value + "; set it there instead"));
+	}
+
+	/** Reports at the first of the values that the block sets, or else at the block. */
+	private void unsafe(Stream<Effective<String>> values, String why) {
+		values.map(v -> v.origin().element()).filter(ConfigEntry.class::isInstance).findFirst().ifPresentOrElse(
+				entry -> report(Code.CONFIG_UNSAFE, entry, Literals.CONFIG_ENTRY__VALUES, why), () -> report(Code.CONFIG_UNSAFE, getCurrentObject(), Literals.NAMED__NAME, why));
+	}
+}

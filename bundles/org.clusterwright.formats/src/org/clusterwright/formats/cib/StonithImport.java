@@ -1,0 +1,108 @@
+package org.clusterwright.formats.cib;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.clusterwright.formats.config.Lifting;
+import org.clusterwright.model.catalog.FenceAgent;
+import org.clusterwright.model.catalog.FenceAgents;
+import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.config.CibView;
+import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.design.DesignFactory;
+import org.clusterwright.model.design.FenceCall;
+import org.clusterwright.model.design.FenceDevice;
+import org.clusterwright.model.design.FenceMethod;
+import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.FenceTargets;
+import org.clusterwright.model.effective.Statements;
+
+/** Turns stonith resources into fence devices, and fencing levels into methods. That may make the design longer, but it puts them under the fencing rules. */
+final class StonithImport {
+	private static final DesignFactory MAKE = DesignFactory.eINSTANCE;
+	private static final String DELAY = "pcmk_delay_base";
+	private static final int MOST_DEVICES = 200;
+
+	private final Lifting lifting;
+	private final CibView cib;
+	private final EffectiveCluster cluster;
+	private final FenceAgents agents;
+	private final Map<String, FenceDevice> devices = new HashMap<>();
+
+	StonithImport(Lifting lifting, CibView cib) {
+		this.lifting = lifting;
+		this.cib = cib;
+		cluster = lifting.draft().effective();
+		agents = cluster.catalog().fenceAgents();
+	}
+
+	void read() {
+		List<ConfigElement> plain = cib.section("resources").stream().filter(this::isPlainDevice).limit(MOST_DEVICES).toList();
+		Map<EffectiveNode, List<List<ConfigElement>>> methods = new LinkedHashMap<>();
+		cluster.nodes().forEach(n -> methods.put(n, cib.fencing(n.uname().value()).stream().filter(level -> !level.isEmpty() && plain.containsAll(level)).toList()));
+		Set<ConfigElement> called = methods.values().stream().flatMap(List::stream).flatMap(List::stream).collect(Collectors.toSet());
+		plain.stream().filter(called::contains).forEach(this::device);
+		methods.forEach((node, levels) -> levels.forEach(level -> method(node, level)));
+	}
+
+	/** Which nodes any other device can fence is only known at run time. */
+	private boolean isPlainDevice(ConfigElement resource) {
+		return resource.tag().equals("primitive") && resource.id().matches("[A-Za-z][\\w.-]*") && CibView.agent(resource).startsWith("stonith:")
+				&& resource.value("type").flatMap(agents::of).isPresent() && !CibView.targets(resource).isEmpty();
+	}
+
+	private void device(ConfigElement resource) {
+		FenceDevice device = lifting.add(cluster.design(), MAKE.createFenceDevice());
+		device.setName(resource.id());
+		device.setAgent(resource.value("type").orElseThrow());
+		lifting.comment(device, resource, "");
+		devices.put(resource.id(), device);
+		Map<String, Effective<String>> parameters = CibView.parameters(resource);
+		parameters.keySet().removeAll(List.of("pcmk_host_list", "pcmk_host_map"));
+		delay(resource).ifPresent(delay -> parameters.remove(DELAY));
+		parameters.forEach((name, value) -> {
+			if (!isWrittenAsItIs(device, name, value.value()) || !lifting.set(device, name, value.value())) {
+				lifting.option(device, name, value.value());
+			}
+		});
+	}
+
+	/** The writer modernizes names and flags; an option keeps them as they are. */
+	private boolean isWrittenAsItIs(FenceDevice device, String name, String value) {
+		return agents.words().current(name).equals(name) && !name.matches("action|option|delay")
+				&& cluster.catalog().spec(device, name).filter(spec -> spec.type() instanceof ValueType.Flag && !value.matches("[01]")).isEmpty();
+	}
+
+	/** The head start of one node belongs to its call, so that the devices of all nodes are alike. */
+	private static Optional<String> delay(ConfigElement resource) {
+		return CibView.parameter(resource, DELAY).filter(delay -> delay.matches("[1-9][0-9]{0,2}s") && CibView.targets(resource).size() == 1);
+	}
+
+	private void method(EffectiveNode node, List<ConfigElement> level) {
+		FenceAgent agent = agents.of(devices.get(level.getFirst().id()).getAgent()).orElseThrow();
+		String name = FenceTargets.isOfPdus(agent) ? "pdu" : agent.name().replace("fence_", "").replace("ipmilan", "ipmi");
+		List<FenceMethod> earlier = Statements.all(node.design(), FenceMethod.class);
+		FenceMethod method = lifting.add(node.design(), MAKE.createFenceMethod());
+		method.setName(earlier.stream().anyMatch(m -> m.getName().equals(name)) ? name + "-" + (earlier.size() + 1) : name);
+		for (ConfigElement resource : level) {
+			FenceCall call = lifting.add(method, MAKE.createFenceCall());
+			call.setDevice(devices.get(resource.id()));
+			Optional.of(CibView.targets(resource).get(node.uname().value())).filter(plug -> !plug.isEmpty()).ifPresent(plug -> Parameters.set(call, plugKey(call), plug));
+			delay(resource).ifPresent(delay -> Parameters.set(call, "delay", delay));
+		}
+	}
+
+	private String plugKey(FenceCall call) {
+		String usual = agents.words().plug();
+		return Stream.of(usual, "port").filter(key -> cluster.catalog().spec(call.getDevice(), key).isPresent()).findFirst().orElse(usual);
+	}
+}

@@ -1,0 +1,53 @@
+package org.clusterwright.formats.stacks;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.formats.imports.ImportableFormat;
+import org.clusterwright.model.catalog.StackName;
+
+/** Works out which stack some files come from. */
+public final class StackDetection {
+	private static final Set<String> RELEASE_FILES = Set.of("/etc/os-release", "/etc/debian_version", "/etc/sysinfo.txt");
+	private static final Pattern DEBIAN = Pattern.compile("(?im)^(?:ID=|ID_LIKE=|Distribution:).{0,80}(?:debian|ubuntu)");
+	private static final Pattern RED_HAT = Pattern.compile("(?im)^(?:ID=|ID_LIKE=|Distribution:).{0,80}(?:rhel|red ?hat|fedora|centos|alma|rocky)");
+
+	private StackDetection() {
+	}
+
+	/** Whether a file is needed only because it names the distribution. A crm report has that in sysinfo.txt. */
+	public static boolean namesTheSystem(String path) {
+		return RELEASE_FILES.contains(path);
+	}
+
+	/** The cluster's own configuration counts most, then the distribution, then the kinds of the other files. If nothing tells, it is the usual stack. */
+	public static StackName of(List<FoundFile> files) {
+		List<StackName> stacks = best(List.of(StackName.values()), s -> Math.min(1, read(s, files, ImportableFormat::listsNodes)));
+		stacks = best(stacks, s -> files.stream().filter(f -> namesTheSystem(f.path()) && names(f, s)).count());
+		stacks = best(stacks, s -> read(s, files, format -> true));
+		return best(stacks, s -> files.stream().filter(f -> s == StackName.DEBIAN12 && f.text().contains("logfile: /var/log/corosync/")).count()).getFirst();
+	}
+
+	private static boolean names(FoundFile release, StackName stack) {
+		return switch (stack) {
+			case RHCS3 -> false;
+			case EL9 -> RED_HAT.matcher(release.text()).find();
+			case DEBIAN12 -> release.fileName().equals("debian_version") || DEBIAN.matcher(release.text()).find();
+		};
+	}
+
+	private static long read(StackName stack, List<FoundFile> files, Predicate<ImportableFormat> which) {
+		List<ImportableFormat> formats = NativeFormats.importable(stack).stream().filter(which).toList();
+		return files.stream().filter(file -> formats.stream().anyMatch(f -> (file.alone() || f.wants(file.path())) && f.recognises(file))).count();
+	}
+
+	private static List<StackName> best(List<StackName> stacks, Function<StackName, Long> score) {
+		return stacks.size() == 1 ? stacks : stacks.stream().collect(Collectors.groupingBy(score, TreeMap::new, Collectors.toList())).lastEntry().getValue();
+	}
+}
