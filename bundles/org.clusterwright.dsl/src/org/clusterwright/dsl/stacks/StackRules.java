@@ -2,8 +2,10 @@ package org.clusterwright.dsl.stacks;
 
 import org.clusterwright.dsl.validation.ClusterDslValidator;
 import org.clusterwright.dsl.validation.pacemaker.CibChecks;
+import org.clusterwright.dsl.validation.pacemaker.ConfigureChecks;
 import org.clusterwright.dsl.validation.pacemaker.CorosyncChecks;
 import org.clusterwright.dsl.validation.pacemaker.DrbdVersionChecks;
+import org.clusterwright.dsl.validation.pacemaker.OverrideSafetyChecks;
 import org.clusterwright.dsl.validation.pacemaker.RetiredChecks;
 import org.clusterwright.dsl.validation.pacemaker.StorageToolChecks;
 import org.clusterwright.dsl.validation.pacemaker.DeviceFileChecks;
@@ -23,7 +25,7 @@ import org.eclipse.xtext.validation.ComposedChecks;
 @ComposedChecks(validators = {
 		// the cluster
 		ClusterConfChecks.class, TotemChecks.class, FencedChecks.class, QuorumDiskChecks.class, ExclusiveChecks.class, StorageStartChecks.class,
-		RetiredChecks.class, CorosyncChecks.class, CibChecks.class,
+		RetiredChecks.class, CorosyncChecks.class, CibChecks.class, ConfigureChecks.class, OverrideSafetyChecks.class,
 
 		// the system
 		BootChecks.class, NetworkScriptChecks.class, DeviceFileChecks.class,

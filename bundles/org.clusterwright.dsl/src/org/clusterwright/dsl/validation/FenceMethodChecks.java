@@ -40,7 +40,7 @@ public class FenceMethodChecks extends DslChecks {
 		EffectiveCluster effective = effective(cluster);
 		for (EffectiveNode node : effective.nodes()) {
 			List<EffectiveFenceMethod> methods = effective.fencing().methods(node);
-			if (methods.isEmpty() && effective.nodes().size() > 1) {
+			if (methods.isEmpty() && effective.nodes().size() > 1 && !effective.stack().hasConfiguredFencing(effective, node)) {
 				report(Code.NOT_FENCED, node.design(), DesignPackage.Literals.NAMED__NAME, node.name().value());
 			}
 			for (EffectiveFenceMethod method : methods) {

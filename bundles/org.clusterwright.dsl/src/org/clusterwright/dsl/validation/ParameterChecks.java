@@ -6,6 +6,7 @@ import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.Silences;
 import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.Configure;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.SecretValue;
@@ -27,6 +28,13 @@ public class ParameterChecks extends DslChecks {
 	public void sectionIsKnown(Section section) {
 		if (section.getName() != null && !catalog(section).knows(section) && catalog(section).retired(Catalog.blockName(section), "*").isEmpty()) {
 			report(Code.UNKNOWN_SECTION, section, DesignPackage.Literals.NAMED__NAME, section.getName());
+		}
+	}
+
+	@Check
+	public void fileIsKnown(Configure block) {
+		if (block.getName() != null && !effective(block).stack().configurable().contains(block.getName())) {
+			report(Code.UNKNOWN_SECTION, block, DesignPackage.Literals.NAMED__NAME, "configure " + block.getName());
 		}
 	}
 

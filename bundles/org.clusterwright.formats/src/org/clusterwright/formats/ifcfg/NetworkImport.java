@@ -6,11 +6,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+
 import org.clusterwright.formats.NativeValues;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.ImportNote;
@@ -117,10 +119,9 @@ final class NetworkImport {
 			return;
 		}
 		setAddress(cluster, node.design(), found.get());
-		String host = node.hostName().value();
-		if ((names(found.get()).contains(host) || host.equals(found.get().toString())) && networks().noneMatch(n -> n.getRoles().contains(NetworkRole.CLUSTER))) {
-			network.getRoles().add(NetworkRole.CLUSTER);
-		}
+		Map<String, NetworkRole> links = draft.links().isEmpty() ? Map.of(node.hostName().value(), NetworkRole.CLUSTER) : draft.links();
+		Stream.concat(Stream.of(found.get().toString()), names(found.get()).stream()).map(links::get).filter(Objects::nonNull).findFirst()
+				.filter(role -> networks().noneMatch(n -> n.getRoles().contains(role))).ifPresent(network.getRoles()::add);
 	}
 
 	/** For a node without files: the address in this subnet that has its host name, or is named like that of a known node. */

@@ -70,7 +70,7 @@ public final class NativeFormats {
 	private NativeFormats() {
 	}
 
-	/** The formats of a stack that can be read into a design, in the order in which they are read: nodes first. They finish in reverse order. */
+	/** The formats of a stack that can be read into a design, in the order in which they are read, except that those which list the nodes go first. They finish in reverse order. */
 	public static List<ImportableFormat> importable(Stack stack) {
 		return importable(stack.name());
 	}
@@ -94,7 +94,7 @@ public final class NativeFormats {
 	private static List<ImportableFormat> pacemakerReaders(ImportableFormat network, ImportableFormat firewall) {
 		return List.of(
 				// The firewall and NFS finish after whatever makes services and DRBD resources.
-				firewall, new NfsConf(),
+				firewall, new NfsConf(), new CorosyncConf(), new Cib(),
 				new InstallSources(), new LibvirtDomains(), new HostnameFile(), new Hosts(), network, new LinkFiles(), new RawSysctl(),
 				new DrbdConf(), new RaidArrays(), new MultipathDisks(), new PartitionTables(), new VolumeGroups(), new Fstab(), new LvmConf());
 	}

@@ -57,6 +57,16 @@ public interface Stack {
 
 	LvmConfiguration lvmConfiguration(EffectiveCluster cluster);
 
+	/** What can follow {@code configure}. */
+	default List<String> configurable() {
+		return List.of();
+	}
+
+	/** Whether a {@code configure} block gives a node a fence device. */
+	default boolean hasConfiguredFencing(EffectiveCluster cluster, EffectiveNode node) {
+		return false;
+	}
+
 	/** How much of something the stack's programs can work with. */
 	record Limits(int clusterName, int nodes) {
 	}

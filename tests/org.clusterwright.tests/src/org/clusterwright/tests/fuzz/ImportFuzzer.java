@@ -23,6 +23,7 @@ import org.clusterwright.core.imports.ImportSources;
 import org.clusterwright.core.plan.ComparedFiles;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeReader;
+import org.clusterwright.formats.corosync.CorosyncParser;
 import org.clusterwright.formats.drbd.DrbdParser;
 import org.clusterwright.formats.hosts.HostsParser;
 import org.clusterwright.formats.ifcfg.IfcfgParser;
@@ -37,7 +38,7 @@ import org.clusterwright.tests.Tool;
 
 /** Reads mutated native files of every importable format; see {@code releng/bench/fuzz-import}. */
 public final class ImportFuzzer {
-	private static final List<NativeReader<?>> READERS = List.of(new XmlParser(), new IfcfgParser(), new HostsParser(), new DrbdParser(), new LvmParser());
+	private static final List<NativeReader<?>> READERS = List.of(new XmlParser(), new IfcfgParser(), new HostsParser(), new DrbdParser(), new LvmParser(), new CorosyncParser());
 	private static final Pattern WORD = Pattern.compile("[\\w.]+");
 	private static final List<String> ODD_WORDS = List.of("", "0", "-1", "99999999999999999999", "4294967296", "..", "a/b", "node", "'''", "300.1.1.1", "::");
 	/** An import takes hundreds of times as long as a reading. */

@@ -40,7 +40,7 @@ public class ConfigureChecks extends DslChecks {
 	private static final Pattern SCORE = Pattern.compile("[+-]?(?:INFINITY|[0-9]+)");
 	private static final Pattern TIME = Pattern.compile("(?i)[0-9.]+ *(?:ms|msec|us|usec|s|sec|m|min|h|hr)?|P[0-9TYMWDHS]+");
 	private static final Pattern NOT_IN_XML = Pattern.compile("[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f]");
-	private static final Pattern NOT_IN_COROSYNC = Pattern.compile("[\\x00-\\x08\\x0a-\\x1f]|\\{\\s*$");
+	private static final Pattern NOT_IN_COROSYNC = Pattern.compile("[\\x00-\\x08\\x0a-\\x1f{]");
 	/** Their ids refer to other elements. */
 	private static final Set<String> REFERENCES = Set.of("resource_ref", "obj_ref", "role");
 	/** What an element needs: one of the alternatives, each a list of attributes or children. */

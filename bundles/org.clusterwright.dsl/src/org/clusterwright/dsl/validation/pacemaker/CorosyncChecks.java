@@ -33,7 +33,7 @@ public class CorosyncChecks extends DslChecks {
 
 	@Check
 	public void valuesCanBeWritten(Cluster cluster) {
-		CorosyncTree.of(effective(cluster)).all().forEach(section -> section.attributes().forEach((key, value) -> {
+		CorosyncTree.derived(effective(cluster)).all().forEach(section -> section.attributes().forEach((key, value) -> {
 			if (!KEY.matcher(key).matches() || !VALUE.matcher(value.value()).matches()) {
 				refuse(value, "its configuration has no way to quote this; avoid braces and line breaks");
 			}

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.config.ConfigFile;
+import org.clusterwright.model.config.Overrides;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
@@ -48,6 +50,13 @@ public final class CibTree {
 
 	/** A fresh tree, from {@code <cib>} down. */
 	public static ConfigElement of(EffectiveCluster cluster) {
+		ConfigElement tree = derived(cluster);
+		Overrides.apply(ConfigFile.CIB, cluster.design(), tree);
+		return tree;
+	}
+
+	/** The same without the design's {@code configure} block. */
+	public static ConfigElement derived(EffectiveCluster cluster) {
 		return new CibTree(cluster).root;
 	}
 

@@ -8,6 +8,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.config.ConfigFile;
+import org.clusterwright.model.config.Overrides;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Heuristic;
 import org.clusterwright.model.design.NetworkRole;
@@ -44,6 +46,13 @@ public final class CorosyncTree {
 
 	/** A fresh tree. */
 	public static ConfigElement of(EffectiveCluster cluster) {
+		ConfigElement tree = derived(cluster);
+		Overrides.apply(ConfigFile.COROSYNC, cluster.design(), tree);
+		return tree;
+	}
+
+	/** The same without the design's {@code configure} block. */
+	public static ConfigElement derived(EffectiveCluster cluster) {
 		return new CorosyncTree(cluster).root;
 	}
 

@@ -31,6 +31,7 @@ public final class OcfAgents implements ResourceAgents {
 	private static final Map<String, Map<String, String>> DEFAULTS = Map.of(
 			"debian12 ocf:heartbeat:pgsql", Map.of("pgctl", "/usr/lib/postgresql/15/bin/pg_ctl"),
 			"debian12 ocf:heartbeat:mysql", Map.of("config", "/etc/mysql/my.cnf", "socket", "/run/mysqld/mysqld.sock"));
+	private static final SettingSpec ID = SettingSpec.of("id", ValueType.TEXT, "Its id in the CIB; by default its name and type", "Clusterwright");
 	private static final SettingSpec IN_PLACE = SettingSpec.of(INLINE, ValueType.FLAG, "Defined where the service starts it", "Clusterwright").orElse("no");
 
 	private final Map<String, ResourceType> types = new LinkedHashMap<>();
@@ -71,7 +72,7 @@ public final class OcfAgents implements ResourceAgents {
 
 	@Override
 	public boolean isEverywhere(String key) {
-		return ServiceSettings.OPERATIONS.stream().anyMatch(s -> s.key().equals(key));
+		return key.equals(ID.key()) || ServiceSettings.OPERATIONS.stream().anyMatch(s -> s.key().equals(key));
 	}
 
 	@Override
@@ -131,6 +132,7 @@ public final class OcfAgents implements ResourceAgents {
 		});
 		ServiceSettings.OPERATIONS.forEach(s -> specs.put(s.key(), s));
 		specs.put(INLINE, IN_PLACE);
+		specs.putIfAbsent(ID.key(), ID);
 		ResourceType.Timing timing = metadata.isEmpty() ? ResourceType.Timing.UNIT : new ResourceType.Timing(metadata.get(1), metadata.get(2), metadata.get(3), metadata.get(4));
 		return new ResourceType(agent, timing, nativeNames, DEFAULTS.getOrDefault(stack + " " + line.get(1), Map.of()),
 				new ResourceAgent(type, type.equals("ip") ? "address" : "name", List.copyOf(required), Collections.unmodifiableMap(specs)));

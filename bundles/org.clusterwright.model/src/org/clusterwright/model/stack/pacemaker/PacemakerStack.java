@@ -3,9 +3,13 @@ package org.clusterwright.model.stack.pacemaker;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.config.CibView;
+import org.clusterwright.model.config.ConfigFile;
+import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.effective.ClusterFile;
 import org.clusterwright.model.effective.Conventions;
@@ -141,5 +145,17 @@ public final class PacemakerStack implements Stack {
 	@Override
 	public LvmConfiguration lvmConfiguration(EffectiveCluster cluster) {
 		return new LockdConfiguration(cluster);
+	}
+
+	@Override
+	public List<String> configurable() {
+		return Stream.of(ConfigFile.values()).map(ConfigFile::word).toList();
+	}
+
+	@Override
+	public boolean hasConfiguredFencing(EffectiveCluster cluster, EffectiveNode node) {
+		return ConfigFile.CIB.block(cluster.design()).isPresent()
+				&& cluster.theme(CibView.class, () -> new CibView(CibTree.of(cluster))).fencing(node.uname().value()).stream().flatMap(List::stream)
+						.anyMatch(device -> device.origin().element() instanceof ConfigEntry && !CibView.agent(device).endsWith("fence_kdump"));
 	}
 }

@@ -103,7 +103,9 @@ final class Primitives {
 			apacheConfiguration(defined).ifPresent(file -> parameters.put("configfile", file));
 		}
 		List<Parameter> times = Stream.concat(resource.parameters().stream(), defined.parameters().stream()).toList();
-		cib.operations(cib.primitive(group, cib.id(name(resource), origin), agent, parameters), Operation.usual(resource.design(), type.timing(), times, onFailure));
+		Effective<String> id = times.stream().filter(p -> !p.isOption() && p.key().equals("id")).findFirst().map(p -> cib.id(p.value()))
+				.orElseGet(() -> cib.id(name(resource), origin));
+		cib.operations(cib.primitive(group, id, agent, parameters), Operation.usual(resource.design(), type.timing(), times, onFailure));
 	}
 
 	private String name(EffectiveResource resource) {
