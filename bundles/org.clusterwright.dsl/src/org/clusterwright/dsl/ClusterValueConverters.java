@@ -203,6 +203,7 @@ public class ClusterValueConverters extends AbstractDeclarativeValueConverterSer
 			switch (next) {
 				case 'n' -> out.append('\n');
 				case 't' -> out.append('\t');
+				case 'r' -> out.append('\r');
 				case '"', '\\' -> out.append(next);
 				default -> throw new IllegalArgumentException("'\\" + next + "' is not a valid escape; use \\\" \\\\ \\n or \\t");
 			}
@@ -211,7 +212,7 @@ public class ClusterValueConverters extends AbstractDeclarativeValueConverterSer
 	}
 
 	private static String quote(String text) {
-		return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n").replace("\t", "\\t") + "\"";
+		return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n").replace("\t", "\\t").replace("\r", "\\r") + "\"";
 	}
 
 	private static <T> IValueConverter<T> converter(Function<String, T> parse, Function<T, String> print) {

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+
 import org.clusterwright.core.imports.GeneratedFacts.Generated;
 import org.clusterwright.core.imports.ImportedLine.Outcome;
 import org.clusterwright.core.trace.TraceIndex;
@@ -96,6 +97,9 @@ final class LineReport {
 		Optional<Generated> same = candidates.stream().filter(g -> g.agreesWith(fact)).findFirst();
 		if (same.isPresent()) {
 			return agreements.computeIfAbsent(same.get(), this::agreement);
+		}
+		if (format.isState(fact)) {
+			return new Verdict(Outcome.LEFT_ALONE, "the state of the running cluster, not its configuration", Optional.empty());
 		}
 		if (!candidates.isEmpty()) {
 			return disagreement(source, fact, candidates.getFirst());

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.imports.GeneratedFacts;
 import org.clusterwright.core.imports.GeneratedFacts.Generated;
 import org.clusterwright.core.imports.ImportedFile;
@@ -53,7 +54,7 @@ final class Evidence {
 				if (node.isEmpty() && perNode) {
 					unassigned.add(file);
 				} else if (seen.add(List.of(node, file.path(), file.text()))) {
-					sources.add(new Source(format, node, file, format.facts(file.path(), file.text())));
+					sources.add(new Source(format, node, file, format.facts(file.path(), file.text()).stream().filter(fact -> !format.isState(fact)).toList()));
 				}
 			});
 		}

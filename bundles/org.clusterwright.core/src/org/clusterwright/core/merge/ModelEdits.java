@@ -142,6 +142,6 @@ final class ModelEdits {
 	}
 
 	private static boolean isParameter(EObject element) {
-		return element instanceof Setting || element instanceof Option;
+		return element instanceof Setting || element instanceof Option || element instanceof ConfigEntry entry && entry.getStatements().isEmpty();
 	}
 }

@@ -1,6 +1,7 @@
 package org.clusterwright.formats.cib;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -47,7 +48,7 @@ public final class Cib implements EditableFormat, ImportableFormat {
 
 	@Override
 	public List<NativeChange> changes(EffectiveCluster cluster, EffectiveNode node, NativeFile file, String edited) {
-		return new ConfigEdits(this, CibParser::parse, CibTree::derived).changes(cluster, node, file, edited);
+		return new ConfigEdits(this, CibParser::parse, CibTree::derived, Map.of("property", "pacemaker")).changes(cluster, node, file, edited);
 	}
 
 	@Override
@@ -91,5 +92,15 @@ public final class Cib implements EditableFormat, ImportableFormat {
 			return "that is the CIB that Pacemaker uses";
 		}
 		return CibImport.AGE.compare(used, other) > 0 ? "it is newer" : ImportableFormat.super.precedence(used, other);
+	}
+
+	@Override
+	public boolean isState(NativeFact fact) {
+		return CibImport.isState(fact);
+	}
+
+	@Override
+	public boolean isAddition(NativeFact fact) {
+		return !isState(fact);
 	}
 }

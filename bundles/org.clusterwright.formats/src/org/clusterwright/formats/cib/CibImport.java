@@ -108,8 +108,6 @@ final class CibImport {
 	}
 
 	private void dropState() {
-		files.forEach(f -> CibParser.parse(f.text()).facts().stream().filter(CibImport::isState)
-				.forEach(fact -> draft.leaveAlone(f, fact.offset(), "the state of the running cluster, not its configuration")));
 		ConfigElement root = cib.root();
 		root.attributes().keySet().removeAll(BOOKKEEPING);
 		CibTree.derived(draft.effective()).attributes().forEach(root.attributes()::putIfAbsent);

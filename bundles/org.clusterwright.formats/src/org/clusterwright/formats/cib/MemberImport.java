@@ -13,6 +13,7 @@ import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignFactory;
+import org.clusterwright.model.design.ResourceDefinition;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.Effective;
@@ -42,7 +43,8 @@ record MemberImport(Lifting lifting, EffectiveCluster cluster) {
 		return lifting.add(parent, resource);
 	}
 
-	ServiceResource add(Block parent, ConfigElement primitive) {
+	/** The instances of a per-node service share one definition. */
+	ServiceResource add(Block parent, ConfigElement primitive, boolean perNode) {
 		String agent = CibView.agent(primitive);
 		String type = type(primitive);
 		Map<String, Effective<String>> parameters = CibView.parameters(primitive);
@@ -51,7 +53,8 @@ record MemberImport(Lifting lifting, EffectiveCluster cluster) {
 			case "systemd" -> primitive.value("type").orElse(primitive.id());
 			default -> primitive.id().replaceFirst("-" + Pattern.quote(type) + "$", "");
 		};
-		ServiceResource resource = start(parent, type, name);
+		ServiceResource started = start(parent, type, name);
+		Block resource = perNode ? define(type, name) : started;
 		if (type.equals(ANY_AGENT)) {
 			lifting.set(resource, "type", agent);
 		}
@@ -63,7 +66,14 @@ record MemberImport(Lifting lifting, EffectiveCluster cluster) {
 		}
 		parameters.forEach((parameter, value) -> lifting.attempt(() -> lifting.option(resource, parameter, value.value())));
 		times(primitive, resource);
-		return resource;
+		return started;
+	}
+
+	private ResourceDefinition define(String type, String name) {
+		ResourceDefinition definition = DesignFactory.eINSTANCE.createResourceDefinition();
+		definition.setType(type);
+		definition.setName(name);
+		return lifting.add(cluster.design(), definition);
 	}
 
 	private String type(ConfigElement primitive) {

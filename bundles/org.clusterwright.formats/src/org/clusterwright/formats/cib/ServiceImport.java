@@ -104,7 +104,7 @@ final class ServiceImport {
 			parent = members.start(parent, "drbd", replica);
 		}
 		for (ConfigElement primitive : group.children("primitive")) {
-			parent = members.add(parent, primitive);
+			parent = members.add(parent, primitive, service.isPerNode());
 		}
 		if (!service.isPerNode()) {
 			domain(resource, service, Literals.SERVICE__DOMAIN);

@@ -57,7 +57,13 @@ final class StonithImport {
 	/** Which nodes any other device can fence is only known at run time. */
 	private boolean isPlainDevice(ConfigElement resource) {
 		return resource.tag().equals("primitive") && resource.id().matches("[A-Za-z][\\w.-]*") && CibView.agent(resource).startsWith("stonith:")
-				&& resource.value("type").flatMap(agents::of).isPresent() && !CibView.targets(resource).isEmpty();
+				&& !CibView.targets(resource).isEmpty() && resource.value("type").flatMap(agents::of).filter(agent -> hasPlugs(resource, agent)).isPresent();
+	}
+
+	/** Where a plug is needed and none is given, Pacemaker uses the node's name; a call would have to spell it out. */
+	private boolean hasPlugs(ConfigElement resource, FenceAgent agent) {
+		return !CibView.targets(resource).containsValue("") || agent.needs().stream().filter(need -> need.stream().anyMatch(agents.words()::isPlug))
+				.allMatch(need -> need.stream().anyMatch(CibView.parameters(resource)::containsKey));
 	}
 
 	private void device(ConfigElement resource) {

@@ -2,6 +2,7 @@ package org.clusterwright.formats.config;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -18,6 +19,7 @@ import org.clusterwright.model.config.ConfigDiff;
 import org.clusterwright.model.config.ConfigDiff.Entry;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.edit.ConfigBlocks;
+import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.findings.Place;
@@ -29,8 +31,10 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
  * otherwise to the {@code configure} block.
  *
  * @param derive gives the file's tree without any overrides
+ * @param sections the section of the design for each top-level word of the {@code configure} block that has one
  */
-public record ConfigEdits(NativeFormat format, Function<String, ParsedConfig> parser, Function<EffectiveCluster, ConfigElement> derive) {
+public record ConfigEdits(NativeFormat format, Function<String, ParsedConfig> parser, Function<EffectiveCluster, ConfigElement> derive,
+		Map<String, String> sections) {
 	/** Following the trace generates the file many times for each changed word. */
 	private static final int LARGEST_TRACED = 16;
 
@@ -65,7 +69,17 @@ public record ConfigEdits(NativeFormat format, Function<String, ParsedConfig> pa
 	}
 
 	private List<DesignChange> traced(EffectiveCluster cluster, EffectiveNode node, NativeFile file, String edited) {
-		return new TracedEdits(format, cluster, node, file, edited).changes().stream().flatMap(change -> change.ways().stream().limit(1)).toList();
+		List<DesignChange> parameters = difference(file, parser.apply(edited)).stream().filter(entry -> sections.containsKey(entry.key()))
+				.flatMap(entry -> entry.body().stream().flatMap(value -> parameter(cluster, sections.get(entry.key()), value).stream())).toList();
+		return !parameters.isEmpty() ? parameters
+				: new TracedEdits(format, cluster, node, file, edited).changes().stream().flatMap(change -> change.ways().stream().limit(1)).toList();
+	}
+
+	/** A new line has no trace to follow. */
+	private static Optional<DesignChange> parameter(EffectiveCluster cluster, String section, Entry entry) {
+		String key = entry.key().replace('_', '-');
+		return cluster.catalog().spec(section, key).flatMap(spec -> Lifting.designText(spec.type(), String.join(",", entry.values())))
+				.map(text -> new DesignChange(Reach.HERE, section + ": " + key + " " + text, () -> Parameters.set(Parameters.section(cluster.design(), section), key, text)));
 	}
 
 	private DesignChange override(EffectiveCluster cluster, NativeFile file, ParsedConfig wanted, List<Entry> difference) {

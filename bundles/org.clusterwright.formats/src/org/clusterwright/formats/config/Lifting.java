@@ -99,7 +99,7 @@ public final class Lifting {
 	/** Sets a parameter from a native value, if the block has that parameter and it takes the value. */
 	public boolean set(Block block, String key, String value) {
 		Optional<String> text = Stacks.catalog(block).spec(block, key).map(SettingSpec::type).filter(t -> Settings.find(block, key).isEmpty() && draft.isParameterName(key))
-				.flatMap(type -> Stream.of(type instanceof ValueType.Flag ? flag(value) : type.designText(value), value).filter(type::accepts).findFirst());
+				.flatMap(type -> designText(type, value));
 		text.ifPresent(t -> add(block, Parameters.setting(key, List.of(Parameters.text(t)))));
 		return text.isPresent();
 	}
@@ -128,6 +128,11 @@ public final class Lifting {
 	public void finish() {
 		new ConfigBlocks((entry, statement) -> List.of("", entry.key()).forEach(attribute -> comment(statement, entry.source(), attribute)))
 				.update(draft.design(), source.file(), List.of(), difference());
+	}
+
+	/** A native value in the design's spelling. */
+	static Optional<String> designText(ValueType type, String value) {
+		return Stream.of(type instanceof ValueType.Flag ? flag(value) : type.designText(value), value).filter(type::accepts).findFirst();
 	}
 
 	private static String flag(String value) {

@@ -1,6 +1,7 @@
 package org.clusterwright.formats.corosync;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -36,7 +37,8 @@ public final class CorosyncConf implements EditableFormat, ImportableFormat {
 
 	@Override
 	public List<NativeChange> changes(EffectiveCluster cluster, EffectiveNode node, NativeFile file, String edited) {
-		return new ConfigEdits(this, CorosyncParser::parse, CorosyncTree::derived).changes(cluster, node, file, edited);
+		return new ConfigEdits(this, CorosyncParser::parse, CorosyncTree::derived, Map.of("totem", "totem", "quorum", "votequorum", "logging", "logging"))
+				.changes(cluster, node, file, edited);
 	}
 
 	@Override

@@ -44,6 +44,11 @@ public interface ImportableFormat extends NativeFormat {
 		return false;
 	}
 
+	/** Whether a fact describes the running cluster at one moment. A design need not agree with it. */
+	default boolean isState(NativeFact fact) {
+		return false;
+	}
+
 	/** Whether it would change a node if the design generates this fact and the node's files lack it. */
 	default boolean isAddition(NativeFact fact) {
 		return true;

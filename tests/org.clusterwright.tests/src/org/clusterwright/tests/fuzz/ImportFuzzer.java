@@ -57,7 +57,8 @@ public final class ImportFuzzer {
 			tutorial.add(new FoundFile("an-node01" + file.path(), file.path().text(), Optional.of("an-node01"), file.content().text(), false));
 		}
 		tutorial.forEach(this::add);
-		for (Path folder : List.of(Tool.oracle("corpus"), Tool.oracle("seedfiles"), Designs.root().resolve("testdata/import"))) {
+		for (Path folder : List.of(Tool.oracle("corpus"), Tool.oracle("seedfiles"), Designs.root().resolve("testdata/import"),
+				Designs.root().resolve("testdata/pacemaker-import"))) {
 			try (Stream<Path> all = Files.walk(folder)) {
 				for (Path file : all.filter(f -> Files.isRegularFile(f) && f.toFile().length() <= LONGEST_SAMPLE).sorted().toList()) {
 					ImportSources.read(file.toString()).forEach(this::add);
