@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.files.OutputFile;
 import org.clusterwright.core.imports.DesignImport;
 import org.clusterwright.core.imports.ImportRefused;
@@ -55,6 +56,7 @@ final class Import implements Verb {
 		return """
 				SOURCE is a configuration file with any name; a folder with the root or /etc of one or more nodes; a tar archive of such a folder (a sosreport, a crm
 				report, a bundle); or ssh://[user@]host[:port], which is only read. Write NODE=SOURCE if a source does not say which node it is from.
+				The stack is detected from the files; --stack NAME overrides that.
 				Anything the language cannot express is kept as raw text. Conflicts, and lines that the design would drop or add, are listed on standard error.
 				  -o FILE         write the design to FILE instead of standard output
 				  --secrets FILE  save the passwords in a new file with mode 0600, for generate --secrets; the design contains only their names

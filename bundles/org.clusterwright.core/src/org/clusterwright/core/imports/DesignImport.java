@@ -95,6 +95,13 @@ public final class DesignImport {
 		return new ImportedDesign(design.text(), secrets, notes, imported, checked.result().findings());
 	}
 
+	/** The secrets that {@link #read} would find, without the cost of the design's text and the report. */
+	Map<String, String> secrets(List<FoundFile> files) {
+		DesignDraft draft = new DesignDraft(editor::isParameterName);
+		fill(draft, files);
+		return draft.secrets();
+	}
+
 	/** The files on the nodes that the design would patch although no source shows them. */
 	private static List<ImportNote> unsourced(EffectiveCluster cluster, List<ImportedFile> imported) {
 		Set<String> read = imported.stream().map(ImportedFile::format).collect(Collectors.toSet());

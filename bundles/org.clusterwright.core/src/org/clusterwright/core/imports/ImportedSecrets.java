@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.formats.imports.FoundFile;
@@ -42,7 +43,7 @@ public final class ImportedSecrets implements SecretSource {
 				reading.accept(source);
 				files.addAll(ImportSources.read(source));
 			}
-			return files.isEmpty() ? Map.of() : new DesignImport(language).read(files, sources).secrets();
+			return files.isEmpty() ? Map.of() : new DesignImport(language).secrets(files);
 		} catch (IOException | ImportRefused e) {
 			return Map.of(); // the placeholders stay, and are reported as always
 		}

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.clusterwright.dsl.ide.TextLimits;
 import org.clusterwright.formats.imports.FileOwners;
@@ -16,6 +17,8 @@ import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.formats.stacks.StackDetection;
+import org.clusterwright.model.effective.Stack;
+import org.clusterwright.model.stack.Stacks;
 
 /** Collects the configuration files of a folder, an archive or a running node, and works out where each machine's root is. Entries are paths inside the source, starting with a slash. */
 final class SourceTree {
@@ -29,7 +32,7 @@ final class SourceTree {
 	static final String LIVE_CIB = "/var/lib/pacemaker/cib/cib.xml";
 	/** Files that matter to a cluster, but that no format reads. */
 	private static final Pattern RELEVANT = Pattern.compile("/etc/(?:(?:cluster|corosync|pacemaker|booth|drbd\\.d|dlm)/.*[^/]|exports|(?:resolv|ntp|chrony|chrony/chrony)\\.conf"
-			+ "|(?:sysconfig|default)/(?:cman|rgmanager|corosync|pacemaker|sbd|dlm|libvirt-guests)|iscsi/\\w+\\.\\w+|libvirt/(?:libvirtd|qemu)\\.conf|netplan/.+)");
+			+ "|(?:sysconfig|default)/(?:corosync|pacemaker|sbd|dlm|libvirt-guests)|iscsi/\\w+\\.\\w+|libvirt/(?:libvirtd|qemu)\\.conf|netplan/.+)");
 	private static final int MAX_TOTAL_BYTES = 16 << 20;
 	private static final int MOST_FILES = 10_000;
 	private static final int MOST_ENTRIES = 1_000_000;
@@ -76,10 +79,15 @@ final class SourceTree {
 		}
 		String path = locate(entry).path();
 		boolean wanted = FileOwners.namesTheMachine(path) || StackDetection.namesTheSystem(path) || formats.stream().anyMatch(f -> f.wants(path));
-		if (!wanted && RELEVANT.matcher(path).matches()) {
+		if (!wanted && isRelevant(path)) {
 			skip(entry, "not read: a design does not describe this file, so copy it to new nodes yourself");
 		}
 		return wanted;
+	}
+
+	private static boolean isRelevant(String path) {
+		Stack.Programs daemons = Stacks.usual().programs();
+		return RELEVANT.matcher(path).matches() || Stream.of(daemons.membership(), daemons.services()).anyMatch(name -> path.equals("/etc/sysconfig/" + name));
 	}
 
 	/** Reads a file, up to one byte more than is allowed. */

@@ -55,7 +55,7 @@ class DesignProposals extends IdeContentProposalProvider {
 
 	@Override
 	protected boolean filterKeyword(Keyword keyword, ContentAssistContext context) {
-		if (ConfigFile.of(block(context)).isPresent()
+		if (ConfigFile.of(context.getCurrentModel()).isPresent() && ConfigFile.of(block(context)).isPresent()
 				|| keyword.getValue().equals("configure") && cluster(context).filter(c -> Stacks.of(c).configurable().isEmpty()).isPresent()) {
 			return false;
 		}

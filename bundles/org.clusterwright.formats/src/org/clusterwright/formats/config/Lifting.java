@@ -39,6 +39,8 @@ public final class Lifting {
 	/** Each trial compares two whole trees, so a larger file gets fewer. */
 	private static final int MOST_COMPARED_ELEMENTS = 200_000;
 	private static final int MOST_TRIALS = 400;
+	/** With fewer, so little of a large file would be lifted that it is not worth the time. */
+	private static final int FEWEST_TRIALS = 50;
 
 	private final DesignDraft draft;
 	private final ParsedConfig source;
@@ -52,7 +54,8 @@ public final class Lifting {
 		this.draft = draft;
 		this.source = source;
 		this.derive = derive;
-		this.trials = Math.min(MOST_TRIALS, MOST_COMPARED_ELEMENTS / source.root().all().count());
+		long affordable = MOST_COMPARED_ELEMENTS / source.root().all().count();
+		this.trials = affordable < FEWEST_TRIALS ? 0 : Math.min(MOST_TRIALS, affordable);
 	}
 
 	public DesignDraft draft() {
