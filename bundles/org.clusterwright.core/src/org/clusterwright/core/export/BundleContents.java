@@ -24,6 +24,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.effective.RequiredPackage;
+import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.stack.Stacks;
 
 /** Makes the bundles of a request: what is in them, not how they are written. */
@@ -78,7 +79,8 @@ final class BundleContents {
 		entries.addAll(scripts);
 		packages.forEach(p -> entries.add(p.entry()));
 		Set<String> secrets = new TreeSet<>();
-		tree.files().forEach(f -> secrets.addAll(f.secrets()));
+		// Including those that a step fills in: they are piped to it from secrets.gpg.
+		tree.files().forEach(f -> secrets.addAll(Secrets.namesIn(f.content().text())));
 		Manifest manifest = new Manifest(gates, sources);
 		manifest.head(cluster, node, secrets, needed);
 		for (NativeFile file : tree.files()) {

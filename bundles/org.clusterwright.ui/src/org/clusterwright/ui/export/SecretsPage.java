@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import org.clusterwright.core.export.SecretSeal;
 import org.clusterwright.core.write.SecretFile;
 import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.PathField;
 import org.clusterwright.ui.design.LastWritten;
@@ -39,7 +40,7 @@ final class SecretsPage extends WizardPage {
 
 	SecretsPage(ReadyDesign.Ready design) {
 		super("secrets");
-		design.plan().trees().forEach(t -> t.files().forEach(f -> names.addAll(f.secrets())));
+		design.plan().trees().forEach(t -> t.files().forEach(f -> names.addAll(Secrets.namesIn(f.content().text()))));
 		remembered = LastWritten.secrets(design.file());
 		setTitle(Messages.export_secretsTitle);
 		setDescription(names.isEmpty() ? Messages.export_secretsNone : NLS.bind(Messages.export_secretsDescription, String.join(", ", names)));

@@ -28,7 +28,8 @@ public final class NativeColouring {
 	private static final Pattern HOSTS = Pattern.compile("(?<comment>#.*)|(?<number>^[0-9A-Fa-f.:]+)|(?<key>$^)|(?<string>$^)|(?<keyword>$^)|" + SECRET, Pattern.MULTILINE);
 	private static final Pattern AWK = Pattern.compile("(?<comment>#.*)|(?<string>\"(?:[^\"\\\\\n]|\\\\.)*+\")|(?<keyword>\\b(?:BEGIN|END|if|else|for|while|do|next|print|printf|function|return|in|getline|exit|delete)\\b)"
 			+ "|(?<key>\\$\\w+)|(?<number>\\b\\d+\\b)|" + SECRET, Pattern.MULTILINE);
-	private static final Pattern PLAIN = Pattern.compile("(?<comment>^\\s*#.*)|(?<string>\"[^\"\n]*\")|(?<key>$^)|(?<number>$^)|(?<keyword>$^)|" + SECRET, Pattern.MULTILINE);
+	private static final Pattern PLAIN = Pattern.compile("(?<comment>^\\s*#.*)|(?<string>\"[^\"\n]*\")|(?<key>^[\\w.-]+(?==))|(?<number>$^)|"
+			+ "(?<keyword>^\\[[\\w-]+\\]|^(?:auto|iface)\\b)|" + SECRET, Pattern.MULTILINE);
 
 	private NativeColouring() {
 	}

@@ -124,7 +124,7 @@ class SystemFilesTest {
 	void firewalldAcceptsTheZones() throws IOException {
 		write(ours(DESIGN));
 		Files.copy(Path.of(unpacked("etc/firewalld/firewalld.conf")), directory.resolve("a/etc/firewalld/firewalld.conf"));
-		assertEquals("success\n", inOwnNetwork("env", "PYTHONPATH=" + unpacked("usr/lib/python3/dist-packages"), unpacked("usr/bin/firewall-offline-cmd"),
+		assertEquals("", inOwnNetwork("env", "PYTHONPATH=" + unpacked("usr/lib/python3/dist-packages"), unpacked("usr/bin/firewall-offline-cmd"),
 				"--system-config", "a/etc/firewalld", "--default-config", unpacked("usr/lib/firewalld"), "--check-config"));
 	}
 

@@ -1,0 +1,4 @@
+<zone>
+  <service name="ssh"/>
+  <service name="high-availability"/>
+</zone>
