@@ -21,6 +21,6 @@ fi
 if [ -n "$jdk_best" ]; then
   JAVA_HOME=$jdk_best; export JAVA_HOME
 else
-  echo "Clusterwright needs a JDK of 21 or newer: none under /usr/lib/jvm. Install one (Temurin 25, say) or set JAVA_HOME to it." >&2
+  echo "Clusterwright needs JDK 21 or newer, and found none under /usr/lib/jvm. Install one, such as Temurin 25, or set JAVA_HOME." >&2
   return 1
 fi

@@ -99,7 +99,7 @@ public record SshHost(String name, String address, int port, String user, List<S
 		if (jump.isEmpty() && command.isPresent()) {
 			Matcher forwarder = FORWARDER.matcher(command.get());
 			if (!forwarder.matches()) {
-				throw new IOException("the configuration of ssh reaches " + settings.host() + " by a ProxyCommand, which is not run here; write ProxyJump instead");
+				throw new IOException("the SSH configuration for " + settings.host() + " uses ProxyCommand, which is not supported; use ProxyJump instead");
 			}
 			jump = Optional.of(forwarder.group(1) == null ? forwarder.group(2) : forwarder.group(1));
 		}

@@ -36,7 +36,7 @@ final class PackageFiles {
 			files = all.filter(f -> f.getFileName().toString().endsWith(format.extension())).sorted(Comparator.comparing(f -> f.getFileName().toString(), BundlePath.ORDER)).toList();
 		}
 		if (files.isEmpty()) {
-			throw new IOException(directory + " holds no file *" + format.extension());
+			throw new IOException(directory + " contains no files matching *" + format.extension());
 		}
 		List<Found> found = new ArrayList<>();
 		for (Path file : files) {

@@ -149,7 +149,7 @@ class BundleContentsTest {
 	void whatIsNoPackageIsRefusedByName() throws IOException {
 		BundleRequest request = Exports.tutorial(out(), BundleFormat.TAR_GZ);
 		Path packages = Files.createDirectory(top.resolve("rpms"));
-		assertComplaint("holds no file *.rpm", Exports.withPackages(request, packages));
+		assertComplaint("contains no files matching *.rpm", Exports.withPackages(request, packages));
 		Path file = Files.writeString(packages.resolve("cman.rpm"), "x".repeat(200));
 		assertComplaint(file + " is not an RPM package", Exports.withPackages(request, packages));
 		assertComplaint("is not a directory", Exports.withPackages(request, file));

@@ -75,7 +75,7 @@ class SshHostTest {
 		assertEquals(2, host("an-node01", bastion + "ProxyCommand ssh -q -W %h:%p bastion\n").via().size());
 		assertEquals(2, host("an-node01", bastion + "ProxyCommand ssh bastion -W %h:%p\n").via().size());
 		assertEquals(0, host("an-node01", bastion + "ProxyJump none\n").via().size());
-		assertTrue(assertThrows(IOException.class, () -> host("an-node01", "ProxyCommand nc %h %p\n")).getMessage().contains("write ProxyJump instead"));
+		assertTrue(assertThrows(IOException.class, () -> host("an-node01", "ProxyCommand nc %h %p\n")).getMessage().contains("use ProxyJump instead"));
 		assertTrue(assertThrows(IOException.class, () -> host("an-node01", "ProxyJump an-node01\n")).getMessage().contains("by way of itself"));
 	}
 }

@@ -92,7 +92,7 @@ class FieldStorageTest {
 		assertEquals("primary [my]\nmkfs.ext4 [/dev/drbd0]\nsecondary [my]\nprimary [r1]\nmkfs.xfs [/dev/drbd1]\nsecondary [r1]\n", node.calls());
 		assertEquals(1, node.run(script, "no\n").exit());
 		assertEquals("primary [my]\nsecondary [my]\n", node.calls());
-		assertHas(node.program("blkid", "echo ext4").run(script, "yes\nyes\n").output(), "/dev/drbd0 already has", "/dev/drbd1 holds data");
+		assertHas(node.program("blkid", "echo ext4").run(script, "yes\nyes\n").output(), "/dev/drbd0 already has", "/dev/drbd1 already contains data");
 		assertFalse(node.calls().contains("mkfs"));
 	}
 
