@@ -74,6 +74,16 @@ public final class Messages extends NLS {
 	public static String diagram_png;
 	public static String diagram_print;
 	public static String diagram_printTitle;
+	public static String diagram_filtered;
+	public static String diagram_show;
+	public static String diagram_showGuests;
+	public static String diagram_showNodes;
+	public static String diagram_showNotes;
+	public static String diagram_showParts;
+	public static String diagram_showPower;
+	public static String diagram_showSelect;
+	public static String diagram_showSystem;
+	public static String diagram_showTitle;
 	public static String diagram_sizes;
 	public static String diagram_storage;
 	public static String diagram_svg;
@@ -220,6 +230,8 @@ public final class Messages extends NLS {
 	public static String legend_disk;
 	public static String legend_drbd;
 	public static String legend_elsewhere;
+	public static String legend_error;
+	public static String legend_warning;
 	public static String legend_fence;
 	public static String legend_fileSystem;
 	public static String legend_free;

@@ -9,6 +9,11 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.clusterwright.core.diagram.DiagramOptions;
+import org.clusterwright.core.diagram.DiagramOptions.Layer;
 import org.clusterwright.core.diagram.FigureComment;
 import org.clusterwright.core.diagram.NetworkScene;
 import org.clusterwright.core.diagram.Palette;
@@ -62,6 +67,8 @@ final class Diagram implements Verb {
 				  --kind network   guests, bridges, bonds, NICs, switches, BMCs and power
 				  --format FORMAT  svg, png or txt (default: from the extension of the -o file, otherwise txt)
 				  --sizes          show sizes (storage)
+				  --nodes A,B      show only these nodes
+				  --hide PARTS     hide any of guests,system,power,notes
 				  --dark           use a dark background (svg, png)
 				  --comment        start each line with #, for use as a file header (txt)
 				  --scale N        scale factor, 0.5 to 8 (png; default: 2)
@@ -71,7 +78,7 @@ final class Diagram implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(words, Set.of("--kind", "--format", Arguments.OUTPUT, "--scale"), Set.of("--sizes", "--dark", "--comment"));
+		Arguments arguments = Arguments.parse(words, Set.of("--kind", "--format", Arguments.OUTPUT, "--scale", "--nodes", "--hide"), Set.of("--sizes", "--dark", "--comment"));
 		if (arguments.operands().size() != 1) {
 			throw new UsageException("specify one file");
 		}
@@ -92,7 +99,8 @@ final class Diagram implements Verb {
 			return FINDINGS;
 		}
 		EffectiveCluster cluster = Stacks.effective(design.root().get());
-		Scene scene = kind.equals("storage") ? StorageScene.of(cluster, arguments.has("--sizes")) : NetworkScene.of(cluster);
+		DiagramOptions options = options(arguments, cluster);
+		Scene scene = kind.equals("storage") ? StorageScene.of(cluster, options) : NetworkScene.of(cluster, options);
 		Palette palette = arguments.has("--dark") ? Palette.DARK : Palette.LIGHT;
 		byte[] picture = switch (format) {
 			case "svg" -> SvgPicture.of(scene, palette).getBytes(StandardCharsets.UTF_8);
@@ -118,5 +126,21 @@ final class Diagram implements Verb {
 			throw new UsageException("--scale must be a number from 0.5 to 8");
 		}
 		return scale;
+	}
+
+	private static DiagramOptions options(Arguments arguments, EffectiveCluster cluster) throws UsageException {
+		List<String> nodes = cluster.nodes().stream().map(n -> n.name().value()).toList();
+		List<String> shown = someOf(arguments, "--nodes", nodes);
+		List<String> hidden = someOf(arguments, "--hide", Stream.of(Layer.values()).map(Layer::word).toList());
+		return new DiagramOptions(arguments.has("--sizes"), nodes.stream().filter(n -> !shown.isEmpty() && !shown.contains(n)).collect(Collectors.toSet()),
+				Stream.of(Layer.values()).filter(l -> hidden.contains(l.word())).collect(Collectors.toSet()));
+	}
+
+	private static List<String> someOf(Arguments arguments, String option, List<String> allowed) throws UsageException {
+		List<String> words = arguments.value(option).map(v -> List.of(v.split(",", -1))).orElse(List.of());
+		if (!allowed.containsAll(words)) {
+			throw new UsageException(option + " takes a comma-separated list of: " + String.join(", ", allowed));
+		}
+		return words;
 	}
 }

@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+
+import org.clusterwright.core.diagram.DiagramOptions.Layer;
+import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.diagram.Shape.Link;
 import org.clusterwright.core.diagram.Shape.LinkKind;
@@ -13,15 +16,18 @@ import org.clusterwright.core.diagram.Shape.Mark;
 import org.clusterwright.core.facts.FencePaths;
 import org.clusterwright.core.facts.SinglePoints;
 import org.clusterwright.model.design.Pdu;
+import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Switch;
 import org.clusterwright.model.design.SwitchPort;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.eclipse.emf.ecore.EObject;
 
 /**
- * Networks, power and fencing: the nodes in a row, guests on bridges on bonds on NICs; below them each switch and PDU as a bar across all nodes, into
+ * Networks, power and fencing: the nodes in rows, guests on bridges on bonds on NICs; below each row its switches and PDUs as bars, into
  * which cables drop. Below, in words: how each node is fenced and over which switch, and what is a single point of failure; those are marked in the picture too.
  */
 public final class NetworkScene {
@@ -32,59 +38,89 @@ public final class NetworkScene {
 
 	private final EffectiveCluster cluster;
 	private final SinglePoints points;
+	private final DiagramOptions options;
+	private final Optional<Section> arbiter;
 	private final List<Shape> shapes = new ArrayList<>();
 	private final Map<EObject, Integer> bars = new LinkedHashMap<>();
 	private int right;
-	private int notesWidth;
+	private int widest;
 
-	private NetworkScene(EffectiveCluster cluster) {
+	private NetworkScene(EffectiveCluster cluster, DiagramOptions options) {
+		this.options = options;
+		this.arbiter = cluster.daemons().section("qdevice");
 		this.cluster = cluster;
 		this.points = new SinglePoints(cluster);
 	}
 
 	public static Scene of(EffectiveCluster cluster) {
-		return new NetworkScene(cluster).build();
+		return of(cluster, DiagramOptions.ALL);
+	}
+
+	public static Scene of(EffectiveCluster cluster, DiagramOptions options) {
+		return new NetworkScene(cluster, options).build();
 	}
 
 	private Scene build() {
-		List<Switch> switches = Statements.all(cluster.design(), Switch.class);
-		List<Pdu> pdus = Statements.all(cluster.design(), Pdu.class);
-		List<NodeCard> cards = cluster.nodes().stream().map(n -> new NodeCard(cluster, n, points)).toList();
-		int above = cards.stream().mapToInt(NodeCard::rowsAbove).max().orElse(0);
+		List<EObject> all = new ArrayList<>(Statements.all(cluster.design(), Switch.class));
+		all.addAll(options.shows(Layer.POWER) ? Statements.all(cluster.design(), Pdu.class) : List.of());
+		arbiter.ifPresent(all::add);
+		List<NodeCard> cards = options.nodes(cluster).stream().map(n -> new NodeCard(cluster, n, points, options)).toList();
+		int columns = BETWEEN_NODES + (int) cards.stream().mapToInt(NodeCard::width).average().orElse(0);
+		int top = 0;
+		for (List<NodeCard> row : Rows.wrap(cards, columns, NodeCard.bottom(rowsAbove(cards)) + BARS_APART * (all.size() + 1), 1)) {
+			int first = shapes.size();
+			int height = row(row, all, top == 0);
+			Rows.lower(shapes.subList(first, shapes.size()), top);
+			top += height + 1;
+		}
+		int end = top;
+		if (options.shows(Layer.NOTES)) {
+			end = paths(top);
+			end = singlePoints(end == top ? top : end + 1);
+		}
+		return new Scene("Network and fencing of " + cluster.name().value(), widest * Grid.COLUMN, (end == top ? top - 1 : end) * Grid.ROW, true, shapes);
+	}
+
+	private static int rowsAbove(List<NodeCard> cards) {
+		return cards.stream().mapToInt(NodeCard::rowsAbove).max().orElse(0);
+	}
+
+	/** The first row has all bars and the links between them; later ones repeat the bars that they use. Returns the height in grid rows. */
+	private int row(List<NodeCard> cards, List<EObject> all, boolean isFirst) {
+		int start = shapes.size();
+		int above = rowsAbove(cards);
 		int bottom = NodeCard.bottom(above);
-		int row = bottom + BARS_APART;
-		int labels = 0;
-		for (EObject bar : concat(switches, pdus)) {
-			bars.put(bar, row);
-			row += BARS_APART;
-			labels = Math.max(labels, Grid.widthOf(label(bar)));
-		}
-		int column = labels == 0 ? 0 : labels + LEFT_OF_NODES;
+		right = all.stream().mapToInt(bar -> Grid.widthOf(label(bar)) + LEFT_OF_NODES).max().orElse(0);
+		List<NodeCard.Cable> cables = new ArrayList<>();
 		for (NodeCard card : cards) {
-			NodeCard.Placed placed = card.place(column, above);
+			NodeCard.Placed placed = card.place(right, above);
 			shapes.addAll(placed.shapes());
-			placed.cables().forEach(this::plug);
-			column += card.width() + BETWEEN_NODES;
+			cables.addAll(placed.cables());
+			arbiter.ifPresent(q -> cables.add(new NodeCard.Cable(right + 2, bottom, q, LinkKind.PART, Optional.empty(), q, Mark.NONE, List.of("asks for a quorum vote"))));
+			right += card.width() + BETWEEN_NODES;
 		}
-		right = column;
-		pdus.forEach(this::control);
-		switches.forEach(this::uplinks);
-		int barWidth = Math.max(right, labels + 1);
-		int notes = Math.max(bottom + 1, row - 1) + 1;
-		int end = paths(notes);
-		end = singlePoints(end == notes ? notes : end + 1);
-		int width = Math.max(barWidth, notesWidth);
-		List<Shape> all = new ArrayList<>();
-		bars.forEach((bar, at) -> all.add(Grid.box(0, at, barWidth, bar instanceof Switch ? Kind.SWITCH : Kind.PDU, label(bar), points.isBar(bar) ? Mark.SINGLE_POINT : Mark.NONE, Optional.of(bar), tip(bar))));
-		all.addAll(shapes);
-		return new Scene("Network and fencing of " + cluster.name().value(), width * Grid.COLUMN, (end == notes ? notes - 1 : end) * Grid.ROW, true, all);
+		bars.clear();
+		all.stream().filter(bar -> isFirst || cables.stream().anyMatch(c -> c.bar() == bar)).forEach(bar -> bars.put(bar, bottom + BARS_APART * (bars.size() + 1)));
+		cables.forEach(this::plug);
+		if (isFirst) {
+			Statements.all(cluster.design(), Pdu.class).stream().filter(bars::containsKey).forEach(this::control);
+			Statements.all(cluster.design(), Switch.class).forEach(this::uplinks);
+		}
+		shapes.addAll(start, bars.keySet().stream().map(this::bar).toList());
+		widest = Math.max(widest, right);
+		return bottom + BARS_APART * (bars.size() + 1) - 1;
+	}
+
+	private Box bar(EObject bar) {
+		Kind kind = bar instanceof Switch ? Kind.SWITCH : bar instanceof Pdu ? Kind.PDU : Kind.QUORUM_DEVICE;
+		return Grid.box(0, bars.get(bar), right, kind, label(bar), points.isBar(bar) ? Mark.SINGLE_POINT : Mark.NONE, Optional.of(bar), tip(bar));
 	}
 
 	/** How each node is fenced, a line for each, the methods below each other. Returns the row behind. */
 	private int paths(int from) {
 		FencePaths paths = new FencePaths(cluster);
 		Map<EffectiveNode, List<String>> fenced = new LinkedHashMap<>();
-		cluster.nodes().forEach(n -> fenced.put(n, paths.of(n)));
+		options.nodes(cluster).forEach(n -> fenced.put(n, paths.of(n)));
 		if (fenced.values().stream().allMatch(List::isEmpty)) {
 			return from;
 		}
@@ -104,7 +140,7 @@ public final class NetworkScene {
 				note(columns.get(i), row, node.getValue().get(i), Optional.of(cluster.fencing().methods(node.getKey()).get(i).design()), Mark.NONE);
 			}
 			if (node.getValue().isEmpty()) {
-				note(names, row, "nothing fences it", element, Mark.SINGLE_POINT);
+				note(names, row, "no fence method", element, Mark.SINGLE_POINT);
 			}
 			row++;
 		}
@@ -126,14 +162,8 @@ public final class NetworkScene {
 
 	private void note(int column, int row, String text, Optional<EObject> element, Mark mark) {
 		int width = Grid.widthOf(text) - (mark == Mark.SINGLE_POINT ? 0 : 2);
-		notesWidth = Math.max(notesWidth, column + width);
+		widest = Math.max(widest, column + width);
 		shapes.add(Grid.area(column, row, width, 1, Kind.NOTE, List.of(text), mark, element, List.of()));
-	}
-
-	private static List<EObject> concat(List<Switch> switches, List<Pdu> pdus) {
-		List<EObject> all = new ArrayList<>(switches);
-		all.addAll(pdus);
-		return all;
 	}
 
 	/** A cable from a box of a node into its bar, with the number of the port or outlet there. */
@@ -148,7 +178,7 @@ public final class NetworkScene {
 	private void socket(int column, int row, Optional<String> port, EObject element, Mark mark) {
 		String text = port.orElse("o");
 		int length = length(text);
-		shapes.add(Grid.box(column - (length - 1) / 2, row, length, Kind.PLUG, text, mark, Optional.of(element), List.of(port.map(p -> "port " + p).orElse("the design does not say which port"))));
+		shapes.add(Grid.box(column - (length - 1) / 2, row, length, Kind.PLUG, text, mark, Optional.of(element), List.of(port.map(p -> "port " + p).orElse(element instanceof Section ? "quorum vote" : "port not specified"))));
 	}
 
 	private static int length(String text) {
@@ -187,16 +217,21 @@ public final class NetworkScene {
 		return switch (bar) {
 			case Switch s -> s.getName() + (s.getAddress() == null ? "" : " " + s.getAddress());
 			case Pdu p -> p.getName() + (p.getAddress() == null ? "" : " " + p.getAddress());
+			case Section q -> "qnetd " + Settings.text(q, "host").map(Effective::value).orElse("");
 			default -> throw new IllegalStateException("no bar: " + bar.eClass().getName());
 		};
 	}
 
 	private List<String> tip(EObject bar) {
-		String what = bar instanceof Switch ? "switch" : "power distribution unit";
+		String what = bar instanceof Switch ? "switch" : bar instanceof Pdu ? "PDU" : "quorum device: a host outside the cluster that breaks ties";
 		List<String> agents = cluster.fencing().devices().stream().filter(d -> bar instanceof Pdu && Objects.equals(d.design().getPdu(), bar)).map(d -> "fence device " + d.name().value() + " (" + d.agent().value() + ")")
 				.toList();
 		List<String> tip = new ArrayList<>(List.of(what));
 		tip.addAll(agents);
+		if (points.isBar(bar)) {
+			tip.add("single point of failure");
+			points.sentences().entrySet().stream().filter(s -> s.getValue() == bar).forEach(s -> tip.add(s.getKey()));
+		}
 		return tip;
 	}
 }

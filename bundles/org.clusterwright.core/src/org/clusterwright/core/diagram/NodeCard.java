@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
+import org.clusterwright.core.diagram.DiagramOptions.Layer;
 import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.diagram.Shape.Link;
 import org.clusterwright.core.diagram.Shape.LinkKind;
@@ -63,6 +64,8 @@ final class NodeCard {
 	private final EffectiveCluster cluster;
 	private final EffectiveNode node;
 	private final SinglePoints points;
+	private final DiagramOptions options;
+	private final GuestHomes homes;
 	private final List<Group> groups = new ArrayList<>();
 	private final Optional<Bmc> bmc;
 	private final List<Psu> supplies;
@@ -70,12 +73,14 @@ final class NodeCard {
 	private List<Shape> shapes = new ArrayList<>();
 	private List<Cable> cables = new ArrayList<>();
 
-	NodeCard(EffectiveCluster cluster, EffectiveNode node, SinglePoints points) {
+	NodeCard(EffectiveCluster cluster, EffectiveNode node, SinglePoints points, DiagramOptions options) {
+		this.options = options;
+		this.homes = new GuestHomes(cluster);
 		this.cluster = cluster;
 		this.points = points;
 		this.node = node;
-		this.bmc = cluster.hardware().bmc(node);
-		this.supplies = Statements.all(node.design(), Psu.class);
+		this.bmc = cluster.hardware().bmc(node).filter(b -> options.shows(Layer.POWER));
+		this.supplies = options.shows(Layer.POWER) ? Statements.all(node.design(), Psu.class) : List.of();
 		this.nicWidth = Math.max(LEAST_NIC, cluster.hardware().nics(node).stream().mapToInt(n -> Grid.widthOf(n.name().value())).max().orElse(0));
 		for (EffectiveBond bond : cluster.bonding().all()) {
 			List<EffectiveNic> members = cluster.hardware().members(node, bond);
@@ -95,7 +100,7 @@ final class NodeCard {
 			String address = cluster.networks().addresses(node, n).stream().map(a -> " " + a.value()).collect(Collectors.joining());
 			boolean bridged = n.design().getBridge() != null;
 			String label = n.name().value() + (bridged ? " " + n.device().value() : "") + address;
-			List<EffectiveGuest> guests = !bridged ? List.<EffectiveGuest> of()
+			List<EffectiveGuest> guests = !bridged || !options.shows(Layer.GUESTS) ? List.<EffectiveGuest> of()
 					: cluster.guests().all().stream().filter(g -> (g.nodes().isEmpty() || g.nodes().contains(node)) && g.nics().stream().anyMatch(c -> c.bridge().value().equals(n.device().value()))).toList();
 			if (guests.size() <= MANY_GUESTS) {
 				return new Floor(n, label, guests, 0);
@@ -171,14 +176,14 @@ final class NodeCard {
 			at += width(group) + BETWEEN_GROUPS;
 		}
 		if (bmc.isPresent()) {
-			foot(bmc.get(), Kind.BMC, bmcLabel(bmc.get()), at, row, mark(bmc.get()), tip(bmc.get(), "baseboard management controller: a way to fence " + node.name().value(), plugged(bmc.get())));
+			foot(bmc.get(), Kind.BMC, bmcLabel(bmc.get()), at, row, mark(bmc.get()), tip(bmc.get(), "BMC, used to fence " + node.name().value(), plugged(bmc.get())));
 			plug(bmc.get(), bmc.get(), at + areaWidth(bmcLabel(bmc.get())) / 2, row, LinkKind.FENCE);
 			at += areaWidth(bmcLabel(bmc.get())) + BETWEEN_NICS;
 		}
 		for (Psu psu : supplies) {
-			foot(psu, Kind.PSU, psuLabel(psu), at, row, mark(psu), tip(psu, "power supply", psu.getPdu() == null ? "the design does not say which PDU it is on" : "on " + psu.getPdu().getName()));
+			foot(psu, Kind.PSU, psuLabel(psu), at, row, mark(psu), tip(psu, "power supply", psu.getPdu() == null ? "PDU not specified" : "on " + psu.getPdu().getName()));
 			if (psu.getPdu() != null) {
-				cables.add(new Cable(at + areaWidth(psuLabel(psu)) / 2, row + 1 + FOOT_ROWS, psu.getPdu(), LinkKind.POWER, Optional.ofNullable(psu.getOutlet()).map(String::valueOf), psu, mark(psu), List.of("power of " + node.name().value())));
+				cables.add(new Cable(at + areaWidth(psuLabel(psu)) / 2, row + 1 + FOOT_ROWS, psu.getPdu(), LinkKind.POWER, Optional.ofNullable(psu.getOutlet()).map(String::valueOf), psu, mark(psu), List.of("power for " + node.name().value())));
 			}
 			at += areaWidth(psuLabel(psu)) + BETWEEN_NICS;
 		}
@@ -218,11 +223,11 @@ final class NodeCard {
 			int networkRow = floorRow;
 			for (EffectiveGuest guest : floor.guests()) {
 				floorRow -= 2;
-				guest(guest.design(), guest.name().value(), isHere(guest), List.of("guest", StorageStacks.home(guest).map(h -> "normally runs on " + h.name().value()).orElse("runs anywhere")), guestTrunk, networkRow, floorRow);
+				guest(guest.design(), guest.name().value(), isHere(guest), List.of("guest", homes.of(guest).map(h -> "normally runs on " + h.name().value()).orElse("runs anywhere")), guestTrunk, networkRow, floorRow);
 			}
 			if (floor.folded() > 0) {
 				floorRow -= 2;
-				guest(network, more(floor), false, List.of("guests that can run here and normally do elsewhere"), guestTrunk, networkRow, floorRow);
+				guest(network, more(floor), false, List.of("guests that can fail over to this node"), guestTrunk, networkRow, floorRow);
 			}
 		}
 	}
@@ -233,7 +238,7 @@ final class NodeCard {
 	}
 
 	private boolean isHere(EffectiveGuest guest) {
-		return StorageStacks.home(guest).filter(h -> h != node).isEmpty();
+		return homes.of(guest).filter(h -> h != node).isEmpty();
 	}
 
 	private static String more(Floor floor) {
@@ -257,14 +262,14 @@ final class NodeCard {
 
 	private static List<String> nicTip(EffectiveNic nic, Group group, int index) {
 		List<String> tip = new ArrayList<>();
-		tip.add(nic.mac().map(Effective::value).map(Mac::toString).orElse("its MAC is not known"));
+		tip.add(nic.mac().map(Effective::value).map(Mac::toString).orElse("MAC address not set"));
 		group.bond().ifPresent(b -> tip.add("link " + nic.link().map(l -> String.valueOf(l.value())).orElse("?") + " of " + b.name().value() + (b.isActiveBackup() ? index == 0 ? ", active" : ", backup" : "")));
 		tip.add(plugged(nic.design()));
 		return tip;
 	}
 
 	private static String plugged(Plugged plugged) {
-		return plugged.getSwitch() == null ? "the design does not say where it is plugged in" : "plugged into " + plugged.getSwitch().getName() + (plugged.getSwitchPort() == null ? "" : " port " + plugged.getSwitchPort());
+		return plugged.getSwitch() == null ? "switch not specified" : "plugged into " + plugged.getSwitch().getName() + (plugged.getSwitchPort() == null ? "" : " port " + plugged.getSwitchPort());
 	}
 
 	private static List<String> networkTip(EffectiveNetwork network) {

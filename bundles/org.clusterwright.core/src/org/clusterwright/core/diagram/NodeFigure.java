@@ -6,6 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.diagram.Shape.Link;
@@ -17,6 +18,7 @@ import org.clusterwright.core.diagram.StorageStack.Group;
 import org.clusterwright.core.diagram.StorageStack.Item;
 import org.clusterwright.core.diagram.StorageStack.Slice;
 import org.clusterwright.core.diagram.StorageStack.Volume;
+import org.clusterwright.model.effective.EffectiveNode;
 import org.eclipse.emf.ecore.EObject;
 
 /**
@@ -60,6 +62,10 @@ final class NodeFigure {
 		width = Math.max(width, port.map(p -> FIRST_COLUMN + portWidth(p)).orElse(0));
 	}
 
+	EffectiveNode node() {
+		return stack.node();
+	}
+
 	int width() {
 		return width;
 	}
@@ -88,7 +94,7 @@ final class NodeFigure {
 		all.add(Grid.area(mirrored ? column + width - 2 - title : column + FIRST_COLUMN, 1, title, 1, Kind.TITLE, List.of(stack.node().name().value()), Mark.NONE, Optional.of(element), List.of(stack.node().hostName().value())));
 		port.ifPresent(p -> {
 			int portWidth = portWidth(p.name());
-			all.add(Grid.area(mirrored ? column : column + width - portWidth, bottom - PORT_ROWS + 1, portWidth, PORT_ROWS, Kind.PORT, List.of(p.name()), Mark.NONE, Optional.of(p.element()), List.of("carries the replication")));
+			all.add(Grid.area(mirrored ? column : column + width - portWidth, bottom - PORT_ROWS + 1, portWidth, PORT_ROWS, Kind.PORT, List.of(p.name()), Mark.NONE, Optional.of(p.element()), List.of("carries DRBD replication")));
 		});
 		for (Shape shape : shapes) {
 			all.add(placed(shape, column, mirrored));
@@ -189,7 +195,7 @@ final class NodeFigure {
 			row = chain(chain, innermost + LANES_APART * (count - 1 - i), row + 2);
 		}
 		lastRow = row;
-		int replicas = (int) stack.chains().stream().filter(c -> c.replica().isPresent()).count();
+		int replicas = (int) shapes.stream().filter(s -> s instanceof Box b && b.kind() == Kind.DRBD).count();
 		int title = Math.max(stack.node().name().value().length() + 6, REPLICATION_LINES + 3 * replicas);
 		int outermost = innermost + LANES_APART * Math.max(0, count - 1);
 		width = 1 + Math.max(title, Math.max(count == 0 ? 0 : outermost + BESIDE_LANES, usesEnd + 2));
@@ -204,7 +210,7 @@ final class NodeFigure {
 		most = Math.max(most, chain.mount().map(m -> m.width() + USE + headWidth(chain) - INSIDE).orElse(0));
 		most = Math.max(most, chain.group().map(g -> g.width() - INSIDE).orElse(0));
 		for (Volume volume : chain.volumes()) {
-			int line = chain.isStraight() ? Math.max(volume.item().width() - INSIDE, BRANCH + volume.usersWidth() - USE) : BRANCH + volume.width();
+			int line = chain.isStraight() ? Math.max(volume.item().width() - INSIDE, BRANCH + volume.usersWidth() - USE) : reach(volume);
 			most = Math.max(most, line);
 		}
 		// The bond below the replica stays clear of the physical volume, on whichever side that is.
@@ -261,7 +267,6 @@ final class NodeFigure {
 		for (Volume volume : chain.volumes()) {
 			row += 2;
 			EObject element = volume.item().element();
-			int end;
 			if (chain.isStraight()) {
 				put(volume.item(), trunk - INSIDE, row);
 				link(element, trunk, group, trunk, row);
@@ -271,13 +276,31 @@ final class NodeFigure {
 				row += 2;
 				users(volume.users().subList(1, volume.users().size()), trunk + BRANCH + fileSystem.width(), row);
 			} else {
-				put(volume.item(), trunk + BRANCH, row);
-				link(element, trunk, group, trunk, row, trunk + BRANCH, row);
-				end = trunk + BRANCH + volume.item().width();
-				users(volume.users(), end, row);
+				row = listed(volume, trunk, group, row);
 			}
 		}
 		return row;
+	}
+
+	/** Draws a volume on a branch of its group's trunk; returns the last row. */
+	private int listed(Volume volume, int trunk, int group, int row) {
+		put(volume.item(), trunk + BRANCH, row);
+		link(volume.item().element(), trunk, group, trunk, row, trunk + BRANCH, row);
+		users(volume.users(), trunk + BRANCH + volume.item().width(), row);
+		int last = row;
+		for (Volume inner : volume.inner()) {
+			last = listed(inner, trunk + innerTrunk(volume), row, last + 2);
+		}
+		return last;
+	}
+
+	private static int innerTrunk(Volume volume) {
+		return BRANCH + volume.width() - volume.users().getLast().width() + INSIDE;
+	}
+
+	/** The columns from a trunk to the end of a listed volume. */
+	private static int reach(Volume volume) {
+		return volume.inner().stream().mapToInt(inner -> innerTrunk(volume) + reach(inner)).reduce(BRANCH + volume.width(), Math::max);
 	}
 
 	private void users(List<Item> users, int from, int row) {

@@ -1,8 +1,7 @@
 package org.clusterwright.core.diagram;
 
-/** Where a scene stands on a page: as large as all of it fits between margins but at most in its own size, in the middle at the top. In dots. */
+/** Where a scene goes on a page, in dots: as large as fits inside the margins, centered at the top. */
 public record PagePlacement(double scale, double left, double top) {
-	private static final double UNITS_PER_INCH = 96;
 	private static final double MARGIN_INCHES = 0.4;
 
 	/**
@@ -11,8 +10,7 @@ public record PagePlacement(double scale, double left, double top) {
 	 */
 	public static PagePlacement of(Scene scene, int width, int height, int dotsPerInch) {
 		double margin = Math.min(MARGIN_INCHES * dotsPerInch, Math.min(width, height) / 10.0);
-		double full = dotsPerInch / UNITS_PER_INCH;
-		double scale = Math.min(full, Math.min((width - 2 * margin) / Math.max(1, scene.width()), (height - 2 * margin) / Math.max(1, scene.height())));
+		double scale = Math.min((width - 2 * margin) / Math.max(1, scene.width()), (height - 2 * margin) / Math.max(1, scene.height()));
 		return new PagePlacement(scale, (width - scale * scene.width()) / 2, margin);
 	}
 }

@@ -81,7 +81,7 @@ public enum Palette {
 			case DRBD -> tone(0xC05621);
 			case BOND, PORT, NIC -> tone(0x2B6CB0);
 			case NETWORK, ADDRESS -> tone(0x0E7490);
-			case LVM, PHYSICAL_VOLUME, VOLUME_GROUP, VOLUME -> tone(0x6B46C1);
+			case QUORUM_DEVICE, LVM, PHYSICAL_VOLUME, VOLUME_GROUP, VOLUME -> tone(0x6B46C1);
 			case GUEST -> tone(0xB83280);
 			case SWITCH -> tone(0x4D7C0F);
 			case PLUG -> new Paint(ground, faint, text);

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
+
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.ReplicatedResource;
 
 /**
@@ -17,8 +19,9 @@ record ReplicationLine(ReplicatedResource resource, List<Integer> hosts, int lan
 			return hosts.get(0);
 		}
 
+		/** With one host in the row, the label still takes the space up to the next node. */
 		int last() {
-			return hosts.get(hosts.size() - 1);
+			return Math.max(hosts.getLast(), first() + 1);
 		}
 
 		boolean meets(Span other) {
@@ -31,15 +34,16 @@ record ReplicationLine(ReplicatedResource resource, List<Integer> hosts, int lan
 		}
 	}
 
-	static List<ReplicationLine> arranged(EffectiveCluster cluster) {
+	static List<ReplicationLine> arranged(EffectiveCluster cluster, List<EffectiveNode> row) {
 		List<Span> spans = new ArrayList<>();
-		cluster.replication().resources().stream().map(r -> new Span(r, hosts(cluster, r), 0)).filter(s -> s.hosts().size() > 1).sorted(Comparator.comparingInt(s -> s.last() - s.first()))
+		cluster.replication().resources().stream().map(r -> new Span(r, hosts(row, r), 0)).filter(s -> !s.hosts().isEmpty() && s.resource().hosts().size() > 1)
+				.sorted(Comparator.comparingInt(s -> s.last() - s.first()))
 				.forEach(s -> spans.add(free(s, spans)));
 		return spans.stream().map(s -> new ReplicationLine(s.resource(), s.hosts(), s.lane(), s.hosts().stream().map(h -> place(s, h, spans)).toList())).toList();
 	}
 
-	private static List<Integer> hosts(EffectiveCluster cluster, ReplicatedResource resource) {
-		return IntStream.range(0, cluster.nodes().size()).filter(i -> resource.isOn(cluster.nodes().get(i))).boxed().toList();
+	private static List<Integer> hosts(List<EffectiveNode> row, ReplicatedResource resource) {
+		return IntStream.range(0, row.size()).filter(i -> resource.isOn(row.get(i))).boxed().toList();
 	}
 
 	/** In the highest row where nothing is in the way. */

@@ -16,7 +16,7 @@ public sealed interface Shape {
 	/** What a box stands for; renderers give each its colour, the text figure its brackets. */
 	enum Kind {
 		NODE, TITLE, DISK, DEVICE, PARTITION, MOUNT, SWAP, FREE, DRBD, BOND, LVM, PHYSICAL_VOLUME, VOLUME_GROUP, VOLUME, FILE_SYSTEM, GUEST, PORT,
-		NETWORK, SWITCH, PLUG, NIC, ADDRESS, BMC, PDU, PSU, NOTE
+		NETWORK, SWITCH, PLUG, NIC, ADDRESS, BMC, PDU, PSU, QUORUM_DEVICE, NOTE
 	}
 
 	/** What is particular about a box: the thing normally is on another node (dotted), or it is a single point of failure. */
@@ -57,9 +57,9 @@ public sealed interface Shape {
 			return mark == Mark.ELSEWHERE || kind == Kind.FREE;
 		}
 
-		/** A switch or PDU: a bar below all nodes, its label at the left. */
+		/** A switch, PDU or quorum device: a bar below a row of nodes, its label at the left. */
 		public boolean isBar() {
-			return kind == Kind.SWITCH || kind == Kind.PDU;
+			return kind == Kind.SWITCH || kind == Kind.PDU || kind == Kind.QUORUM_DEVICE;
 		}
 
 		/** The label in one line. */

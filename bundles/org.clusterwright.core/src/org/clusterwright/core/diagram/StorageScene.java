@@ -3,6 +3,9 @@ package org.clusterwright.core.diagram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+
+import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.diagram.Shape.Link;
 import org.clusterwright.core.diagram.Shape.LinkKind;
@@ -11,16 +14,18 @@ import org.clusterwright.core.diagram.Shape.Point;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.ReplicaHost;
 import org.clusterwright.model.effective.ReplicatedResource;
 
 /**
- * The storage stack of all nodes, in the drawing language of the tutorial's figure: two nodes mirrored around the storage network, more of them in a
- * row with a line for each resource that is replicated.
+ * The storage of all nodes, in the style of the tutorial's figure. Two nodes are mirrored around the storage network. More are drawn in rows, with a line
+ * for each DRBD resource; its label names the hosts that are not in the row.
  */
 public final class StorageScene {
 	private static final int GAP = 3;
 	private static final int LANE = 3;
 	private static final int FIRST_LINE = 4;
+	private static final int MOST_NAMED = 2;
 
 	private final EffectiveCluster cluster;
 	private final List<Shape> shapes = new ArrayList<>();
@@ -29,72 +34,94 @@ public final class StorageScene {
 		this.cluster = cluster;
 	}
 
-	/** @param sizes whether boxes say how large things are */
+	/** @param sizes whether boxes show sizes */
 	public static Scene of(EffectiveCluster cluster, boolean sizes) {
-		return new StorageScene(cluster).build(sizes);
+		return of(cluster, DiagramOptions.ALL.withSizes(sizes));
 	}
 
-	private Scene build(boolean sizes) {
-		StorageStacks stacks = new StorageStacks(cluster, sizes);
-		Optional<EffectiveNetwork> network = cluster.networks().replicationNetwork().filter(n -> !cluster.replication().resources().isEmpty());
-		boolean pair = cluster.nodes().size() == 2 && network.isPresent();
-		Optional<String> port = network.filter(n -> pair).map(n -> n.link().value());
-		List<NodeFigure> nodes = cluster.nodes().stream().map(n -> new NodeFigure(stacks.of(n), port)).toList();
-		int bottom = nodes.stream().mapToInt(n -> n.lastRow() + port.map(n::rowsOfPort).orElse(1)).max().orElse(1);
-		NetworkBox middle = pair ? new NetworkBox(network.get()) : null;
-		int column = 0;
-		int gap = GAP;
-		List<Integer> columns = new ArrayList<>();
-		for (int i = 0; i < nodes.size(); i++) {
-			boolean mirrored = pair && i == 1;
-			columns.add(column);
-			NodeFigure node = nodes.get(i);
-			shapes.addAll(node.shapes(column, mirrored, bottom, port.map(p -> new NodeFigure.Port(p, network.get().design()))));
-			gap = pair && i == 0 ? middle.gap() : nodes.size() > 2 ? gapBehind(i, node.width()) : GAP;
-			column += node.width() + gap;
+	public static Scene of(EffectiveCluster cluster, DiagramOptions options) {
+		return new StorageScene(cluster).build(options);
+	}
+
+	private Scene build(DiagramOptions options) {
+		List<StorageStack> stacks = options.nodes(cluster).stream().map(new StorageStacks(cluster, options)::of).toList();
+		int rows = cluster.networks().replicationNetwork().filter(n -> !cluster.replication().resources().isEmpty() && stacks.size() == 2 && cluster.nodes().size() == 2)
+				.map(network -> pair(stacks, network)).orElseGet(() -> rows(stacks));
+		int width = shapes.stream().mapToInt(s -> s instanceof Box b ? b.x() + b.width() : 0).max().orElse(0);
+		return new Scene("Storage of " + cluster.name().value(), width, rows * Grid.ROW + Grid.ROW / 2, true, shapes);
+	}
+
+	/** Returns the height in grid rows, as do the methods below. */
+	private int pair(List<StorageStack> stacks, EffectiveNetwork network) {
+		NodeFigure.Port port = new NodeFigure.Port(network.link().value(), network.design());
+		List<NodeFigure> nodes = stacks.stream().map(s -> new NodeFigure(s, Optional.of(port.name()))).toList();
+		int bottom = nodes.stream().mapToInt(n -> n.lastRow() + n.rowsOfPort(port.name())).max().orElseThrow();
+		NetworkBox middle = new NetworkBox(network);
+		shapes.addAll(nodes.getFirst().shapes(0, false, bottom, Optional.of(port)));
+		shapes.addAll(nodes.getLast().shapes(nodes.getFirst().width() + middle.gap(), true, bottom, Optional.of(port)));
+		shapes.addAll(middle.shapes(nodes.getFirst().width(), bottom));
+		return bottom + 1;
+	}
+
+	private int rows(List<StorageStack> stacks) {
+		List<NodeFigure> nodes = stacks.stream().map(s -> new NodeFigure(s, Optional.empty())).toList();
+		int columns = GAP + (int) nodes.stream().mapToInt(NodeFigure::width).average().orElse(0);
+		int rows = 2 * GAP + nodes.stream().mapToInt(NodeFigure::lastRow).max().orElse(0);
+		// Hosts that replicate to each other are usually neighbors in the design.
+		int together = cluster.replication().resources().stream().mapToInt(r -> r.hosts().size()).filter(n -> n == 2 || n == 3).findFirst().orElse(1);
+		int top = 0;
+		for (List<NodeFigure> row : Rows.wrap(nodes, columns, rows, together)) {
+			int first = shapes.size();
+			int height = row(row);
+			Rows.lower(shapes.subList(first, shapes.size()), top);
+			top += height + 2;
 		}
-		int width = Math.max(0, column - gap);
-		int rows = bottom + 1;
-		if (pair) {
-			shapes.addAll(middle.shapes(nodes.get(0).width(), bottom));
-		} else if (nodes.size() > 2) {
-			rows = replicationLines(columns, bottom);
+		return top - 2;
+	}
+
+	private int row(List<NodeFigure> figures) {
+		List<EffectiveNode> row = figures.stream().map(NodeFigure::node).toList();
+		int bottom = figures.stream().mapToInt(NodeFigure::lastRow).max().orElse(0) + 1;
+		List<Integer> columns = new ArrayList<>(List.of(0));
+		for (NodeFigure figure : figures) {
+			shapes.addAll(figure.shapes(columns.getLast(), false, bottom, Optional.empty()));
+			int label = resourcesOn(figure.node()).mapToInt(r -> Grid.widthOf(label(r, row))).max().orElse(0);
+			// The longest label must fit between this node's lines and those of the next.
+			columns.add(columns.getLast() + Math.max(figure.width() + GAP, labelColumn(figure.node()) + label + 2 - FIRST_LINE));
 		}
-		return new Scene("Storage of " + cluster.name().value(), width * Grid.COLUMN, rows * Grid.ROW + Grid.ROW / 2, true, shapes);
+		List<ReplicationLine> lines = ReplicationLine.arranged(cluster, row);
+		lines.forEach(line -> draw(line, row, columns, bottom));
+		return bottom + 1 + lines.stream().mapToInt(l -> 2 * l.lane() + 2).max().orElse(0);
 	}
 
-	/** Columns behind a node: enough for the longest label that stands between its lines and those of the next node. */
-	private int gapBehind(int index, int width) {
-		EffectiveNode node = cluster.nodes().get(index);
-		int labels = cluster.replication().resources().stream().filter(r -> r.isOn(node)).mapToInt(r -> Grid.widthOf(label(r))).max().orElse(0);
-		return index == cluster.nodes().size() - 1 || labels == 0 ? GAP : Math.max(GAP, labelColumn(node) + labels + 2 - width - FIRST_LINE);
+	private Stream<ReplicatedResource> resourcesOn(EffectiveNode node) {
+		return cluster.replication().resources().stream().filter(r -> r.isOn(node));
 	}
 
-	/** Where a label stands, counted from the node that its line begins at: behind all lines of that node. */
+	/** Labels start to the right of all lines of a node. */
 	private int labelColumn(EffectiveNode node) {
-		return FIRST_LINE + LANE * (int) cluster.replication().resources().stream().filter(r -> r.isOn(node)).count() + 1;
+		return FIRST_LINE + LANE * (int) resourcesOn(node).count() + 1;
 	}
 
-	private String label(ReplicatedResource resource) {
-		return resource.name().value() + cluster.networks().replicationNetwork().map(n -> " " + n.link().value()).orElse("");
+	private String label(ReplicatedResource resource, List<EffectiveNode> row) {
+		List<String> others = resource.hosts().stream().map(ReplicaHost::node).filter(n -> !row.contains(n)).map(n -> n.name().value()).toList();
+		return resource.name().value() + cluster.networks().replicationNetwork().map(n -> " " + n.link().value()).orElse("")
+				+ (others.isEmpty() ? "" : " to " + (others.size() > MOST_NAMED ? others.size() + " more nodes" : String.join(", ", others)));
 	}
 
-	/** Below the nodes: a line for each resource between its hosts, with its name and link on it. Returns how many rows there are now. */
-	private int replicationLines(List<Integer> columns, int bottom) {
-		List<ReplicationLine> lines = ReplicationLine.arranged(cluster);
-		for (ReplicationLine line : lines) {
-			ReplicatedResource resource = line.resource();
-			int row = bottom + 2 + 2 * line.lane();
-			int width = Grid.widthOf(label(resource));
-			int at = columns.get(line.hosts().get(0)) + labelColumn(cluster.nodes().get(line.hosts().get(0)));
-			List<String> tip = List.of("DRBD resource " + resource.name().value(), "replicated between " + String.join(", ", line.hosts().stream().map(h -> cluster.nodes().get(h).name().value()).toList()));
-			for (int i = 0; i < line.hosts().size(); i++) {
-				int end = columns.get(line.hosts().get(i)) + FIRST_LINE + LANE * line.places().get(i);
-				List<Point> points = List.of(Grid.middle(end, bottom), Grid.middle(end, row), Grid.middle(end <= at ? at : at + width - 1, row));
-				shapes.add(new Link(points, LinkKind.REPLICATION, Optional.of(resource.design()), tip));
-			}
-			shapes.add(Grid.box(at, row, width, Kind.BOND, label(resource), Mark.NONE, Optional.of(resource.design()), tip));
+	private void draw(ReplicationLine line, List<EffectiveNode> nodes, List<Integer> columns, int bottom) {
+		ReplicatedResource resource = line.resource();
+		String label = label(resource, nodes);
+		int row = bottom + 2 + 2 * line.lane();
+		int width = Grid.widthOf(label);
+		int at = columns.get(line.hosts().getFirst()) + labelColumn(nodes.get(line.hosts().getFirst()));
+		List<String> tip = List.of("DRBD resource " + resource.name().value(),
+				"replicated between " + String.join(", ", cluster.nodes().stream().filter(resource::isOn).map(n -> n.name().value()).toList()));
+		for (int i = 0; i < line.hosts().size(); i++) {
+			int end = columns.get(line.hosts().get(i)) + FIRST_LINE + LANE * line.places().get(i);
+			List<Point> points = List.of(Grid.middle(end, bottom), Grid.middle(end, row), Grid.middle(end <= at ? at : at + width - 1, row));
+			shapes.add(new Link(points, LinkKind.REPLICATION, Optional.of(resource.design()), tip));
 		}
-		return bottom + 1 + (lines.isEmpty() ? 0 : 2 * lines.stream().mapToInt(ReplicationLine::lane).max().orElse(0) + 2);
+		shapes.add(Grid.box(at, row, width, Kind.BOND, label, Mark.NONE, Optional.of(resource.design()), tip));
 	}
 }

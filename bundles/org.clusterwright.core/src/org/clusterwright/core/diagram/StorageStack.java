@@ -38,7 +38,7 @@ record StorageStack(EffectiveNode node, List<Group> groups, List<Chain> chains) 
 
 	/**
 	 * What is built on one partition: {@code replica} is the DRBD device with the bond it replicates over, then LVM down to the volumes. {@code source}
-	 * is the path below; {@code volumes} are told at the group's first physical volume only. {@code mount} is a file system directly on the replica.
+	 * is the path below; {@code volumes} are told at the group's first physical volume only. {@code mount} is a file system or guest directly on the replica.
 	 */
 	record Chain(String source, Optional<Item> replica, Optional<Item> bond, Optional<Item> lvm, Optional<Item> physicalVolume, Optional<Item> group, List<Volume> volumes,
 			Optional<Item> mount) {
@@ -52,10 +52,11 @@ record StorageStack(EffectiveNode node, List<Group> groups, List<Chain> chains) 
 		}
 	}
 
-	/** A logical volume and, one behind the other, what is on it: file system and mount point, or guests. */
-	record Volume(Item item, List<Item> users) {
+	/** A logical volume and, one behind the other, what is on it: file system and mount point, DRBD, guests. If the last is a volume group, it holds {@code inner}. */
+	record Volume(Item item, List<Item> users, List<Volume> inner) {
 		Volume {
 			users = List.copyOf(users);
+			inner = List.copyOf(inner);
 		}
 
 		/** How far a volume's line reaches. */

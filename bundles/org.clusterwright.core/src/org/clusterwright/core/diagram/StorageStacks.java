@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
+import org.clusterwright.core.diagram.DiagramOptions.Layer;
 import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.diagram.StorageStack.Chain;
 import org.clusterwright.core.diagram.StorageStack.Group;
@@ -16,7 +17,7 @@ import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.HardwareRaid;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.PartitionKind;
-import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -28,6 +29,7 @@ import org.clusterwright.model.effective.PlannedArray;
 import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.PlannedPartition;
 import org.clusterwright.model.effective.ReplicaDisk;
+import org.clusterwright.model.effective.ReplicaVolume;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.ServiceFileSystem;
 import org.clusterwright.model.effective.Statements;
@@ -41,12 +43,14 @@ final class StorageStacks {
 	private static final long WORTH_SHOWING = 16 * Size.MIB;
 
 	private final EffectiveCluster cluster;
-	private final boolean sizes;
+	private final DiagramOptions options;
+	private final GuestHomes homes;
 	private final List<ServiceFileSystem> fileSystems;
 
-	StorageStacks(EffectiveCluster cluster, boolean sizes) {
+	StorageStacks(EffectiveCluster cluster, DiagramOptions options) {
 		this.cluster = cluster;
-		this.sizes = sizes;
+		this.options = options;
+		this.homes = new GuestHomes(cluster);
 		this.fileSystems = ServiceFileSystem.all(cluster);
 	}
 
@@ -61,6 +65,10 @@ final class StorageStacks {
 				Item device = Item.of(Kind.DEVICE, chain.source(), chain.replica().or(chain::group).map(Item::element).orElseThrow(), "not described in the design");
 				groups.add(new Group(List.of(), new Slice(device, chain.source(), Optional.empty()), List.of()));
 			}
+		}
+		for (ReplicatedResource resource : cluster.replication().resources()) {
+			resource.volumes().forEach(v -> v.on(node).filter(d -> d.host().isDiskless())
+					.ifPresent(d -> groups.add(new Group(List.of(), new Slice(replica(resource, v, d), "", user(node, resource, v)), List.of()))));
 		}
 		return new StorageStack(node, groups, chains);
 	}
@@ -89,11 +97,13 @@ final class StorageStacks {
 	private List<Slice> slices(PlannedDisk disk) {
 		List<Slice> slices = new ArrayList<>();
 		for (PlannedPartition partition : disk.partitions()) {
-			if (partition.kind() != PartitionKind.EXTENDED) {
+			boolean ofSystem = partition.design().isSwap() || partition.design().getMountPoint() != null;
+			if (partition.kind() != PartitionKind.EXTENDED && (!ofSystem || options.shows(Layer.SYSTEM))) {
 				slices.add(slice(disk, partition));
 			}
 		}
-		free(disk).ifPresent(f -> slices.add(new Slice(Item.of(Kind.FREE, "free " + Sizes.rounded(f), disk.design(), "not in any partition: " + Sizes.exact(f)), "", Optional.empty())));
+		free(disk).filter(f -> options.shows(Layer.SYSTEM))
+				.ifPresent(f -> slices.add(new Slice(Item.of(Kind.FREE, "free " + Sizes.rounded(f), disk.design(), "not in any partition: " + Sizes.exact(f)), "", Optional.empty())));
 		return slices;
 	}
 
@@ -151,11 +161,12 @@ final class StorageStacks {
 	private List<Chain> chains(EffectiveNode node) {
 		List<Chain> chains = new ArrayList<>();
 		for (ReplicatedResource resource : cluster.replication().resources()) {
-			resource.volumes().stream().flatMap(v -> v.on(node).stream().map(d -> chain(node, resource, v.device(), d))).flatMap(Optional::stream).forEach(chains::add);
+			resource.volumes().stream().flatMap(v -> v.on(node).stream().map(d -> chain(node, resource, v, d))).flatMap(Optional::stream).forEach(chains::add);
 		}
 		for (EffectiveVolumeGroup group : cluster.volumes().groups()) {
 			for (EffectivePhysicalVolume volume : group.physicalVolumes()) {
-				if (volume.resource().isEmpty() && group.nodes().contains(node)) {
+				if (volume.resource().isEmpty() && group.nodes().contains(node)
+						&& (group.volumes().isEmpty() || group.volumes().stream().anyMatch(v -> cluster.volumes().existsOn(v, node)))) {
 					chains.add(new Chain(Partitions.devicePath(volume.device().value()), Optional.empty(), Optional.empty(), Optional.of(lvm(group)), Optional.of(physical(volume)), Optional.of(item(group)),
 							volumes(node, group, volume), Optional.empty()));
 				}
@@ -164,30 +175,50 @@ final class StorageStacks {
 		return chains;
 	}
 
-	private Optional<Chain> chain(EffectiveNode node, ReplicatedResource resource, Effective<String> device, ReplicaDisk disk) {
-		if (disk.disk().isEmpty()) {
-			return Optional.empty();
-		}
-		String peers = String.join(", ", resource.hosts().stream().filter(h -> h.node() != node).map(h -> h.node().name().value()).toList());
+	/** A replica on a logical volume is drawn beside that volume instead. */
+	private Optional<Chain> chain(EffectiveNode node, ReplicatedResource resource, ReplicaVolume volume, ReplicaDisk disk) {
+		Optional<Item> bond = cluster.networks().replicationNetwork().map(n -> Item.of(Kind.BOND, n.link().value(), n.design(), "replicates over " + n.label().value()));
+		Optional<EffectivePhysicalVolume> physical = physicalOn(node, resource, volume);
+		Optional<EffectiveVolumeGroup> group = physical.map(this::groupOf);
+		return disk.disk().filter(d -> backingVolume(disk).isEmpty()).map(d -> new Chain(d.value(), Optional.of(replica(resource, volume, disk)), bond,
+				group.map(this::lvm), physical.map(StorageStacks::physical), group.map(StorageStacks::item),
+				physical.map(p -> volumes(node, groupOf(p), p)).orElse(List.of()), user(node, resource, volume).filter(u -> group.isEmpty())));
+	}
+
+	/** Only in groups that are not on DRBD themselves, so that a circular design cannot be followed forever. */
+	private Optional<EffectiveVolume> backingVolume(ReplicaDisk disk) {
+		return disk.disk().flatMap(d -> cluster.volumes().at(d.value()))
+				.filter(v -> cluster.volumes().groupOf(v).orElseThrow().physicalVolumes().stream().allMatch(p -> p.resource().isEmpty()));
+	}
+
+	private Optional<EffectivePhysicalVolume> physicalOn(EffectiveNode node, ReplicatedResource resource, ReplicaVolume volume) {
+		return cluster.volumes().groups().stream().flatMap(g -> g.physicalVolumes().stream())
+				.filter(p -> p.design().getResource() == resource.design() && volume == resource.volume() && groupOf(p).nodes().contains(node)).findFirst();
+	}
+
+	private EffectiveVolumeGroup groupOf(EffectivePhysicalVolume volume) {
+		return cluster.volumes().of((VolumeGroup) volume.design().eContainer()).orElseThrow();
+	}
+
+	private Item replica(ReplicatedResource resource, ReplicaVolume volume, ReplicaDisk disk) {
+		String peers = String.join(", ", resource.hosts().stream().filter(h -> h != disk.host()).map(h -> h.node().name().value()).toList());
 		List<String> tip = new ArrayList<>(List.of("DRBD resource " + resource.name().value(), peers.isEmpty() ? "no peer" : "replicated with " + peers));
 		disk.host().address().ifPresent(a -> tip.add(a.value() + ":" + disk.host().port().value()));
 		disk.usableBytes().ifPresent(b -> tip.add("usable: " + Sizes.exact(b)));
-		Item replica = new Item(Kind.DRBD, sized(device.value(), disk.usableBytes()), false, resource.design(), tip);
-		Optional<Item> bond = cluster.networks().replicationNetwork().map(n -> Item.of(Kind.BOND, n.link().value(), n.design(), "replicates over " + n.label().value()));
-		for (EffectiveVolumeGroup group : cluster.volumes().groups()) {
-			for (EffectivePhysicalVolume volume : group.physicalVolumes()) {
-				if (volume.resource().filter(r -> r == resource.design()).isPresent() && group.nodes().contains(node)) {
-					return Optional.of(new Chain(Partitions.devicePath(disk.disk().get().value()), Optional.of(replica), bond, Optional.of(lvm(group)), Optional.of(physical(volume)), Optional.of(item(group)),
-							volumes(node, group, volume), Optional.empty()));
-				}
-			}
-		}
-		return Optional.of(new Chain(Partitions.devicePath(disk.disk().get().value()), Optional.of(replica), bond, Optional.empty(), Optional.empty(), Optional.empty(), List.of(),
-				mount(f -> f.replica().filter(r -> r == resource).isPresent())));
+		return new Item(Kind.DRBD, sized(volume.device().value(), disk.usableBytes()) + (disk.host().isDiskless() ? " diskless" : ""), false, resource.design(), tip);
+	}
+
+	/** The guest or file system directly on a DRBD device. */
+	private Optional<Item> user(EffectiveNode node, ReplicatedResource resource, ReplicaVolume volume) {
+		return cluster.guests().on(resource).filter(g -> options.shows(Layer.GUESTS)).map(g -> guest(node, g))
+				.or(() -> mount(f -> resource.volumeAt(f.device().value()).filter(v -> v == volume).isPresent()));
 	}
 
 	private Item lvm(EffectiveVolumeGroup group) {
-		return Item.of(Kind.LVM, group.clustered().value() ? "Clustered LVM" : "LVM", group.design(), group.clustered().value() ? cluster.stack().programs().volumeLocks() + " keeps the nodes' LVM in step" : "of this node alone");
+		if (group.clustered().value()) {
+			return Item.of(Kind.LVM, "Clustered LVM", group.design(), "shared through " + cluster.stack().programs().volumeLocks());
+		}
+		return Item.of(Kind.LVM, "LVM", group.design(), group.local() || group.nodes().size() < 2 ? "local to this node" : "active on one node at a time");
 	}
 
 	private static Item physical(EffectivePhysicalVolume volume) {
@@ -195,12 +226,12 @@ final class StorageStacks {
 	}
 
 	private static Item item(EffectiveVolumeGroup group) {
-		return Item.of(Kind.VOLUME_GROUP, group.name().value(), group.design(), "volume group", group.preferred().map(p -> "normally used by " + p.value().name().value()).orElse("used by all its nodes"));
+		return Item.of(Kind.VOLUME_GROUP, group.name().value(), group.design(), "volume group", group.preferred().map(p -> "normally used by " + p.value().name().value()).orElse(""));
 	}
 
 	/** Told once, at the group's first physical volume. */
 	private List<Volume> volumes(EffectiveNode node, EffectiveVolumeGroup group, EffectivePhysicalVolume at) {
-		return group.physicalVolumes().indexOf(at) > 0 ? List.of() : group.volumes().stream().map(v -> volume(node, v)).toList();
+		return group.physicalVolumes().indexOf(at) > 0 ? List.of() : group.volumes().stream().filter(v -> cluster.volumes().existsOn(v, node)).map(v -> volume(node, v)).toList();
 	}
 
 	private Volume volume(EffectiveNode node, EffectiveVolume volume) {
@@ -211,27 +242,31 @@ final class StorageStacks {
 		}
 		volume.mount().filter(m -> m.nodes().contains(node)).ifPresent(m -> users.add(Item.of(Kind.MOUNT, m.point().value(), volume.design(), "mounted at " + m.point().value())));
 		for (EffectiveGuest guest : cluster.guests().all()) {
-			if (guest.disks().stream().anyMatch(d -> d.volume().filter(v -> v == volume).isPresent())) {
+			if (options.shows(Layer.GUESTS) && guest.disks().stream().anyMatch(d -> d.volume().filter(v -> v == volume).isPresent())) {
 				users.add(guest(node, guest));
 			}
 		}
+		List<Volume> inner = new ArrayList<>();
+		cluster.volumes().replicaOn(volume).ifPresent(resource -> resource.volumes().forEach(v -> v.on(node)
+				.filter(d -> backingVolume(d).filter(b -> b == volume).isPresent()).ifPresent(disk -> {
+					users.add(replica(resource, v, disk));
+					physicalOn(node, resource, v).ifPresentOrElse(p -> {
+						users.add(item(groupOf(p)));
+						inner.addAll(volumes(node, groupOf(p), p));
+					}, () -> user(node, resource, v).ifPresent(users::add));
+				})));
 		String size = volume.size().value().option() + " " + volume.size().value().amount();
-		String label = sizes ? volume.device().value() + " " + volume.size().value().amount() : volume.device().value();
-		return new Volume(Item.of(Kind.VOLUME, label, volume.design(), "logical volume", "lvcreate " + size), users);
+		String label = options.sizes() ? volume.device().value() + " " + volume.size().value().amount() : volume.device().value();
+		return new Volume(Item.of(Kind.VOLUME, label, volume.design(), "logical volume", "lvcreate " + size), users, inner);
 	}
 
-	private static Item guest(EffectiveNode node, EffectiveGuest guest) {
-		List<String> tip = List.of("guest, " + guest.memory().value() + " of memory, " + guest.cpus().value() + (guest.cpus().value() == 1 ? " processor" : " processors"),
-				home(guest).map(h -> "normally runs on " + h.name().value()).orElse("runs anywhere"));
-		return new Item(Kind.GUEST, guest.name().value(), home(guest).filter(h -> h != node).isPresent(), guest.design(), tip);
-	}
-
-	/** Where a guest normally runs. */
-	static Optional<EffectiveNode> home(EffectiveGuest guest) {
-		return guest.preferred().map(Effective::value).or(() -> guest.nodes().stream().findFirst());
+	private Item guest(EffectiveNode node, EffectiveGuest guest) {
+		List<String> tip = List.of("guest, " + guest.memory().value() + " of memory, " + guest.cpus().value() + (guest.cpus().value() == 1 ? " CPU" : " CPUs"),
+				homes.of(guest).map(h -> "normally runs on " + h.name().value()).orElse("runs anywhere"));
+		return new Item(Kind.GUEST, guest.name().value(), homes.of(guest).filter(h -> h != node).isPresent(), guest.design(), tip);
 	}
 
 	private String sized(String label, Optional<Long> bytes) {
-		return sizes && bytes.isPresent() ? label + " " + Sizes.rounded(bytes.get()) : label;
+		return options.sizes() && bytes.isPresent() ? label + " " + Sizes.rounded(bytes.get()) : label;
 	}
 }

@@ -17,24 +17,32 @@ public final class StorageSummary {
 	private static final int LEAST_WIDTH = 336;
 	private static final int TITLE_TOP = 14;
 	private static final int FIRST_ROW = 52;
+	private static final int IN_A_ROW = 4;
 
 	private StorageSummary() {
 	}
 
 	public static Scene of(Scene storage) {
 		List<Box> frames = storage.boxes().stream().filter(b -> b.kind() == Kind.NODE).toList();
-		List<Box> contents = new ArrayList<>();
 		int width = Math.max(LEAST_WIDTH, storage.boxes().stream().mapToInt(b -> width(b) + 2 * GAP).max().orElse(0));
 		int pitch = width + 2 * GAP;
-		for (int i = 0; i < frames.size(); i++) {
-			Box frame = frames.get(i);
-			contents.addAll(arrange(storage.boxes().stream().filter(b -> overlaps(frame, b)).toList(), i * pitch, width));
-		}
-		int height = contents.stream().mapToInt(Box::y).max().orElse(0) + HEIGHT + GAP;
 		List<Shape> shapes = new ArrayList<>();
-		frames.forEach(frame -> shapes.add(placed(frame, shapes.size() * pitch, 0, width, height)));
-		shapes.addAll(contents);
-		return new Scene(storage.title(), Math.max(0, frames.size() * pitch - 2 * GAP), height, false, shapes);
+		int perRow = Math.min(frames.size(), frames.size() > 2 * IN_A_ROW ? Math.ceilDiv(frames.size(), 3) : IN_A_ROW);
+		int top = 0;
+		for (int first = 0; first < frames.size(); first += perRow) {
+			List<Box> row = frames.subList(first, Math.min(frames.size(), first + perRow));
+			List<Box> contents = new ArrayList<>();
+			for (Box frame : row) {
+				contents.addAll(arrange(storage.boxes().stream().filter(b -> overlaps(frame, b)).toList(), row.indexOf(frame) * pitch, top, width));
+			}
+			int bottom = contents.stream().mapToInt(Box::y).max().orElse(top) + HEIGHT + GAP;
+			for (Box frame : row) {
+				shapes.add(placed(frame, row.indexOf(frame) * pitch, top, width, bottom - top));
+			}
+			shapes.addAll(contents);
+			top = bottom + 2 * GAP;
+		}
+		return new Scene(storage.title(), Math.max(0, perRow * pitch - 2 * GAP), Math.max(0, top - 2 * GAP), false, shapes);
 	}
 
 	/** The port of the replication network sits on the frame's edge. */
@@ -42,13 +50,13 @@ public final class StorageSummary {
 		return frame.contains(box.x(), box.y()) || frame.contains(box.x() + box.width() - 1, box.y());
 	}
 
-	private static List<Box> arrange(List<Box> boxes, int left, int width) {
+	private static List<Box> arrange(List<Box> boxes, int left, int top, int width) {
 		List<Box> placed = new ArrayList<>();
-		ofKind(boxes, Kind.TITLE).forEach(title -> placed.add(placed(title, left + GAP, TITLE_TOP, width - 2 * GAP, HEIGHT)));
+		ofKind(boxes, Kind.TITLE).forEach(title -> placed.add(placed(title, left + GAP, top + TITLE_TOP, width - 2 * GAP, HEIGHT)));
 		List<Box> shared = new ArrayList<>(ofKind(boxes, Kind.MOUNT));
 		shared.removeIf(mount -> ofKind(boxes, Kind.FILE_SYSTEM).stream().noneMatch(f -> f.element().equals(mount.element())));
 		shared.addAll(ofKind(boxes, Kind.PORT));
-		int y = FIRST_ROW - ROW;
+		int y = top + FIRST_ROW - ROW;
 		for (List<Box> group : List.of(ofKind(boxes, Kind.GUEST), ofKind(boxes, Kind.DRBD), shared)) {
 			int widest = group.stream().mapToInt(StorageSummary::width).max().orElse(0);
 			int columns = Math.min(group.size(), (width - GAP) / (widest + GAP));

@@ -64,12 +64,13 @@ public final class TextFigure {
 		}
 		int left = Grid.column(box.x());
 		int right = left + box.width() / Grid.COLUMN - 1;
+		int top = Grid.row(box.y());
 		int bottom = Grid.row(box.y() + box.height()) - 1;
 		for (int column = left + 1; column < right; column++) {
-			set(column, 0, '_');
+			set(column, top, '_');
 			set(column, bottom, '_');
 		}
-		for (int row = 1; row <= bottom; row++) {
+		for (int row = top + 1; row <= bottom; row++) {
 			set(left, row, '|');
 			set(right, row, '|');
 		}

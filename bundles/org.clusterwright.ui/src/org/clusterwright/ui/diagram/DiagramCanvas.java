@@ -6,10 +6,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+
 import org.clusterwright.core.diagram.Look;
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape.Box;
+import org.clusterwright.core.diagram.ShapeStyle;
 import org.clusterwright.core.diagram.Sign;
 import org.clusterwright.ui.diagram.DiagramState.Viewport;
 import org.eclipse.swt.SWT;
@@ -45,7 +47,9 @@ final class DiagramCanvas extends Canvas {
 	private boolean paintsAhead;
 	/** Set until the user zooms or moves: the picture then follows the size of the window. */
 	private boolean fitted = true;
-	private double leastFitted = VisibleArea.READABLE;
+	private Captions captions;
+	private OverviewMap map;
+	private boolean draggingMap;
 	/** What the first picture is to show; then nothing. */
 	private Optional<Viewport> restored = Optional.empty();
 	private Point pressed;
@@ -103,6 +107,8 @@ final class DiagramCanvas extends Canvas {
 		boolean first = scene == null;
 		List<Box> marked = selected;
 		scene = next;
+		captions = next == null ? null : new Captions(next);
+		map = next == null ? null : new OverviewMap(next);
 		surface.forget();
 		signs = Map.copyOf(found);
 		looks = Map.of();
@@ -115,10 +121,8 @@ final class DiagramCanvas extends Canvas {
 			VisibleArea before = VisibleArea.of(restored.get());
 			restored = Optional.empty();
 			turnTo(before);
-		} else if (first) {
-			fit(VisibleArea.READABLE);
-		} else if (fitted) {
-			fit(leastFitted);
+		} else if (first || fitted) {
+			fit();
 		} else {
 			turnTo(sight);
 		}
@@ -133,9 +137,6 @@ final class DiagramCanvas extends Canvas {
 		signs = Map.copyOf(found);
 		looks = Map.copyOf(how);
 		surface.forget();
-		if (fitted) {
-			fit(leastFitted);
-		}
 		redraw();
 	}
 
@@ -168,7 +169,7 @@ final class DiagramCanvas extends Canvas {
 		}
 		selected = List.copyOf(boxes);
 		if (reveal && !boxes.isEmpty() && boxes.stream().noneMatch(b -> sight.holds(b, getClientArea()))) {
-			go(sight.centred(boxes.get(0), getClientArea()));
+			go(sight.centred(boxes.get(0).centerX(), boxes.get(0).centerY(), getClientArea()));
 		}
 		selectionChanged();
 	}
@@ -192,19 +193,12 @@ final class DiagramCanvas extends Canvas {
 
 	/** As large as all of it fits, and not larger than 100 %. */
 	void fit() {
-		fit(VisibleArea.LEAST);
-	}
-
-	/** The same, but not smaller than {@code least}: of a wide picture the beginning is seen. */
-	private void fit(double least) {
 		fitted = true;
-		leastFitted = least;
 		Rectangle area = getClientArea();
 		if (scene == null || !VisibleArea.isRoom(area)) {
 			redraw();
 		} else {
-			// In a live picture, seeing every node matters more than reading the small print.
-			turnTo(VisibleArea.fitting(scene, area, looks.isEmpty() ? least : Math.min(least, VisibleArea.zoomForWidth(scene, area))));
+			turnTo(VisibleArea.fitting(scene, area));
 		}
 	}
 
@@ -215,7 +209,7 @@ final class DiagramCanvas extends Canvas {
 
 	private void resized() {
 		if (fitted) {
-			fit(leastFitted);
+			fit();
 		} else {
 			turnTo(sight);
 		}
@@ -257,6 +251,9 @@ final class DiagramCanvas extends Canvas {
 			surface.paintNothing(event.gc, area, palette());
 		} else {
 			surface.paint(event.gc, area, scene, sight, palette(), new ScenePainter.Overlay(selected, signs, looks));
+			event.gc.setFont(getFont());
+			setData("org.clusterwright.text", captions.paint(event.gc, sight, getClientArea(), palette()));
+			map.paint(event.gc, sight, getClientArea(), palette(), looks);
 			paintAheadSoon();
 		}
 	}
@@ -279,9 +276,19 @@ final class DiagramCanvas extends Canvas {
 		}
 	}
 
+	/** Badges stick out of their boxes, and count as part of them. */
 	private Optional<Box> boxAt(int x, int y) {
 		Point at = sight.at(x, y);
-		return scene == null ? Optional.empty() : scene.at(at.x, at.y);
+		return scene().filter(s -> !isOnMap(x, y)).flatMap(s -> s.boxes().stream().filter(b -> isBadgeAt(b, at)).findFirst().or(() -> s.at(at.x, at.y)));
+	}
+
+	private boolean isBadgeAt(Box box, Point at) {
+		return Math.abs(at.y - box.y()) <= ShapeStyle.BADGE && (Math.abs(at.x - box.x()) <= ShapeStyle.BADGE && signs.containsKey(box)
+				|| Math.abs(at.x - box.x() - box.width()) <= ShapeStyle.BADGE && ShapeStyle.hasBadge(box));
+	}
+
+	private boolean isOnMap(int x, int y) {
+		return map != null && map.bounds(sight, getClientArea()).filter(r -> r.contains(x, y)).isPresent();
 	}
 
 	private void wheel(Event event) {
@@ -300,13 +307,20 @@ final class DiagramCanvas extends Canvas {
 
 	private void press(Event event) {
 		setFocus();
-		if (event.button == 1 || event.button == 2) {
+		draggingMap = event.button == 1 && isOnMap(event.x, event.y);
+		if (draggingMap) {
+			move(event);
+		} else if (event.button == 1 || event.button == 2) {
 			pressed = new Point(event.x, event.y);
 			dragged = false;
 		}
 	}
 
 	private void move(Event event) {
+		if (draggingMap && map != null) {
+			go(map.panned(sight, getClientArea(), event.x, event.y));
+			return;
+		}
 		if (pressed != null) {
 			if (dragged || Math.abs(event.x - pressed.x) + Math.abs(event.y - pressed.y) > DRAG) {
 				dragged = true;
@@ -328,6 +342,7 @@ final class DiagramCanvas extends Canvas {
 	private void release(Event event) {
 		boolean click = pressed != null && !dragged && event.button == 1;
 		pressed = null;
+		draggingMap = false;
 		setCursor(null);
 		if (click) {
 			Optional<Box> box = boxAt(event.x, event.y);

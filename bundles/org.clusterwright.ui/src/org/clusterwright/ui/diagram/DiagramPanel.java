@@ -5,11 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+
+import org.clusterwright.core.diagram.DiagramOptions;
 import org.clusterwright.core.diagram.LiveState;
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.model.design.Node;
+import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.Messages;
@@ -26,12 +30,14 @@ import org.eclipse.jface.action.Separator;
 import org.eclipse.jface.action.ToolBarManager;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
+import org.eclipse.jface.window.Window;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StackLayout;
 import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Label;
+import org.eclipse.swt.widgets.Link;
 import org.eclipse.swt.widgets.Menu;
 import org.osgi.service.prefs.BackingStoreException;
 
@@ -58,7 +64,8 @@ public final class DiagramPanel extends Composite {
 	private Runnable leaveLive = () -> {
 	};
 	private Kind kind;
-	private boolean sizes;
+	private DiagramOptions options;
+	private final Link filtered;
 	private ClusterSnapshot shown;
 	/** What the canvas shows; null at first. */
 	private DiagramSnapshot drawn;
@@ -81,10 +88,15 @@ public final class DiagramPanel extends Composite {
 		this.place = place;
 		DiagramState state = DiagramState.load(place);
 		kind = state.kind();
-		sizes = state.hasSizes();
+		options = DiagramOptions.ALL.withSizes(state.hasSizes());
 		GridLayoutFactory.fillDefaults().spacing(0, 0).applyTo(this);
 		tools = new ToolBarManager(SWT.FLAT | SWT.RIGHT);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(tools.createControl(this));
+		filtered = new Link(this, SWT.NONE);
+		filtered.setText(Messages.diagram_filtered);
+		filtered.setVisible(false);
+		filtered.addListener(SWT.Selection, e -> filter(options.unfiltered()));
+		GridDataFactory.fillDefaults().indent(8, 0).exclude(true).applyTo(filtered);
 		liveLine = new Composite(this, SWT.NONE);
 		GridLayoutFactory.fillDefaults().applyTo(liveLine);
 		GridDataFactory.fillDefaults().grab(true, false).exclude(true).applyTo(liveLine);
@@ -152,11 +164,12 @@ public final class DiagramPanel extends Composite {
 		tools.add(new Separator());
 		tools.add(withLive);
 		IAction withSizes = tool("sizes", Messages.diagram_sizes, IAction.AS_CHECK_BOX, a -> {
-			sizes = a.isChecked();
+			options = options.withSizes(a.isChecked());
 			draw();
 		});
-		withSizes.setChecked(sizes);
+		withSizes.setChecked(options.sizes());
 		tools.add(withSizes);
+		tools.add(tool("show", Messages.diagram_show, IAction.AS_PUSH_BUTTON, a -> choose()));
 		tools.add(new Separator());
 		tools.add(tool("zoom-out", Messages.diagram_zoomOut, IAction.AS_PUSH_BUTTON, a -> canvas.zoomOut()));
 		tools.add(tool("zoom-in", Messages.diagram_zoomIn, IAction.AS_PUSH_BUTTON, a -> canvas.zoomIn()));
@@ -238,9 +251,27 @@ public final class DiagramPanel extends Composite {
 		draw();
 	}
 
+	private void choose() {
+		Optional.ofNullable(shown).flatMap(ClusterSnapshot::root).ifPresent(root -> {
+			ShowDialog dialog = new ShowDialog(getShell(), Statements.all(root, Node.class).stream().map(n -> String.valueOf(n.getName())).distinct().toList(), options);
+			if (dialog.open() == Window.OK) {
+				filter(dialog.options());
+			}
+		});
+	}
+
+	private void filter(DiagramOptions next) {
+		if (!next.equals(options)) {
+			options = next;
+			filtered.setVisible(!next.equals(next.unfiltered()));
+			((GridData) filtered.getLayoutData()).exclude = !filtered.getVisible();
+			turn(kind);
+		}
+	}
+
 	private void remember() {
 		try {
-			new DiagramState(kind, sizes, legend.getVisible(), canvas.viewport()).store(place);
+			new DiagramState(kind, options.sizes(), legend.getVisible(), canvas.viewport()).store(place);
 		} catch (BackingStoreException e) {
 			ILog.of(getClass()).error("the state of the picture is not remembered", e);
 		}
@@ -285,6 +316,7 @@ public final class DiagramPanel extends Composite {
 		design = next;
 		if (!same && !isDisposed()) {
 			show((ClusterSnapshot) null);
+			filter(options.unfiltered());
 		}
 		if (next != null) {
 			next.addSessionListener(sessions);
@@ -350,13 +382,13 @@ public final class DiagramPanel extends Composite {
 			return;
 		}
 		Kind what = kind;
-		boolean withSizes = sizes;
+		DiagramOptions wanted = options;
 		Display display = getDisplay();
 		Job job = Job.createSystem(Messages.diagram_drawing, monitor -> {
-			DiagramSnapshot next = DiagramSnapshot.of(snapshot, what, withSizes);
+			DiagramSnapshot next = DiagramSnapshot.of(snapshot, what, wanted);
 			if (!monitor.isCanceled() && !display.isDisposed()) {
 				display.asyncExec(() -> {
-					if (!isDisposed() && shown == snapshot && kind == what && sizes == withSizes) {
+					if (!isDisposed() && shown == snapshot && kind == what && options.equals(wanted)) {
 						drawn = next;
 						whole = next;
 						canvas.show(next.scene(), next.signs());

@@ -3,6 +3,8 @@ package org.clusterwright.ui.diagram;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
+import org.clusterwright.core.diagram.DiagramOptions;
 import org.clusterwright.core.diagram.NetworkScene;
 import org.clusterwright.core.diagram.ProblemSigns;
 import org.clusterwright.core.diagram.Scene;
@@ -18,11 +20,11 @@ import org.clusterwright.model.stack.Stacks;
 /** A picture of a state of the text, with where in the text its boxes are written and what is laid over them. */
 record DiagramSnapshot(Scene scene, TextPlaces places, Map<Box, List<Sign>> signs, Optional<DiagramSnapshot> summary) {
 	/** With effective values of its own: those of the snapshot are for the UI thread, and this is not. */
-	static DiagramSnapshot of(ClusterSnapshot snapshot, DiagramPanel.Kind kind, boolean sizes) {
+	static DiagramSnapshot of(ClusterSnapshot snapshot, DiagramPanel.Kind kind, DiagramOptions options) {
 		EffectiveCluster cluster = Stacks.effective(snapshot.root().orElseThrow());
 		Scene scene = switch (kind) {
-			case STORAGE -> StorageScene.of(cluster, sizes);
-			case NETWORK -> NetworkScene.of(cluster);
+			case STORAGE -> StorageScene.of(cluster, options);
+			case NETWORK -> NetworkScene.of(cluster, options);
 		};
 		Optional<Scene> summary = kind == DiagramPanel.Kind.STORAGE ? Optional.of(StorageSummary.of(scene)) : Optional.empty();
 		return of(snapshot, scene, summary.map(s -> of(snapshot, s, Optional.empty())));

@@ -1,8 +1,11 @@
 package org.clusterwright.ui.diagram;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape;
@@ -12,6 +15,8 @@ import org.clusterwright.core.diagram.Shape.Link;
 import org.clusterwright.core.diagram.Shape.LinkKind;
 import org.clusterwright.core.diagram.Shape.Mark;
 import org.clusterwright.core.diagram.Shape.Point;
+import org.clusterwright.core.diagram.Sign;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.Messages;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.jface.resource.LocalResourceManager;
@@ -36,6 +41,9 @@ final class Legend extends Canvas {
 		record OfBox(Kind kind, Mark mark, String text) implements Sample {
 		}
 
+		record OfSign(Severity severity, String text) implements Sample {
+		}
+
 		record OfLine(LinkKind kind, String text) implements Sample {
 		}
 	}
@@ -43,6 +51,7 @@ final class Legend extends Canvas {
 	private final LocalResourceManager resources = new LocalResourceManager(JFaceResources.getResources(), this);
 	private final ScenePainter painter = new ScenePainter(resources);
 	private List<Sample> samples = storage();
+	private final Map<Box, List<Sign>> signs = new HashMap<>();
 	private Scene scene;
 	private int sceneWidth = -1;
 
@@ -54,7 +63,8 @@ final class Legend extends Canvas {
 	}
 
 	void show(DiagramPanel.Kind kind) {
-		samples = kind == DiagramPanel.Kind.STORAGE ? storage() : network();
+		samples = new ArrayList<>(kind == DiagramPanel.Kind.STORAGE ? storage() : network());
+		samples.addAll(List.of(new Sample.OfSign(Severity.ERROR, Messages.legend_error), new Sample.OfSign(Severity.WARNING, Messages.legend_warning)));
 		scene = null;
 		setData("org.clusterwright.text", String.join("\n", samples.stream().map(Sample::text).toList()));
 		redraw();
@@ -81,6 +91,7 @@ final class Legend extends Canvas {
 		int text = CHARACTER * sample.text().length();
 		return switch (sample) {
 			case Sample.OfBox b -> text + 18;
+			case Sample.OfSign s -> text + 18;
 			case Sample.OfLine l -> LINE + text;
 		};
 	}
@@ -88,6 +99,7 @@ final class Legend extends Canvas {
 	private Scene scene(int width) {
 		if (scene == null || width != sceneWidth) {
 			List<Shape> shapes = new ArrayList<>();
+			signs.clear();
 			int x = MARGIN;
 			int y = MARGIN;
 			for (Sample sample : samples) {
@@ -97,6 +109,11 @@ final class Legend extends Canvas {
 				}
 				switch (sample) {
 					case Sample.OfBox b -> shapes.add(new Box(x, y, width(b), 24, b.kind(), List.of(b.text()), b.mark(), Optional.empty(), List.of()));
+					case Sample.OfSign s -> {
+						Box box = new Box(x, y, width(s), 24, Kind.DEVICE, List.of(s.text()), Mark.NONE, Optional.empty(), List.of());
+						shapes.add(box);
+						signs.put(box, List.of(new Sign(s.severity(), "", s.text())));
+					}
 					case Sample.OfLine l -> {
 						shapes.add(new Link(List.of(new Point(x, y + 12), new Point(x + LINE - BETWEEN, y + 12)), l.kind(), Optional.empty(), List.of()));
 						shapes.add(new Box(x + LINE - 4, y, width(l) - LINE, 24, Kind.NOTE, List.of("", l.text()), Mark.NONE, Optional.empty(), List.of()));
@@ -121,6 +138,6 @@ final class Legend extends Canvas {
 		Palette palette = around.red + around.green + around.blue < 3 * 128 ? Palette.DARK : Palette.LIGHT;
 		event.gc.setForeground(getDisplay().getSystemColor(SWT.COLOR_WIDGET_NORMAL_SHADOW));
 		event.gc.drawLine(0, 0, getClientArea().width, 0);
-		painter.paint(event.gc, scene(getClientArea().width), palette, getClientArea(), 1, ScenePainter.Overlay.NONE);
+		painter.paint(event.gc, scene(getClientArea().width), palette, getClientArea(), 1, new ScenePainter.Overlay(List.of(), signs, Map.of()));
 	}
 }

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.core.diagram.Look;
 import org.clusterwright.core.diagram.Look.Tone;
 import org.clusterwright.core.diagram.Palette;
@@ -19,7 +20,6 @@ import org.clusterwright.core.diagram.ShapeStyle;
 import org.clusterwright.core.diagram.Sign;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.Icons;
-import org.eclipse.jface.resource.ColorDescriptor;
 import org.eclipse.jface.resource.FontDescriptor;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.jface.resource.LocalResourceManager;
@@ -29,7 +29,6 @@ import org.eclipse.swt.graphics.Font;
 import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.graphics.Image;
 import org.eclipse.swt.graphics.Path;
-import org.eclipse.swt.graphics.RGB;
 import org.eclipse.swt.graphics.Rectangle;
 import org.eclipse.swt.graphics.Transform;
 import org.eclipse.swt.widgets.Display;
@@ -78,7 +77,6 @@ final class ScenePainter {
 	private final double pointsPerUnit = POINTS_PER_INCH / Display.getCurrent().getDPI().y;
 	private final FontDescriptor base = FontDescriptor.createFrom(JFaceResources.getDialogFont());
 	private final Map<ShapeStyle.Type, Font> fonts = new HashMap<>();
-	private final Map<Integer, Color> colors = new HashMap<>();
 	/** How large texts are: measuring one takes longer than to draw it, and a design that is edited has nearly the same ones again. */
 	private final Map<Written, org.eclipse.swt.graphics.Point> extents = new HashMap<>();
 	private PreparedScene prepared = PreparedScene.NOTHING;
@@ -323,7 +321,7 @@ final class ScenePainter {
 		return fonts.computeIfAbsent(type, t -> resources.create(base.setHeight((int) Math.round(FINE * t.size() * pointsPerUnit)).setStyle(t.isBold() ? SWT.BOLD : SWT.NORMAL)));
 	}
 
-	private Color color(int rgb) {
-		return colors.computeIfAbsent(rgb, c -> resources.create(ColorDescriptor.createFrom(new RGB(c >> 16 & 0xFF, c >> 8 & 0xFF, c & 0xFF))));
+	static Color color(int rgb) {
+		return new Color(rgb >> 16 & 0xFF, rgb >> 8 & 0xFF, rgb & 0xFF);
 	}
 }

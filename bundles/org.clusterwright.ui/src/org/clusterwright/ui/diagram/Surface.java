@@ -2,19 +2,17 @@ package org.clusterwright.ui.diagram;
 
 import java.util.List;
 import java.util.Map;
+
 import org.clusterwright.core.diagram.Look;
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.diagram.Sign;
-import org.eclipse.jface.resource.ColorDescriptor;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.jface.resource.LocalResourceManager;
-import org.eclipse.swt.graphics.Color;
 import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.graphics.Point;
-import org.eclipse.swt.graphics.RGB;
 import org.eclipse.swt.graphics.Rectangle;
 import org.eclipse.swt.graphics.Transform;
 import org.eclipse.swt.widgets.Control;
@@ -57,7 +55,7 @@ final class Surface {
 	}
 
 	void paintNothing(GC gc, Rectangle area, Palette palette) {
-		gc.setBackground(ground(palette));
+		gc.setBackground(ScenePainter.color(palette.ground()));
 		gc.fillRectangle(area);
 	}
 
@@ -107,9 +105,5 @@ final class Surface {
 		paint.run();
 		gc.setTransform(null);
 		transform.dispose();
-	}
-
-	private Color ground(Palette palette) {
-		return resources.create(ColorDescriptor.createFrom(new RGB(palette.ground() >> 16 & 0xFF, palette.ground() >> 8 & 0xFF, palette.ground() & 0xFF)));
 	}
 }

@@ -10,7 +10,7 @@ import org.eclipse.swt.graphics.Rectangle;
 record VisibleArea(double zoom, double left, double top) {
 	static final VisibleArea FULL = new VisibleArea(1, 0, 0);
 	/** The least zoom there is, and the least at which text can be read. */
-	static final double LEAST = 0.1;
+	static final double LEAST = 0.02;
 	static final double READABLE = 0.6;
 	private static final double MOST = 8;
 	private static final int MARGIN = 16;
@@ -19,15 +19,10 @@ record VisibleArea(double zoom, double left, double top) {
 		return new VisibleArea(Math.clamp(viewport.zoom(), LEAST, MOST), viewport.left(), viewport.top());
 	}
 
-	/** As large as all of it fits, but neither smaller than {@code least} nor larger than 100 %. */
-	static VisibleArea fitting(Scene scene, Rectangle window, double least) {
-		double zoom = Math.clamp(Math.min((window.width - 2.0 * MARGIN) / Math.max(1, scene.width()), (window.height - 2.0 * MARGIN) / Math.max(1, scene.height())), least, 1);
+	/** As large as all of it fits, but not larger than 100 %. */
+	static VisibleArea fitting(Scene scene, Rectangle window) {
+		double zoom = Math.clamp(Math.min((window.width - 2.0 * MARGIN) / Math.max(1, scene.width()), (window.height - 2.0 * MARGIN) / Math.max(1, scene.height())), LEAST, 1);
 		return new VisibleArea(zoom, -MARGIN / zoom, -MARGIN / zoom).near(scene, window);
-	}
-
-	/** The zoom at which the whole width of the scene is visible. */
-	static double zoomForWidth(Scene scene, Rectangle window) {
-		return Math.max(LEAST, (window.width - 2.0 * MARGIN) / Math.max(1, scene.width()));
 	}
 
 	static boolean isRoom(Rectangle window) {
@@ -45,8 +40,8 @@ record VisibleArea(double zoom, double left, double top) {
 		return new VisibleArea(zoom, left + dx / zoom, top + dy / zoom);
 	}
 
-	VisibleArea centred(Box box, Rectangle window) {
-		return new VisibleArea(zoom, box.centerX() - window.width / zoom / 2, box.centerY() - window.height / zoom / 2);
+	VisibleArea centred(double x, double y, Rectangle window) {
+		return new VisibleArea(zoom, x - window.width / zoom / 2, y - window.height / zoom / 2);
 	}
 
 	/** So that not more than a margin of nothing is seen; what is smaller than the window is in its middle. */
@@ -91,5 +86,14 @@ record VisibleArea(double zoom, double left, double top) {
 
 	Viewport viewport() {
 		return new Viewport(zoom, left, top);
+	}
+
+	Rectangle pixels(Box box) {
+		return pixels(box.x(), box.y(), box.width(), box.height());
+	}
+
+	/** Where an area of the scene is in the window. */
+	Rectangle pixels(double x, double y, double width, double height) {
+		return new Rectangle((int) Math.round((x - left) * zoom), (int) Math.round((y - top) * zoom), (int) Math.ceil(width * zoom), (int) Math.ceil(height * zoom));
 	}
 }

@@ -112,7 +112,7 @@ final class FigureCheck {
 		for (Box frame : frames) {
 			int left = frame.x() / 8;
 			int right = left + frame.width() / 8 - 1;
-			for (int row = 1; row < frame.height() / 16 && row < bottom; row++) {
+			for (int row = frame.y() / 16 + 1; row < (frame.y() + frame.height()) / 16 && row < bottom; row++) {
 				if (at(lines, row, left) != '|' && at(lines, row, left) != '=' || at(lines, row, right) != '|' && at(lines, row, right) != '=') {
 					problems.add("the frame of " + frame.text() + " is broken in line " + row);
 				}

@@ -239,7 +239,7 @@ class PictureExportTest {
 			PagePlacement place = PagePlacement.of(scene, paper.width, paper.height, 100);
 			assertTrue(place.left() >= 0 && place.left() + place.scale() * scene.width() <= paper.width + 1e-6, place.toString());
 			assertTrue(place.top() >= 0 && place.top() + place.scale() * scene.height() <= paper.height + 1e-6, place.toString());
-			assertTrue(place.scale() <= 100 / 96.0 + 1e-9, "larger than it is");
+			assertTrue(Math.max(place.scale() * scene.width() / paper.width, place.scale() * scene.height() / paper.height) > 0.79, "the page is not filled");
 			Image page = new Image(Display.getCurrent(), paper.x + paper.width, paper.y + paper.height);
 			GC gc = new GC(page);
 			DiagramExport.paint(gc, scene, paper, 100);

@@ -1,0 +1,36 @@
+package org.clusterwright.core.diagram;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.design.DomainMember;
+import org.clusterwright.model.design.FailoverDomain;
+import org.clusterwright.model.design.Guest;
+import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveGuest;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.Statements;
+
+/** Where guests normally run: on their preferred node, else the best of their failover domain, else the first that has their disks. */
+final class GuestHomes {
+	private final Map<Guest, FailoverDomain> domains = new HashMap<>();
+
+	GuestHomes(EffectiveCluster cluster) {
+		Statements.all(cluster.design(), VmService.class).forEach(vm -> domains.put(vm.getGuest(), vm.getDomain()));
+	}
+
+	Optional<EffectiveNode> of(EffectiveGuest guest) {
+		return guest.preferred().map(Effective::value).or(() -> bestMember(guest)).or(() -> guest.nodes().stream().findFirst());
+	}
+
+	private Optional<EffectiveNode> bestMember(EffectiveGuest guest) {
+		return Stream.ofNullable(domains.get(guest.design())).flatMap(d -> Statements.all(d, DomainMember.class).stream())
+				.sorted(Comparator.comparing(DomainMember::getPriority, Comparator.nullsFirst(Comparator.naturalOrder())))
+				.flatMap(member -> guest.nodes().stream().filter(n -> n.design() == member.getNode())).findFirst();
+	}
+}
