@@ -28,10 +28,10 @@ import org.clusterwright.model.values.Size;
 public final class ProvisionScripts implements NativeFormat {
 	static final String COMMAND = "virt-install --connect qemu:///system --hvm --accelerate --noautoconsole --wait -1";
 
-	private final GuestOwner owner;
+	private final RunningGuestCheck check;
 
-	public ProvisionScripts(GuestOwner owner) {
-		this.owner = owner;
+	public ProvisionScripts(RunningGuestCheck check) {
+		this.check = check;
 	}
 
 	@Override
@@ -64,7 +64,7 @@ public final class ProvisionScripts implements NativeFormat {
 		out.put(fixed, "! virsh dominfo ").put(guest.name().origin(), word).put(fixed, " >/dev/null 2>&1 || die \"the guest is already defined here; nothing was changed. After a failed installation: virsh destroy ")
 				.put(guest.name().origin(), word).put(fixed, "; virsh undefine ").put(guest.name().origin(), word).line(fixed, "\"");
 		if (isManaged(cluster, guest)) {
-			owner.refuseIfRunning(out, guest, fixed);
+			check.refuseIfRunning(out, guest, fixed);
 		}
 		guest.replicas().forEach(r -> out.line(r.name().origin(), "drbdadm primary " + word(r.name()) + " || die " + word(r.name())
 				+ " 'cannot become primary here: it must be up, and not in use on another node'"));

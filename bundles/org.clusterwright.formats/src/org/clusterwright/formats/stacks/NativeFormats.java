@@ -14,13 +14,14 @@ import org.clusterwright.formats.drbd.DrbdUpSteps;
 import org.clusterwright.formats.fencepeer.FencePeer;
 import org.clusterwright.formats.firewalls.FirewalldZones;
 import org.clusterwright.formats.firewalls.NftablesConf;
+import org.clusterwright.formats.gfs2.DlmConf;
 import org.clusterwright.formats.gfs2.FileSystemSteps;
 import org.clusterwright.formats.gfs2.Fstab;
 import org.clusterwright.formats.gfs2.ServiceFileSystemStep;
-import org.clusterwright.formats.guests.GuestOwner;
 import org.clusterwright.formats.guests.InstallSources;
 import org.clusterwright.formats.guests.LibvirtDomains;
 import org.clusterwright.formats.guests.ProvisionScripts;
+import org.clusterwright.formats.guests.RunningGuestCheck;
 import org.clusterwright.formats.hosts.Hosts;
 import org.clusterwright.formats.ifcfg.Ifcfg;
 import org.clusterwright.formats.ifcfg.RouteFiles;
@@ -65,7 +66,7 @@ public final class NativeFormats {
 			// storage
 			new MultipathAliases(), new PartitionSteps(), new DrbdConf(), new FencePeer(), new DrbdSteps(), new LvmConf(), new LvmSteps(), new FileSystemSteps(),
 			// guests and services
-			new LibvirtDomains(), new ProvisionScripts(GuestOwner.RGMANAGER), new ServiceFileSystemStep(), new ServiceSteps(), new NfsPorts());
+			new LibvirtDomains(), new ProvisionScripts(RunningGuestCheck.CLUSTAT), new ServiceFileSystemStep(), new ServiceSteps(), new NfsPorts());
 
 	private NativeFormats() {
 	}
@@ -96,7 +97,7 @@ public final class NativeFormats {
 				// The firewall and NFS finish after whatever makes services and DRBD resources.
 				firewall, new NfsConf(), new CorosyncConf(), new Cib(),
 				new InstallSources(), new LibvirtDomains(), new HostnameFile(), new Hosts(), network, new LinkFiles(), new RawSysctl(),
-				new DrbdConf(), new RaidArrays(), new MultipathDisks(), new PartitionTables(), new VolumeGroups(), new Fstab(), new LvmConf());
+				new DrbdConf(), new RaidArrays(), new MultipathDisks(), new PartitionTables(), new VolumeGroups(), new Fstab(), new LvmConf(), new DlmConf());
 	}
 
 	public static List<NativeFormat> of(Stack stack) {
@@ -117,7 +118,7 @@ public final class NativeFormats {
 
 		// storage and guests
 		formats.addAll(List.of(new MultipathAliases(), new PartitionSteps(), new DrbdConf(), new DrbdUpSteps(), new LvmConf(), new LockdSteps(), new FileSystemSteps(),
-				new LibvirtDomains(), new ProvisionScripts(GuestOwner.PACEMAKER), new ServiceFileSystemStep(), new ReleaseStep()));
+				new LibvirtDomains(), new ProvisionScripts(RunningGuestCheck.CIBADMIN), new ServiceFileSystemStep(), new DlmConf(), new ReleaseStep()));
 		return List.copyOf(formats);
 	}
 }

@@ -21,7 +21,7 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 import org.clusterwright.formats.NativeFile;
-import org.clusterwright.formats.guests.GuestOwner;
+import org.clusterwright.formats.guests.RunningGuestCheck;
 import org.clusterwright.formats.guests.LibvirtDomains;
 import org.clusterwright.formats.guests.ProvisionScripts;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -95,7 +95,7 @@ class GuestsTest {
 				}
 			}
 		}
-		for (NativeFile file : new ProvisionScripts(GuestOwner.RGMANAGER).generate(Designs.effective(design(name)))) {
+		for (NativeFile file : new ProvisionScripts(RunningGuestCheck.CLUSTAT).generate(Designs.effective(design(name)))) {
 			String command = file.content().text().replaceAll("(?s).*\n(virt-install .*?[^\\\\])\n.*", "$1").replaceAll("'[^']*'", "");
 			for (String word : command.split("[ \t\\\\\n]+")) {
 				assertTrue(!word.startsWith("--") || VIRT_INSTALL.contains(word), word);
@@ -105,7 +105,7 @@ class GuestsTest {
 
 	@Test
 	void argumentsReachVirtInstallWhole() throws IOException {
-		String script = new ProvisionScripts(GuestOwner.RGMANAGER).generate(Designs.effective(design("everything"))).get(0).content().text();
+		String script = new ProvisionScripts(RunningGuestCheck.CLUSTAT).generate(Designs.effective(design("everything"))).get(0).content().text();
 		String command = script.substring(script.indexOf("virt-install --connect"));
 		Files.writeString(directory.resolve("call.sh"), "called() { for a; do printf '[%s]\\n' \"$a\"; done; }\n" + command.replaceFirst("virt-install", "called"));
 		String called = Tool.run(directory, "dash", "call.sh").assertOk().output();
@@ -118,7 +118,7 @@ class GuestsTest {
 
 	@Test
 	void provisionAsksFirstAndSparesALivingGuest() {
-		String script = new ProvisionScripts(GuestOwner.RGMANAGER).generate(Designs.effective(Designs.tutorial())).get(0).content().text().replace("[ -e ", "[ -n ");
+		String script = new ProvisionScripts(RunningGuestCheck.CLUSTAT).generate(Designs.effective(Designs.tutorial())).get(0).content().text().replace("[ -e ", "[ -n ");
 		StagedNode node = new StagedNode(directory, "an-node02.alteeve.com").silent("virt-install").program("blkid", "[ -z \"${DATA:-}\" ] || { echo PTTYPE=dos; exit 0; }; exit 2")
 				.program("clustat", "echo \"<group name=\\\"vm:vm1\\\" state_str=\\\"${STATE_STR:-disabled}\\\"/>\"")
 				.program("virsh", "case $1 in dominfo) exit ${DEFINED:-1} ;; domstate) echo shut off ;; *) note virsh \"$@\" ;; esac");
@@ -157,7 +157,7 @@ class GuestsTest {
 		body.append("}\n");
 		IntStream.range(0, 400).forEach(i -> body.append("guest g" + i + " { volume v" + i + "  bridge br0  memory 1GiB  cpus 1 }\n"));
 		EffectiveCluster cluster = Designs.effective(Designs.cluster(body.toString()));
-		assertEquals(800, Golden.generate(cluster, List.of(new LibvirtDomains(), new ProvisionScripts(GuestOwner.RGMANAGER))).size());
+		assertEquals(800, Golden.generate(cluster, List.of(new LibvirtDomains(), new ProvisionScripts(RunningGuestCheck.CLUSTAT))).size());
 	}
 
 	@ParameterizedTest

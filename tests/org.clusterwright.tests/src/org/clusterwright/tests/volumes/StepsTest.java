@@ -15,7 +15,7 @@ import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.gfs2.FileSystemSteps;
-import org.clusterwright.formats.guests.GuestOwner;
+import org.clusterwright.formats.guests.RunningGuestCheck;
 import org.clusterwright.formats.guests.ProvisionScripts;
 import org.clusterwright.formats.lvm.LvmSteps;
 import org.clusterwright.formats.services.ServiceSteps;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scripts of volumes and services: judged by shells and shellcheck, and run with programs that only write down how they were called. */
 class StepsTest {
-	private static final List<NativeFormat> FORMATS = List.of(new LvmSteps(), new FileSystemSteps(), new ServiceSteps(), new ProvisionScripts(GuestOwner.RGMANAGER));
+	private static final List<NativeFormat> FORMATS = List.of(new LvmSteps(), new FileSystemSteps(), new ServiceSteps(), new ProvisionScripts(RunningGuestCheck.CLUSTAT));
 
 	@TempDir
 	Path directory;

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.gfs2.FileSystemSteps;
-import org.clusterwright.formats.guests.GuestOwner;
+import org.clusterwright.formats.guests.RunningGuestCheck;
 import org.clusterwright.formats.guests.LibvirtDomains;
 import org.clusterwright.formats.guests.ProvisionScripts;
 import org.clusterwright.formats.lvm.LvmConf;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The golden trees of volumes and guests. */
 class VolumeGoldenTest {
 	private static final List<NativeFormat> VOLUMES = List.of(new LvmConf(), new LvmSteps(), new FileSystemSteps(), new ServiceSteps());
-	private static final List<NativeFormat> GUESTS = List.of(new LibvirtDomains(), new ProvisionScripts(GuestOwner.RGMANAGER));
+	private static final List<NativeFormat> GUESTS = List.of(new LibvirtDomains(), new ProvisionScripts(RunningGuestCheck.CLUSTAT));
 
 	static Stream<Path> volumes() {
 		return Golden.cases("volumes");

@@ -6,6 +6,7 @@ import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.LogicalVolume;
+import org.clusterwright.model.design.NetworkRole;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.LvmConfiguration;
@@ -14,6 +15,7 @@ import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.model.values.Size;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
@@ -31,6 +33,14 @@ public class StorageToolChecks extends DslChecks {
 			Settings.text(section, "system-id-source").filter(s -> s.value().equals("none") && cluster.volumes().groups().stream().anyMatch(lvm::failsOver))
 					.ifPresent(v -> refuse(v, section, "system-id-source", "a volume group that fails over needs a system ID; use uname"));
 		});
+	}
+
+	@Check
+	public void lockManagerSuitsTheLinks(Cluster design) {
+		EffectiveCluster cluster = effective(design);
+		Statements.section(design, "dlm").filter(s -> Locking.isNeeded(cluster)).ifPresent(section -> Settings.text(section, "protocol")
+				.filter(p -> !p.value().equals("sctp") && cluster.networks().withRole(NetworkRole.RING1).isPresent())
+				.ifPresent(p -> reportValue(Code.BAD_VALUE, Severity.WARNING, p, section, Arg.of("parameter", "protocol"), "most kernels need sctp with two corosync links")));
 	}
 
 	@Check

@@ -5,9 +5,9 @@ import org.clusterwright.formats.TracedWriter;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.Origin;
 
-/** The resource manager that a provision script hands its guest to. */
-public enum GuestOwner {
-	RGMANAGER {
+/** How a provision script asks the cluster whether its guest is running. */
+public enum RunningGuestCheck {
+	CLUSTAT {
 		@Override
 		void refuseIfRunning(TracedWriter out, EffectiveGuest guest, Origin fixed) {
 			String name = guest.name().value();
@@ -16,7 +16,7 @@ public enum GuestOwner {
 					.put(fixed, "*) die \"rgmanager is running the guest; nothing was changed. To reinstall it, first run: clusvcadm -d vm:").put(guest.name().origin(), name).line(fixed, "\" ;;").line(fixed, "esac");
 		}
 	},
-	PACEMAKER {
+	CIBADMIN {
 		/** The resource is found by its definition, whatever its id. */
 		@Override
 		void refuseIfRunning(TracedWriter out, EffectiveGuest guest, Origin fixed) {
