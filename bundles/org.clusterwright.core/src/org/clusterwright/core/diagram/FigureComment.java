@@ -19,7 +19,7 @@ public final class FigureComment {
 	private FigureComment() {
 	}
 
-	/** A picture as lines that each begin with {@code mark}; no line ends in a blank. */
+	/** A diagram as lines that each begin with {@code mark}; no line ends in a blank. */
 	public static String of(Scene scene, String mark) {
 		return TextFigure.of(scene).lines().map(l -> l.isEmpty() ? mark : mark + " " + l).collect(Collectors.joining("\n", "", "\n"));
 	}

@@ -8,7 +8,7 @@ import org.clusterwright.core.diagram.Shape.Mark;
 import org.clusterwright.core.diagram.Shape.Point;
 import org.eclipse.emf.ecore.EObject;
 
-/** The cells of the storage picture: one is a character of the text figure. A box is one line of text high and its upper edge lies in the line above. */
+/** The cells of the storage diagram: one is a character of the text figure. A box is one line of text high and its upper edge lies in the line above. */
 final class Grid {
 	static final int COLUMN = 8;
 	static final int ROW = 16;

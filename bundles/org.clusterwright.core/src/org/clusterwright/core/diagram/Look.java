@@ -1,7 +1,7 @@
 package org.clusterwright.core.diagram;
 
 /**
- * How a thing of a picture looks while its real state is known: colour alone must say it from afar.
+ * How a thing of a diagram looks while its real state is known: colour alone must say it from afar.
  *
  * @param done percent of the box that is filled as for {@code ACTIVE}; the rest looks {@code PLAIN}. Only with {@code FILLING}
  */

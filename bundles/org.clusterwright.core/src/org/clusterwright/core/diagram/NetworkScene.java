@@ -28,7 +28,7 @@ import org.eclipse.emf.ecore.EObject;
 
 /**
  * Networks, power and fencing: the nodes in rows, guests on bridges on bonds on NICs; below each row its switches and PDUs as bars, into
- * which cables drop. Below, in words: how each node is fenced and over which switch, and what is a single point of failure; those are marked in the picture too.
+ * which cables drop. Below, in words: how each node is fenced and over which switch, and what is a single point of failure; those are marked in the diagram too.
  */
 public final class NetworkScene {
 	private static final int LEFT_OF_NODES = 3;
@@ -44,6 +44,7 @@ public final class NetworkScene {
 	private final Map<EObject, Integer> bars = new LinkedHashMap<>();
 	private int right;
 	private int widest;
+	private int notesEnd;
 
 	private NetworkScene(EffectiveCluster cluster, DiagramOptions options) {
 		this.options = options;
@@ -67,7 +68,8 @@ public final class NetworkScene {
 		List<NodeCard> cards = options.nodes(cluster).stream().map(n -> new NodeCard(cluster, n, points, options)).toList();
 		int columns = BETWEEN_NODES + (int) cards.stream().mapToInt(NodeCard::width).average().orElse(0);
 		int top = 0;
-		for (List<NodeCard> row : Rows.wrap(cards, columns, NodeCard.bottom(rowsAbove(cards)) + BARS_APART * (all.size() + 1), 1)) {
+		List<List<NodeCard>> rows = Rows.wrap(cards, columns, NodeCard.bottom(rowsAbove(cards)) + BARS_APART * (all.size() + 1), 1);
+		for (List<NodeCard> row : rows) {
 			int first = shapes.size();
 			int height = row(row, all, top == 0);
 			Rows.lower(shapes.subList(first, shapes.size()), top);
@@ -76,9 +78,10 @@ public final class NetworkScene {
 		int end = top;
 		if (options.shows(Layer.NOTES)) {
 			end = paths(top);
-			end = singlePoints(end == top ? top : end + 1);
+			// Below wrapped rows there is room for both lists side by side.
+			end = rows.size() > 1 ? Math.max(end, singlePoints(notesEnd + BETWEEN_NODES, top)) : singlePoints(0, end == top ? top : end + 1);
 		}
-		return new Scene("Network and fencing of " + cluster.name().value(), widest * Grid.COLUMN, (end == top ? top - 1 : end) * Grid.ROW, true, shapes);
+		return new Scene("Network and fencing of " + cluster.name().value(), Math.max(widest, notesEnd) * Grid.COLUMN, (end == top ? top - 1 : end) * Grid.ROW, true, shapes);
 	}
 
 	private static int rowsAbove(List<NodeCard> cards) {
@@ -147,22 +150,22 @@ public final class NetworkScene {
 		return row;
 	}
 
-	private int singlePoints(int from) {
+	private int singlePoints(int column, int from) {
 		Map<String, EObject> sentences = points.sentences();
 		if (sentences.isEmpty()) {
 			return from;
 		}
 		int row = from;
-		note(0, row++, "Single points of failure", Optional.empty(), Mark.NONE);
+		note(column, row++, "Single points of failure", Optional.empty(), Mark.NONE);
 		for (Map.Entry<String, EObject> sentence : sentences.entrySet()) {
-			note(0, row++, sentence.getKey(), Optional.of(sentence.getValue()), Mark.SINGLE_POINT);
+			note(column, row++, sentence.getKey(), Optional.of(sentence.getValue()), Mark.SINGLE_POINT);
 		}
 		return row;
 	}
 
 	private void note(int column, int row, String text, Optional<EObject> element, Mark mark) {
 		int width = Grid.widthOf(text) - (mark == Mark.SINGLE_POINT ? 0 : 2);
-		widest = Math.max(widest, column + width);
+		notesEnd = Math.max(notesEnd, column + width);
 		shapes.add(Grid.area(column, row, width, 1, Kind.NOTE, List.of(text), mark, element, List.of()));
 	}
 

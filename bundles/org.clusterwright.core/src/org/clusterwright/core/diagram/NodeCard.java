@@ -27,7 +27,7 @@ import org.clusterwright.model.values.Mac;
 import org.eclipse.emf.ecore.EObject;
 
 /**
- * One node of the network picture: for each bond (or NIC without one) a tree that grows upward, NICs at its foot, then the bond, the networks with the
+ * One node of the network diagram: for each bond (or NIC without one) a tree that grows upward, NICs at its foot, then the bond, the networks with the
  * node's addresses, and the guests on their bridges; at the right the BMC and the power supplies. All nodes have their bonds in the same row.
  */
 final class NodeCard {

@@ -5,7 +5,7 @@ import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.diagram.Shape.LinkKind;
 import org.clusterwright.core.diagram.Shape.Mark;
 
-/** The colours of pictures, as 0xRRGGBB, for a light and a dark ground. All renderers ask here. */
+/** The colours of diagrams, as 0xRRGGBB, for a light and a dark ground. All renderers ask here. */
 public enum Palette {
 	LIGHT(0xFFFFFF, 0x1F2933, 0x52606D), DARK(0x1E2227, 0xE4E7EB, 0x9AA5B1);
 

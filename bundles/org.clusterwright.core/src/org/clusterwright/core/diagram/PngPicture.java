@@ -18,7 +18,7 @@ import javax.imageio.ImageIO;
 
 /** A scene as PNG: its SVG, painted without a display. */
 public final class PngPicture {
-	/** Sides and pixels beyond which a picture is refused rather than memory used up. */
+	/** Sides and pixels beyond which a diagram is refused rather than memory used up. */
 	private static final int LONGEST = 20_000;
 	private static final long MOST_PIXELS = 150_000_000;
 
@@ -27,7 +27,7 @@ public final class PngPicture {
 
 	/**
 	 * @param scale pixels for each unit of the scene
-	 * @throws IOException when the picture would be too large
+	 * @throws IOException when the diagram would be too large
 	 */
 	public static byte[] of(Scene scene, Palette palette, double scale) throws IOException {
 		byte[] svg = SvgPicture.of(scene, palette).getBytes(StandardCharsets.UTF_8);
@@ -36,7 +36,7 @@ public final class PngPicture {
 		long width = Math.round(size.width * scale);
 		long height = Math.round(size.height * scale);
 		if (width > LONGEST || height > LONGEST || width * height > MOST_PIXELS) {
-			throw new IOException("the picture would have " + width + " x " + height + " pixels; SVG has no such limit");
+			throw new IOException("the diagram would have " + width + " x " + height + " pixels; SVG has no such limit");
 		}
 		BufferedImage image = new BufferedImage((int) width, (int) height, BufferedImage.TYPE_INT_RGB);
 		Graphics2D graphics = image.createGraphics();

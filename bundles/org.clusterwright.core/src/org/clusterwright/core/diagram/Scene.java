@@ -8,7 +8,7 @@ import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.Shape.Kind;
 
 /**
- * A picture without colours: shapes with integer places, the later ones above the earlier. A unit is a pixel at 100 %. Scenes {@code onGrid} lie on the
+ * A diagram without colours: shapes with integer places, the later ones above the earlier. A unit is a pixel at 100 %. Scenes {@code onGrid} lie on the
  * cells of {@link Grid}, so that they can be written as text too.
  */
 public record Scene(String title, int width, int height, boolean onGrid, List<Shape> shapes) {

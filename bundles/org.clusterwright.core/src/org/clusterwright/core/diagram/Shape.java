@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.eclipse.emf.ecore.EObject;
 
-/** One thing of a picture, in the units of its scene; {@code element} is what of the design it shows. */
+/** One thing of a diagram, in the units of its scene; {@code element} is what of the design it shows. */
 public sealed interface Shape {
 	Optional<EObject> element();
 

@@ -4,7 +4,7 @@ import java.util.Objects;
 import org.clusterwright.model.findings.Severity;
 
 /**
- * What is so at the moment about one thing of a picture.
+ * What is so at the moment about one thing of a diagram.
  *
  * @param word to be read at a glance, beside the mark of the severity; may be empty
  * @param text says it in full, in one line or several

@@ -6,7 +6,7 @@ import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.eclipse.emf.ecore.EObject;
 
-/** What a node's storage is made of, in the order in which it is drawn: the picture's contents before anything has a place. */
+/** What a node's storage is made of, in the order in which it is drawn: the diagram's contents before anything has a place. */
 record StorageStack(EffectiveNode node, List<Group> groups, List<Chain> chains) {
 	StorageStack {
 		groups = List.copyOf(groups);

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.Shape.Kind;
 
-/** The storage picture for a short view: for each node, only the boxes that have a live state. */
+/** The storage diagram for a short view: for each node, only the boxes that have a live state. */
 public final class StorageSummary {
 	private static final int GAP = 12;
 	private static final int HEIGHT = 26;

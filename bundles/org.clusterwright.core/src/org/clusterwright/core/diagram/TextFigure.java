@@ -12,7 +12,7 @@ import org.clusterwright.core.diagram.Shape.Mark;
 import org.clusterwright.core.diagram.Shape.Point;
 
 /**
- * The storage picture as text, in the tutorial's drawing language: {@code [_box_]} with its upper edge in the line above, {@code {_bond_}},
+ * The storage diagram as text, in the tutorial's drawing language: {@code [_box_]} with its upper edge in the line above, {@code {_bond_}},
  * {@code :.elsewhere.:}, lines of {@code - | + / \}. A line's character follows from where it goes, so a mirrored scene needs nothing of its own.
  */
 public final class TextFigure {
@@ -40,7 +40,7 @@ public final class TextFigure {
 	/** @throws IllegalArgumentException for a scene that is not on the grid */
 	public static String of(Scene scene) {
 		if (!scene.onGrid()) {
-			throw new IllegalArgumentException("this picture cannot be written as text");
+			throw new IllegalArgumentException("this diagram cannot be written as text");
 		}
 		TextFigure figure = new TextFigure(scene);
 		List<Box> boxes = new ArrayList<>();

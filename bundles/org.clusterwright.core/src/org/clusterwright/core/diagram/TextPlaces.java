@@ -9,7 +9,7 @@ import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.model.findings.Place;
 
-/** Where the things of a picture are written in the text of its design. */
+/** Where the things of a diagram are written in the text of its design. */
 public final class TextPlaces {
 	private final Map<Box, Place> places = new HashMap<>();
 

@@ -1,5 +1,6 @@
 package org.clusterwright.dsl.validation;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import org.clusterwright.model.effective.BlockDevice;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveMount;
+import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectivePhysicalVolume;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
@@ -278,6 +280,8 @@ public class VolumeChecks extends DslChecks {
 		int percent = 0;
 		double bytes = 0;
 		boolean full = false;
+		Optional<EffectiveNode> fullest = group.nodes().stream().filter(n -> group.local()).max(Comparator.comparingDouble(
+				n -> group.volumes().stream().filter(v -> cluster.volumes().existsOn(v, n)).mapToDouble(v -> v.size().value().bytes().orElse(0)).sum()));
 		for (EffectiveVolume volume : group.volumes()) {
 			LogicalVolume design = volume.design();
 			if (full) {
@@ -288,7 +292,7 @@ public class VolumeChecks extends DslChecks {
 			// lvcreate rounds a share down to whole extents.
 			shares += extents * volume.size().value().percentOfGroup() / 100;
 			OptionalLong size = volume.size().value().bytes();
-			bytes += size.orElse(0);
+			bytes += fullest.stream().allMatch(n -> cluster.volumes().existsOn(volume, n)) ? size.orElse(0) : 0;
 			if (size.isPresent() && (size.getAsLong() == 0 || size.getAsLong() % extent != 0)) {
 				report(Code.VOLUME_EXTENTS, design, DesignPackage.Literals.LOGICAL_VOLUME__AMOUNT, Size.ofBytes(size.getAsLong()), design.getName(), Arg.of("extent", Size.ofBytes(extent)));
 			}

@@ -45,12 +45,12 @@ final class DiagramCanvas extends Canvas {
 	private List<Box> selected = List.of();
 	private VisibleArea sight = VisibleArea.FULL;
 	private boolean paintsAhead;
-	/** Set until the user zooms or moves: the picture then follows the size of the window. */
+	/** Set until the user zooms or moves: the diagram then follows the size of the window. */
 	private boolean fitted = true;
 	private Captions captions;
 	private OverviewMap map;
 	private boolean draggingMap;
-	/** What the first picture is to show; then nothing. */
+	/** What the first diagram is to show; then nothing. */
 	private Optional<Viewport> restored = Optional.empty();
 	private Point pressed;
 	private boolean dragged;
@@ -92,7 +92,7 @@ final class DiagramCanvas extends Canvas {
 		clicked.add(listener);
 	}
 
-	/** What a screen reader says: the selected box, else what the picture is of. */
+	/** What a screen reader says: the selected box, else what the diagram is of. */
 	private String spoken() {
 		return selected.isEmpty() ? scene == null ? "" : scene.title() : described(selected.get(0));
 	}
@@ -149,7 +149,7 @@ final class DiagramCanvas extends Canvas {
 		return restored.isPresent() ? restored : fitted ? Optional.empty() : Optional.of(sight.viewport());
 	}
 
-	/** The next first picture is shown so. */
+	/** The next first diagram is shown so. */
 	void restore(Optional<Viewport> viewport) {
 		restored = viewport;
 	}

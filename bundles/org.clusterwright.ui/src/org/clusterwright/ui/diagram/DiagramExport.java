@@ -40,9 +40,10 @@ import org.eclipse.swt.printing.PrinterData;
 import org.eclipse.swt.widgets.Menu;
 import org.eclipse.swt.widgets.MenuItem;
 
-/** Brings the shown picture out of the workbench: into a file, onto the clipboard, onto paper. */
+/** Brings the shown diagram out of the workbench: into a file, onto the clipboard, onto paper. */
 public final class DiagramExport {
 	private static final double PIXELS = 2;
+	private static final int POINTS_PER_INCH = 72;
 	/** What GTK calls its printer that writes files; it is there even where no other is. */
 	private static final String GTK_FILE = "GtkPrintBackendFile";
 
@@ -167,7 +168,7 @@ public final class DiagramExport {
 				return false;
 			}
 			GC gc = new GC(printer);
-			paint(gc, scene, printer.getClientArea(), printer.getDPI().x);
+			paintPage(gc, scene, printer);
 			gc.dispose();
 			printer.endPage();
 			printer.endJob();
@@ -177,7 +178,7 @@ public final class DiagramExport {
 		}
 	}
 
-	/** Paints a picture on paper, or on what stands for it. */
+	/** Paints a diagram on paper, or on what stands for it. */
 	public static void paint(GC gc, Scene scene, Rectangle paper, int dotsPerInch) {
 		PagePlacement place = PagePlacement.of(scene, paper.width, paper.height, dotsPerInch);
 		LocalResourceManager resources = new LocalResourceManager(JFaceResources.getResources());
@@ -193,5 +194,17 @@ public final class DiagramExport {
 			transform.dispose();
 			resources.dispose();
 		}
+	}
+
+	/** On GTK, setTransform applies the printer's margins and resolution a second time, which shrinks the diagram to a stamp. This undoes one of the two. */
+	private static void paintPage(GC gc, Scene scene, Printer printer) {
+		Rectangle paper = printer.getClientArea();
+		int dpi = printer.getDPI().x;
+		if (SWT.getPlatform().equals("gtk")) {
+			Rectangle trim = printer.computeTrim(0, 0, 0, 0);
+			paper = new Rectangle(trim.x, trim.y, paper.width * dpi / POINTS_PER_INCH, paper.height * dpi / POINTS_PER_INCH);
+			dpi = dpi * dpi / POINTS_PER_INCH;
+		}
+		paint(gc, scene, paper, dpi);
 	}
 }

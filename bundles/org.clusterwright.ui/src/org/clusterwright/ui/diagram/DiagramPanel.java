@@ -41,9 +41,9 @@ import org.eclipse.swt.widgets.Link;
 import org.eclipse.swt.widgets.Menu;
 import org.osgi.service.prefs.BackingStoreException;
 
-/** The pictures of a design with their tools, for the view and the editor's page. A picture is made in the background from the newest state that can be read. */
+/** The diagrams of a design with their tools, for the view and the editor's page. A diagram is made in the background from the newest state that can be read. */
 public final class DiagramPanel extends Composite {
-	/** Which picture is shown. */
+	/** Which diagram is shown. */
 	enum Kind {
 		STORAGE, NETWORK
 	}
@@ -59,7 +59,7 @@ public final class DiagramPanel extends Composite {
 	private final Composite liveLine;
 	private final Runnable layers = this::followLive;
 	private IAction withLive;
-	/** What runs, laid over the picture; null while nobody knows. */
+	/** What runs, laid over the diagram; null while nobody knows. */
 	private LiveState live;
 	private Runnable leaveLive = () -> {
 	};
@@ -224,7 +224,7 @@ public final class DiagramPanel extends Composite {
 		overlay();
 	}
 
-	/** Lays over the picture what runs; else what is wrong with the text. */
+	/** Lays over the diagram what runs; else what is wrong with the text. */
 	private void overlay() {
 		boolean shows = live != null && withLive.isChecked();
 		if (liveLine.getVisible() != shows || ((GridData) liveLine.getLayoutData()).exclude == shows) {
@@ -273,7 +273,7 @@ public final class DiagramPanel extends Composite {
 		try {
 			new DiagramState(kind, options.sizes(), legend.getVisible(), canvas.viewport()).store(place);
 		} catch (BackingStoreException e) {
-			ILog.of(getClass()).error("the state of the picture is not remembered", e);
+			ILog.of(getClass()).error("the state of the diagram is not remembered", e);
 		}
 	}
 
@@ -311,7 +311,7 @@ public final class DiagramPanel extends Composite {
 			region.removeListener(moves);
 			region = null;
 		}
-		// The same file in another editor, or in none, has nearly the same picture: it stays until there is a new one.
+		// The same file in another editor, or in none, has nearly the same diagram: it stays until there is a new one.
 		boolean same = design != null && next != null && design.file().isPresent() && design.file().equals(next.file());
 		design = next;
 		if (!same && !isDisposed()) {
@@ -344,7 +344,7 @@ public final class DiagramPanel extends Composite {
 		show(snapshot);
 	}
 
-	/** The state of the text that the picture is to show: the newest that can be read; null shows none. */
+	/** The state of the text that the diagram is to show: the newest that can be read; null shows none. */
 	private void show(ClusterSnapshot snapshot) {
 		if (snapshot == null) {
 			shown = null;
@@ -359,7 +359,7 @@ public final class DiagramPanel extends Composite {
 		}
 	}
 
-	/** In place of a picture. */
+	/** In place of a diagram. */
 	private void say(String words) {
 		empty.setText(words);
 		top(empty.getParent());

@@ -17,7 +17,7 @@ import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.Stacks;
 
-/** A picture of a state of the text, with where in the text its boxes are written and what is laid over them. */
+/** A diagram of a state of the text, with where in the text its boxes are written and what is laid over them. */
 record DiagramSnapshot(Scene scene, TextPlaces places, Map<Box, List<Sign>> signs, Optional<DiagramSnapshot> summary) {
 	/** With effective values of its own: those of the snapshot are for the UI thread, and this is not. */
 	static DiagramSnapshot of(ClusterSnapshot snapshot, DiagramPanel.Kind kind, DiagramOptions options) {

@@ -5,7 +5,7 @@ import org.eclipse.core.runtime.preferences.InstanceScope;
 import org.osgi.service.prefs.BackingStoreException;
 import org.osgi.service.prefs.Preferences;
 
-/** What of a picture is remembered until the next start: which one, with sizes and legend or not, and the part of it that is seen unless it fits the window. */
+/** What of a diagram is remembered until the next start: which one, with sizes and legend or not, and the part of it that is seen unless it fits the window. */
 record DiagramState(DiagramPanel.Kind kind, boolean hasSizes, boolean hasLegend, Optional<Viewport> viewport) {
 	/** A part of a scene: its upper left corner in the scene's units, and pixels for a unit. */
 	record Viewport(double zoom, double left, double top) {
@@ -13,7 +13,7 @@ record DiagramState(DiagramPanel.Kind kind, boolean hasSizes, boolean hasLegend,
 
 	private static final String BUNDLE = "org.clusterwright.ui";
 
-	/** @param place what shows the picture: a view or a page, each with a memory of its own */
+	/** @param place what shows the diagram: a view or a page, each with a memory of its own */
 	static DiagramState load(String place) {
 		Preferences node = node(place);
 		double zoom = node.getDouble("zoom", 0);

@@ -6,7 +6,7 @@ import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.ui.part.ViewPart;
 
-/** The picture of the active design: storage, or network and fencing. */
+/** The diagram of the active design: storage, or network and fencing. */
 public final class DiagramView extends ViewPart {
 	public static final String ID = "org.clusterwright.ui.diagram";
 

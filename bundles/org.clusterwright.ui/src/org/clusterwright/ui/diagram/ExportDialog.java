@@ -21,7 +21,7 @@ import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Shell;
 import org.eclipse.swt.widgets.Text;
 
-/** Asks for the form of an exported picture and for its file; asks before a file is replaced. */
+/** Asks for the form of an exported diagram and for its file; asks before a file is replaced. */
 final class ExportDialog extends AreaDialog {
 	/** What is to be written where. */
 	record Target(Path file, String format, Palette palette) {

@@ -26,7 +26,7 @@ import org.eclipse.swt.widgets.Canvas;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Event;
 
-/** What the colours and lines of a picture mean, as samples side by side, in as many rows as the width asks for. */
+/** What the colours and lines of a diagram mean, as samples side by side, in as many rows as the width asks for. */
 final class Legend extends Canvas {
 	private static final int ROW = 32;
 	private static final int MARGIN = 8;

@@ -5,13 +5,13 @@ import org.clusterwright.core.diagram.LiveState;
 import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.swt.widgets.Composite;
 
-/** What knows how the running cluster of a design is, and lays it over the design's pictures. They do without until there is one; see {@link LiveLayers}. For the UI thread. */
+/** What knows how the running cluster of a design is, and lays it over the design's diagrams. They do without until there is one; see {@link LiveLayers}. For the UI thread. */
 public interface LiveLayer {
 	/**
-	 * Follows the running cluster of a design for one picture.
+	 * Follows the running cluster of a design for one diagram.
 	 *
-	 * @param line above the picture, in a grid of one column and hidden while nothing is shown: for what must be said with it
-	 * @param show takes what lies over the picture from now on; null while the cluster is not connected
+	 * @param line above the diagram, in a grid of one column and hidden while nothing is shown: for what must be said with it
+	 * @param show takes what lies over the diagram from now on; null while the cluster is not connected
 	 * @return ends it, and empties the line
 	 */
 	Runnable follow(OpenDesign design, Composite line, Consumer<LiveState> show);

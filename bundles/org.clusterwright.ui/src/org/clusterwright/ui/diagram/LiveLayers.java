@@ -3,7 +3,7 @@ package org.clusterwright.ui.diagram;
 import java.util.Optional;
 import org.eclipse.core.runtime.ListenerList;
 
-/** The workbench's {@link LiveLayer}, and the pictures that wait for it. For the UI thread. */
+/** The workbench's {@link LiveLayer}, and the diagrams that wait for it. For the UI thread. */
 public final class LiveLayers {
 	private static final ListenerList<Runnable> PICTURES = new ListenerList<>();
 	private static LiveLayer present;
@@ -11,7 +11,7 @@ public final class LiveLayers {
 	private LiveLayers() {
 	}
 
-	/** All pictures have this layer from now on, also those that are open. */
+	/** All diagrams have this layer from now on, also those that are open. */
 	public static void use(LiveLayer layer) {
 		present = layer;
 		PICTURES.forEach(Runnable::run);

@@ -8,7 +8,7 @@ import org.eclipse.ui.IWorkbenchActionConstants;
 import org.eclipse.ui.PlatformUI;
 import org.eclipse.ui.menus.IMenuService;
 
-/** The context menu of a picture. Other bundles add to it at {@code popup:org.clusterwright.ui.picture}. */
+/** The context menu of a diagram. Other bundles add to it at {@code popup:org.clusterwright.ui.picture}. */
 final class PictureMenu {
 	private static final String PLACE = "popup:org.clusterwright.ui.picture";
 

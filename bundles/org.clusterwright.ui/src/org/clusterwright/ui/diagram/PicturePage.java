@@ -7,7 +7,7 @@ import org.eclipse.ui.forms.IManagedForm;
 import org.eclipse.ui.forms.editor.FormEditor;
 import org.eclipse.ui.forms.editor.FormPage;
 
-/** The picture as a page of the editor. */
+/** The diagram as a page of the editor. */
 public final class PicturePage extends FormPage {
 	public static final String ID = "org.clusterwright.ui.picture";
 

@@ -3,12 +3,12 @@ package org.clusterwright.ui.diagram;
 import java.util.Optional;
 import org.eclipse.swt.widgets.Display;
 
-/** What is selected in the picture that the user is in. */
+/** What is selected in the diagram that the user is in. */
 public final class PictureSelection {
 	private PictureSelection() {
 	}
 
-	/** The name of the node on which the selected thing is shown: what several nodes have is written once in the design, but stands at each of them in the picture. */
+	/** The name of the node on which the selected thing is shown: what several nodes have is written once in the design, but stands at each of them in the diagram. */
 	public static Optional<String> node() {
 		return Display.getCurrent().getFocusControl() instanceof DiagramCanvas canvas ? canvas.scene().flatMap(s -> canvas.selected().stream().findFirst().flatMap(s::node)) : Optional.empty();
 	}

@@ -162,7 +162,7 @@ final class ScenePainter {
 				gc.setAlpha(255);
 			}
 			gc.setForeground(color(selected ? palette.selection() : paint.edge()));
-			gc.setLineWidth(selected ? 2 : live == null ? (int) look.edge() : box.kind() == Kind.NODE ? 3 : 1);
+			gc.setLineWidth(selected ? 2 : box.kind() == Kind.NODE ? (int) Math.max(live == null ? 1 : 3, 1 / zoom) : live == null ? (int) look.edge() : 1);
 			if (dotted && !selected) {
 				gc.setLineDash(DOTS);
 			}
@@ -229,7 +229,7 @@ final class ScenePainter {
 		gc.fillRectangle(at.x() - 1, at.y() + 2, 2, 2);
 	}
 
-	/** Side by side from the box's left corner: the workbench's picture of the severity, and the word in a tag behind it. */
+	/** Side by side from the box's left corner: the workbench's icon of the severity, and the word in a tag behind it. */
 	private void signs(GC gc, PreparedScene.Item item, Palette palette, double zoom, Overlay overlay, List<Text> texts) {
 		ShapeStyle look = item.look();
 		if (item.shape() instanceof Box box && overlay.looks().containsKey(box)) {

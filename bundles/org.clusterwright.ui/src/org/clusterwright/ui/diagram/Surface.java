@@ -18,11 +18,11 @@ import org.eclipse.swt.graphics.Transform;
 import org.eclipse.swt.widgets.Control;
 
 /**
- * Puts what is seen of a scene on the screen. A picture of many shapes is painted in tiles, which are kept while it is moved; those around what is seen are
+ * Puts what is seen of a scene on the screen. A diagram of many shapes is painted in tiles, which are kept while it is moved; those around what is seen are
  * painted ahead. What is selected (but a node) lies above them, since it changes with each move of the caret.
  */
 final class Surface {
-	/** How many shapes are many: a picture of fewer is painted anew faster than one hand moves it. */
+	/** How many shapes are many: a diagram of fewer is painted anew faster than one hand moves it. */
 	private static final int MANY_SHAPES = 300;
 
 	/** What the tiles show. */
@@ -89,7 +89,7 @@ final class Surface {
 		part(gc, tiled.scene(), new Point(x, y), tiled.zoom(), finer, tiled.palette(), new Rectangle(0, 0, side, side), new ScenePainter.Overlay(tiled.frames(), tiled.signs(), tiled.looks()));
 	}
 
-	/** Paints an area of a GC whose origin lies so many pixels from the picture's. */
+	/** Paints an area of a GC whose origin lies so many pixels from the diagram's. */
 	private void part(GC gc, Scene scene, Point origin, double zoom, int finer, Palette palette, Rectangle area, ScenePainter.Overlay overlay) {
 		paintNothing(gc, area, palette);
 		double scale = zoom * finer;

@@ -144,7 +144,7 @@ class PacemakerStorageTest {
 			db.res ~ /dev/vg0/db_data ~ /dev/sdb ~ volume 1 on sdb
 			db.res ~ drbd3 minor 3 ~ drbd9 minor 9 ~ minor 9
 			db.res ~ primaries yes ~ primaries no ~ allow-two-primaries no
-			global_common ~ net { ~ `net {\\n\t\ttcp-cork no;` ~ tcp-cork no
+			global_common ~ stonith; ~ stonith;\\n\t\ttcp-cork        no; ~ tcp-cork no
 			proxy.xml ~ <os> ~ <os firmware='efi'> ~ cpus 1  firmware uefi
 			proxy.xml ~ host-model ~ host-passthrough ~ cpu-mode host-passthrough
 			""")

@@ -143,6 +143,7 @@ class VolumeRulesTest {
 				Arguments.of("guest g2 {", "guest g2 prefers b {", "guest-preference"), Arguments.of("install pxe", "install ftp", "guest-install"),
 				Arguments.of("gfs2 shared mount /shared { mount-options noatime }", "gfs2 shared", "guest-install-unshared"),
 				Arguments.of("install /shared", "autostart yes install /shared", "guest-autostart"), Arguments.of("install pxe", "install pxe cache writeback", "guest-cache"),
+				Arguments.of("on sda6", "on sda6  resource own on sdb { net { option allow-two-primaries no } } } guest g3 { resource own  bridge br0  memory 1GiB  cpus 1", "guest-not-promoted"),
 				Arguments.of("install pxe", "install pxe uuid x", "guest-uuid"),
 				Arguments.of("install pxe", "install pxe uuid 00000000-0000-0000-0000-000000000001 }\n guest g3 { bridge br0 volume v3 memory 1GiB cpus 1 uuid 00000000-0000-0000-0000-000000000001",
 						"guest-uuid-twice"),

@@ -15,6 +15,8 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
 import org.clusterwright.core.diagram.PagePlacement;
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.core.diagram.Scene;
@@ -270,6 +272,10 @@ class PictureExportTest {
 		assertTrue(DiagramExport.print(scene, data), "the printer did not take it");
 		assertTrue(Workbench.until(() -> Files.exists(file)), "nothing was written to " + file);
 		assertTrue(Workbench.until(() -> isPdf(file)), "not a PDF");
+		assertEquals(0, new ProcessBuilder("pdftoppm", "-r", "20", "-png", "-singlefile", file.toString(), directory.resolve("page").toString()).start().waitFor());
+		ImageData page = new ImageData(directory.resolve("page.png").toString());
+		int[] inked = IntStream.range(0, page.width).filter(x -> IntStream.range(0, page.height).anyMatch(y -> rgb(page, x, y) != 0xFFFFFF)).toArray();
+		assertTrue(inked.length > 0.75 * page.width && inked[inked.length - 1] < page.width - 2, inked.length + " of " + page.width + " columns have ink");
 	}
 
 	private static boolean isPdf(Path file) {

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.IntStream;
+
 import org.clusterwright.core.diagram.NetworkScene;
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape.Box;
@@ -247,6 +249,24 @@ class PictureTest {
 		assertTrue(String.valueOf(legend.getData("org.clusterwright.text")).contains("Single point of failure"));
 		Pictures.check("legend", false);
 		assertEquals(without, canvas().getBounds().height);
+	}
+
+	@Test
+	void theMapPansAndBarsKeepTheirNames() throws Exception {
+		open();
+		Pictures.choose("NETWORK");
+		assertTrue(Workbench.until(() -> !spoken().isEmpty()));
+		key('0');
+		Rectangle window = canvas().getClientArea();
+		Point corner = new Point(window.width - 14, window.height - 14);
+		int before = Pictures.place().x;
+		Pictures.mouse(SWT.MouseDown, corner, 1);
+		Pictures.mouse(SWT.MouseUp, corner, 1);
+		assertTrue(Pictures.place().x > before, "the view did not move to the right");
+		key('f');
+		IntStream.range(0, 4).forEach(i -> key('-'));
+		assertTrue(Workbench.until(() -> String.valueOf(canvas().getData("org.clusterwright.text")).contains("switch1")));
+		Pictures.choose("STORAGE");
 	}
 
 	@Test
