@@ -118,7 +118,8 @@ public final class Disks {
 		long sectors = disk.sectors().map(Effective::value).orElse(0L);
 		out.run(site.on(nodes), "blockdev --getss " + device + "\nblockdev --getsize64 " + device);
 		out.expect("", size + "\n" + sectors * size);
-		out.text("That is " + sectors + " sectors of " + size + " bytes. Stop if you see anything else.");
+		out.text("That is " + sectors + " sectors of " + size + " bytes" + (disk.spareSectors() > 0 ? "; the disk may be up to 1% larger" : "")
+				+ ". Stop if you see anything else.");
 		if (disk.isGpt()) {
 			out.text("Use `parted` for a GPT, and enter only the lines for missing partitions. A blank disk needs `mklabel gpt` first; on any other disk that command wipes the partition table.");
 			out.run("In `parted -a none " + RichText.plain(disk.device()) + "`:", "unit s\n" + RunbookCluster.lines(PartitionSteps.partedCommands(disk, layout.system())));

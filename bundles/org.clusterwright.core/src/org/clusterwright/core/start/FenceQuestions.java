@@ -31,8 +31,8 @@ import org.clusterwright.model.values.Counts;
 
 /** BMCs, PDUs and each node's fence methods. */
 final class FenceQuestions {
-	static final List<String> BMC_AGENTS = List.of("fence_ipmilan", "fence_redfish", "fence_idrac", "fence_ilo3", "fence_ilo4", "fence_ilo5", "fence_imm");
-	static final List<String> PDU_AGENTS = List.of("fence_apc", "fence_apc_snmp", "fence_eaton_snmp", "fence_emerson", "fence_ipdu", "fence_raritan", "fence_wti");
+	private static final List<String> BMC_AGENTS = List.of("fence_ipmilan", "fence_redfish", "fence_idrac", "fence_ilo3", "fence_ilo4", "fence_ilo5", "fence_imm");
+	private static final List<String> PDU_AGENTS = List.of("fence_apc", "fence_apc_snmp", "fence_eaton_snmp", "fence_emerson", "fence_ipdu", "fence_raritan", "fence_wti");
 	private static final int BMC_DISTANCE = 100;
 	private static final int PDU_DISTANCE = 190;
 

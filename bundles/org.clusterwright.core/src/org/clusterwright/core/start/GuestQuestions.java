@@ -32,7 +32,7 @@ import org.clusterwright.model.stack.Stacks;
 
 /** Guests and the storage under them. */
 final class GuestQuestions {
-	static final int MOST_GUESTS = 16;
+	private static final int MOST_GUESTS = 16;
 	private static final String SHARED = "shared";
 
 	/** A volume group for guests, and the nodes that can reach it. */
@@ -165,7 +165,7 @@ final class GuestQuestions {
 		int count = ask.count("guests", 2, least, MOST_GUESTS);
 		for (int i = 1; i <= count; i++) {
 			String id = "guest." + i;
-			ask.row(String.valueOf(i));
+			ask.row("Guest " + i);
 			Guest guest = ask.put(cluster, named(MAKE.createGuest(), ask.required(id + ".name", "vm" + i)), id + ".name");
 			LogicalVolume volume = Elements.volume(guest.getName(), Elements.amount(ask.size(id + ".disk", "50GiB")));
 			ask.set(guest, "memory", ask.size(id + ".memory", "4GiB").text(), id + ".memory");

@@ -73,7 +73,7 @@ final class Interview {
 	}
 
 	Size size(String id, String proposal) {
-		return value(id, proposal, TypedSize::parse, Size.parse(proposal));
+		return value(id, proposal, TypedSize::binary, Size.parse(proposal));
 	}
 
 	int count(String id, int proposal, int least, int most) {

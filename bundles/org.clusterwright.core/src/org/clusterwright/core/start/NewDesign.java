@@ -13,11 +13,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.catalog.Silences;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 
 /**
@@ -58,6 +60,7 @@ public final class NewDesign {
 			case GFS2 -> new GuestQuestions(ask, cluster, networks.lan(), storage).onClusteredVolumes();
 			default -> new ServiceQuestions(ask, cluster, networks, storage).build(workload);
 		}
+		Statements.section(cluster, Silences.SECTION).ifPresent(s -> cluster.getStatements().move(cluster.getStatements().size() - 1, s));
 		ask.comments.put(cluster, template.label() + ".\nAnything not set here is derived; hover over a word to see its value.");
 	}
 

@@ -3,9 +3,11 @@ package org.clusterwright.core.start;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 import org.clusterwright.dsl.ide.ClusterEditor;
@@ -23,9 +25,9 @@ import org.eclipse.xtext.nodemodel.util.NodeModelUtils;
 public record NewDesignReview(ParsedDesign design, List<Remark> remarks) {
 	/** A problem and the question that leads to it. An answer that could not be read has no {@code finding}. */
 	public record Remark(Severity severity, String message, Optional<Question> question, Optional<Finding> finding) {
-		@Override
-		public String toString() {
-			return question.map(q -> q.title() + ": ").orElse("") + message;
+		/** The message, after the page and field that it is about. */
+		public String withPath() {
+			return question.map(q -> q.topic().title() + " > " + q.title() + ": ").orElse("") + message;
 		}
 	}
 
@@ -54,9 +56,12 @@ public record NewDesignReview(ParsedDesign design, List<Remark> remarks) {
 				continue;
 			}
 			String message = !macs.contains(finding) ? finding.message()
-					: macs.size() + (macs.size() == 1 ? " MAC address is" : " MAC addresses are") + " missing. You can finish now, but export needs them all";
+					: macs.size() + (macs.size() == 1 ? " MAC address is" : " MAC addresses are") + " missing. You can go on, but export will need them";
 			remarks.add(new Remark(finding.severity(), message, question, Optional.of(finding)));
 		}
+		// One answer can go into every node.
+		Set<String> seen = new HashSet<>();
+		remarks.removeIf(r -> !seen.add(r.withPath()));
 		remarks.sort(Comparator.comparing(Remark::severity));
 		return new NewDesignReview(design, remarks);
 	}

@@ -140,6 +140,9 @@ public final class SimilarDesign {
 		cluster.networks().address(last, network).ifPresent(a -> put(id + ".first", reserve(a.value(), count)));
 		List<EffectiveNic> nics = cluster.hardware().nics(last).stream().filter(n -> n.networks().contains(network)).toList();
 		nics.forEach(nic -> put("nic." + name + (nics.indexOf(nic) + 1) + ".name", nic.design().getName()));
+		if (network.design().getRoles().contains(NetworkRole.REPLICATION)) {
+			nics.forEach(nic -> copy(nic.design(), "speed", "speed"));
+		}
 	}
 
 	private void fencing() {

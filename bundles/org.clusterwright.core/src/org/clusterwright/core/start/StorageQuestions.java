@@ -15,6 +15,9 @@ import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.Named;
+import org.clusterwright.model.design.Network;
+import org.clusterwright.model.design.NetworkRole;
+import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.PartitionKind;
@@ -31,6 +34,7 @@ final class StorageQuestions {
 	/** DRBD's quorum needs a third copy; more only cost bandwidth. */
 	private static final int QUORUM_COPIES = 3;
 	private static final long EXTENDED = 4;
+	private static final String GIGABIT = "1000";
 
 	private final Interview ask;
 	private final Cluster cluster;
@@ -55,7 +59,7 @@ final class StorageQuestions {
 		} else {
 			disk.setName("mapper/" + ask.required("lun", "data"));
 			ask.set(disk, "wwid", ask.text("wwid", ""), "wwid");
-			disk.setSize(ask.size("size", "1TB"));
+			disk.setSize(diskSize());
 		}
 	}
 
@@ -67,12 +71,19 @@ final class StorageQuestions {
 		return "/dev/" + disk.getName();
 	}
 
+	private Size diskSize() {
+		return ask.value("size", "1TB", TypedSize::parse, Size.parse("1TB"));
+	}
+
 	private void localDisk() {
 		String use = ask.choice("disk", "data", List.of("data", "uefi", "bios"));
 		disk.setName(ask.required("device", use.equals("data") ? "sdb" : "sda").replaceFirst("^/dev/(?=.)", ""));
-		Size size = ask.size("size", "1TB");
+		Size size = diskSize();
 		long sector = Long.parseLong(ask.choice("sector-size", "512", List.of("512", "4096")));
 		disk.setSize(size.isMultipleOf(sector) ? size : Size.ofBytes(size.bytes() / Size.MIB * Size.MIB));
+		if (TypedSize.isRounded(size)) {
+			Parameters.set(disk, "nominal-size", "yes");
+		}
 		disk.setSectorSize(sector == 512 ? null : sector);
 		boolean fitsMsdos = size.bytes() / sector <= 1L << 32;
 		disk.setLabel(ask.choice("label", use.equals("bios") && fitsMsdos ? "msdos" : "gpt", List.of("gpt", "msdos")));
@@ -94,7 +105,7 @@ final class StorageQuestions {
 		boot.setMountPoint("/boot");
 		boot.setBoot(isMsdos());
 		partition(Elements.amount(ask.size("root", "40GiB")), "root").setMountPoint("/");
-		ask.optional("swap", "4GiB", TypedSize::parse).ifPresent(swap -> partition(Elements.amount(swap), "swap").setSwap(true));
+		ask.optional("swap", "4GiB", TypedSize::binary).ifPresent(swap -> partition(Elements.amount(swap), "swap").setSwap(true));
 	}
 
 	private void replication() {
@@ -105,13 +116,25 @@ final class StorageQuestions {
 			ask.set(drbd, "version", version, "drbd-version");
 			mesh = version.equals("9");
 		});
-		ask.set(drbd, "rate", ask.required("rate", "30MiB/s"), "rate");
+		ask.set(drbd, "rate", ask.required("rate", linkSpeed().equals(GIGABIT) ? "30MiB/s" : "100MiB/s"), "rate");
 		if (Stacks.of(cluster).conventions().storageScripts().contains("drbd")) {
 			// The init script would wait for the peer forever.
 			Section startup = Parameters.section(drbd, "startup");
 			Parameters.set(startup, "wfc-timeout", "300s");
 			Parameters.set(startup, "degr-wfc-timeout", "180s");
 		}
+	}
+
+	/** In Mbit/s. The rules compare the resync rate with it, and assume gigabit where it is not set. */
+	private String linkSpeed() {
+		String speed = ask.choice("speed", GIGABIT, List.of(GIGABIT, "2500", "10000", "25000", "40000", "100000"));
+		if (!speed.equals(GIGABIT)) {
+			Network network = Statements.all(cluster, Network.class).stream().filter(n -> n.getRoles().contains(NetworkRole.REPLICATION)).findFirst().orElseThrow();
+			nodes.stream().flatMap(n -> Statements.all(n, Nic.class).stream())
+					.filter(nic -> nic.getBond() == null ? nic.getName().equals(network.getNic()) : nic.getBond() == network.getBond())
+					.forEach(nic -> ask.set(nic, "speed", speed, "speed"));
+		}
+		return speed;
 	}
 
 	private boolean isMsdos() {

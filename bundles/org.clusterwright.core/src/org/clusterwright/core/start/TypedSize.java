@@ -10,6 +10,7 @@ import org.clusterwright.model.values.Size;
 /** Sizes as they appear on labels and in lsblk: 1.92 TB, 894.3G. */
 final class TypedSize {
 	private static final Pattern FORM = Pattern.compile("([0-9]{1,6}(?:\\.[0-9]{1,3})?) ?([MGT])(IB|B)?");
+	private static final long EXTENT = 4 * Size.MIB;
 
 	private TypedSize() {
 	}
@@ -18,7 +19,7 @@ final class TypedSize {
 	static Size parse(String text) {
 		Matcher typed = FORM.matcher(text.toUpperCase(Locale.ROOT));
 		if (!typed.matches()) {
-			return Size.parse(text);
+			return Size.parse(text.matches("[0-9]{10,}") ? text + "B" : text);
 		}
 		boolean decimal = "B".equals(typed.group(3));
 		BigDecimal number = new BigDecimal(typed.group(1));
@@ -28,5 +29,15 @@ final class TypedSize {
 			unit--;
 		}
 		return Size.parse(number.longValue() + (decimal ? "kMGT".charAt(unit) + "B" : "KMGT".charAt(unit) + "iB"));
+	}
+
+	/** For memory, partitions and volumes, where "8 GB" means 8 GiB. Rounded up to whole LVM extents. */
+	static Size binary(String text) {
+		long bytes = parse(text.replaceFirst("(?i)([MGT])B$", "$1")).bytes();
+		return Size.ofBytes(Math.max(bytes, Math.ceilDiv(bytes, EXTENT) * EXTENT));
+	}
+
+	static boolean isRounded(Size size) {
+		return size.text().matches("[0-9]+[MGT]i?B");
 	}
 }

@@ -305,7 +305,7 @@ public class VolumeChecks extends DslChecks {
 					percent + "% of it" + (bytes > 0 ? " and more" : ""), "100%");
 		} else if (capacity.isPresent() && bytes > (extents - shares) * (double) extent) {
 			report(Code.VOLUMES_TOO_LARGE, group.design(), DesignPackage.Literals.NAMED__NAME, group.name().value(),
-					Size.ofBytes((long) bytes) + (percent > 0 ? " and " + percent + "% of it" : ""), "at most " + Size.ofBytes(capacity.getAsLong()));
+					Size.ofBytes((long) bytes) + (percent > 0 ? " and " + percent + "% of it" : ""), "at most " + Size.ofBytes(capacity.getAsLong() / Size.MIB * Size.MIB));
 		}
 	}
 

@@ -44,7 +44,7 @@ final class PartitionStep {
 				die "$disk is not a block device; nothing was changed"
 			fi
 			[ "$size" = "$sector" ] || die "$disk has sectors of $size bytes, the plan says $sector; nothing was changed"
-			[ $((bytes / size)) = "$sectors" ] || die "$disk has $((bytes / size)) sectors, the plan says $sectors; nothing was changed"
+			@SIZE_FITS@ || die "$disk has $((bytes / size)) sectors, the plan says $sectors; nothing was changed"
 
 			# Existing partitions must match the plan.
 			blank=no
@@ -178,7 +178,9 @@ final class PartitionStep {
 		out.put(fixed, "sector=").put(disk.sectorSize()).line(fixed, "");
 		out.put(fixed, "label=").put(disk.label()).line(fixed, "");
 		out.line(fixed, "infix=" + ShellWords.quote(DeviceNames.infix(disk.name())));
-		out.put(fixed, forDevice(GATE));
+		String fits = disk.spareSectors() == 0 ? "[ $((bytes / size)) = \"$sectors\" ]"
+				: "[ $((bytes / size >= sectors && bytes / size <= sectors + " + disk.spareSectors() + ")) = 1 ]";
+		out.put(fixed, forDevice(GATE).replace("@SIZE_FITS@", fits));
 		disk.wwid().ifPresent(w -> checkWwid(w, out));
 		out.line(fixed, "verify() {");
 		for (PlannedPartition p : disk.partitions()) {

@@ -56,4 +56,10 @@ public record PlannedDisk(Named design, String name, Optional<Effective<Long>> s
 	static long gptSectors(long sectorSize) {
 		return 1 + (16384 + sectorSize - 1) / sectorSize;
 	}
+
+	/** How many sectors the real disk may have beyond the planned ones. Disks are a little larger than their label says. */
+	public long spareSectors() {
+		boolean nominal = design instanceof Block block && Settings.flag(block, "nominal-size").filter(Effective::value).isPresent();
+		return nominal ? sectors.map(s -> s.value() / 100).orElse(0L) : 0;
+	}
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 import org.clusterwright.core.start.NewDesignReview;
 import org.clusterwright.core.start.Question;
@@ -90,13 +91,18 @@ final class AnswerPage extends WizardPage {
 		form.show(questions());
 		model.review().ifPresent(r -> preview.show(r.text()));
 		explain();
-		Optional<NewDesignReview.Remark> worst = model.remarks().stream()
-				.filter(r -> r.severity() != Severity.INFO && r.question().filter(q -> q.topic() == topic).isPresent()).findFirst();
-		String message = worst.map(r -> r.severity() == Severity.ERROR ? r.toString() : r.message()).orElse(null);
+		// An answer here can break an earlier one, like a guest that no longer fits on the disk.
+		Optional<NewDesignReview.Remark> worst = remark(Severity.ERROR, t -> t == topic).or(() -> remark(Severity.ERROR, t -> t.compareTo(topic) < 0))
+				.or(() -> remark(Severity.WARNING, t -> t == topic));
+		String message = worst.map(r -> r.severity() == Severity.ERROR ? r.withPath() : r.message()).orElse(null);
 		// Each message makes the dialog lay out all its pages.
 		if (!Objects.equals(message, getMessage())) {
 			setMessage(message, worst.map(r -> r.severity() == Severity.ERROR ? ERROR : WARNING).orElse(NONE));
 		}
+	}
+
+	private Optional<NewDesignReview.Remark> remark(Severity severity, Predicate<Question.Topic> where) {
+		return model.remarks().stream().filter(r -> r.severity() == severity && r.question().map(Question::topic).filter(where).isPresent()).findFirst();
 	}
 
 	private void explain() {

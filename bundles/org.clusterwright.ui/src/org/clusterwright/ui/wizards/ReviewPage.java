@@ -80,7 +80,7 @@ final class ReviewPage extends WizardPage {
 		problems.removeAll();
 		for (NewDesignReview.Remark remark : model.remarks()) {
 			TableItem item = new TableItem(problems, SWT.NONE);
-			item.setText(remark.question().map(q -> q.topic().title() + " > ").orElse("") + remark);
+			item.setText(remark.withPath());
 			item.setImage(Icons.of(remark.severity()));
 			item.setData(remark);
 		}

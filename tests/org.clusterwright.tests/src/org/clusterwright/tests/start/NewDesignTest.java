@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -62,7 +63,7 @@ class NewDesignTest {
 	/** The files of a design that must not even have a note. */
 	private static Plan clean(String words) {
 		NewDesignReview review = review(answers(words));
-		assertEquals(List.of(), review.remarks().stream().map(r -> r.finding().map(f -> f.code().id() + " ").orElse("") + r).toList(), words);
+		assertEquals(List.of(), review.remarks().stream().map(r -> r.finding().map(f -> f.code().id() + " ").orElse("") + r.withPath()).toList(), words);
 		return (Plan) new Planner().plan(Stacks.effective(review.design().root().orElseThrow()), List.of());
 	}
 
@@ -87,7 +88,9 @@ class NewDesignTest {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "stack=rhcs3 nodes=16 networks=2", "disk=bios size=7.68TB device=/dev/nvme0n1 sector-size=4096", "disk=uefi swap= size=894.3G", "bmc=none",
+			"size=960197124096 guest.1.disk=1.3GB guest.1.memory=8gb",
 			"node.1.name=node node.2.name=disk domain= gateway=", "bmc=fence_redfish pdu.1.agent=fence_apc_snmp pdu.2.user=fence", "template=gfs2 guests=0",
+			"stack=debian12 bond-mode=802.3ad net.lan.vlan=10", "networks=1", "speed=10000 rate=300MiB/s",
 			"net.cluster.subnet=172.16.0.16/29 net.storage.subnet=10.0.0.0/30", "stack=rhcs3 disk=uefi size=4TB pdu.1.agent=fence_apc_snmp",
 			"stack=rhcs3 bond-mode=802.3ad second-link=storage", "nodes=4 guest.1.peers=node4 live-migration=no" })
 	void otherHardwareIsCleanToo(String words) {
@@ -104,6 +107,13 @@ class NewDesignTest {
 		}
 		assertEquals(Designs.read(path), review.text());
 		assertEquals(List.of(), review.remarks());
+	}
+
+	@Test
+	void theDefaultsCanBeExported(@TempDir Path folder) throws IOException {
+		Path file = Files.writeString(folder.resolve("a.cluster"), review(answers("pdus=0")).text());
+		ByteArrayOutputStream said = new ByteArrayOutputStream();
+		assertEquals(0, Main.run(new String[] { "export", file.toString(), "-o", folder.toString() }, InputStream.nullInputStream(), said, said), said::toString);
 	}
 
 	@Test
@@ -125,7 +135,7 @@ class NewDesignTest {
 	@ParameterizedTest
 	@ValueSource(strings = { "name=", "name=a-name-that-is-too-long stack=rhcs3", "net.lan.subnet=10.20.0.1/16", "net.lan.first=10.9.9.9", "net.lan.mtu=big", "net.lan.vlan=5000",
 			"gateway=192.168.10.12", "gateway=10.9.9.9", "dns=x", "size=many", "rate=fast", "nic.lan2.2.mac=zz", "node.1.name=$(id)", "node.2.bmc=10.20.0.111", "bmc=none pdus=0",
-			"node.2.1.outlet=1", "label=msdos size=4TB", "guest.2.disk=5TB", "guest.1.peers=nobody nodes=3", "address=192.168.10.11 template=nfs", "template=qnetd stack=rhcs3",
+			"node.2.1.outlet=1", "label=msdos size=4TB", "size=1TB guest.2.disk=5TB", "guest.1.peers=nobody nodes=3", "address=192.168.10.11 template=nfs", "template=qnetd stack=rhcs3",
 			"node.2.name=node1", "guest.2.name=vm1" })
 	void aWrongAnswerIsReportedAtItsQuestion(String words) {
 		List<NewDesignReview.Remark> remarks = review(answers(words)).remarks();

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+
 import org.clusterwright.formats.partitions.PartitionSteps;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.PlannedDisk;
@@ -174,6 +175,19 @@ class PartitionToolsTest {
 		assertEquals(1, result.exit(), result.output());
 		assertTrue(result.output().contains(why), result.output());
 		assertEquals(before, Tool.run(directory, "sfdisk", "-d", image.toString()).output());
+	}
+
+	@Test
+	void aNominalSizeAcceptsOnlyASlightlyLargerDisk() throws IOException {
+		Tool.require("parted");
+		Tool.require("sfdisk");
+		String design = Designs.cluster("node a id 1\ndisk sdz size 500GB label gpt { nominal-size yes  partition 1 rest }");
+		Path step = StorageGoldenTest.write(directory, "step.sh", StorageGoldenTest.file(design, STEPS + "20-partition-sdz.sh"));
+		stops(step, image(976562499), "976562499 sectors");
+		stops(step, image(1000215216), "1000215216 sectors");
+		Path image = image(SECTORS);
+		Tool.run(directory, Map.of(), "yes\n", "sh", step.toString(), image.toString()).assertOk();
+		assertTrue(table(image).startsWith("1 2048 976562466 "), table(image));
 	}
 
 	@Test
