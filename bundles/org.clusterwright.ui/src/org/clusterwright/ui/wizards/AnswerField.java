@@ -89,6 +89,9 @@ final class AnswerField {
 		updating = true;
 		if (control instanceof Text text && !text.getText().equals(asked.value())) {
 			text.setText(asked.value());
+			if (text.isFocusControl()) {
+				text.selectAll();
+			}
 		} else if (control instanceof Combo combo) {
 			String[] labels = asked.choices().stream().map(Question.Choice::label).toArray(String[]::new);
 			if (!Arrays.equals(labels, combo.getItems())) {

@@ -44,6 +44,8 @@ final class AnswerForm {
 		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(scroll);
 		body = new Composite(scroll, SWT.NONE);
 		GridLayoutFactory.swtDefaults().numColumns(2).spacing(GAP, GAP / 2).applyTo(body);
+		// Overlay scroll bars would hide that there are more questions.
+		scroll.setScrollbarsMode(SWT.NONE);
 		scroll.setContent(body);
 		scroll.setExpandHorizontal(true);
 		scroll.setExpandVertical(true);
