@@ -108,7 +108,8 @@ final class LeavingRhcs3 implements Departure {
 		if (service.isVm()) {
 			notes.add(Kind.GAIN, service.design(), topic, "Becomes a VirtualDomain resource, which waits for its storage before it starts.");
 		} else if (after.services().all().stream().filter(s -> s.id().equals(service.id())).allMatch(s -> CibTree.resourceId(after, s).isEmpty())) {
-			notes.add(Kind.CHANGE, service.design(), topic, "No longer needed: Pacemaker starts the storage on every node by itself. You can delete it.");
+			notes.add(Kind.CHANGE, service.design(), topic, "No longer needed: Pacemaker starts the storage on every node by itself. "
+					+ "If you delete it, also remove 'autostart no' from whatever waited for it.");
 		} else {
 			notes.add(Kind.CHANGE, service.design(), topic, "Becomes a resource group. A failure restarts the failed resource and those after it; a failed stop fences the node.");
 			String programs = before.servicePrograms().of(service).stream().map(u -> u.program().script()).distinct().collect(Collectors.joining(", "));

@@ -112,7 +112,7 @@ public record Migration(String cluster, StackName from, StackName to, List<Migra
 			if (finding.isError()) {
 				notes.add(Kind.BLOCKER, offset, finding.code().id(), sentence(finding));
 			} else if (finding.code() == Code.NO_EQUIVALENT) {
-				notes.add(Kind.LOSS, offset, finding.args().getFirst(), sentence(finding));
+				notes.add(Kind.LOSS, offset, finding.args().getFirst().replace("'", ""), finding.args().getLast());
 			} else if (!known && (finding.severity() == Severity.WARNING || APPROXIMATE.contains(finding.code()))) {
 				notes.add(Kind.DECISION, offset, finding.code().id(), sentence(finding));
 			}

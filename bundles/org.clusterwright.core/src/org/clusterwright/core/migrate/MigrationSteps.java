@@ -26,14 +26,14 @@ record MigrationSteps(EffectiveCluster before, EffectiveCluster after, Departure
 				new MigrationStep("Stop the services", "The downtime starts here. There is no rolling upgrade: old and new nodes would fence each other. Dump any databases first.",
 						before.services().all().stream().filter(s -> s.nodes().size() > 1 || s.isVm()).map(departure::disable).toList(), "Enable the services again."),
 				new MigrationStep("Copy the data out", "Copy " + (guests ? "the guests' disks and " : "") + "the contents of every cluster file system to storage outside the cluster, "
-						+ "along with each node's /etc. Storage that stopped with its service has to be activated by hand, on one node only. Verify the copies.",
+						+ "along with each node's /etc. Storage that stopped with its service has to be activated by hand, on one node only. Verify the copies." + (guests ? " Run each command on a node that has the disk." : ""),
 						copies(before, "dd bs=4M conv=fsync if=%1$s of=%2$s"), "Release what you activated, and enable the services again."),
 				new MigrationStep("Set the old disks aside", "Stop the whole cluster as in the old runbook. Label and remove each node's disks, and fit new ones. "
 						+ "On a SAN, unmap the old LUNs, present new ones, and update their WWIDs in the design.", List.of(), OLD_DISKS),
 				new MigrationStep("Build the new cluster", "Install " + system + " and follow the new runbook, including the fence tests, until the storage is ready. Do not "
 						+ (guests ? "install the guests or " : "") + "start the services.", List.of(), OLD_DISKS),
 				new MigrationStep("Copy the data back", "Restore files and database dumps, and check their owners: user IDs may differ."
-						+ (guests ? " Each volume must be at least as large as its image." : ""), copies(after, "dd bs=4M conv=fsync if=%2$s of=%1$s"), OLD_DISKS),
+						+ (guests ? " Keep the new guest definitions, not the old ones. Each volume must be at least as large as its image." : ""), copies(after, "dd bs=4M conv=fsync if=%2$s of=%1$s"), OLD_DISKS),
 				new MigrationStep("Start and test", "Hand over to " + after.stack().programs().services() + " as in the runbook, and do the second round of the test plan.", List.of(), OLD_DISKS),
 				new MigrationStep("Go live", "Let the users back in. Keep the old disks until you have restored a backup of the new cluster successfully.", List.of(),
 						"The old disks are now out of date. Copy out the new data before you go back to them."));

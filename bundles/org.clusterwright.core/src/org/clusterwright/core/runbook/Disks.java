@@ -26,9 +26,12 @@ public final class Disks {
 
 	private final RunbookCluster site;
 	private final DocumentBuilder out;
+	/** Whether to show fdisk's dialog and output, which are only known for util-linux 2.17. */
+	private final boolean transcripts;
 	private final Map<StorageLayout, List<EffectiveNode>> layouts = new LinkedHashMap<>();
 
-	private Disks(RunbookCluster site, DocumentBuilder out) {
+	private Disks(RunbookCluster site, DocumentBuilder out, boolean transcripts) {
+		this.transcripts = transcripts;
 		this.site = site;
 		this.out = out;
 		for (EffectiveNode node : site.nodes()) {
@@ -39,18 +42,19 @@ public final class Disks {
 
 	/** Whether there is such a chapter. */
 	static boolean any(RunbookCluster site) {
-		return !new Disks(site, new DocumentBuilder()).layouts.isEmpty();
+		return !new Disks(site, new DocumentBuilder(), false).layouts.isEmpty();
 	}
 
-	public static void write(RunbookCluster site, DocumentBuilder out) {
-		Disks disks = new Disks(site, out);
+	/** @param transcripts whether the runbook also has the {@link #reference} chapter */
+	public static void write(RunbookCluster site, DocumentBuilder out, boolean transcripts) {
+		Disks disks = new Disks(site, out, transcripts);
 		if (!disks.layouts.isEmpty()) {
 			disks.write();
 		}
 	}
 
 	public static void reference(RunbookCluster site, DocumentBuilder out) {
-		Disks disks = new Disks(site, out);
+		Disks disks = new Disks(site, out, true);
 		if (disks.byHand().findAny().isPresent()) {
 			disks.reference();
 		}
@@ -68,7 +72,7 @@ public final class Disks {
 	private void write() {
 		out.chapter(TITLE);
 		out.text("The scripts create what is missing and leave existing partitions alone. If the disk or a partition is not as planned, they stop before they write."
-				+ (byHand().findAny().isPresent() ? " [[" + BY_HAND + "]] has the same steps for `fdisk`." : ""));
+				+ (transcripts && byHand().findAny().isPresent() ? " [[" + BY_HAND + "]] has the same steps for `fdisk`." : ""));
 		layouts.forEach((layout, nodes) -> {
 			layout.disks().stream().filter(d -> d.isPlanned() && !d.shared().value()).forEach(d -> disk(layout, d, nodes, Procedure.partition(d.name())));
 			layout.arrays().forEach(a -> array(layout, a, nodes));
@@ -162,7 +166,7 @@ public final class Disks {
 	private void table(PlannedDisk disk) {
 		long size = disk.sectorSize().value();
 		long bytes = disk.sectors().map(Effective::value).orElse(0L) * size;
-		if (disk.isGpt()) {
+		if (disk.isGpt() || !transcripts) {
 			out.table(List.of("Partition", "Start", "End", "Sectors"), disk.partitions().stream().map(p -> List.of(RichText.value(p.device()), String.valueOf(p.start()
 					.orElseThrow().value()), String.valueOf(p.end().orElseThrow().value()),
 					String.valueOf(p.sectors()))).toList());

@@ -25,11 +25,12 @@ public final class Replacement {
 		this.out = out;
 	}
 
-	public static void write(RunbookCluster site, DocumentBuilder out) {
+	/** @param beforeRejoining what else the stack needs before a rebuilt node joins the others */
+	public static void write(RunbookCluster site, DocumentBuilder out, List<String> beforeRejoining) {
 		Replacement replacement = new Replacement(site, out);
 		out.chapter("Replace failed hardware");
 		replacement.disk();
-		replacement.node();
+		replacement.node(beforeRejoining);
 		replacement.device();
 	}
 
@@ -76,7 +77,7 @@ public final class Replacement {
 		return parent(disk).stream().flatMap(d -> d.partitions().stream()).anyMatch(site.cluster().partitions().of(disk.host().node()).system()::isOn);
 	}
 
-	private void node() {
+	private void node(List<String> beforeRejoining) {
 		EffectiveNode example = site.nodes().get(site.nodes().size() - 1);
 		boolean drbd = site.hasDrbd();
 		out.section(NODE);
@@ -90,6 +91,8 @@ public final class Replacement {
 			steps.add("It has new SSH host keys. On the other nodes remove the old ones (" + RichText.value("ssh-keygen -R " + example.hostName().value()) + "), then repeat [[" + Headings.SSH + "]] everywhere.");
 		}
 		if (site.nodes().size() > 1) {
+			site.cluster().keyFiles().forEach(k -> steps.add("Do not create a new " + RunbookCluster.code(k.path()) + "; copy it from another node with `scp -p`."));
+			steps.addAll(beforeRejoining);
 			steps.add("Start the cluster there, check that it joins, and run its fence tests from the test plan.");
 		}
 		if (drbd) {

@@ -235,9 +235,9 @@ public record RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat f
 		return manual.commands();
 	}
 
-	/** The program that runs the services, as code. */
+	/** The program that runs the services. */
 	public String manager() {
-		return RichText.value(cluster.stack().programs().services());
+		return RichText.plain(cluster.stack().programs().services());
 	}
 
 	/** Whether the cluster starts when a node boots. */

@@ -91,15 +91,13 @@ public final class ServiceData {
 		lines.add("mkdir -p " + ShellWords.quote(point));
 		lines.add("mount -t " + ShellWords.quote(type) + " " + ShellWords.quote(device) + " " + ShellWords.quote(point));
 		List<String> programs = site.cluster().servicePrograms().of(service).stream().map(u -> u.program().script()).toList();
-		if (programs.contains("postgresql")) {
+		if (programs.stream().anyMatch(p -> p.startsWith("postgresql"))) {
 			postgresData(service, point).ifPresent(data -> {
 				lines.add("install -d -o postgres -g postgres -m 700 " + data);
 				lines.addAll(site.system().initPostgres(data, ShellWords.quote(point)));
 			});
 		}
-		if (programs.contains("mysqld") && point.equals("/var/lib/mysql") || service.all().stream().anyMatch(r -> r.type().equals("mysql"))) {
-			lines.add("mysql_install_db --user=mysql --datadir=" + ShellWords.quote(point));
-		}
+		mysqlData(service, programs, point).ifPresent(data -> lines.add("mysql_install_db --user=mysql --datadir=" + ShellWords.quote(data)));
 		EffectiveNode node = Placement.nodes(site, service).stream().findFirst().orElse(site.first());
 		out.run("For " + RichText.value(site.manual().id(service)) + ", on " + RunbookCluster.code(node) + ":", RunbookCluster.lines(lines));
 		List<String> after = new ArrayList<>(List.of("umount " + ShellWords.quote(point)));
@@ -108,10 +106,20 @@ public final class ServiceData {
 		out.run("Copy its data to " + RichText.value(point) + ", then:", RunbookCluster.lines(after));
 	}
 
+	private Optional<String> mysqlData(EffectiveService service, List<String> programs, String point) {
+		boolean script = (programs.contains("mysqld") || programs.contains("mariadb")) && point.equals("/var/lib/mysql");
+		return parameter(service, "datadir").or(() -> Optional.of(point)).filter(d -> (d + "/").startsWith(point + "/"))
+				.filter(d -> script || service.all().stream().anyMatch(r -> r.type().equals("mysql")));
+	}
+
+	private Optional<String> parameter(EffectiveService service, String key) {
+		return service.all().stream().flatMap(r -> text(site.cluster().services().definition(r), key).stream()).findFirst();
+	}
+
 	/** PostgreSQL's data directory as a shell word, if it is below the mount point. It is where postgresql.conf is. */
 	private Optional<String> postgresData(EffectiveService service, String point) {
 		String data = service.all().stream().filter(r -> r.type().equals("postgres-8")).flatMap(r -> text(site.cluster().services().definition(r), "config-file").stream())
-				.findFirst().map(f -> f.replaceFirst("/[^/]*$", "")).orElse(site.system().postgresData());
+				.findFirst().map(f -> f.replaceFirst("/[^/]*$", "")).or(() -> parameter(service, "pgdata")).orElse(site.system().postgresData());
 		return Optional.of(data).filter(d -> d.startsWith(point + "/")).map(ShellWords::quote);
 	}
 

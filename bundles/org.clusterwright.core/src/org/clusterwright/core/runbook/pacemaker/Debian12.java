@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.runbook.BundleChapter;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.model.values.IpVersion;
@@ -31,6 +32,8 @@ final class Debian12 implements SystemdLinux {
 			out.text("Debian's kernel only has DRBD 8.4. Add LINBIT's repository for `drbd-dkms` first. With Secure Boot, enroll the DKMS key with `mokutil`.");
 		}
 		out.run(site.onAll(), "apt update\napt install " + SystemdLinux.packages(site));
+		out.text("**Without Internet:** if you exported the bundle with your .deb files, unpack and check it as in [[" + BundleChapter.TITLE + "]], then:");
+		out.run(site.onAll(), "sh verify.sh --bundle && apt install ./packages/*.deb");
 		out.section("Remove Debian's default cluster");
 		out.text("The packages start a one-node cluster named `debian`. Remove it now, **before** you install the bundle.");
 		out.warn("This deletes the node's cluster configuration and keys. Run it only on a freshly installed node.");

@@ -41,7 +41,7 @@ final class El9 implements SystemdLinux {
 					+ "With Secure Boot, enroll ELRepo's key with `mokutil`, or the module will not load.");
 			out.run(site.onAll(), "dnf install elrepo-release");
 		}
-		out.run("Then, on " + site.all() + ":", "dnf install " + SystemdLinux.packages(site));
+		out.run("A minimal installation also lacks `tar`, which unpacks the bundle. On " + site.all() + ":", "dnf install tar " + SystemdLinux.packages(site));
 		out.text("**Without Internet:** if you exported the bundle with your RPM files, unpack and check it as in [[" + BundleChapter.TITLE + "]], then:");
 		out.run(site.onAll(), "sh verify.sh --bundle && dnf --disablerepo='*' install ./packages/*.rpm");
 	}
@@ -50,7 +50,7 @@ final class El9 implements SystemdLinux {
 	public void restartNetwork(RunbookCluster site, DocumentBuilder out) {
 		out.text("The installer's connection profiles compete with the bundle's for the same NICs. `install.sh` has listed them; "
 				+ "remove each with `nmcli connection delete NAME`, then reboot.");
-		out.run("At the console of each node in turn:", "nmcli -f NAME,DEVICE,FILENAME connection show\nsh steps/" + Procedure.BOOT_SERVICES + "\nreboot");
+		out.run("At the console of each node in turn:", "sh steps/" + Procedure.BOOT_SERVICES + "\nreboot");
 		out.run("After the reboot, on " + site.all() + ":", "ip addr");
 	}
 

@@ -23,6 +23,7 @@ import org.clusterwright.core.runbook.Overview;
 import org.clusterwright.core.runbook.Replacement;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.TestChapter;
+import org.clusterwright.formats.Procedure;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.stack.pacemaker.Locking;
@@ -61,7 +62,7 @@ public final class PacemakerManual implements Manual {
 		Resources resources = new Resources(site);
 		new Troubleshooting(site, out, resources).write();
 		new Maintenance(site, out, resources, system).write();
-		Replacement.write(site, out);
+		Replacement.write(site, out, beforeRejoining(site));
 		Overview.write(site, out, facts(site), dependencies(site));
 		HardwareSetup.write(site, out);
 		ClusterBuild build = new ClusterBuild(site, out, system);
@@ -71,13 +72,12 @@ public final class PacemakerManual implements Manual {
 		build.nodes();
 		build.start();
 		HandOver.firstRound(site, out);
-		Disks.write(site, out);
+		Disks.write(site, out, false);
 		new StorageBuild(site, out).write();
 		GuestsChapter.write(site, out);
 		new ResourcesChapter(site, out, resources).write();
 		HandOver.secondRound(out);
 		HandOver.signOff(site, out);
-		Disks.reference(site, out);
 		system.shells().forEach(shell -> new CibCommands(shell).write(resources.cib(), out));
 		files(site, out);
 	}
@@ -114,6 +114,19 @@ public final class PacemakerManual implements Manual {
 		rows.add(List.of("Transport", code(totem.transport()) + ", UDP port " + site.cluster().quorum().port().value() + ", encryption " + code(totem.cipher())));
 		QuorumDevice.of(site.cluster()).flatMap(QuorumDevice::host).ifPresent(host -> rows.add(List.of("Quorum device", code(host))));
 		return rows;
+	}
+
+	private static List<String> beforeRejoining(RunbookCluster site) {
+		List<String> steps = new ArrayList<>();
+		QuorumDevice.of(site.cluster()).ifPresent(d -> steps.add("Do not create new qnetd certificates; copy `/etc/corosync/qdevice/net/nssdb` from another node."));
+		steps.add("On the other nodes, run `pcs host auth NAME` for it. Then run `pcs node standby NAME`, so that nothing starts there yet. Do not load the CIB; it gets a copy when it joins.");
+		if (site.hasStep(Procedure.LVM_BACKING)) {
+			steps.add("Once its disks are partitioned, create DRBD's backing volumes with " + RunbookCluster.script(Procedure.LVM_BACKING) + ".");
+		}
+		if (site.cluster().volumes().groups().stream().anyMatch(g -> !g.local())) {
+			steps.add("If the other nodes have `/etc/lvm/devices/system.devices`, copy its lines for the cluster's physical volumes into the new node's file.");
+		}
+		return steps;
 	}
 
 	private static List<String> dependencies(RunbookCluster site) {

@@ -47,7 +47,7 @@ record StorageBuild(RunbookCluster site, DocumentBuilder out) {
 	/** The scripts also look after LVM's devices file, so their commands are shown but not offered as an alternative. */
 	private void script(String step) {
 		site.runEach(out, n -> site.step(n, step).stream().map(s -> "sh steps/" + step).toList());
-		site.expectEach(out, "The script checks the devices, and then runs", n -> RunbookCluster.lines(site.commands(n, step, "vgcreate ", "lvcreate ")));
+		site.expectEach(out, "Its main commands", n -> RunbookCluster.lines(site.commands(n, step, "vgcreate ", "lvcreate ")));
 	}
 
 	private void firstStart() {

@@ -42,7 +42,7 @@ public final class Rhcs3Manual implements Manual {
 		Emergency.index(site, out);
 		Emergency.write(site, out);
 		PlannedWork.write(site, out);
-		Replacement.write(site, out);
+		Replacement.write(site, out, List.of());
 		Overview.write(site, out, identity(site.cluster()), dependencies(site));
 		HardwareSetup.write(site, out);
 		El6Software.write(site, out);
@@ -51,7 +51,7 @@ public final class Rhcs3Manual implements Manual {
 		NodeSetup.write(site, out);
 		FirstStart.write(site, out);
 		HandOver.firstRound(site, out);
-		Disks.write(site, out);
+		Disks.write(site, out, true);
 		new DrbdStart(site, out).write();
 		new El6Storage(site, out, new Storage(site, out)).write();
 		GuestsChapter.write(site, out);
