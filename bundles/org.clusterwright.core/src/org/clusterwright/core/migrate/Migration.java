@@ -33,6 +33,7 @@ import org.eclipse.emf.ecore.EObject;
 
 /** What moving a design to another stack means, and the edit of its text that does it. */
 public record Migration(String cluster, StackName from, StackName to, List<MigrationNote> notes, List<MigrationStep> steps, List<Replacement> edits) {
+	private static final Set<Code> IGNORED = Set.of(Code.NETWORK_SETTING_IGNORED, Code.RAW_WRITTEN_NOWHERE, Code.BOND_OPTION_CONFLICT);
 	/** Only notes in a design, but they change how a migrated cluster behaves. */
 	private static final Set<Code> APPROXIMATE = Set.of(Code.NEAREST_EQUIVALENT, Code.AUTOSTART_IGNORED, Code.RESOURCE_RENAMED);
 
@@ -113,6 +114,8 @@ public record Migration(String cluster, StackName from, StackName to, List<Migra
 				notes.add(Kind.BLOCKER, offset, finding.code().id(), sentence(finding));
 			} else if (finding.code() == Code.NO_EQUIVALENT) {
 				notes.add(Kind.LOSS, offset, finding.args().getFirst().replace("'", ""), finding.args().getLast());
+			} else if (!known && IGNORED.contains(finding.code())) {
+				notes.add(Kind.LOSS, offset, finding.code().id(), sentence(finding));
 			} else if (!known && (finding.severity() == Severity.WARNING || APPROXIMATE.contains(finding.code()))) {
 				notes.add(Kind.DECISION, offset, finding.code().id(), sentence(finding));
 			}

@@ -97,6 +97,8 @@ public final class ServiceData {
 				lines.addAll(site.system().initPostgres(data, ShellWords.quote(point)));
 			});
 		}
+		service.all().stream().filter(r -> r.type().equals("exportfs")).flatMap(r -> text(site.cluster().services().definition(r), "directory").stream())
+				.filter(d -> d.startsWith(point + "/")).distinct().forEach(d -> lines.add("mkdir -p " + ShellWords.quote(d)));
 		mysqlData(service, programs, point).ifPresent(data -> lines.add("mysql_install_db --user=mysql --datadir=" + ShellWords.quote(data)));
 		EffectiveNode node = Placement.nodes(site, service).stream().findFirst().orElse(site.first());
 		out.run("For " + RichText.value(site.manual().id(service)) + ", on " + RunbookCluster.code(node) + ":", RunbookCluster.lines(lines));

@@ -94,12 +94,13 @@ final class Books {
 		return (int) Pattern.compile(pattern).matcher(text).results().count();
 	}
 
-	/** The tutorial on EL9, three nodes on EL9, the tutorial with a quorum device on Debian, and services on a SAN on Debian. */
+	/** The tutorial on EL9, three nodes on EL9, the tutorial with a quorum device on Debian, services on a SAN on Debian, then templates. */
 	static synchronized List<Case> pacemaker() {
 		if (pacemaker == null) {
-			pacemaker = List.of(on("el9", Designs.tutorial()), on("el9", Designs.read("examples/three-nodes.cluster")),
+			pacemaker = Stream.concat(Stream.of(on("el9", Designs.tutorial()), on("el9", Designs.read("examples/three-nodes.cluster")),
 					on("debian12", Designs.tutorial().replace("quorum two-node", "host arbiter 10.20.0.9\n qdevice { host arbiter }")),
-					on("debian12", Designs.read("testdata/findings/right/mysql-and-apache.cluster")));
+					on("debian12", Designs.read("testdata/findings/right/mysql-and-apache.cluster"))),
+					Stream.of("guests", "nfs", "postgresql", "drbd-quorum").map(n -> of(n, Designs.read("examples/" + n + ".cluster")))).toList();
 		}
 		return pacemaker;
 	}
