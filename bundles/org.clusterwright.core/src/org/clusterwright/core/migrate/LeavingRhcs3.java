@@ -100,7 +100,7 @@ final class LeavingRhcs3 implements Departure {
 			}
 		}
 		before.volumes().shared().filter(v -> !after.guests().all().isEmpty() && !after.replication().resources().isEmpty()).ifPresent(v -> notes.add(Kind.DECISION, v.design(),
-				"keep GFS2?", "It still works. But if it only holds the guests' definitions, one DRBD resource per guest is simpler: no dlm, lvmlockd or GFS2."));
+				"GFS2", "It still works. But if it only holds the guests' definitions, one DRBD resource per guest is simpler: no dlm, lvmlockd or GFS2."));
 	}
 
 	private static void service(EffectiveService service, EffectiveCluster before, EffectiveCluster after, Notes notes) {

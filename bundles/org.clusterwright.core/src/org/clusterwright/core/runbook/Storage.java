@@ -63,10 +63,9 @@ public final class Storage {
 			out.table(List.of("Parameter", "Value"), parameters.stream().map(p -> List.of(RichText.value(p.path()), RichText.value(p.list() ? p.values().value().stream().map(v -> "\""
 					+ v + "\"").collect(Collectors.joining(", ", "[ ", " ]"))
 					: String.join(" ", p.values().value())))).toList());
-			List<EffectiveNode> nodes = site.withStep(Procedure.LVM_RESCAN);
-			if (!nodes.isEmpty()) {
-				out.run("Rescan the devices. " + site.on(nodes), "sh steps/" + Procedure.LVM_RESCAN);
-			}
+		}
+		if (site.hasStep(Procedure.LVM_RESCAN)) {
+			out.run("Rescan the devices. " + site.on(site.withStep(Procedure.LVM_RESCAN)), "sh steps/" + Procedure.LVM_RESCAN);
 		}
 	}
 

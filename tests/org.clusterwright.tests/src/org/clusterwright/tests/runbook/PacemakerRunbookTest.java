@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +24,12 @@ import org.clusterwright.core.help.HelpChapters;
 import org.clusterwright.core.help.HelpPage;
 import org.clusterwright.core.help.HelpValues;
 import org.clusterwright.core.runbook.RunbookSection;
+import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.dsl.ide.hovers.Hovers;
 import org.clusterwright.formats.Procedure;
+import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Test;
@@ -63,6 +68,19 @@ class PacemakerRunbookTest {
 				assertEquals(Set.of(), HelpChapters.unknownKeys(chapter, values));
 			}
 		}
+	}
+
+	@Test
+	void hoversAndParametersMentionNothingOfEl6() {
+		List<String> texts = new ArrayList<>();
+		for (String example : List.of("gfs2", "postgresql")) {
+			ParsedDesign design = Designs.LANGUAGE.parse(Designs.read("examples/" + example + ".cluster"));
+			Pattern.compile("(?m)^ *\\w").matcher(design.text()).results().forEach(m -> Hovers.at(design, m.end()).ifPresent(card -> texts.add(card.toString())));
+			Catalog catalog = Stacks.catalog(design.root().orElseThrow());
+			catalog.blocks().forEach(b -> catalog.named(b).forEach(spec -> texts.add(b + " " + spec.key() + ": " + spec.doc() + " " + spec.source())));
+		}
+		// A convention may be credited to the tutorial on any stack.
+		assertNoEl6("", texts.stream().distinct().collect(Collectors.joining("\n")).replaceAll("(?i)tutorial", ""));
 	}
 
 	private static void assertNoEl6(String name, String text) {
@@ -161,6 +179,8 @@ class PacemakerRunbookTest {
 		if (!Set.of("primitive", "group", "clone").contains(element.getTagName())) {
 			attributes.remove("id");
 		}
+		// The default, which pcs writes out.
+		attributes.remove("rsc-role", "Started");
 		String path = parent + "/" + element.getTagName() + attributes;
 		if (!attributes.isEmpty()) {
 			facts.add(path);

@@ -16,8 +16,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.status.Answer;
 import org.clusterwright.core.status.ClusterStatus;
+import org.clusterwright.core.status.Concern;
 import org.clusterwright.core.status.Facts;
 import org.clusterwright.core.status.Judgement;
 import org.clusterwright.core.status.Membership;
@@ -234,5 +236,20 @@ class ClusterStatusTest {
 			}
 		}
 		assertTrue(samples.size() > 40);
+	}
+
+	@Test
+	void aPacemakerGroupIsTheServiceOfTheDesign() {
+		PlannedCluster planned = PlannedCluster.of(Designs.effective(Designs.tutorial().replace("stack rhcs3", "stack el9\n service web { start ip 10.20.0.99 }")));
+		String running = "<resource id='a' role='Started' active='true'><node name='an-node02.alteeve.com'/></resource>";
+		assertEquals(List.of(), concerns(planned, "<group id='web'>" + running + "</group>"));
+		assertEquals(List.of(Concern.STOPPED), concerns(planned, "<group id='web'>" + running + "<resource id='b' role='Stopped' target_role='Stopped'/></group>"));
+		assertEquals(List.of(Concern.SERVICE_MISSING), concerns(planned, running));
+	}
+
+	private List<Concern> concerns(PlannedCluster planned, String resources) {
+		String status = Designs.read("testdata/status/crm_mon.xml").replace("<resources>", "<resources>" + resources.replace('\'', '"'));
+		answers.values().forEach(a -> a.put(Probe.SERVICES, new Answer(0, status)));
+		return new ClusterStatus(planned, status(NOW).nodes(), NOW, false).judgements().stream().map(Judgement::concern).toList();
 	}
 }

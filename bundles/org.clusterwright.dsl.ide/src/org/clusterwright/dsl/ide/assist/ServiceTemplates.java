@@ -36,12 +36,18 @@ final class ServiceTemplates {
 	List<Suggestion> all() {
 		String domain = Statements.all(cluster.design(), FailoverDomain.class).stream().map(FailoverDomain::getName).filter(Objects::nonNull).findFirst().orElse("domain1");
 		List<Suggestion> all = new ArrayList<>();
-		all.add(storage(head(Templates.next("storage", names().stream())).text(" in ").hole(domain)).as("service …", "storage for one node"));
-		if (cluster.services().all().stream().allMatch(s -> cluster.storageStart().startedForOthers(s).isEmpty())) {
+		boolean scripts = !cluster.stack().conventions().storageScripts().isEmpty();
+		if (scripts) {
+			all.add(storage(head(Templates.next("storage", names().stream())).text(" in ").hole(domain)).as("service …", "storage for one node"));
+		}
+		if (scripts && cluster.services().all().stream().allMatch(s -> cluster.storageStart().startedForOthers(s).isEmpty())) {
 			all.add(storage(head("storage").text(" per node")).as("service … per node", "storage on every node"));
 		}
 		unusedReplica().ifPresent(replica -> clients().ifPresent(subnet -> {
 			String export = "start nfsexport " + replica + " { start nfsclient " + replica + " { target " + subnet + "  options \"rw,sync\" } }";
+			if (cluster.catalog().resourceAgents().of("exportfs").isPresent()) {
+				export = "start nfsserver nfsd { nfs-shared-infodir /export/info  start exportfs data { directory /export/data  clientspec " + subnet + "  fsid 1  options \"rw,sync\" } }";
+			}
 			all.add(onDrbd("NFS", replica, subnet, "/export", export));
 			all.add(onDrbd("MySQL", replica, subnet, "/var/lib/mysql", "start script mysqld"));
 			all.add(onDrbd("PostgreSQL", replica, subnet, "/var/lib/pgsql", "start script postgresql"));

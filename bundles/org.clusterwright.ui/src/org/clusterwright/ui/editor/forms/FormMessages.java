@@ -47,6 +47,7 @@ public final class FormMessages extends NLS {
 	public static String drbd_twoPrimaries;
 	public static String drbd_usable;
 	public static String drbd_usageCount;
+	public static String drbd_version;
 	public static String drbd_wfcTimeout;
 	public static String drbd_zeroPrimaries;
 	public static String fencing_action;

@@ -72,6 +72,7 @@ public final class DrbdPage extends DesignFormPage {
 	}
 
 	private void common(FormSection section) {
+		section.choice("drbd-version", FormMessages.drbd_version, of("version"));
 		section.choice("protocol", FormMessages.drbd_protocol, of("protocol").derivedBy((c, o) -> c.replication().protocol()));
 		section.text("rate", FormMessages.drbd_rate, of("rate"));
 		section.check("dual-primary", FormMessages.drbd_dualPrimary, new DualPrimaryProperty());
