@@ -106,7 +106,8 @@ public final class Volumes {
 
 	/** Whether the installer makes the volume: all of the system's group but the disks of guests and DRBD. */
 	public boolean isInstalled(EffectiveVolume volume) {
-		return groupOf(volume).filter(this::isInstalled).isPresent() && !guestDisks.contains(volume.design()) && !isBelowDrbd(volume);
+		return groupOf(volume).filter(this::isInstalled).isPresent() && !guestDisks.contains(volume.design())
+				&& !(isBelowDrbd(volume) && cluster.stack().storageTools().backingStep());
 	}
 
 	/** The volume with the GFS2 file system of a name: what {@code start clusterfs NAME} of a service means. */

@@ -65,6 +65,8 @@ class PacemakerRunbookTest {
 			for (String chapter : List.of("bare", "stages", "quorum", "drbd", "gfs2", "files", "trouble")) {
 				HelpPage page = HelpChapters.page(chapter, values).orElseThrow();
 				assertNoEl6(chapter, page.text());
+				page.links().stream().map(HelpPage.Run::target).filter(t -> t.contains("#"))
+						.forEach(t -> assertTrue(HelpChapters.page(t, values).flatMap(p -> p.anchor(t.split("#")[1])).isPresent(), t));
 				assertEquals(Set.of(), HelpChapters.unknownKeys(chapter, values));
 			}
 		}

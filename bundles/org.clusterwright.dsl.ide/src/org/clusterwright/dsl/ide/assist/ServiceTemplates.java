@@ -50,7 +50,7 @@ final class ServiceTemplates {
 			}
 			all.add(onDrbd("NFS", replica, subnet, "/export", export));
 			all.add(onDrbd("MySQL", replica, subnet, "/var/lib/mysql", "start script mysqld"));
-			all.add(onDrbd("PostgreSQL", replica, subnet, "/var/lib/pgsql", "start script postgresql"));
+			cluster.catalog().resourceAgents().program("postgresql").data().ifPresent(data -> all.add(onDrbd("PostgreSQL", replica, subnet, data, "start script postgresql")));
 		}));
 		return all;
 	}

@@ -54,7 +54,7 @@ final class StorageTheme {
 						of("clustered", FLAG, "Whether nodes share the group through lvmlockd. Default: yes if several use it at once", "vgcreate(8) --shared")),
 				"logicalvolume", List.of(
 						of("mounted-by", word("pacemaker", "init", "rgmanager"), "Who mounts the file system: the cluster, or init from /etc/fstab. "
-								+ "Default: the cluster for GFS2, otherwise init. rgmanager is read as pacemaker", "gfs2(5)")));
+								+ "Default: the cluster for GFS2, otherwise init", "gfs2(5)")));
 	}
 
 	private static List<SettingSpec> guests() {
@@ -84,6 +84,6 @@ final class StorageTheme {
 	static StorageTools tools(Distribution distribution) {
 		return new StorageTools("pgrep -x dlm_controld >/dev/null || die \"dlm is not running: start the cluster and load its fencing configuration first\"",
 				"drbdadm up all", "pcs resource disable SERVICE", "pcs cluster stop", "sfdisk --part-type",
-				distribution == Distribution.EL9 ? "/etc/mdadm.conf" : "/etc/mdadm/mdadm.conf", "/var/lib/libvirt/cluster", 30, LibvirtDialect.V9);
+				distribution == Distribution.EL9 ? "/etc/mdadm.conf" : "/etc/mdadm/mdadm.conf", "/var/lib/libvirt/cluster", 30, LibvirtDialect.V9, true);
 	}
 }
