@@ -17,7 +17,7 @@ final class FolderSource extends SimpleFileVisitor<Path> {
 	private static final int MAX_DEPTH = 30;
 	private static final Pattern ARCHIVE = Pattern.compile("/[^/]+\\.(?:tar(?:\\.(?:gz|bz2|xz))?|tgz|tbz2?|txz)");
 	private static final Pattern SKIPPED = Pattern.compile("/(?:\\.git|\\.svn|proc/(?:[0-9]+|sys|irq))$");
-	private static final Pattern NEEDED = Pattern.compile("/(?:etc|cluster|drbd\\.d|lvm|backup|libvirt|qemu|sysconfig|network-scripts)$");
+	private static final Pattern NEEDED = Pattern.compile("/(?:etc|cluster|cib|corosync|drbd\\.d|lvm|backup|libvirt|qemu|sysconfig|network-scripts)$");
 
 	private final Path top;
 	private final SourceTree tree;
@@ -36,9 +36,11 @@ final class FolderSource extends SimpleFileVisitor<Path> {
 	public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) throws IOException {
 		boolean skipped = !directory.equals(top) && (SKIPPED.matcher(entry(directory)).find()
 				|| SourceTree.NOT_CONFIGURATION.contains(directory.getFileName().toString()) && Files.isDirectory(directory.resolveSibling("etc")));
-		Path cib = directory.resolveSibling(SourceTree.LIVE_CIB.substring(1));
-		if (skipped && cib.startsWith(directory) && Files.exists(cib)) {
-			visitFile(cib, attributes);
+		for (String exception : SourceTree.BELOW_VAR) {
+			Path inner = directory.resolveSibling(exception);
+			if (skipped && inner.startsWith(directory) && Files.isDirectory(inner) && inner.toRealPath().equals(inner)) {
+				Files.walkFileTree(inner, Set.of(), 2, this);
+			}
 		}
 		return skipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
 	}

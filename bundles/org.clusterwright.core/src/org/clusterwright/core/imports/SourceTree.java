@@ -28,8 +28,8 @@ final class SourceTree {
 	/** Directories of a root that hold samples and chroots rather than the machine's configuration. */
 	static final Set<String> NOT_CONFIGURATION = Set.of("usr", "var", "opt", "home", "root", "tmp", "mnt", "media", "srv", "lib", "lib64", "sys", "dev", "run", "boot");
 
-	/** The one configuration file below those directories. */
-	static final String LIVE_CIB = "/var/lib/pacemaker/cib/cib.xml";
+	/** The exceptions: the live CIB, and the guests of a cluster without a shared file system. */
+	static final List<String> BELOW_VAR = List.of("var/lib/pacemaker/cib/", "var/lib/libvirt/cluster/");
 	/** Files that matter to a cluster, but that no format reads. */
 	private static final Pattern RELEVANT = Pattern.compile("/etc/(?:(?:cluster|corosync|pacemaker|booth|drbd\\.d|dlm)/.*[^/]|exports|(?:resolv|ntp|chrony|chrony/chrony)\\.conf"
 			+ "|(?:sysconfig|default)/(?:corosync|pacemaker|sbd|dlm|libvirt-guests)|iscsi/\\w+\\.\\w+|libvirt/(?:libvirtd|qemu)\\.conf|netplan/.+)");
@@ -37,7 +37,7 @@ final class SourceTree {
 	private static final int MOST_FILES = 10_000;
 	private static final int MOST_ENTRIES = 1_000_000;
 	private static final int LONGEST_PATH = 4096;
-	private static final List<String> TOP_DIRECTORIES = List.of("/.clusterwright/", "/sos_commands/", LIVE_CIB, "/etc/", "/proc/", "/shared/", "/sbin/");
+	private static final List<String> TOP_DIRECTORIES = List.of("/.clusterwright/", "/sos_commands/", "/etc/", "/proc/", "/shared/", "/sbin/", "/var/lib/");
 	private static final Pattern ETC_DIRECTORY = Pattern.compile("(?s)/(?:sysconfig|drbd\\.d|lvm|udev|modprobe\\.d|libvirt|NetworkManager|firewalld|systemd)/|/network/interfaces|/(?:cluster|corosync|pacemaker|dlm)/[^/]*$|/[^/]*$");
 	private static final Pattern COPY = Pattern.compile("(?:~|\\.(?:bak|orig|old|rpmnew|rpmorig|rpmsave|swp|augnew|augtmp))$|/\\.clusterwright-|/\\._|/sysconfig/networking/");
 
@@ -129,7 +129,7 @@ final class SourceTree {
 	}
 
 	private static boolean isSample(FoundFile file, String root) {
-		return file.name().startsWith(root) && !file.name().equals(root + LIVE_CIB.substring(1))
+		return file.name().startsWith(root) && BELOW_VAR.stream().noneMatch(directory -> file.name().startsWith(root + directory))
 				&& NOT_CONFIGURATION.contains(file.name().substring(root.length()).split("/", 2)[0]);
 	}
 

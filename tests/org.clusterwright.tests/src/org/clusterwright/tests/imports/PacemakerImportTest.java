@@ -34,7 +34,7 @@ import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** corosync.conf and the CIB must come back with the same meaning, from a design that reads like one. */
 class PacemakerImportTest {
@@ -74,18 +74,18 @@ class PacemakerImportTest {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "el9", "debian12" })
-	void theTutorialNeedsNoOverrides(String stack) throws IOException {
-		Plan plan = ComparedFiles.plan(Designs.effective(Designs.tutorial().replace("stack rhcs3", "stack " + stack)));
+	@CsvSource({ "an-clusterA, el9", "an-clusterA, debian12", "guests, el9", "nfs, el9" })
+	void theExamplesNeedNoOverrides(String example, String stack) throws IOException {
+		Plan plan = ComparedFiles.plan(Designs.effective(Designs.read("examples/" + example + ".cluster").replaceFirst("(?m)^ +stack \\w+", "stack " + stack)));
 		for (NodeTree tree : plan.trees()) {
 			for (NativeFile file : tree.files()) {
 				write(tree.name() + file.path(), file.content().text());
 			}
 		}
 		ImportedDesign design = DesignImportTest.read(directory);
-		assertTrue(design.text().contains("stack " + stack) && design.text().contains("fence-device ipmi per node"), design.text());
+		assertTrue(design.text().contains("stack " + stack) && design.text().contains(" per node agent fence_ipmilan"), design.text());
 		assertFalse(design.text().contains("configure "), design.text());
-		assertComesBack(Files.readString(directory.resolve("an-node01" + Cib.PATH)), design);
+		assertComesBack(Files.readString(directory.resolve(plan.trees().getFirst().name() + Cib.PATH)), design);
 	}
 
 	@Test

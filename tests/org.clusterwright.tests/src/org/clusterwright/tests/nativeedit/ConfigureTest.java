@@ -72,6 +72,12 @@ class ConfigureTest {
 	}
 
 	@Test
+	void passwordsAndCommandsArePointedOut() {
+		String block = "cib { primitive x { agent lsb:/opt/x  params { password abc } } }";
+		assertTrue(Designs.LANGUAGE.validate(with(block)).findings().stream().map(Finding::code).toList().containsAll(List.of(Code.CONFIG_PASSWORD, Code.RUN_BY_ROOT)));
+	}
+
+	@Test
 	void anEditGoesToTheStatementThatMadeTheLine() {
 		assertEquals(DESIGN.replace("login apc", "login admin"), edited(DESIGN, Cib.PATH, "value=\"apc\"", "value=\"admin\""));
 		assertTrue(edited(DESIGN, CorosyncConf.PATH, "sha256\n", "sha256\n    token: 5000\n").contains("token 5s"));

@@ -55,11 +55,24 @@ public class ConfigureChecks extends DslChecks {
 		ConfigFile.of(block).ifPresent(file -> {
 			ConfigElement tree = file == ConfigFile.CIB ? CibTree.derived(cluster) : CorosyncTree.derived(cluster);
 			Overrides.apply(file, cluster.design(), tree).forEach(m -> report(m.code(), m.entry(), Literals.CONFIG_ENTRY__KEY, m.args().toArray()));
+			tree.all().forEach(element -> commands(cluster, element));
 			if (file == ConfigFile.CIB) {
 				tree.all().forEach(element -> syntax(element, XML_NAME, NOT_IN_XML));
 				cib(tree);
 			} else {
 				tree.all().forEach(section -> syntax(section, COROSYNC_KEY, NOT_IN_COROSYNC));
+			}
+		});
+	}
+
+	/** Tells the reader of somebody else's design what the nodes would run. */
+	private void commands(EffectiveCluster cluster, ConfigElement element) {
+		element.attributes().forEach((key, value) -> {
+			boolean program = key.startsWith("exec_") && element.tag().equals("heuristics") || key.equals("type") && value.value().startsWith("/");
+			if (isWritten(value.origin()) && (program || key.equals("value"))) {
+				Optional<String> command = program ? Optional.of(value.value())
+						: element.value("name").flatMap(name -> cluster.files().rootCommand(value.origin().element(), name, value.value()));
+				command.ifPresent(c -> at(Code.RUN_BY_ROOT, value.origin(), c.replaceAll("\\p{Cntrl}", "?")));
 			}
 		});
 	}
