@@ -249,10 +249,10 @@ class RunbookContentsTest {
 	@Test
 	void nothingIsExplainedThatTheDesignDoesNotHave() {
 		String qdisk = of("", Designs.read("testdata/clusterconf/three-nodes-qdisk/input.cluster")).runbook().markdown();
-		assertTrue(qdisk.contains("leaves `secauth` on") && qdisk.contains("`rrp_mode=\"passive\"`") && !qdisk.contains("secauth=\"off\"`:"), "totem");
+		assertTrue(qdisk.contains("leaves `secauth` on") && qdisk.contains("`rrp_mode=\"passive\"`") && !qdisk.contains("secauth=\"off\"` disables"), "totem");
 		assertTrue(qdisk.replaceAll("\\s+", " ").contains("Here it is 120 seconds"), "post-join-delay 2min");
 		String tutorial = tutorial().runbook().markdown();
-		assertTrue(tutorial.contains("`secauth=\"off\"`:") && tutorial.contains("`rrp_mode=\"none\"`:") && !tutorial.contains("leaves `secauth` on"), "the tutorial's totem");
+		assertTrue(tutorial.contains("`secauth=\"off\"` disables") && tutorial.contains("`rrp_mode=\"none\"` uses") && !tutorial.contains("leaves `secauth` on"), "the tutorial's totem");
 		String one = of("", Designs.read("testdata/volumes/one-node/input.cluster")).runbook().markdown();
 		for (String absent : List.of("IPMI comes first", "What fenced hands", "shows on the others", "needs `clvmd`", "the secret ", "status` show in")) {
 			assertFalse(one.contains(absent), absent);
