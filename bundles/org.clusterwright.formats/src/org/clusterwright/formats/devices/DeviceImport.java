@@ -99,7 +99,7 @@ public final class DeviceImport {
 		if (!leftOut.isEmpty()) {
 			Parameters.set(block(device), "leave-out", leftOut);
 		}
-		boolean complete = device.nic().isPresent() || matches.size() == cluster.nodes().size();
+		boolean complete = device.nic().isPresent() || matches.size() > 1 && matches.size() == cluster.nodes().size();
 		differing(matches.getFirst(), generated).forEach((key, value) -> {
 			if (takesOption(cluster, device, key, value) && (complete || !OF_ONE_NODE.matcher(key).find())
 					&& matches.stream().allMatch(m -> value.equals(m.found().values().get(key)))) {

@@ -76,7 +76,7 @@ final class InterfacesImport implements DeviceImport.Dialect {
 				rest(s, node.isPrimary(s) ? names : Set.of(), path(file).equals(target)).ifPresent(text -> raw.add(file, text));
 			}));
 		}
-		if (nodes.size() == draft.effective().nodes().size()) {
+		if (nodes.size() > 1 && nodes.size() == draft.effective().nodes().size()) {
 			raw.keep();
 		} else {
 			raw.keepAtNodes();
@@ -92,7 +92,9 @@ final class InterfacesImport implements DeviceImport.Dialect {
 		if (!stanza.started().isEmpty()) {
 			return stanza.started().stream().filter(n -> !generated.contains(n) && !n.equals("lo")).reduce((a, b) -> a + " " + b).map(n -> stanza.head().getFirst() + " " + n);
 		}
-		boolean kept = !stanza.isInterface() ? replaced : !stanza.head().get(1).equals("lo") ? !generated.contains(stanza.head().get(1))
+		// A stray option would end up in the last generated stanza; the report lists it as left out.
+		boolean kept = !stanza.isInterface() ? replaced && new InterfacesParser().read(stanza.source()).errors().isEmpty()
+				: !stanza.head().get(1).equals("lo") ? !generated.contains(stanza.head().get(1))
 				: replaced && (stanza.content().size() > 1 || stanza.head().contains("inet6"));
 		return Optional.of(stanza.source().strip()).filter(s -> kept);
 	}

@@ -26,6 +26,7 @@ import org.clusterwright.formats.imports.RawLines;
 import org.clusterwright.formats.ini.IniLine;
 import org.clusterwright.formats.ini.IniParser;
 import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveInterface;
@@ -33,6 +34,7 @@ import org.clusterwright.model.effective.EffectiveInterface.Kind;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.NicNames;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.effective.WholeTexts;
 
 /** Turns connection profiles into NICs, bonds and networks. Profiles of other kinds are kept whole. */
 final class KeyfileImport implements DeviceImport.Dialect {
@@ -72,10 +74,16 @@ final class KeyfileImport implements DeviceImport.Dialect {
 
 	private void keepWhole(FoundFile file) {
 		if (NativePath.isSegment(file.fileName())) {
-			draft.whole(draft.nodeOf(file), NativePath.of(Keyfiles.DIRECTORY, file.fileName()).text(), file);
+			keep(draft.nodeOf(file), NativePath.of(Keyfiles.DIRECTORY, file.fileName()), Optional.of(WholeTexts.ANCHOR), "\n" + file.text());
 		} else {
 			profiles.get(file).facts().forEach(f -> draft.leaveAlone(file, f.offset(), "this profile is not part of the design; it stays on the node as it is"));
 		}
+	}
+
+	/** The draft puts the placeholder of a password in quotes, which in a keyfile would become part of it. */
+	private void keep(Block owner, NativePath path, Optional<String> anchor, String text) {
+		Raw raw = draft.raw(owner, path.text(), anchor, text);
+		raw.setText(raw.getText().replaceAll("=\"(" + Secrets.PLACEHOLDER + ")\"", "=$1"));
 	}
 
 	private void explain(FoundInterface device, List<FoundFile> keptWhole) {
@@ -151,6 +159,6 @@ final class KeyfileImport implements DeviceImport.Dialect {
 	public void keepRaw(Block owner, EffectiveInterface device, Map<String, String> values) {
 		Map<String, String> sections = new LinkedHashMap<>();
 		values.forEach((key, value) -> sections.merge(key.split("\\.", 2)[0], key.split("\\.", 2)[1] + "=" + value + "\n", String::concat));
-		draft.raw(owner, Keyfiles.path(device).text(), Optional.empty(), sections.keySet().stream().map(s -> "\n[" + s + "]\n" + sections.get(s)).collect(Collectors.joining()));
+		keep(owner, Keyfiles.path(device), Optional.empty(), sections.keySet().stream().map(s -> "\n[" + s + "]\n" + sections.get(s)).collect(Collectors.joining()));
 	}
 }
