@@ -97,10 +97,8 @@ final class Export implements Verb {
 			SecretInsertion filled = SecretInsertion.into(plan.get(), secrets.get());
 			report.add(source.name(), SecretFindings.of(planned.design(), filled));
 			Set<String> needed = SecretInsertion.into(plan.get(), SecretSource.NONE).missing();
-			if (needed.isEmpty() && !Secrets.usedIn(planned.design().root().orElseThrow()).isEmpty()) {
-				throw new UsageException("no file of this bundle takes a secret: the step that loads the configuration asks for them");
-			}
-			if (filled.missing().containsAll(needed)) {
+			boolean onlyForSteps = needed.isEmpty() && !Secrets.usedIn(planned.design().root().orElseThrow()).isEmpty();
+			if (!onlyForSteps && filled.missing().containsAll(needed)) {
 				throw new UsageException("no secret values were found; use " + SECRETS + " FILE");
 			}
 		}

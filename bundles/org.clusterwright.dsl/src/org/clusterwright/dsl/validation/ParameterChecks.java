@@ -90,7 +90,13 @@ public class ParameterChecks extends DslChecks {
 
 	/** A file with a secret is readable only by root, which /etc/hosts must not be. */
 	private static boolean isRawWithPasswords(EObject element, EAttribute attribute) {
-		return element instanceof Raw raw && attribute == DesignPackage.Literals.RAW__TEXT && !"/etc/hosts".equals(raw.getPath()) && Secrets.onlyAsPasswords(raw.getText());
+		return element instanceof Raw raw && attribute == DesignPackage.Literals.RAW__TEXT && !"/etc/hosts".equals(raw.getPath()) && Secrets.onlyAsPasswords(quoted(raw));
+	}
+
+	/** Values in a keyfile have no quotes. */
+	private static String quoted(Raw raw) {
+		boolean keyfile = String.valueOf(raw.getPath()).startsWith("/etc/NetworkManager/");
+		return keyfile ? raw.getText().replaceAll("(?m)=(" + Secrets.PLACEHOLDER + ")$", "=\"$1\"") : raw.getText();
 	}
 
 	@Check
