@@ -93,7 +93,7 @@ class ExportTest {
 		assertUsage("no secret values were found", "export", design, "-o", out, "--with-secrets", "--passphrase-file", values);
 		assertUsage("the passphrase is empty", "export", design, "-o", out, "--with-secrets", "--secrets", values, "--passphrase-file", secret("empty", "\nx\n").toString());
 		String open = Files.writeString(top.resolve("open"), "open\n").toString();
-		assertUsage("must have rw------- (chmod 0600)", "export", design, "-o", out, "--with-secrets", "--secrets", values, "--passphrase-file", open);
+		assertUsage("must have mode rw------- (chmod 0600)", "export", design, "-o", out, "--with-secrets", "--secrets", values, "--passphrase-file", open);
 		assertFalse(Files.exists(Path.of(out)));
 	}
 
