@@ -21,21 +21,21 @@ class StackOptionTest {
 
 	@Test
 	void aStackThatIsNotThereIsAnErrorThatNamesThoseThatAre() throws IOException {
-		CommandLine run = CommandLine.run("validate", design("stack el9"));
+		CommandLine run = CommandLine.run("validate", design("stack el5"));
 		assertEquals(1, run.exit());
-		assertTrue(run.out().contains("'el9' is not supported yet; use rhcs3"), run.out());
-		CommandLine chosen = CommandLine.run("validate", "--stack", "el9", design("stack rhcs3"));
+		assertTrue(run.out().contains("'el5' is not one of rhcs3, el9, debian12"), run.out());
+		CommandLine chosen = CommandLine.run("validate", "--stack", "el5", design("stack rhcs3"));
 		assertEquals(2, chosen.exit());
-		assertTrue(chosen.err().contains("unknown stack el9; the stacks are rhcs3"), chosen.err());
+		assertTrue(chosen.err().contains("unknown stack el5; the stacks are rhcs3"), chosen.err());
 		assertTrue(CommandLine.run("validate", design("stack rhcs3"), "--stack").err().contains("--stack needs a value: rhcs3"));
 	}
 
 	@Test
 	void theOptionGoesBeforeTheDesignInEachVerb() throws IOException {
-		String el9 = design("stack el9");
+		String unknown = design("stack el5");
 		String out = top.resolve("out").toString();
-		for (String[] words : new String[][] {{"validate", el9}, {"generate", el9, "-o", out}, {"show", el9, "/etc/hosts"}, {"diagram", el9}, {"runbook", el9},
-				{"export", el9, "-o", out + "2"}}) {
+		for (String[] words : new String[][] {{"validate", unknown}, {"generate", unknown, "-o", out}, {"show", unknown, "/etc/hosts"}, {"diagram", unknown}, {"runbook", unknown},
+				{"export", unknown, "-o", out + "2"}}) {
 			assertEquals(1, CommandLine.run(words).exit(), words[0]);
 			String[] more = java.util.Arrays.copyOf(words, words.length + 1);
 			more[words.length] = "--stack=rhcs3";

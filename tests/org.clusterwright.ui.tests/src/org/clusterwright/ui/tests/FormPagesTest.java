@@ -348,7 +348,7 @@ class FormPagesTest {
 	void findingsAreShownAtFieldsRowsAndTabs() throws Exception {
 		open(OVERVIEW);
 		assertFalse(decoration(field("overview.token")).isVisible());
-		document().replace(document().get().indexOf("    fencing"), 0, "    totem { rrp none }\n");
+		document().replace(document().get().indexOf("    fencing"), 0, "    totem { secauth off  rrp none }\n");
 		upToDate();
 		Text token = field("overview.token");
 		assertTrue(Workbench.until(() -> decoration(token).isVisible()), "no decoration");
