@@ -240,7 +240,7 @@ public class DrbdOptionChecks extends DslChecks {
 			if (!protocol.value().equals("C")) {
 				once(Code.DUAL_PRIMARY_PROTOCOL, protocol.origin().element(), name, protocol.value());
 			}
-			policy("after-sb-0pri", "discard-younger-primary", "discard-older-primary", "discard-least-changes");
+			policy("after-sb-0pri", "discard-younger-primary", "discard-older-primary", "discard-least-changes", "discard-local", "discard-remote");
 			policy("after-sb-1pri", "violently-as0p", "call-pri-lost-after-sb");
 			policy("after-sb-2pri", "violently-as0p", "call-pri-lost-after-sb");
 		}

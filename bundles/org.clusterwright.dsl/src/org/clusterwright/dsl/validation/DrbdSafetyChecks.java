@@ -27,7 +27,7 @@ public class DrbdSafetyChecks extends DslChecks {
 	private static final String DISCARDS = "automatically discards one node's writes";
 	private static final String REBOOTS = "may reboot a primary and discard its data";
 	private static final Map<String, String> RISKS = Map.of("violently-as0p", OVERWRITES, "violently", OVERWRITES, "call-pri-lost-after-sb", REBOOTS, "call-pri-lost", REBOOTS,
-			"discard-younger-primary", DISCARDS, "discard-older-primary", DISCARDS, "discard-least-changes", DISCARDS);
+			"discard-younger-primary", DISCARDS, "discard-older-primary", DISCARDS, "discard-least-changes", DISCARDS, "discard-local", DISCARDS, "discard-remote", DISCARDS);
 
 	@Check
 	public void nothingWrittenIsLost(Drbd drbd) {

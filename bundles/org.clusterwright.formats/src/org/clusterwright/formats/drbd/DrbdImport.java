@@ -68,8 +68,12 @@ final class DrbdImport {
 		return CONTENT.matcher(text).find() || GLOBAL.matcher(text).find() && !OF_LVM.matcher(text).find();
 	}
 
+	static boolean isHuge(FoundFile file) {
+		return file.text().length() > LARGEST_FILE_KIB * Size.KIB;
+	}
+
 	void read(List<FoundFile> files) {
-		Optional<FoundFile> huge = files.stream().filter(f -> f.text().length() > LARGEST_FILE_KIB * Size.KIB).findFirst();
+		Optional<FoundFile> huge = files.stream().filter(DrbdImport::isHuge).findFirst();
 		if (huge.isPresent()) {
 			draft.refuse(huge.get().name() + " is larger than " + LARGEST_FILE_KIB + " KiB, too large for a DRBD configuration");
 			return;

@@ -60,7 +60,7 @@ record OptionsToDesign(DesignDraft draft, DrbdSource source, DrbdDialect dialect
 	private Statement option(Block owner, String section, Entry entry) {
 		Optional<String> typed = typed(section, Stacks.catalog(owner).spec("drbd." + section, entry.key()), entry);
 		Optional<String> policy = DrbdOptions.SPLIT_BRAIN.entrySet().stream().filter(p -> p.getValue().equals(entry.key())).map(Map.Entry::getKey).findFirst();
-		if (typed.isPresent() && policy.isPresent()) {
+		if (policy.flatMap(p -> Stacks.catalog(owner).spec("drbd.split-brain", p)).flatMap(s -> typed.filter(s.type()::accepts)).isPresent()) {
 			return put(Parameters.section(owner, "split-brain"), policy.get(), typed, entry);
 		}
 		boolean isRate = dialect.key("syncer", "rate").equals(new DrbdDialect.Key(section, entry.key()));

@@ -8,9 +8,12 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import org.clusterwright.formats.drbd.DrbdVersions;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.effective.DrbdDialect;
+import org.clusterwright.model.stack.Stacks;
 
 /** Works out which stack some files come from. */
 public final class StackDetection {
@@ -26,12 +29,14 @@ public final class StackDetection {
 		return RELEASE_FILES.contains(path);
 	}
 
-	/** The cluster's own configuration counts most, then the distribution, then the kinds of the other files. If nothing tells, it is the usual stack. */
+	/** The cluster's own configuration counts most, then the distribution, then the kinds of the other files, then DRBD's syntax. If nothing tells, it is the usual stack. */
 	public static StackName of(List<FoundFile> files) {
 		List<StackName> stacks = best(List.of(StackName.values()), s -> Math.min(1, read(s, files, ImportableFormat::listsNodes)));
 		stacks = best(stacks, s -> files.stream().filter(f -> namesTheSystem(f.path()) && names(f, s)).count());
 		stacks = best(stacks, s -> read(s, files, format -> true));
-		return best(stacks, s -> files.stream().filter(f -> s == StackName.DEBIAN12 && f.text().contains("logfile: /var/log/corosync/")).count()).getFirst();
+		stacks = best(stacks, s -> files.stream().filter(f -> s == StackName.DEBIAN12 && f.text().contains("logfile: /var/log/corosync/")).count());
+		DrbdDialect drbd = DrbdVersions.oldestFor(files);
+		return best(stacks, s -> Stacks.named(s).drbd() == drbd ? 1L : 0L).getFirst();
 	}
 
 	private static boolean names(FoundFile release, StackName stack) {

@@ -79,6 +79,23 @@ class StorageImportTest {
 		}
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '~', textBlock = """
+			address 192.0.2.#:7788; ~ net { protocol C; allow-two-primaries yes; } ~ stack debian12
+			address ipv6 [fd00::#]:7788; node-id #; ~ connection-mesh { hosts n2 n1; } ~ between n2, n1
+			node-id #; ~ connection { path { host n1 address 192.0.2.1:7000; host n2 address 192.0.2.2:7000; } } ~ paths
+			node-id 1#; address 192.0.2.#:7788; volume 1 { device minor 1; disk /dev/sdc#; meta-disk internal; } ~ '' ~ volume-disks
+			node-id #; address 192.0.2.#:7788; ~ protocol A; disk { no-md-flushes; c-max-rate 1G; } ~ rate 1GiB/s
+			""")
+	void laterVersionsNeedNoRawText(String host, String rest, String expected) {
+		String body = "volume 0 { device minor 0; disk /dev/sdb; meta-disk internal; } " + host;
+		String text = "resource r { on n1 { %s } on n2 { %s } %s }\n".formatted(body.replace("#", "1"), body.replace("#", "2"), rest);
+		ImportedDesign design = alone(text);
+		assertHas(design, expected);
+		assertFalse(design.text().contains("raw "), design.text());
+		assertComesBack(text, design, "/etc/drbd.conf");
+	}
+
 	private static void assertComesBack(String text, ImportedDesign design, String path) {
 		String end = path.contains("lvm") ? "\n" : ";";
 		assertEquals(Meaning.ofSections(text, end), Meaning.ofSections(made(design, path).orElseThrow(), end), design.text());

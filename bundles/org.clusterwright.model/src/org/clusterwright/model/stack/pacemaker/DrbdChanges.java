@@ -90,6 +90,8 @@ final class DrbdChanges {
 				of("protocol", word("A", "B", "C"), "When a write is complete: with C, once it is on every disk.", MAN).orElse("C"),
 				of("fencing", word("dont-care", "resource-only", "resource-and-stonith"), "What losing a peer leads to: resource-and-stonith freezes I/O until it is fenced.", MAN)
 						.orElse("resource-and-stonith"),
+				of("after-sb-0pri", word("disconnect", "discard-younger-primary", "discard-older-primary", "discard-zero-changes", "discard-least-changes", "discard-local",
+						"discard-remote"), "The native name of zero-primaries in split-brain.", MAN),
 				of("transport", TEXT, "DRBD 9: the transport module, such as tcp or rdma.", MAN),
 				of("ping-timeout", tenths(1, 300), "How long the answer to a keep-alive may take.", MAN).orElse("500ms"),
 				of("ko-count", number(0, 200), "How many timeouts of one write it takes to drop the peer; 0 is never.", MAN).orElse("7"),
