@@ -30,7 +30,7 @@ public final class LockdSteps implements EditableFormat {
 			if [ ! -e /etc/lvm/devices/system.devices ]; then
 				mkdir -p /etc/lvm/devices
 				if [ -n "$(vgs --nolocking --noheadings -o vg_name)" ]; then
-					vgimportdevices --config global/use_lvmlockd=0 -a
+					lvm vgimportdevices --config global/use_lvmlockd=0 -a
 				else
 					touch /etc/lvm/devices/system.devices
 				fi
@@ -117,7 +117,7 @@ public final class LockdSteps implements EditableFormat {
 		Origin origin = volume.device().origin();
 		Optional<String> resource = volume.resource().filter(r -> secondary).map(r -> ShellWords.quote(r.getName()));
 		resource.ifPresent(r -> script.line(origin, "drbdadm primary " + r));
-		script.line(origin, "lvmdevices --yes --adddev " + LvmSteps.word(volume.device()));
+		script.line(origin, "lvm lvmdevices --yes --adddev " + LvmSteps.word(volume.device()));
 		resource.ifPresent(r -> script.line("udevadm settle || true").line(origin, "drbdadm secondary " + r));
 	}
 
