@@ -69,11 +69,18 @@ public final class VolumeFacts {
 		if (row instanceof PhysicalVolume volume && volume.eContainer() instanceof VolumeGroup owner) {
 			return physical(cluster, owner, volume).flatMap(p -> GroupSpace.bytes(cluster, p)).map(SizeTexts::of).orElse("");
 		}
+		if (row instanceof LogicalVolume design) {
+			Optional<Long> written = volume(cluster, row).flatMap(v -> v.size().value().bytes().stream().boxed().findFirst());
+			return written.or(() -> space(cluster, row.eContainer()).map(s -> s.bytes(design))).map(SizeTexts::of).orElse("");
+		}
 		return groupSize(cluster, row).map(s -> s.value().replaceFirst("^about ", "")).orElse("");
 	}
 
 	/** What is on a volume, where it is mounted, and by whom. */
 	public static String use(EffectiveCluster cluster, EObject row) {
+		if (row instanceof VolumeGroup) {
+			return space(cluster, row).map(s -> s.free() > 0 ? SizeTexts.of(s.free()) + " free" : "fully allocated").orElse("");
+		}
 		return volume(cluster, row).map(v -> v.fileSystem().map(Effective::value).orElse("") + v.mount().map(m -> " on " + m.point().value()).orElse("")).orElse("").strip();
 	}
 }

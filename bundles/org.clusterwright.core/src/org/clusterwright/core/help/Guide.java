@@ -37,7 +37,15 @@ public record Guide(String id, String title, String intro, List<Step> steps) {
 
 	/** @param unknown gets what looks like a value and is none */
 	public static Guide of(String id, HelpValues values, Set<String> unknown) {
-		List<String> lines = new HelpTemplate(values, n -> List.of(), unknown).expand(source(id)).stream().map(HelpMarkup::plain).toList();
+		return parse(id, new HelpTemplate(values, n -> List.of(), unknown).expand(source(id)).stream().map(HelpMarkup::plain).toList());
+	}
+
+	/** The tour of the desktop. It is about an example, so it takes no values from the user's design. */
+	public static Guide tour() {
+		return parse("tour", source("tour").lines().toList());
+	}
+
+	private static Guide parse(String id, List<String> lines) {
 		List<Step> steps = new ArrayList<>();
 		String intro = "";
 		for (int i = 1; i < lines.size();) {

@@ -23,6 +23,8 @@ import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.edit.AffectedSpace;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.jface.text.DocumentEvent;
 import org.eclipse.jface.text.IDocument;
@@ -75,6 +77,7 @@ public final class ClusterSession implements AutoCloseable {
 	private final List<Consumer<ClusterSnapshot>> listeners = new CopyOnWriteArrayList<>();
 	/** The newest state of the text; null when the session is closed. Work for any other request is stale. */
 	private volatile Request latest;
+	private Predicate<Finding> shown = finding -> true;
 	private ClusterSnapshot current;
 	private ClusterSnapshot lastReadable;
 	private volatile ClusterSnapshot lastPlanned;
@@ -106,6 +109,11 @@ public final class ClusterSession implements AutoCloseable {
 	/** Asks, on the UI thread, before an edit moves or shrinks storage that it does not name; where the answer is no, nothing is edited. */
 	public void askBeforeAffecting(Predicate<List<AffectedSpace>> question) {
 		consent = Objects.requireNonNull(question);
+	}
+
+	/** Leaves the findings that fail the test out of later snapshots. */
+	public void showOnly(Predicate<Finding> test) {
+		shown = Objects.requireNonNull(test);
 	}
 
 	/** The newest snapshot; it may be older than the text. Absent until the first is there. */
@@ -263,8 +271,9 @@ public final class ClusterSession implements AutoCloseable {
 		}
 		try {
 			ClusterSnapshot snapshot = analyse(request);
+			boolean readable = snapshot.isReadable();
 			if (!isStale(request)) {
-				ui.execute(() -> publish(request, snapshot));
+				ui.execute(() -> publish(request, snapshot.showing(shown.and(finding -> !isSideEffect(finding, readable)))));
 			}
 		} catch (RuntimeException e) {
 			// The boundary of the background job: a bug in a rule or format must not end the session.
@@ -305,6 +314,12 @@ public final class ClusterSession implements AutoCloseable {
 	private PlanChange change(Plan plan) {
 		ClusterSnapshot before = lastPlanned;
 		return before == null ? PlanChange.NONE : before.plan().map(p -> PlanChange.between(p, plan)).orElse(PlanChange.NONE);
+	}
+
+	/** When the parser gives up at a half-typed word, every name defined after it seems to be missing. */
+	private boolean isSideEffect(Finding finding, boolean readable) {
+		return !readable && finding.code() == Code.UNRESOLVED_REFERENCE && lastReadable != null
+				&& lastReadable.findings().stream().noneMatch(old -> old.code() == finding.code() && old.args().equals(finding.args()));
 	}
 
 	private void publish(Request request, ClusterSnapshot snapshot) {

@@ -3,6 +3,7 @@ package org.clusterwright.core.session;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.clusterwright.core.diff.PlanChange;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.plan.Planning;
@@ -45,5 +46,10 @@ public record ClusterSnapshot(long stamp, ParsedDesign design, Optional<Effectiv
 			case Plan plan -> Optional.of(plan);
 			case Planning.Refused refused -> Optional.empty();
 		};
+	}
+
+	ClusterSnapshot showing(Predicate<Finding> shown) {
+		ParsedDesign filtered = new ParsedDesign(design.text(), root(), findings().stream().filter(shown).toList(), design.resource());
+		return new ClusterSnapshot(stamp, filtered, effective, planning, trace, change);
 	}
 }

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.findings.Finding;
@@ -60,8 +62,34 @@ public final class Outline {
 
 	/** The top item is the cluster; none where nothing could be read. */
 	public static List<Item> of(ParsedDesign design) {
-		List<Finding> findings = design.findings().stream().filter(f -> f.severity() != Severity.INFO).sorted(Comparator.comparingInt(f -> f.place().offset())).toList();
+		List<Finding> findings = problems(design);
 		return design.root().map(r -> List.of(item(r, "", new HashMap<>(), findings))).orElse(List.of());
+	}
+
+	/**
+	 * The outline of a text with syntax errors, where the parser may have given up early: the statements of the last readable text, moved to where
+	 * they are now and marked with the present findings.
+	 */
+	public static List<Item> whileBroken(ParsedDesign readable, ParsedDesign broken) {
+		String before = readable.text();
+		String now = broken.text();
+		int shorter = Math.min(before.length(), now.length());
+		int head = (int) IntStream.range(0, shorter).takeWhile(i -> before.charAt(i) == now.charAt(i)).count();
+		int tail = (int) IntStream.rangeClosed(1, shorter - head).takeWhile(i -> before.charAt(before.length() - i) == now.charAt(now.length() - i)).count();
+		IntUnaryOperator move = at -> at >= before.length() - tail ? at + now.length() - before.length() : Math.min(at, now.length() - tail);
+		return moved(of(readable), move, problems(broken));
+	}
+
+	private static List<Item> moved(List<Item> items, IntUnaryOperator move, List<Finding> findings) {
+		return items.stream().map(item -> {
+			int from = move.applyAsInt(item.offset);
+			int to = move.applyAsInt(item.offset + item.length);
+			return new Item(item.path, item.kind, item.label, item.detail, from, to - from, worst(findings, from, to), moved(item.children, move, findings));
+		}).toList();
+	}
+
+	private static List<Finding> problems(ParsedDesign design) {
+		return design.findings().stream().filter(f -> f.severity() != Severity.INFO).sorted(Comparator.comparingInt(f -> f.place().offset())).toList();
 	}
 
 	/** The item of a path, in a design that may be newer than the path. */
