@@ -28,8 +28,44 @@
     <perspective id="org.clusterwright.rcp.operate" name="%perspective.operate" icon="icons/operate.svg" class="org.clusterwright.rcp.OperatePerspective"/>
   </extension>
 
+  <!-- ===== IDE features: present only when the platform's own application runs, as in releng/bench/start; see also IdeFeatures ===== -->
+  <extension point="org.eclipse.ui.activities">
+    <activity id="org.clusterwright.rcp.ide" name="IDE">
+      <enabledWhen><systemTest property="eclipse.application" value="org.eclipse.ui.ide.workbench"/></enabledWhen>
+    </activity>
+    <activityPatternBinding activityId="org.clusterwright.rcp.ide" pattern="org\.eclipse\.(team\.ui|ltk\.ui\.refactoring|ui\.(console|net|navigator\.resources|ide\.application))/.*"/>
+    <activityPatternBinding activityId="org.clusterwright.rcp.ide" pattern="org\.eclipse\.ui\.(ide|editors)/.*(\.wizards\.|\.importer\.|WorkingSet).*"/>
+    <activityPatternBinding activityId="org.clusterwright.rcp.ide" pattern=".*/org\.eclipse\.ui\.views\.(BookmarkView|TaskList|AllMarkersView|PropertySheet|minimap\..*)"/>
+    <activityPatternBinding activityId="org.clusterwright.rcp.ide" pattern=".*\.preferencePages\.(Globalization|Perspectives|FileEditors|LargeFileAssociations|Decorators|ContentTypes|QuickDiff|Spelling)"/>
+    <activityPatternBinding activityId="org.clusterwright.rcp.ide" pattern=".*\.preferencePages\.(Workspace|BuildOrder|FileStates|LinkedResources)"/>
+    <activityPatternBinding activityId="org.clusterwright.rcp.ide" pattern=".*\.(GenericTextEditor|SearchPreferencePage|toMultiSelection)"/>
+    <activityPatternBinding activityId="org.clusterwright.rcp.ide" pattern="org\.eclipse\.ui\.editors/org\.eclipse\.ui\.edit\.text\.(delimiter|goto).*"/>
+  </extension>
+
+  <!-- ===== keys: a scheme of our own overrides the platform's without conflicts ===== -->
+  <extension point="org.eclipse.ui.bindings">
+    <scheme id="org.clusterwright.rcp.keys" name="%product.name" parentId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
+    <key sequence="M1+N" commandId="org.clusterwright.ui.createDesign" schemeId="org.clusterwright.rcp.keys"/>
+    <key sequence="M1+H" commandId="org.clusterwright.ui.search" schemeId="org.clusterwright.rcp.keys"/>
+    <key sequence="M1+\" commandId="org.clusterwright.rcp.sideBySide" schemeId="org.clusterwright.rcp.keys"/>
+    <key sequence="M1+Q" commandId="org.eclipse.ui.file.exit" schemeId="org.clusterwright.rcp.keys"/>
+    <key sequence="F8" commandId="org.clusterwright.ui.nextTourStep" schemeId="org.clusterwright.rcp.keys"/>
+    <key sequence="M2+M3+D" commandId="org.eclipse.ui.views.showView" schemeId="org.clusterwright.rcp.keys">
+      <parameter id="org.eclipse.ui.views.showView.viewId" value="org.clusterwright.ui.designs"/>
+    </key>
+  </extension>
+
   <!-- ===== commands ===== -->
+  <extension point="org.eclipse.ui.handlers">
+    <handler commandId="org.clusterwright.rcp.sideBySide" class="org.clusterwright.rcp.SideBySideHandler">
+      <enabledWhen><reference definitionId="org.clusterwright.ui.designIsEdited"/></enabledWhen>
+    </handler>
+    <handler commandId="org.eclipse.ui.window.preferences" class="org.clusterwright.rcp.PreferencesHandler">
+      <activeWhen><with variable="activeWorkbenchWindow"><instanceof value="org.eclipse.ui.IWorkbenchWindow"/></with></activeWhen>
+    </handler>
+  </extension>
   <extension point="org.eclipse.ui.commands">
+    <command id="org.clusterwright.rcp.sideBySide" name="%command.sideBySide" description="%command.sideBySide.description" categoryId="org.eclipse.ui.category.window"/>
     <command id="org.clusterwright.rcp.openFile" name="%command.openFile" description="%command.openFile.description" categoryId="org.eclipse.ui.category.file"
         defaultHandler="org.clusterwright.rcp.OpenFileHandler"/>
   </extension>

@@ -70,14 +70,29 @@
     <view id="org.clusterwright.ui.diagram" name="%view.diagram" icon="icons/drbd.svg" category="org.clusterwright.ui.views" class="org.clusterwright.ui.diagram.DiagramView"/>
   </extension>
 
+  <!-- ===== designs tree, search, tour, preferences; their keys are in the product's scheme ===== -->
+  <extension point="org.eclipse.ui.views">
+    <view id="org.clusterwright.ui.designs" name="%view.designs" icon="icons/cluster.svg" category="org.clusterwright.ui.views" class="org.clusterwright.ui.browse.DesignsView"/>
+    <view id="org.clusterwright.ui.tour" name="%view.tour" icon="icons/step.svg" category="org.clusterwright.ui.views" class="org.clusterwright.ui.start.TourView" restorable="false"/>
+  </extension>
+  <extension point="org.eclipse.ui.commands">
+    <command id="org.clusterwright.ui.createDesign" name="%command.createDesign" categoryId="org.clusterwright.ui.commands" defaultHandler="org.clusterwright.ui.start.NewDesignHandler"/>
+    <command id="org.clusterwright.ui.search" name="%command.search" categoryId="org.clusterwright.ui.commands" defaultHandler="org.clusterwright.ui.browse.SearchHandler"/>
+    <command id="org.clusterwright.ui.saveRunbook" name="%command.saveRunbook" categoryId="org.clusterwright.ui.commands" defaultHandler="org.clusterwright.ui.generate.ManualHandler"/>
+    <command id="org.clusterwright.ui.saveTestPlan" name="%command.saveTestPlan" categoryId="org.clusterwright.ui.commands" defaultHandler="org.clusterwright.ui.generate.ManualHandler"/>
+    <command id="org.clusterwright.ui.startTour" name="%command.startTour" categoryId="org.clusterwright.ui.commands" defaultHandler="org.clusterwright.ui.start.TourView$Start"/>
+    <command id="org.clusterwright.ui.nextTourStep" name="%command.nextTourStep" categoryId="org.clusterwright.ui.commands" defaultHandler="org.clusterwright.ui.start.TourView$Next"/>
+  </extension>
+  <extension point="org.eclipse.ui.preferencePages">
+    <page id="org.clusterwright.ui.preferences" name="%category.clusterwright" class="org.clusterwright.ui.preferences.GeneralPage"/>
+    <page id="org.clusterwright.ui.preferences.notes" name="%preferences.notes" category="org.clusterwright.ui.preferences" class="org.clusterwright.ui.preferences.NotesPage"/>
+  </extension>
+
   <!-- ===== wizards ===== -->
   <extension point="org.eclipse.ui.newWizards">
     <category id="org.clusterwright.ui.new" name="%category.clusterwright"/>
     <wizard id="org.clusterwright.ui.newDesign" name="%wizard.design" icon="icons/design.svg" category="org.clusterwright.ui.new" class="org.clusterwright.ui.wizards.NewDesignWizard">
       <description>%wizard.design.description</description>
-    </wizard>
-    <wizard id="org.clusterwright.ui.newProject" name="%wizard.project" icon="icons/project.svg" category="org.clusterwright.ui.new" project="true" class="org.clusterwright.ui.wizards.NewProjectWizard">
-      <description>%wizard.project.description</description>
     </wizard>
     <wizard id="org.clusterwright.ui.newExample" name="%wizard.example" icon="icons/cluster.svg" category="org.clusterwright.ui.new" project="true" class="org.clusterwright.ui.wizards.ExamplesWizard">
       <description>%wizard.example.description</description>
@@ -143,7 +158,6 @@
     <command id="org.clusterwright.ui.toggleOccurrences" name="%command.toggleOccurrences" description="%command.toggleOccurrences.description" categoryId="org.clusterwright.ui.commands">
       <state id="org.eclipse.ui.commands.toggleState"><class class="org.eclipse.ui.handlers.RegistryToggleState"><parameter name="default" value="true"/><parameter name="persisted" value="true"/></class></state>
     </command>
-    <command id="org.clusterwright.ui.configureProject" name="%command.configureProject" description="%command.configureProject.description" categoryId="org.clusterwright.ui.commands"/>
     <command id="org.clusterwright.ui.toggleBeside" name="%command.toggleBeside" description="%command.toggleBeside.description" categoryId="org.clusterwright.ui.commands"/>
     <command id="org.clusterwright.ui.generate" name="%command.generate" description="%command.generate.description" categoryId="org.clusterwright.ui.commands"/>
     <command id="org.clusterwright.ui.import" name="%command.import" description="%command.import.description" categoryId="org.clusterwright.ui.commands"
@@ -185,7 +199,7 @@
     <definition id="org.clusterwright.ui.designIsShown">
       <or>
         <reference definitionId="org.clusterwright.ui.designIsEdited"/>
-        <with variable="activePartId"><or><equals value="org.clusterwright.ui.generated"/><equals value="org.clusterwright.ui.diagram"/></or></with>
+        <with variable="activePartId"><or><equals value="org.clusterwright.ui.generated"/><equals value="org.clusterwright.ui.diagram"/><equals value="org.clusterwright.ui.designs"/></or></with>
       </or>
     </definition>
     <definition id="org.clusterwright.ui.designTextIsEdited">
@@ -199,16 +213,6 @@
           </with>
         </not>
       </and>
-    </definition>
-    <definition id="org.clusterwright.ui.uncheckedProject">
-      <with variable="selection">
-        <iterate ifEmpty="false">
-          <adapt type="org.eclipse.core.resources.IProject">
-            <test property="org.eclipse.core.resources.open" value="true"/>
-            <not><test property="org.eclipse.core.resources.projectNature" value="org.clusterwright.ui.designNature"/></not>
-          </adapt>
-        </iterate>
-      </with>
     </definition>
   </extension>
   <extension point="org.eclipse.ui.handlers">
@@ -318,7 +322,6 @@
     <handler commandId="org.eclipse.ui.edit.redo" class="org.clusterwright.ui.preview.FieldCommand:REDO">
       <activeWhen><reference definitionId="org.clusterwright.ui.fieldHasFocus"/></activeWhen>
     </handler>
-    <handler commandId="org.clusterwright.ui.configureProject" class="org.clusterwright.ui.problems.ConfigureProjectHandler"/>
   </extension>
   <extension point="org.eclipse.ui.menus">
     <menuContribution locationURI="menu:org.eclipse.ui.main.menu?after=additions">
@@ -346,11 +349,6 @@
         <command commandId="org.eclipse.ui.edit.text.toggleShowWhitespaceCharacters" style="toggle" mnemonic="%whitespace.mnemonic"/>
         <separator name="additions" visible="true"/>
       </menu>
-    </menuContribution>
-    <menuContribution locationURI="popup:org.eclipse.ui.projectConfigure?endof=additions">
-      <command commandId="org.clusterwright.ui.configureProject" icon="icons/cluster.svg">
-        <visibleWhen><reference definitionId="org.clusterwright.ui.uncheckedProject"/></visibleWhen>
-      </command>
     </menuContribution>
     <menuContribution locationURI="popup:#TextEditorContext?after=group.edit">
       <command commandId="org.clusterwright.ui.formatDesign">
@@ -406,6 +404,8 @@
       <separator name="org.clusterwright.ui.output" visible="true"/>
       <command commandId="org.clusterwright.ui.generate" icon="icons/generate.svg"/>
       <command commandId="org.clusterwright.ui.exportBundles" icon="icons/bundle.svg"/>
+      <command commandId="org.clusterwright.ui.saveRunbook" mnemonic="b"/>
+      <command commandId="org.clusterwright.ui.saveTestPlan" mnemonic="T"/>
     </menuContribution>
     <menuContribution locationURI="toolbar:org.eclipse.ui.main.toolbar?after=additions">
       <toolbar id="org.clusterwright.ui.toolbar">
@@ -442,6 +442,8 @@
     </menuContribution>
   </extension>
   <extension point="org.eclipse.ui.commandImages">
+    <image commandId="org.clusterwright.ui.createDesign" icon="icons/design.svg"/>
+    <image commandId="org.clusterwright.ui.search" icon="icons/search.svg"/>
     <image commandId="org.clusterwright.ui.import" icon="icons/import.svg"/>
     <image commandId="org.clusterwright.ui.toggleOccurrences" icon="icons/occurrences.svg"/>
     <image commandId="org.clusterwright.ui.findReferences" icon="icons/reference.svg"/>

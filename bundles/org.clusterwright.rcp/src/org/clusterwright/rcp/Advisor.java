@@ -78,6 +78,7 @@ class Advisor extends WorkbenchAdvisor {
 
 	@Override
 	public void preStartup() {
+		SavedLayout.upgrade(getWorkbenchConfigurer().getWorkbench());
 		UnsavedWorkKeeper.settleMissing();
 	}
 

@@ -3,15 +3,16 @@ package org.clusterwright.rcp;
 import org.clusterwright.remote.ui.cluster.ClusterView;
 import org.clusterwright.remote.ui.runbook.RunbookView;
 import org.clusterwright.remote.ui.status.StatusView;
+import org.clusterwright.ui.browse.DesignsView;
 import org.clusterwright.ui.diagram.DiagramView;
 import org.clusterwright.ui.help.GuideView;
 import org.clusterwright.ui.help.HelpView;
 import org.clusterwright.ui.preview.GeneratedView;
+import org.clusterwright.ui.start.TourView;
 import org.eclipse.ui.IFolderLayout;
 import org.eclipse.ui.IPageLayout;
 import org.eclipse.ui.IPerspectiveFactory;
 import org.eclipse.ui.IPlaceholderFolderLayout;
-import org.eclipse.ui.navigator.resources.ProjectExplorer;
 
 /** The design in the middle, with its files in the editor itself, and its problems below. The view of the files has a place for those who open it. */
 public final class ClusterPerspective implements IPerspectiveFactory {
@@ -21,11 +22,12 @@ public final class ClusterPerspective implements IPerspectiveFactory {
 	@Override
 	public void createInitialLayout(IPageLayout layout) {
 		String editors = layout.getEditorArea();
-		layout.createFolder("left", IPageLayout.LEFT, 0.17f, editors).addView(ProjectExplorer.VIEW_ID);
-		layout.createFolder("outline", IPageLayout.BOTTOM, 0.40f, "left").addView(IPageLayout.ID_OUTLINE);
+		layout.createFolder("left", IPageLayout.LEFT, 0.17f, editors).addView(DesignsView.ID);
+		layout.createFolder("outline", IPageLayout.BOTTOM, 0.55f, "left").addView(IPageLayout.ID_OUTLINE);
 		IFolderLayout below = layout.createFolder("below", IPageLayout.BOTTOM, 0.78f, editors);
 		below.addView(IPageLayout.ID_PROBLEM_VIEW);
 		below.addView(DiagramView.ID);
+		below.addPlaceholder(TourView.ID);
 		below.addPlaceholder(ClusterView.ID);
 		below.addPlaceholder(StatusView.ID);
 		below.addPlaceholder(OperatePerspective.TERMINALS);
@@ -38,14 +40,11 @@ public final class ClusterPerspective implements IPerspectiveFactory {
 		right.addPlaceholder(GeneratedView.ID);
 		right.addPlaceholder(RunbookView.ID);
 		right.addPlaceholder(HelpView.ID);
-		right.addPlaceholder(GuideView.ID);
-		for (String view : new String[] { ProjectExplorer.VIEW_ID, IPageLayout.ID_OUTLINE, IPageLayout.ID_PROBLEM_VIEW, DiagramView.ID, GeneratedView.ID, ClusterView.ID, StatusView.ID, OperatePerspective.TERMINALS, OperatePerspective.LOGS, HelpView.ID,
-				GuideView.ID, ERROR_LOG, IPageLayout.ID_PROGRESS_VIEW }) {
+		// A guide links to the help, so neither may cover the other.
+		layout.createPlaceholderFolder("guide", IPageLayout.TOP, 0.4f, "right").addPlaceholder(GuideView.ID);
+		for (String view : new String[] { DesignsView.ID, IPageLayout.ID_OUTLINE, IPageLayout.ID_PROBLEM_VIEW, DiagramView.ID, GeneratedView.ID, ClusterView.ID, StatusView.ID, OperatePerspective.TERMINALS, OperatePerspective.LOGS, HelpView.ID,
+				GuideView.ID, IPageLayout.ID_PROGRESS_VIEW }) {
 			layout.addShowViewShortcut(view);
 		}
-		layout.addNewWizardShortcut("org.clusterwright.ui.newDesign");
-		layout.addNewWizardShortcut("org.clusterwright.ui.newExample");
-		layout.addNewWizardShortcut("org.clusterwright.ui.newProject");
-		layout.addNewWizardShortcut("org.eclipse.ui.wizards.new.folder");
 	}
 }

@@ -1,12 +1,16 @@
 package org.clusterwright.rcp;
 
 import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.jface.viewers.TreeViewer;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Item;
 import org.eclipse.swt.widgets.Tree;
+import org.eclipse.swt.widgets.TreeColumn;
 import org.eclipse.swt.widgets.TreeItem;
 import org.eclipse.ui.IPageLayout;
 import org.eclipse.ui.IPartListener2;
@@ -18,6 +22,7 @@ import org.eclipse.ui.IWorkbenchWindow;
 /** Opens the groups of the Problems view, which the platform begins with closed, so that a finding is one click away. A group that the user closes stays closed. */
 final class ExpandedProblems implements IPartListener2 {
 	private static final String FOLLOWED = "org.clusterwright.expanded";
+	private static final Map<String, Integer> COLUMN_CHARACTERS = Map.of("Resource", 20, "Location", 11, "Path", 0, "Type", 0);
 
 	private ExpandedProblems() {
 	}
@@ -43,6 +48,8 @@ final class ExpandedProblems implements IPartListener2 {
 		Tree tree = viewer.getTree();
 		Set<String> closed = new HashSet<>();
 		tree.setData(FOLLOWED, closed);
+		tree.addListener(SWT.Resize, e -> tree.getDisplay().asyncExec(() -> widenMessage(tree)));
+		tree.getDisplay().asyncExec(() -> widenMessage(tree));
 		tree.addListener(SWT.Collapse, e -> closed.add(group((Item) e.item)));
 		tree.addListener(SWT.Expand, e -> closed.remove(group((Item) e.item)));
 		// The view makes its groups anew whenever a marker changes, and tells nobody.
@@ -53,6 +60,21 @@ final class ExpandedProblems implements IPartListener2 {
 				}
 			}
 		});
+	}
+
+	/** The platform cuts the message short to make room for the workspace path and the marker type, which mean nothing here. */
+	private static void widenMessage(Tree tree) {
+		if (tree.isDisposed() || tree.getColumnCount() == 0 || tree.getClientArea().width == 0) {
+			return;
+		}
+		int rest = tree.getClientArea().width;
+		PixelConverter pixels = new PixelConverter(tree);
+		for (int i = 1; i < tree.getColumnCount(); i++) {
+			TreeColumn column = tree.getColumn(i);
+			Optional.ofNullable(COLUMN_CHARACTERS.get(column.getText())).map(pixels::convertWidthInCharsToPixels).ifPresent(column::setWidth);
+			rest -= column.getWidth();
+		}
+		tree.getColumn(0).setWidth(Math.max(rest, tree.getClientArea().width * 2 / 3));
 	}
 
 	private static void expand(TreeViewer viewer, TreeItem item, Set<String> closed) {

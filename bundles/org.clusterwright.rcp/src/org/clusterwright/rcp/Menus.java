@@ -1,5 +1,6 @@
 package org.clusterwright.rcp;
 
+import java.util.Map;
 import org.clusterwright.ui.imports.ImportHandler;
 import org.eclipse.jface.action.GroupMarker;
 import org.eclipse.jface.action.ICoolBarManager;
@@ -9,6 +10,7 @@ import org.eclipse.jface.action.Separator;
 import org.eclipse.jface.action.ToolBarContributionItem;
 import org.eclipse.jface.action.ToolBarManager;
 import org.eclipse.ui.IWorkbenchActionConstants;
+import org.eclipse.ui.IWorkbenchCommandConstants;
 import org.eclipse.ui.IWorkbenchWindow;
 import org.eclipse.ui.actions.ActionFactory;
 import org.eclipse.ui.actions.ContributionItemFactory;
@@ -19,10 +21,13 @@ import org.eclipse.ui.menus.CommandContributionItemParameter;
 
 /** The workbench's own menus and tool bar. Ours come by plugin.xml; editors and views fill the groups that are left for them. */
 final class Menus extends ActionBarAdvisor {
-	private static final ActionFactory[] ACTIONS = { ActionFactory.NEW, ActionFactory.CLOSE, ActionFactory.CLOSE_ALL, ActionFactory.SAVE, ActionFactory.SAVE_AS, ActionFactory.SAVE_ALL,
-			ActionFactory.REVERT, ActionFactory.EXPORT, ActionFactory.RENAME, ActionFactory.REFRESH, ActionFactory.PROPERTIES, ActionFactory.UNDO, ActionFactory.REDO, ActionFactory.CUT,
+	private static final ActionFactory[] ACTIONS = { ActionFactory.CLOSE, ActionFactory.CLOSE_ALL, ActionFactory.SAVE, ActionFactory.SAVE_AS, ActionFactory.SAVE_ALL,
+			ActionFactory.REVERT, ActionFactory.UNDO, ActionFactory.REDO, ActionFactory.CUT,
 			ActionFactory.COPY, ActionFactory.PASTE, ActionFactory.DELETE, ActionFactory.SELECT_ALL, ActionFactory.FIND, ActionFactory.NEXT, ActionFactory.PREVIOUS,
-			ActionFactory.BACKWARD_HISTORY, ActionFactory.FORWARD_HISTORY, ActionFactory.RESET_PERSPECTIVE, ActionFactory.PREFERENCES, ActionFactory.INTRO, ActionFactory.HELP_CONTENTS, ActionFactory.ABOUT };
+			ActionFactory.BACKWARD_HISTORY, ActionFactory.FORWARD_HISTORY, ActionFactory.RESET_PERSPECTIVE, ActionFactory.INTRO, ActionFactory.HELP_CONTENTS, ActionFactory.ABOUT };
+
+	private static final String NEW = "org.clusterwright.ui.createDesign";
+	private static final String SEARCH = "org.clusterwright.ui.search";
 
 	private IWorkbenchWindow window;
 
@@ -51,25 +56,24 @@ final class Menus extends ActionBarAdvisor {
 	private MenuManager file() {
 		MenuManager menu = new MenuManager(Messages.menu_file, IWorkbenchActionConstants.M_FILE);
 		menu.add(new GroupMarker(IWorkbenchActionConstants.FILE_START));
-		MenuManager fresh = new MenuManager(Messages.menu_new, "new");
-		fresh.add(ContributionItemFactory.NEW_WIZARD_SHORTLIST.create(window));
-		fresh.add(new GroupMarker(IWorkbenchActionConstants.MB_ADDITIONS));
-		menu.add(fresh);
-		menu.add(command("org.clusterwright.rcp.openFile"));
+		menu.add(command(NEW, "N"));
+		CommandContributionItemParameter example = new CommandContributionItemParameter(window, null, IWorkbenchCommandConstants.FILE_NEW, CommandContributionItem.STYLE_PUSH);
+		example.parameters = Map.of(IWorkbenchCommandConstants.FILE_NEW_PARM_WIZARDID, "org.clusterwright.ui.newExample");
+		example.mnemonic = "m";
+		menu.add(new CommandContributionItem(example));
+		menu.add(command("org.clusterwright.rcp.openFile", "O"));
+		MenuManager recent = new MenuManager(Messages.menu_recent, "recent");
+		recent.add(new RecentMenu(window));
+		menu.add(recent);
 		menu.add(new GroupMarker(IWorkbenchActionConstants.NEW_EXT));
 		add(menu, ActionFactory.CLOSE, ActionFactory.CLOSE_ALL);
 		menu.add(new GroupMarker(IWorkbenchActionConstants.CLOSE_EXT));
 		add(menu, ActionFactory.SAVE, ActionFactory.SAVE_AS, ActionFactory.SAVE_ALL, ActionFactory.REVERT);
 		menu.add(new GroupMarker(IWorkbenchActionConstants.SAVE_EXT));
-		add(menu, ActionFactory.EXPORT);
-		menu.insertBefore(ActionFactory.EXPORT.getId(), command(ImportHandler.COMMAND, "I"));
-		add(menu, ActionFactory.RENAME, ActionFactory.REFRESH, ActionFactory.PROPERTIES);
-		menu.add(new GroupMarker(IWorkbenchActionConstants.MB_ADDITIONS));
 		menu.add(new Separator());
-		// A menu of its own: what stands behind this list in a menu is not shown.
-		MenuManager recent = new MenuManager(Messages.menu_recent, "recent");
-		recent.add(ContributionItemFactory.REOPEN_EDITORS.create(window));
-		menu.add(recent);
+		menu.add(command(ImportHandler.COMMAND, "I"));
+		menu.add(command("org.clusterwright.ui.exportBundles", "B"));
+		menu.add(new GroupMarker(IWorkbenchActionConstants.MB_ADDITIONS));
 		menu.add(new GroupMarker(IWorkbenchActionConstants.MRU));
 		menu.add(new Separator());
 		menu.add(command("org.eclipse.ui.file.exit"));
@@ -86,8 +90,11 @@ final class Menus extends ActionBarAdvisor {
 		menu.add(new GroupMarker(IWorkbenchActionConstants.CUT_EXT));
 		add(menu, ActionFactory.DELETE, ActionFactory.SELECT_ALL);
 		add(menu, ActionFactory.FIND);
+		menu.add(command(SEARCH, "S"));
 		menu.add(new GroupMarker(IWorkbenchActionConstants.FIND_EXT));
 		menu.add(new Separator(IWorkbenchActionConstants.ADD_EXT));
+		menu.add(command(IWorkbenchCommandConstants.EDIT_CONTENT_ASSIST));
+		menu.add(command("org.eclipse.jdt.ui.edit.text.java.correction.assist.proposals"));
 		menu.add(new GroupMarker(IWorkbenchActionConstants.EDIT_END));
 		menu.add(new Separator(IWorkbenchActionConstants.MB_ADDITIONS));
 		return menu;
@@ -110,15 +117,18 @@ final class Menus extends ActionBarAdvisor {
 		MenuManager views = new MenuManager(Messages.menu_showView, "showView");
 		views.add(ContributionItemFactory.VIEWS_SHORTLIST.create(window));
 		menu.add(views);
+		menu.add(command("org.clusterwright.rcp.sideBySide", "S"));
 		add(menu, ActionFactory.RESET_PERSPECTIVE);
 		menu.add(new Separator(IWorkbenchActionConstants.MB_ADDITIONS));
-		add(menu, ActionFactory.PREFERENCES);
+		menu.add(new Separator());
+		menu.add(command(IWorkbenchCommandConstants.WINDOW_PREFERENCES, "P"));
 		return menu;
 	}
 
 	private MenuManager help() {
 		MenuManager menu = new MenuManager(Messages.menu_help, IWorkbenchActionConstants.M_HELP);
 		add(menu, ActionFactory.INTRO, ActionFactory.HELP_CONTENTS);
+		menu.add(command("org.clusterwright.ui.startTour", "o"));
 		menu.add(new GroupMarker(IWorkbenchActionConstants.HELP_START));
 		menu.add(command("org.eclipse.ui.window.showKeyAssist"));
 		menu.add(new GroupMarker(IWorkbenchActionConstants.MB_ADDITIONS));
@@ -147,12 +157,13 @@ final class Menus extends ActionBarAdvisor {
 	@Override
 	protected void fillCoolBar(ICoolBarManager bar) {
 		ToolBarManager file = new ToolBarManager();
-		file.add(getAction(ActionFactory.NEW.getId()));
+		file.add(command(NEW));
 		file.add(getAction(ActionFactory.SAVE.getId()));
 		file.add(getAction(ActionFactory.SAVE_ALL.getId()));
 		bar.add(new ToolBarContributionItem(file, IWorkbenchActionConstants.TOOLBAR_FILE));
 		bar.add(new GroupMarker(IWorkbenchActionConstants.MB_ADDITIONS));
 		ToolBarManager navigate = new ToolBarManager();
+		navigate.add(command(SEARCH));
 		navigate.add(getAction(ActionFactory.BACKWARD_HISTORY.getId()));
 		navigate.add(getAction(ActionFactory.FORWARD_HISTORY.getId()));
 		bar.add(new ToolBarContributionItem(navigate, IWorkbenchActionConstants.TOOLBAR_NAVIGATE));

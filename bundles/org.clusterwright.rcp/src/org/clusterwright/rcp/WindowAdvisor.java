@@ -1,7 +1,7 @@
 package org.clusterwright.rcp;
 
-import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.imports.FileDrop;
+import org.eclipse.jface.action.IMenuManager;
 import org.eclipse.swt.dnd.FileTransfer;
 import org.eclipse.swt.graphics.Point;
 import org.eclipse.ui.IPerspectiveDescriptor;
@@ -17,8 +17,6 @@ import org.eclipse.ui.application.WorkbenchWindowAdvisor;
 class WindowAdvisor extends WorkbenchWindowAdvisor {
 	private static final Point SIZE = new Point(1280, 800);
 
-	private static final String OPEN_FILES = "org.eclipse.ui.actionSet.openFiles";
-
 	private final boolean welcome;
 
 	/** @param welcome whether the first start shows the welcome page: not when there is a file to show */
@@ -27,12 +25,13 @@ class WindowAdvisor extends WorkbenchWindowAdvisor {
 		this.welcome = welcome;
 	}
 
-	/** Who left a design open, or looked at one last, begins with that. */
+	/** An empty editor area gives way to the welcome page with its recent designs. Someone who left in Operate goes on there. */
 	@Override
 	public void openIntro() {
-		IWorkbenchPage page = getWindowConfigurer().getWindow().getActivePage();
-		if (welcome && (page == null || page.getEditorReferences().length == 0) && ActiveDesign.last().isEmpty()) {
-			super.openIntro();
+		IWorkbenchWindow window = getWindowConfigurer().getWindow();
+		IWorkbenchPage page = window.getActivePage();
+		if (welcome && (page == null || page.getEditorReferences().length == 0 && page.isEditorAreaVisible())) {
+			window.getWorkbench().getIntroManager().showIntro(window, false);
 		}
 	}
 
@@ -54,28 +53,30 @@ class WindowAdvisor extends WorkbenchWindowAdvisor {
 		window.configureEditorAreaDropListener(FileDrop.into(window.getWindow()));
 	}
 
-	/** Our own Open File links the file into a project, so that it has problems and a place in the explorer; the platform's does not. A reset of the perspective brings it back. */
+	/** Resetting a perspective brings the platform's action sets back. */
 	@Override
 	public void postWindowOpen() {
 		IWorkbenchWindow window = getWindowConfigurer().getWindow();
+		IMenuManager menuBar = getWindowConfigurer().getActionBarConfigurer().getMenuManager();
 		window.addPerspectiveListener(new PerspectiveAdapter() {
 			@Override
 			public void perspectiveActivated(IWorkbenchPage page, IPerspectiveDescriptor perspective) {
-				page.hideActionSet(OPEN_FILES);
+				IdeFeatures.hideActionSets(page, menuBar);
 			}
 
 			@Override
 			public void perspectiveChanged(IWorkbenchPage page, IPerspectiveDescriptor perspective, String change) {
 				if (change.equals(IWorkbenchPage.CHANGE_RESET_COMPLETE)) {
-					page.hideActionSet(OPEN_FILES);
+					IdeFeatures.hideActionSets(page, menuBar);
 				}
 			}
 		});
 		if (window.getActivePage() != null) {
-			window.getActivePage().hideActionSet(OPEN_FILES);
+			IdeFeatures.hideActionSets(window.getActivePage(), menuBar);
 		}
 		FileDrop.into(window).listenOn(window.getShell());
 		ExpandedProblems.keep(window);
+		window.getShell().getDisplay().asyncExec(() -> IdeFeatures.disableCommands(window));
 	}
 
 	@Override

@@ -1,6 +1,7 @@
 package org.clusterwright.ui;
 
 import java.util.List;
+import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
@@ -34,5 +35,11 @@ public final class DecisionDialog {
 		};
 		int answer = dialog.open();
 		return answer < 0 || answer >= all.size() ? "" : all.get(answer).id();
+	}
+
+	/** Asks before a destructive action; Cancel is the default. */
+	public static boolean confirms(Shell shell, String title, String message, String action) {
+		Answer yes = new Answer("confirm.yes", action);
+		return ask(shell, MessageDialog.WARNING, title, message, new Answer("confirm.no", IDialogConstants.CANCEL_LABEL), yes).equals(yes.id());
 	}
 }

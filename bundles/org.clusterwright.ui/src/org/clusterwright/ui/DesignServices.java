@@ -65,6 +65,7 @@ public final class DesignServices {
 			}
 		}, e -> ILog.of(DesignServices.class).error(e.toString(), e));
 		session.askBeforeAffecting(affected -> AffectedStorage.isAllowed(display.getActiveShell(), affected));
+		session.showOnly(Preferences::shows);
 		return session;
 	}
 

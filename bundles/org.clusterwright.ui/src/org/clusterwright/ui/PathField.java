@@ -5,6 +5,8 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import org.eclipse.core.runtime.IPath;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
@@ -50,13 +52,23 @@ public final class PathField {
 		return new PathField(area, label, id, value, now -> new FileDialog(area.getShell(), SWT.OPEN).open());
 	}
 
+	static PathField newFile(Composite area, String label, String id, String value) {
+		return new PathField(area, label, id, value, now -> {
+			FileDialog dialog = new FileDialog(area.getShell(), SWT.SAVE);
+			IPath path = IPath.fromOSString(now);
+			dialog.setFilterPath(path.removeLastSegments(1).toOSString());
+			dialog.setFileName(path.lastSegment());
+			return dialog.open();
+		});
+	}
+
 	public Text text() {
 		return text;
 	}
 
 	/** What is written; absent where nothing is. @throws InvalidPathException when it cannot be a path */
 	public Optional<Path> path() {
-		String path = text.getText().strip();
+		String path = text.getText().strip().replaceFirst("^~(?=/|$)", Matcher.quoteReplacement(System.getProperty("user.home")));
 		return path.isEmpty() ? Optional.empty() : Optional.of(Path.of(path).normalize());
 	}
 

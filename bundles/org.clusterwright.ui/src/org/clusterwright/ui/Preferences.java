@@ -7,8 +7,10 @@ import java.util.Optional;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
+import org.eclipse.core.runtime.ILog;
 import org.eclipse.core.runtime.preferences.IEclipsePreferences;
 import org.eclipse.core.runtime.preferences.InstanceScope;
+import org.osgi.service.prefs.BackingStoreException;
 
 /** The user's choices under Preferences &gt; Clusterwright. Safe to call from any thread. */
 public final class Preferences {
@@ -28,6 +30,14 @@ public final class Preferences {
 
 	public static IEclipsePreferences node() {
 		return InstanceScope.INSTANCE.getNode(NODE);
+	}
+
+	public static void save() {
+		try {
+			node().flush();
+		} catch (BackingStoreException e) {
+			ILog.of(Preferences.class).error("Cannot save the preferences", e);
+		}
 	}
 
 	/** The stack to propose for a new design. */

@@ -28,7 +28,13 @@ public final class Waiting {
 			return Optional.of(work.apply(() -> false));
 		}
 		AtomicBoolean given = new AtomicBoolean();
-		CompletableFuture<T> result = CompletableFuture.supplyAsync(() -> work.apply(given::get));
+		Optional<T> result = until(task, CompletableFuture.supplyAsync(() -> work.apply(given::get)));
+		given.set(result.isEmpty());
+		return result;
+	}
+
+	/** As {@link #on}, for work that is already under way. The event loop keeps running. */
+	public static <T> Optional<T> until(String task, CompletableFuture<T> result) {
 		try {
 			PlatformUI.getWorkbench().getProgressService().busyCursorWhile(monitor -> await(task, result, monitor));
 			return Optional.of(result.join());
@@ -36,7 +42,6 @@ public final class Waiting {
 			ILog.of(Waiting.class).error(task, e.getCause());
 			return Optional.empty();
 		} catch (InterruptedException e) {
-			given.set(true);
 			return Optional.empty();
 		}
 	}

@@ -12,6 +12,7 @@ import org.clusterwright.ui.Icons;
 import org.eclipse.compare.CompareConfiguration;
 import org.eclipse.compare.CompareEditorInput;
 import org.eclipse.compare.structuremergeviewer.DiffNode;
+import org.eclipse.compare.structuremergeviewer.DiffTreeViewer;
 import org.eclipse.compare.structuremergeviewer.Differencer;
 import org.eclipse.compare.structuremergeviewer.ICompareInput;
 import org.eclipse.core.runtime.IProgressMonitor;
@@ -19,6 +20,7 @@ import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.jface.viewers.Viewer;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.events.SelectionEvent;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Label;
@@ -89,6 +91,18 @@ public final class NativeCompareInput extends CompareEditorInput {
 		Control contents = super.createContents(area);
 		contents.setLayoutData(GridDataFactory.fillDefaults().grab(true, true).create());
 		return area;
+	}
+
+	/** Selecting a file shows its differences; the platform waits for a double click. */
+	@Override
+	public Viewer createDiffViewer(Composite parent) {
+		return new DiffTreeViewer(parent, getCompareConfiguration()) {
+			@Override
+			protected void handlePostSelect(SelectionEvent event) {
+				super.handlePostSelect(event);
+				handleOpen(event);
+			}
+		};
 	}
 
 	@Override

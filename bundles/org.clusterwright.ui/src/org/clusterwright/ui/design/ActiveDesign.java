@@ -145,6 +145,7 @@ public final class ActiveDesign {
 		String path = file.getFullPath().toPortableString();
 		if (!path.equals(settings().get(LAST, ""))) {
 			settings().put(LAST, path);
+			RecentDesigns.used(file);
 			try {
 				settings().flush();
 			} catch (BackingStoreException e) {

@@ -3,6 +3,7 @@ package org.clusterwright.ui.design;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.clusterwright.ui.Preferences;
 import org.clusterwright.ui.problems.DesignNature;
 import org.eclipse.core.resources.IContainer;
 import org.eclipse.core.resources.IFile;
@@ -12,12 +13,15 @@ import org.eclipse.core.resources.IResource;
 import org.eclipse.core.resources.IWorkspaceRoot;
 import org.eclipse.core.resources.ResourcesPlugin;
 import org.eclipse.core.runtime.CoreException;
+import org.eclipse.core.runtime.IPath;
 import org.eclipse.core.runtime.IProgressMonitor;
+import org.eclipse.jface.dialogs.ErrorDialog;
 import org.eclipse.ui.IEditorPart;
 import org.eclipse.ui.IWorkbenchPage;
+import org.eclipse.ui.PartInitException;
 import org.eclipse.ui.ide.IDE;
 
-/** Files of the disk as files of the workspace. A design elsewhere is linked into a project named after its folder, so that it has problems and a place in the explorer. */
+/** Files of the disk as files of the workspace. A design elsewhere is linked into a project named after its folder, so that it has problems and a place in the Designs view. */
 public final class DesignFiles {
 	public static final String EXTENSION = "cluster";
 
@@ -81,5 +85,22 @@ public final class DesignFiles {
 		for (IContainer container : ResourcesPlugin.getWorkspace().getRoot().findContainersForLocationURI(directory.toUri())) {
 			(container.exists() ? container : container.getParent()).refreshLocal(IResource.DEPTH_INFINITE, null);
 		}
+	}
+
+	/** Brings a design's editor to the front, opening it if necessary. */
+	public static Optional<EditedDesign> edit(IFile file, IWorkbenchPage page) {
+		try {
+			Optional<EditedDesign> inFront = EditedDesign.of(page.getActiveEditor()).filter(e -> e.file().equals(Optional.of(file)));
+			return inFront.isPresent() && page.isEditorAreaVisible() ? inFront : EditedDesign.of(IDE.openEditor(page, file));
+		} catch (PartInitException e) {
+			ErrorDialog.openError(page.getWorkbenchWindow().getShell(), file.getName(), null, e.getStatus());
+			return Optional.empty();
+		}
+	}
+
+	/** Where a result goes by default: the design's name plus a suffix, next to the design or in the user's output folder. */
+	public static Path output(IFile design, String suffix) {
+		IPath file = design.getLocation();
+		return Preferences.outputFolder().orElse(file.toPath().getParent()).resolve(file.removeFileExtension().lastSegment() + suffix);
 	}
 }

@@ -4,8 +4,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.clusterwright.core.compare.WrittenPlace;
 import org.clusterwright.core.bundle.BundleFormat;
+import org.clusterwright.core.compare.WrittenPlace;
+import org.clusterwright.ui.Preferences;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.resources.ProjectScope;
 import org.eclipse.core.runtime.ILog;
@@ -34,7 +35,7 @@ public final class LastWritten {
 
 	/** The file of secrets that was used; its path only, never what is in it. */
 	public static Optional<Path> secrets(IFile design) {
-		return path(design, SECRETS);
+		return path(design, SECRETS).or(Preferences::secretsFile);
 	}
 
 	/** Where the files were written last, generated or bundled: what the files are compared with. Packages of RPM are not looked into. */

@@ -42,10 +42,16 @@ public final class SelectedRegion {
 		changed(next);
 	}
 
-	/** The text is in front again. */
+	/** The text is in front again; its caret goes to what was selected on the other page. */
 	public void useText() {
 		if (given != null) {
+			Position target = given;
 			forget();
+			if (!target.isDeleted() && target.length > 0 && target.offset < text.get().getLength() && !target.includes(viewer.getSelectedRange().x)) {
+				viewer.exposeModelRange(new Region(target.offset, 0));
+				viewer.setSelectedRange(target.offset, 0);
+				viewer.revealRange(target.offset, 0);
+			}
 			changed(null);
 		}
 	}

@@ -5,12 +5,16 @@ import org.clusterwright.core.plan.FileRef;
 import org.clusterwright.ui.preview.GeneratedPane;
 import org.eclipse.core.runtime.preferences.IEclipsePreferences;
 import org.eclipse.core.runtime.preferences.InstanceScope;
+import org.eclipse.jface.layout.GridDataFactory;
+import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.SashForm;
 import org.eclipse.swt.layout.FillLayout;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
+import org.eclipse.swt.widgets.Display;
 import org.eclipse.ui.IPartListener2;
+import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.IWorkbenchPartReference;
 
 /** The editor's pages on the left and the files that the design makes on the right. Whether the right side is there and how wide it is, is remembered for each design; a design never opened before gets what was last used. */
@@ -36,6 +40,13 @@ final class BesideSplit {
 			turned(part);
 		}
 
+		@Override
+		public void partClosed(IWorkbenchPartReference part) {
+			if (suspended) {
+				Display.getCurrent().asyncExec(BesideSplit.this::resume);
+			}
+		}
+
 		private void turned(IWorkbenchPartReference part) {
 			if (part.getPart(false) == editor) {
 				ToggleBesideHandler.refresh();
@@ -45,6 +56,8 @@ final class BesideSplit {
 	private GeneratedPane pane;
 	/** Before that the state is not the user's. */
 	private boolean restored;
+	/** Closed to make room for a second editor, which is not a choice to remember. */
+	private boolean suspended;
 	/** The right side's share in thousandths. */
 	private int share = DEFAULT_SHARE;
 
@@ -54,7 +67,10 @@ final class BesideSplit {
 		split = new SashForm(parent, SWT.HORIZONTAL);
 		split.setSashWidth(SASH);
 		split.setData("org.clusterwright.id", "beside.split");
-		pages = new Composite(split, SWT.NONE);
+		Composite left = new Composite(split, SWT.NONE);
+		GridLayoutFactory.fillDefaults().spacing(0, 0).applyTo(left);
+		pages = new Composite(left, SWT.NONE);
+		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(pages);
 		pages.setLayout(new FillLayout());
 		editor.getSite().getPage().addPartListener(activation);
 		split.addDisposeListener(e -> {
@@ -86,7 +102,22 @@ final class BesideSplit {
 		setOpen(!words[0].equals("closed"));
 	}
 
+	void suspend() {
+		restore();
+		if (pane != null) {
+			setOpen(false);
+			suspended = true;
+		}
+	}
+
+	private void resume() {
+		if (suspended && !split.isDisposed() && editor.getSite().getPage().findEditors(editor.getEditorInput(), null, IWorkbenchPage.MATCH_INPUT).length == 1) {
+			setOpen(true);
+		}
+	}
+
 	void setOpen(boolean open) {
+		suspended = false;
 		if (open == (pane != null)) {
 			return;
 		}
@@ -107,9 +138,10 @@ final class BesideSplit {
 
 	/** Opens or closes it because the user said so. */
 	void toggle() {
+		boolean open = pane == null;
 		restore();
 		boolean hadFocus = pane != null && isIn(split.getDisplay().getFocusControl());
-		setOpen(pane == null);
+		setOpen(open);
 		remember();
 		if (hadFocus) {
 			editor.setFocus();
@@ -140,7 +172,7 @@ final class BesideSplit {
 
 	/** Keeps the state for the next time that the file is opened. */
 	void remember() {
-		if (!restored) {
+		if (!restored || suspended) {
 			return;
 		}
 		String state = (pane == null ? "closed " : "open ") + share();

@@ -1,27 +1,24 @@
 package org.clusterwright.ui.editor;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.clusterwright.core.properties.FormArea;
 import org.clusterwright.core.session.ClusterSession;
-import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.core.session.TypedValues;
 import org.clusterwright.dsl.ide.ElementPath;
-import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.LastWritten;
 import org.clusterwright.ui.design.NativeDrafts;
 import org.clusterwright.ui.design.SelectedRegion;
-import org.clusterwright.ui.diagram.PicturePage;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.FormFollower;
 import org.clusterwright.ui.editor.forms.FormHost;
-import org.clusterwright.ui.editor.forms.FormTabs;
 import org.clusterwright.ui.editor.forms.FormWidgets;
+import org.clusterwright.ui.editor.forms.RefusalBar;
 import org.clusterwright.ui.editor.forms.RefusedValues;
+import org.clusterwright.ui.editor.source.FormatHandler;
 import org.clusterwright.ui.editor.source.SourcePage;
 import org.clusterwright.ui.preview.GeneratedPane;
 import org.clusterwright.ui.preview.PaneHost;
@@ -39,6 +36,8 @@ import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.ui.IEditorInput;
 import org.eclipse.ui.IMemento;
+import org.eclipse.ui.INavigationLocation;
+import org.eclipse.ui.INavigationLocationProvider;
 import org.eclipse.ui.IPersistableEditor;
 import org.eclipse.ui.ISaveablePart2;
 import org.eclipse.ui.IWorkbenchPage;
@@ -53,7 +52,7 @@ import org.eclipse.ui.ide.ResourceUtil;
 import org.eclipse.ui.views.contentoutline.IContentOutlinePage;
 
 /** The editor of one design. Its pages all show the document of the source page; the list of them is {@link DesignEditorPages}. */
-public final class DesignEditor extends FormEditor implements FormHost, PaneHost, ISaveablePart2, IPersistableEditor {
+public final class DesignEditor extends FormEditor implements FormHost, PaneHost, ISaveablePart2, IPersistableEditor, INavigationLocationProvider {
 	public static final String ID = "org.clusterwright.ui.designEditor";
 	/** The context in which the keys of form pages work. */
 	public static final String FORM_KEYS = "org.clusterwright.ui.designForm";
@@ -109,6 +108,7 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 		});
 		forms = new FormFollower(this, this::showFindings);
 		forms.typed().addListener(this::typed);
+		new RefusalBar(beside.pages().getParent(), this);
 		// The text, unless another page was used last.
 		setActivePage(EditorMemory.PAGE.of(getEditorInput()).map(this::indexOf).filter(i -> i >= 0).orElseGet(() -> indexOf(SourcePage.ID)));
 		EditorMemory.CARET.of(getEditorInput()).ifPresent(source::recallCaret);
@@ -133,7 +133,7 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 	}
 
 	private void showName() {
-		setPartName(getEditorInput().getName());
+		setPartName(EditorTabs.title(this));
 		setTitleToolTip(getEditorInput().getToolTipText());
 		// Whole names, with the rest of the tabs in the menu at the end where the editor is narrow.
 		((CTabFolder) getContainer()).setMinimumCharacters(LONGEST_TAB);
@@ -166,14 +166,7 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 	}
 
 	private void showFindings() {
-		CTabFolder folder = (CTabFolder) getContainer();
-		forms.state().ifPresent(state -> {
-			for (int i = 0; i < pages.size() && i < folder.getItemCount(); i++) {
-				boolean broken = state.obstacle().isPresent();
-				List<Finding> all = broken ? session().flatMap(ClusterSession::current).map(ClusterSnapshot::findings).orElse(List.of()) : state.findings().all();
-				FormTabs.show(folder.getItem(i), pages.get(i) instanceof DesignFormPage page ? state.findings().of(page.area()) : pages.get(i) instanceof PicturePage ? List.of() : all);
-			}
-		});
+		EditorTabs.showFindings(this, (CTabFolder) getContainer(), pages);
 		formPage().ifPresent(DesignFormPage::refresh);
 	}
 
@@ -240,6 +233,27 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 		}
 		super.dispose();
 		drafts.close();
+	}
+
+	void showPage(int index) {
+		if (index >= 0 && index < getPageCount() && index != getActivePage()) {
+			setActivePage(index);
+		}
+	}
+
+	@Override
+	public INavigationLocation createEmptyNavigationLocation() {
+		return source == null ? null : new DesignLocation(this, false);
+	}
+
+	@Override
+	public INavigationLocation createNavigationLocation() {
+		return document() == null ? null : new DesignLocation(this, true);
+	}
+
+	@Override
+	public void makeRoom() {
+		beside.suspend();
 	}
 
 	void nameTab(int index, String text) {
@@ -362,6 +376,7 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 			pages.stream().filter(p -> p instanceof DesignFormPage page && page.area() == area).findFirst().ifPresent(p -> setActivePage(((DesignFormPage) p).getId()));
 		}
 		formPage().ifPresent(p -> p.select(ElementPath.of(element)));
+		formPage().ifPresent(p -> p.scrollTo(ElementPath.of(element)));
 		selectedRegion.set(new Region(place.offset(), place.length()));
 	}
 
@@ -378,6 +393,7 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 		if (source == null) {
 			return;
 		}
+		getSite().getPage().getNavigationHistory().markLocation(this);
 		setActiveEditor(source);
 		source.reveal(place);
 		source.setFocus();
@@ -403,6 +419,7 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 	public void doSave(IProgressMonitor monitor) {
 		commitTyping();
 		if (source != null && source.isDirty()) {
+			FormatHandler.beforeSave(source);
 			source.doSave(monitor);
 		}
 		if (!drafts.isEmpty()) {
@@ -433,8 +450,7 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 			LastWritten.copy(from, to);
 		}
 		setInputWithNotify(input);
-		setPartName(input.getName());
-		setTitleToolTip(input.getToolTipText());
+		showName();
 	}
 
 	/** What is typed in fields comes into the text before that is saved. */

@@ -9,9 +9,10 @@ import org.eclipse.ui.IActionBars;
 import org.eclipse.ui.IEditorPart;
 import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.actions.ActionFactory;
-import org.eclipse.ui.editors.text.TextEditorActionContributor;
 import org.eclipse.ui.part.MultiPageEditorActionBarContributor;
+import org.eclipse.ui.texteditor.BasicTextEditorActionContributor;
 import org.eclipse.ui.texteditor.IStatusField;
+import org.eclipse.ui.texteditor.ITextEditor;
 import org.eclipse.ui.texteditor.ITextEditorActionConstants;
 
 /**
@@ -22,7 +23,7 @@ public final class DesignEditorContributor extends MultiPageEditorActionBarContr
 	private static final List<String> PLACE = List.of(ITextEditorActionConstants.STATUS_CATEGORY_INPUT_POSITION, ITextEditorActionConstants.STATUS_CATEGORY_INPUT_MODE,
 			ITextEditorActionConstants.STATUS_CATEGORY_ELEMENT_STATE);
 
-	private final TextEditorActionContributor text = new TextEditorActionContributor();
+	private final BasicTextEditorActionContributor text = new BasicTextEditorActionContributor();
 	private final List<FormHistoryAction> history = new ArrayList<>();
 	private DesignEditor editor;
 
@@ -42,6 +43,12 @@ public final class DesignEditorContributor extends MultiPageEditorActionBarContr
 	public void setActivePage(IEditorPart page) {
 		leaveForm();
 		text.setActiveEditor(page);
+		for (String id : List.of(ITextEditorActionConstants.NEXT, ITextEditorActionConstants.PREVIOUS)) {
+			getActionBars().setGlobalActionHandler(id, page instanceof ITextEditor source ? source.getAction(id) : null);
+		}
+		if (editor != null && editor.source() != null) {
+			getActionBars().setGlobalActionHandler(ITextEditorActionConstants.REVERT, editor.source().getAction(ITextEditorActionConstants.REVERT));
+		}
 		if (page == null) {
 			clearPlace();
 		}

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import org.clusterwright.core.export.SecretSeal;
+import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.write.SecretFile;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.model.effective.Secrets;
@@ -14,6 +15,7 @@ import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.PathField;
 import org.clusterwright.ui.design.LastWritten;
 import org.clusterwright.ui.generate.ReadyDesign;
+import org.clusterwright.ui.generate.TypedSecrets;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.jface.wizard.WizardPage;
@@ -31,6 +33,8 @@ final class SecretsPage extends WizardPage {
 
 	private final Set<String> names = new TreeSet<>();
 	private final Optional<Path> remembered;
+	private final Plan plan;
+	private TypedSecrets typed;
 	private Button seal;
 	private Composite fields;
 	private PathField file;
@@ -41,6 +45,7 @@ final class SecretsPage extends WizardPage {
 	SecretsPage(ReadyDesign.Ready design) {
 		super("secrets");
 		design.plan().trees().forEach(t -> t.files().forEach(f -> names.addAll(Secrets.namesIn(f.content().text()))));
+		plan = design.plan();
 		remembered = LastWritten.secrets(design.file());
 		setTitle(Messages.export_secretsTitle);
 		setDescription(names.isEmpty() ? Messages.export_secretsNone : NLS.bind(Messages.export_secretsDescription, String.join(", ", names)));
@@ -58,6 +63,7 @@ final class SecretsPage extends WizardPage {
 		GridLayoutFactory.fillDefaults().numColumns(3).applyTo(fields);
 		file = PathField.file(fields, Messages.generate_secrets, "export.secrets.file", remembered.map(Path::toString).orElse(""));
 		file.text().setMessage(Messages.export_secretsFileHint);
+		typed = new TypedSecrets(fields, plan);
 		passphrase = word(Messages.export_passphrase, "export.passphrase");
 		again = word(Messages.export_passphraseAgain, "export.passphraseAgain");
 		for (Text text : new Text[] {file.text(), passphrase, again}) {
@@ -68,6 +74,15 @@ final class SecretsPage extends WizardPage {
 		signature = new SignatureFields(page, this::check);
 		setControl(page);
 		check();
+	}
+
+	/** Otherwise the focus moves from the disabled Next to Back, and Enter goes back. */
+	@Override
+	public void setVisible(boolean visible) {
+		super.setVisible(visible);
+		if (visible) {
+			(seal.getSelection() ? seal : getControl()).setFocus();
+		}
 	}
 
 	private static Button choice(Composite page, String title, String id, String note) {
@@ -129,7 +144,7 @@ final class SecretsPage extends WizardPage {
 		}
 		SecretSource environment = SecretSource.environment(System.getenv());
 		Optional<Path> values = file.path();
-		SecretSource source = values.isEmpty() ? environment : SecretFile.read(values.get()).or(environment);
+		SecretSource source = typed.source().or(values.isEmpty() ? environment : SecretFile.read(values.get()).or(environment));
 		Set<String> missing = new TreeSet<>(names);
 		missing.removeIf(n -> source.value(n).isPresent());
 		if (!missing.isEmpty()) {

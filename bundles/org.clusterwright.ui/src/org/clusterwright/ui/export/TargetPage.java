@@ -10,6 +10,7 @@ import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.PathField;
+import org.clusterwright.ui.design.DesignFiles;
 import org.clusterwright.ui.design.LastWritten;
 import org.clusterwright.ui.generate.ReadyDesign;
 import org.eclipse.jface.layout.GridDataFactory;
@@ -40,7 +41,7 @@ final class TargetPage extends WizardPage {
 	TargetPage(ReadyDesign.Ready design) {
 		super("target");
 		this.design = design;
-		lastDirectory = LastWritten.bundles(design.file()).orElseGet(() -> design.file().getProject().getLocation().toPath().resolve("bundles"));
+		lastDirectory = LastWritten.bundles(design.file()).orElseGet(() -> DesignFiles.output(design.file(), "-bundles"));
 		lastPackages = LastWritten.packages(design.file());
 		format = LastWritten.bundleFormat(design.file()).orElse(BundleFormat.TAR_GZ);
 		setTitle(NLS.bind(Messages.export_titleOf, design.file().getName()));

@@ -1,9 +1,9 @@
 package org.clusterwright.ui.generate;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.clusterwright.core.compare.Renumbered;
 import org.clusterwright.core.compare.StaleVersion;
@@ -32,10 +32,10 @@ import org.eclipse.swt.widgets.Shell;
 /** Asks where to write the files and where the values of secrets are, and says what would become of the files that are there. */
 final class GenerateDialog extends AreaDialog {
 	/** Where and how to write; {@code edited} is what becomes of files that were edited by hand. */
-	record Answer(Path directory, Optional<Path> secrets, Edited edited) {
+	record Answer(Path directory, Optional<Path> secrets, SecretSource typed, Edited edited) {
 		SecretSource source() throws IOException {
 			SecretSource environment = SecretSource.environment(System.getenv());
-			return secrets.isEmpty() ? environment : SecretFile.read(secrets.get()).or(environment);
+			return typed.or(secrets.isEmpty() ? environment : SecretFile.read(secrets.get()).or(environment));
 		}
 	}
 
@@ -47,6 +47,7 @@ final class GenerateDialog extends AreaDialog {
 	private final Optional<Path> lastSecrets;
 	private PathField directory;
 	private PathField secrets;
+	private TypedSecrets typed;
 	private Answer answer;
 
 	GenerateDialog(Shell parent, String design, Plan plan, Path proposed, Optional<Path> lastSecrets) {
@@ -61,6 +62,7 @@ final class GenerateDialog extends AreaDialog {
 	protected void fill(Composite area) {
 		directory = PathField.directory(area, Messages.generate_directory, "generate.directory", proposed.toString());
 		secrets = PathField.file(area, Messages.generate_secrets, "generate.secrets", lastSecrets.map(Path::toString).orElse(""));
+		typed = new TypedSecrets(area, plan);
 		directory.text().addListener(SWT.Modify, e -> check());
 		secrets.text().addListener(SWT.Modify, e -> check());
 		Label note = new Label(area, SWT.WRAP);
@@ -99,12 +101,12 @@ final class GenerateDialog extends AreaDialog {
 
 	@Override
 	protected void okPressed() {
-		Answer wanted = new Answer(directory.path().orElseThrow(), secrets.path(), Edited.KEEP);
+		Answer wanted = new Answer(directory.path().orElseThrow(), secrets.path(), typed.source(), Edited.KEEP);
 		Waiting.on(Messages.generate_comparing, cancelled -> foresee(wanted)).ifPresent(foreseen -> {
 			switch (foreseen.update()) {
 				case TreeUpdate.Refused refused -> say(refused.reason());
 				case TreeUpdate.Changes changes -> new TreeQuestion(changes, foreseen.warnings()).ask(getShell()).ifPresent(edited -> {
-					answer = new Answer(wanted.directory(), wanted.secrets(), edited);
+					answer = new Answer(wanted.directory(), wanted.secrets(), wanted.typed(), edited);
 					super.okPressed();
 				});
 			}

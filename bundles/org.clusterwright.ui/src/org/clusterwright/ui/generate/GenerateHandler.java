@@ -1,11 +1,10 @@
 package org.clusterwright.ui.generate;
 
-import java.nio.file.Path;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.DesignFiles;
-import org.clusterwright.ui.design.OpenDesign;
 import org.clusterwright.ui.design.LastWritten;
+import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.core.commands.AbstractHandler;
 import org.eclipse.core.commands.ExecutionEvent;
 import org.eclipse.core.resources.IFile;
@@ -34,18 +33,11 @@ public final class GenerateHandler extends AbstractHandler {
 	private static void generate(OpenDesign design, Shell shell, IStatusLineManager status) {
 		ReadyDesign.orSay(design, shell, Messages.generate_window).ifPresent(ready -> {
 			IFile file = ready.file();
-			GenerateDialog dialog = new GenerateDialog(shell, file.getName(), ready.plan(), LastWritten.directory(file).orElseGet(() -> ownFolder(file)), LastWritten.secrets(file));
+			GenerateDialog dialog = new GenerateDialog(shell, file.getName(), ready.plan(), LastWritten.directory(file).orElseGet(() -> DesignFiles.output(file, "-generated")), LastWritten.secrets(file));
 			if (dialog.open() == Window.OK) {
 				start(status, new GenerateJob(ready.plan(), file, dialog.answer(), shell), shell);
 			}
 		});
-	}
-
-	/** Beside the design, and no other design's. */
-	private static Path ownFolder(IFile design) {
-		Path file = design.getLocation().toPath();
-		String name = file.getFileName().toString().replaceFirst("\\." + DesignFiles.EXTENSION + "$", "");
-		return file.resolveSibling(name + "-generated");
 	}
 
 	private static IStatusLineManager statusLine(IWorkbenchSite site) {

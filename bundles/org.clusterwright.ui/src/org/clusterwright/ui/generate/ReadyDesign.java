@@ -1,13 +1,16 @@
 package org.clusterwright.ui.generate;
 
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.ui.Messages;
+import org.clusterwright.ui.Waiting;
 import org.clusterwright.ui.design.OpenDesign;
+import org.clusterwright.ui.design.SnapshotFeed;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.osgi.util.NLS;
@@ -44,6 +47,9 @@ public sealed interface ReadyDesign {
 
 	/** As {@link #of}; where it is not ready the user is told why, under this title, and led to the place. */
 	static Optional<Ready> orSay(OpenDesign design, Shell shell, String title) {
+		if (!awaitCheck(design)) {
+			return Optional.empty();
+		}
 		return switch (of(design)) {
 			case Ready ready -> Optional.of(ready);
 			case NotReady not -> {
@@ -52,5 +58,21 @@ public sealed interface ReadyDesign {
 				yield Optional.empty();
 			}
 		};
+	}
+
+	/** Waits until the text has been checked; false if the user gave up. */
+	private static boolean awaitCheck(OpenDesign design) {
+		if (design.edited().isPresent() && design.session().isEmpty()) {
+			// The editor could not read the file, so no check is coming.
+			return true;
+		}
+		design.session().ifPresent(ClusterSession::finishEdits);
+		CompletableFuture<ClusterSnapshot> checked = new CompletableFuture<>();
+		SnapshotFeed feed = SnapshotFeed.whenChecked(design, checked::complete);
+		try {
+			return checked.isDone() || Waiting.until(Messages.session_checking, checked).isPresent();
+		} finally {
+			feed.close();
+		}
 	}
 }

@@ -9,13 +9,15 @@ import org.clusterwright.ui.preview.GeneratedView;
 import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.PartInitException;
 
-/** A native file of the open design, shown in the Generated view: that of the first node that has it. Where none has, the view says why. */
+/** A native file of the open design, shown next to it or else in the Generated view: that of the first node that has it. Where none has, the view says why. */
 final class GeneratedFile {
 	private GeneratedFile() {
 	}
 
 	static void show(String path, IWorkbenchPage page) throws PartInitException {
-		GeneratedPane.of(page.showView(GeneratedView.ID)).ifPresent(pane -> node(pane, path).ifPresent(n -> pane.select(new FileRef(n, path))));
+		Optional<GeneratedPane> beside = GeneratedPane.of(page.getActiveEditor()).filter(pane -> page.isEditorAreaVisible());
+		(beside.isPresent() ? beside : GeneratedPane.of(page.showView(GeneratedView.ID)))
+				.ifPresent(pane -> node(pane, path).ifPresent(n -> pane.select(new FileRef(n, path))));
 	}
 
 	private static Optional<String> node(GeneratedPane pane, String path) {

@@ -29,6 +29,7 @@ import org.eclipse.swt.widgets.Text;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeItem;
 import org.eclipse.ui.ISharedImages;
+import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.PartInitException;
 import org.eclipse.ui.PlatformUI;
 import org.eclipse.ui.part.ViewPart;
@@ -82,7 +83,13 @@ public final class HelpView extends ViewPart {
 			return Optional.empty();
 		}
 		try {
-			return Optional.of((HelpView) window.getActivePage().showView(ID, null, org.eclipse.ui.IWorkbenchPage.VIEW_VISIBLE));
+			IWorkbenchPage page = window.getActivePage();
+			HelpView view = (HelpView) page.showView(ID, null, IWorkbenchPage.VIEW_VISIBLE);
+			if (!page.isPartVisible(view)) {
+				// It shares a stack with the active view.
+				page.activate(view);
+			}
+			return Optional.of(view);
 		} catch (PartInitException e) {
 			org.eclipse.core.runtime.ILog.of(HelpView.class).log(e.getStatus());
 			return Optional.empty();

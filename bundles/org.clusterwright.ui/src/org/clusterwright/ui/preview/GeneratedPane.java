@@ -18,6 +18,7 @@ import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.EditedDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.clusterwright.ui.design.SelectedRegion;
+import org.clusterwright.ui.design.SnapshotFeed;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.runtime.ListenerList;
 import org.eclipse.jface.action.ToolBarManager;
@@ -115,6 +116,23 @@ public final class GeneratedPane {
 	/** The pane of a part: of the Generated view, or beside the design in an editor. */
 	public static Optional<GeneratedPane> of(IWorkbenchPart part) {
 		return part == null ? Optional.empty() : Optional.ofNullable(part.getAdapter(GeneratedPane.class));
+	}
+
+	/** Shows a place in a generated file next to its design, opening the files there if they are closed. */
+	public static void reveal(EditedDesign design, FileRef file, Place place) {
+		if (design instanceof PaneHost host && !host.isBesideOpen()) {
+			host.toggleBeside();
+		}
+		of(design.part()).ifPresent(pane -> SnapshotFeed.whenChecked(design, snapshot -> {
+			if (!pane.pane.isDisposed()) {
+				pane.header.clearFilter();
+				pane.setOnlyMade(false);
+				pane.select(file);
+				if (place.length() > 0 && pane.chosen().equals(Optional.of(file))) {
+					pane.reveal(place);
+				}
+			}
+		}));
 	}
 
 	public Composite control() {

@@ -256,4 +256,23 @@ final class GeneratedTree extends LabelProvider implements ITreeContentProvider,
 			case NativeFile.Step step -> "step";
 		};
 	}
+
+	/** A file's badges in words. */
+	String explain(GeneratedEntry.File entry) {
+		List<String> tip = new ArrayList<>(List.of(entry.path()));
+		if (marks.isDrafted(entry)) {
+			tip.add(Messages.badge_draft);
+		}
+		if (made(entry) > 0) {
+			tip.add(NLS.bind(Messages.badge_made, lines(made(entry))));
+		}
+		if (marks.isEdited(entry.ref())) {
+			tip.add(Messages.badge_edited);
+		}
+		if (marks.nodes().of(entry.ref()) > 0) {
+			tip.add(Messages.badge_unexpected);
+		}
+		marks.state(entry.ref()).ifPresent(state -> tip.add(NLS.bind(Messages.badge_export, text(state))));
+		return String.join("\n", tip);
+	}
 }

@@ -11,6 +11,8 @@ final class PaneFilter extends ViewerFilter {
 	private final GeneratedTree contents;
 	private String[] words = {};
 	private boolean onlyMade;
+	/** No name has the words, so the text of the files is searched too. */
+	private boolean inText;
 
 	PaneFilter(GeneratedTree contents) {
 		this.contents = contents;
@@ -18,6 +20,7 @@ final class PaneFilter extends ViewerFilter {
 
 	void setWords(String text) {
 		words = text.isBlank() ? new String[0] : text.toLowerCase(Locale.ROOT).strip().split("\\s+");
+		inText = contents.files().stream().noneMatch(file -> matches(file, false));
 	}
 
 	void setOnlyMade(boolean only) {
@@ -41,13 +44,14 @@ final class PaneFilter extends ViewerFilter {
 	}
 
 	private boolean passes(GeneratedEntry.File file) {
-		if (onlyMade && contents.made(file) == 0) {
-			return false;
-		}
+		return (!onlyMade || contents.made(file) > 0) && matches(file, inText);
+	}
+
+	private boolean matches(GeneratedEntry.File file, boolean withText) {
 		Optional<NativeFile> target = contents.file(file);
 		String text = (file.node() + " " + file.path() + (target.orElse(null) instanceof NativeFile.Patch patch ? " " + patch.target() : "")).toLowerCase(Locale.ROOT);
 		for (String word : words) {
-			if (!text.contains(word)) {
+			if (!text.contains(word) && target.filter(f -> withText && f.content().text().toLowerCase(Locale.ROOT).contains(word)).isEmpty()) {
 				return false;
 			}
 		}

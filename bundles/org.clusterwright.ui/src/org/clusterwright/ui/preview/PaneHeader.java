@@ -66,4 +66,10 @@ final class PaneHeader {
 			filter.requestLayout();
 		}
 	}
+
+	void clearFilter() {
+		if (!filter.getText().isEmpty()) {
+			filter.setText("");
+		}
+	}
 }

@@ -9,4 +9,7 @@ public interface PaneHost {
 
 	/** While the focus is beside the pages, the keys and commands of the page in front are not meant. */
 	void focusIsBeside(boolean beside);
+
+	/** Hides the generated files for as long as a second editor shows this design. */
+	void makeRoom();
 }

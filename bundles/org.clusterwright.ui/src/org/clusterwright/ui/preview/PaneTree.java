@@ -1,9 +1,11 @@
 package org.clusterwright.ui.preview;
 
+import java.util.Objects;
 import java.util.Optional;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.dsl.ide.Highlighting.Kind;
 import org.clusterwright.ui.Colours;
+import org.clusterwright.ui.Messages;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.jface.resource.LocalResourceManager;
 import org.eclipse.jface.viewers.DelegatingStyledCellLabelProvider;
@@ -11,8 +13,10 @@ import org.eclipse.jface.viewers.StructuredSelection;
 import org.eclipse.jface.viewers.TreeViewer;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.graphics.Color;
+import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Tree;
+import org.eclipse.swt.widgets.TreeItem;
 
 /** The tree of nodes and files. It is built anew only when there are other nodes or files; else its labels change. */
 final class PaneTree {
@@ -31,6 +35,12 @@ final class PaneTree {
 		tree.setUseHashlookup(true);
 		tree.setContentProvider(contents);
 		tree.setLabelProvider(new DelegatingStyledCellLabelProvider(contents));
+		control().addListener(SWT.MouseMove, e -> explain(control().getItem(new Point(e.x, e.y))));
+		control().addListener(SWT.Paint, e -> {
+			if (filter.isActive() && control().getItemCount() == 0) {
+				e.gc.drawText(Messages.generated_noMatch, 6, 6, true);
+			}
+		});
 		tree.addFilter(filter);
 		tree.setInput(contents);
 		tree.addSelectionChangedListener(e -> selected.run());
@@ -40,6 +50,13 @@ final class PaneTree {
 				tree.setExpandedState(element, !tree.getExpandedState(element));
 			}
 		});
+	}
+
+	private void explain(TreeItem item) {
+		String tip = item != null && item.getData() instanceof GeneratedEntry.File file ? contents.explain(file).replace("&", "&&") : null;
+		if (!Objects.equals(tip, control().getToolTipText())) {
+			control().setToolTipText(tip);
+		}
 	}
 
 	TreeViewer viewer() {

@@ -2,27 +2,34 @@ package org.clusterwright.ui.problems;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterwright.dsl.ide.TextLimits;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.Messages;
+import org.clusterwright.ui.Preferences;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.resources.IMarker;
 import org.eclipse.core.resources.IProject;
 import org.eclipse.core.resources.IResource;
 import org.eclipse.core.resources.IResourceDelta;
+import org.eclipse.core.resources.IWorkspace;
 import org.eclipse.core.resources.IncrementalProjectBuilder;
 import org.eclipse.core.runtime.CoreException;
 import org.eclipse.core.runtime.IProgressMonitor;
 import org.eclipse.core.runtime.OperationCanceledException;
 import org.eclipse.core.runtime.SubMonitor;
-import org.eclipse.osgi.util.NLS;
 import org.eclipse.core.runtime.jobs.ISchedulingRule;
+import org.eclipse.osgi.util.NLS;
 
-/** Checks saved designs and makes their findings markers, which is what the Problems view lists. */
+/** Turns findings into the markers that the Problems view lists: those of the saved file, or of its editor ({@link LiveMarkers}). */
 public final class DesignBuilder extends IncrementalProjectBuilder {
 	public static final String ID = "org.clusterwright.ui.designBuilder";
 	public static final String MARKER = "org.clusterwright.ui.problem";
@@ -66,19 +73,43 @@ public final class DesignBuilder extends IncrementalProjectBuilder {
 	}
 
 	/** A file that cannot be read, a link to one that is gone for instance, is a problem of its own and none of the build, which has other files to look at. */
-	private static void check(IFile file, IProgressMonitor monitor) throws CoreException {
-		List<Map<String, Object>> markers;
+	static void check(IFile file, IProgressMonitor monitor) throws CoreException {
+		mark(file, LiveMarkers.of(file).map(DesignBuilder::markers).orElseGet(() -> saved(file, monitor)));
+	}
+
+	private static List<Map<String, Object>> saved(IFile file, IProgressMonitor monitor) {
 		try {
-			markers = findings(read(file), monitor).stream().map(DesignBuilder::attributes).toList();
+			return markers(findings(read(file), monitor));
 		} catch (IOException e) {
-			markers = List.of(Map.of(IMarker.MESSAGE, NLS.bind(Messages.problems_unreadable, file.getName(), e.getMessage()), IMarker.SEVERITY, IMarker.SEVERITY_ERROR));
+			return List.of(Map.of(IMarker.MESSAGE, NLS.bind(Messages.problems_unreadable, file.getName(), e.getMessage()), IMarker.SEVERITY, IMarker.SEVERITY_ERROR));
 		}
-		if (file.exists()) {
-			file.deleteMarkers(MARKER, true, IResource.DEPTH_ZERO);
-			for (Map<String, Object> marker : markers) {
-				file.createMarker(MARKER, marker);
+	}
+
+	private static List<Map<String, Object>> markers(List<Finding> findings) {
+		return findings.stream().filter(Preferences::shows).map(DesignBuilder::attributes).toList();
+	}
+
+	/** Reuses the markers of problems that are still there, so that they stay selected in the Problems view. */
+	private static synchronized void mark(IFile file, List<Map<String, Object>> checked) throws CoreException {
+		if (!file.exists()) {
+			return;
+		}
+		// An editor may have reported newer findings while the file was being checked.
+		List<Map<String, Object>> wanted = LiveMarkers.of(file).map(DesignBuilder::markers).orElse(checked);
+		Map<Object, Deque<IMarker>> unused = Stream.of(file.findMarkers(MARKER, true, IResource.DEPTH_ZERO))
+				.sorted(Comparator.comparingInt(m -> m.getAttribute(IMarker.CHAR_START, 0)))
+				.collect(Collectors.groupingBy(m -> m.getAttribute(IMarker.MESSAGE, ""), Collectors.toCollection(ArrayDeque::new)));
+		file.getWorkspace().run(monitor -> {
+			for (Map<String, Object> attributes : wanted) {
+				IMarker marker = unused.getOrDefault(attributes.get(IMarker.MESSAGE), new ArrayDeque<>()).poll();
+				if (marker == null || !marker.exists()) {
+					file.createMarker(MARKER, attributes);
+				} else if (!attributes.equals(marker.getAttributes())) {
+					marker.setAttributes(attributes);
+				}
 			}
-		}
+			file.getWorkspace().deleteMarkers(unused.values().stream().flatMap(Deque::stream).toArray(IMarker[]::new));
+		}, null, IWorkspace.AVOID_UPDATE, null);
 	}
 
 	private static List<Finding> findings(byte[] bytes, IProgressMonitor monitor) {

@@ -1,20 +1,26 @@
 package org.clusterwright.ui.start;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.clusterwright.core.help.HelpChapters;
 import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.Messages;
+import org.clusterwright.ui.design.DesignFiles;
+import org.clusterwright.ui.design.RecentDesigns;
 import org.clusterwright.ui.help.GuideView;
 import org.clusterwright.ui.help.HelpView;
 import org.clusterwright.ui.imports.ImportWizard;
 import org.clusterwright.ui.wizards.Example;
 import org.clusterwright.ui.wizards.ExamplesWizard;
+import org.eclipse.core.resources.IFile;
 import org.eclipse.core.runtime.CoreException;
 import org.eclipse.core.runtime.ILog;
+import org.eclipse.jface.action.Action;
 import org.eclipse.jface.dialogs.ErrorDialog;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
+import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.jface.resource.ColorDescriptor;
 import org.eclipse.jface.resource.FontDescriptor;
 import org.eclipse.jface.resource.JFaceResources;
@@ -25,6 +31,7 @@ import org.eclipse.swt.graphics.Color;
 import org.eclipse.swt.graphics.Font;
 import org.eclipse.swt.graphics.RGB;
 import org.eclipse.swt.graphics.Rectangle;
+import org.eclipse.swt.layout.GridLayout;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
@@ -46,7 +53,9 @@ public final class WelcomePart extends IntroPart {
 	private static final RGB BAND_RIGHT = new RGB(29, 100, 120);
 	private static final RGB BAND_TEXT = new RGB(240, 246, 250);
 	private static final RGB BAND_SUBTEXT = new RGB(190, 214, 226);
-	private static final int COLUMN = 330;
+	private static final int COLUMN_CHARACTERS = 49;
+	private static final int GAP = 36;
+	private static final int MOST_RECENT = 4;
 	private static final int INDENT = 30;
 
 	/** Whatever is opened to work with takes the place of this page. */
@@ -64,6 +73,7 @@ public final class WelcomePart extends IntroPart {
 	private LocalResourceManager resources;
 	private Control first;
 	private Font heading;
+	private int columnWidth;
 
 	@Override
 	public void createPartControl(Composite parent) {
@@ -76,13 +86,18 @@ public final class WelcomePart extends IntroPart {
 		Composite page = new Composite(scroll, SWT.NONE);
 		page.setData("org.clusterwright.id", "welcome");
 		GridLayoutFactory.fillDefaults().spacing(0, 0).applyTo(page);
+		columnWidth = new PixelConverter(page).convertWidthInCharsToPixels(COLUMN_CHARACTERS);
 		band(page);
 		Composite columns = new Composite(page, SWT.NONE);
 		GridDataFactory.fillDefaults().align(SWT.CENTER, SWT.BEGINNING).grab(true, true).indent(0, 18).applyTo(columns);
-		GridLayoutFactory.fillDefaults().numColumns(3).margins(24, 8).spacing(36, 0).applyTo(columns);
-		start(column(columns, Messages.welcome_start));
-		steps(column(columns, Messages.welcome_steps));
-		learn(column(columns, Messages.welcome_learn));
+		GridLayoutFactory.fillDefaults().numColumns(3).margins(24, 8).spacing(GAP, GAP / 2).applyTo(columns);
+		Composite left = column(columns);
+		start(section(left, Messages.welcome_start));
+		recent(left);
+		Composite middle = column(columns);
+		examples(section(middle, Messages.welcome_examples));
+		steps(section(middle, Messages.welcome_steps));
+		learn(section(column(columns), Messages.welcome_learn));
 		Button close = new Button(page, SWT.PUSH);
 		close.setText(Messages.welcome_close);
 		close.setData("org.clusterwright.id", "welcome.close");
@@ -94,7 +109,12 @@ public final class WelcomePart extends IntroPart {
 		Label space = new Label(page, SWT.NONE);
 		GridDataFactory.swtDefaults().hint(1, 12).applyTo(space);
 		scroll.setContent(page);
-		scroll.setMinSize(page.computeSize(SWT.DEFAULT, SWT.DEFAULT));
+		scroll.addListener(SWT.Resize, e -> {
+			int width = scroll.getClientArea().width;
+			((GridLayout) columns.getLayout()).numColumns = Math.clamp((width - GAP) / (columnWidth + GAP), 1, 3);
+			scroll.setMinSize(columnWidth + GAP, page.computeSize(width, SWT.DEFAULT).y);
+			page.layout(true, true);
+		});
 		PlatformUI.getWorkbench().getHelpSystem().setHelp(page, "org.clusterwright.ui.welcome");
 		page.getDisplay().asyncExec(() -> {
 			if (!page.isDisposed() && window().getActivePage() != null) {
@@ -118,7 +138,8 @@ public final class WelcomePart extends IntroPart {
 		Font title = resources.create(FontDescriptor.createFrom(JFaceResources.getDialogFont()).increaseHeight(16).setStyle(SWT.BOLD));
 		Font subtitle = resources.create(FontDescriptor.createFrom(JFaceResources.getDialogFont()).increaseHeight(2));
 		band.addListener(SWT.Paint, e -> texts(e, title, subtitle));
-		GridDataFactory.fillDefaults().grab(true, false).hint(SWT.DEFAULT, 110).applyTo(band);
+		int height = 44 + new PixelConverter(title).convertHeightInCharsToPixels(1) + new PixelConverter(subtitle).convertHeightInCharsToPixels(1);
+		GridDataFactory.fillDefaults().grab(true, false).hint(SWT.DEFAULT, height).applyTo(band);
 	}
 
 	private void paintBand(Event event) {
@@ -127,7 +148,6 @@ public final class WelcomePart extends IntroPart {
 		event.gc.setBackground(resources.create(ColorDescriptor.createFrom(BAND_RIGHT)));
 		event.gc.fillGradientRectangle(area.x, area.y, area.width, area.height, false);
 	}
-
 
 	private void texts(Event event, Font title, Font subtitle) {
 		Color light = resources.create(ColorDescriptor.createFrom(BAND_TEXT));
@@ -142,31 +162,62 @@ public final class WelcomePart extends IntroPart {
 		event.gc.drawText(Messages.welcome_subtitle, 40, below, true);
 	}
 
-	private Composite column(Composite parent, String title) {
+	private Composite column(Composite parent) {
 		Composite column = new Composite(parent, SWT.NONE);
-		GridDataFactory.fillDefaults().hint(COLUMN, SWT.DEFAULT).applyTo(column);
+		GridDataFactory.fillDefaults().hint(columnWidth, SWT.DEFAULT).applyTo(column);
 		GridLayoutFactory.fillDefaults().numColumns(2).spacing(8, 2).applyTo(column);
+		return column;
+	}
+
+	private Composite section(Composite column, String title) {
 		Label label = new Label(column, SWT.NONE);
 		label.setText(title);
 		label.setFont(heading);
-		GridDataFactory.fillDefaults().span(2, 1).applyTo(label);
+		GridDataFactory.fillDefaults().span(2, 1).indent(0, column.getChildren().length == 1 ? 0 : GAP / 2).applyTo(label);
 		Label line = new Label(column, SWT.SEPARATOR | SWT.HORIZONTAL);
 		GridDataFactory.fillDefaults().span(2, 1).grab(true, false).applyTo(line);
 		return column;
 	}
 
 	private void start(Composite column) {
-		first = entry(column, "design", "newDesign", Messages.welcome_newDesign, Messages.welcome_newDesignText,
-				() -> WelcomeActions.command("org.eclipse.ui.newWizard", Map.of("newWizardId", "org.clusterwright.ui.newDesign"), window()));
+		first = entry(column, "step", "tour", Messages.welcome_tour, Messages.welcome_tourText, () -> run("org.clusterwright.ui.startTour"));
+		entry(column, "design", "newDesign", Messages.welcome_newDesign, Messages.welcome_newDesignText, () -> run("org.clusterwright.ui.createDesign"));
 		entry(column, "import", "import", Messages.welcome_import, Messages.welcome_importText, () -> ImportWizard.open(window(), List.of()));
-		entry(column, "cluster", "tutorial", Messages.welcome_tutorial, Messages.welcome_tutorialText, () -> open(Example.TUTORIAL));
-		entry(column, "cluster", "threeNodes", Messages.welcome_threeNodes, Messages.welcome_threeNodesText, () -> open(Example.THREE_NODES));
-		entry(column, "file", "openFile", Messages.welcome_openFile, Messages.welcome_openFileText, () -> WelcomeActions.command("org.clusterwright.rcp.openFile", Map.of(), window()));
+		entry(column, "file", "openFile", Messages.welcome_openFile, "", () -> run("org.clusterwright.rcp.openFile"));
+	}
+
+	private void run(String command) {
+		WelcomeActions.command(command, Map.of(), window());
+	}
+
+	private void recent(Composite column) {
+		List<IFile> designs = RecentDesigns.all().stream().limit(MOST_RECENT).toList();
+		if (!designs.isEmpty()) {
+			section(column, Messages.welcome_recent);
+			first = designs.stream().map(file -> entry(column, "design", "recent", file.getName(), RecentDesigns.folder(file), () -> {
+				IWorkbenchPage page = window().getActivePage();
+				close();
+				DesignFiles.edit(file, page);
+			})).toList().getFirst();
+		}
+	}
+
+	private void examples(Composite column) {
+		for (Example example : Example.values()) {
+			entry(column, "cluster", example.name().toLowerCase(Locale.ROOT), Action.removeMnemonics(example.label()), "", () -> open(example))
+					.setToolTipText(example.description());
+		}
+	}
+
+	static void dismiss() {
+		if (PlatformUI.getWorkbench().getIntroManager().getIntro() instanceof WelcomePart welcome) {
+			welcome.close();
+		}
 	}
 
 	private void steps(Composite column) {
-		entry(column, "step", "sheetServers", Messages.welcome_sheetServers, Messages.welcome_sheetServersText, () -> sheet("servers"));
-		entry(column, "step", "sheetStages", Messages.welcome_sheetStages, Messages.welcome_sheetStagesText, () -> sheet("stages"));
+		entry(column, "step", "sheetServers", Messages.welcome_sheetServers, "", () -> sheet("servers"));
+		entry(column, "step", "sheetStages", Messages.welcome_sheetStages, "", () -> sheet("stages"));
 	}
 
 	private void learn(Composite column) {
@@ -208,7 +259,7 @@ public final class WelcomePart extends IntroPart {
 		if (!text.isEmpty()) {
 			Label what = new Label(column, SWT.WRAP);
 			what.setText(text);
-			GridDataFactory.fillDefaults().span(2, 1).grab(true, false).hint(COLUMN - INDENT, SWT.DEFAULT).indent(INDENT, 0).applyTo(what);
+			GridDataFactory.fillDefaults().span(2, 1).grab(true, false).hint(columnWidth - INDENT, SWT.DEFAULT).indent(INDENT, 0).applyTo(what);
 		}
 		return link;
 	}

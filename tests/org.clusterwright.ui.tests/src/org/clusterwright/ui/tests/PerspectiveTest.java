@@ -2,23 +2,26 @@ package org.clusterwright.ui.tests;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Arrays;
 import java.util.List;
 import org.clusterwright.rcp.ClusterPerspective;
+import org.clusterwright.ui.browse.DesignsView;
 import org.clusterwright.ui.diagram.DiagramView;
 import org.eclipse.core.runtime.Platform;
+import org.eclipse.jface.viewers.Viewer;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.graphics.Image;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Menu;
 import org.eclipse.swt.widgets.MenuItem;
-import org.eclipse.jface.viewers.Viewer;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeItem;
 import org.eclipse.ui.IPageLayout;
 import org.eclipse.ui.IViewPart;
+import org.eclipse.ui.PlatformUI;
 import org.junit.jupiter.api.Test;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.FrameworkUtil;
@@ -35,7 +38,7 @@ class PerspectiveTest {
 	@Test
 	void theWorkbenchBeginsInTheClusterPerspective() {
 		assertEquals(ClusterPerspective.ID, Workbench.page().getPerspective().getId());
-		for (String view : List.of("org.eclipse.ui.navigator.ProjectExplorer", IPageLayout.ID_OUTLINE, IPageLayout.ID_PROBLEM_VIEW)) {
+		for (String view : List.of(DesignsView.ID, IPageLayout.ID_OUTLINE, IPageLayout.ID_PROBLEM_VIEW)) {
 			assertNotNull(Workbench.page().findView(view), view);
 		}
 		assertNotNull(Workbench.page().findViewReference(DiagramView.ID), "the picture has no tab");
@@ -72,7 +75,7 @@ class PerspectiveTest {
 		List<String> items = Arrays.stream(file.getItems()).map(i -> i.getText().replace("&", "").split("\t")[0]).filter(t -> !t.isEmpty()).toList();
 		file.notifyListeners(SWT.Hide, new Event());
 		assertEquals(1, items.stream().filter(i -> i.startsWith("Open File")).count(), items.toString());
-		assertTrue(items.contains("Export..."), items.toString());
+		assertTrue(items.contains("Export Bundles\u2026"), items.toString());
 		assertEquals("Exit", items.get(items.size() - 1));
 	}
 
@@ -81,5 +84,21 @@ class PerspectiveTest {
 		assertEquals("Clusterwright", Platform.getProduct().getName());
 		assertTrue(Workbench.window().getShell().getText().endsWith("Clusterwright"), Workbench.window().getShell().getText());
 		assertEquals(List.of(16, 24, 32, 48, 64, 128, 256), Arrays.stream(Workbench.window().getShell().getImages()).map(Image::getBounds).map(b -> b.width).toList());
+	}
+
+	@Test
+	void ideFeaturesAreNotOnOffer() throws Exception {
+		Workbench.open(Workbench.design("menus", "cluster c { node a }\n"));
+		try {
+			for (MenuItem top : Workbench.window().getShell().getMenuBar().getItems()) {
+				top.getMenu().notifyListeners(SWT.Show, new Event());
+				List<String> items = Arrays.stream(top.getMenu().getItems()).map(i -> i.getText().replace("&", "")).toList();
+				top.getMenu().notifyListeners(SWT.Hide, new Event());
+				assertEquals(List.of(), items.stream().filter(i -> i.matches(".*(Project|Encoding|Delimiter|multi-selection|Working Set).*")).toList());
+			}
+			assertNull(PlatformUI.getWorkbench().getViewRegistry().find("org.eclipse.ui.navigator.ProjectExplorer"));
+		} finally {
+			Workbench.closeEditors();
+		}
 	}
 }

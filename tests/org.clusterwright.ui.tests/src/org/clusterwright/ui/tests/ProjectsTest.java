@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.design.DesignFiles;
+import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.problems.DesignBuilder;
 import org.clusterwright.ui.problems.DesignNature;
 import org.eclipse.core.resources.IFile;
@@ -103,7 +103,7 @@ class ProjectsTest {
 
 	@Test
 	void wizardsAreRegistered() {
-		for (String id : new String[] { "newDesign", "newExample", "newProject" }) {
+		for (String id : new String[] { "newDesign", "newExample" }) {
 			assertTrue(PlatformUI.getWorkbench().getNewWizardRegistry().findWizard("org.clusterwright.ui." + id) != null, id);
 		}
 		assertTrue(ResourcesPlugin.getWorkspace().getNatureDescriptor(DesignNature.ID) != null);

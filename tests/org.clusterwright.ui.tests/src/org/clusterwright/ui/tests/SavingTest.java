@@ -15,17 +15,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.clusterwright.core.session.UnsavedWork;
-import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.design.DesignFiles;
+import org.clusterwright.ui.design.LastWritten;
+import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.editor.UnsavedWorkKeeper;
 import org.clusterwright.ui.editor.source.DesignDocuments;
-import org.clusterwright.ui.design.LastWritten;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.resources.IResource;
 import org.eclipse.core.resources.ProjectScope;
 import org.eclipse.core.runtime.CoreException;
 import org.eclipse.core.runtime.NullProgressMonitor;
 import org.eclipse.core.runtime.preferences.IEclipsePreferences;
+import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
@@ -33,7 +34,6 @@ import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Text;
-import org.eclipse.swt.SWT;
 import org.eclipse.ui.IEditorPart;
 import org.eclipse.ui.commands.ICommandService;
 import org.eclipse.ui.handlers.IHandlerService;
@@ -235,7 +235,7 @@ class SavingTest {
 	private static void whenSavedAs(String name) {
 		Display display = Display.getCurrent();
 		display.timerExec(100, () -> Arrays.stream(display.getShells()).filter(s -> s.isVisible() && s.getText().equals("Save As")).findFirst().ifPresentOrElse(s -> {
-			Workbench.all(Text.class, s).stream().filter(t -> t.getText().equals("design.cluster")).forEach(t -> t.setText(name));
+			Workbench.all(Text.class, s).stream().filter(t -> t.getText().endsWith("/design.cluster")).forEach(t -> t.setText(name));
 			Workbench.all(Button.class, s).stream().filter(b -> b.isEnabled() && b.getText().replace("&", "").matches("OK|Save")).findFirst().ifPresentOrElse(NativeEditingTest::press, () -> whenSavedAs(name));
 		}, () -> whenSavedAs(name)));
 	}

@@ -12,8 +12,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.clusterwright.dsl.ide.Highlighting.Kind;
-import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.Colours;
+import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.editor.source.SourcePage;
 import org.clusterwright.ui.problems.DesignBuilder;
 import org.eclipse.core.commands.NotEnabledException;
@@ -97,13 +97,13 @@ class SourceEditorTest {
 	}
 
 	@Test
-	void anErrorIsAnnotatedAtOnceAndMarkedWhenSaved() throws Exception {
+	void anErrorIsAnnotatedAndMarkedBeforeItIsSaved() throws Exception {
 		IFile file = Workbench.tutorial("problems");
 		DesignEditor editor = Workbench.open(file);
 		IDocument document = editor.source().document();
 		document.replace(document.get().indexOf("bond0 bridge"), 5, "nowhere");
 		assertTrue(Workbench.until(() -> annotations(editor.source(), "error").stream().anyMatch(t -> t.contains("nowhere"))), () -> annotations(editor.source(), "error").toString());
-		assertTrue(Arrays.stream(markers(file)).noneMatch(m -> m.getAttribute(IMarker.MESSAGE, "").contains("nowhere")), "marked before it was saved");
+		assertTrue(Workbench.until(() -> Arrays.stream(markers(file)).anyMatch(m -> m.getAttribute(IMarker.MESSAGE, "").contains("nowhere"))), "not marked while unsaved");
 		editor.doSave(new NullProgressMonitor());
 		assertFalse(editor.isDirty());
 		assertTrue(Workbench.until(() -> Arrays.stream(markers(file)).anyMatch(m -> m.getAttribute(IMarker.MESSAGE, "").contains("nowhere"))), "no marker");

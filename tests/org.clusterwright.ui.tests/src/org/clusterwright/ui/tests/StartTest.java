@@ -15,11 +15,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import org.clusterwright.core.help.Guide;
+import org.clusterwright.core.plan.FileRef;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.design.EditedDesign;
+import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.help.GuideView;
+import org.clusterwright.ui.preview.GeneratedPane;
 import org.clusterwright.ui.wizards.Example;
 import org.clusterwright.ui.wizards.ExamplesWizard;
 import org.clusterwright.ui.wizards.NewDesignWizard;
@@ -233,8 +236,10 @@ class StartTest {
 		choose("guide.done.0", true);
 		assertEquals("1 of 9 steps done", Workbench.find(Label.class, "guide.progress").getText());
 		choose("guide.done.0", false);
+		GeneratedPane pane = Workbench.shownBeside((DesignEditor) Workbench.page().getActiveEditor());
+		pane.select(new FileRef("an-node01", "/etc/hosts"));
 		Workbench.find(Link.class, "guide.7.0").notifyListeners(SWT.Selection, new Event());
-		assertTrue(Workbench.until(() -> Workbench.page().findView("org.clusterwright.ui.generated") != null), "no Generated view");
+		assertEquals("/etc/cluster/cluster.conf", pane.chosen().orElseThrow().path());
 		Workbench.page().hideView(view);
 	}
 }

@@ -16,7 +16,10 @@ import org.eclipse.core.runtime.ICoreRunnable;
 import org.eclipse.core.runtime.jobs.Job;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
+import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.layout.GridData;
+import org.eclipse.swt.layout.GridLayout;
 import org.eclipse.swt.widgets.Combo;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Display;
@@ -26,6 +29,7 @@ import org.eclipse.ui.part.ViewPart;
 /** The runbook of the window's design, one section at a time, with buttons that send its commands to the nodes it names. */
 public final class RunbookView extends ViewPart {
 	public static final String ID = "org.clusterwright.remote.ui.runbook";
+	private static final int ONE_LINE_CHARACTERS = 80;
 
 	private PlaceBadge badge;
 	private Combo chapters;
@@ -49,6 +53,13 @@ public final class RunbookView extends ViewPart {
 		badge = new PlaceBadge(head);
 		chapters = combo(head, "runbook.chapter", this::showChapter);
 		titles = combo(head, "runbook.section", this::showSection);
+		head.addListener(SWT.Resize, e -> {
+			// In a narrow view or with a large font, each list needs a line of its own.
+			boolean narrow = head.getSize().x < new PixelConverter(head).convertWidthInCharsToPixels(ONE_LINE_CHARACTERS);
+			((GridLayout) head.getLayout()).numColumns = narrow ? 2 : 3;
+			((GridData) titles.getLayoutData()).horizontalSpan = narrow ? 2 : 1;
+			titles.requestLayout();
+		});
 		text = new SectionText(parent, () -> bar.show(cluster, text.selection()));
 		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(text.control());
 		bar = new SendBar(parent, getSite().getPage(), text::markSent);

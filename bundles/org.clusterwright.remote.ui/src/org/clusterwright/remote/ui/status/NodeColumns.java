@@ -21,7 +21,7 @@ import org.eclipse.swt.widgets.TableItem;
 /** The nodes side by side, a row for each thing. */
 final class NodeColumns {
 	private static final int MARGIN = 36;
-	private static final int LEAST = 110;
+	private static final int LEAST_CHARACTERS = 15;
 
 	private final Table table;
 	private StatusTable shown;
@@ -82,7 +82,10 @@ final class NodeColumns {
 		}
 		GC gc = new GC(table);
 		int label = shown.rows().stream().mapToInt(r -> gc.textExtent(r.label()).x).max().orElse(0) + MARGIN / 2;
-		label = Math.min(label, table.getClientArea().width / 3);
+		int least = (int) (gc.getFontMetrics().getAverageCharacterWidth() * LEAST_CHARACTERS);
+		// If the nodes cannot all be in sight anyway, scrolling is better than cutting every cell.
+		boolean scrolls = least * (shown.nodes().size() + 1) > table.getClientArea().width;
+		label = scrolls ? label : Math.min(label, table.getClientArea().width / 3);
 		set(table.getColumn(0), label);
 		int[] wanted = IntStream.range(0, shown.nodes().size()).map(node -> widest(gc, node) + MARGIN).toArray();
 		gc.dispose();
@@ -90,7 +93,7 @@ final class NodeColumns {
 		int left = wanted.length;
 		// Narrowest first: the room that a dead node does not need goes to the survivor.
 		for (int node : IntStream.range(0, wanted.length).boxed().sorted(Comparator.comparing(n -> wanted[n])).toList()) {
-			int width = Math.max(LEAST, Math.min(wanted[node], room / left--));
+			int width = scrolls ? wanted[node] : Math.max(least, Math.min(wanted[node], room / left--));
 			set(table.getColumn(node + 1), width);
 			room -= width;
 		}

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.clusterwright.core.properties.FormArea;
-import org.clusterwright.core.session.TypedValues;
 import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.core.session.TypedValues;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.RefusedEdit;
@@ -28,6 +28,9 @@ import org.eclipse.swt.SWT;
 import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
+import org.eclipse.swt.widgets.Event;
+import org.eclipse.swt.widgets.ScrollBar;
+import org.eclipse.swt.widgets.Scrollable;
 import org.eclipse.ui.forms.IManagedForm;
 import org.eclipse.ui.forms.editor.FormPage;
 import org.eclipse.ui.forms.widgets.FormToolkit;
@@ -298,6 +301,12 @@ public abstract class DesignFormPage extends FormPage {
 		List.copyOf(fields).stream().filter(ElementTree.class::isInstance).forEach(f -> ((ElementTree) f).selectAround(path));
 	}
 
+	/** Scrolls to the table in which an element is selected, without taking the focus. */
+	public final void scrollTo(ElementPath path) {
+		fields.stream().filter(f -> f instanceof ElementTree tree && tree.selected().equals(Optional.of(path))).findFirst()
+				.ifPresent(f -> getManagedForm().getForm().showControl(f.control()));
+	}
+
 	/** Shows the field or table where something was typed, with its element. */
 	public void showField(TypedValues.Spot spot) {
 		select(spot.element());
@@ -361,12 +370,24 @@ public abstract class DesignFormPage extends FormPage {
 
 	/** Lets the mouse wheel scroll the page rather than change the value under the pointer. */
 	final void passWheel(Control control) {
-		control.addListener(SWT.MouseVerticalWheel, e -> {
-			e.doit = false;
-			ScrolledForm form = getManagedForm().getForm();
-			Point origin = form.getOrigin();
-			form.setOrigin(origin.x, origin.y - e.count * form.getVerticalBar().getIncrement());
+		control.addListener(SWT.MouseVerticalWheel, this::scroll);
+	}
+
+	/** A table keeps the wheel only while it has more rows in that direction. */
+	public final void passWheelUnlessScrolling(Scrollable table) {
+		table.addListener(SWT.MouseVerticalWheel, e -> {
+			ScrollBar bar = table.getVerticalBar();
+			if (e.count > 0 ? bar.getSelection() <= bar.getMinimum() : bar.getSelection() + bar.getThumb() >= bar.getMaximum()) {
+				scroll(e);
+			}
 		});
+	}
+
+	private void scroll(Event wheel) {
+		wheel.doit = false;
+		ScrolledForm form = getManagedForm().getForm();
+		Point origin = form.getOrigin();
+		form.setOrigin(origin.x, origin.y - wheel.count * form.getVerticalBar().getIncrement());
 	}
 
 	/** A composite over the whole width of a column, for tables beside buttons. */

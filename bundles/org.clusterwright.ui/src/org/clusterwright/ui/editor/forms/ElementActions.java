@@ -8,8 +8,8 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.clusterwright.core.edits.Reordering;
 import org.clusterwright.core.edits.Removal;
+import org.clusterwright.core.edits.Reordering;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.RefusedEdit;
@@ -45,6 +45,7 @@ public final class ElementActions {
 	private final Composite buttons;
 	private final List<Action> actions = new ArrayList<>();
 	private final List<Runnable> onInsert = new ArrayList<>();
+	private Button editRows;
 	private boolean removable;
 	private boolean movable;
 
@@ -54,9 +55,14 @@ public final class ElementActions {
 		buttons.setLayoutData(new GridData(SWT.BEGINNING, SWT.BEGINNING, false, false));
 		GridLayoutFactory.fillDefaults().spacing(0, 4).applyTo(buttons);
 		tree.addRefreshListener(this::update);
+		tree.viewer().addPostSelectionChangedListener(e -> update());
 		tree.control().addListener(SWT.KeyDown, e -> {
 			boolean alt = (e.stateMask & SWT.MODIFIER_MASK) == SWT.ALT;
-			if (e.keyCode == SWT.INSERT && !onInsert.isEmpty() && isWritable()) {
+			if (tree.hasSeveralSelected()) {
+				if (e.keyCode == SWT.F2 || e.keyCode == SWT.CR) {
+					tree.control().getDisplay().asyncExec(this::editRows);
+				}
+			} else if (e.keyCode == SWT.INSERT && !onInsert.isEmpty() && isWritable()) {
 				// A dialog that is opened while a key is being handled gets no keys.
 				tree.control().getDisplay().asyncExec(onInsert.get(0));
 			} else if (e.keyCode == SWT.DEL && removable && (e.stateMask & SWT.MODIFIER_MASK) == 0) {
@@ -106,6 +112,11 @@ public final class ElementActions {
 	/** A button that removes the selected element, after asking where others refer to it. */
 	public ElementActions removable() {
 		removable = true;
+		if (!RowsDialog.sharedColumns(tree).isEmpty()) {
+			button("edit-rows", FormMessages.rows_button, e -> e.isPresent() && !RowsDialog.sharedColumns(tree).isEmpty(), this::editRows);
+			editRows = actions.getLast().button();
+			editRows.setToolTipText(FormMessages.rows_tip);
+		}
 		return button("remove", FormMessages.forms_remove, Optional::isPresent, this::remove);
 	}
 
@@ -137,9 +148,17 @@ public final class ElementActions {
 		}));
 	}
 
+	private void editRows() {
+		if (!tree.control().isDisposed() && isWritable() && !tree.selectedElements().isEmpty() && !RowsDialog.sharedColumns(tree).isEmpty()) {
+			new RowsDialog(tree).open();
+		}
+	}
+
 	private void update() {
 		Optional<EObject> selected = tree.selectedElement();
-		actions.stream().filter(a -> !a.button().isDisposed()).forEach(a -> a.button().setEnabled(isWritable() && a.enabled().test(selected)));
+		// Every other button acts on a single row.
+		actions.stream().filter(a -> !a.button().isDisposed())
+				.forEach(a -> a.button().setEnabled(isWritable() && (a.button() == editRows || !tree.hasSeveralSelected()) && a.enabled().test(selected)));
 	}
 
 	private void insert(String title, BiFunction<Cluster, Optional<EObject>, EObject> add) {
@@ -205,7 +224,7 @@ public final class ElementActions {
 	private final class Drag extends DragSourceAdapter {
 		@Override
 		public void dragStart(DragSourceEvent event) {
-			event.doit = isWritable() && tree.selected().isPresent();
+			event.doit = isWritable() && tree.selected().isPresent() && !tree.hasSeveralSelected();
 			LocalSelectionTransfer.getTransfer().setSelection(tree.selected().map(StructuredSelection::new).orElse(StructuredSelection.EMPTY));
 		}
 

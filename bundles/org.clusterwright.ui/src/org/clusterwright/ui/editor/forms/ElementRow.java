@@ -3,6 +3,7 @@ package org.clusterwright.ui.editor.forms;
 import java.util.List;
 import java.util.Objects;
 import org.clusterwright.dsl.ide.ElementPath;
+import org.eclipse.jface.viewers.ITreeContentProvider;
 
 /** A row of an {@link ElementTree}: it stays the same row when the text changes elsewhere. */
 final class ElementRow {
@@ -30,5 +31,28 @@ final class ElementRow {
 	@Override
 	public int hashCode() {
 		return path.hashCode();
+	}
+
+	/** For a viewer whose input is a list of rows. */
+	static final class Contents implements ITreeContentProvider {
+		@Override
+		public Object[] getElements(Object input) {
+			return ((List<?>) input).toArray();
+		}
+
+		@Override
+		public Object[] getChildren(Object parent) {
+			return ((ElementRow) parent).children().toArray();
+		}
+
+		@Override
+		public Object getParent(Object element) {
+			return null;
+		}
+
+		@Override
+		public boolean hasChildren(Object element) {
+			return !((ElementRow) element).children().isEmpty();
+		}
 	}
 }

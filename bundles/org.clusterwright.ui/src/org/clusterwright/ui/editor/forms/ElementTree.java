@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.Regions;
 import org.eclipse.emf.ecore.EObject;
@@ -22,7 +23,6 @@ import org.eclipse.jface.viewers.ColumnViewerEditorActivationStrategy;
 import org.eclipse.jface.viewers.ColumnWeightData;
 import org.eclipse.jface.viewers.FocusCellOwnerDrawHighlighter;
 import org.eclipse.jface.viewers.IStructuredSelection;
-import org.eclipse.jface.viewers.ITreeContentProvider;
 import org.eclipse.jface.viewers.StructuredSelection;
 import org.eclipse.jface.viewers.TreeViewer;
 import org.eclipse.jface.viewers.TreeViewerColumn;
@@ -90,7 +90,7 @@ public final class ElementTree implements Field {
 		FormSection.wide(area);
 		GridLayoutFactory.fillDefaults().numColumns(2).applyTo(area);
 		frame = section.toolkit().createComposite(area);
-		Tree tree = new Tree(frame, SWT.SINGLE | SWT.FULL_SELECTION | SWT.BORDER | SWT.V_SCROLL | SWT.H_SCROLL);
+		Tree tree = new Tree(frame, SWT.MULTI | SWT.FULL_SELECTION | SWT.BORDER | SWT.V_SCROLL | SWT.H_SCROLL);
 		section.toolkit().adapt(tree, true, false);
 		tree.setHeaderVisible(columns.size() > 1 || columns.isEmpty());
 		tree.setData("org.clusterwright.id", this.id);
@@ -102,8 +102,9 @@ public final class ElementTree implements Field {
 		frame.setLayout(layout);
 		viewer = new TreeViewer(tree);
 		viewer.setUseHashlookup(true);
-		viewer.setContentProvider(new Rows());
+		viewer.setContentProvider(new ElementRow.Contents());
 		CellTips.on(viewer);
+		section.page().passWheelUnlessScrolling(tree);
 		keys();
 		setColumns(columns);
 		viewer.setInput(rows);
@@ -112,7 +113,7 @@ public final class ElementTree implements Field {
 		tree.addListener(SWT.KeyDown, e -> {
 			if (e.keyCode == SWT.ESC && selected != null) {
 				revert();
-			} else if (e.keyCode == SWT.F2 && !viewer.isCellEditorActive()) {
+			} else if (e.keyCode == SWT.F2 && !viewer.isCellEditorActive() && !hasSeveralSelected()) {
 				// A row that was selected by an edit rather than by hand has no cell with the focus yet.
 				editFirst();
 			}
@@ -129,7 +130,7 @@ public final class ElementTree implements Field {
 		ColumnViewerEditorActivationStrategy when = new ColumnViewerEditorActivationStrategy(viewer) {
 			@Override
 			protected boolean isEditorActivationEvent(ColumnViewerEditorActivationEvent event) {
-				return switch (event.eventType) {
+				return !hasSeveralSelected() && switch (event.eventType) {
 					case ColumnViewerEditorActivationEvent.MOUSE_DOUBLE_CLICK_SELECTION, ColumnViewerEditorActivationEvent.TRAVERSAL, ColumnViewerEditorActivationEvent.PROGRAMMATIC -> true;
 					case ColumnViewerEditorActivationEvent.KEY_PRESSED -> event.keyCode == SWT.F2 || event.keyCode == SWT.CR || event.keyCode == SWT.KEYPAD_CR;
 					default -> false;
@@ -179,7 +180,7 @@ public final class ElementTree implements Field {
 		viewer.getTree().addListener(SWT.Paint, e -> {
 			if (viewer.getTree().getItemCount() == 0) {
 				e.gc.setForeground(JFaceResources.getColorRegistry().get(JFacePreferences.QUALIFIER_COLOR));
-				e.gc.drawText(text, 6, (viewer.getTree().getHeaderVisible() ? viewer.getTree().getHeaderHeight() : 0) + 6, true);
+				FormWidgets.drawWrapped(e.gc, text, control().getHeaderHeight(), control().getClientArea().width);
 			}
 		});
 		return this;
@@ -233,6 +234,18 @@ public final class ElementTree implements Field {
 
 	public Optional<EObject> selectedElement() {
 		return selected().flatMap(this::element);
+	}
+
+	List<EObject> selectedElements() {
+		return Stream.of(viewer.getStructuredSelection().toArray()).flatMap(row -> element(((ElementRow) row).path()).stream()).toList();
+	}
+
+	boolean hasSeveralSelected() {
+		return control().getSelectionCount() > 1;
+	}
+
+	List<ElementColumn> columns() {
+		return columns;
 	}
 
 	public void addSelectionListener(Runnable listener) {
@@ -461,27 +474,5 @@ public final class ElementTree implements Field {
 		}
 		return ordered.stream().flatMap(c -> c.property().stream().map(p -> c.title() + ": " + p.explain(element, state.effective(), state.snapshot().design().text())))
 				.collect(Collectors.joining("\n\n"));
-	}
-
-	private static final class Rows implements ITreeContentProvider {
-		@Override
-		public Object[] getElements(Object input) {
-			return ((List<?>) input).toArray();
-		}
-
-		@Override
-		public Object[] getChildren(Object parent) {
-			return ((ElementRow) parent).children().toArray();
-		}
-
-		@Override
-		public Object getParent(Object element) {
-			return null;
-		}
-
-		@Override
-		public boolean hasChildren(Object element) {
-			return !((ElementRow) element).children().isEmpty();
-		}
 	}
 }

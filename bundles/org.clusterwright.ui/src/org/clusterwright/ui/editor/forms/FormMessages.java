@@ -382,7 +382,6 @@ public final class FormMessages extends NLS {
 	public static String services_service;
 	public static String services_services;
 	public static String services_title;
-	public static String services_titleShort;
 	public static String services_type;
 	public static String services_unnest;
 	public static String services_vm;
@@ -485,6 +484,13 @@ public final class FormMessages extends NLS {
 	public static String volumes_tree;
 	public static String volumes_volume;
 	public static String volumes_volumeParameters;
+	public static String refusal_show;
+	public static String rows_button;
+	public static String rows_message;
+	public static String rows_tip;
+	public static String rows_title;
+	public static String rows_window;
+	public static String services_noGuests;
 
 	static {
 		initializeMessages("org.clusterwright.ui.editor.forms.messages", FormMessages.class);

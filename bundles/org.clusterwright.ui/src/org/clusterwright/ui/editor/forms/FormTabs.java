@@ -25,7 +25,7 @@ public final class FormTabs {
 
 	public static void show(CTabItem tab, List<Finding> findings) {
 		Optional<Severity> worst = PlacedFindings.worst(findings);
-		var image = worst.map(Icons::of).orElse(null);
+		var image = worst.filter(s -> s != Severity.INFO).map(Icons::of).orElse(null);
 		if (tab.getParent().getData(FOLLOWED) == null) {
 			tab.getParent().setData(FOLLOWED, true);
 			tab.getParent().addListener(SWT.Resize, e -> fit((CTabFolder) e.widget));
@@ -47,7 +47,6 @@ public final class FormTabs {
 		String plain = title.replace("&&", "&");
 		return plain.equals(FormMessages.network_title.replace("&&", "&")) ? FormMessages.network_titleShort
 				: plain.equals(FormMessages.volumes_title.replace("&&", "&")) ? FormMessages.volumes_titleShort
-				: plain.equals(FormMessages.services_title.replace("&&", "&")) ? FormMessages.services_titleShort
 				: title;
 	}
 

@@ -2,7 +2,9 @@ package org.clusterwright.ui.editor.forms;
 
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.ScrolledComposite;
+import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.graphics.Point;
+import org.eclipse.swt.graphics.TextLayout;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Display;
@@ -75,5 +77,16 @@ public final class FormWidgets extends FormToolkit {
 				page.setOrigin(origin.x, y);
 			}
 		}
+	}
+
+	/** Paints the hint of an empty table. */
+	static void drawWrapped(GC gc, String text, int top, int width) {
+		int margin = 6;
+		TextLayout layout = new TextLayout(gc.getDevice());
+		layout.setFont(gc.getFont());
+		layout.setText(text);
+		layout.setWidth(Math.max(1, width - 2 * margin));
+		layout.draw(gc, margin, top + margin);
+		layout.dispose();
 	}
 }

@@ -88,6 +88,7 @@ public final class OptionTable implements Field {
 		viewer = new TableViewer(table);
 		viewer.setContentProvider(ArrayContentProvider.getInstance());
 		CellTips.on(viewer);
+		section.page().passWheelUnlessScrolling(table);
 		editing();
 		TableColumnLayout layout = new TableColumnLayout();
 		frame.setLayout(layout);
@@ -109,7 +110,7 @@ public final class OptionTable implements Field {
 		table.addListener(SWT.Paint, e -> {
 			if (table.getItemCount() == 0) {
 				e.gc.setForeground(JFaceResources.getColorRegistry().get(JFacePreferences.QUALIFIER_COLOR));
-				e.gc.drawText(owner().isEmpty() ? "" : FormMessages.forms_optionNone, 6, table.getHeaderHeight() + 6, true);
+				FormWidgets.drawWrapped(e.gc, owner().isEmpty() ? "" : FormMessages.forms_optionNone, table.getHeaderHeight(), table.getClientArea().width);
 			}
 		});
 		table.addListener(SWT.FocusIn, e -> section.page().focused(this));

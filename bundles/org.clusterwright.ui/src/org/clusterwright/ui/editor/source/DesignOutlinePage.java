@@ -1,6 +1,7 @@
 package org.clusterwright.ui.editor.source;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.ClusterSnapshot;
@@ -127,8 +128,9 @@ final class DesignOutlinePage extends ContentOutlinePage {
 			job.cancel();
 		}
 		Display display = area.getDisplay();
+		Optional<ClusterSnapshot> fallback = session.lastReadable().filter(s -> !state.isReadable());
 		job = Job.createSystem(Messages.session_outlining, monitor -> {
-			List<Item> found = Outline.of(state.design());
+			List<Item> found = fallback.map(s -> Outline.whileBroken(s.design(), state.design())).orElseGet(() -> Outline.of(state.design()));
 			if (!monitor.isCanceled() && !display.isDisposed()) {
 				display.asyncExec(() -> show(found));
 			}

@@ -1,8 +1,13 @@
 package org.clusterwright.ui.editor.source;
 
+import java.util.Optional;
+import org.clusterwright.core.session.DocumentEdit;
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.ui.DesignServices;
+import org.clusterwright.ui.Messages;
+import org.clusterwright.ui.Preferences;
+import org.clusterwright.ui.Waiting;
 import org.eclipse.core.commands.AbstractHandler;
 import org.eclipse.core.commands.ExecutionEvent;
 import org.eclipse.jface.text.ITextSelection;
@@ -24,5 +29,16 @@ public final class FormatHandler extends AbstractHandler {
 			}
 		}));
 		return null;
+	}
+
+	/** Formats the whole design if the preferences ask for it. A text with syntax errors is saved as it is. */
+	public static void beforeSave(SourcePage page) {
+		if (Preferences.formatOnSave()) {
+			String text = page.document().get();
+			Optional<EditResult> result = Waiting.on(Messages.save_formatting, cancelled -> new ClusterEditor(DesignServices.language()).formatted(text, 0, 0));
+			if (result.orElse(null) instanceof EditResult.Edited edited && text.equals(page.document().get())) {
+				DocumentEdit.apply(page.document(), edited.replacements());
+			}
+		}
 	}
 }

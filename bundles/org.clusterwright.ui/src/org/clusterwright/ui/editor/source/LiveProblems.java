@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.clusterwright.core.session.ClusterSession;
+import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.dsl.ide.fixes.QuickFixes;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
-import org.clusterwright.core.session.ClusterSession;
-import org.clusterwright.core.session.ClusterSnapshot;
 import org.eclipse.jface.text.IDocument;
 import org.eclipse.jface.text.Position;
 import org.eclipse.jface.text.quickassist.IQuickFixableAnnotation;
@@ -22,7 +22,7 @@ import org.eclipse.jface.text.source.Annotation;
 import org.eclipse.jface.text.source.IAnnotationModel;
 import org.eclipse.jface.text.source.IAnnotationModelExtension;
 
-/** Shows the findings of the text as it is now, saved or not, as annotations of the editor. The builder's markers are those of the saved file. */
+/** Shows the findings of the text as it is now, saved or not, as annotations of the editor. */
 final class LiveProblems implements AutoCloseable {
 	/** The annotations of saved markers; they would say everything twice, so they have no presentation. */
 	static final String SAVED = "org.clusterwright.ui.savedProblem";

@@ -36,7 +36,8 @@ final class SemanticColours implements AutoCloseable {
 	private final IDocumentListener typing = new IDocumentListener() {
 		@Override
 		public void documentAboutToBeChanged(DocumentEvent event) {
-			regions = regions.moved(event.getOffset(), event.getLength(), event.getText() == null ? 0 : event.getText().length());
+			regions = event.getLength() == document.getLength() ? ColouredRegions.NONE
+					: regions.moved(event.getOffset(), event.getLength(), event.getText() == null ? 0 : event.getText().length());
 		}
 
 		@Override
@@ -62,6 +63,10 @@ final class SemanticColours implements AutoCloseable {
 		}
 		if (DesignPartitions.isLong(document)) {
 			regions = ColouredRegions.NONE;
+			return;
+		}
+		if (!state.isReadable() && session.lastReadable().isPresent() && regions.size() > 0) {
+			// The parser may have given up at a half-typed word. The old colours have moved with the text.
 			return;
 		}
 		Display display = viewer.getTextWidget().getDisplay();

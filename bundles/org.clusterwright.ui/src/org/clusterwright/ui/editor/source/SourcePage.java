@@ -18,6 +18,7 @@ import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.LastWritten;
 import org.clusterwright.ui.help.DesignContexts;
+import org.clusterwright.ui.problems.LiveMarkers;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.resources.IResource;
 import org.eclipse.core.runtime.CoreException;
@@ -53,6 +54,7 @@ import org.eclipse.swt.widgets.Shell;
 import org.eclipse.text.undo.DocumentUndoManagerRegistry;
 import org.eclipse.text.undo.IDocumentUndoManager;
 import org.eclipse.ui.IEditorInput;
+import org.eclipse.ui.IEditorPart;
 import org.eclipse.ui.PlatformUI;
 import org.eclipse.ui.editors.text.EditorsUI;
 import org.eclipse.ui.editors.text.TextEditor;
@@ -87,6 +89,7 @@ public final class SourcePage extends TextEditor {
 	/** For hovers, which run in the background. */
 	private volatile ClusterSnapshot latest;
 	private LiveProblems problems;
+	private Optional<LiveMarkers> markers = Optional.empty();
 	private SemanticColours colours;
 	private FoldingStructure folding;
 	private OccurrenceMarks occurrences;
@@ -203,6 +206,11 @@ public final class SourcePage extends TextEditor {
 		}
 	}
 
+	@Override
+	protected void performSaveAs(IProgressMonitor monitor) {
+		SaveAs.run(this, IProgressMonitor.nullSafe(monitor)).ifPresent(this::setInput);
+	}
+
 	/** Another program has changed the file. */
 	private void settle(boolean saving, IProgressMonitor monitor) {
 		DesignDocuments documents = (DesignDocuments) getDocumentProvider();
@@ -287,6 +295,7 @@ public final class SourcePage extends TextEditor {
 		session.addListener(s -> latest = s);
 		LastWritten.addListener(written);
 		problems = new LiveProblems(getSourceViewer().getAnnotationModel(), document, session);
+		markers = Optional.ofNullable(file).map(f -> new LiveMarkers(f, session));
 		colours = new SemanticColours((SourceViewer) getSourceViewer(), session);
 		folding = new FoldingStructure(viewer(), session, recalledFolds);
 		recalledFolds = Optional.empty();
@@ -303,6 +312,7 @@ public final class SourcePage extends TextEditor {
 			folding.close();
 			colours.close();
 			problems.close();
+			markers.ifPresent(LiveMarkers::close);
 			LastWritten.removeListener(written);
 			session.close();
 			session = null;
@@ -385,9 +395,18 @@ public final class SourcePage extends TextEditor {
 				.orElse(state -> JumpTarget.from(state.design(), caret));
 	}
 
+	/** The history must name the whole editor: it cannot return to a nested one. */
+	@Override
+	protected void markInNavigationHistory() {
+		IEditorPart editor = ((MultiPageEditorSite) getSite()).getMultiPageEditor();
+		if (getSite().getPage().getActiveEditor() == editor) {
+			getSite().getPage().getNavigationHistory().markLocation(editor);
+		}
+	}
+
 	/** Goes to a place so that the user can go back. */
 	public void go(Place place) {
-		getSite().getPage().getNavigationHistory().markLocation(getSite().getPage().getActiveEditor());
+		markInNavigationHistory();
 		reveal(place);
 	}
 

@@ -51,16 +51,16 @@ public final class DrbdPage extends DesignFormPage {
 
 	@Override
 	protected void fill(Composite body) {
-		Composite left = column(body, 1);
-		common(section(left, FormMessages.drbd_common, this::drbd));
-		policies(section(left, FormMessages.drbd_splitBrain, this::drbd));
-		startup(section(left, FormMessages.drbd_startup, this::drbd));
-		new OptionTable(section(left, FormMessages.drbd_commonOptions, this::drbd), "common-options", 9, true, ParameterRow::drbd);
-		Composite right = column(body, 2);
-		resources(section(right, FormMessages.drbd_resources));
-		resource(section(right, FormMessages.drbd_resource, resources::selected));
-		hosts(section(right, FormMessages.drbd_hosts));
-		new OptionTable(section(right, FormMessages.drbd_options, resources::selected), "options", 7, true, ParameterRow::drbd);
+		Composite left = column(body, 2);
+		resources(section(left, FormMessages.drbd_resources));
+		resource(section(left, FormMessages.drbd_resource, resources::selected));
+		hosts(section(left, FormMessages.drbd_hosts));
+		new OptionTable(section(left, FormMessages.drbd_options, resources::selected), "options", 7, true, ParameterRow::drbd);
+		Composite right = column(body, 1);
+		common(section(right, FormMessages.drbd_common, this::drbd));
+		policies(section(right, FormMessages.drbd_splitBrain, this::drbd));
+		startup(section(right, FormMessages.drbd_startup, this::drbd));
+		new OptionTable(section(right, FormMessages.drbd_commonOptions, this::drbd), "common-options", 9, true, ParameterRow::drbd);
 	}
 
 	private Optional<ElementPath> drbd() {

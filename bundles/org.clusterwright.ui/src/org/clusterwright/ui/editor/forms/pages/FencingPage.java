@@ -9,6 +9,7 @@ import static org.clusterwright.model.design.DesignPackage.Literals.FENCE_DEVICE
 import static org.clusterwright.model.design.DesignPackage.Literals.FENCE_METHOD;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -39,12 +40,12 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.Stacks;
-import org.clusterwright.ui.editor.forms.FormHost;
 import org.clusterwright.ui.editor.forms.CopyText;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.ElementActions;
 import org.clusterwright.ui.editor.forms.ElementColumn;
 import org.clusterwright.ui.editor.forms.ElementTree;
+import org.clusterwright.ui.editor.forms.FormHost;
 import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.editor.forms.FormSection;
 import org.clusterwright.ui.editor.forms.FormState;
@@ -55,6 +56,7 @@ import org.eclipse.jface.window.Window;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.ui.dialogs.ElementListSelectionDialog;
+import org.eclipse.ui.dialogs.FilteredList;
 
 /** Fence devices, and how each node is fenced: its methods in order, what fenced will run, how a person tests it. */
 public final class FencingPage extends DesignFormPage {
@@ -131,7 +133,27 @@ public final class FencingPage extends DesignFormPage {
 	/** Asks for an agent; the list narrows while one types. */
 	private void addDevice() {
 		FenceAgents agents = state().map(s -> s.effective().catalog()).orElseGet(Stacks.usual()::catalog).fenceAgents();
-		ElementListSelectionDialog list = new ElementListSelectionDialog(devices.control().getShell(), LabelProvider.createTextProvider(a -> line(agents, (String) a)));
+		ElementListSelectionDialog list = new ElementListSelectionDialog(devices.control().getShell(), LabelProvider.createTextProvider(a -> line(agents, (String) a))) {
+			/** Every name starts with fence_, so match anywhere. */
+			@Override
+			protected FilteredList createFilteredList(Composite parent) {
+				FilteredList filtered = super.createFilteredList(parent);
+				filtered.setFilterMatcher(new FilteredList.FilterMatcher() {
+					private String part = "";
+
+					@Override
+					public void setFilter(String pattern, boolean ignoreCase, boolean ignoreWildCards) {
+						part = pattern.replace("*", "").strip().toLowerCase(Locale.ROOT);
+					}
+
+					@Override
+					public boolean match(Object name) {
+						return line(agents, (String) name).contains(part);
+					}
+				});
+				return filtered;
+			}
+		};
 		list.setTitle(FormMessages.fencing_addTitle);
 		list.setMessage(FormMessages.fencing_addAsk);
 		list.setElements(agents.names().toArray());

@@ -79,6 +79,7 @@ public final class ServicesPage extends DesignFormPage {
 		guests = ElementTree.table(section, "guests", 6, s -> Statements.all(s.cluster(), Guest.class), ElementColumn.of(FormMessages.services_columnName, 12, FeatureProperty.name()),
 				ElementColumn.of(FormMessages.services_columnMemory, 9, SettingProperty.of("memory")), ElementColumn.of(FormMessages.services_columnCpus, 6, SettingProperty.of("cpus")),
 				ElementColumn.of(FormMessages.services_columnPrefers, 14, prefers()));
+		guests.whenEmpty(FormMessages.services_noGuests);
 		new ElementActions(guests).add("add", FormMessages.forms_add, GuestEdits::add).removable().movable();
 	}
 

@@ -68,17 +68,17 @@ public final class VolumesPage extends DesignFormPage {
 	protected void fill(Composite body) {
 		Composite left = column(body, 3);
 		tree(section(left, FormMessages.volumes_tree));
-		FormSection lvm = section(left, FormMessages.volumes_lvm);
-		lvm.note(FormMessages.volumes_lvmNote);
-		new OptionTable(lvm, "lvm", 6, false, ParameterRow::lvm);
+		volume = section(left, FormMessages.volumes_volume, this::selectedVolume);
+		volume(volume);
+		volumeMore = section(left, FormMessages.volumes_volumeParameters, this::selectedVolume);
+		new OptionTable(volumeMore, "volume-parameters", 5, false, o -> o instanceof Block b ? ParameterRow.of(b, VOLUME_FIELDS) : List.of());
 		Composite right = column(body, 1);
 		group(section(right, FormMessages.volumes_group, this::selectedGroup));
-		volume = section(right, FormMessages.volumes_volume, this::selectedVolume);
-		volume(volume);
-		volumeMore = section(right, FormMessages.volumes_volumeParameters, this::selectedVolume);
-		new OptionTable(volumeMore, "volume-parameters", 5, false, o -> o instanceof Block b ? ParameterRow.of(b, VOLUME_FIELDS) : List.of());
 		new OptionTable(section(right, FormMessages.volumes_groupParameters, this::selectedGroup), "group-parameters", 4, false,
 				o -> o instanceof Block b ? ParameterRow.of(b, GROUP_FIELDS) : List.of());
+		FormSection lvm = section(right, FormMessages.volumes_lvm);
+		lvm.note(FormMessages.volumes_lvmNote);
+		new OptionTable(lvm, "lvm", 6, false, ParameterRow::lvm);
 	}
 
 	@Override
