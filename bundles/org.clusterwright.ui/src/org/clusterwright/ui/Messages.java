@@ -392,6 +392,12 @@ public final class Messages extends NLS {
 	public static String welcome_tour;
 	public static String welcome_tourText;
 	public static String welcome_steps;
+	public static String refusal_show;
+	public static String rows_button;
+	public static String rows_message;
+	public static String rows_tip;
+	public static String rows_title;
+	public static String rows_window;
 
 	static {
 		initializeMessages("org.clusterwright.ui.messages", Messages.class);

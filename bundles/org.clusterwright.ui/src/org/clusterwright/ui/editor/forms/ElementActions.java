@@ -17,6 +17,7 @@ import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.ui.DesignServices;
+import org.clusterwright.ui.Messages;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -113,9 +114,9 @@ public final class ElementActions {
 	public ElementActions removable() {
 		removable = true;
 		if (!RowsDialog.sharedColumns(tree).isEmpty()) {
-			button("edit-rows", FormMessages.rows_button, e -> e.isPresent() && !RowsDialog.sharedColumns(tree).isEmpty(), this::editRows);
+			button("edit-rows", Messages.rows_button, e -> e.isPresent() && !RowsDialog.sharedColumns(tree).isEmpty(), this::editRows);
 			editRows = actions.getLast().button();
-			editRows.setToolTipText(FormMessages.rows_tip);
+			editRows.setToolTipText(Messages.rows_tip);
 		}
 		return button("remove", FormMessages.forms_remove, Optional::isPresent, this::remove);
 	}

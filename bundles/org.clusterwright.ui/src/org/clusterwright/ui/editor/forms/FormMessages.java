@@ -484,12 +484,6 @@ public final class FormMessages extends NLS {
 	public static String volumes_tree;
 	public static String volumes_volume;
 	public static String volumes_volumeParameters;
-	public static String refusal_show;
-	public static String rows_button;
-	public static String rows_message;
-	public static String rows_tip;
-	public static String rows_title;
-	public static String rows_window;
 	public static String services_noGuests;
 
 	static {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.clusterwright.core.session.TypedValues;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.Icons;
+import org.clusterwright.ui.Messages;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.swt.SWT;
@@ -58,7 +59,7 @@ public final class RefusalBar {
 		reason.setData("org.clusterwright.id", "refusal.reason");
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(reason);
 		Link link = new Link(bar, SWT.NONE);
-		link.setText(FormMessages.refusal_show);
+		link.setText(Messages.refusal_show);
 		link.addListener(SWT.Selection, e -> editor.showField(spot));
 	}
 }

@@ -11,6 +11,7 @@ import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.ui.AreaDialog;
+import org.clusterwright.ui.Messages;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.osgi.util.NLS;
@@ -29,7 +30,7 @@ final class RowsDialog extends AreaDialog {
 	private final Map<ElementColumn, Supplier<String>> fields = new LinkedHashMap<>();
 
 	RowsDialog(ElementTree tree) {
-		super(tree.control().getShell(), FormMessages.rows_window, 2);
+		super(tree.control().getShell(), Messages.rows_window, 2);
 		page = tree.page();
 		rows = tree.selectedElements();
 		columns = sharedColumns(tree);
@@ -42,8 +43,8 @@ final class RowsDialog extends AreaDialog {
 
 	@Override
 	protected void fill(Composite area) {
-		setTitle(rows.size() == 1 ? ElementsInText.title(rows.getFirst()) : NLS.bind(FormMessages.rows_title, rows.size()));
-		setMessage(rows.size() == 1 ? FormMessages.rows_tip : FormMessages.rows_message);
+		setTitle(rows.size() == 1 ? ElementsInText.title(rows.getFirst()) : NLS.bind(Messages.rows_title, rows.size()));
+		setMessage(rows.size() == 1 ? Messages.rows_tip : Messages.rows_message);
 		for (ElementColumn column : columns) {
 			new Label(area, SWT.NONE).setText(column.title() + ":");
 			Control field = field(area, column);
@@ -81,7 +82,7 @@ final class RowsDialog extends AreaDialog {
 		values.values().removeIf(String::isEmpty);
 		List<ElementPath> paths = rows.stream().map(ElementPath::of).toList();
 		getButton(OK).setEnabled(false);
-		page.edit(FormMessages.rows_window, cluster -> {
+		page.edit(Messages.rows_window, cluster -> {
 			List<EObject> elements = paths.stream().map(path -> path.find(cluster).orElseThrow(() -> new RefusedEdit(FormMessages.forms_gone))).toList();
 			elements.forEach(element -> values.forEach((column, value) -> write(element, column, value)));
 		}, this::finish);
