@@ -4,18 +4,18 @@ import org.clusterwright.dsl.validation.ClusterDslValidator;
 import org.clusterwright.dsl.validation.pacemaker.CibChecks;
 import org.clusterwright.dsl.validation.pacemaker.ConfigureChecks;
 import org.clusterwright.dsl.validation.pacemaker.CorosyncChecks;
+import org.clusterwright.dsl.validation.pacemaker.DeviceFileChecks;
 import org.clusterwright.dsl.validation.pacemaker.DrbdVersionChecks;
 import org.clusterwright.dsl.validation.pacemaker.OverrideSafetyChecks;
 import org.clusterwright.dsl.validation.pacemaker.RetiredChecks;
 import org.clusterwright.dsl.validation.pacemaker.StorageToolChecks;
-import org.clusterwright.dsl.validation.pacemaker.DeviceFileChecks;
 import org.clusterwright.dsl.validation.rhcs3.BootChecks;
 import org.clusterwright.dsl.validation.rhcs3.ClusterConfChecks;
 import org.clusterwright.dsl.validation.rhcs3.DrbdHandlerChecks;
-import org.clusterwright.dsl.validation.rhcs3.ExclusiveChecks;
 import org.clusterwright.dsl.validation.rhcs3.FencedChecks;
 import org.clusterwright.dsl.validation.rhcs3.NetworkScriptChecks;
 import org.clusterwright.dsl.validation.rhcs3.QuorumDiskChecks;
+import org.clusterwright.dsl.validation.rhcs3.RgmanagerChecks;
 import org.clusterwright.dsl.validation.rhcs3.StorageStartChecks;
 import org.clusterwright.dsl.validation.rhcs3.TotemChecks;
 import org.clusterwright.dsl.validation.rhcs3.VirtInstallChecks;
@@ -24,7 +24,7 @@ import org.eclipse.xtext.validation.ComposedChecks;
 /** The rules of the language, and the stacks' own. */
 @ComposedChecks(validators = {
 		// the cluster
-		ClusterConfChecks.class, TotemChecks.class, FencedChecks.class, QuorumDiskChecks.class, ExclusiveChecks.class, StorageStartChecks.class,
+		ClusterConfChecks.class, TotemChecks.class, FencedChecks.class, QuorumDiskChecks.class, RgmanagerChecks.class, StorageStartChecks.class,
 		RetiredChecks.class, CorosyncChecks.class, CibChecks.class, ConfigureChecks.class, OverrideSafetyChecks.class,
 
 		// the system

@@ -127,7 +127,7 @@ public class ResourceChecks extends DslChecks {
 
 	private void collides(Map<List<String>, EffectiveResource> seen, EffectiveResource resource, String key, String value, EObject place, EStructuralFeature feature) {
 		EffectiveResource other = seen.putIfAbsent(List.of(resource.type(), key, value), resource);
-		if (other != null && !(other.text().equals(resource.text()) && !key.equals("name"))) {
+		if (other != null && other.design() != resource.design() && !(other.text().equals(resource.text()) && !key.equals("name"))) {
 			report(Code.RESOURCE_COLLISION, place, feature, other.text(), resource.text(), key, value);
 		}
 	}

@@ -1,10 +1,12 @@
 package org.clusterwright.dsl.validation.rhcs3;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
@@ -17,11 +19,12 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.findings.Code;
+import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
 
-/** Exclusive services of rgmanager. */
+/** What follows from rgmanager having no clones: a service on each node is a service like any other. */
 @ForStack(StackName.RHCS3)
-public class ExclusiveChecks extends DslChecks {
+public class RgmanagerChecks extends DslChecks {
 	/** An exclusive service takes no node where another one runs, and storage services run on all. */
 	@Check
 	public void exclusiveServiceFindsANode(Cluster cluster) {
@@ -57,5 +60,13 @@ public class ExclusiveChecks extends DslChecks {
 
 	private static String names(List<EffectiveService> services) {
 		return Wording.list(services.stream().map(s -> "'" + s.name().value() + "'").toList());
+	}
+
+	/** Each instance of a per-node service would define its inline resources again. */
+	@Check
+	public void resourcesAreDefinedOnce(Cluster cluster) {
+		Set<EObject> seen = new HashSet<>();
+		effective(cluster).services().defined().stream().filter(r -> !catalog(cluster).resourceAgents().isSingle(r.type()) && !seen.add(r.design()))
+				.forEach(r -> report(Code.RESOURCE_COLLISION, r.design(), Literals.NAMED__NAME, r.text(), r.text(), "name", r.name().value()));
 	}
 }

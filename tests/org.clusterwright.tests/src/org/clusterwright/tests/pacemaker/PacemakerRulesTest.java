@@ -1,0 +1,79 @@
+package org.clusterwright.tests.pacemaker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import org.clusterwright.model.catalog.Catalog;
+import org.clusterwright.model.catalog.SettingSpec;
+import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Finding;
+import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.tests.Designs;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each row changes one thing in a sound design, and names a problem that this adds. */
+class PacemakerRulesTest {
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			no-equivalent      | services | stack debian12     | $0 cman { disable-openais yes }
+			no-equivalent      | services | stack debian12     | $0 quorumd { label q }
+			no-equivalent      | services | recovery relocate  | recovery restart-disable
+			no-equivalent      | services | start script httpd | $0 { independent-subtree 1 }
+			no-equivalent      | services | plug [12]          | $0 action off
+			nearest-equivalent | services | max-restarts 2     | $0 restart-expire-time 600s
+			nearest-equivalent | san      | migrate-timeout 600s | exclusive yes
+			managed-twice      | services | max-restarts 2     | start systemd apache2
+			cib-impossible     | services | ocf:pacemaker:Dummy | Dummy
+			cib-impossible     | services | max-restarts 2     | start drbd x { resource missing }
+			corosync-refuses   | services | token 5s           | transport udpu
+			corosync-refuses   | services | token 5s           | crypto-hash none
+			corosync-refuses   | services | stack debian12     | $0 quorum two-node
+			corosync-refuses   | services | highest            | "a { b"
+			token-short        | services | token 5s           | token 500ms
+			qdevice-host       | services | host arbiter  tie  | host b tie
+			fence-race         | services | 'qdevice.*| delay 15s' | ''
+			waits-for-all      | services | qdevice.*          | ''
+			two-links-with-dlm | san      | eno2 migration     | eno2 ring1
+			unsafe-property    | san      | stack el9          | $0 pacemaker { no-quorum-policy stop }
+			unsafe-property    | san      | stack el9          | $0 pacemaker { stonith-enabled no }
+			timeout-short      | services | stop-timeout 120s  | stop-timeout 5s
+			resource-renamed   | san      | service sql        | service dlm
+			storage-service-folded | san  | start script smb   | ''
+			""")
+	void isReported(String code, String name, String pattern, String replacement) {
+		String design = Cases.design(name);
+		assertFalse(Designs.codes(design).contains(code));
+		List<String> codes = Designs.codes(design.replaceAll(pattern, replacement));
+		assertTrue(codes.contains(code) && !codes.contains(Code.SYNTAX.id()) && !codes.contains(Code.CHECK_FAILED.id()), codes.toString());
+	}
+
+	@Test
+	void theTutorialHearsWhatChanges() {
+		List<Finding> findings = Designs.LANGUAGE.validate(Cases.design("an-clusterA.cluster")).findings();
+		assertEquals(4, findings.stream().filter(f -> f.code() == Code.AUTOSTART_IGNORED).count());
+		assertEquals(List.of(), findings.stream().filter(f -> f.isError() || f.code() == Code.POST_JOIN_DELAY || f.code() == Code.SECAUTH_OFF).toList());
+	}
+
+	/** Otherwise a design that is sound on EL6 would stop at "unknown parameter". */
+	@Test
+	void everyWordOfEl6IsKnownOrRetired() {
+		Catalog old = Stacks.named(StackName.RHCS3).catalog();
+		Catalog now = Stacks.named(StackName.EL9).catalog();
+		List<String> lost = new ArrayList<>();
+		for (String block : old.blocks()) {
+			old.named(block).stream().map(SettingSpec::key).filter(k -> now.spec(block, k).isEmpty() && now.retired(block, k).isEmpty()).forEach(k -> lost.add(block + " " + k));
+		}
+		for (String type : old.resourceAgents().types()) {
+			now.resourceAgents().of(type).ifPresent(agent -> old.resourceAgents().of(type).orElseThrow().parameters().keySet().stream()
+					.filter(k -> !agent.parameters().containsKey(k) && now.retired("resource." + type, k).isEmpty()).forEach(k -> lost.add(type + " " + k)));
+		}
+		assertEquals(List.of(), lost);
+	}
+}
