@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,13 +24,25 @@ import org.junit.jupiter.api.Test;
 /** Programs and files of one stack are known in its own rooms only; everybody else asks {@code model.effective.Stack}. Comments may name them. */
 class StackRoomsTest {
 	/** The rooms of {@code rhcs3}, by package or class: its facts and rules, its manual, and the native formats that its list in NativeFormats names. */
-	private static final List<String> OWN = List.of("model.stack", "dsl.validation.rhcs3", "core.runbook.rhcs3", "core.migrate.LeavingRhcs3", "formats.clusterconf", "formats.drbd", "formats.fencepeer", "formats.gfs2",
+	private static final List<String> OWN = List.of("model.stack.rhcs3", "model.stack.linux",
+			// They accept the words of a design that comes from EL6.
+			"model.stack.pacemaker.PacemakerStack", "model.stack.pacemaker.Primitives", "model.stack.pacemaker.Stonith",
+			"dsl.validation.rhcs3", "core.runbook.rhcs3", "core.migrate.LeavingRhcs3", "formats.clusterconf", "formats.drbd", "formats.fencepeer", "formats.gfs2",
 			"formats.guests", "formats.iptables", "formats.lvm", "formats.netboot", "formats.partitions", "formats.services", "formats.Procedure",
 			// The fields of the section cman.
 			"ui.editor.forms.pages.OverviewPage",
 			// They speak with machines of any stack, whose own answers say what runs there.
 			"remote", "core.logs", "core.live", "core.status", "core.runbook.RunbookStep", "core.cli.NodeLogin", "core.cli.Ssh");
 	private static final Pattern PROGRAMS = Pattern.compile("(?i)(?<![a-z_])(cman|rgmanager|clvmd|ricci|modclusterd|chkconfig|el6)(?![a-z])|/etc/(rc\\.d/)?init\\.d|cluster\\.conf|obliterate-peer");
+	/** They map a stack's name to its parts. */
+	private static final List<String> REGISTRIES = List.of("model.stack", "formats.stacks", "core.export.Manuals", "core.migrate.Departure");
+	/** Beside the packages that are named after a stack: the formats that only it has, and the way from one to the other. */
+	private static final List<String> OF_ONE_STACK = List.of("formats.clusterconf", "formats.fencepeer", "formats.cib", "formats.corosync", "core.migrate.LeavingRhcs3");
+	private static final String CONSTANT = "(?:StackName\\.|Distribution\\.)?(?:" + String.join("|", StackName.all()).toUpperCase(Locale.ROOT) + ")\\b";
+	private static final String NAME = "(?:" + CONSTANT + "|\"(?:" + String.join("|", StackName.all()) + ")\"|Stacks\\.usual\\(\\)(?!\\.))";
+	private static final Pattern QUESTION = Pattern.compile(String.join("|", "(?:[=!]= |case |equals\\()" + NAME, "(?<![\\w.])" + NAME + "(?: [=!]=|\\.equals|::equals)",
+			"\\b(?:is|uses)(?:Legacy|Modern|Pacemaker|Rhcs3|Debian|El[0-9])\\w*\\(", "programs\\(\\)\\.(?:system|membership|services)\\(\\)\\.(?:equals|startsWith|contains)",
+			"org\\.clusterwright\\.model\\.stack\\.(?:rhcs3|pacemaker)\\."));
 	/** Texts are matched first, so that a comment's beginning inside one is none. */
 	private static final Pattern COMMENT = Pattern.compile("(\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)++')|/\\*.*?\\*/|//[^\\n]*", Pattern.DOTALL);
 
@@ -37,12 +50,31 @@ class StackRoomsTest {
 	void programsOfAStackAreKnownInItsRoomsOnly() throws IOException {
 		List<String> found = new ArrayList<>();
 		for (Path file : sources()) {
-			String name = file.toString().replaceFirst(".*/src/org/clusterwright/", "").replace(".java", "").replace('/', '.');
-			if (OWN.stream().noneMatch(o -> name.equals(o) || name.startsWith(o + "."))) {
+			String name = name(file);
+			if (!isIn(OWN, name)) {
 				programs(Files.readString(file)).forEach(l -> found.add(name + ": " + l));
 			}
 		}
 		assertEquals(List.of(), found, "ask the design's stack instead");
+	}
+
+	@Test
+	void neutralCodeNeverAsksWhichStackItIs() throws IOException {
+		List<String> found = new ArrayList<>();
+		for (Path file : sources()) {
+			String name = name(file);
+			if (!name.contains(".rhcs3.") && !name.contains(".pacemaker.") && !isIn(REGISTRIES, name) && !isIn(OF_ONE_STACK, name)) {
+				lines(QUESTION, Files.readString(file)).forEach(l -> found.add(name + ": " + l));
+			}
+		}
+		assertEquals(List.of(), found, "ask the stack for the fact that you need");
+	}
+
+	@Test
+	void aQuestionIsFoundAndADefaultIsNot() {
+		List<String> questions = List.of("if (stack.name() == StackName.EL9) {", "case DEBIAN12 -> 1;", "\"rhcs3\".equals(name)", "stack != Stacks.usual()", "stack.usesPacemaker()",
+				"programs().services().equals(x)", "import org.clusterwright.model.stack.pacemaker.PacemakerStack;");
+		assertEquals(questions, lines(QUESTION, String.join("\n", questions) + "\nchosen.orElse(StackName.EL9);"));
 	}
 
 	/** Else they would judge the designs of other stacks too. */
@@ -76,8 +108,20 @@ class StackRoomsTest {
 		return sources;
 	}
 
+	private static String name(Path file) {
+		return file.toString().replaceFirst(".*/src/org/clusterwright/", "").replace(".java", "").replace('/', '.');
+	}
+
+	private static boolean isIn(List<String> rooms, String name) {
+		return rooms.stream().anyMatch(room -> name.equals(room) || name.startsWith(room + "."));
+	}
+
 	private static List<String> programs(String source) {
+		return lines(PROGRAMS, source);
+	}
+
+	private static List<String> lines(Pattern pattern, String source) {
 		String code = COMMENT.matcher(source).replaceAll(m -> m.group(1) == null ? "" : Matcher.quoteReplacement(m.group(1)));
-		return code.lines().map(String::strip).filter(l -> PROGRAMS.matcher(l).find()).toList();
+		return code.lines().map(String::strip).filter(l -> pattern.matcher(l).find()).toList();
 	}
 }
