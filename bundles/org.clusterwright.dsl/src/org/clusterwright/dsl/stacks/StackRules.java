@@ -6,6 +6,7 @@ import org.clusterwright.dsl.validation.pacemaker.ConfigureChecks;
 import org.clusterwright.dsl.validation.pacemaker.CorosyncChecks;
 import org.clusterwright.dsl.validation.pacemaker.DeviceFileChecks;
 import org.clusterwright.dsl.validation.pacemaker.DrbdVersionChecks;
+import org.clusterwright.dsl.validation.pacemaker.El9AgentChecks;
 import org.clusterwright.dsl.validation.pacemaker.OverrideSafetyChecks;
 import org.clusterwright.dsl.validation.pacemaker.RetiredChecks;
 import org.clusterwright.dsl.validation.pacemaker.StorageToolChecks;
@@ -25,7 +26,7 @@ import org.eclipse.xtext.validation.ComposedChecks;
 @ComposedChecks(validators = {
 		// the cluster
 		ClusterConfChecks.class, TotemChecks.class, FencedChecks.class, QuorumDiskChecks.class, RgmanagerChecks.class, StorageStartChecks.class,
-		RetiredChecks.class, CorosyncChecks.class, CibChecks.class, ConfigureChecks.class, OverrideSafetyChecks.class,
+		RetiredChecks.class, CorosyncChecks.class, CibChecks.class, El9AgentChecks.class, ConfigureChecks.class, OverrideSafetyChecks.class,
 
 		// the system
 		BootChecks.class, NetworkScriptChecks.class, DeviceFileChecks.class,

@@ -70,6 +70,11 @@ public final class KeySteps implements NativeFormat {
 		script.line("'").out().put(fixed, KEY);
 		for (KeyFile key : keys) {
 			script.line("# " + key.purpose() + ".");
+			String directory = key.path().value().replaceFirst("[^/]*$", "");
+			if (!directory.equals("/etc/corosync/") && !cluster.stack().configuration().path().startsWith(directory)) {
+				String mkdir = "mkdir -p " + ShellWords.quote(directory);
+				script.line(mkdir).line("for host in $others; do ssh \"root@$host\" " + ShellWords.quote(mkdir) + "; done");
+			}
 			script.out().put(fixed, "key ").put(key.path().origin(), ShellWords.quote(key.path().value())).line(fixed, " " + key.bytes());
 		}
 		return List.of(script.finish(Procedure.KEYS));

@@ -25,4 +25,9 @@ public final class RetiredWords {
 		String found = advice.get(block + " " + key);
 		return Optional.ofNullable(found != null ? found : advice.get(block.startsWith("resource.") ? "resource " + key : block + " *"));
 	}
+
+	/** The key of the design that an option stands for: {@code independent-subtree} for {@code __independent_subtree}. */
+	public static String keyOf(String option) {
+		return option.replaceFirst("^__(?=max_restarts|restart_)", "subtree-").replaceFirst("^__", "").replace('_', '-');
+	}
 }

@@ -26,7 +26,9 @@ class StackRoomsTest {
 	/** The rooms of {@code rhcs3}, by package or class: its facts and rules, its manual, and the native formats that its list in NativeFormats names. */
 	private static final List<String> OWN = List.of("model.stack.rhcs3", "model.stack.linux",
 			// They accept the words of a design that comes from EL6.
-			"model.stack.pacemaker.PacemakerStack", "model.stack.pacemaker.Primitives", "model.stack.pacemaker.Stonith",
+			"model.stack.pacemaker.PacemakerStack", "model.stack.pacemaker.Primitives", "model.stack.pacemaker.Stonith", "model.stack.pacemaker.StorageTheme",
+			"model.stack.pacemaker.SystemSettings", "model.stack.pacemaker.SystemdUnits",
+			// More rooms of rhcs3.
 			"dsl.validation.rhcs3", "core.runbook.rhcs3", "core.migrate.LeavingRhcs3", "formats.clusterconf", "formats.drbd", "formats.fencepeer", "formats.gfs2",
 			"formats.guests", "formats.iptables", "formats.lvm", "formats.netboot", "formats.partitions", "formats.services", "formats.Procedure",
 			// The fields of the section cman.

@@ -139,6 +139,12 @@ class PacemakerFilesTest {
 	}
 
 	@Test
+	void wordsOfEl6DoNotReachTheAgents() {
+		String cib = Cases.cib(Cases.design("services").replace("fence_apc at pdu1 {", "fence_apc_snmp at pdu1 { udpport 1161").replace("stop-timeout 120s", "option self_fence 1"));
+		assertTrue(cib.contains("name=\"ipport\" value=\"1161\"") && !cib.contains("self_fence"), cib);
+	}
+
+	@Test
 	void editsKeepToTheSpellingOfTheDesign() {
 		assertEquals("port", Stacks.fenceWords(Designs.effective(Cases.design("three-nodes.cluster")).design()).plug());
 		assertEquals("plug", Stacks.fenceWords(Designs.effective(Cases.design("san")).design()).plug());

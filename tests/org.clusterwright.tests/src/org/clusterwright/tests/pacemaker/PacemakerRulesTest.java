@@ -27,6 +27,11 @@ class PacemakerRulesTest {
 			no-equivalent      | services | recovery relocate  | recovery restart-disable
 			no-equivalent      | services | start script httpd | $0 { independent-subtree 1 }
 			no-equivalent      | services | plug [12]          | $0 action off
+			no-equivalent      | services | stop-timeout 120s  | option self_fence 1
+			no-equivalent      | services | lanplus yes        | inet4_only yes
+			no-equivalent      | san      | fence_scsi         | fence_drac
+			cib-impossible     | services | max-restarts 2     | depend service:1st-web
+			nearest-equivalent | services | script httpd       | script custom
 			nearest-equivalent | services | max-restarts 2     | $0 restart-expire-time 600s
 			nearest-equivalent | san      | migrate-timeout 600s | exclusive yes
 			managed-twice      | services | max-restarts 2     | start systemd apache2

@@ -6,6 +6,7 @@ import static org.clusterwright.dsl.ide.fixes.FixRule.of;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.design.Block;
@@ -25,6 +26,8 @@ final class ParameterFixes {
 	static final List<FixRule> RULES = List.of(
 			of(Code.UNKNOWN_PARAMETER, ParameterFixes::nearest),
 			also(Code.UNKNOWN_PARAMETER, "remove", p -> p.at(Setting.class).stream().flatMap(s -> p.change(s, "Remove '" + s.getKey() + "'", EcoreUtil::remove))),
+			of(Code.NO_EQUIVALENT, p -> p.at(Setting.class).stream().flatMap(s -> p.change(s, "Remove '" + s.getKey() + "'", EcoreUtil::remove))),
+			FixRule.removing(Code.AUTOSTART_IGNORED, "Remove 'autostart no'"),
 			of(Code.UNKNOWN_SECTION, ParameterFixes::nearestSection),
 			of(Code.ONE_VALUE_ONLY, p -> p.at(Setting.class).stream().flatMap(s -> p.change(s, "Keep only '" + Settings.text(s.getValues().get(0)) + "'",
 					x -> x.getValues().subList(1, x.getValues().size()).clear()))),

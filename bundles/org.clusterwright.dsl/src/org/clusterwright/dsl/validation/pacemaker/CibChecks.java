@@ -3,6 +3,7 @@ package org.clusterwright.dsl.validation.pacemaker;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -97,5 +98,17 @@ public class CibChecks extends DslChecks {
 	private void atLeast(Block block, String key, String advised) {
 		Settings.parsed(block, key, Duration::parse).filter(t -> t.value().millis() < Duration.parse(advised).millis())
 				.ifPresent(t -> reportOrigin(Code.TIMEOUT_SHORT, t.origin(), key, advised));
+	}
+
+	/** Pacemaker would start none of them. */
+	@Check
+	public void dependenciesEnd(Cluster cluster) {
+		Map<String, Effective<String>> depends = new LinkedHashMap<>();
+		effective(cluster).services().all().forEach(s -> s.parameter("depend").ifPresent(d -> depends.put(s.id(), d.value())));
+		depends.forEach((id, first) -> {
+			if (Stream.iterate(first, Objects::nonNull, d -> depends.get(d.value())).limit(depends.size()).anyMatch(d -> d.value().equals(id))) {
+				reportOrigin(Code.CIB_IMPOSSIBLE, first.origin(), id + " ends up depending on itself");
+			}
+		});
 	}
 }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.Catalog;
+import org.clusterwright.model.catalog.RetiredWords;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
@@ -40,8 +41,10 @@ public class RetiredChecks extends DslChecks {
 	@Check
 	public void optionHasAPlace(Option option) {
 		EObject owner = option.eContainer();
-		if (owner instanceof Cluster || owner instanceof Node || owner instanceof Heuristic || String.valueOf(option.getKey()).startsWith("__")) {
+		if (owner instanceof Cluster || owner instanceof Node || owner instanceof Heuristic) {
 			report(Code.NO_EQUIVALENT, option, Literals.OPTION__KEY, "The option '" + option.getKey() + "'", "Use a 'configure cib' or 'configure corosync' block.");
+		} else if (option.getKey() != null && owner instanceof Block block && Catalog.blockName(block).matches("service|vmservice|resource\\.(?!agent$).*")) {
+			advice(block, RetiredWords.keyOf(option.getKey())).ifPresent(advice -> report(Code.NO_EQUIVALENT, option, Literals.OPTION__KEY, "'" + option.getKey() + "'", advice));
 		}
 	}
 

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
  */
 public final class CommandParameters {
 	/** What a shell runs: further tests of a guest, tests of the quorum disk. DRBD's handlers are of this kind too. */
-	private static final Set<String> SHELL = Set.of("status-program", "program");
+	private static final Set<String> SHELL = Set.of("status-program", "program", "external-monitor30-cmd");
 	/** Programs, and directories that programs are taken from. */
-	private static final Pattern PROGRAM = Pattern.compile("file|agent|.+-script|.+-userexit|dir-executable|java-home|(?!api-|store-|override-).+-path");
+	private static final Pattern PROGRAM = Pattern.compile("file|agent|(?:client-)?binary|pgctl|psql|httpd|slapd|ldapsearch|rndc|.+-script|.+-userexit|dir-executable|java-home|(?!api-|store-|override-).+-path");
 	/** Arguments that a program gets as they are; some programs can be told by them to run others. */
 	private static final Pattern ARGUMENTS = Pattern.compile("(?:ssh|httpd|mysqld|named|nmbd|smbd|slapd|postmaster|catalina)-options|(?:hypervisor|migration)-uri");
 

@@ -38,6 +38,8 @@ final class FenceResources {
 	private static final Set<String> BY_KEYS = Set.of("fence_scsi", "fence_mpath");
 	/** What else these agents call the plug. */
 	private static final Map<String, String> PLUGS = Map.of("fence_xvm", "domain", "fence_virt", "domain", "fence_mpath", "key");
+	/** Names of EL6 that today's metadata no longer mentions, and their successors. */
+	private static final Map<String, String> DROPPED = Map.of("udpport", "ipport", "timeout", "ipmitool_timeout", "nodename", "plug", "corosync-cmap_path", "corosync_cmap_path");
 	private static final Pattern MAPPABLE = Pattern.compile("[A-Za-z0-9_./,-]+");
 
 	/** A stonith resource, and for each node that it fences the plug. Either all have one or none has. */
@@ -144,7 +146,7 @@ final class FenceResources {
 		return instances.get(device).getLast();
 	}
 
-	private static NameValues parameters(EffectiveFenceDevice device, List<Parameter> ofCall) {
+	private NameValues parameters(EffectiveFenceDevice device, List<Parameter> ofCall) {
 		NameValues values = new NameValues(Origin.derived(device.design(), "the nodes whose methods call the device"));
 		for (Parameter parameter : device.parameters()) {
 			if (parameter.isOption()) {
@@ -157,14 +159,22 @@ final class FenceResources {
 		return values;
 	}
 
-	private static void translate(EffectiveFenceDevice device, Parameter parameter, NameValues values) {
+	private void translate(EffectiveFenceDevice device, Parameter parameter, NameValues values) {
 		Effective<String> value = Fencing.nativeValue(parameter);
 		if (parameter.key().equals("delay")) {
 			values.put("pcmk_delay_base", value.map(v -> v.matches("[0-9]+") ? v + "s" : v));
+		} else if (parameter.key().matches("inet[46]_only") && !knows(device, "identity_file")) {
+			cib.report(Code.NO_EQUIVALENT, value.origin(), "'" + parameter.key() + "'", "Only agents that use SSH still take it; set the device's address instead of its name.");
+		} else if (DROPPED.containsKey(parameter.key()) && knows(device, DROPPED.get(parameter.key()))) {
+			values.put(DROPPED.get(parameter.key()), value);
 		} else if (!ACTION.contains(parameter.key())) {
 			values.put(device.metadata().stream().flatMap(a -> a.parameters().values().stream()).filter(p -> p.was().filter(parameter.key()::equals).isPresent())
 					.map(FenceAgent.Parameter::name).findFirst().orElse(parameter.key()), value);
 		}
+	}
+
+	private static boolean knows(EffectiveFenceDevice device, String parameter) {
+		return device.metadata().filter(a -> a.parameters().containsKey(parameter)).isPresent();
 	}
 
 	private void write(EffectiveFenceDevice device, Instance instance) {

@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
+import org.clusterwright.model.catalog.Catalog;
+import org.clusterwright.model.catalog.RetiredWords;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.Effective;
@@ -46,8 +48,14 @@ record Policy(CibDraft cib, EffectiveService service, boolean racesStorage) {
 				cib.report(Code.NEAREST_EQUIVALENT, off.origin(), "This becomes target-role=Stopped: every load of cib.xml stops '" + service.name().value() + "' until you enable it");
 			}
 		});
-		Parameter.options(at).forEach(o -> meta.put(o.key(), o));
+		Parameter.options(at).stream().filter(o -> isMetaAttribute(RetiredWords.keyOf(o.key()))).forEach(o -> meta.put(o.key(), o));
 		return meta;
+	}
+
+	/** An option may also be the native spelling of a parameter. */
+	private boolean isMetaAttribute(String key) {
+		Catalog catalog = cib.cluster.catalog();
+		return catalog.spec(service.design(), key).isEmpty() && catalog.retired(Catalog.blockName(service.design()), key).isEmpty();
 	}
 
 	Map<String, String> onFailure() {

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.catalog.RetiredWords;
 import org.clusterwright.model.catalog.ServiceProgram;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.effective.AddressOwners;
@@ -47,7 +48,10 @@ final class Primitives {
 		NameValues values = new NameValues(defined.name().origin());
 		for (Parameter parameter : defined.parameters()) {
 			if (parameter.isOption()) {
-				values.put(names.getOrDefault(parameter.key().replace('_', '-'), parameter.key()), parameter);
+				String key = RetiredWords.keyOf(parameter.key());
+				if (defined.type().equals("agent") || cluster.catalog().retired("resource." + defined.type(), key).isEmpty()) {
+					values.put(names.getOrDefault(key, parameter.key()), parameter);
+				}
 			} else if (names.containsKey(parameter.key()) && !(parameter.value().origin() instanceof Origin.Default)) {
 				values.put(names.get(parameter.key()), parameter);
 			}
@@ -74,7 +78,11 @@ final class Primitives {
 
 	/** A daemon of the distribution is a unit by now, even if the design spells out the path of its init script. */
 	private String script(String name, boolean hasPath) {
-		return hasPath && program(name).equals(ServiceProgram.unknown(name)) ? "lsb:" + name : "systemd:" + program(name).script();
+		return hasPath && isUnknown(name) ? "lsb:" + name : "systemd:" + program(name).script();
+	}
+
+	private boolean isUnknown(String name) {
+		return program(name).equals(ServiceProgram.unknown(name));
 	}
 
 	private ServiceProgram program(String name) {
@@ -93,6 +101,8 @@ final class Primitives {
 			cib.report(Code.CIB_IMPOSSIBLE, agent.origin(), "'" + agent.value() + "' is not an agent such as ocf:heartbeat:Dummy, systemd:NAME or lsb:NAME");
 		} else if (agent.value().startsWith("lsb:/")) {
 			cib.report(Code.NEAREST_EQUIVALENT, agent.origin(), "This script runs as an LSB resource, so its 'status' must exit with 3 when it is stopped. A systemd unit is safer");
+		} else if (defined.type().equals("script") && agent.value().startsWith("systemd:") && initScript(defined).filter(this::isUnknown).isPresent()) {
+			cib.report(Code.NEAREST_EQUIVALENT, resource.name().origin(), "This runs as " + agent.value() + "; install that unit on every node, or set 'file' to keep an init script");
 		}
 		ResourceType type = OcfAgents.type(cluster, defined.type()).orElseThrow();
 		Origin origin = Origin.derived(resource.design(), "a resource of the service");
@@ -113,7 +123,7 @@ final class Primitives {
 		if (resource.type().equals("ip")) {
 			return "ip-" + name.replaceFirst("/.*", "");
 		}
-		return NAMED_BY_THEMSELVES.contains(resource.type()) && cib.isFree(name) ? name : name + "-" + resource.type();
+		return (NAMED_BY_THEMSELVES.contains(resource.type()) || name.endsWith(resource.type())) && cib.isFree(name) ? name : name + "-" + resource.type();
 	}
 
 	/** What the agent needs and the design may leave out. */

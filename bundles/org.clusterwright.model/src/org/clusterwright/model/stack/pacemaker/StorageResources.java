@@ -176,8 +176,9 @@ final class StorageResources {
 	private void sharedClone(EffectiveVolumeGroup group, String name, Optional<EffectiveVolume> only) {
 		Origin origin = Origin.derived(group.design(), "a shared volume group is active on all its nodes");
 		Optional<EffectiveVolume> mounted = only.filter(StorageResources::isClusterMounted);
-		Effective<String> id = cib.id(name, origin);
-		String outer = mounted.map(v -> cib.id(Volumes.fileSystemName(v))).orElse(id.value());
+		Optional<String> fileSystem = mounted.map(v -> cib.id(Volumes.fileSystemName(v)));
+		Effective<String> id = cib.id(cib.isFree(name) ? name : name + "-lvm", origin);
+		String outer = fileSystem.orElse(id.value());
 		ConfigElement clone = cib.cloneOn(group.nodes(), outer, origin, new NameValues(origin));
 		ConfigElement parent = mounted.isPresent() ? clone.add("group", origin).set("id", outer) : clone;
 		NameValues parameters = new NameValues(origin).put("vgname", group.name());
