@@ -127,7 +127,7 @@ public final class DesignImport {
 	private Map<ImportableFormat, List<FoundFile>> fill(DesignDraft draft, List<FoundFile> found) {
 		refuseTooManyLines(found);
 		Stack stack = Stacks.named(language.stack().orElseGet(() -> StackDetection.of(found)));
-		if (stack != Stacks.usual() || language.stack().isPresent()) {
+		if (stack != Stacks.of(draft.design()) || language.stack().isPresent()) {
 			Stacks.choose(draft.design(), stack.name());
 		}
 		List<ImportableFormat> formats = NativeFormats.importable(stack);

@@ -194,7 +194,7 @@ record FixCase(String rule, String text, String expected) {
 		all.add(two("fence-agent-not-on-el6", "agent fence_ipmilan {", "agent fence_ipmilan {", "agent fence_ipmilanplus {"));
 		all.add(two("fence-device-name", "named \"fence_1{short}\"", "named \"ipmi_{short}\"", "named \"1{short}\""));
 		all.add(two("duplicate-fence-device", "named \"{name}_{short}\"", "named \"ipmi_{short}\"", "named \"ipmi\""));
-		all.add(two("unused-fence-device", "// What is plugged", "fence-device pdu2", "fence-device old agent fence_apc at pdu1 { login apc  passwd secret pdu }\n    fence-device pdu2"));
+		all.add(two("unused-fence-device", "// Cabling", "fence-device pdu2", "fence-device old agent fence_apc at pdu1 { login apc  passwd secret pdu }\n    fence-device pdu2"));
 		all.add(two("unknown-fence-parameter", "login apc", "login apc", "loggin apc"));
 		all.add(two("unknown-fence-parameter/remove", "login apc\n", "login apc", "login apc\n        colour red"));
 		all.add(two("modern-fence-parameter", "login apc", "login apc", "username apc"));
