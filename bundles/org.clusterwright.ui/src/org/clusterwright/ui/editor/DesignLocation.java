@@ -2,28 +2,32 @@ package org.clusterwright.ui.editor;
 
 import java.util.Objects;
 import java.util.Optional;
+import org.eclipse.ui.IEditorInput;
 import org.eclipse.ui.IEditorPart;
 import org.eclipse.ui.IMemento;
 import org.eclipse.ui.INavigationLocation;
+import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.texteditor.TextSelectionNavigationLocation;
 
 /** An entry of the Back and Forward history: a page of the editor and a selection that moves with the text. */
 final class DesignLocation extends TextSelectionNavigationLocation {
 	private static final String PAGE = "page";
 
+	private final IWorkbenchPage workbench;
 	private int page;
 
 	DesignLocation(DesignEditor editor, boolean initialize) {
 		super(editor.source(), initialize);
+		workbench = editor.getSite().getPage();
 		page = editor.getActivePage();
 	}
 
-	/** Of two editors on the design, the one in use. */
+	/** Of two editors on the design, the one in use. The superclass finds neither: it searches by the ID of the nested editor, which has none. */
 	private Optional<DesignEditor> editor() {
-		if (!(super.getEditorPart() instanceof DesignEditor first)) {
+		if (!(getInput() instanceof IEditorInput input && workbench.findEditor(input) instanceof DesignEditor first)) {
 			return Optional.empty();
 		}
-		return Optional.of(first.getSite().getPage().getActiveEditor() instanceof DesignEditor active && active.getEditorInput().equals(getInput()) ? active : first);
+		return Optional.of(workbench.getActiveEditor() instanceof DesignEditor active && active.getEditorInput().equals(getInput()) ? active : first);
 	}
 
 	@Override
