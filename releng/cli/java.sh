@@ -47,7 +47,7 @@ cli_make_archive() {
 # cli_main_job FLAG...   The second generate finds the files of the first, as most do.
 cli_main_job() {
   cli_example=$root/examples/an-clusterA.cluster
-  set -- "$@" org.clusterwright.core.cli.StartupTraining generate "$cli_example" -o "$cli_work/out"
+  set -- "$@" org.clusterwright.core.cli.StartupTraining generate "$cli_example" -o "$cli_work/out" then generate "$cli_example" --stack el9 -o "$cli_work/el9"
   [ $cli_kind = small ] || set -- "$@" then export "$cli_example" -o "$cli_work/bundles" then import "$cli_work/out"
   cli_java -XX:-CreateCoredumpOnCrash "-XX:ErrorFile=$cli_work/error.log" "$@" then generate "$cli_example" -o "$cli_work/out" >/dev/null 2>&1 </dev/null
 }
