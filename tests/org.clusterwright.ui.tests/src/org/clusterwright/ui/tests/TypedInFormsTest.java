@@ -72,7 +72,7 @@ class TypedInFormsTest {
 			answer((Button) b);
 		});
 		editor.doSave(new NullProgressMonitor());
-		assertTrue(said[0].contains("node a, Id: \u201c1x\u201d"), said[0]);
+		assertTrue(said[0].contains("node a, ID: \u201c1x\u201d"), said[0]);
 		assertTrue(editor.isDirty());
 		whenShown("refused.show", b -> answer((Button) b));
 		assertFalse(Workbench.page().closeEditor(editor, true), "closing loses the value");
