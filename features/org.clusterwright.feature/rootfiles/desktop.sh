@@ -2,7 +2,10 @@
 
 # A small young generation keeps collection pauses short while terminals flood. The heap and the class space start large enough to avoid full collections.
 # The serial collector starts fastest and has no threads that wake an idle desktop.
-desktop_flags="-XX:+UseSerialGC -Xms512m -Xmx1g -Xmn32m -XX:MetaspaceSize=256m -XX:-UsePerfData"
+desktop_flags="-XX:+UseSerialGC -Xms512m -Xmx1g -Xmn32m -XX:MetaspaceSize=256m -XX:MaxTenuringThreshold=1 -XX:-UsePerfData"
+# The optimizing compiler takes over a third of a start's processor time unless it is kept to code that stays hot. JDK 21 has no AOTReplayTraining.
+desktop_flags="$desktop_flags -XX:Tier4InvocationThreshold=60000 -XX:Tier4CompileThreshold=120000 -XX:Tier4BackEdgeThreshold=200000"
+desktop_flags="$desktop_flags -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
 
 # run_desktop COMMAND... runs the desktop, and again whenever it ends with 23, which is how it asks to be restarted. Signals reach it.
 run_desktop() {
