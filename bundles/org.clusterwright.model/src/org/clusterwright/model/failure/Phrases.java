@@ -1,0 +1,41 @@
+package org.clusterwright.model.failure;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.effective.EffectiveNode;
+
+/** Lists and times as they are written in predictions. */
+public final class Phrases {
+	private static final int MOST_NAMES = 4;
+
+	private Phrases() {
+	}
+
+	/** "a, b and c"; a long list ends in "and 12 more". */
+	public static String listed(Stream<String> names) {
+		List<String> all = new ArrayList<>(names.distinct().toList());
+		if (all.size() > MOST_NAMES) {
+			String more = all.size() - MOST_NAMES + 1 + " more";
+			all.subList(MOST_NAMES - 1, all.size()).clear();
+			all.add(more);
+		}
+		return all.size() < 2 ? String.join("", all) : String.join(", ", all.subList(0, all.size() - 1)) + " and " + all.getLast();
+	}
+
+	public static String nodes(Collection<EffectiveNode> nodes) {
+		return listed(nodes.stream().map(n -> n.name().value()));
+	}
+
+	/** "3.6 s", to a tenth of a second. */
+	public static String seconds(long millis) {
+		long tenths = (millis + 50) / 100;
+		return tenths / 10 + (tenths % 10 == 0 ? "" : "." + tenths % 10) + " s";
+	}
+
+	static String verb(Collection<?> subjects, String singular, String plural) {
+		return " " + (subjects.size() == 1 ? singular : plural);
+	}
+}

@@ -1,0 +1,206 @@
+package org.clusterwright.model.failure;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.design.Bmc;
+import org.clusterwright.model.design.Network;
+import org.clusterwright.model.design.Nic;
+import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.Plugged;
+import org.clusterwright.model.design.Psu;
+import org.clusterwright.model.design.Switch;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNetwork;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.failure.Part.Kind;
+import org.clusterwright.model.values.Address;
+import org.eclipse.emf.ecore.EObject;
+
+/**
+ * The hardware after some parts have failed: what has power, and what reaches what. Whatever the design does not plug in anywhere is unaffected by the failure of a
+ * switch or PDU; in {@link #worstCase()} it hangs on the one that failed.
+ */
+public final class Rack {
+	private final EffectiveCluster cluster;
+	private final Wiring wiring;
+	private final Set<Part> failed;
+	private final boolean worstCase;
+	private final Disks disks;
+	private final Map<Kind, Set<EObject>> broken = new EnumMap<>(Kind.class);
+	private final Map<EffectiveNode, Boolean> running = new IdentityHashMap<>();
+	private final Map<Network, Map<EffectiveNode, List<Nic>>> active = new IdentityHashMap<>();
+	private List<List<Switch>> connected;
+
+	private Rack(EffectiveCluster cluster, Collection<Part> failed, boolean worstCase) {
+		this.cluster = cluster;
+		this.wiring = Wiring.of(cluster);
+		this.failed = Collections.unmodifiableSet(new LinkedHashSet<>(failed));
+		this.worstCase = worstCase;
+		this.disks = new Disks(cluster, this.failed, worstCase);
+		for (Part part : failed) {
+			switch (part.kind()) {
+				case STACK -> wiring.stack((Switch) part.design()).forEach(s -> add(Kind.SWITCH, s));
+				case CARD -> Statements.all(part.node().orElseThrow().design(), Nic.class).stream()
+						.filter(n -> Wiring.card(n).equals(Wiring.card((Nic) part.design()))).forEach(n -> add(Kind.NIC, n));
+				default -> add(part.kind(), part.design());
+			}
+		}
+	}
+
+	public static Rack of(EffectiveCluster cluster, Collection<Part> failed) {
+		return new Rack(cluster, failed, false);
+	}
+
+	/** The same failures, with everything that the design leaves open turning out badly. */
+	public Rack worstCase() {
+		return new Rack(cluster, failed, true);
+	}
+
+	/** With more parts failed. */
+	public Rack and(Collection<Part> more) {
+		return new Rack(cluster, Stream.concat(failed.stream(), more.stream()).toList(), worstCase);
+	}
+
+	public Set<Part> failed() {
+		return failed;
+	}
+
+	public boolean isPowered(EffectiveNode node) {
+		List<Psu> supplies = wiring.supplies(node);
+		return !has(Kind.POWER, node.design()) && (supplies.isEmpty() ? !isSuspect(Kind.PDU) : supplies.stream().anyMatch(this::feeds));
+	}
+
+	public boolean feeds(Psu supply) {
+		return !has(Kind.SUPPLY, supply) && (supply.getPdu() == null ? !isSuspect(Kind.PDU) : !has(Kind.PDU, supply.getPdu()));
+	}
+
+	/** Whether it has power, a working kernel and its system disk. */
+	public boolean isRunning(EffectiveNode node) {
+		return running.computeIfAbsent(node, n -> isPowered(n) && !has(Kind.NODE, n.design()) && !disks.isSystemLost(n));
+	}
+
+	public boolean isUp(Switch networkSwitch) {
+		return !has(Kind.SWITCH, networkSwitch);
+	}
+
+	/** Whether the NIC, its cable and its switch work, whatever the state of its node. */
+	public boolean hasCarrier(Nic nic) {
+		return !has(Kind.NIC, nic) && isCabled(nic);
+	}
+
+	/** The NICs that carry a node's traffic on a network. An active-backup bond starts on its first link. */
+	public List<Nic> activeLinks(EffectiveNode node, EffectiveNetwork network) {
+		return active.computeIfAbsent(network.design(), d -> new IdentityHashMap<>()).computeIfAbsent(node, n -> {
+			List<Nic> links = wiring.links(node, network);
+			List<Nic> working = isCut(node, network) ? List.of() : links.stream().filter(this::hasCarrier).toList();
+			boolean first = wiring.usesFirstLinkOnly(network);
+			if (working.size() < links.size() && wiring.bondFailover(network).isEmpty()) {
+				// A bond that does not watch its links keeps sending into a dead one.
+				return first && working.contains(links.getFirst()) ? List.of(links.getFirst()) : List.of();
+			}
+			return first && working.size() > 1 ? List.of(working.getFirst()) : working;
+		});
+	}
+
+	/** Whether a node has a working link to a network, whatever the state of the node itself. */
+	public boolean isAttached(EffectiveNode node, EffectiveNetwork network) {
+		return wiring.links(node, network).isEmpty() ? !isCut(node, network) && !isSuspect(Kind.SWITCH) : !activeLinks(node, network).isEmpty();
+	}
+
+	public boolean reaches(EffectiveNode from, EffectiveNode to, EffectiveNetwork network) {
+		if (!isRunning(to) || !isAttached(to, network)) {
+			return false;
+		}
+		List<Nic> far = activeLinks(to, network);
+		for (Nic nic : far) {
+			if (reaches(from, network, nic.getSwitch())) {
+				return true;
+			}
+		}
+		return far.isEmpty() && reaches(from, network, null);
+	}
+
+	/** Whether a BMC or PDU works, and has power and a link. */
+	public boolean answers(Plugged device) {
+		boolean works = device instanceof Bmc ? !has(Kind.BMC, device) && cluster.node((Node) device.eContainer()).filter(this::isPowered).isPresent() : !has(Kind.PDU, device);
+		return works && isCabled(device) && wiring.network(device).filter(n -> has(Kind.NETWORK, n.design())).isEmpty();
+	}
+
+	/** Whether a node reaches a BMC or PDU. */
+	public boolean reaches(EffectiveNode from, Plugged device) {
+		return answers(device) && wiring.network(device).map(n -> reaches(from, n, device.getSwitch())).orElseGet(() -> isRunning(from));
+	}
+
+	/** Whether a node reaches a host whose cabling the design cannot describe. Without an address, it is on a network with a gateway, else on the cluster's. */
+	public boolean reaches(EffectiveNode from, Optional<Address> host) {
+		Optional<EffectiveNetwork> network = host.flatMap(wiring::network)
+				.or(() -> cluster.networks().all().stream().filter(n -> !cluster.networks().gateways(n).isEmpty()).findFirst()).or(cluster.networks()::clusterNetwork);
+		return isRunning(from) && network.map(n -> isAttached(from, n)).orElse(true);
+	}
+
+	/** The running nodes, grouped by who reaches whom over any of corosync's rings. */
+	public List<List<EffectiveNode>> partitions() {
+		List<EffectiveNetwork> rings = wiring.rings();
+		return Wiring.groups(cluster.nodes().stream().filter(this::isRunning).toList(), (a, b) -> rings.isEmpty() || rings.stream().anyMatch(r -> reaches(a, b, r)));
+	}
+
+	Disks disks() {
+		return disks;
+	}
+
+	boolean has(Kind kind) {
+		return broken.containsKey(kind);
+	}
+
+	boolean has(Kind kind, EObject design) {
+		return broken.getOrDefault(kind, Set.of()).contains(design);
+	}
+
+	/** Whether something that is plugged in nowhere is taken to hang on a failed switch or PDU. */
+	private boolean isSuspect(Kind kind) {
+		return worstCase && has(kind);
+	}
+
+	private boolean isCabled(Plugged plugged) {
+		return !has(Kind.CABLE, plugged) && (plugged.getSwitch() == null ? !isSuspect(Kind.SWITCH) : isUp(plugged.getSwitch()));
+	}
+
+	private boolean isCut(EffectiveNode node, EffectiveNetwork network) {
+		return has(Kind.NETWORK, network.design()) || has(Kind.NODE_NETWORK, network.design())
+				&& failed.stream().anyMatch(p -> p.kind() == Kind.NODE_NETWORK && p.design() == network.design() && p.node().orElseThrow() == node);
+	}
+
+	/** {@code to} is null where the design names no switch. */
+	private boolean reaches(EffectiveNode from, EffectiveNetwork network, Switch to) {
+		if (!isRunning(from) || !isAttached(from, network)) {
+			return false;
+		}
+		List<Nic> near = activeLinks(from, network);
+		return near.isEmpty() || near.stream().anyMatch(n -> areConnected(n.getSwitch(), to));
+	}
+
+	private boolean areConnected(Switch one, Switch other) {
+		if (one == other || one == null || other == null || !wiring.areLinked(one, other)) {
+			return true;
+		}
+		if (connected == null) {
+			connected = Wiring.connected(wiring.switches().stream().filter(this::isUp).toList(), wiring.uplinks().stream().filter(p -> !has(Kind.UPLINK, p)).toList());
+		}
+		return connected.stream().anyMatch(group -> group.contains(one) && group.contains(other));
+	}
+
+	private void add(Kind kind, EObject design) {
+		broken.computeIfAbsent(kind, k -> new HashSet<>()).add(design);
+	}
+}

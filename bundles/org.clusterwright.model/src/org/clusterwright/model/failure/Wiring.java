@@ -1,0 +1,235 @@
+package org.clusterwright.model.failure;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.design.Bmc;
+import org.clusterwright.model.design.Network;
+import org.clusterwright.model.design.Nic;
+import org.clusterwright.model.design.Pdu;
+import org.clusterwright.model.design.Plugged;
+import org.clusterwright.model.design.Psu;
+import org.clusterwright.model.design.Route;
+import org.clusterwright.model.design.Switch;
+import org.clusterwright.model.design.SwitchPort;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveBond;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNetwork;
+import org.clusterwright.model.effective.EffectiveNic;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.values.Address;
+import org.eclipse.emf.ecore.EObject;
+
+/** The cabling as the design describes it. Switches between which it names no link count as connected: without that the cluster could not work at all. */
+public final class Wiring {
+	private final EffectiveCluster cluster;
+	private final List<Switch> switches;
+	private final List<SwitchPort> uplinks;
+	private final List<EffectiveNetwork> rings;
+	private final Map<Switch, List<Switch>> stacks;
+	private final Map<Switch, List<Switch>> linked;
+	private final Map<EffectiveNode, Map<Network, List<Nic>>> links = new IdentityHashMap<>();
+	private final Map<EffectiveNode, List<Psu>> supplies = new IdentityHashMap<>();
+	private final Map<Network, Boolean> firstLinkOnly = new IdentityHashMap<>();
+
+	private Wiring(EffectiveCluster cluster) {
+		this.cluster = cluster;
+		switches = Statements.all(cluster.design(), Switch.class);
+		uplinks = findUplinks();
+		rings = cluster.networks().all().stream().filter(cluster.networks()::isRing).toList();
+		stacks = index(groups(switches, Wiring::areStacked));
+		linked = index(connected(switches, uplinks));
+	}
+
+	public static Wiring of(EffectiveCluster cluster) {
+		return cluster.theme(Wiring.class, () -> new Wiring(cluster));
+	}
+
+	public List<Switch> switches() {
+		return switches;
+	}
+
+	/** The switches that are stacked with one, itself included, in the author's order. */
+	public List<Switch> stack(Switch of) {
+		return stacks.getOrDefault(of, List.of(of));
+	}
+
+	/** The networks that corosync uses. */
+	public List<EffectiveNetwork> rings() {
+		return rings;
+	}
+
+	/** The NICs that carry a network on a node, in the order in which a bond takes them. */
+	public List<Nic> links(EffectiveNode node, EffectiveNetwork network) {
+		return links.computeIfAbsent(node, n -> new IdentityHashMap<>()).computeIfAbsent(network.design(), d -> findLinks(node, network));
+	}
+
+	public List<Psu> supplies(EffectiveNode node) {
+		return supplies.computeIfAbsent(node, n -> Statements.all(n.design(), Psu.class));
+	}
+
+	/** The power supplies on an outlet. */
+	public List<Psu> fedBy(Pdu pdu, long outlet) {
+		return cluster.nodes().stream().flatMap(n -> supplies(n).stream()).filter(s -> s.getPdu() == pdu && s.getOutlet() != null && s.getOutlet() == outlet).toList();
+	}
+
+	/** The network over which the nodes reach an address: the one with its subnet, else one with a route to it, else one with a gateway. */
+	public Optional<EffectiveNetwork> network(Address address) {
+		List<EffectiveNetwork> all = cluster.networks().all();
+		Stream<EffectiveNetwork> own = all.stream().filter(n -> n.subnet(address.version()).filter(s -> s.value().contains(address)).isPresent());
+		Stream<EffectiveNetwork> routed = all.stream()
+				.filter(n -> Statements.all(n.design(), Route.class).stream().anyMatch(r -> r.getDestination() != null && r.getDestination().contains(address)));
+		return own.findFirst().or(routed::findFirst).or(() -> all.stream().filter(n -> cluster.networks().gateway(n, address.version()).isPresent()).findFirst());
+	}
+
+	/** The network over which the nodes reach a BMC or PDU; the cluster's if it has no address. */
+	public Optional<EffectiveNetwork> network(Plugged device) {
+		Address address = device instanceof Bmc bmc ? bmc.getAddress() : device instanceof Pdu pdu ? pdu.getAddress() : null;
+		return address == null ? cluster.networks().clusterNetwork() : network(address);
+	}
+
+	public Optional<EffectiveBond> bond(EffectiveNetwork network) {
+		return Optional.ofNullable(network.design().getBond()).flatMap(cluster.bonding()::of);
+	}
+
+	/** How long a network's bond takes to leave a dead link, in milliseconds; absent if it never does. */
+	public OptionalLong bondFailover(EffectiveNetwork network) {
+		return bond(network).map(bond -> {
+			long monitor = cluster.bonding().monitorMillis(bond);
+			if (monitor > 0) {
+				return OptionalLong.of(monitor + cluster.bonding().downDelayMillis(bond));
+			}
+			// bonding.txt: a link is down after two intervals without a reply.
+			long arp = arpMillis(bond);
+			return arp > 0 ? OptionalLong.of(2 * arp) : OptionalLong.empty();
+		}).orElse(OptionalLong.empty());
+	}
+
+	/** What the design does not say about the hardware, as sentences. */
+	public List<String> gaps() {
+		List<String> gaps = new ArrayList<>();
+		List<String> loose = unplugged();
+		if (switches.isEmpty()) {
+			gaps.add("The design has no switches. Add them, and 'via SWITCH' to each NIC, BMC and PDU.");
+		} else if (!loose.isEmpty()) {
+			gaps.add("No switch is given for " + Phrases.listed(loose.stream()) + ". Add 'via SWITCH'.");
+		}
+		List<EffectiveNode> unfed = cluster.nodes().stream().filter(n -> supplies(n).isEmpty() || supplies(n).stream().anyMatch(s -> s.getPdu() == null)).toList();
+		if (!unfed.isEmpty()) {
+			gaps.add("The design does not say what powers " + Phrases.nodes(unfed) + ". Add 'psu NAME on PDU outlet N'.");
+		}
+		if (switches.stream().anyMatch(s -> !areLinked(s, switches.getFirst()))) {
+			gaps.add(Phrases.listed(switches.stream().map(Switch::getName)) + " are assumed to be connected. Add 'port N uplink to SWITCH' to see that link fail.");
+		}
+		List<EffectiveNode> rootless = cluster.nodes().stream().filter(n -> !cluster.partitions().of(n).system().hasRoot()).toList();
+		if (!rootless.isEmpty()) {
+			gaps.add("The design does not describe the system disk of " + Phrases.nodes(rootless) + ".");
+		}
+		return gaps;
+	}
+
+	/** The NICs, BMCs and PDUs that are in use and have no switch, by their names as parts. */
+	List<String> unplugged() {
+		Set<Plugged> used = new LinkedHashSet<>();
+		for (EffectiveNode node : cluster.nodes()) {
+			cluster.networks().all().forEach(n -> used.addAll(links(node, n)));
+			cluster.hardware().bmc(node).ifPresent(used::add);
+			used.addAll(cluster.hardware().pdus(node));
+		}
+		return used.stream().filter(p -> p.getSwitch() == null).flatMap(p -> Parts.of(cluster).at(p).stream().limit(1)).map(Part::name).toList();
+	}
+
+	/** One port for each cable between two switches, also if the design describes both ends. */
+	List<SwitchPort> uplinks() {
+		return uplinks;
+	}
+
+	/** Whether the design says how two switches are connected. */
+	boolean areLinked(Switch one, Switch other) {
+		return linked.getOrDefault(one, List.of()).contains(other);
+	}
+
+	/** Whether a network's bond uses one link for as long as that has a carrier, whatever lies behind it. */
+	boolean usesFirstLinkOnly(EffectiveNetwork network) {
+		return firstLinkOnly.computeIfAbsent(network.design(), d -> bond(network).filter(b -> b.isActiveBackup() && arpMillis(b) == 0).isPresent());
+	}
+
+	static Optional<String> card(Nic nic) {
+		return Settings.text(nic, "card").map(Effective::value);
+	}
+
+	/** The groups of switches that reach each other. */
+	static List<List<Switch>> connected(List<Switch> switches, List<SwitchPort> cables) {
+		return groups(switches, (a, b) -> areStacked(a, b) || cables.stream().anyMatch(p -> joins(p, a, b) || joins(p, b, a)));
+	}
+
+	/** The connected components of a symmetric relation, each in the order of {@code all}. */
+	static <T> List<List<T>> groups(List<T> all, BiPredicate<T, T> joined) {
+		List<List<T>> groups = new ArrayList<>();
+		List<T> left = new ArrayList<>(all);
+		while (!left.isEmpty()) {
+			List<T> group = new ArrayList<>(List.of(left.removeFirst()));
+			for (int i = 0; i < group.size() && !left.isEmpty(); i++) {
+				T member = group.get(i);
+				left.removeIf(other -> joined.test(member, other) && group.add(other));
+			}
+			groups.add(group.size() == all.size() ? all : all.stream().filter(group::contains).toList());
+		}
+		return groups;
+	}
+
+	private static Map<Switch, List<Switch>> index(List<List<Switch>> groups) {
+		Map<Switch, List<Switch>> index = new IdentityHashMap<>();
+		groups.forEach(group -> group.forEach(s -> index.put(s, group)));
+		return index;
+	}
+
+	private static boolean areStacked(Switch one, Switch other) {
+		return one.getStackedWith() == other || other.getStackedWith() == one;
+	}
+
+	private static boolean joins(SwitchPort port, EObject from, EObject to) {
+		return port.eContainer() == from && port.getPeer() == to;
+	}
+
+	private List<SwitchPort> findUplinks() {
+		List<SwitchPort> found = new ArrayList<>();
+		List<SwitchPort> oneEnded = new ArrayList<>();
+		for (Switch from : switches) {
+			for (SwitchPort port : Statements.all(from, SwitchPort.class)) {
+				Optional<SwitchPort> otherEnd = oneEnded.stream().filter(p -> joins(p, port.getPeer(), from)).findFirst();
+				otherEnd.ifPresent(oneEnded::remove);
+				if (otherEnd.isEmpty() && port.getPeer() != from && switches.contains(port.getPeer())) {
+					found.add(port);
+					oneEnded.add(port);
+				}
+			}
+		}
+		return found;
+	}
+
+	private List<Nic> findLinks(EffectiveNode node, EffectiveNetwork network) {
+		String primary = bond(network).flatMap(b -> Settings.text(b.block(), "primary-link")).map(Effective::value).orElse("");
+		ToLongFunction<EffectiveNic> rank = n -> n.link().map(Effective::value).map(l -> primary.equals(String.valueOf(l)) ? -1 : l).orElse(0L);
+		return cluster.hardware().nics(node).stream().filter(n -> n.networks().stream().anyMatch(x -> x.design() == network.design()))
+				.sorted(Comparator.comparingLong(rank)).map(EffectiveNic::design).toList();
+	}
+
+	private static long arpMillis(EffectiveBond bond) {
+		return Settings.parsed(bond.block(), "arp-interval", t -> Duration.parse(t.matches("[0-9]+") ? t + "ms" : t)).map(d -> d.value().millis()).orElse(0L);
+	}
+}
