@@ -25,6 +25,8 @@ public record Part(Kind kind, String name, Optional<EffectiveNode> node, EObject
 		NETWORK("%s fails"),
 		/** One node loses one network; its BMC does not. */
 		NODE_NETWORK("%s is cut"),
+		/** Only corosync's packets from and to a node are lost, on all rings, as with a wrong firewall rule. It still reaches the fence devices. */
+		HEARTBEAT("%s is blocked"),
 		SUPPLY("%s fails"),
 		BMC("%s fails"),
 		/** All NICs of a node with the same {@code card}. */

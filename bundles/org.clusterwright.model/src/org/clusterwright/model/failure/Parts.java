@@ -104,6 +104,7 @@ public final class Parts {
 			Wiring.card(nic).filter(cards::add).ifPresent(card -> add(node, Kind.CARD, card, nic, "the card " + card));
 		}
 		cluster.networks().all().forEach(n -> add(node, Kind.NODE_NETWORK, n.name().value(), n.design(), "the " + n.name().value() + " connection"));
+		add(node, Kind.HEARTBEAT, "corosync", node.design(), "the corosync traffic");
 		cluster.partitions().of(node).disks().stream().filter(d -> !d.shared().value()).forEach(d -> addDisk(Optional.of(node), d));
 	}
 

@@ -19,9 +19,12 @@ import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Plugged;
 import org.clusterwright.model.design.Psu;
 import org.clusterwright.model.design.Switch;
+import org.clusterwright.model.effective.AddressOwners;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.failure.Part.Kind;
 import org.clusterwright.model.values.Address;
@@ -149,10 +152,18 @@ public final class Rack {
 		return isRunning(from) && network.map(n -> isAttached(from, n)).orElse(true);
 	}
 
+	/** Whether a node reaches the quorum disk or the host of the quorum device. */
+	public boolean reachesQuorumDevice(EffectiveNode from) {
+		return cluster.quorum().disk().filter(device -> !has(Kind.QUORUM_DEVICE) && isRunning(from) && Settings.text(device, "host").map(Effective::value)
+				.map(host -> reaches(from, AddressOwners.address(host).or(() -> cluster.addressOwners().of(host).map(AddressOwners.Owner::address))))
+				.orElseGet(() -> Settings.text(device, "device").filter(disk -> disks.isLost(from, disk.value())).isEmpty())).isPresent();
+	}
+
 	/** The running nodes, grouped by who reaches whom over any of corosync's rings. */
 	public List<List<EffectiveNode>> partitions() {
 		List<EffectiveNetwork> rings = wiring.rings();
-		return Wiring.groups(cluster.nodes().stream().filter(this::isRunning).toList(), (a, b) -> rings.isEmpty() || rings.stream().anyMatch(r -> reaches(a, b, r)));
+		return Wiring.groups(cluster.nodes().stream().filter(this::isRunning).toList(), (a, b) -> !has(Kind.HEARTBEAT, a.design()) && !has(Kind.HEARTBEAT, b.design())
+				&& (rings.isEmpty() || rings.stream().anyMatch(r -> reaches(a, b, r))));
 	}
 
 	Disks disks() {

@@ -1,6 +1,5 @@
 package org.clusterwright.model.failure;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -32,6 +31,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.values.Address;
+import org.clusterwright.model.values.Duration;
 import org.eclipse.emf.ecore.EObject;
 
 /** The cabling as the design describes it. Switches between which it names no link count as connected: without that the cluster could not work at all. */
