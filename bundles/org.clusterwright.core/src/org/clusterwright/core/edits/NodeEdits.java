@@ -57,7 +57,7 @@ public final class NodeEdits {
 		}
 		Node like = pattern.get();
 		Node made = EcoreUtil.copy(like);
-		made.setName(NextFree.name(String.valueOf(like.getName()), NextFree.names(cluster, DesignPackage.Literals.NODE)));
+		made.setName(NextFree.hostName(String.valueOf(like.getName()), NextFree.names(cluster, DesignPackage.Literals.NODE)));
 		if (like.getShortName() != null) {
 			made.setShortName(NextFree.name(like.getShortName(), nodes.stream().map(Node::getShortName).filter(Objects::nonNull).collect(Collectors.toSet())));
 		}
@@ -97,7 +97,7 @@ public final class NodeEdits {
 	/** Gives a copy what no two nodes can share. */
 	private static void renew(Cluster cluster, Node made, Map<EObject, Address> addresses) {
 		Set<Address> taken = new HashSet<>(new NextFree(cluster).addresses());
-		addresses.forEach((element, address) -> set(element, next(address, taken)));
+		addresses.forEach((element, address) -> set(element, NextFree.reserve(address, 1, taken)));
 		Map<Switch, Set<String>> ports = new HashMap<>();
 		cluster.eAllContents().forEachRemaining(e -> {
 			if (e instanceof Plugged plugged && plugged.getSwitch() != null && plugged.getSwitchPort() != null && !EcoreUtil.isAncestor(made, e)) {
@@ -140,15 +140,6 @@ public final class NodeEdits {
 						.filter(v -> outlets.containsKey(v.getText())).forEach(v -> v.setText(outlets.get(v.getText())));
 			}
 		}
-	}
-
-	private static Address next(Address address, Set<Address> taken) {
-		Address free = address;
-		while (taken.contains(free)) {
-			free = free.plus(1);
-		}
-		taken.add(free);
-		return free;
 	}
 
 	/** Adds a NIC to a node, called like the next of its last. */

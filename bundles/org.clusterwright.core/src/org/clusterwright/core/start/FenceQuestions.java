@@ -25,6 +25,7 @@ import org.clusterwright.model.design.Section;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Counts;
@@ -33,6 +34,7 @@ import org.clusterwright.model.values.Counts;
 final class FenceQuestions {
 	private static final List<String> BMC_AGENTS = List.of("fence_ipmilan", "fence_redfish", "fence_idrac", "fence_ilo3", "fence_ilo4", "fence_ilo5", "fence_imm");
 	private static final List<String> PDU_AGENTS = List.of("fence_apc", "fence_apc_snmp", "fence_eaton_snmp", "fence_emerson", "fence_ipdu", "fence_raritan", "fence_wti");
+	private static final String NONE = "none";
 	private static final int BMC_DISTANCE = 100;
 	private static final int PDU_DISTANCE = 190;
 
@@ -52,13 +54,16 @@ final class FenceQuestions {
 	/** {@code race}: whether both halves of a split cluster keep quorum and try to fence each other. */
 	void build(boolean race) {
 		ask.topic(Question.Topic.FENCING);
-		Optional<FenceDevice> bmc = bmcDevice();
+		List<Node> nodes = Statements.all(cluster, Node.class);
+		Optional<FenceDevice> bmc = bmcDevice(nodes.size() == 1 ? NONE : BMC_AGENTS.getFirst());
 		List<FenceDevice> pdus = IntStream.rangeClosed(1, ask.count("pdus", 0, 0, 2)).mapToObj(this::pdu).toList();
-		if (bmc.isEmpty() && pdus.isEmpty()) {
+		if (nodes.size() > 1 && bmc.isEmpty() && pdus.isEmpty()) {
 			ask.reject("bmc", "A cluster cannot fail over safely without fencing; choose a BMC type or add a PDU");
 			return;
 		}
-		List<Node> nodes = Statements.all(cluster, Node.class);
+		if (nodes.size() > 1 && pdus.isEmpty() && ask.choice("bmc-only", "warn", List.of("warn", "accept")).equals("accept")) {
+			silence(Code.FENCED_BY_BMC_ALONE, "There are no switched PDUs. If a node loses all power, confirm its fencing by hand.");
+		}
 		for (Node node : nodes) {
 			ask.row(node.getName());
 			bmc.ifPresent(device -> byBmc(node, device));
@@ -76,16 +81,20 @@ final class FenceQuestions {
 			}
 		}
 		if (Statements.all(cluster, FenceDevice.class).stream().anyMatch(d -> Settings.find(d, agents.words().password()).isPresent())) {
-			Stacks.of(cluster).conventions().passwordNotes().forEach((code, why) -> Parameters.set(Parameters.section(cluster, Silences.SECTION), code.id(), why));
+			Stacks.of(cluster).conventions().passwordNotes().forEach(this::silence);
 		}
+	}
+
+	private void silence(Code code, String why) {
+		Parameters.set(Parameters.section(cluster, Silences.SECTION), code.id(), why);
 	}
 
 	private List<String> available(List<String> names) {
 		return names.stream().filter(agents.names()::contains).toList();
 	}
 
-	private Optional<FenceDevice> bmcDevice() {
-		String name = ask.choice("bmc", BMC_AGENTS.getFirst(), Stream.concat(available(BMC_AGENTS).stream(), Stream.of("none")).toList());
+	private Optional<FenceDevice> bmcDevice(String proposal) {
+		String name = ask.choice("bmc", proposal, Stream.concat(available(BMC_AGENTS).stream(), Stream.of(NONE)).toList());
 		return agents.of(name).map(agent -> {
 			FenceDevice device = ask.put(cluster, named(MAKE.createFenceDevice(), "bmc"), "bmc-user");
 			device.setPerNode(true);

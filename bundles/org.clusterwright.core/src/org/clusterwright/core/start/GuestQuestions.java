@@ -18,6 +18,7 @@ import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.DrbdPeer;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.Guest;
+import org.clusterwright.model.design.GuestDisk;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Node;
@@ -56,7 +57,7 @@ final class GuestQuestions {
 		nodes = Statements.all(cluster, Node.class);
 	}
 
-	/** Each guest has a DRBD resource on a local logical volume. */
+	/** Each guest has a DRBD resource on a local logical volume; on a single node, just the volume. */
 	void onOwnResources() {
 		VolumeGroup group = group("vg_guests", "size", pv -> pv.setDevice("/dev/" + storage.allocate(MAKE.createRestAmount(), "size")));
 		group.setLocal(true);
@@ -65,12 +66,16 @@ final class GuestQuestions {
 			String name = row.guest().getName();
 			List<Node> hosts = storage.hosts(row.id() + ".peers", row.home());
 			ask.put(group, row.volume(), row.id() + ".disk", row.id() + ".name");
-			DrbdResource resource = storage.resource(name, group.getName() + "/" + name, hosts, row.id() + ".name");
-			Insertions.put(row.guest(), MAKE.createGuestDisk()).setResource(resource);
-			resources.add(resource);
+			GuestDisk disk = Insertions.put(row.guest(), MAKE.createGuestDisk());
+			if (storage.isReplicated()) {
+				disk.setResource(storage.resource(name, group.getName() + "/" + name, hosts, row.id() + ".name"));
+				resources.add(disk.getResource());
+			} else {
+				disk.setVolume(row.volume());
+			}
 			manage(row, hosts);
 		});
-		if (ask.flag("live-migration", true)) {
+		if (storage.isReplicated() && ask.flag("live-migration", true)) {
 			resources.forEach(r -> ask.put(r, MAKE.createDualPrimary(), "live-migration"));
 		}
 	}
@@ -96,7 +101,7 @@ final class GuestQuestions {
 	}
 
 	private Map<Node, Pool> sanPool() {
-		VolumeGroup group = group("vg_san", "size", pv -> pv.setDevice(storage.lun()));
+		VolumeGroup group = group("vg_san", "size", pv -> pv.setDevice(storage.wholeDevice()));
 		gfs2(group, Elements.amount(ask.size(SHARED, "40GiB")));
 		return nodes.stream().collect(Collectors.toMap(n -> n, n -> new Pool(group, Elements.from(n, nodes))));
 	}
@@ -131,7 +136,7 @@ final class GuestQuestions {
 	private List<Node> pair(Node home) {
 		List<Node> others = Elements.from(home, nodes).subList(1, nodes.size());
 		ask.row("Guests of " + home.getName());
-		return List.of(home, others.size() == 1 ? others.getFirst() : ask.node("node." + home.getNodeId() + ".peer", others.getFirst(), others));
+		return List.of(home, ask.node("node." + home.getNodeId() + ".peer", others.getFirst(), others));
 	}
 
 	private VolumeGroup group(String name, String id, Consumer<PhysicalVolume> place) {

@@ -89,8 +89,11 @@ final class Interview {
 				QuestionTexts.find(QuestionTexts.key(id) + "." + v).or(() -> QuestionTexts.find("choice." + v)).orElse(v))).toList());
 	}
 
-	/** The answer is the node's id, so that it survives renaming. */
+	/** The answer is the node's id, so that it survives renaming. Asks only if there is a choice. */
 	Node node(String id, Node proposal, List<Node> nodes) {
+		if (nodes.size() == 1) {
+			return nodes.getFirst();
+		}
 		String picked = pick(id, proposal.getNodeId().toString(), nodes.stream().map(n -> new Question.Choice(n.getNodeId().toString(), n.getName())).toList());
 		return nodes.stream().filter(n -> n.getNodeId().toString().equals(picked)).findFirst().orElseThrow();
 	}

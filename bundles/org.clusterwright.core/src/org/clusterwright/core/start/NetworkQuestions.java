@@ -26,6 +26,7 @@ import org.clusterwright.model.design.NetworkRole;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.NodeAddress;
+import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.edit.TypedText;
 import org.clusterwright.model.effective.Bonding;
@@ -64,7 +65,7 @@ final class NetworkQuestions {
 
 	void build(Template workload, boolean replicated) {
 		ask.topic(Question.Topic.NETWORKS);
-		int count = ask.count("networks", replicated ? 3 : 2, 1, 3);
+		int count = ask.count("networks", replicated ? 3 : Math.min(nodes.size(), 2), 1, 3);
 		String bmcs = ask.choice("management", CLUSTER, List.of(CLUSTER, LAN, MANAGEMENT));
 		Network lan = network(LAN, "192.168.10.0/24");
 		Network heartbeat = count > 1 ? network(CLUSTER, "10.20.0.0/24") : lan;
@@ -108,10 +109,7 @@ final class NetworkQuestions {
 	}
 
 	Address address(String id, Network network, Address wanted) {
-		Cidr subnet = network.getSubnet();
-		Address proposal = Stream.of(wanted, subnet.network()).flatMap(from -> IntStream.rangeClosed(0, taken.size() + 1).mapToObj(from::plus))
-				.filter(a -> subnet.isHost(a) && !taken.contains(a)).findFirst().orElse(wanted);
-		Address address = ask.address(id, proposal);
+		Address address = ask.address(id, NextFree.address(network.getSubnet(), wanted, taken).orElse(wanted));
 		taken.add(address);
 		return address;
 	}
@@ -124,7 +122,7 @@ final class NetworkQuestions {
 		network.setSubnet(subnet);
 		boolean roomy = subnet.isHost(subnet.network().plus(FIRST_NODE + nodes.size()));
 		Address usual = subnet.network().plus(roomy ? FIRST_NODE : name.equals(LAN) ? 2 : 1);
-		number(network, ask.address(id + ".first", usual), id + ".first");
+		number(network, ask.value(id + ".first", usual.toString(), this::nodeAddresses, consecutive(usual)), id + ".first");
 		List<String> ways = Stream.concat(Stream.of(BOND, NIC), links.keySet().stream().map(Named::getName)).toList();
 		String way = ask.choice(id + ".on", name.equals(MANAGEMENT) || !networks.isEmpty() && lan().getBond() == null ? NIC : BOND, ways);
 		Network owner = networks.getOrDefault(way, network);
@@ -143,25 +141,37 @@ final class NetworkQuestions {
 		return network;
 	}
 
-	/** Gives the nodes consecutive addresses in the shortest way that the language has. */
-	private void number(Network network, Address first, String id) {
-		firstNodes.put(network, first);
-		nodes.forEach(n -> taken.add(first.plus(n.getNodeId() - 1)));
-		if (!network.getSubnet().isHost(first) || !network.getSubnet().isHost(first.plus(nodes.size() - 1))) {
-			ask.reject(id, nodes.size() + " addresses starting at " + first + " do not fit into " + network.getSubnet());
+	private List<Address> consecutive(Address first) {
+		return IntStream.range(0, nodes.size()).mapToObj(first::plus).toList();
+	}
+
+	/** Reads the first node's address, or one for each node. */
+	private List<Address> nodeAddresses(String text) {
+		List<Address> given = Interview.words(text).stream().map(Address::parse).toList();
+		if (given.size() != 1 && given.size() != nodes.size()) {
+			throw new IllegalArgumentException("Enter the first node's address, or one address for each node");
 		}
-		if (first.equals(network.getSubnet().network().plus(1))) {
+		return given.size() == 1 ? consecutive(given.getFirst()) : given;
+	}
+
+	/** Gives the nodes their addresses in the shortest way that the language has. */
+	private void number(Network network, List<Address> addresses, String id) {
+		Address first = addresses.getFirst();
+		firstNodes.put(network, first);
+		taken.addAll(addresses);
+		addresses.stream().filter(a -> !network.getSubnet().isHost(a)).findFirst().ifPresent(a -> ask.reject(id, a + " is not a host address in " + network.getSubnet()));
+		if (addresses.equals(consecutive(network.getSubnet().network().plus(1)))) {
 			return;
 		}
 		String rule = first.toString().replaceFirst("1$", "{id}");
-		if (nodes.stream().allMatch(n -> rule.replace("{id}", n.getNodeId().toString()).equals(first.plus(n.getNodeId() - 1).toString()))) {
+		if (rule.contains("{id}") && nodes.stream().allMatch(n -> rule.replace("{id}", n.getNodeId().toString()).equals(addresses.get(nodes.indexOf(n)).toString()))) {
 			ask.set(network, "addresses", rule, id);
 			return;
 		}
 		for (Node node : nodes) {
 			NodeAddress address = ask.put(node, MAKE.createNodeAddress(), id);
 			address.setNetwork(network);
-			address.setAddress(first.plus(node.getNodeId() - 1));
+			address.setAddress(addresses.get(nodes.indexOf(node)));
 		}
 	}
 

@@ -9,13 +9,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.Silences;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Settings;
@@ -42,19 +42,19 @@ public final class NewDesign {
 		Parameters.set(cluster, "stack", ask.pick("stack", StackName.EL9.toString(), Stream.of(StackName.values()).map(NewDesign::choice).toList()));
 		Template template = template("template", t -> true);
 		Template workload = template.isWorkload() ? template : template("workload", t -> t.isWorkload() && (t != Template.GFS2 || template == Template.QNETD));
-		boolean replicated = workload == Template.GUESTS || template == Template.DRBD_QUORUM || ask.choice("storage", "drbd", List.of("drbd", "san")).equals("drbd");
 		ask.set(cluster, "domain", ask.text("domain", "example.com"), "domain");
 		int nodes = nodes(template);
+		StorageQuestions.Kind kind = storageKind(template, workload, nodes);
 		if (Stacks.catalog(cluster).spec("fencing", "post-join-delay").isPresent()) {
 			Parameters.set(Parameters.section(cluster, "fencing"), "post-join-delay", "60s");
 		}
 		NetworkQuestions networks = new NetworkQuestions(ask, cluster);
-		networks.build(workload, replicated);
+		networks.build(workload, kind == StorageQuestions.Kind.DRBD);
 		if (template == Template.QNETD) {
 			arbiter(networks);
 		}
 		new FenceQuestions(ask, cluster, networks).build(nodes == 2 && template != Template.QNETD);
-		StorageQuestions storage = new StorageQuestions(ask, cluster, replicated, template == Template.DRBD_QUORUM);
+		StorageQuestions storage = new StorageQuestions(ask, cluster, kind, template == Template.DRBD_QUORUM);
 		switch (workload) {
 			case GUESTS -> new GuestQuestions(ask, cluster, networks.lan(), storage).onOwnResources();
 			case GFS2 -> new GuestQuestions(ask, cluster, networks.lan(), storage).onClusteredVolumes();
@@ -110,13 +110,13 @@ public final class NewDesign {
 	}
 
 	private int nodes(Template template) {
-		int least = template == Template.DRBD_QUORUM ? 3 : 2;
-		int count = template == Template.QNETD ? 2 : ask.count("nodes", least, least, MOST_NODES);
+		int least = template == Template.DRBD_QUORUM ? 3 : template == Template.GFS2 ? 2 : 1;
+		int count = template == Template.QNETD ? 2 : ask.count("nodes", Math.max(2, least), least, MOST_NODES);
 		String name = "node0";
 		for (long number = 1; number <= count; number++) {
 			String id = "node." + number + ".name";
 			ask.row("Node " + number);
-			name = ask.required(id, nextName(name));
+			name = ask.required(id, NextFree.hostName(name, NextFree.names(cluster, Literals.NODE)));
 			// An id by order would change when somebody moves the node.
 			ask.put(cluster, named(MAKE.createNode(), name), id).setNodeId(number);
 			if (name.contains(".") && Settings.find(cluster, "domain").isPresent()) {
@@ -126,9 +126,12 @@ public final class NewDesign {
 		return count;
 	}
 
-	private static String nextName(String name) {
-		int last = name.length() - 1;
-		return name.matches(".*[-0-9][a-y]") ? name.substring(0, last) + (char) (name.charAt(last) + 1) : NextFree.name(name, Set.of());
+	private StorageQuestions.Kind storageKind(Template template, Template workload, int nodes) {
+		if (nodes == 1) {
+			return StorageQuestions.Kind.LOCAL;
+		}
+		boolean replicated = workload == Template.GUESTS || template == Template.DRBD_QUORUM || ask.choice("storage", "drbd", List.of("drbd", "san")).equals("drbd");
+		return replicated ? StorageQuestions.Kind.DRBD : StorageQuestions.Kind.SAN;
 	}
 
 	private void arbiter(NetworkQuestions networks) {

@@ -59,7 +59,7 @@ final class ServiceQuestions {
 		if (storage.isReplicated()) {
 			storage.resource(name, storage.allocate(MAKE.createRestAmount(), "size"), hosts, "service");
 		} else {
-			ask.set(fs, "device", storage.lun(), "lun");
+			ask.set(fs, "device", storage.wholeDevice(), "lun");
 		}
 		return fs;
 	}

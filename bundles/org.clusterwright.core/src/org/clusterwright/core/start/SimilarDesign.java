@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.clusterwright.dsl.ide.ParsedDesign;
@@ -78,7 +77,7 @@ public final class SimilarDesign {
 		put("domain", cluster.domain().map(Effective::value).orElse(""));
 		put("nodes", count);
 		Set<String> names = cluster.nodes().stream().map(n -> n.name().value()).collect(Collectors.toSet());
-		put("node.1.name", NextFree.name(cluster.nodes().getLast().name().value(), names));
+		put("node.1.name", NextFree.hostName(cluster.nodes().getLast().name().value(), names));
 		networks();
 		fencing();
 		storage();
@@ -100,13 +99,6 @@ public final class SimilarDesign {
 		List<T> found = new ArrayList<>();
 		design.eAllContents().forEachRemaining(e -> Optional.of(e).filter(type::isInstance).map(type::cast).ifPresent(found::add));
 		return found;
-	}
-
-	/** The first run of free addresses after one of the old cluster's. */
-	private Address reserve(Address after, int length) {
-		Address first = Stream.iterate(after, a -> a.plus(1)).filter(a -> IntStream.range(0, length).mapToObj(a::plus).noneMatch(taken::contains)).findFirst().orElseThrow();
-		IntStream.range(0, length).mapToObj(first::plus).forEach(taken::add);
-		return first;
 	}
 
 	private void networks() {
@@ -137,7 +129,7 @@ public final class SimilarDesign {
 		put(id + ".on", sharedWith.orElse(network.design().getBond() == null ? NetworkQuestions.NIC : NetworkQuestions.BOND));
 		copy(network.design(), "mtu", id + ".mtu");
 		EffectiveNode last = cluster.nodes().getLast();
-		cluster.networks().address(last, network).ifPresent(a -> put(id + ".first", reserve(a.value(), count)));
+		cluster.networks().address(last, network).ifPresent(a -> put(id + ".first", NextFree.reserve(a.value(), count, taken)));
 		List<EffectiveNic> nics = cluster.hardware().nics(last).stream().filter(n -> n.networks().contains(network)).toList();
 		nics.forEach(nic -> put("nic." + name + (nics.indexOf(nic) + 1) + ".name", nic.design().getName()));
 		if (network.design().getRoles().contains(NetworkRole.REPLICATION)) {
@@ -146,7 +138,7 @@ public final class SimilarDesign {
 	}
 
 	private void fencing() {
-		all(Bmc.class).stream().map(Bmc::getAddress).max(Address::compareTo).ifPresent(a -> put("node.1.bmc", reserve(a, count)));
+		all(Bmc.class).stream().map(Bmc::getAddress).max(Address::compareTo).ifPresent(a -> put("node.1.bmc", NextFree.reserve(a, count, taken)));
 		List<FenceDevice> pdus = all(FenceDevice.class).stream().filter(d -> d.getPdu() != null).limit(2).toList();
 		put("bmc", "none");
 		all(FenceDevice.class).stream().filter(d -> d.getPdu() == null).findFirst().ifPresent(device -> {
@@ -206,6 +198,6 @@ public final class SimilarDesign {
 		put("workload", workload.id());
 		put("template", (arbiter.isPresent() ? Template.QNETD : workload).id());
 		arbiter.ifPresent(name -> put("qnetd", all(Host.class).stream().filter(h -> name.equals(h.getName())).map(h -> h.getAddress().toString()).findFirst().orElse(name)));
-		cluster.services().floatingAddresses().values().stream().filter(a -> !a.isIpv6()).max(Address::compareTo).ifPresent(a -> put("address", reserve(a, 1)));
+		cluster.services().floatingAddresses().values().stream().filter(a -> !a.isIpv6()).max(Address::compareTo).ifPresent(a -> put("address", NextFree.reserve(a, 1, taken)));
 	}
 }

@@ -31,6 +31,11 @@ import org.clusterwright.model.values.Size;
 
 /** The disk for the cluster's data, and DRBD on it. The workload then takes what it needs. */
 final class StorageQuestions {
+	/** A single node has only its own disk. */
+	enum Kind {
+		LOCAL, DRBD, SAN
+	}
+
 	/** DRBD's quorum needs a third copy; more only cost bandwidth. */
 	private static final int QUORUM_COPIES = 3;
 	private static final long EXTENDED = 4;
@@ -41,34 +46,39 @@ final class StorageQuestions {
 	private final List<Node> nodes;
 	private final Disk disk;
 	private final Drbd drbd = MAKE.createDrbd();
+	private final Kind kind;
 	private final boolean quorum;
 	private boolean mesh;
 	private long used;
 
 	/** With {@code quorum}, every resource must have DRBD's own. */
-	StorageQuestions(Interview ask, Cluster cluster, boolean replicated, boolean quorum) {
+	StorageQuestions(Interview ask, Cluster cluster, Kind kind, boolean quorum) {
 		this.ask = ask;
 		this.cluster = cluster;
+		this.kind = kind;
 		this.quorum = quorum;
 		nodes = Statements.all(cluster, Node.class);
 		ask.topic(Question.Topic.STORAGE);
-		disk = ask.put(cluster, MAKE.createDisk(), "size", replicated ? "device" : "lun");
-		if (replicated) {
-			localDisk();
-			replication();
-		} else {
+		disk = ask.put(cluster, MAKE.createDisk(), "size", kind == Kind.SAN ? "lun" : "device");
+		if (kind == Kind.SAN) {
 			disk.setName("mapper/" + ask.required("lun", "data"));
 			ask.set(disk, "wwid", ask.text("wwid", ""), "wwid");
 			disk.setSize(diskSize());
+		} else {
+			localDisk();
+		}
+		if (isReplicated()) {
+			replication();
 		}
 	}
 
 	boolean isReplicated() {
-		return drbd.eContainer() != null;
+		return kind == Kind.DRBD;
 	}
 
-	String lun() {
-		return "/dev/" + disk.getName();
+	/** The device for all data that is not replicated: the LUN, or a new partition on the rest of a single node's disk. */
+	String wholeDevice() {
+		return "/dev/" + (kind == Kind.SAN ? disk.getName() : allocate(MAKE.createRestAmount(), "size"));
 	}
 
 	private Size diskSize() {

@@ -51,6 +51,7 @@ public final class NextFree {
 	private static final List<Cidr> PRIVATE = List.of(Cidr.parse("10.0.0.0/8"), Cidr.parse("172.16.0.0/12"), Cidr.parse("192.168.0.0/16"));
 	/** The last number in a name, with what stands around it. */
 	private static final Pattern NUMBERED = Pattern.compile("(.*\\D|)(\\d{1,9})(\\D*)", Pattern.DOTALL);
+	private static final Pattern LETTERED = Pattern.compile(".*[-0-9][a-y]");
 
 	private final Cluster cluster;
 	private final EffectiveCluster effective;
@@ -94,10 +95,20 @@ public final class NextFree {
 		return names;
 	}
 
-	/** The next name of a series that is free: an-node02 after an-node01; one without a number is followed by a 2. */
+	/** The next free name of a series: an-node02 after an-node01. A name without a number gets a 2. */
 	public static String name(String like, Predicate<String> used) {
 		Matcher numbered = NUMBERED.matcher(like);
 		return numbered.matches() ? numbered(numbered.group(1), Long.parseLong(numbered.group(2)) + 1, numbered.group(2).length(), numbered.group(3), used) : numbered(like, 2, 1, "", used);
+	}
+
+	/** The next free host name. Unlike other names, host names are often lettered: hv-b follows hv-a, and db1b follows db1a. */
+	public static String hostName(String like, Set<String> used) {
+		if (!LETTERED.matcher(like).matches()) {
+			return name(like, used);
+		}
+		int last = like.length() - 1;
+		String next = like.substring(0, last) + (char) (like.charAt(last) + 1);
+		return used.contains(next) ? hostName(next, used) : next;
 	}
 
 	public static String name(String like, Set<String> used) {
@@ -116,9 +127,20 @@ public final class NextFree {
 
 	/** The first host address of a subnet behind the one given, else the first at all. */
 	public Optional<Address> address(Cidr subnet, Address behind) {
-		Set<Address> used = addresses();
-		return Stream.of(behind.plus(1), subnet.network()).flatMap(from -> LongStream.rangeClosed(0, used.size() + 2).mapToObj(from::plus))
+		return address(subnet, behind.plus(1), addresses());
+	}
+
+	/** The first unused host address of a subnet from {@code wanted} upward, else the lowest. */
+	public static Optional<Address> address(Cidr subnet, Address wanted, Set<Address> used) {
+		return Stream.of(wanted, subnet.network()).flatMap(from -> LongStream.rangeClosed(0, used.size() + 2).mapToObj(from::plus))
 				.filter(a -> subnet.isHost(a) && !used.contains(a)).findFirst();
+	}
+
+	/** Adds the first {@code count} consecutive unused addresses from {@code wanted} upward to {@code used}, and returns the lowest. */
+	public static Address reserve(Address wanted, int count, Set<Address> used) {
+		Address first = Stream.iterate(wanted, a -> a.plus(1)).filter(a -> LongStream.range(0, count).mapToObj(a::plus).noneMatch(used::contains)).findFirst().orElseThrow();
+		LongStream.range(0, count).mapToObj(first::plus).forEach(used::add);
+		return first;
 	}
 
 	/** The network whose subnet holds an address. */
