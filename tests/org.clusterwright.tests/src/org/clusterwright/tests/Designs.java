@@ -38,7 +38,8 @@ public final class Designs {
 	}
 
 	public static String tutorial() {
-		return read("examples/an-clusterA.cluster");
+		// Tests want to see every problem that the tutorial's cluster has.
+		return read("examples/an-clusterA.cluster").replaceFirst("\n    silence .*\n", "");
 	}
 
 	/** The effective values of a design; fails when the text has syntax errors or dangling references. Other findings do not matter here. */
