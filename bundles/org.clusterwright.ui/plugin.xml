@@ -326,17 +326,20 @@
   <extension point="org.eclipse.ui.menus">
     <menuContribution locationURI="menu:org.eclipse.ui.main.menu?after=additions">
       <menu id="org.clusterwright.ui.design" label="%menu.design">
-        <command commandId="org.clusterwright.ui.formatDesign" mnemonic="%command.format.mnemonic"/>
-        <command commandId="org.clusterwright.ui.toggleComment" mnemonic="%command.toggleComment.mnemonic"/>
-        <command commandId="org.clusterwright.ui.insertFigure" mnemonic="%command.insertFigure.mnemonic"/>
-        <command commandId="org.clusterwright.ui.addBlockComment"/>
-        <command commandId="org.clusterwright.ui.removeBlockComment"/>
+        <command commandId="org.clusterwright.ui.generate" icon="icons/generate.svg" mnemonic="G"/>
+        <command commandId="org.clusterwright.ui.exportBundles" icon="icons/bundle.svg" mnemonic="E"/>
+        <command commandId="org.clusterwright.ui.saveRunbook" mnemonic="b"/>
+        <command commandId="org.clusterwright.ui.saveTestPlan" mnemonic="T"/>
+        <separator name="additions" visible="true"/>
+        <separator name="source" visible="true"/>
         <command commandId="org.clusterwright.ui.rename" mnemonic="%command.rename.mnemonic"/>
-        <separator name="navigate" visible="true"/>
-        <command commandId="org.clusterwright.ui.openDefinition" mnemonic="%command.openDefinition.mnemonic"/>
-        <command commandId="org.clusterwright.ui.findReferences" mnemonic="%command.findReferences.mnemonic"/>
-        <command commandId="org.clusterwright.ui.quickOutline" mnemonic="%command.quickOutline.mnemonic"/>
-        <separator name="view" visible="true"/>
+        <command commandId="org.clusterwright.ui.formatDesign" mnemonic="%command.format.mnemonic"/>
+        <menu id="org.clusterwright.ui.comments" label="%menu.comments">
+          <command commandId="org.clusterwright.ui.toggleComment" mnemonic="%command.toggleComment.mnemonic"/>
+          <command commandId="org.clusterwright.ui.addBlockComment" mnemonic="A"/>
+          <command commandId="org.clusterwright.ui.removeBlockComment" mnemonic="R"/>
+          <command commandId="org.clusterwright.ui.insertFigure" mnemonic="%command.insertFigure.mnemonic"/>
+        </menu>
         <menu id="org.clusterwright.ui.folding" label="%menu.folding">
           <command commandId="org.eclipse.ui.edit.text.folding.toggle" label="%folding.toggle"/>
           <command commandId="org.eclipse.ui.edit.text.folding.collapse"/>
@@ -347,8 +350,15 @@
         <command commandId="org.clusterwright.ui.toggleOccurrences" style="toggle" mnemonic="%command.toggleOccurrences.mnemonic"/>
         <command commandId="org.eclipse.ui.edit.text.toggleWordWrap" style="toggle" label="%wordWrap" mnemonic="%wordWrap.mnemonic"/>
         <command commandId="org.eclipse.ui.edit.text.toggleShowWhitespaceCharacters" style="toggle" mnemonic="%whitespace.mnemonic"/>
-        <separator name="additions" visible="true"/>
       </menu>
+    </menuContribution>
+    <menuContribution locationURI="menu:navigate?after=open.ext">
+      <command commandId="org.clusterwright.ui.openDefinition" mnemonic="%command.openDefinition.mnemonic"/>
+      <command commandId="org.clusterwright.ui.findReferences" mnemonic="%command.findReferences.mnemonic"/>
+      <command commandId="org.clusterwright.ui.quickOutline" mnemonic="%command.quickOutline.mnemonic"/>
+      <separator name="org.clusterwright.ui.generatedLines" visible="true"/>
+      <command commandId="org.clusterwright.ui.nextMade" icon="icons/next-made.svg"/>
+      <command commandId="org.clusterwright.ui.previousMade"/>
     </menuContribution>
     <menuContribution locationURI="popup:#TextEditorContext?after=group.edit">
       <command commandId="org.clusterwright.ui.formatDesign">
@@ -391,9 +401,7 @@
       </toolbar>
     </menuContribution>
     <menuContribution locationURI="menu:org.clusterwright.ui.design?endof=additions">
-      <command commandId="org.clusterwright.ui.toggleBeside" icon="icons/beside.svg" style="toggle"/>
-      <command commandId="org.clusterwright.ui.nextMade" icon="icons/next-made.svg"/>
-      <command commandId="org.clusterwright.ui.previousMade"/>
+      <command commandId="org.clusterwright.ui.toggleBeside" icon="icons/beside.svg" style="toggle" mnemonic="S"/>
       <menu id="org.clusterwright.ui.compare" label="%menu.compare">
         <command commandId="org.clusterwright.ui.compareNodes" icon="icons/compare.svg"/>
         <command commandId="org.clusterwright.ui.compareExport"/>
@@ -401,11 +409,6 @@
         <command commandId="org.clusterwright.ui.compareFolder"/>
       </menu>
       <command commandId="org.clusterwright.ui.migrate"/>
-      <separator name="org.clusterwright.ui.output" visible="true"/>
-      <command commandId="org.clusterwright.ui.generate" icon="icons/generate.svg"/>
-      <command commandId="org.clusterwright.ui.exportBundles" icon="icons/bundle.svg"/>
-      <command commandId="org.clusterwright.ui.saveRunbook" mnemonic="b"/>
-      <command commandId="org.clusterwright.ui.saveTestPlan" mnemonic="T"/>
     </menuContribution>
     <menuContribution locationURI="toolbar:org.eclipse.ui.main.toolbar?after=additions">
       <toolbar id="org.clusterwright.ui.toolbar">

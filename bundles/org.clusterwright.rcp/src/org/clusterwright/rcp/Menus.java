@@ -130,7 +130,6 @@ final class Menus extends ActionBarAdvisor {
 		add(menu, ActionFactory.INTRO, ActionFactory.HELP_CONTENTS);
 		menu.add(command("org.clusterwright.ui.startTour", "o"));
 		menu.add(new GroupMarker(IWorkbenchActionConstants.HELP_START));
-		menu.add(command("org.eclipse.ui.window.showKeyAssist"));
 		menu.add(new GroupMarker(IWorkbenchActionConstants.MB_ADDITIONS));
 		menu.add(new GroupMarker(IWorkbenchActionConstants.HELP_END));
 		add(menu, ActionFactory.ABOUT);

@@ -32,7 +32,7 @@ import org.eclipse.swt.graphics.TextStyle;
 /** Contents and labels of the tree of nodes and their files. */
 final class GeneratedTree extends LabelProvider implements ITreeContentProvider, IStyledLabelProvider {
 	/** Files that are ours whole come first, then changes of others, then what is run by hand and its data. */
-	private static final Comparator<NativeFile> ORDER = Comparator.comparingInt(GeneratedTree::rank).thenComparing(NativeFile::path);
+	private static final Comparator<NativeFile> ORDER = Comparator.comparingInt(GeneratedTree::rank).thenComparing(f -> f.path().text(), String.CASE_INSENSITIVE_ORDER);
 	private static final Styler MADE = new Styler() {
 		@Override
 		public void applyStyles(TextStyle style) {

@@ -23,7 +23,7 @@ import org.eclipse.core.resources.IFile;
 import org.eclipse.core.resources.IResource;
 import org.eclipse.core.runtime.CoreException;
 import org.eclipse.core.runtime.IProgressMonitor;
-import org.eclipse.jface.action.IContributionItem;
+import org.eclipse.jface.action.IMenuManager;
 import org.eclipse.jface.action.IStatusLineManager;
 import org.eclipse.jface.dialogs.ErrorDialog;
 import org.eclipse.jface.dialogs.MessageDialog;
@@ -148,7 +148,7 @@ public final class SourcePage extends TextEditor {
 		projection.addSummarizableAnnotationType(LiveProblems.type(Severity.WARNING));
 		projection.install();
 		viewer().doOperation(ProjectionViewer.TOGGLE);
-		leaveOutTeam(getSourceViewer().getTextWidget().getMenu());
+		leaveOutIdeMenus(getSourceViewer().getTextWidget().getMenu());
 		connect();
 		addPropertyListener((source, property) -> {
 			if (property == PROP_DIRTY) {
@@ -160,11 +160,11 @@ public final class SourcePage extends TextEditor {
 		}
 	}
 
-	/** A bundle of the platform puts an entry for team providers into every menu; there are none here, so it would be empty. */
-	private static void leaveOutTeam(Menu menu) {
+	/** The platform's submenus (Team, Open With, Show In, Compare With and so on) are about projects and version control. */
+	private static void leaveOutIdeMenus(Menu menu) {
 		menu.addListener(SWT.Show, e -> {
 			for (MenuItem item : menu.getItems()) {
-				if (item.getData() instanceof IContributionItem contribution && "team.main".equals(contribution.getId())) {
+				if (item.getData() instanceof IMenuManager submenu && !String.valueOf(submenu.getId()).startsWith("org.clusterwright.")) {
 					item.dispose();
 				}
 			}

@@ -15,6 +15,7 @@ import org.clusterwright.core.properties.ParameterRow;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Heuristic;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
@@ -77,7 +78,8 @@ public final class OverviewPage extends DesignFormPage {
 	}
 
 	private void quorum(FormSection section) {
-		section.choice("quorum", FormMessages.overview_quorumKind, of("quorum").about(Code.TWO_NODE_LOST));
+		section.choice("quorum", FormMessages.overview_quorumKind, of("quorum").about(Code.TWO_NODE_LOST)
+				.derivedBy((c, o) -> Optional.of(c.quorum().twoNode()).filter(Effective::value).map(on -> on.map(yes -> "two-node"))));
 		section.choice("two-node", FormMessages.overview_twoNode, in("cman", "two-node").derivedBy((c, o) -> Optional.of(c.quorum().twoNode())));
 		section.text("expected-votes", FormMessages.overview_expectedVotes, in("cman", "expected-votes").derivedBy((c, o) -> c.quorum().expectedVotes()));
 		section.choice("wait-for-all", FormMessages.overview_waitForAll, in("votequorum", "wait-for-all")
