@@ -21,7 +21,6 @@ import org.clusterwright.core.write.SecretFile;
 import org.clusterwright.core.write.SecretInsertion;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
-import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.core.runtime.NullProgressMonitor;
 
@@ -94,11 +93,9 @@ final class Export implements Verb {
 		Optional<Plan> plan = planned.plan(Optional.empty());
 		plan.ifPresent(p -> report.add(source.name(), planned.sinceLastWritten(p, new WrittenPlace(directory, WrittenPlace.Shape.BUNDLES))));
 		if (plan.isPresent() && secrets.isPresent()) {
-			SecretInsertion filled = SecretInsertion.into(plan.get(), secrets.get());
+			SecretInsertion filled = SecretInsertion.everywhere(plan.get(), name -> secrets.get().value(name).filter(v -> !v.isEmpty()));
 			report.add(source.name(), SecretFindings.of(planned.design(), filled));
-			Set<String> needed = SecretInsertion.into(plan.get(), SecretSource.NONE).missing();
-			boolean onlyForSteps = needed.isEmpty() && !Secrets.usedIn(planned.design().root().orElseThrow()).isEmpty();
-			if (!onlyForSteps && filled.missing().containsAll(needed)) {
+			if (filled.missing().containsAll(SecretInsertion.everywhere(plan.get(), SecretSource.NONE).missing())) {
 				throw new UsageException("no secret values were found; use " + SECRETS + " FILE");
 			}
 		}

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 
 import org.clusterwright.core.plan.NodeTree;
@@ -29,14 +30,22 @@ public record SecretInsertion(List<TreeFile> files, Set<String> missing, List<Un
 	}
 
 	public static SecretInsertion into(Plan plan, SecretSource secrets) {
+		return into(plan, secrets, file -> !file.secrets().isEmpty());
+	}
+
+	/** Also the files that keep their placeholders until a step loads them: to find out beforehand whether the values will do. */
+	public static SecretInsertion everywhere(Plan plan, SecretSource secrets) {
+		return into(plan, secrets, file -> true);
+	}
+
+	private static SecretInsertion into(Plan plan, SecretSource secrets, Predicate<NativeFile> takesValues) {
 		Set<String> missing = new TreeSet<>();
 		List<Unwritable> unwritable = new ArrayList<>();
 		List<TreeFile> files = new ArrayList<>();
 		for (NodeTree tree : plan.trees()) {
 			for (NativeFile file : tree.files()) {
 				String text = file.content().text();
-				boolean secret = !file.secrets().isEmpty();
-				String filled = secret ? fill(text, file, secrets, missing, unwritable) : text;
+				String filled = takesValues.test(file) ? fill(text, file, secrets, missing, unwritable) : text;
 				files.add(new TreeFile(tree.name(), file.path(), file.mode(), filled.getBytes(StandardCharsets.UTF_8)));
 			}
 		}

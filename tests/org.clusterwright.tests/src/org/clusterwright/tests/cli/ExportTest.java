@@ -115,6 +115,16 @@ class ExportTest {
 	}
 
 	@Test
+	void secretsThatOnlyTheCibNeedsAreChecked() throws IOException {
+		String passphrase = secret("passphrase", "open sesame\n").toString();
+		assertUsage("no secret values were found", "export", design, "--stack", "el9", "-o", out, "--with-secrets", "--passphrase-file", passphrase);
+		CommandLine run = CommandLine.run("export", design, "--stack", "el9", "-o", out, "--with-secrets", "--passphrase-file", passphrase,
+				"--secrets", secret("values", "ipmi=a\u0001b\npdu=\n").toString());
+		assertEquals(1, run.exit(), run.err());
+		assertTrue(run.err().contains("secret-unwritable") && run.err().contains("No value for secret 'pdu'"), run.err());
+	}
+
+	@Test
 	void readsTheDesignFromStandardInput() {
 		CommandLine run = CommandLine.with(Map.of(), Designs.tutorial(), "export", "-", "-o", out, "--format", "dir", "--node", "an-node01");
 		assertEquals(0, run.exit(), run.err());
