@@ -1,15 +1,13 @@
 package org.clusterwright.core.help;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
+import org.clusterwright.model.stack.Stacks;
 
 /** A way of several steps, each with what it says and where it leads, with the values of a design put in. */
 public record Guide(String id, String title, String intro, List<Step> steps) {
@@ -37,12 +35,12 @@ public record Guide(String id, String title, String intro, List<Step> steps) {
 
 	/** @param unknown gets what looks like a value and is none */
 	public static Guide of(String id, HelpValues values, Set<String> unknown) {
-		return parse(id, new HelpTemplate(values, n -> List.of(), unknown).expand(source(id)).stream().map(HelpMarkup::plain).toList());
+		return parse(id, new HelpTemplate(values, n -> List.of(), unknown).expand(HelpChapters.source("guides", id, values.stack())).stream().map(HelpMarkup::plain).toList());
 	}
 
 	/** The tour of the desktop. It is about an example, so it takes no values from the user's design. */
 	public static Guide tour() {
-		return parse("tour", source("tour").lines().toList());
+		return parse("tour", HelpChapters.source("guides", "tour", Stacks.usual()).lines().toList());
 	}
 
 	private static Guide parse(String id, List<String> lines) {
@@ -68,13 +66,5 @@ public record Guide(String id, String title, String intro, List<Step> steps) {
 			}
 		}
 		return new Guide(id, lines.get(0).substring(2), intro, steps);
-	}
-
-	private static String source(String id) {
-		try (InputStream in = Guide.class.getResourceAsStream("guides/" + id + ".md")) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
-		}
 	}
 }

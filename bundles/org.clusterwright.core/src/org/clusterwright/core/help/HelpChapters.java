@@ -51,7 +51,7 @@ public final class HelpChapters {
 	public static List<Chapter> all(Stack stack) {
 		List<Chapter> chapters = new ArrayList<>();
 		for (String id : IDS) {
-			List<String> lines = source(id, stack).lines().filter(l -> l.startsWith("# ") || l.startsWith("## ")).toList();
+			List<String> lines = source("chapters", id, stack).lines().filter(l -> l.startsWith("# ") || l.startsWith("## ")).toList();
 			chapters.add(new Chapter(id, lines.get(0).substring(2), lines.stream().filter(l -> l.startsWith("## ")).map(l -> l.substring(3)).toList()));
 		}
 		chapters.add(new Chapter(FINDINGS, "All problems", List.of()));
@@ -114,7 +114,7 @@ public final class HelpChapters {
 	}
 
 	private static List<String> expand(String id, HelpValues values, Set<String> unknown) {
-		String source = source(id, values.stack());
+		String source = source("chapters", id, values.stack());
 		List<ClusterConfStages.Stage> stages = source.contains("%stage ") ? ClusterConfStages.of(values.cluster()) : List.of();
 		return new HelpTemplate(values, n -> stage(stages, n), unknown).expand(source);
 	}
@@ -158,10 +158,10 @@ public final class HelpChapters {
 		return HelpMarkup.page(FINDINGS, lines);
 	}
 
-	/** A chapter in the directory named after the stack's resource manager replaces the general one. */
-	private static String source(String id, Stack stack) {
-		String own = "chapters/" + stack.programs().services().toLowerCase(Locale.ROOT) + "/" + id + ".md";
-		try (InputStream in = HelpChapters.class.getResourceAsStream(HelpChapters.class.getResource(own) != null ? own : "chapters/" + id + ".md")) {
+	/** A text in the directory named after the stack's resource manager replaces the general one. */
+	static String source(String directory, String id, Stack stack) {
+		String own = directory + "/" + stack.programs().services().toLowerCase(Locale.ROOT) + "/" + id + ".md";
+		try (InputStream in = HelpChapters.class.getResourceAsStream(HelpChapters.class.getResource(own) != null ? own : directory + "/" + id + ".md")) {
 			return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().collect(Collectors.joining("\n"));
 		} catch (IOException e) {
 			throw new UncheckedIOException(e);

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 
 import org.clusterwright.core.document.Document;
+import org.clusterwright.core.help.Guide;
 import org.clusterwright.core.help.HelpChapters;
 import org.clusterwright.core.help.HelpPage;
 import org.clusterwright.core.help.HelpValues;
@@ -69,7 +70,18 @@ class PacemakerRunbookTest {
 						.forEach(t -> assertTrue(HelpChapters.page(t, values).flatMap(p -> p.anchor(t.split("#")[1])).isPresent(), t));
 				assertEquals(Set.of(), HelpChapters.unknownKeys(chapter, values));
 			}
+			Guide.IDS.forEach(id -> assertGuideFits(id, values, c));
 		}
+	}
+
+	private static void assertGuideFits(String id, HelpValues values, Books.Case c) {
+		Set<String> unknown = new TreeSet<>();
+		Guide guide = Guide.of(id, values, unknown);
+		assertNoEl6(id, guide.toString());
+		assertEquals(Set.of(), unknown);
+		guide.steps().stream().flatMap(s -> s.actions().stream()).map(Guide.Action::target).filter(t -> !t.startsWith("command:")).forEach(t -> assertTrue(
+				t.startsWith("file:") ? c.plan().trees().getFirst().file(t.substring("file:".length())).isPresent()
+						: HelpChapters.page(t, values).filter(p -> !t.contains("#") || p.anchor(t.split("#")[1]).isPresent()).isPresent(), t));
 	}
 
 	@Test
