@@ -51,6 +51,11 @@ public interface Stack {
 		return Optional.empty();
 	}
 
+	/** The names under which the cluster runs a service or guest; none if other resources do its work. */
+	default List<String> resourceIds(EffectiveCluster cluster, EffectiveService service) {
+		return List.of(service.id());
+	}
+
 	List<KeyFile> keyFiles(EffectiveCluster cluster);
 
 	NodeFiles files(EffectiveCluster cluster);

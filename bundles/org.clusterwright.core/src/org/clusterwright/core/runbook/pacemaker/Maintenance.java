@@ -70,8 +70,8 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 		out.text("Always go through Pacemaker: it treats anything stopped behind its back as a failure. For " + RichText.value(id) + ":");
 		out.run("To stop it, on any node:", "pcs resource disable " + id + " --wait");
 		out.run("To start it, on any node:", "pcs resource enable " + id + " --wait");
-		out.run("To work on it by hand, with no monitoring or failover, on any node:", "pcs resource meta " + id + " maintenance=true");
-		out.run("To hand it back, on any node:", "pcs resource meta " + id + " maintenance=");
+		out.run("To work on it by hand, with no monitoring or failover, on any node:", resources.meta(service, "maintenance=true"));
+		out.run("To hand it back, on any node:", resources.meta(service, "maintenance="));
 	}
 
 	private void change() {

@@ -61,6 +61,11 @@ final class Resources {
 		return services.isEmpty() ? "" : "pcs resource " + action + " " + services.stream().map(this::id).collect(Collectors.joining(" ")) + " --wait";
 	}
 
+	/** Sets a meta attribute on a service and its branches. */
+	String meta(EffectiveService service, String assignment) {
+		return CibTree.resourceIds(site.cluster(), service).stream().map(id -> "pcs resource meta " + quote(id) + " " + assignment).collect(Collectors.joining("\n"));
+	}
+
 	/** The resources that are not inside another one. */
 	Stream<ConfigElement> top() {
 		return cib.all().filter(e -> e.tag().equals("resources")).flatMap(e -> e.children().stream());

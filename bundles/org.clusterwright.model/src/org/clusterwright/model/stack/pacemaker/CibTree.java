@@ -73,7 +73,12 @@ public final class CibTree {
 
 	/** The resource that runs a service or guest; absent for a service that only starts storage, which the clones do. */
 	public static Optional<String> resourceId(EffectiveCluster cluster, EffectiveService service) {
-		return cached(cluster).services.id(service);
+		return resourceIds(cluster, service).stream().findFirst();
+	}
+
+	/** The same, followed by the groups that branch off from it. */
+	public static List<String> resourceIds(EffectiveCluster cluster, EffectiveService service) {
+		return cached(cluster).services.ids(service);
 	}
 
 	/** The clone of dlm and lvmlockd. */

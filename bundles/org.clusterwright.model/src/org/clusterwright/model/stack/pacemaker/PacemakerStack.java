@@ -18,6 +18,7 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Firewall;
 import org.clusterwright.model.effective.KeyFile;
 import org.clusterwright.model.effective.LvmConfiguration;
@@ -130,6 +131,11 @@ public final class PacemakerStack implements Stack {
 	@Override
 	public Optional<String> portOwner(int port) {
 		return DaemonPorts.owner(port);
+	}
+
+	@Override
+	public List<String> resourceIds(EffectiveCluster cluster, EffectiveService service) {
+		return CibTree.resourceIds(cluster, service);
 	}
 
 	@Override

@@ -52,6 +52,13 @@ record Policy(CibDraft cib, EffectiveService service, boolean racesStorage) {
 		return meta;
 	}
 
+	/** A branch is started and stopped through its service. */
+	NameValues branchMeta() {
+		NameValues meta = meta();
+		meta.pairs().remove("target-role");
+		return meta;
+	}
+
 	/** An option may also be the native spelling of a parameter. */
 	private boolean isMetaAttribute(String key) {
 		Catalog catalog = cib.cluster.catalog();
@@ -62,7 +69,7 @@ record Policy(CibDraft cib, EffectiveService service, boolean racesStorage) {
 		return recovery("disable").isPresent() ? Map.of("on-fail", "stop") : Map.of();
 	}
 
-	void locate(String id) {
+	void locate(String id, List<String> branches) {
 		domain().ifPresentOrElse(d -> locate(id, d),
 				() -> guestPreference().ifPresent(p -> cib.locate(id, p.value(), String.valueOf(BEST), Origin.derived(service.design(), "the guest's preferred node", p.origin()))));
 		List<EffectiveNode> reached = cib.cluster.storageStart().reachedFrom(service);
@@ -73,6 +80,7 @@ record Policy(CibDraft cib, EffectiveService service, boolean racesStorage) {
 			cib.cluster.nodes().stream().filter(n -> !allowed.contains(n)).forEach(n -> cib.locate(id, n, "-INFINITY", origin));
 		} else {
 			cib.confine(id, allowed, origin);
+			branches.forEach(b -> cib.confine(b, allowed, origin));
 		}
 	}
 

@@ -28,7 +28,7 @@ import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.pacemaker.CibDraft.Need;
 import org.clusterwright.model.stack.pacemaker.ResourceType.Timing;
 
-/** Services as groups and guests as primitives, each tied to the storage that it lies on. A group fits every tree: a service starts in sequence and moves as a whole. */
+/** Services as groups and guests as primitives, each tied to the storage that it lies on. A service that forks has a group for each {@link Branch}. */
 final class ServiceResources {
 	private static final Timing ETHMONITOR = new Timing("60s", "20s", "10s", "60s");
 
@@ -54,6 +54,8 @@ final class ServiceResources {
 	private final List<Unit> units = new ArrayList<>();
 	private final Map<String, EffectiveService> folded = new LinkedHashMap<>();
 	private final Map<String, String> ids = new HashMap<>();
+	/** By the id of a service's resource, the groups that branch off from it. */
+	private final Map<String, List<String>> branches = new HashMap<>();
 	private final Map<String, List<Unit>> owners = new HashMap<>();
 	private final Set<String> monitoredLinks = new HashSet<>();
 
@@ -87,8 +89,13 @@ final class ServiceResources {
 				Stream.concat(service.parameters().stream(), service.inStartOrder().stream().flatMap(r -> r.parameters().stream())).map(p -> p.key() + " " + p.value().value()).toList());
 	}
 
-	Optional<String> id(EffectiveService service) {
-		return Optional.ofNullable(ids.get(service.id()));
+	/** The service's own resource, then its branches. */
+	List<String> ids(EffectiveService service) {
+		return Stream.ofNullable(ids.get(service.id())).flatMap(this::withBranches).toList();
+	}
+
+	private Stream<String> withBranches(String id) {
+		return Stream.concat(Stream.of(id), branches.getOrDefault(id, List.of()).stream());
 	}
 
 	void write() {
@@ -108,7 +115,7 @@ final class ServiceResources {
 				policies.put(id, policy);
 			}
 		}
-		policies.forEach((id, policy) -> policy.locate(id));
+		policies.forEach((id, policy) -> policy.locate(id, branches.getOrDefault(id, List.of())));
 		for (Unit unit : units) {
 			String id = ids.get(unit.first().id());
 			dependency(unit.first(), id);
@@ -138,13 +145,29 @@ final class ServiceResources {
 		if (!unit.isClone()) {
 			cib.meta(group, policy.meta());
 		}
-		for (EffectiveResource member : members(service)) {
-			primitives.write(group, service, member, policy.onFailure());
+		write(unit, policy, unit.isClone() ? new Branch(members(service), List.of()) : Branch.of(members(service)), group);
+		return unit.isClone() ? parent.id() : group.id();
+	}
+
+	private void write(Unit unit, Policy policy, Branch branch, ConfigElement group) {
+		for (EffectiveResource member : branch.chain()) {
+			primitives.write(group, unit.first(), member, policy.onFailure());
 			claim(unit, member);
 			member.tree().filter(primitives::isInfrastructure).findFirst().ifPresent(inner -> cib.report(Code.NO_EQUIVALENT, member.name().origin(),
 					"Starting " + member.text() + " before " + inner.text(), "Storage starts before every service; start what it needs at boot."));
 		}
-		return unit.isClone() ? parent.id() : group.id();
+		Optional<String> previous = Optional.empty();
+		for (Branch next : branch.branches()) {
+			EffectiveResource head = next.chain().getFirst();
+			Origin origin = Origin.derived(head.design(), "a branch of the service");
+			ConfigElement fork = cib.resources.add("group", origin).set("id", cib.id(unit.id().value() + "-" + head.name().value()));
+			cib.meta(fork, policy.branchMeta());
+			branches.computeIfAbsent(unit.id().value(), k -> new ArrayList<>()).add(fork.id());
+			cib.require(fork.id(), List.of(new Need(group.id(), false)), origin);
+			previous.ifPresent(p -> cib.order(new Need(p, false), fork.id(), Origin.derived(head.design(), "branches that start together do so in order")).set("kind", "Optional"));
+			previous = Optional.of(fork.id());
+			write(unit, policy, next, fork);
+		}
 	}
 
 	/** Two resources for one daemon or volume group would each find the other's running, and stop it. */
@@ -207,10 +230,10 @@ final class ServiceResources {
 	}
 
 	private void dependency(EffectiveService service, String id) {
-		service.parameter("depend").map(Parameter::value).filter(d -> ids.containsKey(d.value())).ifPresent(depend -> {
-			ConfigElement order = cib.order(new Need(ids.get(depend.value()), false), id, Origin.derived(depend.origin().element(), "depend", depend.origin()));
+		service.parameter("depend").map(Parameter::value).filter(d -> ids.containsKey(d.value())).ifPresent(depend -> withBranches(ids.get(depend.value())).forEach(first -> {
+			ConfigElement order = cib.order(new Need(first, false), id, Origin.derived(depend.origin().element(), "depend", depend.origin()));
 			Settings.text(service.design(), "depend-mode").filter(m -> m.value().equals("soft")).ifPresent(soft -> order.set("symmetrical", soft.map(s -> "false")));
-		});
+		}));
 	}
 
 	private void exclusion(Unit unit, String id) {
