@@ -1,6 +1,7 @@
 package org.clusterwright.core.status;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,13 +24,20 @@ final class Placement {
 		Map<String, ServiceState> known = manager();
 		List<Placed> placed = new ArrayList<>();
 		for (Service service : status.design().services()) {
-			Optional<ServiceState> state = known.values().stream().filter(s -> s.name().equals(service.id()) || s.name().equals(service.name())).findFirst()
-					.or(() -> ServiceState.ofGroup(service.name(), known.values()));
+			Optional<ServiceState> state = state(service, known.values());
 			state.ifPresent(s -> known.remove(s.name()));
 			placed.add(placed(service.name(), Optional.of(service), state, nodes(service, state)));
 		}
 		known.values().forEach(s -> placed.add(placed(s.name(), Optional.empty(), Optional.of(s), named(s))));
 		return List.copyOf(placed);
+	}
+
+	/** By the service's own name too, since the cluster may run another manager than the design's. */
+	private static Optional<ServiceState> state(Service service, Collection<ServiceState> known) {
+		return known.stream().filter(s -> service.resources().contains(s.name()) || s.name().equals(service.name())).findFirst()
+				.or(() -> ServiceState.ofGroups(service.resources(), known))
+				.or(() -> ServiceState.ofGroups(List.of(service.name()), known))
+				.or(() -> known.stream().filter(s -> s.name().equals((service.guest() ? "vm:" : "service:") + service.name())).findFirst());
 	}
 
 	private Placed placed(String name, Optional<Service> planned, Optional<ServiceState> state, List<String> nodes) {

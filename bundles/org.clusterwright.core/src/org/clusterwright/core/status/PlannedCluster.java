@@ -53,14 +53,11 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 	}
 
 	/**
-	 * @param id        rgmanager's, as {@code vm:vm1}
+	 * @param resources the names under which the manager should run it
 	 * @param nodes     where it may run
 	 * @param preferred where it runs while all nodes are up; absent where that is open
 	 */
-	public record Service(String id, boolean guest, List<String> nodes, Optional<String> preferred, boolean autostart) {
-		public String name() {
-			return id.substring(id.indexOf(':') + 1);
-		}
+	public record Service(String name, List<String> resources, boolean guest, List<String> nodes, Optional<String> preferred, boolean autostart) {
 	}
 
 	public PlannedCluster {
@@ -74,16 +71,18 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 		List<Service> ordered = new ArrayList<>();
 		for (EffectiveService service : cluster.services().all()) {
 			boolean starts = service.parameter("autostart").map(p -> !List.of("no", "0", "false").contains(p.value().value())).orElse(true);
-			Service planned = new Service(service.id(), service.isVm(), names(service.nodes()), service.preferred().map(n -> n.name().value()), starts);
+			Service planned = new Service(service.name().value(), cluster.stack().resourceIds(cluster, service), service.isVm(), names(service.nodes()),
+					service.preferred().map(n -> n.name().value()), starts);
 			services.put(planned.name(), planned);
 			ordered.add(planned);
 		}
 		for (EffectiveGuest guest : cluster.guests().all()) {
 			if (!services.containsKey(guest.name().value())) {
-				ordered.add(new Service("vm:" + guest.name().value(), true, names(guest.nodes()), guest.preferred().map(n -> n.value().name().value()), false));
+				ordered.add(new Service(guest.name().value(), List.of(), true, names(guest.nodes()), guest.preferred().map(n -> n.value().name().value()), false));
 			}
 		}
-		return new PlannedCluster(cluster.name().value(), cluster.stackName().value(), cluster.stack().programs().services(), cluster.version().value(), token(cluster), cluster.nodes().stream().map(n -> node(cluster, n)).toList(), cluster.replication().resources().stream().map(PlannedCluster::replica).toList(), ordered);
+		return new PlannedCluster(cluster.name().value(), cluster.stackName().value(), cluster.stack().programs().services(), cluster.version().value(), token(cluster),
+				cluster.nodes().stream().map(n -> node(cluster, n)).toList(), cluster.replication().resources().stream().map(PlannedCluster::replica).toList(), ordered);
 	}
 
 	private static Duration token(EffectiveCluster cluster) {

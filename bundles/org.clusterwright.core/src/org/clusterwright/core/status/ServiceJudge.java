@@ -13,11 +13,14 @@ final class ServiceJudge {
 	private final ClusterStatus status;
 	private final Judgements found;
 	private final boolean rgmanager;
+	/** Whether the manager that answers is the one that the design is for. */
+	private final boolean asDesigned;
 
 	ServiceJudge(ClusterStatus status, Judgements found) {
 		this.status = status;
 		this.found = found;
 		this.rgmanager = status.services().stream().flatMap(s -> s.state().stream()).anyMatch(s -> s.name().contains(":"));
+		this.asDesigned = status.design().manager().equals(rgmanager ? "rgmanager" : "Pacemaker");
 	}
 
 	void judge() {
@@ -45,7 +48,7 @@ final class ServiceJudge {
 
 	/** What holds for the whole cluster. */
 	private void options(PacemakerState pacemaker) {
-		if (!status.design().manager().equals("Pacemaker") && status.managers().stream().noneMatch(n -> n.facts().membership().filter(m -> m.version().isPresent()).isPresent())) {
+		if (!asDesigned && status.managers().stream().noneMatch(n -> n.facts().membership().filter(m -> m.version().isPresent()).isPresent())) {
 			found.add(Concern.OTHER_STACK, Thing.CLUSTER, status.design().name(), Optional.empty(), "stack", status.design().stack());
 		}
 		if (!pacemaker.fencing()) {
@@ -88,12 +91,10 @@ final class ServiceJudge {
 
 	private void idle(Placed placed, Service planned) {
 		if (placed.state().isEmpty()) {
-			// Pacemaker has other resources in place of rgmanager's services, and the same guests.
-			boolean group = status.design().manager().equals("Pacemaker") && planned.nodes().size() > 1;
-			if (!planned.guest() && !rgmanager && !group) {
-				return;
+			// Another manager has the same guests, but resources of its own in place of the services. A service for one node may be part of a clone.
+			if (planned.guest() || rgmanager || asDesigned && !planned.resources().isEmpty() && planned.nodes().size() > 1) {
+				add(Concern.SERVICE_MISSING, placed, Optional.empty());
 			}
-			add(Concern.SERVICE_MISSING, placed, Optional.empty());
 		} else if (placed.state().get().phase() == Phase.STOPPED) {
 			add(planned.autostart() ? Concern.STOPPED : Concern.GUEST_OFF, placed, Optional.empty());
 		}

@@ -32,9 +32,10 @@ public record ServiceState(String name, Phase phase, String word, List<String> n
 		this(name, phase, word, nodes, "");
 	}
 
-	/** A Pacemaker group as one service, which runs only if all its members do. */
-	static Optional<ServiceState> ofGroup(String group, Collection<ServiceState> all) {
-		return all.stream().filter(s -> s.group.equals(group)).reduce((a, b) -> a.phase == Phase.RUNNING ? b : a).map(s -> new ServiceState(group, s.phase, s.word, s.nodes));
+	/** Pacemaker groups as one service, which is named after the first and runs only if all their members do. */
+	static Optional<ServiceState> ofGroups(List<String> groups, Collection<ServiceState> all) {
+		return all.stream().filter(s -> groups.contains(s.group)).reduce((a, b) -> a.phase == Phase.RUNNING ? b : a)
+				.map(s -> new ServiceState(groups.getFirst(), s.phase, s.word, s.nodes));
 	}
 
 	/** The name without its kind: {@code vm1}. */

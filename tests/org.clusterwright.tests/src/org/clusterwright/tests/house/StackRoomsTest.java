@@ -24,17 +24,24 @@ import org.junit.jupiter.api.Test;
 /** Programs and files of one stack are known in its own rooms only; everybody else asks {@code model.effective.Stack}. Comments may name them. */
 class StackRoomsTest {
 	/** The rooms of {@code rhcs3}, by package or class: its facts and rules, its manual, and the native formats that its list in NativeFormats names. */
-	private static final List<String> OWN = List.of("model.stack.rhcs3", "model.stack.linux",
+	private static final List<String> OWN = List.of("model.stack.rhcs3",
+			// Parameters that the other stacks inherit and reword; PacemakerRunbookTest checks the result.
+			"model.stack.linux.CommandParameters", "model.stack.linux.DrbdSettings", "model.stack.linux.GuestSettings", "model.stack.linux.NetworkSettings",
+			"model.stack.linux.VolumeSettings",
 			// They accept the words of a design that comes from EL6.
 			"model.stack.pacemaker.PacemakerStack", "model.stack.pacemaker.Primitives", "model.stack.pacemaker.Stonith", "model.stack.pacemaker.StorageTheme",
 			"model.stack.pacemaker.SystemSettings", "model.stack.pacemaker.SystemdUnits",
 			// More rooms of rhcs3.
-			"dsl.validation.rhcs3", "core.runbook.rhcs3", "core.migrate.LeavingRhcs3", "formats.clusterconf", "formats.drbd", "formats.fencepeer", "formats.gfs2",
-			"formats.guests", "formats.iptables", "formats.lvm", "formats.netboot", "formats.partitions", "formats.services", "formats.Procedure",
+			"dsl.validation.rhcs3", "core.runbook.rhcs3", "core.migrate.LeavingRhcs3", "formats.clusterconf", "formats.fencepeer", "formats.iptables",
+			"formats.netboot", "formats.services.BootOrder", "formats.services.ServiceSteps",
+			// Each has the steps for both kinds of stack.
+			"formats.drbd.DrbdSteps", "formats.guests.RunningGuestCheck", "formats.lvm.LvmSteps", "formats.Procedure",
 			// The fields of the section cman.
 			"ui.editor.forms.pages.OverviewPage",
 			// They speak with machines of any stack, whose own answers say what runs there.
-			"remote", "core.logs", "core.live", "core.status", "core.runbook.RunbookStep", "core.cli.NodeLogin", "core.cli.Ssh");
+			"core.logs.LogReader", "core.status", "core.runbook.RunbookStep",
+			// They offer the old algorithms of EL6's sshd.
+			"remote.Algorithms", "remote.ConnectFailure", "remote.ui.cluster", "core.live.ClusterLogin", "core.live.LoginChoices", "core.cli.NodeLogin", "core.cli.Ssh");
 	private static final Pattern PROGRAMS = Pattern.compile("(?i)(?<![a-z_])(cman|rgmanager|clvmd|ricci|modclusterd|chkconfig|el6)(?![a-z])|/etc/(rc\\.d/)?init\\.d|cluster\\.conf|obliterate-peer");
 	/** They map a stack's name to its parts. */
 	private static final List<String> REGISTRIES = List.of("model.stack", "formats.stacks", "core.export.Manuals", "core.migrate.Departure");
@@ -43,7 +50,7 @@ class StackRoomsTest {
 	private static final String CONSTANT = "(?:StackName\\.|Distribution\\.)?(?:" + String.join("|", StackName.all()).toUpperCase(Locale.ROOT) + ")\\b";
 	private static final String NAME = "(?:" + CONSTANT + "|\"(?:" + String.join("|", StackName.all()) + ")\"|Stacks\\.usual\\(\\)(?!\\.))";
 	private static final Pattern QUESTION = Pattern.compile(String.join("|", "(?:[=!]= |case |equals\\()" + NAME, "(?<![\\w.])" + NAME + "(?: [=!]=|\\.equals|::equals)",
-			"\\b(?:is|uses)(?:Legacy|Modern|Pacemaker|Rhcs3|Debian|El[0-9])\\w*\\(", "programs\\(\\)\\.(?:system|membership|services)\\(\\)\\.(?:equals|startsWith|contains)",
+			"\\b(?:is|uses)(?:Legacy|Modern|Pacemaker|Rhcs3|Debian|El[0-9])\\w*\\(", "manager\\(\\)\\.equals\\(\"", "programs\\(\\)\\.(?:system|membership|services)\\(\\)\\.(?:equals|startsWith|contains)",
 			"org\\.clusterwright\\.model\\.stack\\.(?:rhcs3|pacemaker)\\."));
 	/** Texts are matched first, so that a comment's beginning inside one is none. */
 	private static final Pattern COMMENT = Pattern.compile("(\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)++')|/\\*.*?\\*/|//[^\\n]*", Pattern.DOTALL);
@@ -58,6 +65,17 @@ class StackRoomsTest {
 			}
 		}
 		assertEquals(List.of(), found, "ask the design's stack instead");
+	}
+
+	@Test
+	void everyRoomIsNeeded() throws IOException {
+		List<String> unused = new ArrayList<>(OWN);
+		for (Path file : sources()) {
+			if (isIn(unused, name(file)) && !programs(Files.readString(file)).isEmpty()) {
+				unused.removeIf(room -> isIn(List.of(room), name(file)));
+			}
+		}
+		assertEquals(List.of(), unused);
 	}
 
 	@Test
