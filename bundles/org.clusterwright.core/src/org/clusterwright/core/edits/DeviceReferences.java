@@ -14,6 +14,7 @@ import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.RaidArray;
 import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.effective.DeviceNames;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EAttribute;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
@@ -36,7 +37,7 @@ final class DeviceReferences {
 
 	/** The device of a partition. */
 	String device(long number) {
-		return DeviceNames.partition(device(), number);
+		return DeviceNames.partition(Stacks.of(disk), device(), number);
 	}
 
 	/** In the order of the text. */

@@ -170,7 +170,7 @@ final class StorageQuestions {
 
 	/** Adds a partition and returns its name without /dev. */
 	String allocate(Amount amount, String id) {
-		return DeviceNames.partition(disk.getName(), partition(amount, id).getNumber()).replaceFirst("^/dev/", "");
+		return DeviceNames.partition(Stacks.of(disk), disk.getName(), partition(amount, id).getNumber()).replaceFirst("^/dev/", "");
 	}
 
 	/** Divides the rest of the disk into equal partitions of whole GiB. */

@@ -18,6 +18,7 @@ import org.clusterwright.model.design.RaidArray;
 import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.effective.DeviceNames;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.common.util.EList;
 import org.eclipse.emf.ecore.EAttribute;
 import org.eclipse.emf.ecore.EObject;
@@ -61,8 +62,8 @@ final class DevicePaths {
 	private static Optional<Pattern> pattern(Named element) {
 		String name = Pattern.quote(element.getName());
 		return Optional.ofNullable(switch (element) {
-			case Disk d -> "(|/dev/)" + name + "(" + DeviceNames.infix(d.getName()) + "[0-9]+(?:\\[.*)?|)";
-			case RaidArray a -> "(|/dev/)" + name + "(" + DeviceNames.infix(a.getName()) + "[0-9]+(?:\\[.*)?|)";
+			case Disk d -> "(|/dev/)" + name + "(" + DeviceNames.infix(Stacks.of(d), d.getName()) + "[0-9]+(?:\\[.*)?|)";
+			case RaidArray a -> "(|/dev/)" + name + "(" + DeviceNames.infix(Stacks.of(a), a.getName()) + "[0-9]+(?:\\[.*)?|)";
 			case DrbdResource r -> "(/dev/drbd/by-res/)" + name + "(/.*|)";
 			case VolumeGroup g -> "(|/dev/)" + name + "(/.*)";
 			case LogicalVolume v -> v.eContainer() instanceof VolumeGroup g && g.getName() != null ? "((?:/dev/)?" + Pattern.quote(g.getName()) + "/)" + name + "()" : null;
@@ -71,6 +72,6 @@ final class DevicePaths {
 	}
 
 	private static String rest(Named element, String name, String rest) {
-		return (element instanceof Disk || element instanceof RaidArray) && !rest.isEmpty() ? DeviceNames.infix(name) + rest.replaceFirst("^(p|-part)", "") : rest;
+		return (element instanceof Disk || element instanceof RaidArray) && !rest.isEmpty() ? DeviceNames.infix(Stacks.of(element), name) + rest.replaceFirst("^(p|-part)", "") : rest;
 	}
 }

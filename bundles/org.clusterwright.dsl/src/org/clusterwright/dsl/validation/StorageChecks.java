@@ -147,10 +147,16 @@ public class StorageChecks extends DslChecks {
 		} else if (point != null && !MountPoints.isOfSystem(point)) {
 			MountPoints.complaint(point, true).ifPresent(c -> report(Code.MOUNT_POINT, design, Literals.RAID_ARRAY__MOUNT_POINT, MountPoints.shown(point), c));
 		}
-		boolean boots = array.device().equals(layout.mounts().getOrDefault("/boot", layout.mounts().get("/")));
+		bootable(layout, array);
+	}
+
+	private void bootable(StorageLayout layout, PlannedArray array) {
+		boolean firmware = array.device().equals(layout.mounts().get("/boot/efi"));
+		boolean loader = array.device().equals(layout.mounts().getOrDefault("/boot", layout.mounts().get("/")))
+				&& !effective(array.design()).stack().storageTools().raid().bootsFromAnyArray();
 		boolean readable = array.level().value().equals("1") && !(array.metadata().isSet() && array.metadata().value().matches("1\\.[12]"));
-		if (boots && !readable) {
-			report(Code.ARRAY_NOT_BOOTABLE, design, Literals.RAID_ARRAY__MOUNT_POINT, array.name());
+		if ((firmware || loader) && !readable) {
+			report(Code.ARRAY_NOT_BOOTABLE, array.design(), Literals.RAID_ARRAY__MOUNT_POINT, array.name(), firmware ? "/boot/efi" : "/boot");
 		}
 	}
 

@@ -59,11 +59,15 @@ final class ArrayStep {
 		if (!array.level().value().matches("1|linear")) {
 			out.put(array.chunkBytes().origin(), " --chunk=" + array.chunkBytes().value() / 1024);
 		}
-		if (!array.bitmap().value().equals("none")) {
+		if (!array.bitmap().value().equals("none") || array.bitmap().isSet() && tools.raid().addsBitmap()) {
 			out.put(array.bitmap().origin(), " --bitmap=" + array.bitmap().value());
 		}
 		out.line(fixed, " $members");
 		out.line(fixed, "remember");
+		if (tools.raid().bootsFromAnyArray()) {
+			out.line(fixed, "# An initramfs with an older mdadm.conf would assemble the array as /dev/md127.");
+			out.line(fixed, "! command -v update-initramfs >/dev/null || update-initramfs -u");
+		}
 		array.bytes().ifPresent(b -> out.line(b.origin(), "say \"$array has $(cat \"/sys/class/block/${array##*/}/size\") sectors, the plan says " + b.value() / 512 + "\""));
 		out.line(fixed, "say \"$array is syncing and can already be used. Monitor it with: cat /proc/mdstat\"");
 		return script.finish(Procedure.createArray(array.name()));

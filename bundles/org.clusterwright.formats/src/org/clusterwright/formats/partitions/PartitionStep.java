@@ -14,7 +14,6 @@ import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.StepScript;
 import org.clusterwright.formats.TracedWriter;
 import org.clusterwright.model.design.Partition;
-import org.clusterwright.model.effective.DeviceNames;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.InstalledSystem;
@@ -177,7 +176,7 @@ final class PartitionStep {
 		out.put(fixed, "sectors=").put(disk.sectors().orElseThrow()).line(fixed, "");
 		out.put(fixed, "sector=").put(disk.sectorSize()).line(fixed, "");
 		out.put(fixed, "label=").put(disk.label()).line(fixed, "");
-		out.line(fixed, "infix=" + ShellWords.quote(DeviceNames.infix(disk.name())));
+		out.line(fixed, "infix=" + ShellWords.quote(disk.infix()));
 		String fits = disk.spareSectors() == 0 ? "[ $((bytes / size)) = \"$sectors\" ]"
 				: "[ $((bytes / size >= sectors && bytes / size <= sectors + " + disk.spareSectors() + ")) = 1 ]";
 		out.put(fixed, forDevice(GATE).replace("@SIZE_FITS@", fits));
@@ -212,7 +211,7 @@ final class PartitionStep {
 	/** Devices in subdirectories of /dev have other names in sysfs (cciss!c0d0, dm-3), and udev creates their partitions' paths. */
 	private String forDevice(String script) {
 		boolean plain = !disk.name().contains("/");
-		String reread = (disk.isMultipath() ? "kpartx -a -p p" : "partprobe") + " \"$disk\" || true";
+		String reread = (disk.isMultipath() ? "kpartx -a" + (disk.infix().isEmpty() ? "" : " -p " + disk.infix()) : "partprobe") + " \"$disk\" || true";
 		return script.replace("@SET_TYPE@", tools.partitionType()).replace("@STOP_CLUSTER@", tools.stopCluster())
 				.replace("@PARTITION@", plain ? "/sys/class/block/${disk##*/}$infix$number" : "$disk$infix$number")
 				.replace("@KERNEL_NAME@", plain ? "${disk##*/}" : kernelName("disk"))

@@ -6,25 +6,39 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** How EL6 names disks and their partitions. Devices may be written with or without /dev/. */
+/** How Linux names disks and their partitions. Devices may be written with or without /dev/. */
 public final class DeviceNames {
 	private static final String MAPPER = "/dev/mapper/";
 	private static final Pattern PARTITION = Pattern
-			.compile("(/dev/(?:sd|hd|vd|xvd)[a-z]+)[0-9]+|(/dev/(?:(?:cciss|ida|rd)/c[0-9]+d[0-9]+|md[0-9]+|nvme[0-9]+n[0-9]+|mapper/mpath[a-z0-9]+))p[0-9]+|(/dev/disk/.+)-part[0-9]+");
+			.compile("(/dev/(?:sd|hd|vd|xvd)[a-z]+)[0-9]+|(/dev/(?:(?:cciss|ida|rd)/c[0-9]+d[0-9]+|md[0-9]+|nvme[0-9]+n[0-9]+|mapper/mpath[a-z0-9]+))p[0-9]+"
+					+ "|(/dev/(?:disk|mapper)/.+)-part[0-9]+");
+
+	/** What the distribution's udev rules make kpartx put between a multipath device and a partition number. */
+	public enum MapInfix {
+		/** mapper/mpathap1 */
+		P,
+		/** mapper/mpatha1, mapper/san1p1 */
+		LIKE_THE_KERNEL,
+		/** mapper/mpatha-part1 */
+		PART
+	}
 
 	private DeviceNames() {
 	}
 
 	/**
-	 * What comes between a disk and a partition number. The kernel adds a p after a digit (cciss/c0d0p1, nvme0n1p1), EL6's udev rules always run
-	 * {@code kpartx -p p} on multipath devices (mapper/mpathap1), and the links in /dev/disk end in -part1.
+	 * What comes between a disk and a partition number. The kernel adds a p after a digit (cciss/c0d0p1, nvme0n1p1), and the links in /dev/disk end in -part1.
 	 */
-	public static String infix(String disk) {
-		return Partitions.devicePath(disk).startsWith("/dev/disk/") ? "-part" : mapName(disk).isPresent() || disk.matches(".*[0-9]") ? "p" : "";
+	public static String infix(Stack stack, String disk) {
+		return switch (mapName(disk).isPresent() ? stack.storageTools().mapInfix() : MapInfix.LIKE_THE_KERNEL) {
+			case P -> "p";
+			case PART -> "-part";
+			case LIKE_THE_KERNEL -> Partitions.devicePath(disk).startsWith("/dev/disk/") ? "-part" : disk.matches(".*[0-9]") ? "p" : "";
+		};
 	}
 
-	public static String partition(String disk, long number) {
-		return disk + infix(disk) + number;
+	public static String partition(Stack stack, String disk, long number) {
+		return disk + infix(stack, disk) + number;
 	}
 
 	/** The device-mapper name of a device in /dev/mapper. */

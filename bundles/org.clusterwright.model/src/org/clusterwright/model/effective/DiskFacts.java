@@ -12,12 +12,12 @@ import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 
 /** What must be known of a disk before its partitions can be planned. */
-record DiskFacts(Named design, String name, Optional<Effective<Long>> sectors, Effective<Long> sectorSize, Effective<String> label, Optional<Effective<String>> id,
+record DiskFacts(Named design, String name, String infix, Optional<Effective<Long>> sectors, Effective<Long> sectorSize, Effective<String> label, Optional<Effective<String>> id,
 		List<Partition> partitions, List<PlanProblem> problems) {
 	private static final long MOST_SECTORS = 1L << 53;
 
 	/** A disk's own facts, and those of the cluster's disk of that name where it says nothing. */
-	static DiskFacts of(Disk disk, Optional<Disk> base) {
+	static DiskFacts of(Stack stack, Disk disk, Optional<Disk> base) {
 		List<PlanProblem> problems = new ArrayList<>();
 		Effective<Long> sectorSize = either(disk, base, Disk::getSectorSize).map(d -> Effective.set(d.getSectorSize(), d, Literals.DISK__SECTOR_SIZE))
 				.orElseGet(() -> Effective.byDefault(512L, disk, "the standard sector size"));
@@ -37,7 +37,8 @@ record DiskFacts(Named design, String name, Optional<Effective<Long>> sectors, E
 			problems.add(new PlanProblem(Code.DISK_SIZE_UNKNOWN, disk, Literals.NAMED__NAME, List.of(String.valueOf(disk.getName()))));
 		}
 		Optional<Effective<String>> id = Settings.text(disk, "id").or(() -> base.flatMap(b -> Settings.text(b, "id")));
-		return new DiskFacts(disk, String.valueOf(disk.getName()), sectors, sectorSize, label, id, partitions, problems);
+		String name = String.valueOf(disk.getName());
+		return new DiskFacts(disk, name, DeviceNames.infix(stack, name), sectors, sectorSize, label, id, partitions, problems);
 	}
 
 	private static Optional<Effective<Long>> sectors(Disk disk, Optional<Disk> base, long sectorSize, List<PlanProblem> problems) {

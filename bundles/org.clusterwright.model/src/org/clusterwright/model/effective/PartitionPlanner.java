@@ -46,7 +46,7 @@ final class PartitionPlanner {
 		OptionalLong last = lastUsable();
 		facts.partitions().forEach(p -> place(p, last));
 		problems.addAll(new PartitionRules(facts, gpt, mib, planned, last).problems());
-		return new PlannedDisk(facts.design(), facts.name(), facts.sectors(), facts.sectorSize(), facts.label(), facts.id(), planned, problems);
+		return new PlannedDisk(facts.design(), facts.name(), facts.infix(), facts.sectors(), facts.sectorSize(), facts.label(), facts.id(), planned, problems);
 	}
 
 	private long firstUsable() {
@@ -68,7 +68,7 @@ final class PartitionPlanner {
 	private void place(Partition partition, OptionalLong last) {
 		long number = partition.getNumber() == null ? planned.size() + 1L : partition.getNumber();
 		PartitionKind kind = kind(partition, gpt);
-		String device = "/dev/" + DeviceNames.partition(facts.name(), number);
+		String device = "/dev/" + facts.name() + facts.infix() + number;
 		List<String> steps = new ArrayList<>();
 		Optional<Effective<Long>> start = kind == PartitionKind.LOGICAL && extended.isEmpty() ? Optional.empty() : Optional.of(start(partition, kind, steps));
 		OptionalLong areaEnd = start.isPresent() && last.isPresent() ? OptionalLong.of(areaEnd(partition, kind, start.get().value(), last.getAsLong())) : OptionalLong.empty();

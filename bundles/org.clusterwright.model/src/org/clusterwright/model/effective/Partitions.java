@@ -98,7 +98,7 @@ public final class Partitions {
 		Statements.all(cluster.design(), RaidArray.class).forEach(a -> arrayNames.putIfAbsent(String.valueOf(a.getName()), a));
 		node.ifPresent(n -> Statements.all(n, RaidArray.class).forEach(a -> arrayNames.put(String.valueOf(a.getName()), a)));
 		for (RaidArray array : arrayNames.values()) {
-			PlannedArray planned = new ArrayPlanner(array, devices, this::usualType).plan();
+			PlannedArray planned = new ArrayPlanner(array, cluster.stack(), devices, this::usualType).plan();
 			arrays.add(planned);
 			register(planned.disk(), devices);
 		}
@@ -112,7 +112,7 @@ public final class Partitions {
 	}
 
 	private PlannedDisk plan(Disk disk, Optional<Disk> base) {
-		return new PartitionPlanner(DiskFacts.of(disk, base), this::usualType).plan();
+		return new PartitionPlanner(DiskFacts.of(cluster.stack(), disk, base), this::usualType).plan();
 	}
 
 	/** The msdos type of a partition by what it is used for. */

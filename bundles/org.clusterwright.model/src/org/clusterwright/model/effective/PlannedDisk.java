@@ -9,10 +9,10 @@ import org.clusterwright.model.design.Named;
 
 /**
  * A disk, or an array that is used like one, with its partitions in the author's order. {@code sectors} counts sectors of {@code sectorSize}
- * bytes. {@code label} is msdos or gpt.
+ * bytes. {@code label} is msdos or gpt. {@code infix} stands between its name and a partition number.
  */
-public record PlannedDisk(Named design, String name, Optional<Effective<Long>> sectors, Effective<Long> sectorSize, Effective<String> label, Optional<Effective<String>> id,
-		List<PlannedPartition> partitions, List<PlanProblem> problems) {
+public record PlannedDisk(Named design, String name, String infix, Optional<Effective<Long>> sectors, Effective<Long> sectorSize, Effective<String> label,
+		Optional<Effective<String>> id, List<PlannedPartition> partitions, List<PlanProblem> problems) {
 	public PlannedDisk {
 		partitions = List.copyOf(partitions);
 		problems = List.copyOf(problems);

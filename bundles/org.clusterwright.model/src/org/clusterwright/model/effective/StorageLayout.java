@@ -55,7 +55,7 @@ public final class StorageLayout {
 	/** The disk that a device is, or is a partition of. */
 	public Optional<PlannedDisk> diskOf(String written) {
 		String path = Partitions.devicePath(written);
-		return disks.stream().filter(d -> path.equals(d.device()) || path.startsWith(d.device()) && path.substring(d.device().length()).matches(DeviceNames.infix(d.name()) + "[0-9]+"))
+		return disks.stream().filter(d -> path.equals(d.device()) || path.startsWith(d.device()) && path.substring(d.device().length()).matches(d.infix() + "[0-9]+"))
 				.findFirst();
 	}
 

@@ -9,6 +9,6 @@ package org.clusterwright.model.effective;
  * @param backingStep whether a step creates DRBD's backing volumes; otherwise the installer creates those in the system's group
  * @param lockName the most characters in a GFS2 file system's name
  */
-public record StorageTools(String lockManagerCheck, String startDrbd, String stopService, String stopCluster, String partitionType, String mdadmConf,
-		String guestDirectory, int lockName, LibvirtDialect libvirt, boolean backingStep) {
+public record StorageTools(String lockManagerCheck, String startDrbd, String stopService, String stopCluster, String partitionType, String mdadmConf, RaidDialect raid,
+		DeviceNames.MapInfix mapInfix, String guestDirectory, int lockName, LibvirtDialect libvirt, boolean backingStep) {
 }

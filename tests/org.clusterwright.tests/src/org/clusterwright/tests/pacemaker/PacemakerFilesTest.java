@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.formats.cib.Cib;
 import org.clusterwright.formats.corosync.CorosyncConf;
+import org.clusterwright.model.effective.StorageLayout;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
@@ -125,6 +126,33 @@ class PacemakerFilesTest {
 		Assumptions.assumeTrue(Tool.run(folder, "unshare", "--mount", "--net", "true").exit() == 0, "namespaces are refused");
 		Files.writeString(folder.resolve("corosync.conf"), Cases.corosync(Cases.design(name)));
 		Tool.run(folder, Tool.oracle("bin/check-corosync").toString(), "corosync.conf").assertOk();
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			start Dummy p { start Dummy x  start Dummy y { start Dummy z } }                | s=p s-x=x s-y=y,z
+			start Dummy p { start ip 10.30.0.60  start Dummy x  start Dummy y }             | s=p,ip s-x=x s-y=y
+			start Dummy p { start Dummy x { start Dummy v  start Dummy w }  start Dummy y } | s=p s-x=x s-v=v s-w=w s-y=y
+			start Dummy p { start Dummy x  start ip 10.30.0.60 }                            | s=p,x,ip
+			start Dummy p { start Dummy x  start Dummy y }  start Dummy z                   | s=p,x,y,z
+			start Dummy x  start Dummy y                                                    | s=x,y
+			""")
+	void serversUnderOneParentAreBranches(String tree, String groups) {
+		String cib = Cases.cib(Cases.design("services").replace("service pdu1 per node", "service s { " + tree + " }\n service pdu1 per node"));
+		assertEquals(groups, matches("(?s)(<group id=\"s[-\"].*?</group>)", cib).map(g -> matches("group id=\"([^\"]+)", g).findFirst().orElseThrow() + "="
+				+ matches("primitive id=\"([a-z]+)", g).collect(Collectors.joining(","))).collect(Collectors.joining(" ")));
+		assertEquals(groups.split(" ").length - 1, matches("rsc_colocation .* rsc=\"(s-.)\"", cib).count());
+	}
+
+	@ParameterizedTest
+	@CsvSource({"el9, mpatha1, 1073606557696", "debian12, mpatha-part1, 1073606557696", "rhcs3, mpathap1, 1073740775424"})
+	void devicesAreNamedAndSizedAsOnTheDistribution(String stack, String partition, long mirror) {
+		StorageLayout layout = Designs.effective("cluster c { stack " + stack + """
+				  disk mapper/mpatha size 1TB { partition 1 rest }
+				  disk sda size 1000GiB  disk sdb size 1000GiB  array md0 level 1 of sda, sdb }
+				""").partitions().common();
+		assertEquals("/dev/mapper/" + partition, layout.disks().getFirst().partitions().getFirst().device());
+		assertEquals(mirror, layout.arrays().getFirst().bytes().orElseThrow().value());
 	}
 
 	@Test

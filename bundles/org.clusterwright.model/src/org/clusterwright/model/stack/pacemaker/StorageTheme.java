@@ -13,8 +13,10 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.effective.DeviceNames.MapInfix;
 import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.LibvirtDialect;
+import org.clusterwright.model.effective.RaidDialect;
 import org.clusterwright.model.effective.StorageTools;
 import org.clusterwright.model.stack.linux.DrbdSettings;
 import org.clusterwright.model.stack.linux.GuestSettings;
@@ -31,7 +33,7 @@ final class StorageTheme {
 	}
 
 	static Stream<Map<String, List<SettingSpec>>> settings(Distribution distribution) {
-		return Stream.of(StorageSettings.BLOCKS, VolumeSettings.BLOCKS, volumes(distribution), inherited(GuestSettings.BLOCKS, DOMAIN), Map.of("guest", guests()),
+		return Stream.of(StorageSettings.BLOCKS, VolumeSettings.BLOCKS, volumes(distribution), inherited(GuestSettings.BLOCKS, DOMAIN), Map.of("guest", guests(), "raidarray", arrays()),
 				inherited(DrbdSettings.BLOCKS, "drbd.conf(5)"), DrbdChanges.blocks(drbd(distribution)));
 	}
 
@@ -55,6 +57,10 @@ final class StorageTheme {
 				"logicalvolume", List.of(
 						of("mounted-by", word("pacemaker", "init", "rgmanager"), "Who mounts the file system: the cluster, or init from /etc/fstab. "
 								+ "Default: the cluster for GFS2, otherwise init", "gfs2(5)")));
+	}
+
+	private static List<SettingSpec> arrays() {
+		return List.of(of("bitmap", word("internal", "none"), "The write-intent bitmap. Default: internal for members of 100 GiB or more", "mdadm(8)"));
 	}
 
 	private static List<SettingSpec> guests() {
@@ -84,6 +90,7 @@ final class StorageTheme {
 	static StorageTools tools(Distribution distribution) {
 		return new StorageTools("pgrep -x dlm_controld >/dev/null || die \"dlm is not running: start the cluster and load its fencing configuration first\"",
 				"drbdadm up all", "pcs resource disable SERVICE", "pcs cluster stop", "sfdisk --part-type",
-				distribution == Distribution.EL9 ? "/etc/mdadm.conf" : "/etc/mdadm/mdadm.conf", "/var/lib/libvirt/cluster", 30, LibvirtDialect.V9, true);
+				distribution.choose("/etc/mdadm.conf", "/etc/mdadm/mdadm.conf"), RaidDialect.MDADM_4, distribution.choose(MapInfix.LIKE_THE_KERNEL, MapInfix.PART),
+				"/var/lib/libvirt/cluster", 30, LibvirtDialect.V9, true);
 	}
 }

@@ -10,6 +10,7 @@ import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.effective.ClusterFile;
 import org.clusterwright.model.effective.Conventions;
+import org.clusterwright.model.effective.DeviceNames.MapInfix;
 import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Firewall;
@@ -20,6 +21,7 @@ import org.clusterwright.model.effective.NetworkDialect;
 import org.clusterwright.model.effective.NodeFiles;
 import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.effective.Quorum;
+import org.clusterwright.model.effective.RaidDialect;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.effective.StorageTools;
@@ -33,7 +35,8 @@ public final class Rhcs3 implements Stack {
 	private static final Limits LIMITS = new Limits(15, 16);
 	private static final NetworkDialect NETWORK = new NetworkDialect("the network scripts", NetworkDialect.Naming.UDEV_RULES, false, Pattern.compile("(?s).*"));
 	private static final StorageTools STORAGE_TOOLS = new StorageTools("service cman status >/dev/null || die \"start cman on all nodes first: service cman start\"",
-			"service drbd start", "clusvcadm -d SERVICE", "service rgmanager stop; service cman stop", "sfdisk --change-id", "/etc/mdadm.conf", "/shared", 16, LibvirtDialect.V0_9, false);
+			"service drbd start", "clusvcadm -d SERVICE", "service rgmanager stop; service cman stop", "sfdisk --change-id", "/etc/mdadm.conf", RaidDialect.MDADM_3,
+			MapInfix.P, "/shared", 16, LibvirtDialect.V0_9, false);
 	private static final ClusterFile CONFIGURATION = new ClusterFile("/etc/cluster/cluster.conf", Pattern.compile(" config_version=\"([0-9]{1,18})\""), Pattern.compile("(?s)<!--.*?-->"));
 	private static final Programs PROGRAMS = new Programs("EL6", "cman", "rgmanager", "clvmd", List.of("/etc/init.d/", "/etc/rc.d/init.d/"));
 
