@@ -67,7 +67,7 @@ final class Import implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Set<String> flags = Stream.concat(Stream.of(JSON, REPORT), NodeLogin.PLAIN.stream()).collect(Collectors.toSet());
+		Set<String> flags = Stream.concat(Stream.of(JSON, REPORT), NodeLogin.HOST_PLAIN.stream()).collect(Collectors.toSet());
 		Arguments arguments = Arguments.parse(words, Set.of(Arguments.OUTPUT, SECRETS, "-F", "--password-file"), flags);
 		if (arguments.operands().isEmpty()) {
 			throw new UsageException("specify what to import");

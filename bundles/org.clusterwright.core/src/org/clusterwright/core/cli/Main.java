@@ -24,7 +24,7 @@ public final class Main {
 		this.language = language;
 		List<Verb> working = List.of(new New(language, () -> language.stack),
 				new Validate(language), new Generate(language), new Export(language), new Import(language), new Format(language), new Show(language), new Diagram(language),
-				new RunbookVerb(language), new Migrate(() -> language.stack, language::asWritten), new Logs(language), new Status(language), new Ssh(language), new Explain(), new Version());
+				new RunbookVerb(language), new Migrate(() -> language.stack, language::asWritten), new Logs(language), new Status(language), new Ssh(language), new Practice(language), new Explain(), new Version());
 		verbs = new ArrayList<>(working);
 		verbs.add(new Help(working));
 	}

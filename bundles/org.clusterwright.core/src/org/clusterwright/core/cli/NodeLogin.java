@@ -11,6 +11,7 @@ import java.util.Set;
 import org.clusterwright.core.live.ClusterLogin;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.core.live.Place;
+import org.clusterwright.core.practice.PracticeCluster;
 import org.clusterwright.core.write.SecretFile;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
@@ -22,9 +23,10 @@ import org.clusterwright.remote.SshQuestions;
 
 /** How the verbs that talk to running nodes find them. */
 final class NodeLogin {
-	static final Set<String> VALUED = Set.of("-F", "--practice", "--password-file", "--user", "--network");
-	static final Set<String> PLAIN = Set.of("--el6");
+	static final Set<String> VALUED = Set.of("-F", "--password-file", "--user", "--network");
+	static final Set<String> PLAIN = Set.of("--el6", "--practice");
 	/** The options for hosts that are named directly rather than by a design. */
+	static final Set<String> HOST_PLAIN = Set.of("--el6");
 	static final String HOST_DETAILS = """
 			  -F CONFIG       read this instead of ~/.ssh/config
 			  --password-file FILE  log in with the password in the first line of FILE (mode 0600)
@@ -33,7 +35,7 @@ final class NodeLogin {
 	static final String DETAILS = """
 			Connections follow your ~/.ssh/config; without an entry there, they go to root at the node's address on the cluster network. known_hosts, keys, the agent and ProxyJump work as they do with ssh.
 			  -F CONFIG      read this instead of ~/.ssh/config
-			  --practice F   use the practice cluster whose ssh_config is F, never the real one; your own keys, agent and known_hosts are not used
+			  --practice     use the design's practice cluster, or with -F another test cluster, never the real one; your own keys, agent and known_hosts are not used
 			  --password-file F  log in with the password in the first line of F, which only you may read (mode 0600); otherwise keys, the agent or a typed password are used
 			  --user U       log in as this user
 			  --network N    use the nodes' addresses on this network of the design
@@ -51,11 +53,18 @@ final class NodeLogin {
 
 	/** @throws UsageException when the design cannot be read as far as its nodes */
 	static List<SshHost> hosts(String design, Arguments arguments, ClusterLanguage language, Streams streams) throws UsageException, IOException {
-		return hosts(cluster(design, language, streams), arguments);
+		return hosts(design, cluster(design, arguments, language, streams), arguments);
 	}
 
-	/** @throws UsageException when the design cannot be read as far as its nodes */
-	static EffectiveCluster cluster(String design, ClusterLanguage language, Streams streams) throws UsageException, IOException {
+	/**
+	 * The design; for its practice cluster, as it was booted.
+	 *
+	 * @throws UsageException when the design cannot be read as far as its nodes
+	 */
+	static EffectiveCluster cluster(String design, Arguments arguments, ClusterLanguage language, Streams streams) throws UsageException, IOException {
+		if (arguments.has("--practice") && arguments.value("-F").isEmpty()) {
+			return Practice.attach(design, () -> language).plan().cluster();
+		}
 		ParsedDesign parsed = DesignInput.read(design, streams).parse(language);
 		EffectiveCluster cluster = Stacks.effective(parsed.root().orElseThrow(() -> new UsageException(design + " is not a valid design; run \"clusterwright validate\" for details")));
 		if (cluster.nodes().isEmpty()) {
@@ -64,16 +73,13 @@ final class NodeLogin {
 		return cluster;
 	}
 
-	static List<SshHost> hosts(EffectiveCluster cluster, Arguments arguments) throws UsageException, IOException {
+	static List<SshHost> hosts(String design, EffectiveCluster cluster, Arguments arguments) throws UsageException, IOException {
 		Optional<String> network = arguments.value("--network");
 		List<String> networks = cluster.networks().all().stream().map(n -> n.name().value()).toList();
 		if (network.filter(n -> !networks.contains(n)).isPresent()) {
 			throw new UsageException("there is no network " + network.get() + "; the networks are " + String.join(", ", networks));
 		}
-		Optional<Path> practice = arguments.value("--practice").map(Path::of);
-		if (practice.filter(p -> !Files.isRegularFile(p)).isPresent()) {
-			throw new UsageException("--practice: there is no file " + practice.get() + "; specify the ssh_config of the practice cluster");
-		}
+		Optional<Path> practice = arguments.has("--practice") ? Optional.of(practiceConfig(design, arguments)) : Optional.empty();
 		SshConfig config = practice.isPresent() ? SshConfig.alone(practice.get()) : config(arguments);
 		ClusterLogin login = new ClusterLogin(practice.isPresent() ? Place.PRACTICE : Place.SITE, config, network, Map.of(), List.of());
 		List<SshHost> hosts = new ArrayList<>();
@@ -90,13 +96,22 @@ final class NodeLogin {
 		return hosts;
 	}
 
+	private static Path practiceConfig(String design, Arguments arguments) throws UsageException, IOException {
+		Optional<Path> given = configFile(arguments);
+		return given.isPresent() ? given.get() : PracticeCluster.sshConfigOf(Path.of(design)).orElseThrow(() -> Practice.notRunning(design));
+	}
+
 	static SshConfig config(Arguments arguments) throws UsageException {
+		return configFile(arguments).map(SshConfig.ofUser()::in).orElse(SshConfig.ofUser());
+	}
+
+	private static Optional<Path> configFile(Arguments arguments) throws UsageException {
 		Optional<Path> own = arguments.value("-F").map(Path::of);
 		if (own.filter(f -> !Files.isReadable(f)).isPresent()) {
 			// Carrying on without it could reach the wrong machines.
 			throw new UsageException("-F: " + own.get() + " cannot be read");
 		}
-		return own.map(SshConfig.ofUser()::in).orElse(SshConfig.ofUser());
+		return own;
 	}
 
 	/** The host with the user and algorithms that the options ask for. */

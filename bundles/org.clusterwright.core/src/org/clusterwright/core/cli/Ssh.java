@@ -29,7 +29,7 @@ final class Ssh implements Verb {
 
 	@Override
 	public String synopsis() {
-		return "[--practice F] [--user U] [--network N] [--el6] FILE NODE [COMMAND...]";
+		return "[--practice] [--user U] [--network N] [--el6] FILE NODE [COMMAND...]";
 	}
 
 	@Override
@@ -51,6 +51,10 @@ final class Ssh implements Verb {
 		Arguments arguments = Arguments.parse(words.subList(0, command), NodeLogin.VALUED, NodeLogin.PLAIN);
 		if (arguments.operands().size() < 2) {
 			throw new UsageException("specify a design and one of its nodes");
+		}
+		if (command < words.size() && words.get(command).equals("--practice")) {
+			// As a command it would go to the real node.
+			throw new UsageException("--practice must come before the node");
 		}
 		List<SshHost> hosts = NodeLogin.hosts(arguments.operands().get(0), arguments, language.get(), streams);
 		String node = arguments.operands().get(1);

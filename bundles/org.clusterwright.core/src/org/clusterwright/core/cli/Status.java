@@ -69,9 +69,9 @@ final class Status implements Verb {
 		if (arguments.has("--watch") && arguments.has("--json")) {
 			throw new UsageException("--json cannot be combined with --watch");
 		}
-		EffectiveCluster cluster = NodeLogin.cluster(arguments.operands().get(0), language.get(), streams);
+		EffectiveCluster cluster = NodeLogin.cluster(arguments.operands().get(0), arguments, language.get(), streams);
 		PlannedCluster design = PlannedCluster.of(cluster);
-		boolean practice = arguments.value("--practice").isPresent();
+		boolean practice = arguments.has("--practice");
 		StatusPrinter printer = new StatusPrinter(streams.out());
 		LocalTerminal terminal = new LocalTerminal(streams);
 		SshQuestions questions = NodeLogin.questions(terminal, arguments);
@@ -79,7 +79,7 @@ final class Status implements Verb {
 		List<HostLink> links = new ArrayList<>();
 		List<NodeWatch> watches = new ArrayList<>();
 		try {
-			for (SshHost host : NodeLogin.hosts(cluster, arguments)) {
+			for (SshHost host : NodeLogin.hosts(arguments.operands().get(0), cluster, arguments)) {
 				HostLink link = new HostLink(() -> host.givenUpAfter(SshHost.SHORT_SILENCE), questions);
 				links.add(link);
 				watches.add(new NodeWatch(host::name, link, Clock.systemUTC(), news::release));

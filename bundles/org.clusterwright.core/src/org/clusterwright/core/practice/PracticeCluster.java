@@ -1,0 +1,334 @@
+package org.clusterwright.core.practice;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.clusterwright.core.practice.PracticeState.Power;
+import org.clusterwright.dsl.ide.ClusterLanguage;
+import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.failure.Part;
+import org.clusterwright.model.failure.Parts;
+
+/**
+ * A running practice cluster. It ends with {@link #close} and with the process that started it, however that ends, unless {@link #keep} was called.
+ * Every method waits for its result and throws {@link java.io.InterruptedIOException} if the thread is interrupted. For any thread.
+ */
+public final class PracticeCluster implements AutoCloseable {
+	private static final String SSH_CONFIG = "ssh_config";
+	/** Written last: until then the cluster is still starting. */
+	private static final String TROUBLES = "troubles";
+
+	/** {@code output} has standard error too; {@code exit} is 124 after a timeout. */
+	public record Result(int exit, String output) {
+	}
+
+	private final LabDirectory lab;
+	private final Room room;
+	private final PracticePlan plan;
+	private final Parts parts;
+	/** The room ends when this script's standard input does; null in a cluster that outlives this object. */
+	private Script lifeline;
+
+	private PracticeCluster(LabDirectory lab, PracticePlan plan) {
+		this.lab = lab;
+		this.plan = plan;
+		room = new Room(lab.socket());
+		parts = Parts.of(plan.cluster());
+	}
+
+	/**
+	 * Boots the nodes and waits for their resources, building the image first if there is none. It also returns if they do not form a cluster; see {@link #troubles}.
+	 *
+	 * @param design the file under which {@link #of} finds it; without one, nobody else can
+	 */
+	public static PracticeCluster up(PracticePlan plan, Optional<Path> design, Progress progress) throws IOException {
+		LabDirectory.all();
+		PracticeCluster cluster = new PracticeCluster(LabDirectory.create(design), plan);
+		boolean started = false;
+		try {
+			if (design.isPresent() && LabDirectory.of(design.get()).size() > 1) {
+				throw new PracticeException("a practice cluster of " + design.get().getFileName() + " is already running or starting");
+			}
+			cluster.start(progress);
+			started = true;
+			return cluster;
+		} finally {
+			if (!started) {
+				cluster.down();
+			}
+		}
+	}
+
+	/** The one that runs for a design file. It has the design as it was at its start. */
+	public static Optional<PracticeCluster> of(Path design, Supplier<ClusterLanguage> language) throws IOException {
+		Optional<LabDirectory> found = running(design);
+		if (found.isEmpty()) {
+			return Optional.empty();
+		}
+		LabDirectory lab = found.get();
+		ClusterLanguage reader = StackName.of(lab.read("stack")).map(language.get()::on).orElseGet(language);
+		return Optional.of(new PracticeCluster(lab, PracticePlan.of(reader.parse(lab.read("design.cluster")))));
+	}
+
+	/** The {@link #sshConfig} of the one that runs for a design file. */
+	public static Optional<Path> sshConfigOf(Path design) throws IOException {
+		return running(design).map(lab -> lab.path().resolve(SSH_CONFIG));
+	}
+
+	/** Ends the one of a design file, even if it is still starting or the file is gone. False if there is none. */
+	public static boolean down(Path design) throws IOException {
+		List<LabDirectory> labs = LabDirectory.of(design);
+		for (LabDirectory lab : labs) {
+			lab.remove();
+		}
+		return !labs.isEmpty();
+	}
+
+	private static Optional<LabDirectory> running(Path design) throws IOException {
+		return LabDirectory.of(design).stream().filter(lab -> Files.exists(lab.path().resolve(TROUBLES))).findFirst();
+	}
+
+	private void start(Progress whole) throws IOException {
+		List<String> obstacles = PracticeHost.obstacles(lab);
+		if (!obstacles.isEmpty()) {
+			throw new PracticeHost.Unfit(obstacles);
+		}
+		NodeImage image = NodeImage.ofUser();
+		Progress progress = whole;
+		if (!image.exists()) {
+			image.build(lab, whole.part(0, 80));
+			progress = whole.part(80, 100);
+		}
+		progress.report("Setting up the nodes, switches, BMCs and PDUs", 0);
+		openRoom(image);
+		writeSshFiles();
+		room.wire(plan.faults(Set.of()));
+		progress.report("Booting " + String.join(", ", plan.nodes()), 20);
+		for (String node : plan.nodes()) {
+			room.boot(node, true);
+		}
+		lab.write(TROUBLES, new ClusterStart(this).run(progress.part(30, 100)).stream().map(t -> t.replace('\n', ' ')).collect(Collectors.joining("\n")));
+	}
+
+	private void openRoom(NodeImage image) throws IOException {
+		lab.write("design.cluster", plan.text());
+		lab.write("stack", plan.cluster().stack().name().toString());
+		lab.share(Room.JSON.toJson(plan.room()));
+		Limits limits = Limits.of(plan.room());
+		lifeline = lab.start("up.sh", Stream.of(image.file(), limits.memoryMiB(), limits.tasks(), limits.cpuPercent()).map(Object::toString).toList());
+		lab.belongTo(lifeline.pid());
+		for (Optional<String> line = lifeline.nextLine(); !line.equals(Optional.of("ready")); line = lifeline.nextLine()) {
+			if (line.isEmpty()) {
+				throw new PracticeException("the practice cluster could not be set up from " + image.file() + ":\n" + lifeline.lastLines());
+			}
+		}
+	}
+
+	private void writeSshFiles() throws IOException {
+		Room.Access access = room.access();
+		StringBuilder config = new StringBuilder();
+		StringBuilder knownHosts = new StringBuilder();
+		for (Room.Access.Door node : access.nodes()) {
+			config.append("Host " + node.name() + "\n    Port " + node.port() + "\n");
+			knownHosts.append("[127.0.0.1]:" + node.port() + " " + node.key());
+		}
+		lab.write(SSH_CONFIG, config + """
+				Host %s
+				    HostName 127.0.0.1
+				    User root
+				    IdentityFile %s
+				    IdentitiesOnly yes
+				    UserKnownHostsFile %s
+				    StrictHostKeyChecking yes
+				    ConnectTimeout 10
+				""".formatted(String.join(" ", plan.nodes()), lab.write("id", access.key()), lab.write("known_hosts", knownHosts.toString())));
+	}
+
+	public PracticePlan plan() {
+		return plan;
+	}
+
+	/** Those of the design as it was booted. Parts of a later version of it are matched by name. */
+	public Parts parts() {
+		return parts;
+	}
+
+	/** Whether it was booted from this text. */
+	public boolean isOf(String design) {
+		return plan.text().equals(design);
+	}
+
+	/** What went wrong when it started, in sentences that may quote a node. */
+	public List<String> troubles() {
+		return lab.read(TROUBLES).lines().toList();
+	}
+
+	/** What it may take of this machine, and what could not be limited, in sentences. */
+	public List<String> limits() {
+		return Limits.of(plan.room()).sentences(lab.read("limits").lines().toList());
+	}
+
+	/** Reaches each node as root through a port of the loopback address, whatever happens to its networks. */
+	public Path sshConfig() {
+		return lab.path().resolve(SSH_CONFIG);
+	}
+
+	public PracticeState state() throws IOException {
+		return room.state();
+	}
+
+	/** Oldest first; at most the last 20,000. */
+	public List<Event> journal() throws IOException {
+		return room.journal();
+	}
+
+	public Set<Part> failed() throws IOException {
+		return state().failed().stream().flatMap(name -> parts.named(name).stream()).collect(Collectors.toCollection(LinkedHashSet::new));
+	}
+
+	/** Breaks parts at the same moment. A node that crashes stays so until it loses its power. */
+	public synchronized void fail(Part... broken) throws IOException {
+		List<Part> own = own(broken);
+		Set<Part> failed = failed();
+		failed.addAll(own);
+		for (Part node : own.stream().filter(PracticeCluster::isNode).toList()) {
+			room.crash(node.name());
+		}
+		wire(failed);
+	}
+
+	/** Repairs parts. A node that has crashed is reset; one that gets its power back returns to the state that it had. */
+	public synchronized void heal(Part... repaired) throws IOException {
+		List<Part> own = own(repaired);
+		Set<Part> failed = failed();
+		List<Part> crashed = own.stream().filter(p -> isNode(p) && failed.contains(p)).toList();
+		own.forEach(failed::remove);
+		wire(failed);
+		for (Part node : crashed) {
+			room.powerOff(node.name());
+			room.boot(node.name(), true);
+		}
+	}
+
+	/** Repairs everything that is broken. Nodes that were fenced off stay off. */
+	public void healAll() throws IOException {
+		heal(failed().toArray(Part[]::new));
+	}
+
+	/** Repairs everything and boots every node that is not running. */
+	public void restore() throws IOException {
+		healAll();
+		for (String node : plan.nodes()) {
+			boot(node);
+		}
+	}
+
+	/** Repairs all that belongs to a node, and boots it if it is not running. */
+	public void restore(String node) throws IOException {
+		heal(failed().stream().filter(p -> p.node().filter(n -> n.name().value().equals(node)).isPresent()).toArray(Part[]::new));
+		boot(node);
+	}
+
+	/** While on, a node that gets power stays in {@link Power#FIRMWARE} until {@link #boot}; otherwise that takes 15 s. */
+	public void holdBoot(boolean hold) throws IOException {
+		room.holdBoot(hold);
+	}
+
+	/** Switches on a node and its outlets and skips the firmware. It does nothing to one that runs or has crashed. */
+	public void boot(String node) throws IOException {
+		boot(node, true);
+	}
+
+	/** @param withCluster whether corosync and Pacemaker start */
+	public void boot(String node, boolean withCluster) throws IOException {
+		room.boot(known(node), withCluster);
+	}
+
+	public void powerOff(String node) throws IOException {
+		room.powerOff(known(node));
+	}
+
+	/** Runs a program as root, without a shell. */
+	public Result run(String node, Duration timeout, String... command) throws IOException {
+		return room.run(known(node), Math.max(1, timeout.toMillis()) / 1000.0, List.of(command));
+	}
+
+	/** The last 4 MiB of /var/log/messages, also of a node that is off or has crashed. */
+	public String log(String node) throws IOException {
+		return room.log(known(node)).log();
+	}
+
+	String console(String node) throws IOException {
+		return room.log(node).console();
+	}
+
+	/** Waits until all running nodes are online with quorum, no node is waiting to be fenced, and Pacemaker has nothing left to do. */
+	public boolean awaitSettled(Duration patience) throws IOException {
+		return new ClusterStart(this).awaitSettled(patience);
+	}
+
+	/** Lets it run until somebody calls {@link #down}. */
+	public synchronized void keep() throws IOException {
+		if (lifeline != null) {
+			lifeline.tell("keep");
+			lifeline = null;
+		}
+	}
+
+	/** Whether it ends with this process. */
+	public synchronized boolean isHeld() {
+		return lifeline != null;
+	}
+
+	/** Ends it, and leaves nothing but the image. */
+	public synchronized void down() throws IOException {
+		if (lifeline != null) {
+			lifeline.stop();
+			lifeline = null;
+		}
+		lab.remove();
+	}
+
+	@Override
+	public void close() throws IOException {
+		if (isHeld()) {
+			down();
+		}
+	}
+
+	private void wire(Set<Part> failed) throws IOException {
+		room.wire(plan.faults(failed.stream().filter(p -> !isNode(p)).collect(Collectors.toCollection(LinkedHashSet::new))));
+	}
+
+	private List<Part> own(Part... given) throws PracticeException {
+		for (Part part : given) {
+			if (parts.named(part.name()).isEmpty()) {
+				throw new PracticeException("the practice cluster has no " + part.name() + ": the design has changed since it was started");
+			}
+			if (!PracticePlan.canFail(part)) {
+				throw new PracticeException(part.title() + " cannot fail here: storage is not simulated");
+			}
+		}
+		return Stream.of(given).map(part -> parts.named(part.name()).orElseThrow()).toList();
+	}
+
+	private String known(String node) throws PracticeException {
+		if (!plan.nodes().contains(node)) {
+			throw new PracticeException("there is no node " + node + "; the nodes are " + String.join(", ", plan.nodes()));
+		}
+		return node;
+	}
+
+	private static boolean isNode(Part part) {
+		return part.kind() == Part.Kind.NODE;
+	}
+}

@@ -1,0 +1,180 @@
+package org.clusterwright.core.practice;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.clusterwright.core.plan.NodeTree;
+import org.clusterwright.core.plan.Plan;
+import org.clusterwright.core.plan.Planner;
+import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.formats.NativeFile;
+import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.effective.Stack;
+import org.clusterwright.model.failure.Part;
+import org.clusterwright.model.stack.Stacks;
+
+/** A design as a practice cluster: the nodes with their generated files, the hardware around them, and what has to be simulated. Rule errors do not matter to it. For one thread. */
+public final class PracticePlan {
+	public static final int MOST_NODES = 4;
+	/** The value of every secret. The real ones are never read. */
+	public static final String PASSWORD = "practice";
+	/** What is true of every practice cluster. */
+	public static final List<String> SIMULATED = List.of(
+			"The nodes run Debian 12's systemd, corosync, Pacemaker and fence agents, whatever the design's stack, and start the cluster at every boot.",
+			"BMCs, PDUs and switches are simulated, wired as the design's bmc, psu, nic and via statements say.",
+			"A bond is simulated: it fails over at once, and is down when none of its NICs reaches a working switch.",
+			"Storage, guests and applications are stand-ins without data. DRBD replicates nothing and never calls its fence-peer handler.");
+
+	static final String CIB = "/etc/pacemaker/cib.xml";
+	private static final int DISK_MIB = 512;
+	private static final int MOST_NETWORKS = 32;
+	private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,63}");
+	private static final Pattern REPLACEABLE = Pattern.compile("(ocf:\\w[\\w.-]*|lsb|systemd|service):\\w[\\w.@-]*");
+	/** They need nothing that a node here lacks. */
+	private static final Pattern REAL = Pattern.compile("ocf:heartbeat:(IPaddr2|IPsrcaddr|Route|Dummy|Delay|Stateful|symlink)|ocf:pacemaker:(Dummy|Stateful|ping|attribute)");
+
+	private final String text;
+	private final EffectiveCluster cluster;
+	private final Cabling cabling;
+	private final List<String> standIns;
+	private final Devices devices;
+	private final RoomPlan room;
+
+	private PracticePlan(String text, EffectiveCluster cluster) throws PracticeException {
+		this.text = text;
+		this.cluster = cluster;
+		checkNames();
+		List<NodeTree> trees = generate();
+		List<Primitive> resources = Primitive.in(trees.getFirst().file(CIB).map(PracticePlan::content).orElse(""));
+		standIns = resources.stream().map(Primitive::agent).filter(REPLACEABLE.asMatchPredicate()).filter(REAL.asMatchPredicate().negate()).distinct().sorted().toList();
+		cabling = new Cabling(cluster);
+		devices = new Devices(cluster, cabling, resources);
+		List<RoomPlan.Node> nodes = new ArrayList<>();
+		for (NodeTree tree : trees) {
+			nodes.add(new RoomPlan.Node(tree.name(), tree.node().uname().value(), DISK_MIB, cabling.ports(tree.node()), cabling.supplies(tree.node()), files(tree)));
+		}
+		room = new RoomPlan(nodes, devices.bmcs, devices.pdus, devices.hosts, cluster.keyFiles().stream().map(k -> new RoomPlan.Key(k.path().value(), k.bytes())).toList());
+	}
+
+	public static PracticePlan of(ParsedDesign design) throws PracticeException {
+		if (!design.isWhole()) {
+			throw new PracticeException("the design has syntax errors or unknown names; fix them first");
+		}
+		EffectiveCluster cluster = Stacks.effective(design.root().orElseThrow());
+		Optional<String> obstacle = obstacle(cluster);
+		if (obstacle.isPresent()) {
+			throw new PracticeException(obstacle.get());
+		}
+		return new PracticePlan(design.text(), cluster);
+	}
+
+	/** Why a design cannot be practiced as it is. */
+	public static Optional<String> obstacle(EffectiveCluster cluster) {
+		int nodes = cluster.nodes().size();
+		if (nodes == 0 || nodes > MOST_NODES) {
+			return Optional.of("a practice cluster has 1 to " + MOST_NODES + " nodes, and the design has " + (nodes == 0 ? "none" : nodes));
+		}
+		if (cluster.networks().all().size() > MOST_NETWORKS) {
+			return Optional.of("a practice cluster has at most " + MOST_NETWORKS + " networks");
+		}
+		return runs(cluster.stack()) ? Optional.empty()
+				: Optional.of("the daemons of " + cluster.stack().name() + " need a kernel of their own time and cannot run here; practice the design on "
+						+ stacks().stream().map(StackName::toString).collect(Collectors.joining(" or ")) + " instead");
+	}
+
+	/** Whether the image has the programs that read this stack's files. */
+	public static boolean runs(Stack stack) {
+		return stack.configuration().path().equals(CIB);
+	}
+
+	/** The stacks that can be practiced. */
+	public static List<StackName> stacks() {
+		return Stream.of(StackName.values()).filter(name -> runs(Stacks.named(name))).toList();
+	}
+
+	public EffectiveCluster cluster() {
+		return cluster;
+	}
+
+	public List<String> nodes() {
+		return room.nodes().stream().map(RoomPlan.Node::name).toList();
+	}
+
+	/** The resource agents that are replaced, such as {@code ocf:linbit:drbd}. */
+	public List<String> standIns() {
+		return standIns;
+	}
+
+	/** A sentence for each fence or quorum device that nothing answers for. */
+	public List<String> unsimulated() {
+		return List.copyOf(devices.unsimulated);
+	}
+
+	/** Whether a real corosync-qnetd runs beside the nodes. */
+	public boolean hasQuorumHost() {
+		return room.hosts().stream().anyMatch(RoomPlan.Host::qnetd);
+	}
+
+	/** Disks are not simulated. */
+	public static boolean canFail(Part part) {
+		return part.kind() != Part.Kind.DISK && part.kind() != Part.Kind.RAID_MEMBER;
+	}
+
+	String text() {
+		return text;
+	}
+
+	RoomPlan room() {
+		return room;
+	}
+
+	RoomPlan.Faults faults(Set<Part> failed) {
+		return cabling.faults(failed);
+	}
+
+	/** They become directories, host names and entries of an ssh_config. */
+	private void checkNames() throws PracticeException {
+		Set<String> seen = new HashSet<>();
+		for (EffectiveNode node : cluster.nodes()) {
+			for (String name : List.of(node.name().value(), node.uname().value())) {
+				if (!NAME.matcher(name).matches()) {
+					throw new PracticeException("\"" + name + "\" cannot be the name of a host");
+				}
+			}
+			if (!seen.add(node.name().value())) {
+				throw new PracticeException("two nodes are named " + node.name().value());
+			}
+		}
+	}
+
+	/** The formats count on the rules, which have not been asked. */
+	private List<NodeTree> generate() throws PracticeException {
+		try {
+			return ((Plan) new Planner().plan(cluster, List.of())).trees();
+		} catch (IllegalArgumentException | IllegalStateException | NoSuchElementException | IndexOutOfBoundsException | ArithmeticException e) {
+			throw new PracticeException("the design's errors keep its files from being generated; fix them first");
+		}
+	}
+
+	private List<RoomPlan.File> files(NodeTree tree) {
+		List<RoomPlan.File> files = new ArrayList<>();
+		tree.files().stream().filter(NativeFile.Whole.class::isInstance).forEach(f -> files.add(new RoomPlan.File(f.path().text(), f.mode(), content(f))));
+		files.add(new RoomPlan.File("/etc/practice/stand-ins", 0644, standIns.stream().map(a -> a + "\n").collect(Collectors.joining())));
+		files.add(new RoomPlan.File("/etc/practice/storage", 0644, StorageNeeds.text(cluster, tree.node())));
+		return files;
+	}
+
+	private static String content(NativeFile file) {
+		return Secrets.PLACEHOLDER.matcher(file.content().text()).replaceAll(PASSWORD);
+	}
+}

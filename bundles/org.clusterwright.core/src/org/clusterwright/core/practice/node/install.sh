@@ -1,0 +1,73 @@
+#!/bin/bash
+# Runs on a node before its first boot, and does what the step scripts do on a server. /etc/practice/stand-ins lists the resource agents to replace.
+set -eu
+units=/etc/systemd/system
+
+tr -d - < /proc/sys/kernel/random/uuid > /etc/machine-id
+mkdir -p /var/log/{cluster,corosync}
+cat > /etc/rsyslog.conf <<'END'
+module(load="imuxsock" SysSock.RateLimit.Interval="0")
+*.info action(type="omfile" file="/var/log/messages" template="RSYSLOG_FileFormat")
+END
+
+# The room sets up the network, and the kernel is the host's.
+for unit in systemd-networkd.service systemd-modules-load.service timers.target sys-kernel-{config,debug,tracing}.mount; do
+  ln -sf /dev/null "$units/$unit"
+done
+
+cat > /etc/practice/sshd_config <<'END'
+HostKey /etc/practice/host_key
+AuthorizedKeysFile /etc/practice/authorized_keys
+AuthenticationMethods publickey
+PrintLastLog no
+Subsystem sftp internal-sftp
+END
+cat > $units/practice-ssh.service <<'END'
+[Unit]
+DefaultDependencies=no
+[Service]
+ExecStart=/usr/sbin/sshd -D -f /etc/practice/sshd_config
+END
+echo 'PRACTICE: this node runs on your own machine. Its storage, guests and hardware are simulated.' > /etc/motd
+
+printf '[Unit]\nWants=practice-ssh.service rsyslog.service nftables.service\n' > $units/practice.target
+printf '[Unit]\nWants=practice.target corosync.service pacemaker.service\n' > $units/practice-cluster.target
+
+# Without privileges corosync does not get the socket buffers it asks for, and starts only if that is allowed.
+conf=/etc/corosync/corosync.conf
+grep -q allow_knet_handle_fallback $conf || printf '\nsystem {\n    allow_knet_handle_fallback: yes\n}\n' >> $conf
+# The simulated qnetd host has no certificates.
+if grep -Eq '^\s*model:\s*net' $conf; then
+  sed -Ei -e '/^\s*tls:/d' -e 's/^(\s*)net\s*\{/&\n\1    tls: off/' $conf
+  echo 'Wants=corosync-qdevice.service' >> $units/practice-cluster.target
+fi
+
+# A new cluster waits 20 s for more nodes before it elects a DC; here they all come at once. The design's CIB replaces this one.
+install -o hacluster -g haclient -m 600 /dev/null /var/lib/pacemaker/cib/cib.xml
+cat > /var/lib/pacemaker/cib/cib.xml <<'END'
+<cib validate-with="pacemaker-3.7" admin_epoch="0" epoch="1" num_updates="0">
+  <configuration>
+    <crm_config>
+      <cluster_property_set id="cib-bootstrap-options"><nvpair id="first-start" name="dc-deadtime" value="3s"/></cluster_property_set>
+    </crm_config>
+    <nodes/><resources/><constraints/>
+  </configuration>
+  <status/>
+</cib>
+END
+
+while IFS=: read -r class name type; do
+  case $class in
+    ocf)
+      agent=/usr/lib/ocf/resource.d/$name/$type
+      [ ! -e "$agent" ] || install -D "$agent" "/usr/lib/ocf/real/$type"
+      install -D /etc/practice/stand-in.sh "$agent"
+      ;;
+    lsb)
+      install /etc/practice/stand-in.sh "/etc/init.d/$name"
+      ;;
+    systemd | service)
+      printf '[Unit]\nDescription=Stand-in for %s\n[Service]\nExecStart=/bin/sleep infinity\n' "$name" > "$units/${name%.service}.service"
+      ;;
+  esac
+done < /etc/practice/stand-ins

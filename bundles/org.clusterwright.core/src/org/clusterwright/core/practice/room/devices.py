@@ -1,0 +1,151 @@
+"""BMCs, PDUs and other hosts. Each has a network namespace with one port. The real fence agents talk to them."""
+import concurrent.futures
+import os
+import pathlib
+import socket
+import subprocess
+import time
+
+import journal
+from network import Port
+from system import in_network, lock, run, serve, unix_listener
+
+# Between accepting "off" and the loss of power. It is what lets two nodes fence each other, as they do in real life.
+OFF_SECONDS = 2
+NOBODY = 65534
+
+
+class Host:
+    """Answers ping; the quorum host also runs the real corosync-qnetd."""
+
+    def __init__(self, plan):
+        self.name = plan["name"]
+        self.plan = plan
+        self.port = Port(plan["port"])
+        self.namespace = f"/run/netns/{self.port.id}"
+        self.directory = pathlib.Path("/run/lab/devices", self.port.id)
+        self.directory.mkdir(parents=True)
+        os.chown(self.directory, NOBODY, NOBODY)
+        run("ip", "netns", "add", self.port.id)
+        self.port.create(self.namespace)
+        self.orders = concurrent.futures.ThreadPoolExecutor(1)
+        if plan.get("qnetd"):
+            self.start("corosync-qnetd", "-f", "-s", "off", "-p", str(plan["listen"]),
+                       "-S", f"lock_file={self.directory}/lock,local_socket_file={self.directory}/socket")
+
+    def start(self, *command):
+        """Programs that nodes can talk to run without any rights in the room."""
+        in_network(self.namespace, lambda: pathlib.Path("/proc/sys/net/ipv4/ip_unprivileged_port_start").write_text("0"))
+        subprocess.Popen(["nsenter", f"--net={self.namespace}", "setpriv", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups", "--no-new-privs", *command],
+                         stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, cwd=self.directory)
+
+    def later(self, seconds, work):
+        """Carries out orders one after the other, even if whoever gave them dies meanwhile."""
+        def obey():
+            time.sleep(seconds)
+            with lock:
+                work()
+        self.orders.submit(obey)
+
+    def update_port(self):
+        self.port.update(True)
+
+
+class Bmc(Host):
+    """OpenIPMI's simulator, which calls chassis.sh for everything that has to do with power."""
+
+    def __init__(self, plan, node):
+        super().__init__(plan)
+        self.node = node
+        serve(unix_listener(str(self.directory / "chassis")), self.chassis)
+        os.chown(self.directory / "chassis", NOBODY, NOBODY)
+        users = "".join(f'user {number} true "{login["user"]}" "{login["password"]}" admin 10 none md2 md5 straight\n'
+                        for number, login in enumerate(plan["logins"], 2))
+        template = pathlib.Path("/run/lab/room/bmc.conf").read_text()
+        (self.directory / "lan.conf").write_text(template.format(address=plan["address"], port=plan["listen"], users=users))
+        (self.directory / "commands").write_text("mc_setbmc 0x20\nmc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02\nsel_enable 0x20 100 0x0a\nmc_enable 0x20\n")
+        self.start("ipmi_sim", "-c", "lan.conf", "-f", "commands", "-s", ".", "-n")
+
+    def chassis(self, connection):
+        order = connection.makefile(errors="replace").readline(100).strip()
+        cause = " by its BMC"
+        if order == "get power":
+            connection.sendall(b"power:0\n" if self.node.state == "OFF" else b"power:1\n")
+        if order in ("set power 0", "set shutdown 1", "set reset 1"):
+            self.later(OFF_SECONDS, lambda: self.node.power_off(self.name, cause))
+        if order in ("set power 1", "set reset 1"):
+            self.later(0, lambda: self.node.power_on(self.name, cause))
+
+    def update_port(self):
+        self.port.update(self.node.fed)
+
+
+class Pdu(Host):
+    """A switched APC PDU with the telnet command line of firmware 5."""
+
+    def __init__(self, plan, room):
+        super().__init__(plan)
+        self.room = room
+        self.outlets = {outlet: True for outlet in plan["outlets"]}
+        family = socket.AF_INET6 if ":" in plan["address"] else socket.AF_INET
+        serve(in_network(self.namespace, lambda: socket.create_server(("", plan["listen"]), family=family)), self.telnet)
+
+    def switch(self, outlet, on, by=""):
+        if self.outlets[outlet] == on:
+            return
+        self.outlets[outlet] = on
+        fed = next((node.name for node in self.room.nodes.values() for supply in node.plan["supplies"]
+                    if (supply["pdu"], supply["outlet"]) == (self.name, outlet)), "")
+        text = f"{self.name} switched {'on' if on else 'off'} outlet {outlet}, which feeds {fed or 'no node'}" + (f", for {by}" if by else "")
+        journal.note("OUTLET_ON" if on else "OUTLET_OFF", text, fed, self.name, by)
+        self.room.update(self.name, f" by outlet {outlet} of {self.name}", by)
+
+    def telnet(self, connection):
+        connection.settimeout(180)
+        by = self.room.node_at(connection.getpeername()[0])
+        session = Telnet(connection)
+        login = {"user": session.ask("\nUser Name : "), "password": session.ask("Password  : ")}
+        if login not in self.plan["logins"]:
+            session.say("\nAuthentication failed\n")
+            return
+        session.say("\n\nAmerican Power Conversion   Network Management Card AOS   v5.1.9\n")
+        while True:
+            command, _, outlet = session.ask("\napc>").partition(" ")
+            if command in ("4", "exit", "quit", "bye"):
+                return
+            session.say(self.obey(command, outlet, by))
+
+    def obey(self, command, outlet, by):
+        if command == "olStatus":
+            return "E000: Success\n" + "".join(f"{number}: Outlet {number}: {'On' if on else 'Off'}\n" for number, on in self.outlets.items())
+        if command in ("olOn", "olOff") and outlet in self.outlets:
+            self.later(0 if command == "olOn" else OFF_SECONDS, lambda: self.switch(outlet, command == "olOn", by))
+            return "E000: Success\n"
+        return "E101: Command Not Found\n" if command else ""
+
+
+class Telnet:
+    COMMAND = b"\xff"
+    WITH_OPTION = b"\xfb\xfc\xfd\xfe"
+    WILL_ECHO_AND_SUPPRESS_GO_AHEAD = b"\xff\xfb\x01\xff\xfb\x03"
+
+    def __init__(self, connection):
+        self.connection = connection
+        self.input = connection.makefile("rb")
+        connection.sendall(self.WILL_ECHO_AND_SUPPRESS_GO_AHEAD)
+
+    def say(self, text):
+        self.connection.sendall(text.replace("\n", "\r\n").encode())
+
+    def ask(self, prompt):
+        self.say(prompt)
+        line = b""
+        while len(line) < 1000 and (byte := self.input.read(1)) != b"\r":
+            if not byte:
+                raise EOFError
+            if byte == self.COMMAND:
+                if self.input.read(1) in self.WITH_OPTION:
+                    self.input.read(1)
+            elif b" " <= byte <= b"~":
+                line += byte
+        return line.decode().strip()

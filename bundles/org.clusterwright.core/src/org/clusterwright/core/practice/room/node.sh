@@ -1,0 +1,41 @@
+#!/bin/bash
+# node.sh DIRECTORY HOST_NAME TARGET: process 1 of a node, in namespaces of its own. It leaves the room's file system and becomes systemd.
+# It prints a line when nothing of the room is left in sight; all other output goes to the console, which is standard error.
+set -eu
+node=$1
+cd "$node/root"
+
+mount --bind . .
+cd "$node/root"
+mount -t proc proc proc
+mount -t sysfs -o ro sysfs sys
+mount -t cgroup2 cgroup2 sys/fs/cgroup
+mount -t tmpfs -o mode=755,size=1m tmpfs dev
+mount -t tmpfs -o mode=755,size=64m tmpfs run
+mount -t tmpfs -o mode=1777,size=64m tmpfs tmp
+mkdir -p dev/{pts,shm} run/{sshd,resource-agents,stand-in}
+mount -t devpts -o newinstance,ptmxmode=666,mode=620,gid=5 devpts dev/pts
+mount -t tmpfs -o mode=1777,size=256m tmpfs dev/shm
+ln -s pts/ptmx dev/ptmx
+ln -s /proc/self/fd dev/fd
+for device in null zero full random urandom tty; do
+  touch dev/$device
+  mount --bind /dev/$device dev/$device
+done
+touch run/stand-in.socket
+mount --bind "$node/stand-in.socket" run/stand-in.socket
+hostname "$2"
+
+exec < "$node/files.tar"
+pivot_root . .
+umount --lazy .
+cd /
+echo inside
+exec >&2
+
+# The design's files are unpacked only now, when no path or link in them can lead out of the node.
+if [ ! -d /etc/practice ]; then
+  tar -x --keep-directory-symlink
+  bash /etc/practice/install.sh
+fi
+exec env container=clusterwright /lib/systemd/systemd --unit="$3" < /dev/null
