@@ -19,7 +19,9 @@ import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.AddressOwners.Owner;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveFenceCall;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.failure.Part;
@@ -33,6 +35,7 @@ import org.eclipse.emf.ecore.EObject;
  * wrong address or outlet hits the wrong node. The fence devices only say which logins and ports work.
  */
 final class Devices {
+	private static final String STONITH = "stonith";
 	private static final Pattern IPMI_AGENT = Pattern.compile("fence_(ipmilan|ipmilanplus|idrac|imm|ilo[345])");
 	/** What fits into IPMI's fields and means nothing to the simulator's configuration file. */
 	private static final Pattern IPMI_USER = Pattern.compile("[ -~&&[^\"'\\\\$#]]{1,16}");
@@ -59,7 +62,7 @@ final class Devices {
 	Devices(EffectiveCluster cluster, Cabling cabling, List<Primitive> resources) {
 		this.cluster = cluster;
 		this.cabling = cabling;
-		resources.stream().filter(r -> r.standard().equals("stonith")).forEach(this::addCaller);
+		resources.stream().filter(r -> r.standard().equals(STONITH)).forEach(this::addCaller);
 		cluster.nodes().forEach(node -> cluster.hardware().bmc(node).filter(b -> b.getAddress() != null).ifPresent(bmc -> addBmc(node, bmc)));
 		Statements.all(cluster.design(), Pdu.class).stream().filter(p -> p.getAddress() != null).limit(MOST).forEach(this::addPdu);
 		cluster.quorum().disk().ifPresent(this::addQuorumHost);
@@ -68,27 +71,44 @@ final class Devices {
 				o -> cabling.attach(o.address(), (rack, node) -> rack.reaches(node, Optional.of(o.address()))).ifPresent(p -> hosts.add(new RoomPlan.Host(o.name(), p, false, 0))));
 	}
 
-	private void addCaller(Primitive device) {
-		boolean ipmi = IPMI_AGENT.matcher(device.type()).matches();
-		String address = device.parameter("ip", "ipaddr").orElse("");
-		Optional<Owner> owner = cluster.addressOwners().of(address);
-		if (!ipmi && !device.type().equals("fence_apc")) {
-			cannot(device, "there is no simulated device for " + device.type() + ", only for fence_ipmilan and its aliases and for fence_apc");
-		} else if (!ipmi && device.parameter("ssh", "secure").filter(s -> s.matches("(?i)1|yes|true|on")).isPresent()) {
-			cannot(device, "the simulated PDUs speak telnet, not SSH");
-		} else if (owner.filter(o -> o.kind() == (ipmi ? AddressOwners.Kind.BMC : AddressOwners.Kind.PDU)).isEmpty()) {
-			cannot(device, "the design has no " + (ipmi ? "'bmc'" : "'pdu'") + " with the address " + address);
-		} else if (device.parameter("password_script", "passwd_script").isPresent()) {
-			cannot(device, "its password comes from a script");
-		} else if (ipmi && !(IPMI_USER.matcher(login(device).user()).matches() && IPMI_PASSWORD.matcher(login(device).password()).matches())) {
-			cannot(device, "the simulated BMCs need a user name of 1 to 16 and a password of up to 20 ASCII characters, without \" ' \\ $ or #");
-		} else {
-			callers.computeIfAbsent(owner.get().address(), a -> new ArrayList<>()).add(device);
-		}
+	/** Why a call cannot show here what it would do to the real hardware. */
+	Optional<String> obstacle(EffectiveFenceCall call) {
+		Map<String, String> parameters = new HashMap<>();
+		cluster.fencing().input(call).forEach((name, value) -> parameters.put(name, Secrets.PLACEHOLDER.matcher(value.value()).replaceAll(PracticePlan.PASSWORD)));
+		Primitive device = new Primitive("", STONITH, "", parameters.getOrDefault("agent", ""), parameters);
+		boolean unwired = !isIpmi(device) && Wiring.of(cluster).supplies(call.victim()).stream().noneMatch(s -> s.getPdu() != null && s.getOutlet() != null);
+		return obstacle(device).or(() -> Optional.of("the design does not say which outlets feed " + call.victim().name().value()).filter(reason -> unwired));
 	}
 
-	private void cannot(Primitive device, String reason) {
-		unsimulated.add("The fence device " + device.id() + " will fail here: " + reason + ".");
+	private Optional<String> obstacle(Primitive device) {
+		boolean ipmi = isIpmi(device);
+		if (!ipmi && !device.type().equals("fence_apc")) {
+			return Optional.of("there is no simulated device for " + device.type() + ", only for fence_ipmilan and its aliases and for fence_apc");
+		}
+		if (!ipmi && device.parameter("ssh", "secure").filter(s -> s.matches("(?i)1|yes|true|on")).isPresent()) {
+			return Optional.of("the simulated PDUs speak telnet, not SSH");
+		}
+		if (owner(device).filter(o -> o.kind() == (ipmi ? AddressOwners.Kind.BMC : AddressOwners.Kind.PDU)).isEmpty()) {
+			return Optional.of("the design has no " + (ipmi ? "'bmc'" : "'pdu'") + " with the address " + device.parameter("ip", "ipaddr").orElse("of this device"));
+		}
+		if (device.parameter("password_script", "passwd_script").isPresent()) {
+			return Optional.of("its password comes from a script");
+		}
+		boolean fits = !ipmi || IPMI_USER.matcher(login(device).user()).matches() && IPMI_PASSWORD.matcher(login(device).password()).matches();
+		return fits ? Optional.empty() : Optional.of("the simulated BMCs need a user name of 1 to 16 and a password of up to 20 ASCII characters, without \" ' \\ $ or #");
+	}
+
+	private void addCaller(Primitive device) {
+		obstacle(device).ifPresentOrElse(reason -> unsimulated.add("The fence device " + device.id() + " will fail here: " + reason + "."),
+				() -> callers.computeIfAbsent(owner(device).orElseThrow().address(), a -> new ArrayList<>()).add(device));
+	}
+
+	private Optional<Owner> owner(Primitive device) {
+		return device.parameter("ip", "ipaddr").flatMap(cluster.addressOwners()::of);
+	}
+
+	private static boolean isIpmi(Primitive device) {
+		return IPMI_AGENT.matcher(device.type()).matches();
 	}
 
 	private void addBmc(EffectiveNode node, Bmc bmc) {

@@ -17,6 +17,7 @@ import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveFenceCall;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Stack;
@@ -118,6 +119,11 @@ public final class PracticePlan {
 	/** A sentence for each fence or quorum device that nothing answers for. */
 	public List<String> unsimulated() {
 		return List.copyOf(devices.unsimulated);
+	}
+
+	/** Why a fence call cannot show here what it would do to the real hardware, as a clause; absent if it can. */
+	public Optional<String> unsimulated(EffectiveFenceCall call) {
+		return devices.obstacle(call);
 	}
 
 	/** Whether a real corosync-qnetd runs beside the nodes. */

@@ -9,6 +9,7 @@ import stat
 import subprocess
 import tarfile
 import threading
+import time
 
 import journal
 from network import Port
@@ -22,6 +23,11 @@ boots = itertools.count(1)
 def key_pair(path):
     run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "practice", "-f", str(path))
     return path.read_text(), path.with_suffix(".pub").read_text()
+
+
+def own_uptime():
+    """Options of unshare that make /proc/uptime count from now, if the kernel can."""
+    return ["--time", f"--boottime=-{int(time.clock_gettime(time.CLOCK_BOOTTIME))}"] if os.path.exists("/proc/self/ns/time") else []
 
 
 class Node:
@@ -118,7 +124,7 @@ class Node:
         with open(console, "w") as output:
             process = self.process = subprocess.Popen(
                 ["unshare", "--user", "--net", "sh", "-c", 'echo; read -r _; exec "$@"', "-",
-                 "unshare", "--mount", "--uts", "--ipc", "--pid", "--cgroup", "--fork",
+                 "unshare", "--mount", "--uts", "--ipc", "--pid", "--cgroup", *own_uptime(), "--fork",
                  "bash", LAB / "room/node.sh", self.directory, self.plan["hostName"], "practice-cluster.target" if with_cluster else "practice.target"],
                 stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=output, start_new_session=True)
         background(self.await_end, process, self.cgroup)
@@ -148,7 +154,7 @@ class Node:
         for _ in range(100):
             if subprocess.run(["find", cgroup, "-depth", "-type", "d", "-delete"], capture_output=True).returncode == 0:
                 break
-            threading.Event().wait(0.2)
+            time.sleep(0.2)
 
     def require_running(self):
         """The directory of its namespaces."""

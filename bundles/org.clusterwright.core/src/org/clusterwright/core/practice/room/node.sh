@@ -25,6 +25,9 @@ done
 touch run/stand-in.socket
 mount --bind "$node/stand-in.socket" run/stand-in.socket
 hostname "$2"
+# Pacemaker slows down to one action at a time when the load is high, and the host's load is not the node's.
+echo '0.00 0.00 0.00 1/100 1' > run/loadavg
+mount --bind run/loadavg proc/loadavg
 
 exec < "$node/files.tar"
 pivot_root . .

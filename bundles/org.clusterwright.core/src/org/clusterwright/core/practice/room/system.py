@@ -4,6 +4,7 @@ import ctypes
 import socket
 import subprocess
 import threading
+import time
 
 CLONE_NEWNET = 0x40000000
 SYS_KEYCTL, KEYCTL_JOIN_SESSION_KEYRING = 250, 1
@@ -66,5 +67,5 @@ def serve(listener, handle):
             try:
                 background(session, listener.accept()[0])
             except (OSError, RuntimeError):
-                threading.Event().wait(0.5)  # Out of files or threads for now.
+                time.sleep(0.5)  # Out of files or threads for now.
     background(accept)
