@@ -6,7 +6,7 @@ package org.clusterwright.core.practice;
  * @param millis  since 1970
  * @param node    the node that it happened to, or empty
  * @param subject the BMC or PDU that switched, the part that failed, or the resource; empty for what was done by hand
- * @param by      the node that asked a PDU to switch, or empty
+ * @param by      the node that asked the BMC or PDU, or empty
  * @param text    all of it as a sentence, without a period
  */
 public record Event(long millis, Kind kind, String node, String subject, String by, String text) {

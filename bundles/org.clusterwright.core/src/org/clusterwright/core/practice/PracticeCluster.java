@@ -188,7 +188,12 @@ public final class PracticeCluster implements AutoCloseable {
 
 	/** Oldest first; at most the last 20,000. */
 	public List<Event> journal() throws IOException {
-		return room.journal();
+		return journal(Integer.MAX_VALUE);
+	}
+
+	/** @param last how many, at least 1 */
+	public List<Event> journal(int last) throws IOException {
+		return room.journal(last);
 	}
 
 	public Set<Part> failed() throws IOException {

@@ -52,8 +52,8 @@ record Room(Path socket) {
 		return JSON.fromJson(ask("state", Map.of()), PracticeState.class);
 	}
 
-	List<Event> journal() throws IOException {
-		return JSON.fromJson(ask("journal", Map.of()), Journal.class).events();
+	List<Event> journal(int last) throws IOException {
+		return JSON.fromJson(ask("journal", Map.of("last", last)), Journal.class).events();
 	}
 
 	Log log(String node) throws IOException {

@@ -42,6 +42,11 @@ if grep -Eq '^\s*model:\s*net' $conf; then
   echo 'Wants=corosync-qdevice.service' >> $units/practice-cluster.target
 fi
 
+# The simulated BMCs offer cipher suite 3 only.
+sed -Ei 's/(name="cipher" value=)"[0-9]+"/\1"3"/' /etc/pacemaker/cib.xml
+# Debian's fence agents would fill the log with Python's deprecation warnings.
+echo PYTHONWARNINGS=ignore >> /etc/default/pacemaker
+
 # A new cluster waits 20 s for more nodes before it elects a DC; here they all come at once. The design's CIB replaces this one.
 install -o hacluster -g haclient -m 600 /dev/null /var/lib/pacemaker/cib/cib.xml
 cat > /var/lib/pacemaker/cib/cib.xml <<'END'

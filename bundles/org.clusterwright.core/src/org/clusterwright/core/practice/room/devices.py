@@ -1,5 +1,6 @@
 """BMCs, PDUs and other hosts. Each has a network namespace with one port. The real fence agents talk to them."""
 import concurrent.futures
+import contextlib
 import os
 import pathlib
 import socket
@@ -8,7 +9,7 @@ import time
 
 import journal
 from network import Port
-from system import in_network, lock, run, serve, unix_listener
+from system import background, in_network, lock, run, serve, unix_listener
 
 # Between accepting "off" and the loss of power. It is what lets two nodes fence each other, as they do in real life.
 OFF_SECONDS = 2
@@ -22,6 +23,7 @@ class Host:
         self.name = plan["name"]
         self.plan = plan
         self.port = Port(plan["port"])
+        self.family = socket.AF_INET6 if ":" in plan["port"]["addresses"][0] else socket.AF_INET
         self.namespace = f"/run/netns/{self.port.id}"
         self.directory = pathlib.Path("/run/lab/devices", self.port.id)
         self.directory.mkdir(parents=True)
@@ -35,7 +37,6 @@ class Host:
 
     def start(self, *command):
         """Programs that nodes can talk to run without any rights in the room."""
-        in_network(self.namespace, lambda: pathlib.Path("/proc/sys/net/ipv4/ip_unprivileged_port_start").write_text("0"))
         subprocess.Popen(["nsenter", f"--net={self.namespace}", "setpriv", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups", "--no-new-privs", *command],
                          stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, cwd=self.directory)
 
@@ -52,32 +53,61 @@ class Host:
 
 
 class Bmc(Host):
-    """OpenIPMI's simulator, which calls chassis.sh for everything that has to do with power."""
+    """OpenIPMI's simulator, which calls chassis.sh for everything that has to do with power. It sits behind relay()."""
+    SIMULATOR = ("127.0.0.1", 9001)
 
-    def __init__(self, plan, node):
+    def __init__(self, plan, room):
         super().__init__(plan)
-        self.node = node
+        self.room = room
+        self.node = room.nodes[plan["node"]]
+        self.asker = ""
         serve(unix_listener(str(self.directory / "chassis")), self.chassis)
         os.chown(self.directory / "chassis", NOBODY, NOBODY)
         users = "".join(f'user {number} true "{login["user"]}" "{login["password"]}" admin 10 none md2 md5 straight\n'
                         for number, login in enumerate(plan["logins"], 2))
-        template = pathlib.Path("/run/lab/room/bmc.conf").read_text()
-        (self.directory / "lan.conf").write_text(template.format(address=plan["address"], port=plan["listen"], users=users))
+        (self.directory / "lan.conf").write_text(pathlib.Path("/run/lab/room/bmc.conf").read_text() + users)
         (self.directory / "commands").write_text("mc_setbmc 0x20\nmc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02\nsel_enable 0x20 100 0x0a\nmc_enable 0x20\n")
         self.start("ipmi_sim", "-c", "lan.conf", "-f", "commands", "-s", ".", "-n")
+        background(in_network, self.namespace, self.relay)
+
+    def relay(self):
+        """Passes requests on to the simulator, noting who asks, except for one that it would leave unanswered."""
+        outside = socket.socket(self.family, socket.SOCK_DGRAM)
+        outside.bind((self.plan["address"], self.plan["listen"]))
+        while True:
+            with contextlib.suppress(OSError), socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as inside:
+                request, client = outside.recvfrom(2000)
+                self.asker = self.room.node_at(client[0])
+                reply = cipher_suites(request)
+                if not reply:
+                    inside.settimeout(1)
+                    inside.sendto(request, self.SIMULATOR)
+                    reply = inside.recv(2000)
+                outside.sendto(reply, client)
 
     def chassis(self, connection):
         order = connection.makefile(errors="replace").readline(100).strip()
-        cause = " by its BMC"
+        by = self.asker
+        cause = " by its BMC" + (f", for {by}" if by else "")
         if order == "get power":
             connection.sendall(b"power:0\n" if self.node.state == "OFF" else b"power:1\n")
         if order in ("set power 0", "set shutdown 1", "set reset 1"):
-            self.later(OFF_SECONDS, lambda: self.node.power_off(self.name, cause))
+            self.later(OFF_SECONDS, lambda: self.node.power_off(self.name, cause, by))
         if order in ("set power 1", "set reset 1"):
-            self.later(0, lambda: self.node.power_on(self.name, cause))
+            self.later(0, lambda: self.node.power_on(self.name, cause, by))
 
     def update_port(self):
         self.port.update(self.node.fed)
+
+
+def cipher_suites(request):
+    """The reply if this is Get Channel Cipher Suites (IPMI 2.0, 22.15), else None. Without one, each call of ipmitool's lanplus would wait 10 s."""
+    header, message = request[:16], request[16:]
+    if header[:6] != bytes.fromhex("0600ff07 0600") or len(message) != 10 or (message[1], message[5]) != (0x18, 0x54):
+        return None
+    body = bytes([0x20, message[4], 0x54]) + bytes.fromhex("00 01 c003014181")  # Success, channel 1, suite 3.
+    reply = bytes.fromhex("811c63") + body + bytes([-sum(body) & 0xff])
+    return header[:14] + len(reply).to_bytes(2, "little") + reply
 
 
 class Pdu(Host):
@@ -87,8 +117,7 @@ class Pdu(Host):
         super().__init__(plan)
         self.room = room
         self.outlets = {outlet: True for outlet in plan["outlets"]}
-        family = socket.AF_INET6 if ":" in plan["address"] else socket.AF_INET
-        serve(in_network(self.namespace, lambda: socket.create_server(("", plan["listen"]), family=family)), self.telnet)
+        serve(in_network(self.namespace, lambda: socket.create_server(("", plan["listen"]), family=self.family)), self.telnet)
 
     def switch(self, outlet, on, by=""):
         if self.outlets[outlet] == on:

@@ -25,7 +25,7 @@ class Room:
         for node in self.nodes.values():
             node.install(files)
         self.pdus = {pdu["name"]: Pdu(pdu, self) for pdu in plan["pdus"]}
-        self.devices = [*self.pdus.values(), *(Bmc(bmc, self.nodes[bmc["node"]]) for bmc in plan["bmcs"]), *map(Host, plan["hosts"])]
+        self.devices = [*self.pdus.values(), *(Bmc(bmc, self) for bmc in plan["bmcs"]), *map(Host, plan["hosts"])]
         self.failed = {}
         self.dead_supplies = []
 
@@ -55,8 +55,8 @@ class Room:
         return {"nodes": {name: node.state for name, node in self.nodes.items()}, "guests": journal.guests, "ranTwice": list(journal.ran_twice),
                 "failed": [*self.failed, *(name for name, node in self.nodes.items() if node.state == "HUNG")]}
 
-    def do_journal(self):
-        return {"events": list(journal.events)}
+    def do_journal(self, last):
+        return {"events": list(journal.events)[-last:]}
 
     def do_wire(self, failed, segments, blocked, deadSupplies):
         """failed has a sentence for each part that is broken now; the rest is what follows from that."""
