@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.model.catalog.StackName;
@@ -24,6 +25,7 @@ public final class Main {
 		this.language = language;
 		List<Verb> working = List.of(new New(language, () -> language.stack),
 				new Validate(language), new Generate(language), new Export(language), new Import(language), new Format(language), new Show(language), new Diagram(language),
+				new WhatIfVerb(language),
 				new RunbookVerb(language), new Migrate(() -> language.stack, language::asWritten), new Logs(language), new Status(language), new Ssh(language), new Practice(language), new Explain(), new Version());
 		verbs = new ArrayList<>(working);
 		verbs.add(new Help(working));

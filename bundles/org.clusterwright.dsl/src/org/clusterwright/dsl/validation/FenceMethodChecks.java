@@ -129,8 +129,7 @@ public class FenceMethodChecks extends DslChecks {
 
 	/** The action of a call: written, or the agent's own, which is reboot for nearly all. */
 	public static String action(EffectiveFenceCall call) {
-		return call.parameter("action").or(() -> call.parameter("option")).map(p -> p.value().value()).orElseGet(() -> call.metadata()
-				.map(a -> a.parameters().get("action")).flatMap(FenceAgent.Parameter::defaultText).orElse("reboot"));
+		return call.action();
 	}
 
 	/** The calls of a method that switch outlets. */

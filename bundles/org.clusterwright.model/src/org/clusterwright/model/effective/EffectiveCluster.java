@@ -109,6 +109,10 @@ public final class EffectiveCluster {
 		return theme(Quorum.class, () -> stack.quorum(this));
 	}
 
+	public Failover failover() {
+		return theme(Failover.class, () -> stack.failover(this));
+	}
+
 	public Fencing fencing() {
 		return theme(Fencing.class, () -> new Fencing(this));
 	}

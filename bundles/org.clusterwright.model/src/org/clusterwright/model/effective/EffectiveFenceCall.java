@@ -28,6 +28,17 @@ public record EffectiveFenceCall(FenceCall design, EffectiveNode victim, Optiona
 		return parameter(words.plug());
 	}
 
+	/** Whether the agent talks to a BMC, or to something else that stands for one machine. */
+	public boolean isForBmc() {
+		return metadata().filter(FenceAgent::isOfOneMachine).isPresent();
+	}
+
+	/** The action: set, or the agent's own, which is reboot for nearly all. */
+	public String action() {
+		return parameter("action").or(() -> parameter("option")).map(p -> p.value().value())
+				.orElseGet(() -> metadata().map(a -> a.parameters().get("action")).flatMap(FenceAgent.Parameter::defaultText).orElse("reboot"));
+	}
+
 	/** A parameter of the call, else of its device. */
 	public Optional<Parameter> parameter(String key) {
 		return find(parameters, key).or(() -> device.flatMap(d -> find(d.parameters(), key)));

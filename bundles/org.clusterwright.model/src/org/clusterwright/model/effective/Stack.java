@@ -31,6 +31,8 @@ public interface Stack {
 
 	Quorum quorum(EffectiveCluster cluster);
 
+	Failover failover(EffectiveCluster cluster);
+
 	NetworkDialect network();
 
 	Packaging packaging();

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
+import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.HardwareRaid;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Pdu;
@@ -52,6 +54,14 @@ public final class Parts {
 	/** By kind, then in the author's order. */
 	public List<Part> all() {
 		return byName.values().stream().sorted(Comparator.comparing(Part::kind)).toList();
+	}
+
+	/** Stand-ins for the switches and the power feed of a design that describes none. They are not among {@link #all}, and their {@code design} is the cluster. */
+	public List<Part> undescribed() {
+		Cluster design = cluster.design();
+		return Stream.of(new Part(Kind.SWITCH, "switch", Optional.empty(), design, "the switch that the design does not describe"),
+				new Part(Kind.PDU, "pdu", Optional.empty(), design, "the PDU that the design does not describe"))
+				.filter(p -> !byName.containsKey(p.name()) && byName.values().stream().noneMatch(known -> known.kind() == p.kind())).toList();
 	}
 
 	public Optional<Part> named(String name) {

@@ -35,6 +35,11 @@ public final class Phrases {
 		return tenths / 10 + (tenths % 10 == 0 ? "" : "." + tenths % 10) + " s";
 	}
 
+	/** A clause as the start of a sentence. Names keep their case, so only the words that clauses begin with are changed. */
+	public static String capital(String clause) {
+		return clause.matches("(?s)(the|drive|there|no|fencing) .*") ? Character.toUpperCase(clause.charAt(0)) + clause.substring(1) : clause;
+	}
+
 	static String verb(Collection<?> subjects, String singular, String plural) {
 		return " " + (subjects.size() == 1 ? singular : plural);
 	}

@@ -122,16 +122,8 @@ public final class Wiring {
 	/** What the design does not say about the hardware, as sentences. */
 	public List<String> gaps() {
 		List<String> gaps = new ArrayList<>();
-		List<String> loose = unplugged();
-		if (switches.isEmpty()) {
-			gaps.add("The design has no switches. Add them, and 'via SWITCH' to each NIC, BMC and PDU.");
-		} else if (!loose.isEmpty()) {
-			gaps.add("No switch is given for " + Phrases.listed(loose.stream()) + ". Add 'via SWITCH'.");
-		}
-		List<EffectiveNode> unfed = cluster.nodes().stream().filter(n -> supplies(n).isEmpty() || supplies(n).stream().anyMatch(s -> s.getPdu() == null)).toList();
-		if (!unfed.isEmpty()) {
-			gaps.add("The design does not say what powers " + Phrases.nodes(unfed) + ". Add 'psu NAME on PDU outlet N'.");
-		}
+		switchGap().ifPresent(gaps::add);
+		powerGap().ifPresent(gaps::add);
 		if (switches.stream().anyMatch(s -> !areLinked(s, switches.getFirst()))) {
 			gaps.add(Phrases.listed(switches.stream().map(Switch::getName)) + " are assumed to be connected. Add 'port N uplink to SWITCH' to see that link fail.");
 		}
@@ -142,15 +134,30 @@ public final class Wiring {
 		return gaps;
 	}
 
+	Optional<String> switchGap() {
+		if (switches.isEmpty()) {
+			return Optional.of("The design has no switches: add them, and 'via SWITCH' to each NIC, BMC and PDU.");
+		}
+		List<String> loose = unplugged();
+		return loose.isEmpty() ? Optional.empty() : Optional.of("No switch is given for " + Phrases.listed(loose.stream()) + ". Add 'via SWITCH'.");
+	}
+
+	Optional<String> powerGap() {
+		List<EffectiveNode> unfed = cluster.nodes().stream().filter(n -> supplies(n).isEmpty() || supplies(n).stream().anyMatch(s -> s.getPdu() == null)).toList();
+		return unfed.isEmpty() ? Optional.empty() : Optional.of("The design does not say what powers " + Phrases.nodes(unfed) + ". Add 'psu NAME on PDU outlet N'.");
+	}
+
 	/** The NICs, BMCs and PDUs that are in use and have no switch, by their names as parts. */
-	List<String> unplugged() {
+	private List<String> unplugged() {
 		Set<Plugged> used = new LinkedHashSet<>();
 		for (EffectiveNode node : cluster.nodes()) {
 			cluster.networks().all().forEach(n -> used.addAll(links(node, n)));
 			cluster.hardware().bmc(node).ifPresent(used::add);
 			used.addAll(cluster.hardware().pdus(node));
 		}
-		return used.stream().filter(p -> p.getSwitch() == null).flatMap(p -> Parts.of(cluster).at(p).stream().limit(1)).map(Part::name).toList();
+		Stream<String> undescribed = cluster.nodes().stream().flatMap(n -> cluster.networks().all().stream().filter(x -> links(n, x).isEmpty())
+				.flatMap(x -> Parts.of(cluster).network(n, x).stream())).map(Part::name);
+		return Stream.concat(used.stream().filter(p -> p.getSwitch() == null).flatMap(p -> Parts.of(cluster).at(p).stream().limit(1)).map(Part::name), undescribed).toList();
 	}
 
 	/** One port for each cable between two switches, also if the design describes both ends. */

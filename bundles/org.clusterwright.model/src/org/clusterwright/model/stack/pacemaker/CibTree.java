@@ -90,6 +90,11 @@ public final class CibTree {
 		return cached(cluster).cib.deviations.stream().distinct().toList();
 	}
 
+	/** Whether a service with {@code autostart no} starts anyway, because it only had to wait for its storage. */
+	static boolean ignoresAutostart(EffectiveCluster cluster, EffectiveService service) {
+		return cached(cluster).services.racesStorage(service);
+	}
+
 	private static CibTree cached(EffectiveCluster cluster) {
 		return cluster.theme(CibTree.class, () -> new CibTree(cluster));
 	}

@@ -22,7 +22,7 @@ import org.clusterwright.model.stack.pacemaker.ResourceType.Timing;
 /** A managed guest as a VirtualDomain resource. */
 record GuestResource(CibDraft cib, EffectiveService service) {
 	/** A guest that misses its stop timeout is destroyed, so it gets longer than the agent advises. */
-	private static final Timing TIMING = new Timing("90s", "300s", "10s", "30s");
+	static final Timing TIMING = new Timing("90s", "300s", "10s", "30s");
 
 	List<EffectiveGuest.Disk> disks() {
 		return cib.cluster.guests().of(((VmService) service.design()).getGuest()).map(EffectiveGuest::disks).orElse(List.of());
@@ -53,10 +53,15 @@ record GuestResource(CibDraft cib, EffectiveService service) {
 		cib.operations(primitive, operations);
 	}
 
+	/** Whether its disks can be active on two nodes at once. */
+	static boolean canMigrate(EffectiveCluster cluster, EffectiveService service) {
+		return cluster.storageStart().replicasOf(service).stream().allMatch(cluster.replication()::isDualPrimary)
+				&& cluster.guests().of(((VmService) service.design()).getGuest()).stream().flatMap(g -> g.disks().stream())
+						.flatMap(d -> cluster.volumes().at(d.device().value()).flatMap(cluster.volumes()::groupOf).stream()).allMatch(g -> g.clustered().value());
+	}
+
 	private Effective<String> migratesLive() {
-		EffectiveCluster cluster = cib.cluster;
-		boolean possible = cluster.storageStart().replicasOf(service).stream().allMatch(cluster.replication()::isDualPrimary)
-				&& disks().stream().flatMap(d -> cluster.volumes().at(d.device().value()).flatMap(cluster.volumes()::groupOf).stream()).allMatch(g -> g.clustered().value());
+		boolean possible = canMigrate(cib.cluster, service);
 		Optional<Effective<String>> written = Settings.text(service.design(), "migrate");
 		if (written.filter(w -> w.value().equals("restart")).isPresent()) {
 			return written.get().map(w -> "false");

@@ -19,6 +19,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.Failover;
 import org.clusterwright.model.effective.Firewall;
 import org.clusterwright.model.effective.KeyFile;
 import org.clusterwright.model.effective.LvmConfiguration;
@@ -101,6 +102,11 @@ public final class PacemakerStack implements Stack {
 	@Override
 	public Quorum quorum(EffectiveCluster cluster) {
 		return new VoteQuorum(cluster);
+	}
+
+	@Override
+	public Failover failover(EffectiveCluster cluster) {
+		return new PacemakerFailover(cluster);
 	}
 
 	@Override

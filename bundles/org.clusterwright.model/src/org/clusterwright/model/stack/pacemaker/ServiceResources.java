@@ -98,6 +98,11 @@ final class ServiceResources {
 		return Stream.concat(Stream.of(id), branches.getOrDefault(id, List.of()).stream());
 	}
 
+	/** Whether it lies on storage that other services start. */
+	boolean racesStorage(EffectiveService service) {
+		return !needs(service).isEmpty() && folded.values().stream().anyMatch(s -> !s.resources().isEmpty());
+	}
+
 	void write() {
 		folded.values().stream().filter(s -> s.all().stream().anyMatch(primitives::isInfrastructure)).forEach(s -> {
 			needs(s);
@@ -107,7 +112,7 @@ final class ServiceResources {
 		for (Unit unit : units) {
 			EffectiveService service = unit.first();
 			Set<Need> needs = needs(service);
-			Policy policy = new Policy(cib, service, !needs.isEmpty() && folded.values().stream().anyMatch(s -> !s.resources().isEmpty()));
+			Policy policy = new Policy(cib, service, racesStorage(service));
 			String id = write(unit, policy);
 			unit.services().forEach(s -> ids.put(s.id(), id));
 			needs.forEach(n -> cib.require(id, List.of(n), Origin.derived(service.design(), "it needs the storage that it lies on")));

@@ -13,6 +13,7 @@ import org.clusterwright.model.effective.Conventions;
 import org.clusterwright.model.effective.DeviceNames.MapInfix;
 import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.Failover;
 import org.clusterwright.model.effective.Firewall;
 import org.clusterwright.model.effective.KeyFile;
 import org.clusterwright.model.effective.LibvirtDialect;
@@ -73,6 +74,11 @@ public final class Rhcs3 implements Stack {
 	@Override
 	public Quorum quorum(EffectiveCluster cluster) {
 		return new CmanQuorum(cluster);
+	}
+
+	@Override
+	public Failover failover(EffectiveCluster cluster) {
+		return new CmanFailover(cluster);
 	}
 
 	@Override

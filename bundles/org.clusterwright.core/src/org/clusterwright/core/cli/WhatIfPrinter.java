@@ -1,0 +1,156 @@
+package org.clusterwright.core.cli;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import org.clusterwright.core.whatif.Cells;
+import org.clusterwright.core.whatif.Matrix;
+import org.clusterwright.core.whatif.PredictionJson;
+import org.clusterwright.formats.ShellWords;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.failure.Part;
+import org.clusterwright.model.failure.Phrases;
+import org.clusterwright.model.failure.Prediction;
+import org.clusterwright.model.failure.Step;
+import org.clusterwright.model.failure.WhatIf;
+import org.clusterwright.model.failure.Wiring;
+
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+
+/** Prints predictions, within 100 columns or as JSON. */
+record WhatIfPrinter(Output out, boolean json) {
+	private static final int WIDTH = 100;
+	private static final int LEAST_LABEL = 24;
+	private static final String GAP = "  ";
+	private static final String STEP = "%8s  %-8s  %s";
+
+	void parts(List<Part> parts) {
+		if (json) {
+			JsonObject names = new JsonObject();
+			parts.forEach(p -> names.addProperty(p.name(), Phrases.capital(p.failure())));
+			print("parts", names, List.of());
+			return;
+		}
+		int width = parts.stream().mapToInt(p -> p.name().length()).max().orElse(1);
+		parts.forEach(p -> out.line(pad(p.name(), width) + GAP + p.failure()));
+	}
+
+	void matrix(EffectiveCluster cluster, boolean pairs) {
+		if (json) {
+			List<Prediction> all = new ArrayList<>();
+			if (pairs) {
+				Matrix.forEachPair(cluster, () -> false, all::add);
+			} else {
+				Matrix.singleParts(cluster).forEach(p -> all.add(WhatIf.of(cluster).failure(List.of(p))));
+			}
+			print(cluster, all);
+			return;
+		}
+		Matrix matrix = pairs ? Matrix.pairs(cluster, () -> false) : Matrix.singles(cluster, () -> false);
+		if (matrix.rows().isEmpty()) {
+			out.line("No pair of failures is worse than one of them alone.");
+		} else {
+			table(matrix.rows());
+			out.line("");
+			String example = matrix.rows().getFirst().cases().getFirst().stream().map(p -> ShellWords.quote(p.name())).collect(Collectors.joining(" "));
+			String legend = pairs ? "These pairs are worse than either failure alone." : "A node alone hangs; * is any node. Time is until the cluster has recovered.";
+			paragraph("", legend + " For a timeline, name the parts: what-if FILE " + example);
+		}
+		notes("Not in the design:", matrix.gaps());
+	}
+
+	void timeline(EffectiveCluster cluster, Prediction prediction) {
+		if (json) {
+			print(cluster, List.of(prediction));
+			return;
+		}
+		int indent = STEP.formatted("", "", "").length();
+		for (Step step : prediction.timeline()) {
+			List<String> lines = new ArrayList<>(wrap(step.text(), WIDTH - indent));
+			if (!step.source().isEmpty()) {
+				lines.addAll(wrap("(" + step.source() + ")", WIDTH - indent));
+			}
+			out.line(STEP.formatted(Phrases.seconds(step.atMillis()), step.topic().name().toLowerCase(Locale.ROOT), lines.removeFirst()));
+			lines.forEach(l -> out.line(" ".repeat(indent) + l));
+		}
+		out.line("");
+		paragraph("Outcome: ", prediction.verdict().label() + ". " + prediction.summary());
+		notes("Unknown:", prediction.unknowns().stream().filter(u -> !u.equals(prediction.summary())).toList());
+	}
+
+	private void table(List<Matrix.Row> rows) {
+		List<Integer> widths = IntStream.range(0, Cells.TITLES.size())
+				.mapToObj(i -> Math.max(Cells.TITLES.get(i).length(), rows.stream().mapToInt(r -> r.cells().texts().get(i).length()).max().orElse(0))).toList();
+		int room = Math.max(LEAST_LABEL, WIDTH - widths.stream().mapToInt(w -> w + GAP.length()).sum());
+		int label = Math.min(room, Math.max(LEAST_LABEL, rows.stream().mapToInt(r -> r.label().length()).max().orElse(0)));
+		out.line(pad("FAILURE", label) + cells(Cells.TITLES.stream().map(t -> t.toUpperCase(Locale.ROOT)).toList(), widths));
+		for (Matrix.Row row : rows) {
+			List<String> lines = wrap(row.label(), label);
+			// A name that is too long for its column gets a line of its own.
+			String first = lines.removeFirst();
+			if (first.length() > label) {
+				out.line(first);
+			}
+			out.line(pad(first.length() > label ? "" : first, label) + cells(row.cells().texts(), widths));
+			wrap(String.join(" ", lines), label - GAP.length()).stream().filter(l -> !l.isEmpty()).forEach(l -> out.line(GAP + l));
+		}
+	}
+
+	private static String cells(List<String> texts, List<Integer> widths) {
+		int last = texts.size() - 1;
+		String time = " ".repeat(widths.get(last) - texts.get(last).length()) + texts.get(last);
+		return IntStream.range(0, last).mapToObj(i -> GAP + pad(texts.get(i), widths.get(i))).collect(Collectors.joining()) + GAP + time;
+	}
+
+	private void notes(String title, List<String> notes) {
+		if (!notes.isEmpty()) {
+			out.line("");
+			out.line(title);
+			notes.forEach(n -> paragraph("  - ", n));
+		}
+	}
+
+	private void paragraph(String head, String text) {
+		List<String> lines = wrap(text, WIDTH - head.length());
+		out.line(head + lines.removeFirst());
+		lines.forEach(l -> out.line(" ".repeat(head.length()) + l));
+	}
+
+	private void print(EffectiveCluster cluster, List<Prediction> predictions) {
+		JsonArray array = new JsonArray();
+		predictions.stream().sorted(Comparator.comparing(Prediction::verdict).reversed()).map(PredictionJson::of).forEach(array::add);
+		print("predictions", array, Wiring.of(cluster).gaps());
+	}
+
+	private void print(String key, JsonElement value, List<String> gaps) {
+		JsonObject root = new JsonObject();
+		root.add(key, value);
+		root.add("gaps", PredictionJson.texts(gaps));
+		new GsonBuilder().setPrettyPrinting().serializeNulls().disableHtmlEscaping().create().toJson(root).lines().forEach(out::line);
+	}
+
+	/** Never empty. A number stays with its unit, and a count with what it counts. */
+	private static List<String> wrap(String text, int width) {
+		List<String> lines = new ArrayList<>(List.of(""));
+		for (String word : text.split(" (?!s\\b|more\\)|\\(\\+)")) {
+			String line = lines.getLast().isEmpty() ? word : lines.getLast() + " " + word;
+			if (line.length() > width && !lines.getLast().isEmpty()) {
+				lines.add(word);
+			} else {
+				lines.set(lines.size() - 1, line);
+			}
+		}
+		return lines;
+	}
+
+	private static String pad(String text, int width) {
+		return text + " ".repeat(Math.max(0, width - text.length()));
+	}
+}

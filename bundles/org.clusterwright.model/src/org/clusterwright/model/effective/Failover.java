@@ -1,0 +1,104 @@
+package org.clusterwright.model.effective;
+
+import java.util.List;
+import java.util.Optional;
+
+/** How a stack's programs react to a failure, and how long they take. {@code model.failure} puts the pieces together. */
+public interface Failover {
+	/** What a partition without quorum does with its services. */
+	enum NoQuorum {
+		STOP, FREEZE, IGNORE
+	}
+
+	enum Action {
+		OFF, ON, REBOOT,
+		/** One that changes nothing, such as status. */
+		OTHER;
+
+		/** As the call is written. */
+		public static Action of(EffectiveFenceCall call) {
+			return switch (call.action()) {
+				case "off", "disable", "poweroff" -> OFF;
+				case "on", "enable" -> ON;
+				case "reboot" -> REBOOT;
+				default -> OTHER;
+			};
+		}
+	}
+
+	/** One run of a fence agent. */
+	record Run(EffectiveFenceCall call, Action action) {
+	}
+
+	/** Until a silent node is declared lost. */
+	Span token();
+
+	/** Until the rest agree on the new membership. */
+	Span consensus();
+
+	/** From the failure until the quorum device has taken sides. */
+	Span quorumDevice();
+
+	/** The partitions that get the quorum device's votes, of those that reach it. */
+	List<List<EffectiveNode>> favoredByDevice(List<List<EffectiveNode>> partitions);
+
+	/** Whether a partition with exactly half of the votes has quorum. */
+	boolean winsTie(List<EffectiveNode> partition);
+
+	NoQuorum noQuorum();
+
+	/** Whether a lost node is fenced before its services are recovered. */
+	boolean fences();
+
+	/** The members of a partition that may run a fence agent. */
+	List<EffectiveNode> fencers(List<EffectiveNode> partition);
+
+	/** From the new membership to the first agent, given what runs on the victim and on the others. */
+	Span beforeFencing(List<EffectiveService> onVictim, List<EffectiveService> elsewhere);
+
+	/** What is run for a method, in order. */
+	List<Run> runs(EffectiveFenceMethod method);
+
+	/** The fixed wait before a call. */
+	Span delay(EffectiveFenceCall call);
+
+	/** The longest random wait before a call. */
+	Span randomDelay(EffectiveFenceCall call);
+
+	/** How long an agent takes with a device that answers. */
+	Span answered(Run run);
+
+	/** How long an agent takes to give up on a device that does not answer. */
+	Span unanswered(EffectiveFenceCall call);
+
+	/** How long the cluster waits for a call, its delay included; absent if it waits for ever. */
+	Optional<Span> fenceTimeout(EffectiveFenceCall call);
+
+	/** Whether the stack's fence-peer handler has DRBD's peer fenced. Otherwise it only forbids the peer to be Primary. */
+	boolean fencesForDrbd();
+
+	/** Until a service that cannot be stopped counts as failed. */
+	Span stopTimeout(EffectiveService service);
+
+	/** Until a service is started on another node. A guest has yet to boot then. */
+	Span start(EffectiveService service);
+
+	/** Until a dead link under a floating address is noticed; absent if it never is. */
+	Optional<Span> linkCheck(EffectiveResource address);
+
+	boolean migratesLive(EffectiveService service);
+
+	/** Whether, after a full stop, there is no quorum until all nodes have been seen. */
+	boolean waitsForAll();
+
+	/** From the start of the cluster software until it can act. */
+	Span forming();
+
+	/** How much longer it waits for a missing node before fencing it; absent if it does not fence at start-up. */
+	Optional<Span> startupFencing();
+
+	/** How long DRBD waits for a missing peer at start-up; absent if for ever. */
+	Optional<Span> peerWait(ReplicatedResource resource);
+
+	boolean startsByItself(EffectiveService service);
+}

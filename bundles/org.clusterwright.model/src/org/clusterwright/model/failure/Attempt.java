@@ -1,0 +1,181 @@
+package org.clusterwright.model.failure;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.Psu;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveFenceMethod;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.Failover;
+import org.clusterwright.model.effective.Failover.Action;
+import org.clusterwright.model.effective.Failover.Run;
+import org.clusterwright.model.effective.Span;
+import org.clusterwright.model.failure.Step.Topic;
+
+/** One partition's try at fencing one node: its methods in order, played through as if nobody else were fencing. */
+final class Attempt {
+	/** From the start of an agent until the device has accepted its command. */
+	private static final long LOGIN = 1_000;
+	/** From then until the power is gone. */
+	static final long POWER_OFF = 2_000;
+
+	final List<EffectiveNode> partition;
+	final EffectiveNode victim;
+	final List<Step> steps = new ArrayList<>();
+	final List<String> unknowns = new ArrayList<>();
+	/** The nodes that it takes away, each with the time at which the device accepts the command. */
+	final Map<EffectiveNode, Long> hits = new LinkedHashMap<>();
+
+	private final EffectiveCluster cluster;
+	private final Failover failover;
+	private final Rack rack;
+	private final List<EffectiveNode> fencers;
+	private final List<String> failed = new ArrayList<>();
+	private Optional<String> succeeded = Optional.empty();
+	private EffectiveNode by;
+	private long now;
+	private long chance;
+
+	Attempt(EffectiveCluster cluster, Rack rack, List<EffectiveNode> partition, EffectiveNode victim, long start) {
+		this.cluster = cluster;
+		this.failover = cluster.failover();
+		this.rack = rack;
+		this.partition = partition;
+		this.victim = victim;
+		fencers = failover.fencers(partition);
+		by = fencers.getFirst();
+		now = start;
+		for (EffectiveFenceMethod method : cluster.fencing().methods(victim)) {
+			if (succeeded.isEmpty()) {
+				play(method);
+			}
+		}
+		if (succeeded.isEmpty()) {
+			giveUp();
+		}
+	}
+
+	/** Whether a partition could carry out a method. */
+	static boolean works(EffectiveCluster cluster, Rack rack, List<EffectiveNode> partition, EffectiveFenceMethod method) {
+		List<EffectiveNode> fencers = cluster.failover().fencers(partition);
+		return !method.calls().isEmpty() && method.calls().stream().map(c -> FencePath.of(cluster, c)).allMatch(p -> fencers.stream().anyMatch(n -> p.works(rack, n)));
+	}
+
+	long end() {
+		return now;
+	}
+
+	/** When the first node is doomed. */
+	long shot() {
+		return hits.values().stream().min(Long::compare).orElse(Long.MAX_VALUE);
+	}
+
+	/** By how much random delays may put that off. */
+	long chance() {
+		return chance;
+	}
+
+	Fence fence() {
+		Fence.Result result;
+		if (hits.keySet().stream().anyMatch(n -> n != victim)) {
+			result = Fence.Result.WRONG_NODE;
+		} else if (succeeded.isEmpty()) {
+			result = Fence.Result.FAILED;
+		} else {
+			result = hits.isEmpty() && rack.isPowered(victim) ? Fence.Result.NOT_OFF : Fence.Result.FENCED;
+		}
+		return new Fence(victim, by, succeeded, List.copyOf(failed), List.copyOf(hits.keySet()), result, now);
+	}
+
+	private void play(EffectiveFenceMethod method) {
+		List<Run> runs = failover.runs(method);
+		if (runs.isEmpty()) {
+			return;
+		}
+		String name = method.name().value();
+		Set<Psu> off = new HashSet<>();
+		List<Span> spent = new ArrayList<>();
+		for (Run run : runs) {
+			FencePath path = FencePath.of(cluster, run.call());
+			delay(run);
+			Optional<EffectiveNode> able = fencers.stream().filter(n -> path.works(rack, n)).findFirst();
+			if (able.isEmpty()) {
+				Span lost = failover.unanswered(run.call());
+				now += lost.millis();
+				spent.add(lost);
+				steps.add(Timeline.step(now, Topic.FENCING, by.name().value() + " fails to fence " + victim.name().value() + " by " + name + ": " + path.obstacle(rack, by), spent, method.design()));
+				failed.add(name);
+				return;
+			}
+			by = able.get();
+			carryOut(run.action(), path, off);
+			spent.add(failover.answered(run));
+			now += spent.getLast().millis();
+		}
+		succeeded = Optional.of(name);
+		steps.add(Timeline.step(now, Topic.FENCING, outcome(name), spent, method.design()));
+	}
+
+	private void delay(Run run) {
+		if (run.action() == Action.ON) {
+			return;
+		}
+		Span fixed = failover.delay(run.call());
+		Span random = failover.randomDelay(run.call());
+		chance += random.millis();
+		if (fixed.millis() + random.millis() > 0) {
+			now += fixed.millis();
+			String most = random.millis() > 0 ? ", and may wait up to " + Phrases.seconds(random.millis()) + " more" : "";
+			steps.add(Timeline.step(now, Topic.FENCING, by.name().value() + " has waited before fencing " + victim.name().value() + most, List.of(fixed), run.call().design()));
+		}
+		Hazards.lateCall(cluster, run).ifPresent(timeout -> unknowns.add("Fencing " + victim.name().value() + " takes longer than " + timeout.source() + " ("
+				+ Phrases.seconds(timeout.millis()) + ") and may be given up."));
+	}
+
+	private void carryOut(Action action, FencePath path, Set<Psu> off) {
+		if (action == Action.OFF || action == Action.REBOOT) {
+			off.addAll(path.supplies());
+			Stream<EffectiveNode> dark = path.supplies().stream().flatMap(s -> cluster.node((Node) s.eContainer()).stream())
+					.filter(n -> Wiring.of(cluster).supplies(n).stream().allMatch(s -> off.contains(s) || !rack.feeds(s)));
+			Stream.concat(path.node().stream(), dark).filter(rack::isPowered).forEach(n -> hits.putIfAbsent(n, now + LOGIN));
+			if (path.assumed()) {
+				unknowns.add("The design does not show that the call of " + path.name() + " stops " + victim.name().value() + ". Describe its BMC and power supplies.");
+			}
+		}
+		if (action == Action.ON || action == Action.REBOOT) {
+			path.supplies().forEach(off::remove);
+		}
+	}
+
+	private String outcome(String method) {
+		String name = victim.name().value();
+		List<EffectiveNode> others = hits.keySet().stream().filter(n -> n != victim).toList();
+		return switch (fence().result()) {
+			case WRONG_NODE -> "Fencing " + name + " by " + method + (hits.containsKey(victim) ? " also" : "") + " switches off " + Phrases.nodes(others);
+			case NOT_OFF -> "Fencing " + name + " by " + method + " reports success, but " + name + " never loses power";
+			default -> by.name().value() + " has fenced " + name + " by " + method;
+		};
+	}
+
+	private void giveUp() {
+		String name = victim.name().value();
+		if (failed.isEmpty() && cluster.stack().hasConfiguredFencing(cluster, victim)) {
+			unknowns.add(name + " is fenced by devices in a configure block, which the prediction does not follow.");
+			succeeded = Optional.of("configure");
+			hits.put(victim, now + LOGIN);
+			now += LOGIN + POWER_OFF;
+			steps.add(Timeline.step(now, Topic.FENCING, name + " is assumed to be fenced", List.of(), victim.design()));
+			return;
+		}
+		String text = failed.isEmpty() ? name + " has no fence method" : "No method is left to fence " + name + "; " + by.name().value() + " keeps trying";
+		steps.add(Timeline.step(now, Topic.FENCING, text, List.of(), victim.design()));
+	}
+}

@@ -1,0 +1,92 @@
+package org.clusterwright.model.failure;
+
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+import org.clusterwright.model.design.Bmc;
+import org.clusterwright.model.design.FenceCall;
+import org.clusterwright.model.design.Pdu;
+import org.clusterwright.model.design.Plugged;
+import org.clusterwright.model.design.Psu;
+import org.clusterwright.model.effective.AddressOwners;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveFenceCall;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.FenceTarget;
+import org.clusterwright.model.values.Address;
+
+/**
+ * A fence call followed through the cabling: which device it talks to, and what that device takes away.
+ *
+ * @param device the BMC or PDU, if the design describes it
+ * @param node the node that it stops by itself, as a BMC does
+ * @param supplies the power supplies that it switches
+ * @param assumed whether the design does not say what it takes away, so that it is taken to be the victim
+ */
+public record FencePath(EffectiveFenceCall call, String name, Optional<Plugged> device, Optional<Address> address, Optional<EffectiveNode> node, List<Psu> supplies,
+		boolean assumed, boolean useless) {
+	/** They wait for a crash dump or a person, and so do not fence a node that hangs or is cut off. */
+	private static final Set<String> PASSIVE = Set.of("fence_kdump", "fence_manual", "fence_ack_manual");
+
+	private record Known(Map<FenceCall, FencePath> paths) {
+	}
+
+	public static FencePath of(EffectiveCluster cluster, EffectiveFenceCall call) {
+		return cluster.theme(Known.class, () -> new Known(new IdentityHashMap<>())).paths().computeIfAbsent(call.design(), d -> follow(cluster, call));
+	}
+
+	private static FencePath follow(EffectiveCluster cluster, EffectiveFenceCall call) {
+		Optional<String> written = call.address().map(p -> p.value().value());
+		Optional<AddressOwners.Owner> owner = written.flatMap(cluster.addressOwners()::of);
+		Optional<Address> address = owner.map(AddressOwners.Owner::address).or(() -> written.flatMap(AddressOwners::address));
+		Optional<Plugged> device = owner.map(AddressOwners.Owner::element).filter(Plugged.class::isInstance).map(Plugged.class::cast)
+				.or(() -> call.device().filter(d -> owner.isEmpty()).map(d -> d.design().getPdu()));
+		String name = device.map(d -> d instanceof Pdu pdu ? pdu.getName() : owner.orElseThrow().toString()).or(() -> call.device().map(d -> d.name().value())).orElse("");
+		Optional<EffectiveNode> victim = Optional.of(call.victim());
+		if (call.device().filter(d -> !PASSIVE.contains(d.agent().value())).isEmpty()) {
+			return new FencePath(call, name, device, address, Optional.empty(), List.of(), false, true);
+		}
+		return switch (cluster.fenceTargets().of(call)) {
+			case FenceTarget.OfNode target -> new FencePath(call, name, device, address, Optional.of(target.node()), List.of(), false, false);
+			case FenceTarget.Outlet outlet -> outlet(Wiring.of(cluster), call, outlet, name, device, address);
+			case FenceTarget.NoDevice none -> new FencePath(call, name, device, address, Optional.empty(), List.of(), false, true);
+			case FenceTarget.Unknown unknown -> new FencePath(call, name, device, address, victim, List.of(), true, false);
+			case FenceTarget.Victim self -> new FencePath(call, name, device, address, victim, List.of(), false, false);
+		};
+	}
+
+	private static FencePath outlet(Wiring wiring, EffectiveFenceCall call, FenceTarget.Outlet outlet, String name, Optional<Plugged> device, Optional<Address> address) {
+		List<Psu> fed = outlet.isDescribed() ? wiring.fedBy(outlet.pdu().orElseThrow(), Long.parseLong(outlet.plug())) : List.of();
+		List<Psu> own = wiring.supplies(call.victim());
+		List<Psu> open = own.stream().filter(s -> s.getPdu() == null || outlet.pdu().filter(p -> p != s.getPdu()).isEmpty() && (s.getOutlet() == null || !outlet.isDescribed())).toList();
+		if (!fed.isEmpty() || !own.isEmpty() && open.isEmpty()) {
+			return new FencePath(call, name, device, address, Optional.empty(), fed, false, false);
+		}
+		return new FencePath(call, name, device, address, Optional.of(call.victim()).filter(v -> own.isEmpty()), open, true, false);
+	}
+
+	/** Whether the call succeeds when a node makes it. */
+	public boolean works(Rack rack, EffectiveNode from) {
+		if (useless || !rack.isRunning(from)) {
+			return false;
+		}
+		if (device.isPresent()) {
+			return rack.reaches(from, device.get());
+		}
+		return (!call.isForBmc() || rack.isPowered(call.victim())) && (call.address().isEmpty() || rack.reaches(from, address));
+	}
+
+	/** Why it does not work for a node, as a clause. */
+	String obstacle(Rack rack, EffectiveNode from) {
+		if (useless) {
+			return name + " cannot stop a node";
+		}
+		if (device.isEmpty() ? call.isForBmc() && !rack.isPowered(call.victim()) : device.get() instanceof Bmc && node.filter(n -> !rack.isPowered(n)).isPresent()) {
+			return name + " has no power";
+		}
+		return device.filter(d -> !rack.answers(d)).isPresent() ? name + " does not answer" : from.name().value() + " cannot reach " + name;
+	}
+}

@@ -1,0 +1,276 @@
+package org.clusterwright.model.failure;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.design.Heuristic;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.Failover;
+import org.clusterwright.model.effective.Quorum;
+import org.clusterwright.model.effective.Span;
+import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.failure.Step.Topic;
+
+/** The cluster's own reaction: new memberships, quorum and fencing, round after round, since fencing the wrong node is a failure in its turn. */
+final class Membership {
+	/** Two fence commands closer than this may both arrive: the time that power takes to go, and a second for nodes that do not start at the same instant. */
+	static final long RACE_WINDOW = Attempt.POWER_OFF + 1_000;
+
+	private final EffectiveCluster cluster;
+	private final Failover failover;
+	private final Workloads workloads;
+	private final Timeline timeline;
+	private final List<Fence> fences = new ArrayList<>();
+	private final Set<EffectiveNode> race = new LinkedHashSet<>();
+	private final Map<EffectiveNode, Long> writtenOff = new IdentityHashMap<>();
+	private Rack rack;
+	private List<List<EffectiveNode>> partitions;
+	private List<List<EffectiveNode>> quorate;
+	private OptionalLong lostAt = OptionalLong.empty();
+	private long lastLoss;
+	private long now;
+
+	Membership(EffectiveCluster cluster, Rack rack, Workloads workloads, Timeline timeline) {
+		this.cluster = cluster;
+		this.failover = cluster.failover();
+		this.rack = rack;
+		this.workloads = workloads;
+		this.timeline = timeline;
+		partitions = List.of(cluster.nodes());
+		quorate = withQuorum(partitions);
+	}
+
+	Rack rack() {
+		return rack;
+	}
+
+	long now() {
+		return now;
+	}
+
+	OptionalLong lostAt() {
+		return lostAt;
+	}
+
+	List<Fence> fences() {
+		return List.copyOf(fences);
+	}
+
+	List<EffectiveNode> race() {
+		return List.copyOf(race);
+	}
+
+	List<List<EffectiveNode>> partitions() {
+		return partitions;
+	}
+
+	List<EffectiveNode> quorate() {
+		return quorate.stream().flatMap(List::stream).toList();
+	}
+
+	/** The partitions that fence and recover. */
+	List<List<EffectiveNode>> acting() {
+		return failover.noQuorum() == Failover.NoQuorum.IGNORE ? partitions : quorate;
+	}
+
+	/** Empty for a node that is not running. */
+	List<EffectiveNode> partitionOf(EffectiveNode node) {
+		return partitions.stream().filter(p -> p.contains(node)).findFirst().orElse(List.of());
+	}
+
+	/** Whether the others take a node to be off, rightly or not. */
+	boolean isWrittenOff(EffectiveNode node) {
+		return writtenOff.containsKey(node);
+	}
+
+	/** The nodes that a member has lost and that are not fenced. */
+	List<EffectiveNode> unclean(EffectiveNode member) {
+		List<EffectiveNode> partition = partitionOf(member);
+		return partition.size() == cluster.nodes().size() ? List.of() : cluster.nodes().stream().filter(n -> !isWrittenOff(n) && !partition.contains(n)).toList();
+	}
+
+	/** Plays the failure through until the membership is stable. */
+	void settle() {
+		for (List<List<EffectiveNode>> seen = rack.partitions(); !seen.equals(partitions); seen = rack.partitions()) {
+			partitions = seen;
+			quorate = withQuorum(seen);
+			if (seen.isEmpty()) {
+				timeline.add(Math.max(now, lastLoss), Topic.QUORUM, "No node is left", cluster.design());
+				return;
+			}
+			reform();
+			fenceTheLost(victim -> failover.beforeFencing(workloads.on(victim), workloads.notOn(victim)));
+		}
+	}
+
+	/** The cluster software starts on all running nodes at once. */
+	void start() {
+		partitions = rack.partitions();
+		boolean whole = partitions.equals(List.of(cluster.nodes()));
+		quorate = whole || !failover.waitsForAll() ? withQuorum(partitions) : List.of();
+		now = failover.forming().millis();
+		if (!whole && failover.waitsForAll()) {
+			timeline.add(now, Topic.QUORUM, "There is no quorum until all nodes have been seen (wait-for-all)", cluster.design(), failover.forming());
+			return;
+		}
+		partitions.forEach(p -> timeline.add(now, Topic.QUORUM, votes(p), cluster.design(), failover.forming()));
+		failover.startupFencing().ifPresentOrElse(wait -> fenceTheLost(victim -> wait), () -> writeOff("fencing at start-up is off"));
+		settle();
+	}
+
+	/** Each partition fences its victims from a given time on. {@code undecided} says that it was chance which of them came to do it. */
+	void fence(Map<List<EffectiveNode>, List<EffectiveNode>> victims, long start, boolean undecided) {
+		if (undecided) {
+			victims.forEach((partition, lost) -> Stream.concat(partition.stream(), lost.stream()).forEach(race::add));
+		}
+		List<Attempt> attempts = new ArrayList<>();
+		victims.forEach((partition, lost) -> lost.forEach(v -> attempts.add(new Attempt(cluster, rack, partition, v, start))));
+		play(attempts);
+		settle();
+	}
+
+	private void reform() {
+		List<EffectiveNode> gone = cluster.nodes().stream().filter(n -> !rack.isRunning(n)).toList();
+		long token = lastLoss + failover.token().millis();
+		String lost = partitions.size() > 1 ? "The token is lost: the cluster splits into " + partitions.size() + " partitions" : "The token is lost: " + Phrases.nodes(gone)
+				+ Phrases.verb(gone, "is", "are") + " silent";
+		timeline.add(token, Topic.QUORUM, lost, cluster.design(), failover.token());
+		long formed = token + failover.consensus().millis();
+		lostAt = lostAt.isPresent() ? lostAt : OptionalLong.of(formed);
+		Span wait = failover.consensus();
+		long decided = lastLoss + failover.quorumDevice().millis();
+		if (!gone.isEmpty() && decided > formed && partitions.stream().anyMatch(this::reachesDevice)) {
+			timeline.add(formed, Topic.QUORUM, "The new membership waits for the quorum device", cluster.design(), wait);
+			wait = failover.quorumDevice();
+			formed = decided;
+		}
+		// Inquorate nodes are alike; in a big cluster they would fill the timeline.
+		List<List<EffectiveNode>> told = partitions.size() > 3 ? quorate : partitions;
+		for (List<EffectiveNode> partition : told) {
+			timeline.add(formed, Topic.QUORUM, votes(partition), cluster.design(), wait);
+		}
+		if (told.isEmpty()) {
+			timeline.add(formed, Topic.QUORUM, "No partition has quorum", cluster.design(), wait);
+		}
+		if (partitions.size() > 1 && cluster.quorum().disk().flatMap(d -> Statements.first(d, Heuristic.class)).isPresent()) {
+			timeline.unknown("The heuristics of the quorum device decide which partition goes on.");
+		}
+		now = Math.max(now, formed);
+	}
+
+	private String votes(List<EffectiveNode> partition) {
+		String who = Phrases.nodes(partition) + Phrases.verb(partition, "has ", "have ");
+		String count = votes(partition, favored(partitions)) + " of " + cluster.quorum().totalVotes() + " votes";
+		if (!quorate.contains(partition)) {
+			return who + "no quorum: " + count;
+		}
+		return who + "quorum: " + count + (cluster.quorum().twoNode().value() && partition.size() == 1 ? ", which is enough with two nodes" : "");
+	}
+
+	private List<List<EffectiveNode>> withQuorum(List<List<EffectiveNode>> all) {
+		List<List<EffectiveNode>> favored = favored(all);
+		Quorum quorum = cluster.quorum();
+		return all.stream().filter(p -> votes(p, favored) >= quorum.quorum() || 2 * votes(p, favored) == quorum.totalVotes() && failover.winsTie(p)).toList();
+	}
+
+	private List<List<EffectiveNode>> favored(List<List<EffectiveNode>> all) {
+		return failover.favoredByDevice(all.stream().filter(this::reachesDevice).toList());
+	}
+
+	private boolean reachesDevice(List<EffectiveNode> partition) {
+		return cluster.quorum().disk().isPresent() && partition.stream().anyMatch(rack::reachesQuorumDevice);
+	}
+
+	private long votes(List<EffectiveNode> partition, List<List<EffectiveNode>> favored) {
+		return partition.stream().mapToLong(n -> n.votes().value()).sum() + (favored.contains(partition) ? cluster.quorum().diskVotes().map(Effective::value).orElse(0L) : 0);
+	}
+
+	private void fenceTheLost(Function<EffectiveNode, Span> wait) {
+		if (!failover.fences()) {
+			writeOff("fencing is off");
+			return;
+		}
+		List<Attempt> attempts = new ArrayList<>();
+		for (List<EffectiveNode> partition : acting()) {
+			for (EffectiveNode victim : unclean(partition.getFirst())) {
+				Span span = wait.apply(victim);
+				Attempt attempt = new Attempt(cluster, rack, partition, victim, now + span.millis());
+				if (span.millis() > 0) {
+					String text = Phrases.nodes(partition) + Phrases.verb(partition, "starts", "start") + " to fence " + victim.name().value();
+					attempt.steps.addFirst(Timeline.step(now + span.millis(), Topic.FENCING, text, List.of(span), victim.design()));
+				}
+				attempts.add(attempt);
+			}
+		}
+		play(attempts);
+	}
+
+	private void writeOff(String because) {
+		for (EffectiveNode lost : acting().stream().flatMap(p -> unclean(p.getFirst()).stream()).distinct().toList()) {
+			writtenOff.put(lost, now);
+			timeline.add(now, Topic.FENCING, lost.name().value() + " is taken to be off, unchecked: " + because, lost.design());
+		}
+	}
+
+	/** The earliest shot goes first; whoever is dead before their own never fires it. */
+	private void play(List<Attempt> attempts) {
+		Map<EffectiveNode, Long> doomed = new LinkedHashMap<>();
+		List<Attempt> done = new ArrayList<>();
+		for (Attempt attempt : attempts.stream().sorted(Comparator.comparingLong(Attempt::shot)).toList()) {
+			Optional<Attempt> killer = done.stream().filter(d -> d.partition != attempt.partition && attempt.partition.stream().anyMatch(d.hits::containsKey)).findFirst();
+			if (killer.isPresent() && doomed.keySet().containsAll(attempt.partition)) {
+				lose(attempt, killer.get());
+			} else {
+				done.add(attempt);
+				attempt.hits.forEach(doomed::putIfAbsent);
+				finish(attempt);
+			}
+		}
+		doomed.forEach((node, at) -> lastLoss = rack.isRunning(node) ? Math.max(lastLoss, at + Attempt.POWER_OFF) : lastLoss);
+		List<List<EffectiveNode>> before = partitions;
+		rack = rack.and(doomed.keySet().stream().flatMap(n -> Parts.of(cluster).of(Part.Kind.NODE, n.design()).stream()).toList());
+		// Nobody notices the end of a partition that they had already lost.
+		partitions = before.stream().filter(p -> p.stream().anyMatch(rack::isRunning) || done.stream().anyMatch(d -> d.partition == p)).toList();
+		quorate = quorate.stream().filter(partitions::contains).toList();
+	}
+
+	private void finish(Attempt attempt) {
+		Fence fence = attempt.fence();
+		fences.removeIf(f -> f.result() == Fence.Result.FAILED && f.victim() == fence.victim());
+		fences.add(fence);
+		attempt.steps.forEach(timeline::add);
+		attempt.unknowns.forEach(timeline::unknown);
+		now = Math.max(now, attempt.end());
+		fence.method().ifPresent(m -> writtenOff.put(attempt.victim, attempt.end()));
+	}
+
+	private void lose(Attempt loser, Attempt winner) {
+		long dead = winner.shot() + Attempt.POWER_OFF;
+		loser.steps.stream().limit(loser.steps.size() - 1).filter(s -> s.atMillis() <= dead).forEach(timeline::add);
+		String names = Phrases.nodes(loser.partition);
+		if (loser.hits.isEmpty()) {
+			timeline.add(dead, Topic.FENCING, names + " loses power; it could not have fenced " + loser.victim.name().value(), loser.victim.design());
+		} else if (loser.shot() - winner.shot() < RACE_WINDOW + winner.chance()) {
+			race.addAll(winner.partition);
+			race.addAll(loser.partition);
+			String risk = winner.chance() + loser.chance() > 0 ? "A random delay decides who survives" : "Either may lose power, or both";
+			timeline.add(winner.shot(), Topic.FENCING, Phrases.nodes(race) + " fence each other. " + risk + "; from here on, " + Phrases.nodes(winner.partition) + " is assumed to win",
+					loser.victim.design());
+		} else {
+			timeline.add(dead, Topic.FENCING, names + " loses power " + Phrases.seconds(loser.shot() - dead) + " before it would have fenced " + loser.victim.name().value(),
+					loser.victim.design());
+		}
+	}
+}

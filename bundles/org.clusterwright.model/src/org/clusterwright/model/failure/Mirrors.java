@@ -1,0 +1,107 @@
+package org.clusterwright.model.failure;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.model.effective.Span;
+import org.clusterwright.model.failure.Step.Topic;
+
+/** All DRBD resources through a failure. Resources that fare alike share a line of the timeline. */
+final class Mirrors {
+	private final EffectiveCluster cluster;
+	private final Membership membership;
+	private final Workloads workloads;
+	private final Timeline timeline;
+	private final List<Mirror> all;
+
+	Mirrors(EffectiveCluster cluster, List<ReplicatedResource> resources, Membership membership, Workloads workloads, Timeline timeline) {
+		this.cluster = cluster;
+		this.membership = membership;
+		this.workloads = workloads;
+		this.timeline = timeline;
+		all = resources.stream().filter(r -> !r.hosts().isEmpty()).map(r -> new Mirror(cluster, r, membership, workloads.primaries(r))).toList();
+	}
+
+	List<Mirror> of(Workloads.Load load) {
+		return all.stream().filter(m -> load.replicas().stream().anyMatch(r -> r == m.resource)).toList();
+	}
+
+	/** Before the cluster reacts. */
+	void begin() {
+		tell(Mirror::diskTrouble, (mirror, text) -> timeline.weaken(0, Topic.STORAGE, text, mirror.resource.design()));
+		tell(m -> m.isWhole() || m.sides().isEmpty() ? List.of() : List.of(m.sides().size() > 1 ? "the replication link is dead" : "a peer is silent"),
+				(mirror, text) -> timeline.weaken(0, Topic.STORAGE, text + (mirror.freezes() ? "; writes wait for the fence-peer handler" : ""), mirror.resource.design()));
+	}
+
+	/** The fence-peer handlers act where only the replication link has failed; the cluster has seen to every other loss. */
+	void fencePeers() {
+		List<Mirror> split = all.stream().filter(m -> m.hasFencing() && m.writers().stream().anyMatch(s -> !m.estranged(s).isEmpty())).toList();
+		if (split.isEmpty()) {
+			return;
+		}
+		Mirror first = split.stream().min(Comparator.comparingLong(m -> m.detection().millis())).orElseThrow();
+		long at = Math.max(first.detection().millis(), membership.now());
+		if (!split.stream().allMatch(Mirror::hasOwnHandler)) {
+			timeline.unknown("DRBD has a fence-peer handler of its own; it is assumed to act like " + cluster.replication().fencePeer() + ".");
+		}
+		String prefix = "DRBD " + names(split) + ": the peer is lost; the fence-peer handler ";
+		if (cluster.failover().fencesForDrbd()) {
+			timeline.add(at, Topic.STORAGE, prefix + "on each Primary fences it", first.resource.design(), first.detection());
+			Map<List<EffectiveNode>, List<EffectiveNode>> victims = new LinkedHashMap<>();
+			split.forEach(m -> m.writers().forEach(side -> victims.merge(side, m.estranged(side), (a, b) -> Stream.concat(a.stream(), b.stream()).distinct().toList())));
+			membership.fence(victims, at, false);
+		} else {
+			timeline.add(at, Topic.STORAGE, prefix + "forbids it to be Primary", first.resource.design(), first.detection());
+			split.stream().filter(m -> m.writers().size() > 1 && m.freezes()).findFirst().ifPresent(m -> demote(m, at));
+		}
+	}
+
+	/** Of two Primaries, the one whose handler comes second stays frozen. What runs there cannot be stopped, and a failed stop is answered by fencing. */
+	private void demote(Mirror mirror, long at) {
+		List<EffectiveNode> winner = mirror.writers().get(0);
+		List<EffectiveNode> loser = mirror.writers().get(1);
+		Span stop = loser.stream().flatMap(n -> workloads.on(n).stream()).map(cluster.failover()::stopTimeout).max(Comparator.comparingLong(Span::millis)).orElse(Span.NONE);
+		timeline.add(at, Topic.STORAGE, "Both are Primary and the faster handler wins; from here on, " + Phrases.nodes(winner) + " is assumed to win", mirror.resource.design());
+		timeline.add(at + stop.millis(), Topic.SERVICES, Phrases.nodes(loser) + " cannot be demoted with its I/O frozen", mirror.resource.design(), stop);
+		if (cluster.failover().fences()) {
+			membership.fence(Map.of(winner, loser), at + stop.millis(), true);
+		}
+	}
+
+	List<Replica> end(List<Fate> fates) {
+		Map<Mirror, Replica.State> states = new LinkedHashMap<>();
+		List<Mirror> twice = workloads.all().stream().filter(l -> fates.stream().anyMatch(f -> f.kind() == Fate.Kind.TWICE && f.service() == l.service()))
+				.flatMap(l -> of(l).stream()).toList();
+		all.forEach(m -> states.put(m, m.state(twice.contains(m))));
+		tell(m -> switch (states.get(m)) {
+			case CONNECTED, OFFLINE -> List.of();
+			case DEGRADED -> m.isWhole() ? List.of() : List.of("writes go on with one copy less");
+			case FROZEN -> List.of("I/O stays frozen");
+			case SPLIT_BRAIN -> List.of("both sides write, and the copies diverge (split brain)");
+			case LOST -> List.of("no copy is left");
+		}, (mirror, text) -> {
+			boolean silent = membership.now() == 0 && !mirror.isWhole();
+			timeline.add(silent ? mirror.detection().millis() : membership.now(), Topic.STORAGE, text, mirror.resource.design(), silent ? mirror.detection() : Span.NONE);
+		});
+		return all.stream().map(m -> new Replica(m.resource, states.get(m))).toList();
+	}
+
+	private void tell(Function<Mirror, List<String>> news, BiConsumer<Mirror, String> teller) {
+		Map<String, List<Mirror>> alike = new LinkedHashMap<>();
+		all.forEach(m -> news.apply(m).forEach(text -> alike.computeIfAbsent(text, t -> new ArrayList<>()).add(m)));
+		alike.forEach((text, mirrors) -> teller.accept(mirrors.getFirst(), "DRBD " + names(mirrors) + ": " + text));
+	}
+
+	private static String names(List<Mirror> mirrors) {
+		return Phrases.listed(mirrors.stream().map(m -> m.resource.name().value()));
+	}
+}

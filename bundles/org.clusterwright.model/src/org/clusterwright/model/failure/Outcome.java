@@ -1,0 +1,125 @@
+package org.clusterwright.model.failure;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.Span;
+import org.clusterwright.model.failure.Fate.Kind;
+import org.clusterwright.model.failure.Step.Topic;
+
+/** Turns the state in which a cluster ends up into a {@link Prediction}: the verdict, the summary, and the services' lines of the timeline. */
+record Outcome(EffectiveCluster cluster, Membership membership, Timeline timeline, List<Fate> fates, List<Replica> replicas, List<EffectiveNode> unfenceable) {
+	Prediction prediction(List<Part> failed, Function<Fate, List<Span>> spans) {
+		Map<String, List<Fate>> alike = new LinkedHashMap<>();
+		fates.stream().filter(f -> f.kind() != Kind.UNAFFECTED || !f.why().isEmpty())
+				.forEach(f -> alike.computeIfAbsent(f.atMillis() + " " + news(List.of(f)), k -> new ArrayList<>()).add(f));
+		alike.values().forEach(same -> timeline.add(Timeline.step(same.getFirst().atMillis(), Topic.SERVICES, names(same) + news(same), spans.apply(same.getFirst()),
+				same.getFirst().service().design())));
+		Verdict verdict = verdict();
+		Prediction prediction = new Prediction(failed, verdict, summary(verdict, alike.values()), membership.rack(), membership.quorate(), membership.lostAt(), membership.fences(),
+				membership.race(), unfenceable, replicas, fates, timeline.steps(), List.of());
+		for (String unknown : timeline.unknowns()) {
+			prediction = prediction.doubted(unknown);
+		}
+		return prediction;
+	}
+
+	private Verdict verdict() {
+		Rack rack = membership.rack();
+		if (has(Kind.TWICE) || has(Replica.State.SPLIT_BRAIN) || has(Replica.State.LOST) || !undead().isEmpty()) {
+			return Verdict.DATA_AT_RISK;
+		}
+		if (has(Kind.BLOCKED) || has(Replica.State.FROZEN) && !has(Kind.DOWN) || membership.fences().stream().anyMatch(f -> f.result() == Fence.Result.FAILED)) {
+			return Verdict.BLOCKED;
+		}
+		if (has(Kind.DOWN) || has(Kind.UNREACHABLE) || membership.acting().isEmpty() || membership.fences().stream().anyMatch(f -> f.result() == Fence.Result.WRONG_NODE)) {
+			return Verdict.OUTAGE;
+		}
+		if (!membership.race().isEmpty()) {
+			return Verdict.RACE;
+		}
+		if (has(Kind.MOVED) || !cluster.nodes().stream().allMatch(rack::isRunning)) {
+			return Verdict.FAILOVER;
+		}
+		return timeline.weaknesses().isEmpty() && membership.partitions().size() == 1 ? Verdict.NO_EFFECT : Verdict.DEGRADED;
+	}
+
+	/** The nodes that the cluster takes to be off although they never lost power: they run on, or may wake up. */
+	private List<EffectiveNode> undead() {
+		return cluster.nodes().stream().filter(n -> membership.isWrittenOff(n) && membership.rack().isPowered(n) && !membership.acting().isEmpty()
+				&& membership.fences().stream().noneMatch(f -> f.hit().contains(n))).toList();
+	}
+
+	private String summary(Verdict verdict, Collection<List<Fate>> alike) {
+		List<String> clauses = new ArrayList<>(fencing());
+		if (membership.quorate().isEmpty() && fates.stream().noneMatch(f -> f.why().contains("no node is left") || f.why().contains("no quorum"))) {
+			clauses.add(membership.partitions().isEmpty() ? "no node is left" : "there is no quorum");
+		}
+		Stream.of(Replica.State.SPLIT_BRAIN, Replica.State.LOST).filter(this::has).forEach(s -> clauses.add(s == Replica.State.LOST ? "DRBD has no copy left" : "DRBD has a split brain"));
+		Optional<Kind> worst = alike.stream().map(same -> same.getFirst().kind()).max(Comparator.naturalOrder());
+		List<Fate> worstOff = alike.stream().filter(same -> same.getFirst().kind() == worst.orElseThrow()).flatMap(List::stream).toList();
+		if (verdict == Verdict.DEGRADED) {
+			clauses.addAll(unfenceable.isEmpty() ? timeline.weaknesses().stream().limit(1).toList() : List.of(Phrases.nodes(unfenceable) + " can no longer be fenced at all"));
+		}
+		if (!worstOff.isEmpty()) {
+			clauses.add(names(worstOff) + news(worstOff));
+		}
+		return clauses.isEmpty() ? "Nothing changes." : Phrases.capital(String.join("; ", clauses)) + ".";
+	}
+
+	private List<String> fencing() {
+		if (!membership.race().isEmpty()) {
+			return List.of(Phrases.nodes(membership.race()) + " race, and either may be fenced");
+		}
+		Map<String, List<EffectiveNode>> alike = new LinkedHashMap<>();
+		membership.fences().forEach(f -> alike.computeIfAbsent(switch (f.result()) {
+			case FENCED -> "%1$s %2$s fenced by " + f.method().orElseThrow().replace("%", "%%");
+			case FAILED -> "%1$s cannot be fenced";
+			case NOT_OFF -> "%1$s %2$s reported as fenced without losing power";
+			case WRONG_NODE -> "fencing %1$s switches off " + Phrases.nodes(f.hit()).replace("%", "%%");
+		}, k -> new ArrayList<>()).add(f.victim()));
+		if (alike.isEmpty() && !undead().isEmpty()) {
+			alike.put("%1$s %2$s not fenced", undead());
+		}
+		return alike.entrySet().stream().map(e -> e.getKey().formatted(Phrases.nodes(e.getValue()), e.getValue().size() == 1 ? "is" : "are")).toList();
+	}
+
+	/** Of services with the same kind of fate, without their names. */
+	private static String news(List<Fate> same) {
+		Fate first = same.getFirst();
+		String where = first.kind() == Kind.TWICE ? Phrases.nodes(first.on()) : Phrases.nodes(same.stream().flatMap(f -> f.on().stream().limit(1)).toList());
+		String text = switch (first.kind()) {
+			case UNAFFECTED -> Phrases.verb(same, "stays", "stay") + " as before";
+			case STARTED -> Phrases.verb(same, "starts", "start") + " on " + where;
+			case MIGRATED -> Phrases.verb(same, "runs", "run") + " on " + where + " without a restart";
+			case PAUSED -> Phrases.verb(same, "goes", "go") + " on after a pause in I/O";
+			case MOVED -> Phrases.verb(same, "restarts", "restart") + " on " + where + (same.stream().anyMatch(f -> f.on().size() > 1) ? " or another node" : "");
+			case UNREACHABLE -> Phrases.verb(same, "runs", "run") + " out of reach";
+			case DOWN -> Phrases.verb(same, "is", "are") + " down";
+			case BLOCKED -> Phrases.verb(same, "is", "are") + " blocked";
+			case TWICE -> Phrases.verb(same, "runs", "run") + " twice";
+		};
+		return text + (first.why().isEmpty() || same.stream().anyMatch(f -> !f.why().equals(first.why())) ? "" : ": " + first.why());
+	}
+
+	private static String names(List<Fate> fates) {
+		return Phrases.listed(fates.stream().map(Fate::name));
+	}
+
+	private boolean has(Kind kind) {
+		return fates.stream().anyMatch(f -> f.kind() == kind);
+	}
+
+	private boolean has(Replica.State state) {
+		return replicas.stream().anyMatch(r -> r.state() == state);
+	}
+}

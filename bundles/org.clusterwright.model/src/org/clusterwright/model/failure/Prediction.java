@@ -1,0 +1,39 @@
+package org.clusterwright.model.failure;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.effective.EffectiveNode;
+
+/**
+ * What is expected to happen, up to the moment when the cluster has settled and before any fenced node is back. Times are milliseconds from the failure.
+ *
+ * @param failed the parts that fail
+ * @param rack the hardware in the end; fenced nodes are not running in it
+ * @param quorate the nodes that run with quorum in the end
+ * @param lostAt when the first new membership forms
+ * @param race the nodes of which either, or all, may be fenced. Everything else shows the case that the first survives.
+ * @param unfenceable running nodes that no method could fence any more
+ * @param services without those that only run a node's own storage
+ * @param unknowns what the outcome depends on and the design does not say, as sentences
+ */
+public record Prediction(List<Part> failed, Verdict verdict, String summary, Rack rack, List<EffectiveNode> quorate, OptionalLong lostAt, List<Fence> fences,
+		List<EffectiveNode> race, List<EffectiveNode> unfenceable, List<Replica> replicas, List<Fate> services, List<Step> timeline, List<String> unknowns) {
+	/** Until the last thing has happened. */
+	public long millis() {
+		return timeline.isEmpty() ? 0 : timeline.getLast().atMillis();
+	}
+
+	public Optional<Fate> fate(String service) {
+		return services.stream().filter(f -> f.name().equals(service)).findFirst();
+	}
+
+	/** With something more that the design leaves open. Only a bad outcome stays certain then. */
+	Prediction doubted(String unknown) {
+		boolean certain = verdict.isWorseThan(Verdict.UNKNOWN);
+		return new Prediction(failed, certain ? verdict : Verdict.UNKNOWN, certain || verdict == Verdict.UNKNOWN ? summary : unknown, rack, quorate, lostAt, fences, race,
+				unfenceable, replicas, services, timeline, Stream.concat(unknowns.stream(), Stream.of(unknown)).toList());
+	}
+}

@@ -1,0 +1,217 @@
+package org.clusterwright.model.failure;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNetwork;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.Failover;
+import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.Span;
+import org.clusterwright.model.effective.StorageStart;
+import org.clusterwright.model.failure.Fate.Kind;
+import org.clusterwright.model.failure.Mirror.Access;
+import org.clusterwright.model.failure.Workloads.Load;
+
+/** What becomes of each service and guest once membership, fencing and replication have settled. */
+final class Recovery {
+	/** Until the cluster sees that DRBD has lost quorum: an estimate of the monitor interval of a Primary. */
+	private static final Span DEMOTION = Span.typical(20_000, "DRBD's timeout and monitor, typically");
+
+	private final EffectiveCluster cluster;
+	private final Failover failover;
+	private final Membership membership;
+	private final Mirrors mirrors;
+	private final Workloads workloads;
+	private final Rack rack;
+	private final List<EffectiveNode> busy = new ArrayList<>();
+	private final Map<Fate, List<Span>> spans = new IdentityHashMap<>();
+
+	Recovery(EffectiveCluster cluster, Membership membership, Mirrors mirrors, Workloads workloads) {
+		this.cluster = cluster;
+		this.failover = cluster.failover();
+		this.membership = membership;
+		this.mirrors = mirrors;
+		this.workloads = workloads;
+		this.rack = membership.rack();
+	}
+
+	List<Fate> afterFailure() {
+		workloads.all().forEach(l -> workloads.home(l).ifPresent(busy::add));
+		return withDependencies(workloads.all().stream().map(l -> workloads.home(l).map(home -> rack.isRunning(home) ? running(l, home) : orphaned(l, home))
+				.orElseGet(() -> fate(l, Kind.DOWN, List.of(), 0, "no node may run it and has its disks"))).toList());
+	}
+
+	List<Fate> afterColdStart() {
+		return withDependencies(workloads.all().stream().map(this::started).toList());
+	}
+
+	/** What a fate's time is made of, beyond the cluster's own. */
+	List<Span> spans(Fate fate) {
+		return spans.getOrDefault(fate, List.of());
+	}
+
+	private Fate started(Load load) {
+		if (membership.acting().isEmpty()) {
+			return fate(load, Kind.BLOCKED, List.of(), membership.now(), "there is no quorum");
+		}
+		List<EffectiveNode> unclean = membership.unclean(membership.acting().getFirst().getFirst());
+		if (!unclean.isEmpty()) {
+			return fate(load, Kind.BLOCKED, List.of(), membership.now(), unfenced(unclean));
+		}
+		List<Optional<Span>> waits = mirrors.of(load).stream().filter(m -> !m.isWhole()).map(m -> failover.peerWait(m.resource)).toList();
+		if (waits.contains(Optional.empty())) {
+			return fate(load, Kind.BLOCKED, List.of(), membership.now(), "DRBD waits for its peer for ever (wfc-timeout 0)");
+		}
+		if (!failover.startsByItself(load.service())) {
+			return fate(load, Kind.UNAFFECTED, List.of(), membership.now(), "it is started by hand (autostart no)");
+		}
+		Span wait = waits.stream().flatMap(Optional::stream).max(Comparator.comparingLong(Span::millis)).orElse(Span.NONE);
+		return start(load, Kind.STARTED, n -> true, wait, "");
+	}
+
+	private Fate orphaned(Load load, EffectiveNode home) {
+		if (membership.acting().isEmpty()) {
+			return fate(load, Kind.DOWN, List.of(), membership.now(), membership.partitions().isEmpty() ? "no node is left" : "there is no quorum");
+		}
+		if (!membership.isWrittenOff(home)) {
+			return fate(load, Kind.BLOCKED, List.of(), membership.now(), unfenced(List.of(home)));
+		}
+		return start(load, Kind.MOVED, n -> true, Span.NONE, "");
+	}
+
+	private Fate running(Load load, EffectiveNode home) {
+		List<EffectiveNode> partition = membership.partitionOf(home);
+		boolean acts = membership.acting().contains(partition);
+		boolean stops = !acts && failover.noQuorum() == Failover.NoQuorum.STOP;
+		boolean othersAct = membership.acting().stream().anyMatch(p -> !p.equals(partition));
+		if (othersAct && membership.isWrittenOff(home)) {
+			Fate copy = start(load, Kind.MOVED, n -> !partition.contains(n), Span.NONE, "");
+			if (stops) {
+				return copy;
+			}
+			if (!copy.on().isEmpty()) {
+				return fate(load, Kind.TWICE, List.of(home, copy.on().getFirst()), copy.atMillis(), home.name().value() + " was not switched off");
+			}
+		}
+		if (stops) {
+			return othersAct ? fate(load, Kind.BLOCKED, List.of(), membership.now(), "it is stopped without quorum, and " + unfenced(List.of(home)))
+					: fate(load, Kind.DOWN, List.of(), membership.now(), "there is no quorum");
+		}
+		return storageTrouble(load, home).or(() -> networkTrouble(load, home)).orElseGet(() -> {
+			boolean waited = load.locks() && membership.lostAt().isPresent() || mirrors.of(load).stream().anyMatch(m -> m.freezes() && !m.isWhole());
+			long until = membership.now() > 0 ? membership.now() : mirrors.of(load).stream().mapToLong(m -> m.detection().millis()).max().orElse(0);
+			return fate(load, waited ? Kind.PAUSED : Kind.UNAFFECTED, List.of(home), waited ? until : 0, "");
+		});
+	}
+
+	private Optional<Fate> storageTrouble(Load load, EffectiveNode home) {
+		if (load.locks() && !membership.unclean(home).isEmpty()) {
+			return Optional.of(fate(load, Kind.BLOCKED, List.of(home), membership.now(), "dlm grants no locks while " + unfenced(membership.unclean(home))));
+		}
+		return switch (access(load, home)) {
+			case OK, OUTDATED -> Optional.empty();
+			case FROZEN -> Optional.of(fate(load, Kind.BLOCKED, List.of(home), membership.now(), "DRBD's I/O is frozen"));
+			case NO_QUORUM -> Optional.of(start(load, Kind.MOVED, n -> n != home, DEMOTION, "DRBD has no quorum on " + home.name().value()));
+			case IO_ERRORS, NO_DATA -> Optional.of(fate(load, Kind.DOWN, List.of(), membership.now(), "the disk returns I/O errors, which the cluster does not check for"));
+		};
+	}
+
+	private Optional<Fate> networkTrouble(Load load, EffectiveNode home) {
+		return load.networks().entrySet().stream().filter(n -> !rack.isAttached(home, n.getKey())).max(Comparator.comparing(n -> n.getValue().isPresent())).map(network -> {
+			String why = noLink(home, network.getKey());
+			return network.getValue().map(check -> start(load, Kind.MOVED, n -> n != home, check, why))
+					.orElseGet(() -> fate(load, Kind.UNREACHABLE, List.of(home), 0, why + ", which the cluster does not check for"));
+		});
+	}
+
+	/** On the best node that can take it, after a wait. */
+	private Fate start(Load load, Kind kind, Predicate<EffectiveNode> allowed, Span wait, String why) {
+		List<EffectiveNode> members = membership.acting().stream().flatMap(List::stream).filter(allowed).toList();
+		List<EffectiveNode> best = Workloads.best(load, n -> members.contains(n) && obstacle(load, n).isEmpty(), busy);
+		long at = membership.now() + wait.millis();
+		if (best.isEmpty()) {
+			Optional<EffectiveNode> next = Workloads.best(load, members::contains, busy).stream().findFirst();
+			boolean waits = next.filter(n -> access(load, n) == Access.FROZEN || isLocked(load, n)).isPresent();
+			return fate(load, waits ? Kind.BLOCKED : Kind.DOWN, List.of(), at, next.flatMap(n -> obstacle(load, n)).orElse(why.isEmpty() ? "no other node may run it" : why));
+		}
+		busy.add(best.getFirst());
+		Span start = failover.start(load.service());
+		Optional<EffectiveNetwork> missing = load.networks().keySet().stream().filter(n -> !rack.isAttached(best.getFirst(), n)).findFirst();
+		Fate fate = fate(load, missing.isPresent() ? Kind.UNREACHABLE : kind, best, at + start.millis(), missing.map(n -> noLink(best.getFirst(), n)).orElse(why));
+		spans.put(fate, List.of(wait, start));
+		return fate;
+	}
+
+	/** Why a service cannot start on a node. */
+	Optional<String> obstacle(Load load, EffectiveNode node) {
+		String name = node.name().value();
+		if (!load.withDisks().contains(node) || load.localData() && workloads.home(load).orElse(node) != node) {
+			return Optional.of(name + " does not have the disks");
+		}
+		if (isLocked(load, node)) {
+			return Optional.of("dlm grants no locks while " + unfenced(membership.unclean(node)));
+		}
+		return switch (access(load, node)) {
+			case OK -> load.networks().entrySet().stream().filter(n -> n.getValue().isPresent() && !rack.isAttached(node, n.getKey())).findFirst().map(n -> noLink(node, n.getKey()));
+			case FROZEN -> Optional.of("DRBD's I/O is frozen on " + name);
+			case NO_QUORUM -> Optional.of("DRBD has no quorum on " + name);
+			case OUTDATED -> Optional.of("the copy on " + name + " is outdated");
+			case IO_ERRORS, NO_DATA -> Optional.of(name + " has no working copy of the data");
+		};
+	}
+
+	/** Starting needs locks also where running does not: to activate a shared volume, or to read a guest's definition. */
+	private boolean isLocked(Load load, EffectiveNode node) {
+		StorageStart storage = cluster.storageStart();
+		return (load.locks() || storage.neededBy(load.service()).contains(storage.volumeLocks())) && !membership.unclean(node).isEmpty();
+	}
+
+	private Access access(Load load, EffectiveNode node) {
+		if (load.devices().stream().anyMatch(d -> rack.disks().isLost(node, d))) {
+			return Access.NO_DATA;
+		}
+		return mirrors.of(load).stream().map(m -> m.access(node)).max(Comparator.naturalOrder()).orElse(Access.OK);
+	}
+
+	/** A service goes down with the one that it depends on, unless the dependency is soft. */
+	private List<Fate> withDependencies(List<Fate> fates) {
+		List<Fate> all = new ArrayList<>(fates);
+		for (boolean changed = true; changed;) {
+			changed = false;
+			for (int i = 0; i < all.size(); i++) {
+				Fate fate = all.get(i);
+				Optional<Fate> missing = fate.service().parameter("depend").filter(d -> !fate.on().isEmpty() && !isSoft(fate.service()))
+						.flatMap(d -> all.stream().filter(f -> f.service().id().equals(d.value().value()) && f.on().isEmpty()).findFirst());
+				if (missing.isPresent()) {
+					all.set(i, new Fate(fate.service(), missing.get().kind(), fate.from(), List.of(), missing.get().atMillis(), "it depends on " + missing.get().name()));
+					changed = true;
+				}
+			}
+		}
+		return List.copyOf(all);
+	}
+
+	private static boolean isSoft(EffectiveService service) {
+		return Settings.text(service.design(), "depend-mode").filter(m -> m.value().equals("soft")).isPresent();
+	}
+
+	private static String unfenced(List<EffectiveNode> nodes) {
+		return Phrases.nodes(nodes) + Phrases.verb(nodes, "is", "are") + " not fenced";
+	}
+
+	private static String noLink(EffectiveNode node, EffectiveNetwork network) {
+		return node.name().value() + " has no link to " + network.name().value();
+	}
+
+	private Fate fate(Load load, Kind kind, List<EffectiveNode> on, long at, String why) {
+		return new Fate(load.service(), kind, workloads.home(load), on, at, why);
+	}
+}

@@ -1,0 +1,166 @@
+package org.clusterwright.model.failure;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.design.Configure;
+import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveGuest;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.Span;
+import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.failure.Step.Topic;
+import org.clusterwright.model.values.Counts;
+
+/**
+ * Predicts what a cluster does when parts fail, from its design alone. Before the failure all nodes are up, each bond is on its first link, and every service runs, also
+ * those that are started by hand. Like its cluster, it is for one thread.
+ */
+public final class WhatIf {
+	/** Setting up and handing over a live migration, apart from the memory. */
+	private static final Span HANDOVER = Span.typical(2_000, "handover of a guest, typically");
+	private static final long USUAL_MEGABITS = 1_000;
+
+	private final EffectiveCluster cluster;
+	private final Map<String, EffectiveNode> placed;
+	private final boolean realStorage;
+	private final Workloads workloads;
+	private final Rack healthy;
+
+	private WhatIf(EffectiveCluster cluster, Map<String, EffectiveNode> placed, boolean realStorage) {
+		this.cluster = cluster;
+		this.placed = Map.copyOf(placed);
+		this.realStorage = realStorage;
+		workloads = new Workloads(cluster, placed);
+		healthy = Rack.of(cluster, List.of());
+	}
+
+	/** For a cluster with at least one node. */
+	public static WhatIf of(EffectiveCluster cluster) {
+		return cluster.theme(WhatIf.class, () -> new WhatIf(cluster, Map.of(), true));
+	}
+
+	/** As on the practice cluster, where DRBD neither replicates nor fences and guests have no memory to copy. */
+	public WhatIf withSimulatedStorage() {
+		return new WhatIf(cluster, placed, false);
+	}
+
+	/** With services, by their names, on other nodes than their preferred ones. */
+	public WhatIf runningOn(Map<String, EffectiveNode> nodes) {
+		return new WhatIf(cluster, nodes, realStorage);
+	}
+
+	/** The services and guests that predictions are about. */
+	public List<EffectiveService> services() {
+		return workloads.all().stream().map(Workloads.Load::service).toList();
+	}
+
+	/** The parts fail at the same moment. */
+	public Prediction failure(Collection<Part> parts) {
+		return predict(parts, rack -> play(rack, false));
+	}
+
+	/** After a full stop, the cluster software starts on all nodes at once, while some parts are broken. */
+	public Prediction coldStart(Collection<Part> missing) {
+		return predict(missing, rack -> play(rack, true));
+	}
+
+	/** An administrator moves a service or guest to a node. */
+	public Prediction migration(EffectiveService service, EffectiveNode to) {
+		Timeline timeline = new Timeline();
+		Membership membership = new Membership(cluster, healthy, workloads, timeline);
+		Mirrors mirrors = mirrors(membership, timeline);
+		Recovery recovery = new Recovery(cluster, membership, mirrors, workloads);
+		List<Span> spans = cluster.failover().migratesLive(service) ? List.of(HANDOVER, copying(service, to)) : List.of(cluster.failover().start(service));
+		timeline.add(0, Topic.SERVICES, service.name().value() + " is told to move to " + to.name().value(), service.design());
+		List<Fate> fates = workloads.all().stream().map(load -> {
+			Optional<EffectiveNode> home = workloads.home(load);
+			boolean stays = load.service() != service || home.orElse(null) == to;
+			Optional<String> obstacle = stays ? Optional.of("") : service.nodes().contains(to) ? recovery.obstacle(load, to) : Optional.of("it may not run on " + to.name().value());
+			Fate.Kind kind = cluster.failover().migratesLive(service) ? Fate.Kind.MIGRATED : Fate.Kind.MOVED;
+			return obstacle.map(why -> new Fate(load.service(), Fate.Kind.UNAFFECTED, home, home.stream().toList(), 0, why))
+					.orElseGet(() -> new Fate(service, kind, home, List.of(to), spans.stream().mapToLong(Span::millis).sum(), ""));
+		}).toList();
+		return new Outcome(cluster, membership, timeline, fates, mirrors.end(fates), List.of()).prediction(List.of(), f -> f.atMillis() > 0 ? spans : List.of());
+	}
+
+	/** Once over the migration network; a busy guest needs several passes. */
+	private Span copying(EffectiveService service, EffectiveNode to) {
+		Optional<EffectiveGuest> guest = service.design() instanceof VmService vm && realStorage ? cluster.guests().of(vm.getGuest()) : Optional.empty();
+		long megabits = cluster.networks().migrationNetwork().or(cluster.networks()::clusterNetwork).stream().flatMap(n -> healthy.activeLinks(to, n).stream())
+				.flatMap(nic -> Settings.parsed(nic, "speed", Counts::parse).stream()).map(Effective::value).filter(s -> s > 0).findFirst().orElse(USUAL_MEGABITS);
+		return guest.map(g -> new Span(g.memory().value().bytes() / (megabits * 125), "its memory at " + megabits + " Mbit/s", Optional.of(g.design()))).orElse(Span.NONE);
+	}
+
+	/** Plays the failure a second time with everything that the design leaves open turning out badly. If that ends differently, the outcome is unknown. */
+	private Prediction predict(Collection<Part> parts, Function<Rack, Prediction> play) {
+		Rack rack = Rack.of(cluster, parts);
+		Prediction expected = play.apply(rack);
+		Optional<String> open = open(rack);
+		if (open.isPresent()) {
+			Prediction worst = play.apply(rack.worstCase());
+			if (worst.verdict().isWorseThan(expected.verdict()) || !worst.unfenceable().equals(expected.unfenceable())) {
+				return expected.doubted(open.get() + " At worst: " + worst.summary());
+			}
+		}
+		return expected;
+	}
+
+	private Optional<String> open(Rack rack) {
+		Wiring wiring = Wiring.of(cluster);
+		Stream<Optional<String>> open = Stream.of(Part.Kind.SWITCH, Part.Kind.PDU, Part.Kind.RAID_MEMBER).filter(rack::has).map(kind -> switch (kind) {
+			case SWITCH -> wiring.switchGap();
+			case PDU -> wiring.powerGap();
+			default -> Optional.of("It depends on which drives mirror each other.");
+		});
+		return open.flatMap(Optional::stream).findFirst();
+	}
+
+	private Prediction play(Rack rack, boolean cold) {
+		Timeline timeline = new Timeline();
+		Damage damage = new Damage(cluster, healthy, timeline);
+		Membership membership = new Membership(cluster, rack, workloads, timeline);
+		Mirrors mirrors = mirrors(membership, timeline);
+		damage.atOnce(rack);
+		if (cold) {
+			timeline.add(0, Topic.QUORUM, "The cluster software starts on every running node", cluster.design());
+			membership.start();
+		} else {
+			mirrors.begin();
+			membership.settle();
+			mirrors.fencePeers();
+			locks(membership, timeline);
+		}
+		Recovery recovery = new Recovery(cluster, membership, mirrors, workloads);
+		List<Fate> fates = cold ? recovery.afterColdStart() : recovery.afterFailure();
+		List<Replica> replicas = cold ? List.of() : mirrors.end(fates);
+		List<EffectiveNode> unfenceable = damage.afterwards(membership.rack(), membership.acting());
+		if (membership.lostAt().isPresent() && Statements.first(cluster.design(), Configure.class).isPresent()) {
+			timeline.unknown("The design has a configure block, which the prediction does not follow.");
+		}
+		return new Outcome(cluster, membership, timeline, fates, replicas, unfenceable).prediction(List.copyOf(rack.failed()), recovery::spans);
+	}
+
+	private void locks(Membership membership, Timeline timeline) {
+		boolean shared = cluster.volumes().groups().stream().anyMatch(g -> g.clustered().value()) || cluster.volumes().all().stream().anyMatch(v -> v.gfs2().isPresent());
+		if (!realStorage || !shared || membership.lostAt().isEmpty() || membership.partitions().isEmpty()) {
+			return;
+		}
+		timeline.add(membership.lostAt().getAsLong(), Topic.STORAGE, "dlm grants no locks until the lost nodes are fenced: GFS2 and shared volume groups wait", cluster.design());
+		if (membership.acting().stream().anyMatch(p -> membership.unclean(p.getFirst()).isEmpty())) {
+			timeline.add(membership.now(), Topic.STORAGE, "dlm recovers its locks", cluster.design());
+		}
+	}
+
+	private Mirrors mirrors(Membership membership, Timeline timeline) {
+		return new Mirrors(cluster, realStorage ? cluster.replication().resources() : List.of(), membership, workloads, timeline);
+	}
+}

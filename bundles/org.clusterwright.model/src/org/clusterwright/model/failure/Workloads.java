@@ -1,0 +1,125 @@
+package org.clusterwright.model.failure;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.design.Service;
+import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.effective.AddressOwners;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveDomain;
+import org.clusterwright.model.effective.EffectiveGuest;
+import org.clusterwright.model.effective.EffectiveNetwork;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveResource;
+import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.EffectiveVolumeGroup;
+import org.clusterwright.model.effective.ReplicaHost;
+import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.model.effective.Span;
+
+/** The services and guests with what they need, and where they run before anything fails. */
+final class Workloads {
+	/**
+	 * @param ranks where it may run, best first; the nodes of one rank are equally good
+	 * @param withDisks the nodes that have its disks
+	 * @param devices the devices of its node that it lies on, other than DRBD's
+	 * @param networks where its clients are, each with the time until a dead link is noticed
+	 * @param locks whether it uses a cluster file system, which stops while a node is being fenced
+	 */
+	record Load(EffectiveService service, List<List<EffectiveNode>> ranks, List<EffectiveNode> withDisks, List<ReplicatedResource> replicas, List<String> devices,
+			Map<EffectiveNetwork, Optional<Span>> networks, boolean locks, boolean localData) {
+		String name() {
+			return service.name().value();
+		}
+	}
+
+	private final EffectiveCluster cluster;
+	private final List<Load> loads;
+	private final Map<Load, EffectiveNode> homes = new IdentityHashMap<>();
+
+	/** Services that {@code placed} does not name run on their preferred node, else on the one with the fewest. */
+	Workloads(EffectiveCluster cluster, Map<String, EffectiveNode> placed) {
+		this.cluster = cluster;
+		loads = cluster.services().all().stream().filter(s -> !isOfOneNode(s)).map(this::load).toList();
+		for (Load load : loads) {
+			Optional.ofNullable(placed.get(load.name())).or(() -> best(load, load.withDisks()::contains, homes.values()).stream().findFirst()).ifPresent(n -> homes.put(load, n));
+		}
+	}
+
+	List<Load> all() {
+		return loads;
+	}
+
+	Optional<EffectiveNode> home(Load load) {
+		return Optional.ofNullable(homes.get(load));
+	}
+
+	List<EffectiveService> on(EffectiveNode node) {
+		return loads.stream().filter(l -> homes.get(l) == node).map(Load::service).toList();
+	}
+
+	List<EffectiveService> notOn(EffectiveNode node) {
+		return loads.stream().filter(l -> homes.get(l) != node).map(Load::service).toList();
+	}
+
+	/** The nodes on which a resource is Primary. */
+	List<EffectiveNode> primaries(ReplicatedResource resource) {
+		Stream<EffectiveNode> users = loads.stream().filter(l -> l.replicas().stream().anyMatch(r -> r == resource)).flatMap(l -> home(l).stream());
+		boolean two = cluster.replication().isDualPrimary(resource);
+		return Stream.concat(users, resource.hosts().stream().filter(h -> two).map(ReplicaHost::node)).distinct().limit(two ? 2 : 1).toList();
+	}
+
+	/** The best of the nodes that fit, the least {@code busy} first. */
+	static List<EffectiveNode> best(Load load, Predicate<EffectiveNode> fits, Collection<EffectiveNode> busy) {
+		return load.ranks().stream().map(rank -> rank.stream().filter(fits).toList()).filter(rank -> !rank.isEmpty()).findFirst().orElse(List.of()).stream()
+				.sorted(Comparator.comparingLong(n -> busy.stream().filter(b -> b == n).count())).toList();
+	}
+
+	/** Whether it is part of its node's own set-up, and so is not missed when the node is gone. */
+	private boolean isOfOneNode(EffectiveService service) {
+		boolean storage = !service.isVm() && !cluster.storageStart().startedForOthers(service).isEmpty()
+				&& service.inStartOrder().stream().allMatch(r -> cluster.storageStart().part(r).isPresent());
+		return service.design() instanceof Service s && s.isPerNode() || storage && service.nodes().size() == 1;
+	}
+
+	private Load load(EffectiveService service) {
+		Optional<EffectiveGuest> guest = service.design() instanceof VmService vm ? cluster.guests().of(vm.getGuest()) : Optional.empty();
+		List<EffectiveResource> resources = service.inStartOrder().stream().map(cluster.services()::definition).toList();
+		List<ReplicatedResource> replicas = List.copyOf(cluster.storageStart().replicasOf(service));
+		List<EffectiveNode> withDisks = cluster.storageStart().reachedFrom(service).stream().filter(n -> replicas.stream().allMatch(r -> r.isOn(n))).toList();
+		List<String> devices = Stream.concat(guest.stream().flatMap(g -> g.disks().stream()).map(d -> d.device().value()),
+				resources.stream().flatMap(r -> r.parameter("device").stream()).map(p -> p.value().value())).toList();
+		boolean local = devices.stream().anyMatch(d -> cluster.partitions().isUnshared(d) || cluster.volumes().at(d).flatMap(cluster.volumes()::groupOf).filter(EffectiveVolumeGroup::local).isPresent());
+		boolean locks = !service.isVm() && Stream.concat(cluster.storageStart().neededBy(service).stream(), cluster.storageStart().startedBy(service).stream())
+				.anyMatch(p -> p.type().equals("clusterfs"));
+		return new Load(service, ranks(service, guest), withDisks, replicas, devices, networks(guest, resources), locks, local);
+	}
+
+	private List<List<EffectiveNode>> ranks(EffectiveService service, Optional<EffectiveGuest> guest) {
+		Optional<EffectiveDomain> domain = service.domain().flatMap(name -> cluster.services().domains().stream().filter(d -> d.name().value().equals(name.value())).findFirst());
+		Map<EffectiveNode, Long> priorities = new IdentityHashMap<>();
+		domain.ifPresentOrElse(d -> d.members().forEach(m -> priorities.put(m.node(), m.priority().filter(p -> d.ordered().value()).map(Effective::value).orElse(1L))),
+				() -> service.preferred().or(() -> guest.flatMap(EffectiveGuest::preferred).map(Effective::value)).ifPresent(n -> priorities.put(n, 1L)));
+		return List.copyOf(service.nodes().stream().collect(Collectors.groupingBy(n -> priorities.getOrDefault(n, Long.MAX_VALUE), TreeMap::new, Collectors.toList())).values());
+	}
+
+	private Map<EffectiveNetwork, Optional<Span>> networks(Optional<EffectiveGuest> guest, List<EffectiveResource> resources) {
+		Map<EffectiveNetwork, Optional<Span>> networks = new LinkedHashMap<>();
+		guest.stream().flatMap(g -> g.nics().stream()).forEach(nic -> cluster.networks().bridged().stream().filter(n -> n.design().getBridge() == nic.design().getBridge())
+				.forEach(n -> networks.put(n, Optional.empty())));
+		resources.stream().filter(r -> r.type().equals("ip")).forEach(ip -> AddressOwners.address(ip.name().value().replaceFirst("/.*", "")).flatMap(Wiring.of(cluster)::network)
+				.ifPresent(n -> networks.merge(n, cluster.failover().linkCheck(ip), (one, other) -> one.or(() -> other))));
+		return networks;
+	}
+}

@@ -1,0 +1,217 @@
+package org.clusterwright.model.stack.pacemaker;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveFenceCall;
+import org.clusterwright.model.effective.EffectiveFenceMethod;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveResource;
+import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.Failover;
+import org.clusterwright.model.effective.Parameter;
+import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.Span;
+
+/** How corosync and Pacemaker react to a failure. Times that the design does not set were measured on the practice cluster, with real agents and simulated devices. */
+record PacemakerFailover(EffectiveCluster cluster) implements Failover {
+	/** Logging in, switching off, and seeing that the power is gone. */
+	private static final long SWITCH_OFF = 3_000;
+	private static final long SWITCH_ON = 1_000;
+	/** ipmitool's own retries, for each of the fencer's two attempts. */
+	private static final Span DEAD_BMC = Span.typical(20_000, "timeout of a BMC, typically");
+	private static final int ATTEMPTS = 2;
+	private static final Span START = Span.typical(1_500, "start of a service, typically");
+	/** The monitor interval of the ethmonitor clone. */
+	private static final Span LINK_CHECK = Span.typical(10_000, "monitor of the link");
+
+	@Override
+	public Span token() {
+		Span token = Span.of(cluster, "totem", "token");
+		return cluster.nodes().size() > 2 ? token.lasting(new Totem(cluster).tokenMillis(), "totem token, with token-coefficient") : token;
+	}
+
+	@Override
+	public Span consensus() {
+		Span set = Span.of(cluster, "totem", "consensus");
+		return set.millis() > 0 ? set : Span.typical(token().millis() * 6 / 5, "consensus, 1.2 x token");
+	}
+
+	/** corosync-qnetd waits until it has given up on a silent node: 1.5 heartbeats of 0.8 times the timeout. */
+	@Override
+	public Span quorumDevice() {
+		Span timeout = Span.of(cluster, "qdevice", "timeout");
+		return timeout.lasting(timeout.millis() * 6 / 5, "1.2 x qdevice timeout");
+	}
+
+	/** corosync-qdevice(8): both algorithms take the largest partition, then the tie-breaker's. ffsplit never takes less than half of the nodes. */
+	@Override
+	public List<List<EffectiveNode>> favoredByDevice(List<List<EffectiveNode>> partitions) {
+		boolean halves = text("qdevice", "algorithm").equals("ffsplit");
+		return partitions.stream().filter(p -> !halves || 2 * p.size() >= cluster.nodes().size())
+				.max(Comparator.<List<EffectiveNode>>comparingInt(List::size).thenComparing(p -> hasTieBreaker(p, text("qdevice", "tie-breaker")))).stream().toList();
+	}
+
+	@Override
+	public boolean winsTie(List<EffectiveNode> partition) {
+		return flag("votequorum", "auto-tie-breaker").orElse(false) && hasTieBreaker(partition, text("votequorum", "auto-tie-breaker-node"));
+	}
+
+	private boolean hasTieBreaker(List<EffectiveNode> partition, String which) {
+		List<String> ids = cluster.nodes().stream().map(n -> n.id().value()).sorted().map(String::valueOf).toList();
+		String id = switch (which) {
+			case "lowest" -> ids.getFirst();
+			case "highest" -> ids.getLast();
+			default -> which.strip().split("\\s+")[0];
+		};
+		return partition.stream().anyMatch(n -> id.equals(String.valueOf(n.id().value())));
+	}
+
+	@Override
+	public NoQuorum noQuorum() {
+		return switch (text("pacemaker", "no-quorum-policy")) {
+			case "ignore" -> NoQuorum.IGNORE;
+			case "freeze" -> NoQuorum.FREEZE;
+			case "" -> Locking.isNeeded(cluster) ? NoQuorum.FREEZE : NoQuorum.STOP;
+			default -> NoQuorum.STOP;
+		};
+	}
+
+	@Override
+	public boolean fences() {
+		return flag("pacemaker", "stonith-enabled").orElse(true);
+	}
+
+	@Override
+	public List<EffectiveNode> fencers(List<EffectiveNode> partition) {
+		return partition;
+	}
+
+	/** The victim must run more than the others; a lost node with the same priority is fenced at once. */
+	@Override
+	public Span beforeFencing(List<EffectiveService> onVictim, List<EffectiveService> elsewhere) {
+		Span delay = Span.of(cluster, "pacemaker", "priority-fencing-delay");
+		return delay.millis() > 0 && priority(onVictim) > priority(elsewhere) ? delay : Span.NONE;
+	}
+
+	private long priority(List<EffectiveService> services) {
+		return services.stream().map(s -> Settings.text(s.design(), "priority").map(Effective::value).orElseGet(() -> text("resource-defaults", "priority")))
+				.filter(p -> p.matches("[0-9]{1,9}")).mapToLong(Long::parseLong).sum();
+	}
+
+	/** The fencer turns all devices of a level off, and then on again. */
+	@Override
+	public List<Run> runs(EffectiveFenceMethod method) {
+		List<EffectiveFenceCall> calls = method.calls().stream().filter(c -> c.device().isPresent() && Action.of(c) != Action.ON).toList();
+		Stream<Action> actions = calls.size() == 1 ? Stream.of(Action.REBOOT) : Stream.of(Action.OFF, Action.ON);
+		return actions.flatMap(action -> calls.stream().map(c -> new Run(c, action))).toList();
+	}
+
+	/** pcmk_delay_base may list a delay for each node: {@code "n1:10s;n2:0"}. */
+	@Override
+	public Span delay(EffectiveFenceCall call) {
+		Optional<Effective<String>> base = call.parameter("pcmk_delay_base").map(Parameter::value);
+		if (base.isEmpty()) {
+			return Span.of(call, "delay", 0);
+		}
+		String prefix = call.victim().uname().value() + ":";
+		long millis = Stream.of(base.get().value().split("[;\\s]+")).map(d -> d.startsWith(prefix) ? d.substring(prefix.length()) : d).flatMap(d -> Span.millis(d).stream())
+				.findFirst().orElse(0L);
+		return new Span(millis, "pcmk_delay_base", Optional.of(base.get().origin().element()));
+	}
+
+	/** pcmk_delay_max includes the fixed delay. */
+	@Override
+	public Span randomDelay(EffectiveFenceCall call) {
+		Span most = Span.of(call, "pcmk_delay_max", 0);
+		return most.lasting(Math.max(0, most.millis() - delay(call).millis()), most.source());
+	}
+
+	@Override
+	public Span answered(Run run) {
+		Span wait = Span.of(run.call(), "power_wait", 0);
+		// The agent sleeps for power_wait after each command, and the power goes meanwhile.
+		long off = Math.max(SWITCH_OFF, wait.millis());
+		long on = Math.max(SWITCH_ON, wait.millis());
+		long millis = run.action() == Action.REBOOT ? off + on : run.action() == Action.OFF ? off : on;
+		return wait.lasting(millis, run.call().isForBmc() ? "reset by a BMC, typically" : "switching a device, typically");
+	}
+
+	@Override
+	public Span unanswered(EffectiveFenceCall call) {
+		Span login = Span.of(call, "login_timeout", 5);
+		Span agent = call.isForBmc() ? DEAD_BMC : login.lasting(ATTEMPTS * login.millis(), ATTEMPTS + " x login_timeout");
+		return fenceTimeout(call).filter(t -> t.millis() < agent.millis()).orElse(agent);
+	}
+
+	@Override
+	public Optional<Span> fenceTimeout(EffectiveFenceCall call) {
+		Span own = Span.of(call, "pcmk_reboot_timeout", 0);
+		return Optional.of(own.millis() > 0 ? own : Span.of(cluster, "pacemaker", "stonith-timeout")).filter(t -> t.millis() > 0);
+	}
+
+	@Override
+	public boolean fencesForDrbd() {
+		return false;
+	}
+
+	@Override
+	public Span stopTimeout(EffectiveService service) {
+		Optional<Effective<String>> set = service.parameter("stop-timeout").map(Parameter::value);
+		String usual = service.isVm() ? GuestResource.TIMING.stop() : "60s";
+		return new Span(Span.millis(set.map(Effective::value).orElse(usual)).orElse(0L), "stop-timeout of " + service.name().value(), set.map(v -> v.origin().element()));
+	}
+
+	@Override
+	public Span start(EffectiveService service) {
+		return START;
+	}
+
+	@Override
+	public Optional<Span> linkCheck(EffectiveResource address) {
+		return address.parameter("monitor-link").map(NameValues::text).filter(m -> m.value().equals("true")).map(m -> LINK_CHECK);
+	}
+
+	@Override
+	public boolean migratesLive(EffectiveService service) {
+		return service.isVm() && GuestResource.canMigrate(cluster, service) && Settings.text(service.design(), "migrate").filter(m -> m.value().equals("restart")).isEmpty();
+	}
+
+	@Override
+	public boolean waitsForAll() {
+		return flag("votequorum", "wait-for-all").orElseGet(() -> cluster.quorum().twoNode().value());
+	}
+
+	@Override
+	public Span forming() {
+		return Span.of(cluster, "pacemaker", "dc-deadtime");
+	}
+
+	@Override
+	public Optional<Span> startupFencing() {
+		return fences() && flag("pacemaker", "startup-fencing").orElse(true) ? Optional.of(Span.NONE) : Optional.empty();
+	}
+
+	@Override
+	public Optional<Span> peerWait(ReplicatedResource resource) {
+		return Optional.of(Span.NONE);
+	}
+
+	@Override
+	public boolean startsByItself(EffectiveService service) {
+		return Settings.flag(service.design(), "autostart").map(Effective::value).orElse(true) || CibTree.ignoresAutostart(cluster, service);
+	}
+
+	private String text(String section, String key) {
+		return cluster.daemons().value(section, key).map(Effective::value).orElse("");
+	}
+
+	private Optional<Boolean> flag(String section, String key) {
+		return cluster.daemons().section(section).flatMap(s -> Settings.flag(s, key)).map(Effective::value);
+	}
+}

@@ -1,0 +1,179 @@
+package org.clusterwright.model.stack.rhcs3;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+import org.clusterwright.model.design.Heuristic;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveFenceCall;
+import org.clusterwright.model.effective.EffectiveFenceMethod;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveResource;
+import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.Failover;
+import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.Span;
+import org.clusterwright.model.effective.Statements;
+
+/** How cman, fenced and rgmanager react to a failure. Times that the design does not set are from the tutorial's logs. */
+record CmanFailover(EffectiveCluster cluster) implements Failover {
+	/** cman(5) */
+	private static final long TWO_NODE_CONSENSUS = 2_000;
+	/** "fencing node" to "success" took 14 and 15 s with IPMI, and 23 s when IPMI failed before the PDU succeeded. */
+	private static final Span BMC = Span.typical(14_000, "reset by a BMC, typically");
+	private static final Span DEAD_BMC = Span.typical(20_000, "timeout of a BMC, typically");
+	private static final long OUTLET = 3_000;
+	/** An estimate: rgmanager takes its transition-throttling to react. */
+	private static final Span START = Span.typical(5_000, "start of a service, typically");
+	/** From the first member to the second in the tutorial's first start. */
+	private static final Span FORMING = Span.typical(4_000, "start of cman, typically");
+	/** The status interval of ip.sh. */
+	private static final Span LINK_CHECK = Span.typical(20_000, "status check of the address");
+
+	@Override
+	public Span token() {
+		return Span.of(cluster, "totem", "token");
+	}
+
+	@Override
+	public Span consensus() {
+		Span set = Span.of(cluster, "totem", "consensus");
+		if (set.millis() > 0) {
+			return set;
+		}
+		return cluster.nodes().size() <= 2 ? Span.typical(TWO_NODE_CONSENSUS, "consensus with two nodes") : Span.typical(token().millis() * 6 / 5, "consensus, 1.2 x token");
+	}
+
+	@Override
+	public Span quorumDevice() {
+		Span interval = Span.of(cluster, "quorumd", "interval");
+		long cycles = cluster.daemons().value("quorumd", "tko").map(Effective::value).filter(v -> v.matches("[0-9]{1,9}")).map(Long::parseLong).orElse(0L);
+		return interval.lasting(interval.millis() * cycles, "quorumd interval x tko");
+	}
+
+	/** qdisk(5): the node with the lowest ID is the master. Only heuristics or master_wins take the votes from the others. */
+	@Override
+	public List<List<EffectiveNode>> favoredByDevice(List<List<EffectiveNode>> partitions) {
+		boolean automatic = cluster.nodes().size() == 2 && cluster.quorum().disk().flatMap(d -> Statements.first(d, Heuristic.class)).isEmpty();
+		boolean masterWins = cluster.quorum().disk().flatMap(d -> Settings.flag(d, "master-wins")).map(Effective::value).orElse(automatic);
+		return masterWins ? partitions.stream().min(Comparator.comparing(p -> fencers(p).getFirst().id().value())).stream().toList() : partitions;
+	}
+
+	@Override
+	public boolean winsTie(List<EffectiveNode> partition) {
+		return false;
+	}
+
+	@Override
+	public NoQuorum noQuorum() {
+		return NoQuorum.STOP;
+	}
+
+	@Override
+	public boolean fences() {
+		return true;
+	}
+
+	/** fenced(8): the member with the lowest ID fences, and the others wait for it. */
+	@Override
+	public List<EffectiveNode> fencers(List<EffectiveNode> partition) {
+		return partition.stream().min(Comparator.comparing(n -> n.id().value())).stream().toList();
+	}
+
+	@Override
+	public Span beforeFencing(List<EffectiveService> onVictim, List<EffectiveService> elsewhere) {
+		return Span.of(cluster, "fencing", "post-fail-delay");
+	}
+
+	@Override
+	public List<Run> runs(EffectiveFenceMethod method) {
+		return method.calls().stream().filter(c -> c.device().isPresent()).map(c -> new Run(c, Action.of(c))).toList();
+	}
+
+	@Override
+	public Span delay(EffectiveFenceCall call) {
+		return Span.of(call, "delay", 0);
+	}
+
+	@Override
+	public Span randomDelay(EffectiveFenceCall call) {
+		return Span.NONE;
+	}
+
+	@Override
+	public Span answered(Run run) {
+		Span wait = Span.of(run.call(), "power_wait", 0);
+		if (run.call().isForBmc()) {
+			return wait.element().isEmpty() ? BMC : wait.lasting(BMC.millis() + wait.millis(), "reset by a BMC, with power_wait");
+		}
+		return wait.lasting(OUTLET + wait.millis(), "switching a device, typically");
+	}
+
+	@Override
+	public Span unanswered(EffectiveFenceCall call) {
+		if (!call.isForBmc()) {
+			return Span.of(call, "login_timeout", 5);
+		}
+		return call.parameter("timeout").isPresent() ? Span.of(call, "timeout", DEAD_BMC.millis() / 1000) : DEAD_BMC;
+	}
+
+	@Override
+	public Optional<Span> fenceTimeout(EffectiveFenceCall call) {
+		return Optional.empty();
+	}
+
+	@Override
+	public boolean fencesForDrbd() {
+		return true;
+	}
+
+	@Override
+	public Span stopTimeout(EffectiveService service) {
+		return Span.NONE;
+	}
+
+	@Override
+	public Span start(EffectiveService service) {
+		return START;
+	}
+
+	@Override
+	public Optional<Span> linkCheck(EffectiveResource address) {
+		return address.parameter("monitor-link").filter(p -> p.value().value().matches("no|off|false|0")).isPresent() ? Optional.empty() : Optional.of(LINK_CHECK);
+	}
+
+	@Override
+	public boolean migratesLive(EffectiveService service) {
+		return service.isVm() && cluster.storageStart().replicasOf(service).stream().allMatch(cluster.replication()::isDualPrimary);
+	}
+
+	@Override
+	public boolean waitsForAll() {
+		return false;
+	}
+
+	@Override
+	public Span forming() {
+		return FORMING;
+	}
+
+	@Override
+	public Optional<Span> startupFencing() {
+		boolean clean = cluster.daemons().section("fencing").flatMap(s -> Settings.flag(s, "clean-start")).filter(Effective::value).isPresent();
+		return clean ? Optional.empty() : Optional.of(Span.of(cluster, "fencing", "post-join-delay"));
+	}
+
+	@Override
+	public Optional<Span> peerWait(ReplicatedResource resource) {
+		return cluster.replication().option(resource, "startup", "wfc-timeout")
+				.flatMap(t -> Span.millis(t.value()).filter(m -> m > 0).map(m -> new Span(m, "wfc-timeout", Optional.of(t.origin().element()))));
+	}
+
+	@Override
+	public boolean startsByItself(EffectiveService service) {
+		return Settings.flag(service.design(), "autostart").map(Effective::value).orElse(true);
+	}
+}
