@@ -75,8 +75,7 @@ final class New implements Verb {
 		answers.putAll(given);
 		NewDesign draft = new NewDesign(answers);
 		if (arguments.has(QUESTIONS)) {
-			draft.questions().forEach(q -> streams.out().line("%-36s %s%s".formatted(q.id() + "=" + q.value(), q.title(),
-					q.choices().isEmpty() ? "" : q.choices().stream().map(Question.Choice::value).collect(Collectors.joining(", ", " (", ")")))));
+			draft.questions().stream().flatMap(New::describe).forEach(streams.out()::line);
 			return OK;
 		}
 		NewDesignReview review = NewDesignReview.of(draft, language.get(), () -> false);
@@ -96,6 +95,16 @@ final class New implements Verb {
 			streams.out().write(review.text());
 		}
 		return OK;
+	}
+
+	/** Choices that explain themselves share the question's line; the others get a line each. */
+	private static Stream<String> describe(Question question) {
+		String head = "%-36s %s".formatted(question.id() + "=" + question.value(), question.title());
+		List<Question.Choice> choices = question.choices();
+		if (choices.stream().allMatch(c -> c.label().equalsIgnoreCase(c.value()))) {
+			return Stream.of(choices.isEmpty() ? head : head + choices.stream().map(Question.Choice::value).collect(Collectors.joining(", ", " (", ")")));
+		}
+		return Stream.concat(Stream.of(head), choices.stream().map(c -> "    %-32s   %s".formatted(c.value(), c.label())));
 	}
 
 	private Map<String, String> answers(Arguments arguments) throws UsageException {

@@ -101,7 +101,7 @@ final class GuestQuestions {
 	}
 
 	private Map<Node, Pool> sanPool() {
-		VolumeGroup group = group("vg_san", "size", pv -> pv.setDevice(storage.wholeDevice()));
+		VolumeGroup group = group("vg_san", "size", pv -> pv.setDevice(storage.lun()));
 		gfs2(group, Elements.amount(ask.size(SHARED, "40GiB")));
 		return nodes.stream().collect(Collectors.toMap(n -> n, n -> new Pool(group, Elements.from(n, nodes))));
 	}

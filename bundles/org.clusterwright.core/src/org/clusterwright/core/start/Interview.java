@@ -41,6 +41,11 @@ final class Interview {
 		row = label;
 	}
 
+	/** The answer to a question that comes later on the page but decides an earlier one; empty if there is none. */
+	String peek(String id) {
+		return answers.getOrDefault(id, "").strip();
+	}
+
 	/** May be empty. */
 	String text(String id, String proposal) {
 		return ask(id, List.of(), answers.getOrDefault(id, proposal));

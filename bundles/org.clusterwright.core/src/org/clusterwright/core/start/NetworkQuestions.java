@@ -81,7 +81,7 @@ final class NetworkQuestions {
 		routing(lan);
 		if (!bonds.getBonds().isEmpty()) {
 			ask.put(cluster, bonds, "bond-mode");
-			String mode = ask.choice("bond-mode", "active-backup", Bonding.MODES);
+			String mode = ask.choice("bond-mode", "active-backup", Stream.concat(Stream.of("active-backup", "802.3ad"), Bonding.MODES.stream()).distinct().toList());
 			ask.set(bonds, "mode", mode, "bond-mode");
 			// LACP itself waits until the switch forwards.
 			Parameters.set(bonds, "updelay", mode.equals("802.3ad") ? "200ms" : "120s");

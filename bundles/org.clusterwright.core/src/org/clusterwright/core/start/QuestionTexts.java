@@ -6,6 +6,8 @@ import java.util.ResourceBundle;
 
 /** The labels and help texts in {@code questions.properties}. */
 public final class QuestionTexts {
+	/** Ends the id of a question that is asked again for a second service. */
+	static final String SECOND = "2";
 	private static final ResourceBundle TEXTS = ResourceBundle.getBundle("org.clusterwright.core.start.questions", Locale.ROOT, QuestionTexts.class.getClassLoader());
 
 	private QuestionTexts() {
@@ -17,7 +19,7 @@ public final class QuestionTexts {
 
 	/** The cells of a column share their texts: {@code node.2.bmc} has those of {@code node.bmc}. */
 	static String key(String id) {
-		return id.contains(".") ? id.substring(0, id.indexOf('.')) + id.substring(id.lastIndexOf('.')) : id;
+		return id.contains(".") ? id.substring(0, id.indexOf('.')) + id.substring(id.lastIndexOf('.')) : id.replaceFirst(SECOND + "$", "");
 	}
 
 	static String text(String key) {

@@ -3,28 +3,40 @@ package org.clusterwright.core.start;
 import static org.clusterwright.core.start.Elements.MAKE;
 import static org.clusterwright.core.start.Elements.named;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
+import org.clusterwright.model.design.Amount;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
+import org.clusterwright.model.design.SizeAmount;
+import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Conventions;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 
-/** An active/passive service: a file system, a server and a floating address. */
+/** One or two active/passive services, each with a file system, a server and a floating address. */
 final class ServiceQuestions {
 	private static final int FLOATING_DISTANCE = 39;
+	private static final String NONE = "none";
 
 	private final Interview ask;
 	private final Cluster cluster;
 	private final NetworkQuestions networks;
 	private final StorageQuestions storage;
 	private final Conventions conventions;
+	/** Ends the ids of the questions: empty for the first service. */
+	private String suffix = "";
 
 	ServiceQuestions(Interview ask, Cluster cluster, NetworkQuestions networks, StorageQuestions storage) {
 		this.ask = ask;
@@ -36,30 +48,50 @@ final class ServiceQuestions {
 
 	void build(Template workload) {
 		ask.topic(Question.Topic.WORKLOAD);
-		String name = ask.required("service", workload == Template.NFS ? "files" : workload == Template.APACHE ? "web" : "db");
-		Service service = ask.put(cluster, named(MAKE.createService(), name), "service");
-		String address = networks.address("address", networks.lan(), FLOATING_DISTANCE) + "/" + networks.lan().getSubnet().prefix();
-		ServiceResource fs = fileSystem(service);
+		Map<String, Template> others = new LinkedHashMap<>();
+		Stream.of(Template.values()).filter(t -> t.isWorkload() && !t.hasGuests() && t != workload).forEach(t -> others.put(t.id(), t));
+		boolean alone = storage.isShared() || !others.containsKey(ask.peek("also"));
+		service(workload, alone);
+		if (!storage.isShared()) {
+			Optional.ofNullable(others.get(ask.choice("also", NONE, Stream.concat(Stream.of(NONE), others.keySet().stream()).toList()))).ifPresent(second -> {
+				suffix = QuestionTexts.SECOND;
+				service(second, true);
+			});
+		}
+	}
+
+	/** The {@code last} service takes the rest of the disk. */
+	private void service(Template workload, boolean last) {
+		String usual = workload == Template.NFS ? "files" : workload == Template.APACHE ? "web" : "db";
+		Set<String> taken = NextFree.names(cluster, Literals.SERVICE);
+		String name = ask.required(id("service"), taken.contains(usual) ? NextFree.name(usual, taken) : usual);
+		Service service = ask.put(cluster, named(MAKE.createService(), name), id("service"));
+		String address = networks.address(id("address"), networks.lan(), FLOATING_DISTANCE) + "/" + networks.lan().getSubnet().prefix();
+		ServiceResource fs = fileSystem(service, last ? MAKE.createRestAmount() : Elements.amount(ask.size("data-size", "200GiB")));
 		switch (workload) {
 			case POSTGRESQL -> server(fs, address, conventions.postgresql());
 			case MARIADB -> server(fs, address, conventions.mariadb());
 			case APACHE -> server(fs, address, conventions.apache());
 			default -> nfs(service, fs, address);
 		}
-		ask.set(fs, "fstype", ask.choice("fstype", conventions.fileSystem(), List.of("xfs", "ext4")), "fstype");
+		ask.set(fs, "fstype", ask.choice(id("fstype"), conventions.fileSystem(), List.of("xfs", "ext4")), id("fstype"));
 		Parameters.set(fs, "force-unmount", "yes");
 	}
 
-	private ServiceResource fileSystem(Service service) {
+	private String id(String question) {
+		return question + suffix;
+	}
+
+	private ServiceResource fileSystem(Service service, Amount amount) {
 		List<Node> nodes = Statements.all(cluster, Node.class);
-		List<Node> hosts = storage.hosts("peers", ask.node("node", nodes.getFirst(), nodes));
+		List<Node> hosts = storage.hosts(id("peers"), ask.node(id("node"), suffix.isEmpty() ? nodes.getFirst() : nodes.getLast(), nodes));
 		service.setDomain(Elements.domain(cluster, hosts));
 		String name = service.getName();
 		ServiceResource fs = Elements.start(storage.isReplicated() ? Elements.start(service, "drbd", name) : service, "fs", name + "_fs");
 		if (storage.isReplicated()) {
-			storage.resource(name, storage.allocate(MAKE.createRestAmount(), "size"), hosts, "service");
+			storage.resource(name, storage.allocate(amount, amount instanceof SizeAmount ? "data-size" : "size"), hosts, id("service"));
 		} else {
-			ask.set(fs, "device", storage.wholeDevice(), "lun");
+			ask.set(fs, "device", storage.isShared() ? storage.lun() : "/dev/" + storage.allocate(amount, "size"), "lun");
 		}
 		return fs;
 	}
@@ -74,16 +106,16 @@ final class ServiceQuestions {
 	/** The address starts last and stops first; otherwise clients get stale file handles during a failover. */
 	private void nfs(Service service, ServiceResource fs, String address) {
 		String name = service.getName();
-		String directory = ask.required("mountpoint", "/srv/nfs").replaceFirst("(?<=.)/$", "");
-		ask.set(fs, "mountpoint", directory, "mountpoint");
-		String clients = ask.required("clients", networks.lan().getSubnet().toString());
-		if (Interview.words(clients).size() > 1) {
-			ask.reject("clients", "Enter one subnet or host; you can add more exports in the design");
-		}
+		String directory = ask.required(id("mountpoint"), "/srv/nfs").replaceFirst("(?<=.)/$", "");
+		ask.set(fs, "mountpoint", directory, id("mountpoint"));
+		List<String> clients = Interview.words(ask.required(id("clients"), networks.lan().getSubnet().toString()));
 		if (Stacks.catalog(cluster).resourceAgents().of("exportfs").isEmpty()) {
-			ServiceResource client = Elements.start(Elements.start(fs, "nfsexport", name + "_export"), "nfsclient", name + "_clients");
-			ask.set(client, "target", clients, "clients");
-			Parameters.set(client, "options", "rw,sync");
+			ServiceResource export = Elements.start(fs, "nfsexport", name + "_export");
+			for (int i = 0; i < clients.size(); i++) {
+				ServiceResource client = Elements.start(export, "nfsclient", numbered(name + "_clients", i));
+				ask.set(client, "target", clients.get(i), id("clients"));
+				Parameters.set(client, "options", "rw,sync");
+			}
 			floating(fs, address);
 			return;
 		}
@@ -91,18 +123,24 @@ final class ServiceQuestions {
 		ask.comments.put(server, "The lock state fails over with the data, but stays outside the export.");
 		Parameters.set(server, "nfs-shared-infodir", directory + "/state");
 		Parameters.set(server, "nfs-no-notify", "true");
-		ServiceResource export = Elements.start(server, "exportfs", name + "_export");
-		Parameters.set(export, "directory", directory + "/export");
-		ask.set(export, "clientspec", clients, "clients");
-		Parameters.set(export, "fsid", "1");
-		Parameters.set(export, "options", "rw,sync");
+		for (int i = 0; i < clients.size(); i++) {
+			ServiceResource export = Elements.start(server, "exportfs", numbered(name + "_export", i));
+			Parameters.set(export, "directory", directory + "/export");
+			ask.set(export, "clientspec", clients.get(i), id("clients"));
+			Parameters.set(export, "fsid", "1");
+			Parameters.set(export, "options", "rw,sync");
+		}
 		// NFSv3 clients reclaim their locks only if the notification comes from the address that they mounted.
 		Parameters.set(Elements.start(floating(server, address), "nfsnotify", name + "_notify"), "source-host", address.substring(0, address.indexOf('/')));
 	}
 
+	private static String numbered(String name, int index) {
+		return index == 0 ? name : name + (index + 1);
+	}
+
 	private ServiceResource floating(Block parent, String address) {
 		ServiceResource ip = Elements.start(parent, "ip", address);
-		ask.sources.put(ip, List.of("address"));
+		ask.sources.put(ip, List.of(id("address")));
 		return ip;
 	}
 }

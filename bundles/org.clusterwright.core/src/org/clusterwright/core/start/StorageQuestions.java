@@ -76,9 +76,12 @@ final class StorageQuestions {
 		return kind == Kind.DRBD;
 	}
 
-	/** The device for all data that is not replicated: the LUN, or a new partition on the rest of a single node's disk. */
-	String wholeDevice() {
-		return "/dev/" + (kind == Kind.SAN ? disk.getName() : allocate(MAKE.createRestAmount(), "size"));
+	boolean isShared() {
+		return kind == Kind.SAN;
+	}
+
+	String lun() {
+		return "/dev/" + disk.getName();
 	}
 
 	private Size diskSize() {
