@@ -6,11 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.Catalog;
@@ -23,7 +26,9 @@ import org.junit.jupiter.api.Test;
 /** docs/parameters.md is the catalogue, written out: rewritten with -Dgolden.update=true, compared otherwise. */
 class ParameterReferenceTest {
 	private static final Catalog CATALOG = Stacks.usual().catalog();
-	private static final Path PAGE = Designs.root().resolve("docs/parameters.md");
+	/** The language's keywords, where the catalog has another name for a block. */
+	private static final Map<String, String> TITLES = Map.of("bonds", "bond", "drbdpeer", "peer (of a DRBD resource)", "drbdresource", "resource (DRBD)", "drbdvolume", "volume (of a DRBD resource)",
+			"logicalvolume", "volume (of a volume group)", "raidarray", "array", "switchport", "port (of a switch)", "vmservice", "vm", "volumegroup", "volume-group");
 
 	@Test
 	void pageIsTheCatalogue() throws IOException {
@@ -31,22 +36,48 @@ class ParameterReferenceTest {
 				# Parameters
 
 				The parameters of each block or section, set as `name value`. This page is generated from the catalog; the language itself
-				is in [language.md](language.md). Fence devices and service resources take the parameters of their agents.
+				is in [language.md](language.md). Fence devices take the parameters of their agents; those of service resources are in [resources.md](resources.md).
 				""");
-		Set<String> blocks = new TreeSet<>();
+		Set<String> blocks = new TreeSet<>(Comparator.comparing(block -> TITLES.getOrDefault(block, block)));
 		Stream.of(StackName.values()).forEach(s -> blocks.addAll(Stacks.named(s).catalog().blocks()));
-		for (String block : blocks) {
-			page.append("\n## ").append(block).append("\n\n| Parameter | Value | Default | Meaning | Source | Stacks |\n| --- | --- | --- | --- | --- | --- |\n");
-			Map<String, List<String>> rows = new TreeMap<>();
-			for (StackName stack : StackName.values()) {
-				Stacks.named(stack).catalog().named(block).forEach(spec -> rows.computeIfAbsent(row(spec), r -> new ArrayList<>()).add(stack.toString()));
-			}
-			rows.forEach((row, stacks) -> page.append(row).append(stacks.size() == StackName.values().length ? "all" : String.join(", ", stacks)).append(" |\n"));
+		blocks.forEach(block -> page.append(table(TITLES.getOrDefault(block, block), catalog -> catalog.named(block))));
+		assertPage("parameters.md", page);
+	}
+
+	@Test
+	void resourcesPageIsTheCatalogue() throws IOException {
+		StringBuilder page = new StringBuilder("""
+				# Resource parameters
+
+				The parameters of `start TYPE NAME { … }` and `define TYPE NAME { … }`, by type. Where an agent has an underscore, the design has a hyphen. This page is generated from the catalog.
+				""");
+		Set<String> types = new TreeSet<>();
+		Stream.of(StackName.values()).forEach(s -> types.addAll(Stacks.named(s).catalog().resourceAgents().types()));
+		page.append(table("Every resource", catalog -> resourceParameters(catalog, "ip", true)));
+		types.forEach(type -> page.append(table(type, catalog -> resourceParameters(catalog, type, false))));
+		assertPage("resources.md", page);
+	}
+
+	private static List<SettingSpec> resourceParameters(Catalog catalog, String type, boolean common) {
+		return catalog.resourceAgents().of(type).stream().flatMap(agent -> agent.parameters().values().stream()).filter(spec -> catalog.resourceAgents().isEverywhere(spec.key()) == common).toList();
+	}
+
+	private static String table(String title, Function<Catalog, Collection<SettingSpec>> parameters) {
+		StringBuilder table = new StringBuilder("\n## " + title + "\n\n| Parameter | Value | Default | Meaning | Source | Stacks |\n| --- | --- | --- | --- | --- | --- |\n");
+		Map<String, List<String>> rows = new TreeMap<>();
+		for (StackName stack : StackName.values()) {
+			parameters.apply(Stacks.named(stack).catalog()).forEach(spec -> rows.computeIfAbsent(row(spec), r -> new ArrayList<>()).add(stack.toString()));
 		}
+		rows.forEach((row, stacks) -> table.append(row).append(stacks.size() == StackName.values().length ? "all" : String.join(", ", stacks)).append(" |\n"));
+		return rows.isEmpty() ? "" : table.toString();
+	}
+
+	private static void assertPage(String name, CharSequence text) throws IOException {
+		Path page = Designs.root().resolve("docs").resolve(name);
 		if (Boolean.getBoolean("golden.update")) {
-			Files.writeString(PAGE, page);
+			Files.writeString(page, text);
 		}
-		assertEquals(Files.readString(PAGE), page.toString());
+		assertEquals(Files.readString(page), text.toString());
 	}
 
 	/** How a kind of block is written where that is not its own name and braces: everything up to the parameter. */
