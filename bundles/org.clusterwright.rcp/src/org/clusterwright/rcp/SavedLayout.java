@@ -1,19 +1,24 @@
 package org.clusterwright.rcp;
 
+import java.util.stream.Stream;
+
 import org.clusterwright.ui.browse.DesignsView;
 import org.eclipse.e4.ui.model.application.MApplication;
+import org.eclipse.e4.ui.model.application.MApplicationElement;
 import org.eclipse.e4.ui.model.application.descriptor.basic.MPartDescriptor;
 import org.eclipse.e4.ui.model.application.ui.MUIElement;
 import org.eclipse.e4.ui.model.application.ui.advanced.MPerspective;
 import org.eclipse.e4.ui.model.application.ui.advanced.MPlaceholder;
 import org.eclipse.e4.ui.model.application.ui.basic.MPart;
 import org.eclipse.e4.ui.workbench.modeling.EModelService;
+import org.eclipse.ui.IPageLayout;
 import org.eclipse.ui.IWorkbench;
 
 /** Brings a window layout saved by an earlier version up to date before it is rendered, keeping the user's arrangement. */
 final class SavedLayout {
 	private static final String EXPLORER = "org.eclipse.ui.navigator.ProjectExplorer";
 	private static final String SHORTCUT = "persp.viewSC:";
+	private static final String UNGROUPED = "org.clusterwright.ungrouped";
 
 	private SavedLayout() {
 	}
@@ -22,11 +27,11 @@ final class SavedLayout {
 	static void upgrade(IWorkbench workbench) {
 		MApplication application = workbench.getService(MApplication.class);
 		EModelService model = workbench.getService(EModelService.class);
+		// The registry adds new views to the model when it is first used.
+		workbench.getViewRegistry();
 		for (MPlaceholder place : model.findElements(application, EXPLORER, MPlaceholder.class)) {
 			place.setElementId(DesignsView.ID);
 			if (place.getRef() instanceof MPart part) {
-				// The registry adds new views to the model when it is first used.
-				workbench.getViewRegistry();
 				MPartDescriptor designs = model.getPartDescriptor(DesignsView.ID);
 				part.setElementId(DesignsView.ID);
 				part.setLabel(designs.getLabel());
@@ -40,11 +45,19 @@ final class SavedLayout {
 				}
 			}
 		}
+		ungroupProblems(application, model);
 		for (MPerspective perspective : model.findElements(application, ClusterPerspective.ID, MPerspective.class)) {
 			if (perspective.getTags().remove(SHORTCUT + EXPLORER)) {
 				perspective.getTags().add(SHORTCUT + DesignsView.ID);
 				perspective.getTags().remove(SHORTCUT + ClusterPerspective.ERROR_LOG);
 			}
 		}
+	}
+
+	/** The platform starts with problems in closed groups. This is done once; the user may group them again. */
+	private static void ungroupProblems(MApplication application, EModelService model) {
+		Stream<MApplicationElement> views = Stream.concat(Stream.ofNullable(model.getPartDescriptor(IPageLayout.ID_PROBLEM_VIEW)),
+				model.findElements(application, IPageLayout.ID_PROBLEM_VIEW, MPart.class).stream());
+		views.filter(view -> view.getPersistedState().put(UNGROUPED, "true") == null).forEach(view -> view.getPersistedState().put("memento", "<view categoryGroup=\"none\"/>"));
 	}
 }

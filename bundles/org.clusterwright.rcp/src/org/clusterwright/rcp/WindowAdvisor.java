@@ -75,7 +75,7 @@ class WindowAdvisor extends WorkbenchWindowAdvisor {
 			IdeFeatures.hideActionSets(window.getActivePage(), menuBar);
 		}
 		FileDrop.into(window).listenOn(window.getShell());
-		ExpandedProblems.keep(window);
+		ProblemColumns.keep(window);
 		window.getShell().getDisplay().asyncExec(() -> IdeFeatures.disableCommands(window));
 	}
 

@@ -113,6 +113,7 @@ public final class Messages extends NLS {
 	public static String export_noDesign;
 	public static String export_noNodes;
 	public static String export_node;
+	public static String export_nodeIncomplete;
 	public static String export_nodes;
 	public static String export_packages;
 	public static String export_packagesHint;
@@ -383,6 +384,7 @@ public final class Messages extends NLS {
 	public static String saveAs_message;
 	public static String saveAs_open;
 	public static String saveAs_replace;
+	public static String saveAs_save;
 	public static String saveAs_title;
 	public static String tour_back;
 	public static String tour_done;

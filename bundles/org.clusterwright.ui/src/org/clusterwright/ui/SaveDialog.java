@@ -46,6 +46,12 @@ public final class SaveDialog extends AreaDialog {
 	}
 
 	@Override
+	protected void createButtonsForButtonBar(Composite parent) {
+		super.createButtonsForButtonBar(parent);
+		getButton(OK).setText(Messages.saveAs_save);
+	}
+
+	@Override
 	protected void okPressed() {
 		try {
 			field.path().map(proposed::resolveSibling).ifPresent(p -> accept(p.toString().endsWith(extension()) || Files.isDirectory(p) ? p : Path.of(p + extension())));

@@ -99,8 +99,9 @@ final class Export implements Verb {
 				throw new UsageException("no secret values were found; use " + SECRETS + " FILE");
 			}
 		}
-		if (plan.isEmpty() || report.hasErrors() || planned.design().exportBlocker().isPresent()) {
-			BundleExport.whyIncomplete(planned.design()).ifPresent(streams::complain);
+		Optional<String> incomplete = BundleExport.whyIncomplete(planned.design(), arguments.values(NODE));
+		if (plan.isEmpty() || report.hasErrors() || incomplete.isPresent()) {
+			incomplete.ifPresent(why -> streams.complain(why + " " + NODE + " exports the nodes that are complete."));
 			print(report, Optional.empty(), arguments, streams);
 			return FINDINGS;
 		}

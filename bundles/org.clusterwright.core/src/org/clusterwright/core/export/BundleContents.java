@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 import org.clusterwright.core.bundle.Bundle;
 import org.clusterwright.core.bundle.BundleEntry;
@@ -124,12 +125,17 @@ final class BundleContents {
 		return name.endsWith(DESIGN_SUFFIX) && name.length() > DESIGN_SUFFIX.length() && BundlePath.complaintOfTop(name).isEmpty() ? name : cluster.name().value() + DESIGN_SUFFIX;
 	}
 
+	private int widest(Function<RequiredPackage, String> column) {
+		return needed.stream().map(column).mapToInt(String::length).max().orElse(1);
+	}
+
 	private String packageList() {
-		StringBuilder text = new StringBuilder("# The packages that cluster " + cluster.name().value() + " needs: name, where it comes from, what needs it, and whether this bundle brings it.\n");
+		StringBuilder text = new StringBuilder("# The packages that cluster " + cluster.name().value() + " needs: name, where it comes from, what needs it, and whether this bundle includes it.\n");
+		String columns = "%-" + widest(RequiredPackage::name) + "s  %-" + widest(RequiredPackage::source) + "s  %-" + widest(RequiredPackage::why) + "s  %s\n";
 		for (RequiredPackage one : needed) {
 			List<String> files = packages.stream().filter(p -> p.provides(one.name())).map(PackageFiles.Found::file).toList();
-			String state = files.isEmpty() ? "missing" : "present: " + String.join(" ", files);
-			text.append(String.format(Locale.ROOT, "%-16s  %-29s  %-42s  %s%n", one.name(), one.source(), one.why(), state).replace("\r\n", "\n"));
+			String state = files.isEmpty() ? "not included" : "included: " + String.join(" ", files);
+			text.append(String.format(Locale.ROOT, columns, one.name(), one.source(), one.why(), state));
 		}
 		List<PackageFiles.Found> more = packages.stream().filter(p -> needed.stream().noneMatch(n -> p.provides(n.name()))).toList();
 		if (!more.isEmpty()) {

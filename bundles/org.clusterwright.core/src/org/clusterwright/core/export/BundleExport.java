@@ -75,7 +75,7 @@ public final class BundleExport {
 		if (request.design().hasErrors() || request.design().root().isEmpty()) {
 			return new Result.Refused("the design has errors; fix them first");
 		}
-		Optional<String> incomplete = whyIncomplete(request.design());
+		Optional<String> incomplete = whyIncomplete(request.design(), request.nodes());
 		if (incomplete.isPresent()) {
 			return new Result.Refused(incomplete.get());
 		}
@@ -87,9 +87,10 @@ public final class BundleExport {
 		return new BundleExport(request, name == null ? "" : name, monitor).write();
 	}
 
-	/** Why a design that already has generated files cannot be exported yet. */
-	public static Optional<String> whyIncomplete(ParsedDesign design) {
-		return design.exportBlocker().map(f -> "Cannot export until the design is complete. Line " + f.place().line() + ": " + f.message());
+	/** Why a design that already has generated files cannot be exported yet for these nodes; an empty list means all of them. */
+	public static Optional<String> whyIncomplete(ParsedDesign design, List<String> nodes) {
+		return design.exportBlocker(nodes).map(f -> "Cannot export " + f.named().get("node") + " yet. Line " + f.place().line() + ": " + f.message()
+				+ ". Enter it, or give the NIC its predictable name, such as eno1.");
 	}
 
 	private Result write() throws IOException {

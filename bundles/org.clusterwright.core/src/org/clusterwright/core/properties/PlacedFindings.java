@@ -6,22 +6,28 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.dsl.ide.Regions.Region;
+import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
 import org.eclipse.emf.ecore.EObject;
 
 /** The findings of one snapshot by where they belong: to an area, an element, a property. */
 public final class PlacedFindings {
+	/** Reported at a node, but fixed among its fence methods. */
+	private static final Set<Code> ABOUT_FENCING = Set.of(Code.NOT_FENCED, Code.FENCE_RACE, Code.FENCED_BY_BMC_ALONE);
+
 	private final List<Finding> all;
 	private final Map<FormArea, List<Finding>> byArea = new EnumMap<>(FormArea.class);
 
 	private PlacedFindings(ClusterSnapshot snapshot) {
 		all = snapshot.findings();
 		for (Finding finding : all) {
-			FormArea area = Regions.elementAt(snapshot.design(), finding.place().offset()).map(FormArea::of).orElse(FormArea.OVERVIEW);
+			FormArea area = ABOUT_FENCING.contains(finding.code()) ? FormArea.FENCING
+					: Regions.elementAt(snapshot.design(), finding.place().offset()).map(FormArea::of).orElse(FormArea.OVERVIEW);
 			byArea.computeIfAbsent(area, a -> new ArrayList<>()).add(finding);
 		}
 	}

@@ -60,7 +60,7 @@ public final class DrbdChapter {
 							? RichText.plain(r.label().value()) : ""));
 		}
 		out.table(List.of("Resource", "Device", "Backing devices", "Port", "Purpose"), rows);
-		site.cluster().networks().replicationNetwork().ifPresent(n -> out.text("They replicate over the " + RichText.plain(n.label().value()) + "."));
+		site.cluster().networks().replicationNetwork().ifPresent(n -> out.text("They replicate over the " + RichText.plain(n.title()) + "."));
 		out.run(site.on(nodes()), "drbdadm dump");
 		out.check(RunbookCluster.boxes(nodes()), "no errors; disks and ports match the table");
 	}

@@ -78,7 +78,7 @@ public final class HardwareSetup {
 		rules.add("Turn spanning tree (STP) **off** on the ports of the nodes, and leave it on between switches. A port with STP blocks traffic for half a minute when its switch comes back, and the cluster falls apart.");
 		if (networks > 1) {
 			rules.add("Separate the " + networks + " networks: give each its own VLAN or switches.");
-			outside(site).ifPresent(n -> rules.add("Only the " + RichText.plain(n.label().value()) + " may reach the Internet."));
+			outside(site).ifPresent(n -> rules.add("Only the " + RichText.plain(n.title()) + " may reach the Internet."));
 		}
 		out.items(rules);
 		if (!switches.isEmpty()) {

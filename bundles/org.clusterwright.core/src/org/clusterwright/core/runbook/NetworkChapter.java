@@ -122,7 +122,7 @@ public final class NetworkChapter {
 	private void hosts() {
 		out.section(NAMES);
 		out.text("The cluster must work when DNS does not, so `/etc/hosts` lists every name it needs. Each node's host name must resolve to its address on "
-				+ site.cluster().networks().clusterNetwork().map(n -> "the " + RichText.plain(n.label().value())).orElse("the cluster's network") + ".");
+				+ site.cluster().networks().clusterNetwork().map(n -> "the " + RichText.plain(n.title())).orElse("the cluster's network") + ".");
 		out.run(site.onAll(), "getent hosts " + site.nodes().stream().map(n -> ShellWords.quote(n.hostName().value())).collect(Collectors.joining(" ")));
 		site.cluster().networks().clusterNetwork().ifPresent(net -> out.expect("The lines must begin with:", RunbookCluster.lines(site.nodes().stream().map(n -> site.address(n, net)).toList())));
 		out.check(site.boxes(), "the addresses match");

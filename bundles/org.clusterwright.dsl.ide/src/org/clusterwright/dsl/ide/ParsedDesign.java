@@ -28,9 +28,9 @@ public record ParsedDesign(String text, Optional<Cluster> root, List<Finding> fi
 		return more.stream().filter(f -> !silencing.hides(f)).toList();
 	}
 
-	/** The first fact that is still missing for an installation. */
-	public Optional<Finding> exportBlocker() {
-		return findings.stream().filter(f -> f.code().blocksExport()).findFirst();
+	/** The first fact that is still missing to install these nodes; an empty list means all of them. */
+	public Optional<Finding> exportBlocker(List<String> nodes) {
+		return findings.stream().filter(f -> f.code().blocksExport() && (nodes.isEmpty() || nodes.contains(f.named().get("node")))).findFirst();
 	}
 
 	/** The same with more findings. */

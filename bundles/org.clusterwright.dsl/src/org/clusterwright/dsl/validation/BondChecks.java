@@ -80,7 +80,7 @@ public class BondChecks extends DslChecks {
 			for (EffectiveNic nic : effective.hardware().nics(node)) {
 				byName.put(nic.name().value(), nic);
 				if (nic.mac().isEmpty() && !EffectiveNic.isNamedBySlot(nic.name().value()) && (nic.design().getBond() != null || !nic.networks().isEmpty())) {
-					report(Code.NIC_WITHOUT_MAC, nic.design(), DesignPackage.Literals.NAMED__NAME, nic.name().value(), node.name().value());
+					report(Code.NIC_WITHOUT_MAC, nic.design(), DesignPackage.Literals.NAMED__NAME, nic.name().value(), Arg.of("node", node.name().value()));
 				}
 			}
 			for (EffectiveNetwork network : onNics) {

@@ -180,6 +180,8 @@ public class FenceDeviceChecks extends DslChecks {
 	private void reportMissing(EffectiveFenceCall call, String parameter, FenceAgent agent, Set<List<Object>> reported) {
 		if (parameter.equals(call.words().plug()) || parameter.equals("key")) {
 			report(Code.MISSING_FENCE_PARAMETER, call.design(), DesignPackage.Literals.FENCE_CALL__DEVICE, Arg.of("parameter", parameter), agent.name());
+		} else if (call.words().isAddress(parameter) && call.design().getDevice().isPerNode()) {
+			report(Code.BMC_MISSING, call.design(), DesignPackage.Literals.FENCE_CALL__DEVICE, call.victim().name().value(), call.design().getDevice().getName());
 		} else if (reported.add(List.of(call.design().getDevice(), parameter))) {
 			report(Code.MISSING_FENCE_PARAMETER, call.design().getDevice(), DesignPackage.Literals.NAMED__NAME, Arg.of("parameter", parameter), agent.name());
 		}

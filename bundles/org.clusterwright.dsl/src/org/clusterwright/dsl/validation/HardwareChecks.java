@@ -184,7 +184,8 @@ public class HardwareChecks extends DslChecks {
 			} else if (device.kind() == AddressOwners.Kind.PDU && far.contains(device)) {
 				report(Code.PDU_BEHIND_ROUTER, device.element(), feature, device.name(), device.address());
 			} else if (device.kind() == AddressOwners.Kind.BMC && !own.get().contains(device.address()) && !isOnManagementNetwork(networks, device.address())) {
-				report(Code.BMC_OFF_CLUSTER_NETWORK, device.element(), feature, device.name(), device.address(), own.get());
+				report(Code.BMC_OFF_CLUSTER_NETWORK, device.element(), feature, device.name(), device.address(), own.get(),
+						far.contains(device) ? "a router" : "a network that other traffic shares");
 			} else if (own.get().contains(device.address()) && !own.get().isHost(device.address())) {
 				report(Code.ADDRESS_NOT_A_HOST, device.element(), feature, Arg.of("address", device.address()), device, own.get());
 			}

@@ -49,7 +49,8 @@ public class ParameterChecks extends DslChecks {
 		SettingSpec spec = catalog(block).spec(block, setting.getKey()).orElse(null);
 		if (spec == null) {
 			if (catalog(block).retired(Catalog.blockName(block), setting.getKey()).isEmpty()) {
-				report(Code.UNKNOWN_PARAMETER, setting, DesignPackage.Literals.SETTING__KEY, setting.getKey(), Catalog.blockName(block));
+				String hint = Wording.didYouMean(setting.getKey().replace('_', '-'), catalog(block).specs(block).stream().map(SettingSpec::key).toList());
+				report(Code.UNKNOWN_PARAMETER, setting, DesignPackage.Literals.SETTING__KEY, setting.getKey(), Wording.block(block), hint);
 			}
 			return;
 		}

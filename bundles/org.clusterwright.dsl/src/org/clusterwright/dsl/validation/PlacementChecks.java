@@ -131,6 +131,17 @@ public class PlacementChecks extends DslChecks {
 		return Optional.ofNullable(service.design() instanceof VmService vm ? vm.getDomain() : ((Service) service.design()).getDomain());
 	}
 
+	@Check
+	public void guestsRunWhereTheyPrefer(Cluster cluster) {
+		for (EffectiveService vm : effective(cluster).services().all()) {
+			if (vm.design() instanceof VmService design && design.getGuest() != null && design.getGuest().getPrefers() != null) {
+				String wanted = design.getGuest().getPrefers().getName();
+				vm.preferred().map(node -> node.name().value()).filter(node -> !node.equals(wanted))
+						.ifPresent(node -> report(Code.GUEST_PREFERS_ELSEWHERE, design.getGuest(), Literals.GUEST__PREFERS, vm.name().value(), Arg.of("node", wanted), node));
+			}
+		}
+	}
+
 	/** After a split brain one side of a DRBD resource is thrown away: all that runs on it should be on the other. */
 	@Check
 	public void guestsOfOneResourceStayTogether(Cluster cluster) {

@@ -1,6 +1,7 @@
 package org.clusterwright.dsl.validation;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -74,7 +75,7 @@ public class ServiceChecks extends DslChecks {
 		var services = effective(cluster).services();
 		Set<String> names = services.all().stream().map(EffectiveService::id).collect(Collectors.toSet());
 		for (EffectiveService service : services.all()) {
-			dependencyIsThere(service, names);
+			dependencyIsThere(service, names, services.all());
 			recoveryIsPossible(service);
 			if (!service.isVm() && service.resources().isEmpty() && Statements.all(service.design(), Raw.class).isEmpty()) {
 				report(Code.EMPTY_SERVICE, service.design(), DesignPackage.Literals.NAMED__NAME, service.name().value());
@@ -107,8 +108,12 @@ public class ServiceChecks extends DslChecks {
 		}
 	}
 
-	private void dependencyIsThere(EffectiveService service, Set<String> names) {
-		service.parameter("depend").filter(p -> !names.contains(p.value().value())).ifPresent(p -> report(Code.UNKNOWN_DEPENDENCY, p.value().origin().element(), DesignPackage.Literals.SETTING__VALUES, Arg.of("dependency", p.value().value())));
+	private void dependencyIsThere(EffectiveService service, Set<String> names, List<EffectiveService> all) {
+		service.parameter("depend").map(Parameter::value).filter(wanted -> !names.contains(wanted.value())).ifPresent(wanted -> {
+			List<String> instances = all.stream().filter(s -> s.design() instanceof Service written && wanted.value().equals("service:" + written.getName())).map(EffectiveService::id).toList();
+			report(Code.UNKNOWN_DEPENDENCY, wanted.origin().element(), DesignPackage.Literals.SETTING__VALUES, Arg.of("dependency", wanted.value()),
+					instances.isEmpty() ? "use service:NAME or vm:NAME" : "it runs per node, so name one instance: " + String.join(", ", instances));
+		});
 	}
 
 	private void recoveryIsPossible(EffectiveService service) {

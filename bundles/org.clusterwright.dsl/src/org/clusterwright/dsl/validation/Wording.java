@@ -5,7 +5,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
+import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.ResourceDefinition;
+import org.clusterwright.model.design.Section;
+import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.values.Spelling;
 import org.eclipse.emf.ecore.EClass;
 
 /** The field's words for the classes of the model, for messages. */
@@ -40,5 +45,20 @@ public final class Wording {
 			case "VmService" -> "vm";
 			default -> NEXT_WORD.matcher(type.getName()).replaceAll(" ").toLowerCase(Locale.ROOT);
 		};
+	}
+
+	/** What a user calls a kind of block: "totem", "the volume group", "the lvm resource". */
+	public static String block(Block block) {
+		return switch (block) {
+			case Section section -> String.valueOf(section.getName());
+			case ServiceResource resource -> "the " + resource.getType() + " resource";
+			case ResourceDefinition resource -> "the " + resource.getType() + " resource";
+			default -> "the " + kind(block.eClass());
+		};
+	}
+
+	/** The end of a message that names the nearest of some words; empty if none is near. */
+	public static String didYouMean(String written, Collection<String> words) {
+		return Spelling.nearest(written, words, 1).stream().findFirst().map(word -> "; did you mean " + word + "?").orElse("");
 	}
 }

@@ -15,6 +15,11 @@ import org.clusterwright.model.values.IpVersion;
 public record EffectiveNetwork(Network design, Effective<String> name, Effective<String> label, List<Effective<Cidr>> subnets, Effective<String> link,
 		Effective<String> carrier, Effective<String> device) {
 
+	/** What a sentence calls it after "the": its label, or "lan network". */
+	public String title() {
+		return design.getLabel() == null ? name.value() + " network" : label.value();
+	}
+
 	/** The IPv4 subnet, which is the one that the cluster's own traffic can use. */
 	public Optional<Effective<Cidr>> subnet() {
 		return subnet(IpVersion.V4);

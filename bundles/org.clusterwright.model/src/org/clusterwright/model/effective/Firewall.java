@@ -38,7 +38,7 @@ public final class Firewall {
 	public static final List<String> NFS_PORTS = List.of("mountd-port", "statd-port", "lockd-tcpport", "lockd-udpport");
 
 	/** The purpose of the ports that the firewall section lists. */
-	public static final String LISTED = "of the design";
+	public static final String LISTED = "custom";
 
 	private final EffectiveCluster cluster;
 	private final Map<Node, Map<EffectiveNode, Set<Integer>>> replication = new HashMap<>();

@@ -16,6 +16,7 @@ import org.eclipse.jface.viewers.DecorationOverlayIcon;
 import org.eclipse.jface.viewers.IDecoration;
 import org.eclipse.jface.viewers.IElementComparer;
 import org.eclipse.jface.viewers.ITreeContentProvider;
+import org.eclipse.jface.viewers.StructuredSelection;
 import org.eclipse.jface.viewers.StyledCellLabelProvider;
 import org.eclipse.jface.viewers.StyledString;
 import org.eclipse.jface.viewers.TreeViewer;
@@ -68,6 +69,9 @@ final class DesignsTree extends StyledCellLabelProvider implements ITreeContentP
 			show(List.of());
 			active = file;
 			list();
+			if (!viewer.getTree().isDisposed()) {
+				viewer.setSelection(new StructuredSelection(file.stream().toList()));
+			}
 		}
 	}
 

@@ -1,7 +1,11 @@
 package org.clusterwright.ui.export;
 
+import java.util.List;
+import java.util.Optional;
+
 import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
@@ -26,9 +30,10 @@ public final class ExportHandler extends AbstractHandler {
 	private static void export(OpenDesign design, Shell shell) {
 		ReadyDesign.orSay(design, shell, Messages.export_window).ifPresent(ready -> {
 			ParsedDesign parsed = ready.snapshot().design();
-			if (parsed.exportBlocker().isPresent()) {
-				MessageDialog.openError(shell, Messages.export_window, BundleExport.whyIncomplete(parsed).orElseThrow());
-				design.reveal(parsed.exportBlocker().get().place());
+			Optional<Finding> blocker = parsed.exportBlocker(List.of());
+			if (blocker.isPresent() && ready.plan().trees().stream().allMatch(tree -> parsed.exportBlocker(List.of(tree.name())).isPresent())) {
+				MessageDialog.openError(shell, Messages.export_window, BundleExport.whyIncomplete(parsed, List.of()).orElseThrow());
+				design.reveal(blocker.get().place());
 				return;
 			}
 			WizardDialog dialog = new WizardDialog(shell, ExportWizard.of(ready));

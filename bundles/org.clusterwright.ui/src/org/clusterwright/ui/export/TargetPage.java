@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.clusterwright.core.bundle.BundleFormat;
+import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.core.plan.NodeTree;
+import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.PathField;
 import org.clusterwright.ui.design.DesignFiles;
@@ -72,7 +74,10 @@ final class TargetPage extends WizardPage {
 		Map<BundleFormat, String> titles = new EnumMap<>(BundleFormat.class);
 		titles.put(BundleFormat.TAR_GZ, Messages.export_formatTar);
 		titles.put(BundleFormat.DIRECTORY, Messages.export_formatDirectory);
-		titles.put(BundleFormat.RPM, Messages.export_formatRpm);
+		if (design.snapshot().effective().orElseThrow().stack().packaging().format() == Packaging.Format.RPM) {
+			titles.put(BundleFormat.RPM, Messages.export_formatRpm);
+		}
+		format = titles.containsKey(format) ? format : BundleFormat.TAR_GZ;
 		titles.forEach((value, title) -> {
 			Button button = new Button(group, SWT.RADIO);
 			button.setText(title);
@@ -96,9 +101,10 @@ final class TargetPage extends WizardPage {
 		GridDataFactory.fillDefaults().grab(true, true).span(2, 1).hint(SWT.DEFAULT, height).applyTo(nodeTable);
 		for (NodeTree tree : design.plan().trees()) {
 			TableItem item = new TableItem(nodeTable, SWT.NONE);
-			item.setText(NLS.bind(Messages.export_node, tree.name(), tree.files().size()));
+			boolean complete = design.snapshot().design().exportBlocker(List.of(tree.name())).isEmpty();
+			item.setText(NLS.bind(complete ? Messages.export_node : Messages.export_nodeIncomplete, tree.name(), tree.files().size()));
 			item.setData(tree.name());
-			item.setChecked(true);
+			item.setChecked(complete);
 		}
 		nodeTable.addListener(SWT.Selection, e -> check());
 	}
@@ -106,7 +112,8 @@ final class TargetPage extends WizardPage {
 	private void check() {
 		List<String> checked = Arrays.stream(nodeTable.getItems()).filter(TableItem::getChecked).map(i -> (String) i.getData()).toList();
 		nodes = checked.size() == nodeTable.getItemCount() ? List.of() : checked;
-		Optional<String> problem = directory.complaintOfTarget().or(packages::complaintOfDirectory).or(() -> checked.isEmpty() ? Optional.of(Messages.export_noNodes) : Optional.empty());
+		Optional<String> problem = directory.complaintOfTarget().or(packages::complaintOfDirectory).or(() -> checked.isEmpty() ? Optional.of(Messages.export_noNodes) : Optional.empty())
+				.or(() -> BundleExport.whyIncomplete(design.snapshot().design(), nodes));
 		setErrorMessage(problem.orElse(null));
 		setPageComplete(problem.isEmpty());
 		setMessage(nodes.isEmpty() ? null : Messages.export_someNodes, INFORMATION);

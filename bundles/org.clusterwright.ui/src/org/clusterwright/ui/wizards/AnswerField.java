@@ -8,6 +8,7 @@ import org.clusterwright.core.start.MacTable;
 import org.clusterwright.core.start.NewDesignReview;
 import org.clusterwright.core.start.Question;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.ui.TypeAhead;
 import org.eclipse.jface.fieldassist.ControlDecoration;
 import org.eclipse.jface.fieldassist.FieldDecorationRegistry;
 import org.eclipse.swt.SWT;
@@ -65,6 +66,7 @@ final class AnswerField {
 				answer(question.choices().get(combo.getSelectionIndex()).value());
 			}
 		});
+		TypeAhead.on(combo);
 		// Scrolling the page must not change an answer.
 		combo.addListener(SWT.MouseVerticalWheel, e -> e.doit = false);
 		return combo;

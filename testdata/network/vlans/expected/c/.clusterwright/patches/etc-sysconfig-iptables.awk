@@ -15,9 +15,9 @@ function block() {
 	print "-A INPUT -s 10.20.0.0/16 -p tcp -m tcp --dport 16851 -m comment --comment \"clusterwright: modclusterd\" -j ACCEPT"
 	print "-A INPUT -s 10.10.0.2 -p tcp -m tcp --dport 7790 -m comment --comment \"clusterwright: DRBD\" -j ACCEPT"
 	print "-A INPUT -s 10.20.0.0/16 -p tcp -m tcp --dport 22 -m comment --comment \"clusterwright: ssh\" -j ACCEPT"
-	print "-A INPUT -p tcp -m tcp --dport 80 -m comment --comment \"clusterwright: of the design\" -j ACCEPT"
-	print "-A INPUT -p tcp -m tcp --dport 5900:5999 -m comment --comment \"clusterwright: of the design\" -j ACCEPT"
-	print "-A INPUT -p udp -m udp --dport 161 -m comment --comment \"clusterwright: of the design\" -j ACCEPT"
+	print "-A INPUT -p tcp -m tcp --dport 80 -m comment --comment \"clusterwright: custom\" -j ACCEPT"
+	print "-A INPUT -p tcp -m tcp --dport 5900:5999 -m comment --comment \"clusterwright: custom\" -j ACCEPT"
+	print "-A INPUT -p udp -m udp --dport 161 -m comment --comment \"clusterwright: custom\" -j ACCEPT"
 	print "-A INPUT -p tcp --dport 8084 -m comment --comment \"luci \\ web\" -j ACCEPT"
 	print ENDING
 }

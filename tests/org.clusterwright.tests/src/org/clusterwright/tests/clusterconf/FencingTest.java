@@ -146,8 +146,8 @@ class FencingTest {
 		fails("missing-fence-parameter", device("ipaddr x  login y  passwd secret z").replace("port 1", "action off"));
 		passes("missing-fence-parameter", device("ipaddr x  login y  passwd secret z"));
 		passes("missing-fence-parameter", device("ipaddr x  login y  identity_file /root/.ssh/id_rsa"));
-		fails("missing-fence-parameter", "fence-device d per node agent fence_ipmilan { login x }\nnode a { method m { call d } }");
-		passes("missing-fence-parameter", "fence-device d per node agent fence_ipmilan { login x }\nnode a { bmc 10.0.0.1 method m { call d } }");
+		fails("bmc-missing", "fence-device d per node agent fence_ipmilan { login x }\nnode a { method m { call d } }");
+		passes("bmc-missing", "fence-device d per node agent fence_ipmilan { login x }\nnode a { bmc 10.0.0.1 method m { call d } }");
 		fails("fence-value", device("power_wait 5"));
 		fails("fence-value", device("ipport many"));
 		fails("fence-value", "fence-device d agent fence_ipmilan { auth sha }\nnode a { method m { call d } }");

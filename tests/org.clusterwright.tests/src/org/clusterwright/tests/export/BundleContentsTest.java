@@ -137,7 +137,7 @@ class BundleContentsTest {
 		assertTrue(written.warnings().contains("rgmanager.rpm is for ppc64le and is left out; the nodes are EL6 on x86_64"), written.warnings().toString());
 		Path node = Exports.unpacked(out().resolve("an-node02.tar.gz"), "tar").resolve("an-node02");
 		String list = Files.readString(node.resolve("packages.txt"));
-		assertTrue(list.contains("present: cman-3.0.12.1-68.el6.x86_64.rpm\n") && list.contains("present: das ist für später.rpm\n"), list);
+		assertTrue(list.contains(" included: cman-3.0.12.1-68.el6.x86_64.rpm\n") && list.contains(" included: das ist für später.rpm\n"), list);
 		assertTrue(list.contains("# Also in packages/:\ncorosync          corosync-1.4.7-6.el6.x86_64.rpm\nvim-enhanced      vim-enhanced-7.4.629-5.el6.x86_64.rpm\n"), list);
 		assertEquals(Files.readAllBytes(packages.resolve("das ist für später.rpm")).length, Files.size(node.resolve("packages/das ist für später.rpm")));
 		assertFalse(Files.exists(node.resolve("packages/README")));

@@ -413,6 +413,7 @@ record FixCase(String rule, String text, String expected) {
 		all.add(three("runs-without-disk", "vm db in hv2_hv3 {", "vm db in hv2_hv3 {", "vm db {"));
 		all.add(two("needs-dual-primary", "on sda5 {\n            dual-primary\n", "        dual-primary\n", ""));
 		all.add(two("guests-apart", "vm vm2 in primary_n01", "on r1 prefers an-node01", "on r1", "vm vm2 in primary_n01", "vm vm2 in primary_n02"));
+		all.add(two("guest-prefers-elsewhere", "vm vm2 in primary_n01", "guest vm2 {", "guest vm2 prefers an-node01 {", "vm vm2 in primary_n01", "vm vm2 in primary_n02"));
 		all.add(two("guest-preference/domain", "vm vm2 in primary_n01", "vm vm2 in primary_n01", "vm vm2 in primary_n02"));
 		all.add(two("dependency-stays", "vm vm1 in primary_n01 { recovery restart  autostart no }", "vm vm1 in primary_n01 { recovery restart  autostart no }", "vm vm1 in primary_n01 { recovery restart  autostart no  depend service:storage_n01 }"));
 		all.add(two("exclusive-nowhere", "vm vm1 in primary_n01 { recovery restart  autostart no }", "vm vm1 in primary_n01 { recovery restart  autostart no }", "vm vm1 in primary_n01 { recovery restart  autostart no  exclusive yes }"));

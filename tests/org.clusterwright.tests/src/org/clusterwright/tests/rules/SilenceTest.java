@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.cli.Main;
+import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.dsl.ide.EditResult;
+import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.dsl.ide.fixes.QuickFix;
 import org.clusterwright.dsl.ide.fixes.QuickFixes;
@@ -70,6 +72,9 @@ class SilenceTest {
 		assertTrue(said.contains("warning nic-without-mac") && said.contains("notes not shown") && !said.contains("drbd-rate"), said);
 		assertTrue(run(1, design, "export", folder.resolve("site")).contains("Cannot export"));
 		assertFalse(Files.exists(folder.resolve("site")));
+		ParsedDesign oneLacksAMac = Designs.LANGUAGE.validate(Designs.tutorial().replaceFirst(" mac 00:\\S+", ""));
+		assertTrue(BundleExport.whyIncomplete(oneLacksAMac, List.of("an-node01")).isPresent());
+		assertTrue(BundleExport.whyIncomplete(oneLacksAMac, List.of("an-node02")).isEmpty());
 	}
 
 	@Test

@@ -36,7 +36,7 @@ class BootServicesTest {
 		String group = "volume-group vg0 on r0 { volume v 1GiB }\n";
 		assertEquals("off: No service starts it. Start it manually, after cman and before rgmanager.", boot(STORAGE + group, "clvmd"));
 		assertEquals("off: rgmanager starts it.", boot(STORAGE + group + "service s { start script drbd { start script clvmd } }", "clvmd"));
-		assertEquals("on: No service starts it, and the cluster starts at boot.", boot(STORAGE + group + "boot-services { cman yes }", "drbd"));
+		assertEquals("on: It starts at boot with the cluster, because no cluster service manages it.", boot(STORAGE + group + "boot-services { cman yes }", "drbd"));
 		assertEquals("on: Its resources come up as Secondary, which needs no cluster.", boot(STORAGE.replace("dual-primary", ""), "drbd"));
 		String init = "volume-group vg0 on r0 { volume v 1GiB gfs2 v mount /v { mounted-by init } }\n";
 		assertEquals("on: It holds a file system that is mounted at boot.", boot(STORAGE + init, "drbd"));
@@ -48,8 +48,8 @@ class BootServicesTest {
 		String services = "node a id 1\nservice w { start apache www  start nfsexport e { start nfsclient c }  start script app }";
 		assertEquals("off: rgmanager starts it.", boot(services, "httpd"));
 		assertEquals("off: rgmanager starts it.", boot(services, "app"));
-		assertEquals("on: A cluster service needs it to be running.", boot(services, "nfs"));
-		assertEquals("on: nfs needs it.", boot(services, "rpcbind"));
+		assertEquals("on: A cluster service depends on it.", boot(services, "nfs"));
+		assertEquals("on: Required by nfs.", boot(services, "rpcbind"));
 		assertEquals("on: It provides the device name of the shared disk.", boot("node a id 1\nvolume-group san on /dev/mapper/mpathb", "multipathd"));
 	}
 

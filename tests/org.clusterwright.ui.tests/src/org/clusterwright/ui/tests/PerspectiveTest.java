@@ -18,7 +18,6 @@ import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Menu;
 import org.eclipse.swt.widgets.MenuItem;
 import org.eclipse.swt.widgets.Tree;
-import org.eclipse.swt.widgets.TreeItem;
 import org.eclipse.ui.IPageLayout;
 import org.eclipse.ui.IViewPart;
 import org.eclipse.ui.PlatformUI;
@@ -46,12 +45,12 @@ class PerspectiveTest {
 	}
 
 	@Test
-	void theGroupsOfProblemsAreOpenUntilTheUserClosesThem() throws Exception {
+	void problemsAreNotHiddenInGroups() throws Exception {
 		Workbench.tutorial("groups");
 		IViewPart problems = Workbench.page().showView(IPageLayout.ID_PROBLEM_VIEW);
 		Tree tree = (Tree) ((Viewer) problems.getSite().getSelectionProvider()).getControl();
-		assertTrue(Workbench.until(() -> tree.getItemCount() > 1 && Arrays.stream(tree.getItems()).allMatch(TreeItem::getExpanded)), "closed");
-		assertTrue(Arrays.stream(tree.getItems()).allMatch(i -> i.getItemCount() > 0 && !i.getItem(0).getText().isBlank()), "empty");
+		assertTrue(Workbench.until(() -> tree.getItemCount() > 1 && !tree.getItem(0).getText().isBlank()), "empty");
+		assertTrue(Arrays.stream(tree.getItems()).allMatch(i -> i.getItemCount() == 0), "grouped");
 	}
 
 	@Test

@@ -31,7 +31,7 @@ record FencedLog(RunbookCluster site) implements FenceLog {
 				List.of("`fenced` waits before it acts", Timings.seconds(t.postFailDelay()), "`post_fail_delay`"),
 				List.of("**the first agent is called, after at most**", "**" + Timings.seconds(t.untilFencing()) + "**", t.token() + " + " + t.consensus() + " + "
 						+ t.postFailDelay() + " ms")));
-		out.text("The agents add their own time. The tutorial measured 14 and 15 seconds for a reset by IPMI, and 23 seconds when IPMI failed first and the PDU succeeded. The limits "
+		out.text("The agents add their own time. Expect about 15 seconds for a reset by IPMI, and about 25 when IPMI fails first and a PDU takes over. The limits "
 				+ "below are the agents' own timeouts. When a method fails `fenced` tries the next, and after the last one it starts over.");
 	}
 

@@ -1,6 +1,7 @@
 package org.clusterwright.dsl.ide.assist;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -171,8 +172,9 @@ public final class HeadProposals {
 
 	private Suggestion resource(String type) {
 		ResourceAgents.ResourceAgent agent = effective.catalog().resourceAgents().of(type).orElseThrow();
-		return Suggestion.of(type, "resource agent", "Its name is the attribute " + agent.primary() + ".\n"
-				+ (agent.required().isEmpty() ? "" : "Needs: " + String.join(", ", agent.required()) + "\n") + "Source: " + effective.stack().programs().services() + "'s " + type + ".sh");
+		String runs = effective.catalog().resourceAgents().agentName(type).orElse("resource agent");
+		return Suggestion.of(type, runs, "Syntax: " + type + " " + agent.primary().toUpperCase(Locale.ROOT) + (agent.parameters().isEmpty() ? "" : " { PARAMETER VALUE }")
+				+ (agent.required().isEmpty() ? "" : "\nRequired parameters: " + String.join(", ", agent.required())));
 	}
 
 	private List<Suggestion> resourceNames(EObject model) {

@@ -19,6 +19,7 @@ import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.DomainMember;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.FailoverDomain;
+import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
@@ -54,6 +55,7 @@ final class PlacementFixes {
 			of(Code.NEEDS_DUAL_PRIMARY, p -> p.change(DrbdResource.class, "Add 'dual-primary'", r -> Insertions.put(r, MAKE.createDualPrimary()))),
 			of(Code.GUESTS_APART, p -> p.effective().services().all().stream().filter(s -> s.isVm() && s.name().value().equals(p.arg("other"))).limit(1).flatMap(s -> prefer(p, s.preferred()))),
 			also(Code.GUEST_PREFERENCE, "domain", p -> prefer(p, p.effective().nodes().stream().filter(n -> n.name().value().equals(p.arg("node"))).findFirst())),
+			of(Code.GUEST_PREFERS_ELSEWHERE, p -> prefer(p, p.effective().nodes().stream().filter(n -> n.name().value().equals(p.arg("node"))).findFirst())),
 			removing(Code.DEPENDENCY_STAYS, "Remove 'depend'"),
 			removing(Code.EXCLUSIVE_NOWHERE, "Remove 'exclusive'"));
 
@@ -184,7 +186,8 @@ final class PlacementFixes {
 
 	/** Another failover domain of the same nodes, which prefers the one given. */
 	private static Stream<Cure> prefer(Problem problem, Optional<EffectiveNode> node) {
-		VmService vm = problem.at(VmService.class).orElse(null);
+		VmService vm = problem.at(VmService.class)
+				.or(() -> problem.at(Guest.class).flatMap(g -> Statements.all(problem.cluster(), VmService.class).stream().filter(v -> v.getGuest() == g).findFirst())).orElse(null);
 		List<EffectiveDomain> domains = problem.effective().services().domains().stream().filter(d -> d.design() instanceof FailoverDomain).toList();
 		Optional<EffectiveDomain> now = domains.stream().filter(d -> vm != null && d.design() == vm.getDomain()).findFirst();
 		return now.stream().flatMap(n -> domains.stream().filter(d -> d.preferred().equals(node) && new HashSet<>(d.nodes()).equals(new HashSet<>(n.nodes()))))

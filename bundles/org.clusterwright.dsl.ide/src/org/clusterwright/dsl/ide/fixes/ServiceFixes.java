@@ -13,11 +13,10 @@ import org.clusterwright.model.design.DomainMember;
 import org.clusterwright.model.design.FailoverDomain;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.ResourceDefinition;
-import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Setting;
-import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.values.Spelling;
@@ -74,9 +73,7 @@ final class ServiceFixes {
 	}
 
 	private static Stream<Cure> dependency(Problem problem) {
-		Stream<String> services = Statements.all(problem.cluster(), Service.class).stream().map(s -> "service:" + s.getName());
-		Stream<String> guests = Statements.all(problem.cluster(), VmService.class).stream().filter(v -> v.getGuest() != null).map(v -> "vm:" + v.getGuest().getName());
-		List<String> names = Stream.concat(services, guests).toList();
+		List<String> names = problem.effective().services().all().stream().map(EffectiveService::id).toList();
 		String written = problem.arg("dependency").matches("(service|vm):.*") ? problem.arg("dependency") : "service:" + problem.arg("dependency");
 		return Spelling.nearestOrAny(written, names, MOST).stream().flatMap(n -> problem.change(Setting.class, "Change to '" + n + "'", s -> Parameters.set(s, n)));
 	}

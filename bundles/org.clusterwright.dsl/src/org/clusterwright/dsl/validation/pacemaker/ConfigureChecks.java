@@ -101,7 +101,8 @@ public class ConfigureChecks extends DslChecks {
 			element.attributes().forEach((name, value) -> {
 				problem(element, name, value, ids).ifPresent(why -> invalid(value.origin(), title(element), why));
 				if ((name.equals("node") || name.equals("target")) && !nodes.contains(value.value())) {
-					at(Code.CONFIG_UNKNOWN_NODE, value.origin(), value.value());
+					at(Code.CONFIG_UNKNOWN_NODE, value.origin(), value.value(),
+							nodes.stream().filter(n -> n.startsWith(value.value() + ".")).sorted().findFirst().map(n -> "; use its full host name, " + n).orElse(""));
 				}
 			});
 			literalPassword(element);

@@ -84,9 +84,9 @@ final class InitScripts implements BootServices {
 	private void programs(Map<String, Service> services) {
 		for (ServicePrograms.Used used : cluster.servicePrograms().all()) {
 			String script = used.program().script();
-			used.program().beside().forEach(b -> services.putIfAbsent(b, new Service(b, new Effective<>(true, used.origin()), script + " needs it.", true)));
+			used.program().beside().forEach(b -> services.putIfAbsent(b, new Service(b, new Effective<>(true, used.origin()), "Required by " + script + ".", true)));
 			services.putIfAbsent(script, new Service(script, new Effective<>(used.mustRun(), used.origin()),
-					used.mustRun() ? "A cluster service needs it to be running." : "rgmanager starts it.", used.mustRun()));
+					used.mustRun() ? "A cluster service depends on it." : "rgmanager starts it.", used.mustRun()));
 		}
 	}
 
@@ -116,7 +116,7 @@ final class InitScripts implements BootServices {
 			add(services, script, on(cluster.design()), "Its resources come up as Secondary, which needs no cluster.");
 		} else {
 			Effective<Boolean> cman = atBoot("cman", node);
-			add(services, script, cman, cman.value() ? "No service starts it, and the cluster starts at boot." : "No service starts it. Start it manually, after cman and before rgmanager.");
+			add(services, script, cman, cman.value() ? "It starts at boot with the cluster, because no cluster service manages it." : "No service starts it. Start it manually, after cman and before rgmanager.");
 		}
 	}
 

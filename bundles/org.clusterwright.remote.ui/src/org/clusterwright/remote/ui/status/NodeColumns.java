@@ -3,6 +3,7 @@ package org.clusterwright.remote.ui.status;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterwright.core.status.StatusTable;
@@ -51,7 +52,7 @@ final class NodeColumns {
 		for (int i = 0; i < next.rows().size(); i++) {
 			// Usually only the load has changed.
 			if (i >= before.size() || !before.get(i).equals(next.rows().get(i))) {
-				fill(table.getItem(i), next.rows().get(i));
+				icons(table.getItem(i), next.rows().get(i));
 			}
 		}
 		widths();
@@ -65,19 +66,17 @@ final class NodeColumns {
 		nodes.forEach(n -> new TableColumn(table, SWT.NONE).setText(n.replace("&", "&&")));
 	}
 
-	private static void fill(TableItem item, Row row) {
-		item.setText(0, row.label());
+	private static void icons(TableItem item, Row row) {
 		for (int i = 0; i < row.cells().size(); i++) {
 			Cell cell = row.cells().get(i);
-			item.setText(i + 1, cell.text());
 			Optional<Image> icon = cell.worst().filter(w -> w != Severity.INFO).map(Icons::of);
 			item.setImage(i + 1, icon.orElse(null));
 		}
 	}
 
-	/** As wide as their texts, as far as that keeps the last node in sight. */
+	/** As wide as their texts, as far as that keeps the last node in sight; longer texts wrap. */
 	private void widths() {
-		if (shown == null || table.getClientArea().width == 0) {
+		if (shown == null) {
 			return;
 		}
 		GC gc = new GC(table);
@@ -87,6 +86,7 @@ final class NodeColumns {
 		boolean scrolls = least * (shown.nodes().size() + 1) > table.getClientArea().width;
 		label = scrolls ? label : Math.min(label, table.getClientArea().width / 3);
 		set(table.getColumn(0), label);
+		wrap(0, label - MARGIN / 2, Row::label);
 		int[] wanted = IntStream.range(0, shown.nodes().size()).map(node -> widest(gc, node) + MARGIN).toArray();
 		gc.dispose();
 		int room = table.getClientArea().width - label;
@@ -95,8 +95,24 @@ final class NodeColumns {
 		for (int node : IntStream.range(0, wanted.length).boxed().sorted(Comparator.comparing(n -> wanted[n])).toList()) {
 			int width = scrolls ? wanted[node] : Math.max(least, Math.min(wanted[node], room / left--));
 			set(table.getColumn(node + 1), width);
+			wrap(node + 1, width - MARGIN, row -> row.cells().get(node).text());
 			room -= width;
 		}
+	}
+
+	/** GTK shows line breaks in cells, but does not wrap by itself. */
+	private void wrap(int column, int width, Function<Row, String> texts) {
+		GC gc = new GC(table);
+		for (int i = 0; i < shown.rows().size(); i++) {
+			String wrapped = Stream.of(texts.apply(shown.rows().get(i)).split(" ")).reduce((text, word) -> {
+				String lastLine = text.substring(text.lastIndexOf('\n') + 1);
+				return text + (gc.textExtent(lastLine + " " + word).x > width ? "\n" : " ") + word;
+			}).orElse("");
+			if (!table.getItem(i).getText(column).equals(wrapped)) {
+				table.getItem(i).setText(column, wrapped);
+			}
+		}
+		gc.dispose();
 	}
 
 	private int widest(GC gc, int node) {

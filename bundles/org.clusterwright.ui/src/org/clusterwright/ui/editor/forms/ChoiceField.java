@@ -10,6 +10,7 @@ import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.model.effective.Effective;
+import org.clusterwright.ui.TypeAhead;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
@@ -32,6 +33,7 @@ final class ChoiceField implements Field {
 		combo = new Combo(frame.section().grid(), SWT.READ_ONLY | SWT.DROP_DOWN);
 		frame.section().toolkit().adapt(combo, true, false);
 		frame.hold(combo, this);
+		TypeAhead.on(combo);
 		combo.addListener(SWT.Selection, e -> apply());
 		combo.addListener(SWT.Traverse, e -> {
 			if (e.detail == SWT.TRAVERSE_ESCAPE && hasTyping()) {

@@ -20,7 +20,6 @@ import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.jface.viewers.ColumnViewerEditor;
 import org.eclipse.jface.viewers.ColumnViewerEditorActivationEvent;
 import org.eclipse.jface.viewers.ColumnViewerEditorActivationStrategy;
-import org.eclipse.jface.viewers.ColumnWeightData;
 import org.eclipse.jface.viewers.FocusCellOwnerDrawHighlighter;
 import org.eclipse.jface.viewers.IStructuredSelection;
 import org.eclipse.jface.viewers.StructuredSelection;
@@ -39,8 +38,6 @@ import org.eclipse.ui.PlatformUI;
  * row. Buttons and keys come by {@link ElementActions}. Sections may show the selected element: {@code section(column, title, tree::selected)}.
  */
 public final class ElementTree implements Field {
-	/** In the first column: the picture and what opens a row. */
-	private static final int ICON_ROOM = 24;
 	/** What a tree takes at least; a wider one scrolls where there is no room. */
 	private static final int LEAST_CHARACTERS = 30;
 
@@ -164,10 +161,9 @@ public final class ElementTree implements Field {
 			cells.add(made);
 			shown.setLabelProvider(made.labels());
 			shown.setEditingSupport(made.editing(viewer));
-			int least = FormSection.characters(viewer.getTree(), Math.max(column.characters(), column.title().length() + 3)) + 16 + (cells.size() == 1 ? ICON_ROOM : 0);
-			layout.setColumnData(shown.getColumn(), new ColumnWeightData(column.characters(), least, true));
 			viewerColumns.add(shown);
 		}
+		ColumnWidths.fit(viewer.getTree(), columns, layout);
 		int width = columns.stream().mapToInt(c -> FormSection.characters(viewer.getTree(), c.characters()) + 16).sum();
 		((GridData) frame.getLayoutData()).widthHint = Math.min(width + 24, FormSection.characters(viewer.getTree(), LEAST_CHARACTERS));
 		signature = List.of();
@@ -374,6 +370,8 @@ public final class ElementTree implements Field {
 			} else {
 				viewer.setExpandedElements(expanded);
 			}
+			ColumnWidths.fit(viewer.getTree(), columns, layout);
+			frame.layout();
 		} finally {
 			viewer.getTree().setRedraw(true);
 			refreshing = false;

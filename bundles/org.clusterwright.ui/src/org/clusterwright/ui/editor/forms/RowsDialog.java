@@ -12,6 +12,7 @@ import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.ui.AreaDialog;
 import org.clusterwright.ui.Messages;
+import org.clusterwright.ui.TypeAhead;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.osgi.util.NLS;
@@ -27,6 +28,7 @@ final class RowsDialog extends AreaDialog {
 	private final DesignFormPage page;
 	private final List<EObject> rows;
 	private final List<ElementColumn> columns;
+	/** Each gives the new value, or an empty one if it is unchanged. */
 	private final Map<ElementColumn, Supplier<String>> fields = new LinkedHashMap<>();
 
 	RowsDialog(ElementTree tree) {
@@ -57,16 +59,22 @@ final class RowsDialog extends AreaDialog {
 	private Control field(Composite area, ElementColumn column) {
 		Property property = column.property().orElseThrow();
 		List<String> choices = property.choices(rows.getFirst());
+		List<String> values = rows.stream().map(row -> property.written(row).orElse("")).distinct().toList();
+		String shared = values.size() == 1 ? values.getFirst() : "";
 		if (choices.isEmpty()) {
 			Text text = new Text(area, SWT.BORDER);
-			text.setMessage(rows.stream().flatMap(row -> property.written(row).stream()).distinct().collect(Collectors.joining(", ")));
-			fields.put(column, text::getText);
+			text.setText(shared);
+			text.selectAll();
+			text.setMessage(values.stream().filter(v -> !v.isEmpty()).collect(Collectors.joining(", ")));
+			fields.put(column, () -> text.getText().equals(shared) ? "" : text.getText());
 			return text;
 		}
 		Combo combo = new Combo(area, SWT.READ_ONLY);
 		combo.add("");
 		choices.forEach(combo::add);
-		fields.put(column, combo::getText);
+		combo.select(combo.indexOf(shared));
+		TypeAhead.on(combo);
+		fields.put(column, () -> combo.getText().equals(shared) ? "" : combo.getText());
 		return combo;
 	}
 

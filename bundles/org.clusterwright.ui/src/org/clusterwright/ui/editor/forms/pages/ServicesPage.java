@@ -9,6 +9,7 @@ import static org.clusterwright.model.design.DesignPackage.Literals.GUEST_NIC__B
 import static org.clusterwright.model.design.DesignPackage.Literals.GUEST_NIC__MAC;
 import static org.clusterwright.model.design.DesignPackage.Literals.GUEST__PREFERS;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,8 +26,11 @@ import org.clusterwright.model.design.FailoverDomain;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
 import org.clusterwright.model.design.GuestNic;
+import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveGuest;
+import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.ElementActions;
@@ -42,6 +46,9 @@ import org.eclipse.swt.widgets.Composite;
 
 /** Guests, where services may run, and the services themselves. */
 public final class ServicesPage extends DesignFormPage {
+	private final List<FormSection> guestSections = new ArrayList<>();
+	private List<Composite> columns;
+	private boolean ordered;
 	private ElementTree guests;
 	private ElementTree domains;
 	private ServiceSections services;
@@ -54,11 +61,12 @@ public final class ServicesPage extends DesignFormPage {
 	protected void fill(Composite body) {
 		Composite left = column(body, 1);
 		guests(section(left, FormMessages.services_guests));
-		guest(section(left, FormMessages.services_guest, () -> guests.selected()));
-		disks(section(left, FormMessages.services_disks, () -> guests.selected()));
-		nics(section(left, FormMessages.services_nics, () -> guests.selected()));
-		new ParameterTable(section(left, FormMessages.services_guestParameters, () -> guests.selected()), "guest-parameters");
+		guest(guestSection(left, FormMessages.services_guest));
+		disks(guestSection(left, FormMessages.services_disks));
+		nics(guestSection(left, FormMessages.services_nics));
+		new ParameterTable(guestSection(left, FormMessages.services_guestParameters), "guest-parameters");
 		Composite right = column(body, 1);
+		columns = List.of(left, right);
 		services = new ServiceSections(this, right);
 		domains(section(right, FormMessages.services_domains));
 		domain(section(right, FormMessages.services_domain, () -> domains.selected()));
@@ -66,13 +74,33 @@ public final class ServicesPage extends DesignFormPage {
 		services.definitions(right);
 	}
 
+	private FormSection guestSection(Composite column, String title) {
+		guestSections.add(section(column, title, () -> guests.selected()));
+		return guestSections.getLast();
+	}
+
 	@Override
 	protected void refreshed(FormState state) {
 		services.showSections();
+		boolean hasGuests = Statements.first(state.cluster(), Guest.class).isPresent();
+		// Decided once, so that adding the first guest moves nothing.
+		if (!ordered && !hasGuests) {
+			columns.getLast().moveAbove(columns.getFirst());
+		}
+		ordered = true;
+		if (guestSections.stream().map(section -> section.setShown(hasGuests)).toList().contains(true)) {
+			getManagedForm().reflow(true);
+		}
 	}
 
 	private static Property prefers() {
-		return ReferenceProperty.of(GUEST__PREFERS).derivedBy((c, o) -> o instanceof Guest g ? c.guests().of(g).flatMap(e -> e.preferred()).map(n -> n.map(v -> v.name().value())) : Optional.empty());
+		return ReferenceProperty.of(GUEST__PREFERS).derivedBy((c, o) -> o instanceof Guest g ? preferred(c, g).map(n -> n.map(v -> v.name().value())) : Optional.empty());
+	}
+
+	private static Optional<Effective<EffectiveNode>> preferred(EffectiveCluster cluster, Guest guest) {
+		return cluster.guests().of(guest).flatMap(EffectiveGuest::preferred).or(() -> cluster.services().all().stream()
+				.filter(s -> s.design() instanceof VmService vm && vm.getGuest() == guest).flatMap(s -> s.preferred().stream()).findFirst()
+				.map(node -> Effective.derived(node, guest, "the first choice of its failover domain")));
 	}
 
 	private void guests(FormSection section) {

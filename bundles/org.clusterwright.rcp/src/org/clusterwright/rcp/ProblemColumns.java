@@ -1,17 +1,12 @@
 package org.clusterwright.rcp;
 
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.jface.viewers.TreeViewer;
 import org.eclipse.swt.SWT;
-import org.eclipse.swt.widgets.Event;
-import org.eclipse.swt.widgets.Item;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeColumn;
-import org.eclipse.swt.widgets.TreeItem;
 import org.eclipse.ui.IPageLayout;
 import org.eclipse.ui.IPartListener2;
 import org.eclipse.ui.IViewPart;
@@ -19,16 +14,16 @@ import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.IWorkbenchPartReference;
 import org.eclipse.ui.IWorkbenchWindow;
 
-/** Opens the groups of the Problems view, which the platform begins with closed, so that a finding is one click away. A group that the user closes stays closed. */
-final class ExpandedProblems implements IPartListener2 {
-	private static final String FOLLOWED = "org.clusterwright.expanded";
+/** Gives the messages in the Problems view all the room there is: the view is small, and its columns need no titles. */
+final class ProblemColumns implements IPartListener2 {
+	private static final String FOLLOWED = "org.clusterwright.fitted";
 	private static final Map<String, Integer> COLUMN_CHARACTERS = Map.of("Resource", 20, "Location", 11, "Path", 0, "Type", 0);
 
-	private ExpandedProblems() {
+	private ProblemColumns() {
 	}
 
 	static void keep(IWorkbenchWindow window) {
-		window.getPartService().addPartListener(new ExpandedProblems());
+		window.getPartService().addPartListener(new ProblemColumns());
 		for (IWorkbenchPage page : window.getPages()) {
 			follow(page.findView(IPageLayout.ID_PROBLEM_VIEW));
 		}
@@ -46,20 +41,10 @@ final class ExpandedProblems implements IPartListener2 {
 			return;
 		}
 		Tree tree = viewer.getTree();
-		Set<String> closed = new HashSet<>();
-		tree.setData(FOLLOWED, closed);
+		tree.setData(FOLLOWED, true);
+		tree.setHeaderVisible(false);
 		tree.addListener(SWT.Resize, e -> tree.getDisplay().asyncExec(() -> widenMessage(tree)));
 		tree.getDisplay().asyncExec(() -> widenMessage(tree));
-		tree.addListener(SWT.Collapse, e -> closed.add(group((Item) e.item)));
-		tree.addListener(SWT.Expand, e -> closed.remove(group((Item) e.item)));
-		// The view makes its groups anew whenever a marker changes, and tells nobody.
-		tree.addListener(SWT.Paint, e -> {
-			for (TreeItem item : tree.getItems()) {
-				if (item.getItemCount() > 0 && !item.getExpanded() && !closed.contains(group(item))) {
-					tree.getDisplay().asyncExec(() -> expand(viewer, item, closed));
-				}
-			}
-		});
 	}
 
 	/** The platform cuts the message short to make room for the workspace path and the marker type, which mean nothing here. */
@@ -75,21 +60,5 @@ final class ExpandedProblems implements IPartListener2 {
 			rest -= column.getWidth();
 		}
 		tree.getColumn(0).setWidth(Math.max(rest, tree.getClientArea().width * 2 / 3));
-	}
-
-	private static void expand(TreeViewer viewer, TreeItem item, Set<String> closed) {
-		if (!item.isDisposed() && !item.getExpanded() && !closed.contains(group(item))) {
-			viewer.expandToLevel(item.getData(), 1);
-			// As if the user had done it, so that the view keeps it.
-			Event event = new Event();
-			event.item = item;
-			viewer.getTree().notifyListeners(SWT.Expand, event);
-		}
-	}
-
-	/** "Warnings" of "Warnings (3 items)". */
-	private static String group(Item item) {
-		int count = item.getText().indexOf(" (");
-		return count < 0 ? item.getText() : item.getText().substring(0, count);
 	}
 }
