@@ -76,9 +76,9 @@ final class Stalls implements AutoCloseable {
 			began = 0;
 			worked = THREADS.getCurrentThreadCpuTime() - worked;
 			long took = System.nanoTime() - start;
-			longest = Math.max(longest, took);
-			if (worked > longestWork) {
-				longestWork = worked;
+			longestWork = Math.max(longestWork, worked);
+			if (took > longest) {
+				longest = took;
 				where = seen;
 			}
 			if (!more) {
