@@ -12,13 +12,14 @@ final class FrameClock {
 	private static final long FRAME = 16_000_000;
 	private static final int SHARE = 8;
 	/** One turn of the event loop paints no longer; who is left comes first in the next one. */
-	private static final long TURN = 8_000_000;
+	private static final long TURN = 2_000_000;
 	private static final long MILLI = 1_000_000;
 	/** On a machine that was busy with something else one frame may take long, and says nothing about the next. */
 	private static final long LONGEST = 200_000_000;
 	private static final String KEY = FrameClock.class.getName();
 
 	private final Display display;
+	private final Backpressure backpressure;
 	private final AtomicBoolean asked = new AtomicBoolean();
 	/** Guarded by itself. */
 	private final Deque<TerminalCanvas> waiting = new ArrayDeque<>();
@@ -27,6 +28,7 @@ final class FrameClock {
 
 	private FrameClock(Display display) {
 		this.display = display;
+		backpressure = new Backpressure(display);
 	}
 
 	/** The one of all terminals; to be asked for on the UI thread. */
@@ -48,6 +50,11 @@ final class FrameClock {
 		if ((first || canvas.awaitsAnswer()) && !display.isDisposed()) {
 			display.asyncExec(first ? this::begin : this::tickNow);
 		}
+	}
+
+	/** More output arrived before the last was painted. May briefly block the reading thread. */
+	void flooded() {
+		backpressure.apply();
 	}
 
 	private void begin() {
@@ -80,14 +87,17 @@ final class FrameClock {
 	private void tick() {
 		asked.set(false);
 		long start = System.nanoTime();
-		long now = start;
+		long painting = 0;
+		long cost = 0;
 		TerminalCanvas canvas = take();
 		while (canvas != null) {
 			canvas.frame();
-			now = System.nanoTime();
-			canvas = now - start < TURN ? take() : null;
+			// GTK paints later in the event loop, so the previous paint serves as an estimate.
+			painting += canvas.lastPaintNanos();
+			cost = System.nanoTime() - start + painting;
+			canvas = cost < TURN ? take() : null;
 		}
-		next = start + Math.clamp(SHARE * (now - start), FRAME, LONGEST);
+		next = start + Math.clamp(SHARE * cost, FRAME, LONGEST);
 		boolean more;
 		synchronized (waiting) {
 			more = !waiting.isEmpty();

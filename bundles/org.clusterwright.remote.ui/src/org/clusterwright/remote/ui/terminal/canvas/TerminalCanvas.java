@@ -57,6 +57,7 @@ public final class TerminalCanvas {
 	};
 	private volatile boolean asked;
 	private boolean asleep;
+	private long lastPaintNanos;
 	/** A key was typed, and nothing new was painted since. */
 	private volatile boolean typed;
 	/** Its answer does not wait for the frame that was asked for before. */
@@ -78,7 +79,11 @@ public final class TerminalCanvas {
 		caret = new Caret(canvas, SWT.NONE);
 		caret.setVisible(false);
 		new IME(canvas, SWT.NONE).addListener(SWT.ImeComposition, this::compose);
-		canvas.addListener(SWT.Paint, this::paint);
+		canvas.addListener(SWT.Paint, e -> {
+			long start = System.nanoTime();
+			paint(e);
+			lastPaintNanos = System.nanoTime() - start;
+		});
 		canvas.addListener(SWT.Resize, e -> fit());
 		canvas.addListener(SWT.Traverse, e -> e.doit = false);
 		canvas.addListener(SWT.KeyDown, this::key);
@@ -114,11 +119,17 @@ public final class TerminalCanvas {
 		} else if (typed && !hurried) {
 			hurried = true;
 			clock.hurry();
+		} else {
+			clock.flooded();
 		}
 	}
 
 	boolean awaitsAnswer() {
 		return typed;
+	}
+
+	long lastPaintNanos() {
+		return lastPaintNanos;
 	}
 
 	/** Paints what has changed. */
@@ -129,6 +140,7 @@ public final class TerminalCanvas {
 		if (!canvas.isVisible() || canvas.getShell().getMinimized()) {
 			// It stays asked for until somebody can see it, which no event tells for sure.
 			asleep = true;
+			lastPaintNanos = 0;
 			canvas.getDisplay().timerExec(HIDDEN_MILLIS, this::wake);
 			return;
 		}
