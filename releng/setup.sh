@@ -103,7 +103,7 @@ sources() {
     for sources_part in src model META-INF pom.xml build.properties plugin.xml plugin.properties feature.xml rootfiles icons css intro schema resources splash.png; do
       [ ! -e "$sources_module/$sources_part" ] || printf '%s\n' "$sources_module/$sources_part"
     done
-    for sources_part in "$sources_module"/*.product "$sources_module"/*.ini; do [ ! -e "$sources_part" ] || printf '%s\n' "$sources_part"; done
+    for sources_part in "$sources_module"/*.product "$sources_module"/*.ini "$sources_module"/*.java; do [ ! -e "$sources_part" ] || printf '%s\n' "$sources_part"; done
   done
 }
 

@@ -15,17 +15,14 @@
       </executions>
       <configuration><products><product><id>org.clusterwright.product</id></product></products></configuration>
     </plugin>
-    <!-- The JVM keeps no signed class in its cache, nor what inherits from one; and each start would check the signatures of these two. -->
     <plugin>
       <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version>
-      <executions><execution><id>unsigned-framework</id><phase>package</phase><goals><goal>run</goal></goals><configuration><target>
-        <property name="installed" location="${project.build.directory}/products/org.clusterwright.product/linux/gtk/x86_64/plugins"/>
-        <pathconvert property="framework"><fileset dir="${installed}" includes="org.eclipse.osgi_*.jar"/></pathconvert>
-        <pathconvert property="launcher"><fileset dir="${installed}" includes="org.eclipse.equinox.launcher_*.jar"/></pathconvert>
-        <zip destfile="${project.build.directory}/framework.jar"><zipfileset src="${framework}" excludes="META-INF/*.SF,META-INF/*.RSA"/></zip>
-        <zip destfile="${project.build.directory}/launcher.jar"><zipfileset src="${launcher}" excludes="META-INF/*.SF,META-INF/*.RSA"/></zip>
-        <move file="${project.build.directory}/framework.jar" tofile="${framework}"/>
-        <move file="${project.build.directory}/launcher.jar" tofile="${launcher}"/>
+      <executions><execution><id>repack-plugins</id><phase>package</phase><goals><goal>run</goal></goals><configuration><target>
+        <exec executable="${java.home}/bin/java" failonerror="true">
+          <arg value="-XX:TieredStopAtLevel=1"/>
+          <arg file="${project.basedir}/RepackPlugins.java"/>
+          <arg file="${project.build.directory}/products/org.clusterwright.product/linux/gtk/x86_64/plugins"/>
+        </exec>
         <!-- ./test waits for this. -->
         <touch file="${project.build.directory}/complete"/>
       </target></configuration></execution></executions>
