@@ -157,6 +157,8 @@ class BundleToolsTest {
 		Tool.require("gpg");
 		// A short path: gpg's agent makes a socket there.
 		Path home = Files.createTempDirectory(Path.of("/tmp"), "gpg");
+		// By default the agent makes each use of a passphrase take seconds.
+		Files.writeString(home.resolve("gpg-agent.conf"), "s2k-count 65536\n");
 		Map<String, String> environment = Map.of("GNUPGHOME", home.toString());
 		String[] gpg = {"gpg", "--batch", "--quiet", "--pinentry-mode", "loopback", "--passphrase", "open ü"};
 		try {

@@ -172,6 +172,8 @@ class ExportTest {
 
 	@Test
 	void bundlesAreSignedForGpg() throws Exception {
+		// By default the agent makes each use of a passphrase take seconds.
+		Files.writeString(Files.createDirectories(temp.resolve("g")).resolve("gpg-agent.conf"), "s2k-count 65536\n");
 		assertEquals(0, gpg(temp, "--quick-generate-key", "site", "rsa2048", "sign", "never"));
 		assertEquals(0, gpg(temp, "--output", "key", "--armor", "--export-secret-keys", "site"));
 		open(Workbench.tutorial("export"));

@@ -31,8 +31,12 @@ final class ProductProcess implements AutoCloseable {
 
 	/** @param directory holds the workspace and all else that the process writes */
 	static ProductProcess start(Path directory, String script, Path... files) throws IOException {
-		Path configuration = Files.createDirectories(directory.resolve("configuration-" + script));
-		Files.copy(Path.of(URI.create(System.getProperty("osgi.configuration.area").replace(" ", "%20"))).resolve("config.ini"), configuration.resolve("config.ini"));
+		// Like an installation's, so that only the first start resolves the bundles and reads their extensions.
+		Path own = Path.of(URI.create(System.getProperty("osgi.configuration.area").replace(" ", "%20")));
+		Path configuration = own.resolve("product-" + ProcessHandle.current().pid());
+		if (Files.notExists(configuration)) {
+			Files.copy(own.resolve("config.ini"), Files.createDirectory(configuration).resolve("config.ini"));
+		}
 		Path result = directory.resolve(script + ".result");
 		Path output = directory.resolve(script + ".output");
 		List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx700m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
