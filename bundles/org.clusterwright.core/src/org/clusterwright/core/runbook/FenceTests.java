@@ -14,6 +14,7 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveFenceCall;
 import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.failure.Part;
 
 /** Every node with every method: how the victim is stopped, what the log must show, and how long it may take. */
 final class FenceTests implements TestChapter {
@@ -71,7 +72,29 @@ final class FenceTests implements TestChapter {
 			case CUT_POWER -> "cut the power to " + RunbookCluster.code(t.victim());
 			case UNPLUG -> "unplug " + before(t) + ", then hang " + RunbookCluster.code(t.victim());
 		}, RunbookCluster.code(t.tested().name()) + " fences " + RunbookCluster.code(t.victim()) + (t.method() == 0 ? "" : " when " + before(t) + (t.before().size() == 1 ? " fails" : " fail")),
-				Optional.of(t.victim()).filter(v -> way(t) == Way.HANG))).toList();
+				exercise(t))).toList();
+	}
+
+	private Exercise exercise(Test test) {
+		List<Part> parts = new ArrayList<>();
+		if (way(test) == Way.UNPLUG) {
+			for (EffectiveFenceMethod method : test.before()) {
+				List<Part> needed = test.tested().calls().stream().flatMap(c -> cable(c).stream()).toList();
+				Optional<Part> cable = method.calls().stream().flatMap(c -> cable(c).stream()).filter(c -> !needed.contains(c)).findFirst();
+				if (cable.isEmpty()) {
+					return new Exercise.ByHand(List.of(), "a way to make " + method.name().value() + " fail while " + test.tested().name().value() + " works");
+				}
+				parts.add(cable.get());
+			}
+		}
+		parts.add(site.part(way(test) == Way.CUT_POWER ? Part.Kind.POWER : Part.Kind.NODE, test.victim()));
+		return new Exercise.Death(parts.stream().distinct().toList(), test.victim(), Optional.of(test.tested()));
+	}
+
+	/** The network cable of the PDU or BMC that a call is meant for. */
+	private Optional<Part> cable(EffectiveFenceCall call) {
+		Optional<Part> pdu = call.device().map(d -> d.design().getPdu()).flatMap(p -> site.parts().of(Part.Kind.CABLE, p));
+		return pdu.or(() -> site.cluster().hardware().bmc(call.victim()).filter(b -> call.plug().isEmpty()).flatMap(b -> site.parts().of(Part.Kind.CABLE, b)));
 	}
 
 	private static String before(Test test) {

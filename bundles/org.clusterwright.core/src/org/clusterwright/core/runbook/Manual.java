@@ -23,6 +23,9 @@ public interface Manual {
 	/** The name of a service in the cluster's own commands. */
 	String id(EffectiveService service);
 
+	/** The commands that move a running service or guest to a node. */
+	String move(RunbookCluster site, EffectiveService service, EffectiveNode to);
+
 	/** What the log shows when another node takes over a service. */
 	String takeover(EffectiveService service, EffectiveNode from, EffectiveNode to);
 }

@@ -20,11 +20,12 @@ import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.failure.Part;
 
 /** Every switch fails and comes back while the nodes talk; where the design knows no switches, every link by its cable. */
 final class NetworkTests implements TestChapter {
 	/** What fails together: a switch, or the first or second links of all bonds. */
-	private record Outage(String number, String name, boolean isSwitch, Map<EffectiveNode, List<EffectiveNic>> nics, List<String> fencing) {
+	private record Outage(String number, String name, boolean isSwitch, Map<EffectiveNode, List<EffectiveNic>> nics, List<String> fencing, List<Part> parts) {
 	}
 
 	private final RunbookCluster site;
@@ -46,7 +47,7 @@ final class NetworkTests implements TestChapter {
 				List<String> fencing = new ArrayList<>();
 				site.nodes().forEach(n -> site.cluster().hardware().bmc(n).filter(b -> b.getSwitch() == s).ifPresent(b -> fencing.add("the BMC of " + RunbookCluster.code(n))));
 				Statements.all(site.cluster().design(), Pdu.class).stream().filter(p -> p.getSwitch() == s && used(p)).forEach(p -> fencing.add(RichText.value(p.getName())));
-				all.add(new Outage("N" + (all.size() + 1), RichText.value(s.getName()), true, nics, fencing));
+				all.add(new Outage("N" + (all.size() + 1), RichText.value(s.getName()), true, nics, fencing, site.parts().of(Part.Kind.SWITCH, s).stream().toList()));
 			}
 		}
 		return all;
@@ -61,8 +62,11 @@ final class NetworkTests implements TestChapter {
 		Map<Long, Boolean> numbers = new TreeMap<>();
 		site.nodes().forEach(n -> site.cluster().hardware().nics(n).stream().filter(x -> x.bond().isPresent()).forEach(x -> x.link().ifPresent(l -> numbers.put(l.value(), true))));
 		List<Outage> all = new ArrayList<>();
-		numbers.keySet().forEach(number -> all.add(new Outage("N" + (all.size() + 1), "link " + number + " of every bond", false, bonded(n -> n.link().isPresent()
-				&& n.link().get().value().equals(number)), List.of())));
+		for (Long number : numbers.keySet()) {
+			Map<EffectiveNode, List<EffectiveNic>> nics = bonded(n -> n.link().isPresent() && n.link().get().value().equals(number));
+			List<Part> cables = nics.values().stream().flatMap(List::stream).flatMap(n -> site.parts().of(Part.Kind.CABLE, n.design()).stream()).toList();
+			all.add(new Outage("N" + (all.size() + 1), "link " + number + " of every bond", false, nics, List.of(), cables));
+		}
 		return all;
 	}
 
@@ -81,8 +85,8 @@ final class NetworkTests implements TestChapter {
 	public List<Title> titles() {
 		List<Title> titles = new ArrayList<>();
 		for (Outage o : outages) {
-			titles.add(new Title(o.number() + "a", fail(o), "the bonds use the other link; the cluster does not notice"));
-			titles.add(new Title(o.number() + "b", restore(o), "the bonds stay where they are; the cluster does not notice for five minutes"));
+			titles.add(new Title(o.number() + "a", fail(o), "the bonds use the other link; the cluster does not notice", new Exercise.Outage(o.parts(), false)));
+			titles.add(new Title(o.number() + "b", restore(o), "the bonds stay where they are; the cluster does not notice for five minutes", new Exercise.Outage(o.parts(), true)));
 		}
 		return titles;
 	}

@@ -25,6 +25,8 @@ import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.failure.Part;
+import org.clusterwright.model.failure.Parts;
 import org.clusterwright.model.values.Duration;
 
 /** The cluster that a runbook is for, in the words that its chapters share. Files are those of the plan; none is made here. */
@@ -46,6 +48,21 @@ public record RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat f
 
 	public List<EffectiveNode> nodes() {
 		return cluster.nodes();
+	}
+
+	/** What can fail. */
+	public Parts parts() {
+		return Parts.of(cluster);
+	}
+
+	/** The part of a kind that stands for a node. */
+	public Part part(Part.Kind kind, EffectiveNode node) {
+		return parts().of(kind, node.design()).orElseThrow();
+	}
+
+	/** What to cut to interrupt a node's replication; nothing if that would take corosync's traffic too. */
+	public List<Part> replicationLink(EffectiveNode node) {
+		return cluster.networks().replicationNetwork().filter(n -> !n.equals(cluster.networks().clusterNetwork().orElse(null))).flatMap(n -> parts().network(node, n)).stream().toList();
 	}
 
 	/** Boxes to tick, one for each node. */

@@ -8,8 +8,9 @@ import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.failure.Part;
 
-/** Services and guests move when their node dies, and everything comes back after an outage. */
+/** Services and guests move on request and when their node dies, and everything comes back after an outage. */
 final class ServiceTests implements TestChapter {
 	private final RunbookCluster site;
 	private final DocumentBuilder out;
@@ -24,21 +25,48 @@ final class ServiceTests implements TestChapter {
 	@Override
 	public List<Title> titles() {
 		List<Title> titles = new ArrayList<>();
+		moved().ifPresent(s -> titles.add(new Title("M1", (s.isVm() ? "migrate " : "move ") + RunbookCluster.code(s.name()) + " to " + RunbookCluster.code(target(s)), moveAim(s),
+				new Exercise.Move(s, target(s)))));
 		for (EffectiveNode node : owners) {
-			titles.add(new Title("S" + (owners.indexOf(node) + 1), "hang " + RunbookCluster.code(node) + " while it has services", "its services start elsewhere", Optional.of(node)));
+			titles.add(new Title("S" + (owners.indexOf(node) + 1), "hang " + RunbookCluster.code(node) + " while it has services", "its services start elsewhere",
+					new Exercise.Death(List.of(site.part(Part.Kind.NODE, node)), node, Optional.empty())));
 		}
-		titles.add(new Title("P1", "cut all power", "everything comes back by following the runbook"));
+		titles.add(new Title("P1", "cut all power", "everything comes back by following the runbook", new Exercise.ColdStart()));
 		return titles;
+	}
+
+	/** A guest if there is one, since live migration has the most that can go wrong. */
+	private Optional<EffectiveService> moved() {
+		List<EffectiveService> movable = owners.stream().flatMap(n -> Placement.movable(site, n).stream()).toList();
+		return movable.stream().filter(EffectiveService::isVm).findFirst().or(() -> movable.stream().findFirst());
+	}
+
+	private EffectiveNode target(EffectiveService service) {
+		return Placement.nodes(site, service).get(1);
+	}
+
+	private static String moveAim(EffectiveService service) {
+		return service.isVm() ? "the guest moves without stopping" : "the service stops here and starts there";
 	}
 
 	@Override
 	public void write() {
+		moved().ifPresent(this::move);
 		if (!owners.isEmpty()) {
 			out.chapter("Failover");
 			out.warn("As in a power cut, anything not yet written to disk is lost. Do this before there is data that matters.");
 			owners.forEach(this::failover);
 		}
 		outage();
+	}
+
+	private void move(EffectiveService service) {
+		out.chapter("A planned move");
+		out.section("M1: " + service.name().value() + " moves to " + target(service).name().value());
+		out.text(service.isVm() ? "Log in to the guest and stay logged in. The session must survive, and the guest's uptime must not start over." : "Keep a client using the service, and time the interruption.");
+		out.run(site.onAny(), site.manual().move(site, service, target(service)) + "\n" + site.commands().status());
+		out.run("To move it back, on any node:", site.manual().move(site, service, Placement.nodes(site, service).getFirst()));
+		TestChapter.result(out, "M1: " + moveAim(service));
 	}
 
 	private void failover(EffectiveNode node) {

@@ -16,7 +16,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 
 /**
  * How a cluster is tested before anybody trusts it. The first round is the tutorial's, before there is data: each node with each fence method, each switch,
- * the quorum disk. The second is for the finished cluster: replication, failover, an outage.
+ * each network, the quorum disk. The second is for the finished cluster: replication, migration, failover, an outage.
  */
 public final class TestPlan {
 	private TestPlan() {
@@ -45,11 +45,11 @@ public final class TestPlan {
 		}
 		DocumentBuilder none = new DocumentBuilder();
 		return Stream.of(titles(firstRound(site, none)), titles(secondRound(site, none)))
-				.flatMap(List::stream).map(t -> new PlannedTest(t.number(), RichText.of(t.what()).text(), RichText.of(t.aim()).text(), t.hangs().map(n -> n.name().value()))).toList();
+				.flatMap(List::stream).map(t -> new PlannedTest(t.number(), RichText.of(t.what()).text(), RichText.of(t.aim()).text(), t.hangs().map(n -> n.name().value()), t.exercise())).toList();
 	}
 
 	private static List<TestChapter> firstRound(RunbookCluster site, DocumentBuilder out) {
-		return List.of(new FenceTests(site, out), new NetworkTests(site, out), site.manual().quorumTests(site, out));
+		return List.of(new FenceTests(site, out), new NetworkTests(site, out), new LostNetworkTests(site, out), site.manual().quorumTests(site, out));
 	}
 
 	private static List<TestChapter> secondRound(RunbookCluster site, DocumentBuilder out) {
@@ -83,7 +83,7 @@ public final class TestPlan {
 	}
 
 	private static void windows(RunbookCluster site, DocumentBuilder out) {
-				int nodes = site.nodes().size();
+		int nodes = site.nodes().size();
 		int bonds = site.cluster().bonding().all().size();
 		if (nodes == 1 && bonds == 0) {
 			out.run("Watch the log in a second terminal:", site.system().followLog());

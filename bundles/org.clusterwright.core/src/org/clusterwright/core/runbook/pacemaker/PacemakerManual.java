@@ -24,8 +24,10 @@ import org.clusterwright.core.runbook.Replacement;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.TestChapter;
 import org.clusterwright.formats.Procedure;
+import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 import org.clusterwright.model.stack.pacemaker.Totem;
@@ -100,6 +102,12 @@ public final class PacemakerManual implements Manual {
 	@Override
 	public String id(EffectiveService service) {
 		return service.name().value();
+	}
+
+	@Override
+	public String move(RunbookCluster site, EffectiveService service, EffectiveNode to) {
+		String id = ShellWords.quote(CibTree.resourceId(site.cluster(), service).orElse(id(service)));
+		return "pcs resource move-with-constraint " + id + " " + ShellWords.quote(to.uname().value()) + " --wait\npcs resource clear " + id;
 	}
 
 	@Override

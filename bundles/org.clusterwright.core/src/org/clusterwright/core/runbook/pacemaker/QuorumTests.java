@@ -3,26 +3,32 @@ package org.clusterwright.core.runbook.pacemaker;
 import static org.clusterwright.core.runbook.RunbookCluster.code;
 
 import java.util.ArrayList;
+import java.util.Optional;
 import java.util.List;
 
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.runbook.Exercise;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.TestChapter;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.failure.Part;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 
 /** A node that is cut off but still running, a node that starts alone, and the loss of the quorum device. */
 record QuorumTests(RunbookCluster site, DocumentBuilder out) implements TestChapter {
-	private record Test(String what, String aim, Runnable steps) {
+	private record Test(String what, String aim, Exercise exercise, Runnable steps) {
 	}
 
 	private List<Test> tests() {
 		List<Test> tests = new ArrayList<>();
 		if (site.nodes().size() > 1) {
-			tests.add(new Test("cut off a running node", "exactly one node is fenced", this::cutOff));
+			EffectiveNode last = site.nodes().getLast();
+			tests.add(new Test("cut off a running node", "exactly one node is fenced", new Exercise.Split(List.of(site.part(Part.Kind.HEARTBEAT, last)), last, Optional.of(block())), this::cutOff));
 			if (Troubleshooting.waitsForAll(site)) {
-				tests.add(new Test("start one node alone", "it waits and fences no one", this::alone));
+				tests.add(new Test("start one node alone", "it waits and fences no one", new Exercise.LoneStart(site.first()), this::alone));
 			}
-			QuorumDevice.of(site.cluster()).ifPresent(d -> tests.add(new Test("stop the quorum device", "the cluster keeps running", this::device)));
+			List<Part> device = site.parts().all().stream().filter(p -> p.kind() == Part.Kind.QUORUM_DEVICE).toList();
+			QuorumDevice.of(site.cluster()).ifPresent(d -> tests.add(new Test("stop the quorum device", "the cluster keeps running", new Exercise.Outage(device, false), this::device)));
 		}
 		return tests;
 	}
@@ -30,7 +36,7 @@ record QuorumTests(RunbookCluster site, DocumentBuilder out) implements TestChap
 	@Override
 	public List<Title> titles() {
 		List<Title> titles = new ArrayList<>();
-		tests().forEach(t -> titles.add(new Title("Q" + (titles.size() + 1), t.what(), t.aim())));
+		tests().forEach(t -> titles.add(new Title("Q" + (titles.size() + 1), t.what(), t.aim(), t.exercise())));
 		return titles;
 	}
 
@@ -47,13 +53,17 @@ record QuorumTests(RunbookCluster site, DocumentBuilder out) implements TestChap
 		}
 	}
 
-	private void cutOff() {
+	private String block() {
 		long port = site.cluster().quorum().port().value();
+		return PacketFilter.drop("udp dport " + port + "-" + (port + 1));
+	}
+
+	private void cutOff() {
 		out.text("Block corosync's traffic on one node. Do not take the interface down instead: corosync treats that differently from a real network failure.");
 		if (site.cluster().quorum().twoNode().value()) {
 			out.warn("Both nodes keep quorum and try to fence each other. Unless one has a head start (a `delay` on its first fence call), both may go down.");
 		}
-		out.run(RunbookCluster.on(site.nodes().getLast()), PacketFilter.drop("udp dport " + port + "-" + (port + 1)));
+		out.run(RunbookCluster.on(site.nodes().getLast()), block());
 		out.run("After a minute, on a node that is still up:", "pcs status\npcs stonith history");
 		out.run("If it was not the one fenced, remove the block on " + code(site.nodes().getLast()) + ":", PacketFilter.REMOVE);
 		out.run("On the fenced node, when it is back:", "pcs cluster start");

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.runbook.Exercise;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.TestChapter;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -24,7 +25,8 @@ record ReplicationTests(RunbookCluster site, DocumentBuilder out) implements Tes
 
 	@Override
 	public List<Title> titles() {
-		return resource().stream().map(r -> new Title("D1", "block the replication of " + code(r.name()), AIM)).toList();
+		return resource().stream().map(r -> new Title("D1", "block the replication of " + code(r.name()), AIM,
+				new Exercise.ByHand(site.replicationLink(r.hosts().getLast().node()), "DRBD's kernel module"))).toList();
 	}
 
 	@Override

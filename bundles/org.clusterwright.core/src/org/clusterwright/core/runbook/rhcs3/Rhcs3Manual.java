@@ -83,6 +83,11 @@ public final class Rhcs3Manual implements Manual {
 	}
 
 	@Override
+	public String move(RunbookCluster site, EffectiveService service, EffectiveNode to) {
+		return Clusvcadm.move(service, to);
+	}
+
+	@Override
 	public String takeover(EffectiveService service, EffectiveNode from, EffectiveNode to) {
 		return "rgmanager[\u2026]: Taking over service " + service.id() + " from down member " + from.hostName().value()
 				+ "\nrgmanager[\u2026]: Service " + service.id() + " started";

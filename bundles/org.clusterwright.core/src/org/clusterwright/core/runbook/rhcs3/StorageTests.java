@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.core.runbook.Headings;
+import org.clusterwright.core.runbook.Exercise;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.TestChapter;
 import org.clusterwright.core.runbook.Timings;
@@ -31,7 +32,8 @@ final class StorageTests implements TestChapter {
 
 	@Override
 	public List<Title> titles() {
-		return resource.isEmpty() ? List.of() : List.of(new Title("D1", "cut the replication network", Emergency.handler() + " fences one node, and the other keeps writing"));
+		return resource.isEmpty() ? List.of() : List.of(new Title("D1", "cut the replication network", Emergency.handler() + " fences one node, and the other keeps writing",
+				new Exercise.ByHand(site.replicationLink(resource.get().hosts().getLast().node()), "DRBD's kernel module")));
 	}
 
 	@Override
