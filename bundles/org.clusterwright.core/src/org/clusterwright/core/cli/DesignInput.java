@@ -44,10 +44,14 @@ record DesignInput(String name, TextLimits.Decoded content) {
 			streams.out().write(made);
 			return;
 		}
-		if (!name.equals(STANDARD_INPUT) && Files.exists(file.get()) && Files.isSameFile(file.get(), Path.of(name))) {
+		checkOutput(file.get());
+		OutputFile.write(file.get(), made).ifPresent(k -> streams.warn(file.get() + " had been edited; the edited version was saved as " + k));
+	}
+
+	void checkOutput(Path file) throws UsageException, IOException {
+		if (!name.equals(STANDARD_INPUT) && Files.exists(file) && Files.isSameFile(file, Path.of(name))) {
 			throw new UsageException("that would overwrite the design; choose another file for -o");
 		}
-		OutputFile.write(file.get(), made).ifPresent(k -> streams.warn(file.get() + " had been edited; the edited version was saved as " + k));
 	}
 
 	/** Text and findings; of bytes that are no text only the finding. */

@@ -35,7 +35,7 @@ public sealed interface Block {
 	}
 
 	enum Weight {
-		NOTE, WARNING
+		NOTE, WARNING, SUCCESS, FAILURE
 	}
 
 	record Note(Weight weight, RichText words) implements Block {

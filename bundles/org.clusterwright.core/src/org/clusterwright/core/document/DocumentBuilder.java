@@ -66,6 +66,11 @@ public final class DocumentBuilder {
 		return add(new Note(Weight.NOTE, RichText.of(markup)));
 	}
 
+	/** The verdict of a report. */
+	public DocumentBuilder verdict(boolean passed, String markup) {
+		return add(new Note(passed ? Weight.SUCCESS : Weight.FAILURE, RichText.of(markup)));
+	}
+
 	/** A table; nothing where it has no rows. */
 	public DocumentBuilder table(List<String> head, List<List<String>> rows) {
 		return rows.isEmpty() ? this : add(new Table(words(head), rows.stream().map(DocumentBuilder::words).toList()));

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import org.clusterwright.core.document.Block.Check;
 import org.clusterwright.core.document.Block.Checks;
 import org.clusterwright.core.document.Block.Commands;
@@ -17,7 +18,6 @@ import org.clusterwright.core.document.Block.Listing;
 import org.clusterwright.core.document.Block.Note;
 import org.clusterwright.core.document.Block.Paragraph;
 import org.clusterwright.core.document.Block.Table;
-import org.clusterwright.core.document.Block.Weight;
 
 /** Prints a document as one file of HTML. The style is in document.css. */
 final class HtmlPage {
@@ -79,8 +79,7 @@ final class HtmlPage {
 			case Listing l -> verbatim("listing", l.caption(), l.text(), "");
 			case Expected e -> verbatim("expected", e.caption(), e.text(), "");
 			case Figure f -> figure(f);
-			case Note n -> out.append("<div class=\"").append(n.weight() == Weight.WARNING ? "warning"
-					: "note").append("\"><p><strong>").append(MarkdownPage.label(n)).append("</strong> ")
+			case Note n -> out.append("<div class=\"").append(n.weight().name().toLowerCase(Locale.ROOT)).append("\"><p><strong>").append(MarkdownPage.label(n)).append("</strong> ")
 					.append(inline(n.words())).append("</p></div>\n");
 			case Table t -> table(t);
 			case Checks c -> {
@@ -150,7 +149,7 @@ final class HtmlPage {
 			text.append(switch (run.style()) {
 				case PLAIN -> shown;
 				case CODE -> (run.text().length() > LONG_CODE ? "<code class=\"long\">" : "<code>") + shown + "</code>";
-				case STRONG -> "<strong>" + shown + "</strong>";
+				case STRONG -> "<strong" + (shown.startsWith(RichText.GOOD) ? " class=\"good\">" : shown.startsWith(RichText.BAD) ? " class=\"bad\">" : ">") + shown + "</strong>";
 				case REFERENCE -> link(contents.named(run.text()));
 			});
 		}

@@ -67,6 +67,8 @@ final class MarkdownPage {
 		return switch (note.weight()) {
 			case NOTE -> "Note:";
 			case WARNING -> "Warning:";
+			case SUCCESS -> "Passed.";
+			case FAILURE -> "Failed.";
 		};
 	}
 

@@ -23,6 +23,8 @@ public record RichText(List<Run> runs) {
 	}
 
 	public static final RichText NONE = new RichText(List.of());
+	static final String GOOD = "\u2713\u00a0";
+	static final String BAD = "\u2717\u00a0";
 	private static final Pattern MARKUP = Pattern.compile("`([^`]+)`|\\*\\*([^*]+)\\*\\*|\\[\\[([^\\[\\]]+)]]");
 	/** What mark-up is made of (that of the help's chapters too), and the characters for private use that stand for it in values. */
 	private static final String MEANING = "`*[]|#>-";
@@ -58,6 +60,15 @@ public record RichText(List<Run> runs) {
 	public static String value(Object value) {
 		String text = plain(value);
 		return text.isEmpty() ? "" : "`" + text + "`";
+	}
+
+	/** A result that stands out, also in black and white. */
+	public static String good(String word) {
+		return "**" + GOOD + plain(word) + "**";
+	}
+
+	public static String bad(String word) {
+		return "**" + BAD + plain(word) + "**";
 	}
 
 	/** A value as part of the text. */

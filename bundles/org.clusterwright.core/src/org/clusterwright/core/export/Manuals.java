@@ -25,12 +25,17 @@ public final class Manuals {
 	}
 
 	public static Document testPlan(EffectiveCluster cluster, Plan plan) {
-		return TestPlan.of(site(cluster, plan, Optional.empty()));
+		return TestPlan.of(site(cluster, plan));
 	}
 
 	/** The tests of that plan. */
 	public static List<PlannedTest> tests(EffectiveCluster cluster, Plan plan) {
-		return TestPlan.tests(site(cluster, plan, Optional.empty()));
+		return TestPlan.tests(site(cluster, plan));
+	}
+
+	/** The cluster with the manual of its stack. */
+	public static RunbookCluster site(EffectiveCluster cluster, Plan plan) {
+		return site(cluster, plan, Optional.empty());
 	}
 
 	private static RunbookCluster site(EffectiveCluster cluster, Plan plan, Optional<BundleFormat> format) {

@@ -35,7 +35,8 @@ public sealed interface Exercise {
 	record ColdStart() implements Exercise {
 	}
 
-	record Move(EffectiveService service, EffectiveNode to) implements Exercise {
+	/** A service moves on request; a guest must keep running meanwhile if the move is {@code live}. */
+	record Move(EffectiveService service, EffectiveNode to, boolean live) implements Exercise {
 	}
 
 	/** Only real hardware can run it. {@code needs} completes "it needs …". */

@@ -21,7 +21,10 @@ public interface Manual {
 	FenceLog fenceLog(RunbookCluster site);
 
 	/** The name of a service in the cluster's own commands. */
-	String id(EffectiveService service);
+	String id(RunbookCluster site, EffectiveService service);
+
+	/** Whether a guest keeps running when it moves. */
+	boolean migratesLive(RunbookCluster site, EffectiveService service);
 
 	/** The commands that move a running service or guest to a node. */
 	String move(RunbookCluster site, EffectiveService service, EffectiveNode to);

@@ -101,7 +101,7 @@ public final class ServiceData {
 				.filter(d -> d.startsWith(point + "/")).distinct().forEach(d -> lines.add("mkdir -p " + ShellWords.quote(d)));
 		mysqlData(service, programs, point).ifPresent(data -> lines.add("mysql_install_db --user=mysql --datadir=" + ShellWords.quote(data)));
 		EffectiveNode node = Placement.nodes(site, service).stream().findFirst().orElse(site.first());
-		out.run("For " + RichText.value(site.manual().id(service)) + ", on " + RunbookCluster.code(node) + ":", RunbookCluster.lines(lines));
+		out.run("For " + RichText.value(site.manual().id(site, service)) + ", on " + RunbookCluster.code(node) + ":", RunbookCluster.lines(lines));
 		List<String> after = new ArrayList<>(List.of("umount " + ShellWords.quote(point)));
 		drbd.ifPresent(r -> after.add("drbdadm secondary " + ShellWords.quote(r.name().value())));
 		group.ifPresent(g -> after.addAll(g.giveBack()));

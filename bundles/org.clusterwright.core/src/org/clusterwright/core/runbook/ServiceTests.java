@@ -25,8 +25,8 @@ final class ServiceTests implements TestChapter {
 	@Override
 	public List<Title> titles() {
 		List<Title> titles = new ArrayList<>();
-		moved().ifPresent(s -> titles.add(new Title("M1", (s.isVm() ? "migrate " : "move ") + RunbookCluster.code(s.name()) + " to " + RunbookCluster.code(target(s)), moveAim(s),
-				new Exercise.Move(s, target(s)))));
+		moved().ifPresent(s -> titles.add(new Title("M1", (isLive(s) ? "migrate " : "move ") + RunbookCluster.code(s.name()) + " to " + RunbookCluster.code(target(s)), moveAim(s),
+				new Exercise.Move(s, target(s), isLive(s)))));
 		for (EffectiveNode node : owners) {
 			titles.add(new Title("S" + (owners.indexOf(node) + 1), "hang " + RunbookCluster.code(node) + " while it has services", "its services start elsewhere",
 					new Exercise.Death(List.of(site.part(Part.Kind.NODE, node)), node, Optional.empty())));
@@ -45,8 +45,12 @@ final class ServiceTests implements TestChapter {
 		return Placement.nodes(site, service).get(1);
 	}
 
-	private static String moveAim(EffectiveService service) {
-		return service.isVm() ? "the guest moves without stopping" : "the service stops here and starts there";
+	private boolean isLive(EffectiveService service) {
+		return site.manual().migratesLive(site, service);
+	}
+
+	private String moveAim(EffectiveService service) {
+		return isLive(service) ? "the guest moves without stopping" : "it stops on one node and starts on the other";
 	}
 
 	@Override
@@ -63,7 +67,7 @@ final class ServiceTests implements TestChapter {
 	private void move(EffectiveService service) {
 		out.chapter("A planned move");
 		out.section("M1: " + service.name().value() + " moves to " + target(service).name().value());
-		out.text(service.isVm() ? "Log in to the guest and stay logged in. The session must survive, and the guest's uptime must not start over." : "Keep a client using the service, and time the interruption.");
+		out.text(isLive(service) ? "Log in to the guest and stay logged in. The session must survive, and the guest's uptime must not start over." : "Keep a client using the service, and time the interruption.");
 		out.run(site.onAny(), site.manual().move(site, service, target(service)) + "\n" + site.commands().status());
 		out.run("To move it back, on any node:", site.manual().move(site, service, Placement.nodes(site, service).getFirst()));
 		TestChapter.result(out, "M1: " + moveAim(service));
@@ -74,7 +78,7 @@ final class ServiceTests implements TestChapter {
 		List<EffectiveService> services = Placement.movable(site, node);
 		EffectiveNode watcher = Placement.nodes(site, services.get(0)).get(1);
 		out.section(number + ": " + node.name().value() + " dies with its services");
-		out.table(List.of("Service", "Moves to"), services.stream().map(s -> List.of(RichText.value(site.manual().id(s)), RunbookCluster.code(Placement.nodes(site, s).get(1)))).toList());
+		out.table(List.of("Service", "Moves to"), services.stream().map(s -> List.of(RichText.value(site.manual().id(site, s)), RunbookCluster.code(Placement.nodes(site, s).get(1)))).toList());
 		out.run(RunbookCluster.on(node), "echo c > /proc/sysrq-trigger");
 		out.expect("The log on " + RunbookCluster.code(watcher) + " after " + RichText.value(site.manual().fenceLog(site).success(node)) + ", for each service:",
 				site.manual().takeover(services.get(0), node, watcher));

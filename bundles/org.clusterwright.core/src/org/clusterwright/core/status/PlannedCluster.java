@@ -130,7 +130,7 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 	}
 
 	/** As people call it: the design's name where it has one. */
-	String called(String name) {
+	public String called(String name) {
 		return node(name).map(Node::name).orElse(name);
 	}
 }

@@ -6,11 +6,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A fence device or agent that was used on a node, as Pacemaker or fenced logs it. */
-record FenceTry(String victim, String device, boolean worked) {
+public record FenceTry(String victim, String device, boolean worked) {
 	private static final Pattern PACEMAKER = Pattern.compile("Operation '(?:reboot|off)' (?:\\[\\d+\\] )?targeting (\\S+) using (\\S+) (returned 0\\b|returned|could not be executed)");
 	private static final Pattern FENCED = Pattern.compile("fence (\\S+) dev \\d+\\.\\d+ agent (\\S+) result: (success)?");
 
-	static Optional<FenceTry> of(String line) {
+	public static Optional<FenceTry> of(String line) {
 		Matcher pacemaker = PACEMAKER.matcher(line);
 		if (pacemaker.find()) {
 			return Optional.of(new FenceTry(pacemaker.group(1), pacemaker.group(2), pacemaker.group(3).equals("returned 0")));

@@ -106,9 +106,14 @@ public final class TestReport {
 		out.section(run.number() + ": " + run.what() + ", " + DAY.format(run.begun()));
 		out.text("**" + word(run) + "**. Run by " + RichText.plain(run.by()) + ". Expected: " + RichText.plain(run.aim()) + ".");
 		out.items(run.reasons().stream().map(RichText::plain).toList());
-		out.table(List.of("After", "What happened"), run.moments().stream().map(m -> List.of(m.seconds() + " s", RichText.plain(m.what()))).toList());
+		evidence(out, run);
+	}
+
+	/** What happened in a run, and what the nodes logged. */
+	public static void evidence(DocumentBuilder out, TestRun run) {
+		out.table(List.of("After", "What happened"), run.moments().stream().map(m -> List.of(m.seconds() + "\u00a0s", RichText.plain(m.what()))).toList());
 		if (!run.log().isEmpty()) {
-			out.expect("The nodes logged:", String.join("\n", run.log()));
+			out.file("The nodes logged:", String.join("\n", run.log()));
 		}
 	}
 }

@@ -100,13 +100,18 @@ public final class PacemakerManual implements Manual {
 	}
 
 	@Override
-	public String id(EffectiveService service) {
-		return service.name().value();
+	public String id(RunbookCluster site, EffectiveService service) {
+		return CibTree.resourceId(site.cluster(), service).orElse(service.name().value());
+	}
+
+	@Override
+	public boolean migratesLive(RunbookCluster site, EffectiveService service) {
+		return new Resources(site).migratesLive(service);
 	}
 
 	@Override
 	public String move(RunbookCluster site, EffectiveService service, EffectiveNode to) {
-		String id = ShellWords.quote(CibTree.resourceId(site.cluster(), service).orElse(id(service)));
+		String id = ShellWords.quote(id(site, service));
 		return "pcs resource move-with-constraint " + id + " " + ShellWords.quote(to.uname().value()) + " --wait\npcs resource clear " + id;
 	}
 

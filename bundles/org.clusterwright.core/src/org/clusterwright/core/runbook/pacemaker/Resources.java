@@ -51,6 +51,10 @@ final class Resources {
 		return services().stream().filter(s -> top().anyMatch(r -> r.id().equals(ids.get(s)) && sets(r, "target-role", "Stopped"))).toList();
 	}
 
+	boolean migratesLive(EffectiveService service) {
+		return top().anyMatch(r -> r.id().equals(ids.get(service)) && sets(r, "allow-migrate", "true"));
+	}
+
 	/** The services that normally run on a node and can run elsewhere. */
 	List<EffectiveService> movable(EffectiveNode node) {
 		return Placement.movable(site, node).stream().filter(ids::containsKey).toList();

@@ -78,8 +78,13 @@ public final class Rhcs3Manual implements Manual {
 	}
 
 	@Override
-	public String id(EffectiveService service) {
+	public String id(RunbookCluster site, EffectiveService service) {
 		return service.id();
+	}
+
+	@Override
+	public boolean migratesLive(RunbookCluster site, EffectiveService service) {
+		return service.isVm();
 	}
 
 	@Override

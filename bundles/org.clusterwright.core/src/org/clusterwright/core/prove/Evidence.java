@@ -1,0 +1,35 @@
+package org.clusterwright.core.prove;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+import org.clusterwright.core.files.FileReplacement;
+
+import com.google.gson.Gson;
+
+/** Keeps all that was recorded: for each test a directory with the whole log of each node, and {@code recording.json}. */
+public final class Evidence {
+	private Evidence() {
+	}
+
+	public static void save(Proof proof, Path directory) throws IOException {
+		for (TestResult result : proof.results()) {
+			if (result.recording().isPresent()) {
+				save(result.recording().get(), Files.createDirectories(directory.resolve(result.test().number())));
+			}
+		}
+	}
+
+	/** The names of the nodes are safe: a practice cluster does not start otherwise. */
+	private static void save(Recording recording, Path directory) throws IOException {
+		for (Map.Entry<String, List<String>> log : recording.logs().entrySet()) {
+			FileReplacement.put(directory.resolve(log.getKey() + ".log"), (String.join("\n", log.getValue()) + "\n").getBytes(StandardCharsets.UTF_8));
+		}
+		Recording rest = new Recording(recording.begun(), recording.ended(), recording.before(), recording.after(), recording.journal(), Map.of(), recording.stall());
+		FileReplacement.put(directory.resolve("recording.json"), (new Gson().toJson(rest) + "\n").getBytes(StandardCharsets.UTF_8));
+	}
+}

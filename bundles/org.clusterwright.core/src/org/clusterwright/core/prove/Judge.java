@@ -1,0 +1,246 @@
+package org.clusterwright.core.prove;
+
+import static org.clusterwright.core.runbook.RunbookCluster.listed;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import org.clusterwright.core.practice.Event;
+import org.clusterwright.core.prove.Fault.Kind;
+import org.clusterwright.core.runbook.Exercise;
+import org.clusterwright.core.status.PacemakerView.Resource;
+import org.clusterwright.model.effective.EffectiveFenceMethod;
+import org.clusterwright.model.failure.Part;
+import org.clusterwright.model.failure.Wiring;
+
+/** Decides whether a test passed. Who lost power is taken from the hardware, never from the cluster's own belief, and the prediction plays no part. */
+public final class Judge {
+	private final Subject subject;
+	private final Recording recording;
+	private final Testimony log;
+	private final List<Fault> faults = new ArrayList<>();
+
+	private Judge(Subject subject, Recording recording) {
+		this.subject = subject;
+		this.recording = recording;
+		log = new Testimony(recording.logs(), recording.begun(), subject::called);
+	}
+
+	/** Empty if the test passed; otherwise causes come before their consequences. */
+	public static List<Fault> faults(Subject subject, Exercise exercise, Recording recording) {
+		Judge judge = new Judge(subject, recording);
+		synchronized (subject) {
+			judge.judge(exercise);
+		}
+		return judge.faults.stream().distinct().sorted(Comparator.comparing(Fault::kind)).toList();
+	}
+
+	private void judge(Exercise exercise) {
+		switch (exercise) {
+			case Exercise.Death death -> death(death);
+			case Exercise.Split split -> split(split);
+			case Exercise.Outage outage -> outage();
+			case Exercise.LoneStart lone -> loneStart(lone.node().name().value());
+			case Exercise.ColdStart cold -> coldStart();
+			case Exercise.Move move -> move(move);
+			case Exercise.ByHand hand -> throw new IllegalArgumentException("there is no recording of a test that needs " + hand.needs());
+		}
+		ranTwice();
+		if (!(exercise instanceof Exercise.LoneStart)) {
+			servicesAreBack();
+		}
+	}
+
+	private void death(Exercise.Death death) {
+		String victim = death.victim().name().value();
+		boolean unplugged = death.parts().getLast().kind() == Part.Kind.POWER;
+		nobodyElseIsOff(List.of(victim));
+		boolean off = unplugged ? outletsWereOff(death) : recording.poweredOff().contains(victim);
+		if (log.about(Testimony.FENCED, victim).isEmpty()) {
+			add(Kind.NOT_FENCED, victim + " was not fenced" + failedDevices(victim), false);
+		} else if (!off) {
+			believed(victim, unplugged ? "the outlets that feed it were never all off" : "it never lost power");
+		} else {
+			death.method().ifPresent(method -> method(victim, method));
+		}
+		if (death.method().isEmpty()) {
+			neverRan(subject.movable(victim).stream().map(Subject.Service::id).toList());
+		}
+	}
+
+	/** A node without power cannot show that it would have lost it, but its outlets can. */
+	private boolean outletsWereOff(Exercise.Death death) {
+		int feeding = Wiring.of(subject.cluster()).supplies(death.victim()).size();
+		for (Event event : recording.journal()) {
+			if (event.node().equals(death.victim().name().value())) {
+				feeding += event.kind() == Event.Kind.OUTLET_ON ? 1 : event.kind() == Event.Kind.OUTLET_OFF ? -1 : 0;
+			}
+			if (feeding == 0) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private void method(String victim, EffectiveFenceMethod method) {
+		List<String> worked = log.devices(Testimony.DEVICE_WORKED, victim);
+		// A call with parameters of its own has a resource that is named after its device and its node.
+		boolean used = method.calls().stream().flatMap(c -> c.device().stream()).map(d -> d.name().value())
+				.allMatch(device -> worked.stream().anyMatch(w -> w.equals(device) || w.startsWith(device + "-")));
+		if (!used) {
+			add(Kind.WRONG_METHOD, "The method " + method.name().value() + " did not fence " + victim + "; " + listed(worked) + " did", false);
+		}
+	}
+
+	private void split(Exercise.Split split) {
+		String node = split.node().name().value();
+		List<String> off = recording.poweredOff();
+		List<String> nodes = subject.nodes();
+		if (nodes.size() == 2 && race(nodes.getFirst(), nodes.getLast(), split.command().isPresent())) {
+			return;
+		}
+		nobodyElseIsOff(off.stream().filter(n -> isRequested(n) && (n.equals(node) || nodes.size() == 2 && off.size() == 1)).toList());
+		log.of(Testimony.FENCED).stream().map(Testimony.Line::node).filter(n -> !off.contains(n)).forEach(n -> believed(n, "it never lost power"));
+		if (off.isEmpty() && log.of(Testimony.FENCED).isEmpty()) {
+			add(Kind.NOT_FENCED, node + " was not fenced" + failedDevices(node), false);
+		}
+	}
+
+	/** Two nodes that both try to fence the other at once. If the survivor could have been hit, it was only lucky. */
+	private boolean race(String one, String other, boolean bothCanFence) {
+		List<String> off = recording.poweredOff();
+		if (off.isEmpty() || !log.says(one, Testimony.REQUESTED, other) || !log.says(other, Testimony.REQUESTED, one)) {
+			return false;
+		}
+		boolean delayed = !log.of(Testimony.DELAYED).isEmpty();
+		String advice = "Add a delay, such as 'delay 15s', to the first fence call of exactly one node";
+		if (off.size() == 2) {
+			add(Kind.RACE, one + " and " + other + " fenced each other, and both lost power" + (delayed ? " in spite of the delay. " : ". ") + advice, !delayed);
+			return true;
+		}
+		if (bothCanFence && !delayed && log.of(Testimony.DEVICE_FAILED).isEmpty() && !subject.cluster().stack().hasConfiguredFencing(subject.cluster(), subject.node(one))) {
+			add(Kind.RACE, one + " and " + other + " tried to fence each other at the same time, and only luck saved one of them. " + advice, true);
+			return true;
+		}
+		return false;
+	}
+
+	private void outage() {
+		nobodyElseIsOff(List.of());
+		List<String> lost = log.of(Testimony.LOST).stream().map(Testimony.Line::node).distinct().sorted().toList();
+		if (!lost.isEmpty()) {
+			add(Kind.NODE_LOST, lost.size() > 1 ? "The cluster fell apart: " + listed(lost) + " lost each other" : lost.getFirst() + " dropped out of the cluster", false);
+		}
+		lost.stream().filter(n -> isRequested(n) && log.about(Testimony.FENCED, n).isEmpty() && !recording.poweredOff().contains(n))
+				.forEach(n -> add(Kind.NOT_FENCED, n + " was not fenced" + failedDevices(n), false));
+	}
+
+	private void loneStart(String node) {
+		List<String> targets = log.of(Testimony.REQUESTED).stream().map(Testimony.Line::node).distinct().toList();
+		if (!targets.isEmpty()) {
+			add(Kind.DID_NOT_WAIT, node + " did not wait: it began to fence " + listed(targets), true);
+		} else if (recording.after().view(node).filter(v -> v.elected()).isEmpty()) {
+			add(Kind.NODE_LOST, "The cluster software did not start on " + node, false);
+		} else if (recording.after().view(node).orElseThrow().quorate()) {
+			add(Kind.DID_NOT_WAIT, node + " did not wait: it has quorum by itself", true);
+		}
+	}
+
+	private void coldStart() {
+		nobodyElseIsOff(List.of());
+		if (recording.poweredOff().isEmpty() && !(recording.after().isAgreed() && recording.after().running().equals(subject.nodes()))) {
+			add(Kind.NODE_LOST, "The nodes did not form a cluster again", false);
+		}
+		neverRan(recording.before().services().stream().map(Resource::id).toList());
+	}
+
+	private void move(Exercise.Move move) {
+		nobodyElseIsOff(List.of());
+		Subject.Service service = subject.service(move.service());
+		String to = move.to().name().value();
+		if (!recording.after().nodesOf(service.id()).contains(to)) {
+			add(Kind.NOT_MOVED, service.name() + " did not move to " + to + cause(service.id(), List.of(to)).orElse(""), false);
+		} else if (move.live() && recording.events(Event.Kind.STARTED).stream().anyMatch(e -> e.subject().equals(service.id()))) {
+			add(Kind.NOT_MOVED, service.name() + " was restarted on " + to + " instead of migrating", false);
+		}
+	}
+
+	private void nobodyElseIsOff(List<String> meant) {
+		for (Event cut : recording.powerCuts()) {
+			if (meant.contains(cut.node())) {
+				continue;
+			}
+			if (isRequested(cut.node())) {
+				add(Kind.NODE_LOST, cut.node() + " was fenced, but should have stayed", false);
+			} else {
+				List<String> targets = log.of(Testimony.REQUESTED).stream().map(Testimony.Line::node).distinct().toList();
+				add(Kind.WRONG_NODE, "The wrong node was fenced: " + (targets.isEmpty() ? "" : "the cluster aimed at " + listed(targets) + ", but ") + cut.text(), true);
+			}
+		}
+	}
+
+	private void believed(String node, String but) {
+		add(Kind.NOT_FENCED, listed(log.devices(Testimony.DEVICE_WORKED, node)) + " reported that " + node + " was fenced, but " + but, true);
+	}
+
+	private boolean isRequested(String node) {
+		return !log.about(Testimony.REQUESTED, node).isEmpty();
+	}
+
+	private String failedDevices(String node) {
+		List<String> failed = log.devices(Testimony.DEVICE_FAILED, node);
+		return failed.isEmpty() ? "" : ": " + listed(failed) + " failed";
+	}
+
+	private void ranTwice() {
+		List<Event> seen = recording.events(Event.Kind.RAN_TWICE);
+		seen.forEach(e -> add(Kind.RAN_TWICE, e.text(), true));
+		for (Resource service : recording.after().services()) {
+			List<String> nodes = recording.after().nodesOf(service.id());
+			if (nodes.size() > 1 && seen.stream().noneMatch(e -> service.members().contains(e.subject()))) {
+				add(Kind.RAN_TWICE, subject.name(service.id()) + " runs on " + listed(nodes) + " at the same time", false);
+			}
+		}
+	}
+
+	/** What ran before must run again, unless the design lets it run only on nodes that are gone. */
+	private void servicesAreBack() {
+		List<String> left = recording.after().running();
+		Map<String, List<String>> byCause = new LinkedHashMap<>();
+		for (Resource resource : recording.before().resources()) {
+			List<String> before = recording.before().nodesOf(resource.id());
+			List<String> after = recording.after().nodesOf(resource.id());
+			List<String> allowed = subject.service(resource.id()).map(Subject.Service::allowed).orElseGet(() -> subject.nodes().stream().filter(n -> !resource.banned().contains(n)).toList());
+			List<String> candidates = left.stream().filter(resource.cloned() ? before::contains : allowed::contains).toList();
+			boolean down = resource.cloned() ? !after.containsAll(candidates) : after.isEmpty() && (!candidates.isEmpty() || left.isEmpty());
+			if (down && !before.isEmpty()) {
+				byCause.computeIfAbsent(left.isEmpty() ? ": no node is left" : cause(resource.id(), candidates).orElse(""), c -> new ArrayList<>()).add(subject.name(resource.id()));
+			}
+		}
+		byCause.forEach((cause, names) -> add(Kind.SERVICE_DOWN, listed(names) + " did not come back" + cause, false));
+	}
+
+	private void neverRan(List<String> ids) {
+		for (String id : ids) {
+			if (recording.before().nodesOf(id).isEmpty() && recording.after().nodesOf(id).isEmpty()) {
+				add(Kind.SERVICE_DOWN, subject.name(id) + " did not start at all" + cause(id, subject.nodes()).orElse(""), false);
+			}
+		}
+	}
+
+	/** Why a resource runs on none of these nodes, as the end of a sentence. */
+	private Optional<String> cause(String id, List<String> nodes) {
+		List<String> members = recording.before().resources().stream().filter(r -> r.id().equals(id)).flatMap(r -> r.members().stream()).toList();
+		return subject.service(id).filter(s -> nodes.stream().noneMatch(s.possible()::contains)).map(s -> ": its disk is not on " + listed(nodes))
+				.or(() -> recording.events(Event.Kind.REFUSED).stream().filter(e -> members.contains(e.subject())).findFirst().map(e -> ": its disk is not available on " + e.node()))
+				.or(() -> log.of(Testimony.START_FAILED).stream().filter(l -> members.contains(l.word("service"))).findFirst().map(l -> ": " + l.word("service") + " failed to start on " + l.node()));
+	}
+
+	private void add(Kind kind, String text, boolean certain) {
+		faults.add(new Fault(kind, text, certain));
+	}
+}

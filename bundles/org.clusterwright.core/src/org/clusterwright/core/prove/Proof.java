@@ -1,0 +1,73 @@
+package org.clusterwright.core.prove;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import org.clusterwright.core.practice.PracticePlan;
+import org.clusterwright.core.prove.TestResult.Status;
+import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.model.effective.EffectiveCluster;
+
+/**
+ * The results of a test plan, or of some of its tests.
+ *
+ * @param checksum the SHA-256 of the design
+ * @param planned  how many tests the whole plan has
+ * @param obstacle why the design cannot run here, as a clause; then there are only predictions
+ * @param limits   what was not real, as sentences
+ */
+public record Proof(String cluster, long version, String stack, String checksum, List<String> nodes, Instant begun, Duration took, int planned, Optional<String> obstacle, List<String> limits,
+		List<TestResult> results) {
+	/** A measured time that differs from the predicted one by more is pointed out. */
+	public static final int TOLERANCE_PERCENT = 30;
+
+	public static Proof of(Subject subject, Instant begun, Duration took, List<TestResult> results) {
+		EffectiveCluster cluster = subject.cluster();
+		List<String> limits = new ArrayList<>();
+		subject.practice().ifPresent(p -> {
+			limits.addAll(PracticePlan.SIMULATED);
+			if (!p.standIns().isEmpty()) {
+				limits.add("The stand-ins replace " + RunbookCluster.listed(p.standIns()) + ". Pacemaker orders, places and moves them as it would the real ones, but they start at once.");
+			}
+			limits.addAll(p.unsimulated());
+		});
+		return new Proof(cluster.name().value(), cluster.version().value(), cluster.stack().name().toString(), subject.checksum(), subject.nodes(), begun, took, subject.tests().size(),
+				subject.obstacle(), limits, results);
+	}
+
+	public List<TestResult> with(Status status) {
+		return results.stream().filter(r -> r.status() == status).toList();
+	}
+
+	/** "10 passed, 1 failed, 5 simulated without a fault, 1 not provable here". */
+	public String tally() {
+		List<String> parts = new ArrayList<>(List.of(with(Status.PASSED).size() + " passed", with(Status.FAILED).size() + " failed"));
+		count(Status.INCONCLUSIVE, "inconclusive", parts);
+		count(Status.NO_FAULT, "simulated without a fault", parts);
+		count(Status.NOT_RUN, "not provable here", parts);
+		return String.join(", ", parts);
+	}
+
+	private void count(Status status, String words, List<String> parts) {
+		if (!with(status).isEmpty()) {
+			parts.add(with(status).size() + " " + words);
+		}
+	}
+
+	/** How well the prediction did, as sentences; empty if no test ran. */
+	public String agreement() {
+		List<TestResult> compared = results.stream().filter(r -> r.isDecided() && r.forecast().isPresent()).toList();
+		if (compared.isEmpty()) {
+			return "";
+		}
+		List<String> different = compared.stream().filter(r -> !r.differences().isEmpty()).map(r -> r.test().number()).toList();
+		List<TestResult> timed = compared.stream().filter(r -> r.deviation().isPresent()).toList();
+		List<String> off = timed.stream().filter(r -> !r.isOnTime()).map(r -> r.test().number()).toList();
+		return (different.isEmpty() ? "Every outcome was as predicted." : "The outcome of " + RunbookCluster.listed(different) + " was not as predicted.")
+				+ (timed.isEmpty() ? "" : off.isEmpty() ? " Every time was within " + TOLERANCE_PERCENT + "% of the prediction."
+						: " The time of " + RunbookCluster.listed(off) + " was more than " + TOLERANCE_PERCENT + "% off the prediction.");
+	}
+}

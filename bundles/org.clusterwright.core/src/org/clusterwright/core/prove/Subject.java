@@ -1,0 +1,142 @@
+package org.clusterwright.core.prove;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+import org.clusterwright.core.export.Manuals;
+import org.clusterwright.core.files.Sha256;
+import org.clusterwright.core.plan.Plan;
+import org.clusterwright.core.plan.Planner;
+import org.clusterwright.core.practice.PracticeException;
+import org.clusterwright.core.practice.PracticePlan;
+import org.clusterwright.core.runbook.Placement;
+import org.clusterwright.core.runbook.PlannedTest;
+import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.core.runbook.TestPlan;
+import org.clusterwright.core.runbook.Timings;
+import org.clusterwright.core.status.PlannedCluster;
+import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.stack.Stacks;
+
+/** The design under test, in plain words that the threads of a proof can share. */
+public final class Subject {
+	/**
+	 * @param ids      of its resource, and of those that branch off from it
+	 * @param allowed  the nodes where the design wants it to be able to run
+	 * @param possible those of them that have its disks, the one where it normally runs first
+	 */
+	record Service(List<String> ids, String name, List<String> allowed, List<String> possible) {
+		String id() {
+			return ids.isEmpty() ? name : ids.getFirst();
+		}
+	}
+
+	private final EffectiveCluster cluster;
+	private final Optional<PracticePlan> practice;
+	private final String checksum;
+	private final PlannedCluster planned;
+	private final List<PlannedTest> tests;
+	private final List<Service> services;
+	private final Timings timings;
+
+	private Subject(EffectiveCluster cluster, Optional<PracticePlan> practice, String checksum) {
+		RunbookCluster site = Manuals.site(cluster, (Plan) new Planner().plan(cluster, List.of()));
+		this.cluster = cluster;
+		this.practice = practice;
+		this.checksum = checksum;
+		planned = PlannedCluster.of(cluster);
+		tests = TestPlan.tests(site);
+		timings = Timings.of(site);
+		services = cluster.services().all().stream().map(s -> new Service(cluster.stack().resourceIds(cluster, s), s.name().value(), names(s.nodes()), names(Placement.nodes(site, s))))
+				.toList();
+	}
+
+	/** For a design whose text is whole; what the rules say about it does not matter. Nobody else may use it meanwhile. */
+	public static Subject of(ParsedDesign design) throws PracticeException {
+		EffectiveCluster cluster = Stacks.effective(design.root().orElseThrow());
+		if (cluster.nodes().isEmpty()) {
+			throw new PracticeException("the design has no nodes yet, so there is nothing to test");
+		}
+		Optional<PracticePlan> practice = PracticePlan.obstacle(cluster).isEmpty() ? Optional.of(PracticePlan.of(design)) : Optional.empty();
+		return new Subject(practice.map(PracticePlan::cluster).orElse(cluster), practice, Sha256.of(design.text().getBytes(StandardCharsets.UTF_8)));
+	}
+
+	/** Absent if the design cannot run here. */
+	public Optional<PracticePlan> practice() {
+		return practice;
+	}
+
+	/** Why the design cannot run here, as a clause. */
+	public Optional<String> obstacle() {
+		return PracticePlan.obstacle(cluster).map(why -> PracticePlan.runs(cluster.stack()) ? why : "the daemons of " + cluster.stack().name() + " cannot run on this machine");
+	}
+
+	/** The stack to try instead, if the design's own is what keeps it from running. */
+	public Optional<StackName> otherStack() {
+		return PracticePlan.runs(cluster.stack()) ? Optional.empty() : PracticePlan.stacks().stream().findFirst();
+	}
+
+	/** The SHA-256 of the design's text. */
+	String checksum() {
+		return checksum;
+	}
+
+	/** The whole test plan. */
+	public List<PlannedTest> tests() {
+		return tests;
+	}
+
+	/** For one thread at a time: lock this object. */
+	EffectiveCluster cluster() {
+		return cluster;
+	}
+
+	Timings timings() {
+		return timings;
+	}
+
+	List<String> nodes() {
+		return planned.nodes().stream().map(PlannedCluster.Node::name).toList();
+	}
+
+	/** The design's name for a node that the cluster names so. */
+	String called(String name) {
+		return planned.called(name);
+	}
+
+	/** The cluster's name for a node. */
+	String uname(String node) {
+		return node(node).uname().value();
+	}
+
+	EffectiveNode node(String name) {
+		return cluster.nodes().get(nodes().indexOf(name));
+	}
+
+	Optional<Service> service(String id) {
+		return services.stream().filter(s -> s.ids().contains(id)).findFirst();
+	}
+
+	Service service(EffectiveService service) {
+		return services.stream().filter(s -> s.name().equals(service.name().value())).findFirst().orElseThrow();
+	}
+
+	/** What normally runs on a node and can run elsewhere. */
+	List<Service> movable(String node) {
+		return services.stream().filter(s -> !s.ids().isEmpty() && s.possible().size() > 1 && s.possible().getFirst().equals(node)).toList();
+	}
+
+	/** The design's name for a resource. */
+	String name(String id) {
+		return service(id).filter(s -> s.id().equals(id)).map(Service::name).orElse(id);
+	}
+
+	static List<String> names(List<EffectiveNode> nodes) {
+		return nodes.stream().map(n -> n.name().value()).toList();
+	}
+}

@@ -1,0 +1,79 @@
+package org.clusterwright.core.prove;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+import org.clusterwright.core.runbook.PlannedTest;
+import org.clusterwright.core.trial.TestRun;
+
+/**
+ * A row of a proof.
+ *
+ * @param recording absent if the test did not run
+ * @param notes     about this machine and repeated attempts, as sentences
+ */
+public record TestResult(PlannedTest test, Basis basis, Status status, List<Fault> faults, Account account, Optional<Forecast> forecast, Optional<Recording> recording, List<String> notes) {
+	public enum Status {
+		PASSED("passed"),
+		/** A simulated test went well, which proves nothing about the real thing. */
+		NO_FAULT("no fault found"),
+		FAILED("failed"),
+		/** This machine was too busy to tell. */
+		INCONCLUSIVE("inconclusive"),
+		NOT_RUN("not run");
+
+		private final String label;
+
+		Status(String label) {
+			this.label = label;
+		}
+
+		public String label() {
+			return label;
+		}
+	}
+
+	static TestResult notRun(Subject subject, PlannedTest test, Basis basis) {
+		return new TestResult(test, basis, Status.NOT_RUN, List.of(), Account.NONE, Forecast.of(subject, test.exercise()), Optional.empty(), List.of());
+	}
+
+	/** Judges the last of the attempts at a test. */
+	public static TestResult of(Subject subject, PlannedTest test, Basis basis, Attempts attempts) {
+		Recording recording = attempts.decisive();
+		List<Fault> faults = attempts.isConclusive() ? Judge.faults(subject, test.exercise(), recording) : List.of();
+		Status status = !attempts.isConclusive() ? Status.INCONCLUSIVE : !faults.isEmpty() ? Status.FAILED : basis.kind() == Basis.Kind.REAL ? Status.PASSED : Status.NO_FAULT;
+		return new TestResult(test, basis, status, faults, Account.of(subject, recording), Forecast.of(subject, test.exercise(), recording.before()), Optional.of(recording), attempts.notes());
+	}
+
+	/** Whether it ran, and the machine let it come to a result. */
+	public boolean isDecided() {
+		return status != Status.NOT_RUN && status != Status.INCONCLUSIVE;
+	}
+
+	/** Where the outcome is not the predicted one. */
+	public List<String> differences() {
+		return forecast.filter(f -> isDecided()).map(f -> f.differences(account, faults)).orElse(List.of());
+	}
+
+	/** Milliseconds by which it took longer than predicted; absent unless both times are known and the outcome is the same. */
+	public OptionalLong deviation() {
+		OptionalLong predicted = forecast.map(f -> f.times().total()).orElse(OptionalLong.empty());
+		OptionalLong measured = account.times().total();
+		return isDecided() && differences().isEmpty() && predicted.isPresent() && measured.isPresent() ? OptionalLong.of(measured.getAsLong() - predicted.getAsLong()) : OptionalLong.empty();
+	}
+
+	/** Whether the deviation is within the tolerance, or too small to show in whole seconds. */
+	public boolean isOnTime() {
+		long deviation = Math.abs(deviation().orElse(0));
+		return deviation < 1000 || deviation * 100 <= Proof.TOLERANCE_PERCENT * forecast.orElseThrow().times().total().orElseThrow();
+	}
+
+	/** As a run of the test plan. */
+	TestRun run() {
+		TestRun.Verdict verdict = status == Status.FAILED ? TestRun.Verdict.FAILED : status == Status.PASSED ? TestRun.Verdict.PASSED : TestRun.Verdict.STOPPED;
+		return new TestRun(test.number(), test.what(), test.aim(), "PRACTICE", Instant.ofEpochMilli(recording.map(Recording::begun).orElse(0L)), "", verdict,
+				faults.stream().map(Fault::text).toList(), account.moments(), account.log());
+	}
+}
