@@ -55,18 +55,11 @@ final class Compile {
 	private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
 	/** Of all classes so far. */
 	private final Map<String, Made> all = new HashMap<>();
-	/** How often a constant got another value: nobody knows who has a copy of it. */
-	private int constants;
 
 	private Compile(Path out, String libraries) throws IOException {
 		this.out = out;
 		this.libraries = libraries;
 		Files.createDirectories(out);
-		constants = Files.exists(counter()) ? Integer.parseInt(Files.readString(counter())) : 0;
-	}
-
-	private Path counter() {
-		return out.resolve("constants");
 	}
 
 	public static void main(String[] args) throws IOException {
@@ -113,9 +106,6 @@ final class Compile {
 				Source was = known.get(source);
 				if (was != null) {
 					remove(was.classes().stream().filter(c -> now.stream().noneMatch(n -> n.name().equals(c.name()))).toList(), classes);
-					if (was.classes().stream().anyMatch(c -> now.stream().anyMatch(n -> n.name().equals(c.name()) && n.constants() != c.constants()))) {
-						Files.writeString(counter(), String.valueOf(++constants));
-					}
 				}
 				known.put(source, new Source(Files.getLastModifiedTime(sources.get(source)).toMillis(), Files.size(sources.get(source)), 0, now));
 				note(known.get(source));
@@ -154,7 +144,7 @@ final class Compile {
 	}
 
 	private int seen(Source source) {
-		int seen = constants;
+		int seen = 0;
 		for (Made made : source.classes()) {
 			for (String used : made.uses()) {
 				seen = 31 * seen + signatures(used);
@@ -163,10 +153,10 @@ final class Compile {
 		return seen;
 	}
 
-	/** With those of its parents, since who calls an inherited method names the child alone. */
+	/** Includes its parents, since a call to an inherited method names only the child, and its constants, since javac names the class that it inlines one from. */
 	private int signatures(String name) {
 		Made made = all.get(name);
-		return made == null ? 0 : made.signatures() + 31 * made.parents().stream().mapToInt(this::signatures).sum();
+		return made == null ? 0 : made.signatures() + made.constants() + 31 * made.parents().stream().mapToInt(this::signatures).sum();
 	}
 
 	private void addUsers(Map<String, Source> known, Set<String> stale) {
