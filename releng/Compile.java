@@ -34,6 +34,8 @@ import javax.tools.ToolProvider;
 final class Compile {
 	private static final String STATE = ".compiled";
 	private static final Pattern OURS = Pattern.compile("org/clusterwright/[\\w/$]+");
+	/** A class file does not always name the class that a constant was copied from, so the source is searched too. */
+	private static final Pattern CONSTANT = Pattern.compile("\\b([A-Z]\\w*)\\.[A-Z][A-Z0-9_]*\\b");
 
 	/**
 	 * A class of a source.
@@ -41,7 +43,7 @@ final class Compile {
 	 * @param signatures what others see of it, as a number
 	 * @param constants  the values that the compiler copies into others, as a number
 	 * @param parents    its superclass and interfaces
-	 * @param uses       which of our classes it names
+	 * @param uses       which of our classes it names, and the simple names of those whose constants its source names
 	 */
 	record Made(String name, int signatures, int constants, Set<String> parents, Set<String> uses) {
 	}
@@ -55,6 +57,8 @@ final class Compile {
 	private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
 	/** Of all classes so far. */
 	private final Map<String, Made> all = new HashMap<>();
+	/** By simple name, then by full name. */
+	private final Map<String, Map<String, Integer>> constants = new HashMap<>();
 
 	private Compile(Path out, String libraries) throws IOException {
 		this.out = out;
@@ -140,20 +144,26 @@ final class Compile {
 	}
 
 	private void note(Source source) {
-		source.classes().forEach(c -> all.put(c.name(), c));
+		for (Made made : source.classes()) {
+			all.put(made.name(), made);
+			if (made.constants() != List.of().hashCode()) {
+				String simpleName = made.name().substring(Math.max(made.name().lastIndexOf('/'), made.name().lastIndexOf('$')) + 1);
+				constants.computeIfAbsent(simpleName, n -> new HashMap<>()).put(made.name(), made.constants());
+			}
+		}
 	}
 
 	private int seen(Source source) {
 		int seen = 0;
 		for (Made made : source.classes()) {
 			for (String used : made.uses()) {
-				seen = 31 * seen + signatures(used);
+				seen = 31 * seen + signatures(used) + constants.getOrDefault(used, Map.of()).hashCode();
 			}
 		}
 		return seen;
 	}
 
-	/** Includes its parents, since a call to an inherited method names only the child, and its constants, since javac names the class that it inlines one from. */
+	/** Includes its parents, since a call to an inherited method names only the child. */
 	private int signatures(String name) {
 		Made made = all.get(name);
 		return made == null ? 0 : made.signatures() + made.constants() + 31 * made.parents().stream().mapToInt(this::signatures).sum();
@@ -197,6 +207,9 @@ final class Compile {
 			List<Made> own = new ArrayList<>();
 			for (Path file : written.getOrDefault(Path.of(source).toAbsolutePath().toString(), List.of())) {
 				own.add(new ClassFile(Files.readAllBytes(file)).made());
+			}
+			if (!own.isEmpty()) {
+				CONSTANT.matcher(Files.readString(Path.of(source))).results().forEach(m -> own.getFirst().uses().add(m.group(1)));
 			}
 			made.put(source, own);
 		}
