@@ -63,6 +63,8 @@
         <command commandId="org.clusterwright.remote.ui.openLog"/>
         <command commandId="org.clusterwright.remote.ui.openStatus"/>
         <separator name="additions" visible="true"/>
+        <separator name="practice" visible="true"/>
+        <command commandId="org.clusterwright.remote.ui.practice.start"/>
         <separator name="place" visible="true"/>
         <command commandId="org.clusterwright.remote.ui.site" style="radio"/>
         <command commandId="org.clusterwright.remote.ui.practice" style="radio"/>
@@ -117,6 +119,29 @@
         <command commandId="org.clusterwright.remote.ui.openLog"/>
         <command commandId="org.clusterwright.remote.ui.openStatus"/>
       </menu>
+    </menuContribution>
+  </extension>
+
+  <!-- ===== practice ===== -->
+  <extension point="org.eclipse.ui.commands">
+    <command id="org.clusterwright.remote.ui.practice.start" name="%command.practiceStart" description="%command.practiceStart.description" categoryId="org.clusterwright.remote.ui.operate"
+        defaultHandler="org.clusterwright.remote.ui.cluster.ClusterCommand:PRACTICE_START"/>
+  </extension>
+  <extension point="org.eclipse.ui.commandImages">
+    <image commandId="org.clusterwright.remote.ui.practice.start" icon="icons/practice.svg"/>
+  </extension>
+  <extension point="org.eclipse.ui.menus">
+    <menuContribution locationURI="toolbar:org.clusterwright.ui.toolbar">
+      <command commandId="org.clusterwright.remote.ui.practice.start" mode="FORCE_TEXT"/>
+    </menuContribution>
+    <menuContribution locationURI="menu:org.clusterwright.ui.design?endof=additions">
+      <command commandId="org.clusterwright.remote.ui.practice.start"/>
+    </menuContribution>
+    <menuContribution locationURI="popup:org.clusterwright.remote.ui.cluster?after=practice">
+      <dynamic id="org.clusterwright.remote.ui.practice.ofNode" class="org.clusterwright.remote.ui.cluster.PracticeMenu"/>
+    </menuContribution>
+    <menuContribution locationURI="popup:org.clusterwright.ui.picture?endof=additions">
+      <dynamic id="org.clusterwright.remote.ui.practice.ofPicture" class="org.clusterwright.remote.ui.cluster.PracticeMenu"/>
     </menuContribution>
   </extension>
 

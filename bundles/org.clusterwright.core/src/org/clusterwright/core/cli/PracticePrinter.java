@@ -4,9 +4,6 @@ import com.google.gson.Gson;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
 
 import org.clusterwright.core.logs.VisibleText;
@@ -19,7 +16,6 @@ import org.clusterwright.core.practice.PracticeState.Power;
 
 /** What {@code practice} prints. Much of it quotes the nodes, which must not control the terminal. */
 final class PracticePrinter {
-	private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
 	private static final int LAST_EVENTS = 12;
 
 	private final PracticeCluster cluster;
@@ -99,7 +95,7 @@ final class PracticePrinter {
 	}
 
 	private static List<String> lines(List<Event> events) {
-		return events.stream().map(e -> TIME.format(Instant.ofEpochMilli(e.millis())) + "  " + e.text()).toList();
+		return events.stream().map(Event::line).toList();
 	}
 
 	private void section(String title, List<String> lines) {

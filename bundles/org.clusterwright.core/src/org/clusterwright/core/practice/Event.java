@@ -1,5 +1,9 @@
 package org.clusterwright.core.practice;
 
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+
 /**
  * Something that the simulated hardware or a stand-in did.
  *
@@ -16,5 +20,10 @@ public record Event(long millis, Kind kind, String node, String subject, String 
 		REFUSED,
 		/** A guest or another resource that is not a clone was started while it still ran on another node. */
 		RAN_TWICE
+	}
+
+	/** With the local time in front. */
+	public String line() {
+		return DateTimeFormatter.ofPattern("HH:mm:ss").format(Instant.ofEpochMilli(millis).atZone(ZoneId.systemDefault())) + "  " + text;
 	}
 }

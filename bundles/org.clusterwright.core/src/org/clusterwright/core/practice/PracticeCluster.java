@@ -121,7 +121,7 @@ public final class PracticeCluster implements AutoCloseable {
 
 	private void openRoom(NodeImage image) throws IOException {
 		lab.write("design.cluster", plan.text());
-		lab.write("stack", plan.cluster().stack().name().toString());
+		lab.write("stack", plan.stack().toString());
 		lab.share(Room.JSON.toJson(plan.room()));
 		Limits limits = Limits.of(plan.room());
 		lifeline = lab.start("up.sh", Stream.of(image.file(), limits.memoryMiB(), limits.tasks(), limits.cpuPercent()).map(Object::toString).toList());
@@ -180,6 +180,11 @@ public final class PracticeCluster implements AutoCloseable {
 	/** Reaches each node as root through a port of the loopback address, whatever happens to its networks. */
 	public Path sshConfig() {
 		return lab.path().resolve(SSH_CONFIG);
+	}
+
+	/** False once it has been stopped, by whomever. */
+	public boolean isUp() {
+		return room.isOpen();
 	}
 
 	public PracticeState state() throws IOException {

@@ -107,6 +107,10 @@ public final class PracticePlan {
 		return cluster;
 	}
 
+	public StackName stack() {
+		return cluster.stack().name();
+	}
+
 	public List<String> nodes() {
 		return room.nodes().stream().map(RoomPlan.Node::name).toList();
 	}

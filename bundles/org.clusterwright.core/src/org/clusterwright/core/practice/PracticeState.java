@@ -31,6 +31,11 @@ public record PracticeState(Map<String, Power> nodes, Set<String> failed, Map<St
 		return nodes.keySet().stream().filter(n -> nodes.get(n) == power).toList();
 	}
 
+	/** Whether nothing is broken and every node runs. */
+	public boolean isWhole() {
+		return failed.isEmpty() && nodes(Power.RUNNING).size() == nodes.size();
+	}
+
 	public List<String> guestsOn(String node) {
 		return guests.keySet().stream().filter(g -> guests.get(g).contains(node)).sorted().toList();
 	}

@@ -1,6 +1,5 @@
 package org.clusterwright.remote.ui.cluster;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -8,6 +7,7 @@ import java.util.function.Function;
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.core.live.Place;
+import org.clusterwright.remote.ui.practice.PracticeStart;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.core.commands.AbstractHandler;
@@ -15,11 +15,14 @@ import org.eclipse.core.commands.ExecutionEvent;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.runtime.IConfigurationElement;
 import org.eclipse.core.runtime.IExecutableExtension;
+import org.eclipse.core.runtime.ILog;
+import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.jface.viewers.IStructuredSelection;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.FileDialog;
 import org.eclipse.ui.ISources;
 import org.eclipse.ui.IWorkbenchWindow;
+import org.eclipse.ui.WorkbenchException;
 import org.eclipse.ui.commands.ICommandService;
 import org.eclipse.ui.commands.IElementUpdater;
 import org.eclipse.ui.menus.UIElement;
@@ -31,8 +34,10 @@ import org.eclipse.ui.IWorkbenchPage;
 /** Connects and disconnects, one node or all. */
 public final class ClusterCommand extends AbstractHandler implements IExecutableExtension, IElementUpdater {
 	private enum What {
-		CONNECT, DISCONNECT, CONNECT_ALL, DISCONNECT_ALL, HOST, ADD_HOST, REMOVE_HOST, SITE, PRACTICE, PRACTICE_FILE
+		CONNECT, DISCONNECT, CONNECT_ALL, DISCONNECT_ALL, HOST, ADD_HOST, REMOVE_HOST, SITE, PRACTICE, PRACTICE_FILE, PRACTICE_START
 	}
+
+	private static final String OPERATE = "org.clusterwright.rcp.operate";
 
 	private What what;
 
@@ -70,8 +75,7 @@ public final class ClusterCommand extends AbstractHandler implements IExecutable
 			case HOST -> {
 				Optional<LiveNode> node = LiveNodes.of(event).stream().findFirst();
 				if (node.filter(n -> n.cluster().place() == Place.PRACTICE).isPresent()) {
-					// Its own file says how its nodes are reached, and nothing else.
-					choose(event, s -> practice(event, s));
+					MessageDialog.openInformation(HandlerUtil.getActiveShell(event), Messages.practice_title, Messages.practice_noSettings);
 				} else {
 					node.ifPresent(n -> HostDialog.open(HandlerUtil.getActiveShell(event), n.cluster(), n));
 				}
@@ -79,10 +83,26 @@ public final class ClusterCommand extends AbstractHandler implements IExecutable
 			case ADD_HOST -> cluster(event).ifPresent(c -> HostDialog.open(HandlerUtil.getActiveShell(event), c, null));
 			case REMOVE_HOST -> LiveNodes.of(event).stream().filter(n -> !n.isInDesign()).forEach(ClusterCommand::remove);
 			case SITE -> choose(event, s -> Optional.of(s.at(Place.SITE)));
-			case PRACTICE -> choose(event, s -> s.practice().filter(Files::isReadable).isPresent() ? Optional.of(s.at(Place.PRACTICE)) : practice(event, s));
+			case PRACTICE -> choose(event, s -> Optional.of(s.at(Place.PRACTICE)));
 			case PRACTICE_FILE -> choose(event, s -> practice(event, s));
+			case PRACTICE_START -> startPractice(HandlerUtil.getActiveWorkbenchWindow(event));
 		}
 		return null;
+	}
+
+	static void startPractice(IWorkbenchWindow window) {
+		ActiveDesign.meant(window.getActivePage()).ifPresentOrElse(design -> PracticeStart.begin(window, design, () -> showPractice(window, design.file().orElseThrow())),
+				() -> MessageDialog.openInformation(window.getShell(), Messages.practice_title, Messages.practice_noDesign));
+	}
+
+	private static void showPractice(IWorkbenchWindow window, IFile design) {
+		LiveClusters.choose(design, ClusterSettings.of(design).at(Place.PRACTICE));
+		markPlace(window);
+		try {
+			window.getWorkbench().showPerspective(OPERATE, window).showView(ClusterView.ID);
+		} catch (WorkbenchException e) {
+			ILog.of(ClusterCommand.class).error("the practice cluster cannot be shown", e);
+		}
 	}
 
 	private static void remove(LiveNode host) {
@@ -96,7 +116,11 @@ public final class ClusterCommand extends AbstractHandler implements IExecutable
 		show(event);
 		Optional<IFile> design = cluster(event).map(LiveClusters::design);
 		design.map(ClusterSettings::of).flatMap(change).ifPresent(s -> LiveClusters.choose(design.get(), s));
-		ICommandService commands = HandlerUtil.getActiveWorkbenchWindow(event).getService(ICommandService.class);
+		markPlace(HandlerUtil.getActiveWorkbenchWindow(event));
+	}
+
+	private static void markPlace(IWorkbenchWindow window) {
+		ICommandService commands = window.getService(ICommandService.class);
 		commands.refreshElements("org.clusterwright.remote.ui.site", null);
 		commands.refreshElements("org.clusterwright.remote.ui.practice", null);
 	}

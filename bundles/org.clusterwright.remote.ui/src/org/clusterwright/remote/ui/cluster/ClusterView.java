@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.remote.LinkState;
+import org.clusterwright.remote.ui.practice.PracticeBar;
 import org.eclipse.core.commands.common.CommandException;
 import org.eclipse.core.runtime.ILog;
 import org.eclipse.jface.action.MenuManager;
@@ -47,6 +48,7 @@ public final class ClusterView extends ViewPart {
 	private Composite content;
 	private PlaceBadge badge;
 	private Label name;
+	private PracticeBar bar;
 	private NodeTable table;
 	private NodeDetail detail;
 	private LiveCluster cluster;
@@ -69,6 +71,8 @@ public final class ClusterView extends ViewPart {
 		GridDataFactory.swtDefaults().indent(6, 4).applyTo(badge);
 		name = new Label(content, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).indent(0, 4).applyTo(name);
+		bar = new PracticeBar(content, () -> ClusterCommand.startPractice(getSite().getWorkbenchWindow()));
+		((GridData) bar.getLayoutData()).horizontalSpan = 2;
 		Composite body = new Composite(content, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, true).span(2, 1).applyTo(body);
 		GridLayoutFactory.fillDefaults().applyTo(body);
@@ -78,11 +82,11 @@ public final class ClusterView extends ViewPart {
 		detail = new NodeDetail(body);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(detail);
 		body.addListener(SWT.Resize, e -> arrange(body));
-		table.viewer().addSelectionChangedListener(e -> detail.show(selected()));
+		table.viewer().addSelectionChangedListener(e -> showDetail());
 		table.viewer().addOpenListener(e -> open());
 		menu();
 		getSite().setSelectionProvider(table.viewer());
-		leave = LiveClusters.follow(getSite().getPage(), this::show);
+		leave = LiveClusters.follow(getSite().getPage(), this::show, snapshot -> bar.designIs(snapshot.design().text()));
 	}
 
 	/** In a low view what is said of a node stands beside the table, which would have no room above it. */
@@ -100,11 +104,16 @@ public final class ClusterView extends ViewPart {
 	private void menu() {
 		Table control = table.viewer().getTable();
 		MenuManager menu = new MenuManager();
-		for (String group : List.of("open", "connect", "host", IWorkbenchActionConstants.MB_ADDITIONS)) {
+		for (String group : List.of("open", "practice", "connect", "host", IWorkbenchActionConstants.MB_ADDITIONS)) {
 			menu.add(new Separator(group));
 		}
 		control.setMenu(menu.createContextMenu(control));
 		getSite().registerContextMenu(ID, menu, table.viewer());
+	}
+
+	/** There is nothing to add about the connection of a practice node that is known to be down. */
+	private void showDetail() {
+		detail.show(selected().filter(node -> NodeText.power(node).isEmpty()));
 	}
 
 	private Optional<LiveNode> selected() {
@@ -121,16 +130,23 @@ public final class ClusterView extends ViewPart {
 	}
 
 	private void show(Optional<LiveCluster> next) {
-		if (cluster != null) {
-			cluster.removeListener(changed);
-		}
+		leaveCluster();
 		cluster = next.orElse(null);
 		if (cluster != null) {
 			cluster.addListener(changed);
+			LiveClusters.practice(cluster).ifPresent(p -> p.addListener(changed));
 			badge.show(cluster.place());
 			name.setText(cluster.name().replace("&", "&&"));
 		}
+		bar.show(next.flatMap(LiveClusters::practice));
 		refresh();
+	}
+
+	private void leaveCluster() {
+		if (cluster != null) {
+			cluster.removeListener(changed);
+			LiveClusters.practice(cluster).ifPresent(p -> p.removeListener(changed));
+		}
 	}
 
 	/** On any thread. */
@@ -168,7 +184,7 @@ public final class ClusterView extends ViewPart {
 				table.viewer().setSelection(new StructuredSelection(nodes.get(0)));
 			}
 		}
-		detail.show(selected());
+		showDetail();
 		if (nodes.stream().anyMatch(n -> n.state() instanceof LinkState.Lost)) {
 			// The seconds to the next try.
 			area.getDisplay().timerExec(SECOND, refreshes);
@@ -187,9 +203,7 @@ public final class ClusterView extends ViewPart {
 	@Override
 	public void dispose() {
 		leave.run();
-		if (cluster != null) {
-			cluster.removeListener(changed);
-		}
+		leaveCluster();
 		super.dispose();
 	}
 }

@@ -1,20 +1,24 @@
 package org.clusterwright.remote.ui.cluster;
 
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.clusterwright.core.live.ClusterLogin;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.remote.ui.practice.Practice;
 import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.resources.ResourcesPlugin;
 import org.eclipse.core.runtime.IPath;
 import org.eclipse.core.runtime.ListenerList;
+import org.eclipse.swt.widgets.Display;
 import org.eclipse.ui.IWorkbenchPage;
 
 /**
@@ -58,8 +62,29 @@ public final class LiveClusters {
 	}
 
 	private static LiveCluster at(IFile file, Place place) {
-		return ALL.computeIfAbsent(new Key(file.getFullPath().toPortableString(), place),
-				k -> new LiveCluster(file.getName(), ClusterSettings.of(file).login(place), new UserQuestions(place)));
+		Key key = new Key(file.getFullPath().toPortableString(), place);
+		if (!ALL.containsKey(key)) {
+			LiveCluster cluster = new LiveCluster(file.getName(), login(file, ClusterSettings.of(file), place), new UserQuestions(place));
+			ALL.put(key, cluster);
+			practice(cluster).ifPresent(practice -> {
+				PracticeLink link = new PracticeLink(practice, cluster, () -> choose(file, ClusterSettings.of(file)));
+				practice.addListener(link::update);
+				// Whoever asked for the cluster is not ready to be told about it yet.
+				Display.getCurrent().asyncExec(link::update);
+			});
+		}
+		return ALL.get(key);
+	}
+
+	/** The design's own practice cluster goes before a test cluster that the user has named. */
+	private static ClusterLogin login(IFile design, ClusterSettings settings, Place place) {
+		Optional<Path> own = place == Place.PRACTICE ? PracticeLink.config(Practice.of(design)) : Optional.empty();
+		return own.map(settings::practisingWith).orElse(settings).login(place);
+	}
+
+	/** The practice cluster, running or not, behind a cluster's nodes; absent at the site. */
+	public static Optional<Practice> practice(LiveCluster cluster) {
+		return cluster.place() == Place.PRACTICE ? Optional.of(Practice.of(design(cluster))) : Optional.empty();
 	}
 
 	/** The design of a cluster. */
@@ -72,7 +97,7 @@ public final class LiveClusters {
 	static void choose(IFile design, ClusterSettings settings) {
 		settings.save(design);
 		for (Place place : Place.values()) {
-			Optional.ofNullable(ALL.get(new Key(design.getFullPath().toPortableString(), place))).ifPresent(c -> c.use(settings.login(place)));
+			Optional.ofNullable(ALL.get(new Key(design.getFullPath().toPortableString(), place))).ifPresent(c -> c.use(login(design, settings, place)));
 		}
 		LISTENERS.forEach(Runnable::run);
 	}

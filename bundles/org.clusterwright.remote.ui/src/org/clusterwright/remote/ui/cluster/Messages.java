@@ -46,6 +46,12 @@ public final class Messages extends NLS {
 	public static String place_practice;
 	public static String place_site;
 	public static String practice_choose;
+	public static String practice_noDesign;
+	public static String practice_noSettings;
+	public static String practice_title;
+	public static String state_booting;
+	public static String state_crashed;
+	public static String state_poweredOff;
 	public static String secret_again;
 	public static String secret_keep;
 	public static String secret_keeping;

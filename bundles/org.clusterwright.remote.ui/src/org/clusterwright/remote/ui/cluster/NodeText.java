@@ -9,6 +9,7 @@ import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.LinkState;
 import org.clusterwright.remote.Obstacle;
+import org.clusterwright.remote.ui.practice.Practice;
 import org.eclipse.osgi.util.NLS;
 
 /** The state of a node in words. */
@@ -19,6 +20,20 @@ final class NodeText {
 	}
 
 	static String state(LiveNode node) {
+		return power(node).orElseGet(() -> connection(node));
+	}
+
+	/** Of a practice node that is not running; this explains whatever its connection does. */
+	static Optional<String> power(LiveNode node) {
+		return LiveClusters.practice(node.cluster()).flatMap(Practice::running).map(r -> r.state().nodes().get(node.name())).map(power -> switch (power) {
+			case OFF -> Messages.state_poweredOff;
+			case FIRMWARE -> Messages.state_booting;
+			case HUNG -> Messages.state_crashed;
+			case RUNNING -> null;
+		});
+	}
+
+	private static String connection(LiveNode node) {
 		return switch (node.state()) {
 			case LinkState.Off off -> Messages.state_off;
 			case LinkState.Connecting connecting -> Messages.state_connecting;

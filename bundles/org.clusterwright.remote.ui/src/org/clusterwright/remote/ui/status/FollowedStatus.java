@@ -12,6 +12,7 @@ import org.clusterwright.core.status.ClusterWatch;
 import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
+import org.clusterwright.remote.ui.practice.Practice;
 import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.swt.widgets.Display;
 
@@ -26,7 +27,7 @@ final class FollowedStatus {
 	private final AtomicBoolean waiting = new AtomicBoolean();
 	private final Consumer<ClusterSession> sessions = this::follow;
 	private final Consumer<ClusterSnapshot> snapshots = this::follow;
-	private final Runnable chosen = this::turn;
+	private final Runnable chosen = this::chosen;
 	private final Runnable changes = this::changed;
 	private ClusterSession session;
 	private ClusterWatch watch;
@@ -59,6 +60,11 @@ final class FollowedStatus {
 		plan(snapshot);
 	}
 
+	private void chosen() {
+		turn();
+		design.session().flatMap(ClusterSession::lastReadable).ifPresent(this::plan);
+	}
+
 	private void turn() {
 		ClusterWatch next = watch(design).orElse(null);
 		if (next != watch) {
@@ -74,7 +80,9 @@ final class FollowedStatus {
 
 	private void plan(ClusterSnapshot snapshot) {
 		if (watch != null && snapshot.isReadable() && snapshot.root().isPresent()) {
-			watch.follow(() -> PlannedCluster.of(Stacks.effective(snapshot.root().get())));
+			// A practice cluster has the design as it was booted, perhaps on another stack.
+			Optional<PlannedCluster> booted = LiveClusters.practice(watch.cluster()).flatMap(Practice::running).map(Practice.Phase.Running::planned);
+			watch.follow(() -> booted.orElseGet(() -> PlannedCluster.of(Stacks.effective(snapshot.root().get()))));
 		}
 	}
 

@@ -1,0 +1,44 @@
+package org.clusterwright.remote.ui.cluster;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+import org.clusterwright.core.live.LiveCluster;
+import org.clusterwright.core.live.LiveNode;
+import org.clusterwright.core.practice.PracticeState.Power;
+import org.clusterwright.remote.ui.practice.Practice;
+
+/** Keeps the connections to a practice cluster in step with it: they are made when a node has booted, and end when the cluster does. */
+final class PracticeLink {
+	private final Practice practice;
+	private final LiveCluster cluster;
+	private final Runnable moved;
+	private Optional<Path> config = Optional.empty();
+	private List<String> booted = List.of();
+
+	/** @param moved told when the nodes are to be reached through another ssh_config */
+	PracticeLink(Practice practice, LiveCluster cluster, Runnable moved) {
+		this.practice = practice;
+		this.cluster = cluster;
+		this.moved = moved;
+	}
+
+	static Optional<Path> config(Practice practice) {
+		return practice.running().map(r -> r.cluster().sshConfig());
+	}
+
+	void update() {
+		if (!config(practice).equals(config)) {
+			config = config(practice);
+			booted = List.of();
+			cluster.disconnect();
+			moved.run();
+			config.ifPresent(c -> cluster.connect());
+		}
+		List<String> now = practice.running().map(r -> r.state().nodes(Power.RUNNING)).orElse(List.of());
+		// Sooner than the next try of a lost connection.
+		cluster.nodes().stream().filter(n -> n.isWanted() && now.contains(n.name()) && !booted.contains(n.name())).forEach(LiveNode::connect);
+		booted = now;
+	}
+}

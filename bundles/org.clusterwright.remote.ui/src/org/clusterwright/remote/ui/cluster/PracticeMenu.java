@@ -1,0 +1,47 @@
+package org.clusterwright.remote.ui.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import org.clusterwright.core.live.LiveNode;
+import org.clusterwright.core.session.ClusterSession;
+import org.clusterwright.model.failure.Part;
+import org.clusterwright.model.failure.Parts;
+import org.clusterwright.remote.ui.practice.FaultMenu;
+import org.clusterwright.ui.design.ActiveDesign;
+import org.clusterwright.ui.design.OpenDesign;
+import org.clusterwright.ui.diagram.PictureSelection;
+import org.eclipse.jface.action.IContributionItem;
+import org.eclipse.jface.action.Separator;
+import org.eclipse.jface.viewers.IStructuredSelection;
+import org.eclipse.ui.IWorkbenchPage;
+import org.eclipse.ui.PlatformUI;
+import org.eclipse.ui.actions.CompoundContributionItem;
+
+/** Breaks and heals what is selected in the Cluster view or a diagram. It is empty while the window shows the site, so that nothing here can be taken for the real cluster. */
+public final class PracticeMenu extends CompoundContributionItem {
+	@Override
+	protected IContributionItem[] getContributionItems() {
+		IWorkbenchPage page = PlatformUI.getWorkbench().getActiveWorkbenchWindow().getActivePage();
+		List<IContributionItem> items = new ArrayList<>();
+		ActiveDesign.meant(page).ifPresent(design -> LiveClusters.of(design).flatMap(LiveClusters::practice)
+				.ifPresent(practice -> items.addAll(FaultMenu.items(practice, node(page), selectedParts(design)))));
+		if (!items.isEmpty()) {
+			items.addFirst(new Separator());
+			items.add(new Separator());
+		}
+		return items.toArray(IContributionItem[]::new);
+	}
+
+	private static Optional<String> node(IWorkbenchPage page) {
+		return page.getSelection() instanceof IStructuredSelection selection && selection.getFirstElement() instanceof LiveNode node ? Optional.of(node.name()) : PictureSelection.node();
+	}
+
+	/** What all nodes have is one element of the design; then the node that it was picked at counts. */
+	private static List<String> selectedParts(OpenDesign design) {
+		Optional<String> node = PictureSelection.node();
+		return design.session().flatMap(ClusterSession::lastReadable).flatMap(s -> s.effective()).flatMap(cluster -> PictureSelection.element().map(Parts.of(cluster)::at)).orElse(List.of())
+				.stream().filter(p -> p.node().isEmpty() || p.node().map(n -> n.name().value()).equals(node)).map(Part::name).toList();
+	}
+}

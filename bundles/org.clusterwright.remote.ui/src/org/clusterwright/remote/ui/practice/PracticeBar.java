@@ -1,0 +1,126 @@
+package org.clusterwright.remote.ui.practice;
+
+import java.util.List;
+import java.util.Optional;
+
+import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.practice.Event;
+import org.clusterwright.core.practice.PracticeState;
+import org.eclipse.jface.action.MenuManager;
+import org.eclipse.jface.layout.GridDataFactory;
+import org.eclipse.jface.layout.GridLayoutFactory;
+import org.eclipse.jface.resource.JFaceResources;
+import org.eclipse.osgi.util.NLS;
+import org.eclipse.swt.SWT;
+import org.eclipse.swt.layout.GridData;
+import org.eclipse.swt.widgets.Button;
+import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Control;
+import org.eclipse.swt.widgets.Label;
+import org.eclipse.swt.widgets.ProgressBar;
+
+/** One row that says what a practice cluster is doing, with the button for the next step: Start, Cancel, or the menu that breaks and heals it. */
+public final class PracticeBar extends Composite {
+	private final Runnable changes = this::refresh;
+	private final MenuManager menu = new MenuManager();
+	private final Label text;
+	private final Button button;
+	private final ProgressBar progress;
+	private Practice practice;
+	/** The design's present text. */
+	private String source = "";
+
+	/** For a parent with a grid layout. */
+	public PracticeBar(Composite parent, Runnable start) {
+		super(parent, SWT.NONE);
+		GridLayoutFactory.fillDefaults().numColumns(2).margins(6, 0).spacing(6, 2).applyTo(this);
+		setLayoutData(GridDataFactory.fillDefaults().grab(true, false).create());
+		text = new Label(this, SWT.WRAP);
+		text.setData("org.clusterwright.id", "practice.text");
+		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).hint(1, SWT.DEFAULT).applyTo(text);
+		button = new Button(this, SWT.PUSH);
+		button.setData("org.clusterwright.id", "practice.button");
+		button.addListener(SWT.Selection, e -> press(start));
+		progress = new ProgressBar(this, SWT.NONE);
+		GridDataFactory.fillDefaults().span(2, 1).applyTo(progress);
+		menu.setRemoveAllWhenShown(true);
+		menu.addMenuListener(m -> FaultMenu.items(practice, Optional.empty(), List.of()).forEach(m::add));
+		addDisposeListener(e -> {
+			leave();
+			menu.dispose();
+		});
+		show(Optional.empty());
+	}
+
+	/** Without a practice cluster to show, it takes no room. */
+	public void show(Optional<Practice> next) {
+		leave();
+		practice = next.orElse(null);
+		next.ifPresent(p -> p.addListener(changes));
+		shown(this, next.isPresent());
+		refresh();
+	}
+
+	public void designIs(String text) {
+		source = text;
+		refresh();
+	}
+
+	private void leave() {
+		if (practice != null) {
+			practice.removeListener(changes);
+		}
+	}
+
+	private void refresh() {
+		if (practice != null) {
+			shown(progress, practice.phase() instanceof Practice.Phase.Busy);
+			switch (practice.phase()) {
+				case Practice.Phase.Off off -> say(Messages.bar_off, false, Messages.bar_start, true);
+				case Practice.Phase.Busy busy -> {
+					say(busy.step(), false, Messages.bar_cancel, busy.cancelable());
+					progress.setSelection(busy.percent());
+				}
+				case Practice.Phase.Running running -> say(summary(running), !running.state().ranTwice().isEmpty(), Messages.bar_break, true);
+			}
+		}
+		getParent().layout(true, true);
+	}
+
+	private String summary(Practice.Phase.Running running) {
+		PracticeState state = running.state();
+		if (!state.ranTwice().isEmpty()) {
+			return state.ranTwice().getLast().line();
+		}
+		if (state.isWhole() && !source.isEmpty() && !running.cluster().isOf(source)) {
+			return Messages.bar_changed;
+		}
+		String last = running.last().map(Event::line).orElse("");
+		return state.failed().isEmpty() ? last : NLS.bind(Messages.bar_broken, String.join(", ", state.failed())) + "\n" + last;
+	}
+
+	private void say(String said, boolean alarming, String action, boolean enabled) {
+		text.setText(String.join("\n", said.lines().map(VisibleText::of).toList()).replace("&", "&&"));
+		text.setFont(alarming ? JFaceResources.getFontRegistry().getBold(JFaceResources.DEFAULT_FONT) : null);
+		if (!button.getText().equals(action)) {
+			button.setText(action);
+		}
+		button.setEnabled(enabled);
+	}
+
+	private void press(Runnable start) {
+		switch (practice.phase()) {
+			case Practice.Phase.Off off -> start.run();
+			case Practice.Phase.Busy busy -> practice.cancel();
+			case Practice.Phase.Running running -> {
+				menu.createContextMenu(button).setLocation(button.toDisplay(0, button.getSize().y));
+				menu.getMenu().setVisible(true);
+			}
+		}
+	}
+
+	private static void shown(Control control, boolean visible) {
+		control.setVisible(visible);
+		((GridData) control.getLayoutData()).exclude = !visible;
+	}
+}

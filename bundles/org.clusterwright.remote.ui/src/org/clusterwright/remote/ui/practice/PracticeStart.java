@@ -1,0 +1,105 @@
+package org.clusterwright.remote.ui.practice;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import org.clusterwright.core.files.IoMessages;
+import org.clusterwright.core.practice.PracticeHost;
+import org.clusterwright.core.practice.PracticePlan;
+import org.clusterwright.core.session.ClusterSession;
+import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.effective.Stack;
+import org.clusterwright.ui.DecisionDialog;
+import org.clusterwright.ui.DecisionDialog.Answer;
+import org.clusterwright.ui.design.OpenDesign;
+import org.eclipse.jface.dialogs.IDialogConstants;
+import org.eclipse.jface.dialogs.MessageDialog;
+import org.eclipse.osgi.util.NLS;
+import org.eclipse.ui.IWorkbenchWindow;
+import org.eclipse.ui.PartInitException;
+
+/** The questions between "Practice" and the first boot. Most of the time there is none. */
+public final class PracticeStart {
+	private static final String WHAT_IF_VIEW = "org.clusterwright.ui.whatIf";
+	private static final String PREDICT = "practice.predict";
+	private static final Answer CANCEL = new Answer("practice.cancel", IDialogConstants.CANCEL_LABEL);
+
+	private final IWorkbenchWindow window;
+	private final Practice practice;
+	private final Runnable show;
+
+	private PracticeStart(IWorkbenchWindow window, Practice practice, Runnable show) {
+		this.window = window;
+		this.practice = practice;
+		this.show = show;
+	}
+
+	/** @param show turns the window to the practice cluster; called once it is running or starting */
+	public static void begin(IWorkbenchWindow window, OpenDesign design, Runnable show) {
+		if (design.file().isEmpty()) {
+			MessageDialog.openInformation(window.getShell(), Messages.title, Messages.start_unsaved);
+			return;
+		}
+		Practice practice = Practice.of(design.file().get());
+		practice.find(() -> new PracticeStart(window, practice, show).decide(design.session().flatMap(ClusterSession::current)));
+	}
+
+	private void decide(Optional<ClusterSnapshot> snapshot) {
+		Optional<ClusterSnapshot> whole = snapshot.filter(s -> s.design().isWhole() && s.effective().isPresent());
+		if (practice.phase() instanceof Practice.Phase.Off) {
+			whole.ifPresentOrElse(this::start, () -> MessageDialog.openInformation(window.getShell(), Messages.title, snapshot.isEmpty() ? Messages.start_reading : Messages.start_syntax));
+		} else if (whole.isPresent() && practice.running().filter(r -> !r.cluster().isOf(whole.get().design().text())).isPresent() && restarts()) {
+			start(whole.get());
+		} else {
+			show.run();
+		}
+	}
+
+	private boolean restarts() {
+		Answer restart = new Answer("practice.restart", Messages.start_restart);
+		return ask(Messages.start_changed, new Answer("practice.continue", Messages.start_continue), restart).equals(restart.id());
+	}
+
+	private void start(ClusterSnapshot snapshot) {
+		Stack own = snapshot.effective().orElseThrow().stack();
+		Optional<StackName> stack = PracticePlan.runs(own) ? Optional.of(own.name()) : practice.running().map(r -> r.cluster().plan().stack()).or(() -> otherStack(own));
+		if (stack.isPresent() && mayBuildImage()) {
+			practice.start(snapshot.design().text(), stack.get());
+			show.run();
+		}
+	}
+
+	private Optional<StackName> otherStack(Stack own) {
+		List<Answer> answers = new ArrayList<>();
+		PracticePlan.stacks().forEach(name -> answers.add(new Answer(name.toString(), NLS.bind(Messages.stack_on, name))));
+		answers.add(new Answer(PREDICT, Messages.stack_predict));
+		answers.add(CANCEL);
+		String answer = ask(NLS.bind(Messages.stack_ask, own.name()), answers.toArray(Answer[]::new));
+		if (answer.equals(PREDICT)) {
+			try {
+				window.getActivePage().showView(WHAT_IF_VIEW);
+			} catch (PartInitException e) {
+				PracticeDialogs.failed(Messages.failed_predict, e.getMessage());
+			}
+		}
+		return StackName.of(answer);
+	}
+
+	/** Nothing is downloaded without asking. */
+	private boolean mayBuildImage() {
+		Answer build = new Answer("practice.build", Messages.image_build);
+		try {
+			return !PracticeHost.needsImage() || ask(Messages.image_ask, build, CANCEL).equals(build.id());
+		} catch (IOException e) {
+			PracticeDialogs.failed(Messages.failed_start, IoMessages.of(e));
+			return false;
+		}
+	}
+
+	private String ask(String message, Answer... answers) {
+		return DecisionDialog.ask(window.getShell(), MessageDialog.QUESTION, Messages.title, message, answers);
+	}
+}
