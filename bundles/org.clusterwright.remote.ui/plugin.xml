@@ -131,7 +131,7 @@
     <image commandId="org.clusterwright.remote.ui.practice.start" icon="icons/practice.svg"/>
   </extension>
   <extension point="org.eclipse.ui.menus">
-    <menuContribution locationURI="toolbar:org.clusterwright.ui.toolbar">
+    <menuContribution locationURI="toolbar:org.clusterwright.ui.toolbar?after=org.clusterwright.ui.exportBundles">
       <command commandId="org.clusterwright.remote.ui.practice.start" mode="FORCE_TEXT"/>
     </menuContribution>
     <menuContribution locationURI="menu:org.clusterwright.ui.design?endof=additions">
@@ -140,7 +140,7 @@
     <menuContribution locationURI="popup:org.clusterwright.remote.ui.cluster?after=practice">
       <dynamic id="org.clusterwright.remote.ui.practice.ofNode" class="org.clusterwright.remote.ui.cluster.PracticeMenu"/>
     </menuContribution>
-    <menuContribution locationURI="popup:org.clusterwright.ui.picture?endof=additions">
+    <menuContribution locationURI="popup:org.clusterwright.ui.picture?after=additions">
       <dynamic id="org.clusterwright.remote.ui.practice.ofPicture" class="org.clusterwright.remote.ui.cluster.PracticeMenu"/>
     </menuContribution>
   </extension>

@@ -11,8 +11,8 @@ import org.clusterwright.core.files.Sha256;
 
 /** The root file system of the nodes: a tar archive in the user's cache, built once for all designs. */
 record NodeImage(Path file) {
-	/** Each of about 330 packages is downloaded, unpacked and set up. */
-	private static final int EXPECTED_STEPS = 3 * 330;
+	/** Each of about 320 packages is downloaded, unpacked and set up. */
+	private static final int EXPECTED_STEPS = 3 * 320;
 
 	static NodeImage ofUser() throws IOException {
 		Optional<Path> given = variable("CLUSTERWRIGHT_PRACTICE_IMAGE");
@@ -35,7 +35,7 @@ record NodeImage(Path file) {
 	/** If another process is building it, this waits for that one. */
 	void build(LabDirectory lab, Progress progress) throws IOException {
 		Files.createDirectories(file.getParent());
-		progress.report("Building the nodes' image, only this once: 120 MB from Debian, a few minutes", 0);
+		progress.report("Building the nodes' image, only this once (130 MB from Debian)", 0);
 		Script script = lab.start("image.sh", List.of(file.toString()));
 		try {
 			int steps = 0;

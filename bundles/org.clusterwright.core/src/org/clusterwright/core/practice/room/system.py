@@ -1,13 +1,17 @@
 """What the other modules need from the kernel and from threads."""
 import concurrent.futures
 import ctypes
+import errno
 import socket
+import struct
 import subprocess
 import threading
 import time
 
 CLONE_NEWNET = 0x40000000
 SYS_KEYCTL, KEYCTL_JOIN_SESSION_KEYRING = 250, 1
+PR_SET_SECCOMP, SECCOMP_MODE_FILTER = 22, 2
+AUDIT_ARCH_X86_64, X32_SYSCALLS, SYS_SOCKET, SYS_IO_URING_SETUP = 0xc000003e, 0x40000000, 41, 425
 libc = ctypes.CDLL(None, use_errno=True)
 
 # Held for every change to power, cables or the journal.
@@ -29,10 +33,32 @@ def background(work, *arguments):
 
 
 def leave_host():
-    """Gives up the last things shared with the host: its network and the user's kernel keyring. Call it before any thread is started."""
+    """Gives up the last things shared with the host: its networks and the user's kernel keyring. Call it before any thread is started."""
     if libc.unshare(CLONE_NEWNET) != 0:
         raise OSError(ctypes.get_errno(), "cannot create a network namespace")
     libc.syscall(SYS_KEYCTL, KEYCTL_JOIN_SESSION_KEYRING, None)
+    forbid_vsock()
+
+
+def forbid_vsock():
+    """Sockets between virtual machines and their host ignore network namespaces. A seccomp filter denies them, and the other ways to make a socket."""
+    load, jump_equal, jump_at_least, give = 0x20, 0x15, 0x35, 0x06
+    allow, deny = 0x7fff0000, 0x00050000 | errno.ENOSYS
+    # The instruction, how many to skip if true and if false, the operand.
+    program = [
+        (load, 0, 0, 4),  # The architecture.
+        (jump_equal, 0, 7, AUDIT_ARCH_X86_64),
+        (load, 0, 0, 0),  # The system call.
+        (jump_at_least, 5, 0, X32_SYSCALLS),
+        (jump_equal, 4, 0, SYS_IO_URING_SETUP),
+        (jump_equal, 0, 2, SYS_SOCKET),
+        (load, 0, 0, 16),  # Its first argument.
+        (jump_equal, 1, 0, socket.AF_VSOCK),
+        (give, 0, 0, allow),
+        (give, 0, 0, deny)]
+    code = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", *instruction) for instruction in program))
+    if libc.prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, struct.pack("HP", len(program), ctypes.addressof(code))) != 0:
+        raise OSError(ctypes.get_errno(), "cannot install a seccomp filter")
 
 
 def in_network(namespace, work):

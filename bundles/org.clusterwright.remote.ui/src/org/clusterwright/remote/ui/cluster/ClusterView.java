@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.remote.LinkState;
+import org.clusterwright.remote.ui.practice.Practice;
 import org.clusterwright.remote.ui.practice.PracticeBar;
 import org.eclipse.core.commands.common.CommandException;
 import org.eclipse.core.runtime.ILog;
@@ -72,7 +73,6 @@ public final class ClusterView extends ViewPart {
 		name = new Label(content, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).indent(0, 4).applyTo(name);
 		bar = new PracticeBar(content, () -> ClusterCommand.startPractice(getSite().getWorkbenchWindow()));
-		((GridData) bar.getLayoutData()).horizontalSpan = 2;
 		Composite body = new Composite(content, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, true).span(2, 1).applyTo(body);
 		GridLayoutFactory.fillDefaults().applyTo(body);
@@ -138,7 +138,11 @@ public final class ClusterView extends ViewPart {
 			badge.show(cluster.place());
 			name.setText(cluster.name().replace("&", "&&"));
 		}
-		bar.show(next.flatMap(LiveClusters::practice));
+		// The bar takes the place of the name: the view has little height to spare.
+		Optional<Practice> practice = next.flatMap(LiveClusters::practice);
+		name.setVisible(practice.isEmpty());
+		((GridData) name.getLayoutData()).exclude = practice.isPresent();
+		bar.show(practice);
 		refresh();
 	}
 

@@ -33,7 +33,7 @@ public final class PracticeBar extends Composite {
 	/** For a parent with a grid layout. */
 	public PracticeBar(Composite parent, Runnable start) {
 		super(parent, SWT.NONE);
-		GridLayoutFactory.fillDefaults().numColumns(2).margins(6, 0).spacing(6, 2).applyTo(this);
+		GridLayoutFactory.fillDefaults().numColumns(2).extendedMargins(0, 6, 4, 0).spacing(6, 2).applyTo(this);
 		setLayoutData(GridDataFactory.fillDefaults().grab(true, false).create());
 		text = new Label(this, SWT.WRAP);
 		text.setData("org.clusterwright.id", "practice.text");
@@ -76,7 +76,7 @@ public final class PracticeBar extends Composite {
 		if (practice != null) {
 			shown(progress, practice.phase() instanceof Practice.Phase.Busy);
 			switch (practice.phase()) {
-				case Practice.Phase.Off off -> say(Messages.bar_off, false, Messages.bar_start, true);
+				case Practice.Phase.Off off -> say(NLS.bind(Messages.bar_off, practice.name()), false, Messages.bar_start, true);
 				case Practice.Phase.Busy busy -> {
 					say(busy.step(), false, Messages.bar_cancel, busy.cancelable());
 					progress.setSelection(busy.percent());
@@ -96,7 +96,7 @@ public final class PracticeBar extends Composite {
 			return Messages.bar_changed;
 		}
 		String last = running.last().map(Event::line).orElse("");
-		return state.failed().isEmpty() ? last : NLS.bind(Messages.bar_broken, String.join(", ", state.failed())) + "\n" + last;
+		return state.failed().isEmpty() ? last : NLS.bind(Messages.bar_broken, String.join(", ", state.failed()));
 	}
 
 	private void say(String said, boolean alarming, String action, boolean enabled) {
