@@ -69,6 +69,11 @@ public record Forecast(String summary, boolean race, List<String> poweredOff, Ma
 				race ? Map.of() : services, race ? new Times(prediction.lostAt(), Times.NONE.fenced(), Times.NONE.recovered()) : times);
 	}
 
+	/** The summary with the time. */
+	public String headline() {
+		return times.total().isEmpty() ? summary : summary.replaceFirst("\\.$", "") + " (" + Times.seconds(times.total().getAsLong()) + ").";
+	}
+
 	/** Where the outcome is not the predicted one, as sentences without a period. Times are not compared. */
 	public List<String> differences(Account account, List<Fault> faults) {
 		boolean raced = faults.stream().anyMatch(f -> f.kind() == Fault.Kind.RACE);

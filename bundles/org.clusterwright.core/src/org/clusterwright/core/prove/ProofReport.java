@@ -16,13 +16,13 @@ import org.clusterwright.core.document.Document;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.core.prove.TestResult.Status;
+import org.clusterwright.core.runbook.Exercise;
 import org.clusterwright.core.trial.TestReport;
 
 /** A proof as a test report to hand over: the verdict and the table first, then what it is worth, then the evidence for each row. */
 public final class ProofReport {
 	/** The zone of the nodes' logs. */
 	private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'").withZone(ZoneOffset.UTC);
-	private static final String SCOPE = "What this report proves";
 
 	private final Proof proof;
 	private final DocumentBuilder out = new DocumentBuilder();
@@ -76,10 +76,15 @@ public final class ProofReport {
 	}
 
 	private void results() {
-		out.table(List.of("Test", "What was done", "Expected", "Basis", "Result", "Measured", "Predicted"), proof.results().stream().map(r -> List.of(
-				plain(r.test().number()), plain(r.test().what()), plain(r.test().aim()), r.basis().kind().label(), status(r),
+		out.table(List.of("Test", "What was done", "Basis", "Result", "Measured", "Predicted"), proof.results().stream().map(r -> List.of(
+				plain(r.test().number()), plain(r.test().what() + by(r)), r.basis().kind().label(), status(r),
 				seconds(r.account().times().total()), r.differences().isEmpty() ? seconds(predicted(r, Times::total)) : "**differs**")).toList());
-		out.text("Times run from the fault until the node is fenced and its services run again. Only real tests can pass; see [[" + SCOPE + "]].");
+		out.text("Times run from the fault until the node is fenced and its services run again. Only real tests can pass.");
+	}
+
+	/** Tests of a node's methods can read alike without it. */
+	private static String by(TestResult result) {
+		return result.test().exercise() instanceof Exercise.Death death ? death.method().map(m -> " (method " + m.name().value() + ")").orElse("") : "";
 	}
 
 	private static String status(TestResult result) {
@@ -96,7 +101,7 @@ public final class ProofReport {
 	}
 
 	private void scope() {
-		out.chapter(SCOPE);
+		out.chapter("What this report proves");
 		out.text("Each test ran on a practice cluster: one machine on which every node boots from the files that the design generates. Which node lost power is taken from the simulated "
 				+ "BMCs and PDUs, not from what the cluster believes. The report shows whether the **design** is sound. Only the same tests on site can show that the hardware is cabled as designed.");
 		out.table(List.of("Basis", "Meaning"), List.of(

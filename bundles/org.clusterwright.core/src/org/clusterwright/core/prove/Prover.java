@@ -76,7 +76,7 @@ public final class Prover {
 	public Proof run(List<PlannedTest> tests, int clusters) throws IOException {
 		Instant begun = Instant.now();
 		tests.forEach(t -> bases.put(t.number(), Basis.of(t.exercise(), subject)));
-		tests.stream().filter(t -> !isProvable(t)).forEach(t -> finish(TestResult.notRun(subject, t, bases.get(t.number()))));
+		tests.stream().filter(t -> !isProvable(t)).forEach(t -> finish(TestResult.notRun(subject, t)));
 		Queue<Job> jobs = new ConcurrentLinkedQueue<>(jobs(tests.stream().filter(this::isProvable).toList()));
 		try (StallWatch stalls = new StallWatch()) {
 			work(jobs, Math.min(clusters, jobs.size()), stalls);
@@ -104,7 +104,7 @@ public final class Prover {
 			Exercise exercise = group.getLast().exercise();
 			jobs.add(new Job(attempts, exercise, Forecast.of(subject, exercise).map(f -> f.times().total().orElse(0)).orElse(0L)));
 		}
-		jobs.sort(Comparator.comparing((Job j) -> !j.isHarmless()).thenComparing(j -> -j.expected()));
+		jobs.sort(Comparator.comparing((Job j) -> !j.isHarmless()).thenComparing(j -> j.exercise() instanceof Exercise.LoneStart ? Long.MIN_VALUE : -j.expected()));
 		return jobs;
 	}
 

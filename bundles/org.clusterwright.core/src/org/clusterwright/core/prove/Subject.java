@@ -86,6 +86,14 @@ public final class Subject {
 		return checksum;
 	}
 
+	public String name() {
+		return planned.name();
+	}
+
+	public StackName stack() {
+		return cluster.stack().name();
+	}
+
 	/** The whole test plan. */
 	public List<PlannedTest> tests() {
 		return tests;

@@ -4,6 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.runbook.PlannedTest;
 import org.clusterwright.core.trial.TestRun;
@@ -35,8 +37,9 @@ public record TestResult(PlannedTest test, Basis basis, Status status, List<Faul
 		}
 	}
 
-	static TestResult notRun(Subject subject, PlannedTest test, Basis basis) {
-		return new TestResult(test, basis, Status.NOT_RUN, List.of(), Account.NONE, Forecast.of(subject, test.exercise()), Optional.empty(), List.of());
+	/** With the prediction for the real cluster. */
+	public static TestResult notRun(Subject subject, PlannedTest test) {
+		return new TestResult(test, Basis.of(test.exercise(), subject), Status.NOT_RUN, List.of(), Account.NONE, Forecast.of(subject, test.exercise()), Optional.empty(), List.of());
 	}
 
 	/** Judges the last of the attempts at a test. */
@@ -68,6 +71,19 @@ public record TestResult(PlannedTest test, Basis basis, Status status, List<Faul
 	public boolean isOnTime() {
 		long deviation = Math.abs(deviation().orElse(0));
 		return deviation < 1000 || deviation * 100 <= Proof.TOLERANCE_PERCENT * forecast.orElseThrow().times().total().orElseThrow();
+	}
+
+	/** The status, and the reason or the time, in a line. */
+	public String headline() {
+		OptionalLong millis = account.times().total();
+		return status.label() + (!faults.isEmpty() ? ": " + faults.getFirst().text() : millis.isPresent() && isDecided() ? " in " + Times.seconds(millis.getAsLong()) : "");
+	}
+
+	/** All that is worth saying without the evidence, as a paragraph. */
+	public String explanation() {
+		Stream<String> outcome = faults.isEmpty() ? recording.map(r -> account.summary()).stream() : faults.stream().map(Fault::text);
+		return Stream.of(Stream.concat(outcome, differences().stream()).map(s -> s + "."), notes.stream(), Stream.of("Expected: " + test.aim() + "."),
+				forecast.map(f -> "Predicted: " + f.headline()).stream(), Stream.of(basis.why())).flatMap(s -> s).collect(Collectors.joining(" ")).strip();
 	}
 
 	/** As a run of the test plan. */

@@ -14,8 +14,8 @@ public record Times(OptionalLong lost, OptionalLong fenced, OptionalLong recover
 		return LongStream.concat(fenced.stream(), recovered.stream()).max();
 	}
 
-	/** In whole seconds: the polling and the machine allow no more. */
+	/** In whole seconds, since two runs differ by more than that. */
 	public static String seconds(long millis) {
-		return Math.round(millis / 1000.0) + " s";
+		return Math.max(millis > 0 ? 1 : 0, Math.round(millis / 1000.0)) + " s";
 	}
 }
