@@ -22,6 +22,9 @@ import org.clusterwright.model.failure.Workloads.Load;
 
 /** What becomes of each service and guest once membership, fencing and replication have settled. */
 final class Recovery {
+	/** DRBD starts and is promoted, then volumes and file systems follow, one after the other. */
+	private static final Span STORAGE_START = Span.typical(5_000, "start of the storage, typically");
+
 	/** Until the cluster sees that DRBD has lost quorum: an estimate of the monitor interval of a Primary. */
 	private static final Span DEMOTION = Span.typical(20_000, "DRBD's timeout and monitor, typically");
 
@@ -73,7 +76,8 @@ final class Recovery {
 		if (!failover.startsByItself(load.service())) {
 			return fate(load, Kind.UNAFFECTED, List.of(), membership.now(), "it is started by hand (autostart no)");
 		}
-		Span wait = waits.stream().flatMap(Optional::stream).max(Comparator.comparingLong(Span::millis)).orElse(Span.NONE);
+		Span wait = waits.stream().flatMap(Optional::stream).max(Comparator.comparingLong(Span::millis))
+				.orElse(cluster.storageStart().replicasOf(load.service()).isEmpty() ? Span.NONE : STORAGE_START);
 		return start(load, Kind.STARTED, n -> true, wait, "");
 	}
 

@@ -27,6 +27,7 @@ import org.clusterwright.model.values.Counts;
 public final class WhatIf {
 	/** Setting up and handing over a live migration, apart from the memory. */
 	private static final Span HANDOVER = Span.typical(2_000, "handover of a guest, typically");
+	private static final Span EMPTY_HANDOVER = Span.typical(500, "handover of a stand-in, typically");
 	private static final long USUAL_MEGABITS = 1_000;
 
 	private final EffectiveCluster cluster;
@@ -79,7 +80,7 @@ public final class WhatIf {
 		Membership membership = new Membership(cluster, healthy, workloads, timeline);
 		Mirrors mirrors = mirrors(membership, timeline);
 		Recovery recovery = new Recovery(cluster, membership, mirrors, workloads);
-		List<Span> spans = cluster.failover().migratesLive(service) ? List.of(HANDOVER, copying(service, to)) : List.of(cluster.failover().start(service));
+		List<Span> spans = cluster.failover().migratesLive(service) ? List.of(realStorage ? HANDOVER : EMPTY_HANDOVER, copying(service, to)) : List.of(cluster.failover().start(service));
 		timeline.add(0, Topic.SERVICES, service.name().value() + " is told to move to " + to.name().value(), service.design());
 		List<Fate> fates = workloads.all().stream().map(load -> {
 			Optional<EffectiveNode> home = workloads.home(load);

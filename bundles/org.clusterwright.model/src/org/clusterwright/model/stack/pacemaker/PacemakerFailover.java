@@ -25,6 +25,8 @@ record PacemakerFailover(EffectiveCluster cluster) implements Failover {
 	private static final long SWITCH_ON = 1_000;
 	/** ipmitool's own retries, for each of the fencer's two attempts. */
 	private static final Span DEAD_BMC = Span.typical(20_000, "timeout of a BMC, typically");
+	/** Until the controller has joined and begins to look for a DC. */
+	private static final long DAEMONS_START = 4_000;
 	private static final int ATTEMPTS = 2;
 	private static final Span START = Span.typical(1_500, "start of a service, typically");
 	/** The monitor interval of the ethmonitor clone. */
@@ -189,7 +191,8 @@ record PacemakerFailover(EffectiveCluster cluster) implements Failover {
 
 	@Override
 	public Span forming() {
-		return Span.of(cluster, "pacemaker", "dc-deadtime");
+		Span deadtime = Span.of(cluster, "pacemaker", "dc-deadtime");
+		return deadtime.lasting(DAEMONS_START + deadtime.millis(), deadtime.source() + ", and the daemons' own start");
 	}
 
 	@Override
