@@ -99,7 +99,7 @@ final class Export implements Verb {
 				throw new UsageException("no secret values were found; use " + SECRETS + " FILE");
 			}
 		}
-		Optional<String> incomplete = BundleExport.whyIncomplete(planned.design(), arguments.values(NODE));
+		Optional<String> incomplete = BundleExport.whyIncomplete(planned.design(), plan.map(p -> p.names(arguments.values(NODE))).orElse(List.of()));
 		if (plan.isEmpty() || report.hasErrors() || incomplete.isPresent()) {
 			incomplete.ifPresent(why -> streams.complain(why + " " + NODE + " exports the nodes that are complete."));
 			print(report, Optional.empty(), arguments, streams);

@@ -75,7 +75,7 @@ public final class BundleExport {
 		if (request.design().hasErrors() || request.design().root().isEmpty()) {
 			return new Result.Refused("the design has errors; fix them first");
 		}
-		Optional<String> incomplete = whyIncomplete(request.design(), request.nodes());
+		Optional<String> incomplete = whyIncomplete(request.design(), request.plan().names(request.nodes()));
 		if (incomplete.isPresent()) {
 			return new Result.Refused(incomplete.get());
 		}
@@ -251,6 +251,11 @@ public final class BundleExport {
 
 	private List<String> warnings(BundleContents contents, List<Bundle> bundles) {
 		List<String> warnings = new ArrayList<>();
+		List<String> absent = request.plan().trees().stream().map(NodeTree::name).filter(n -> request.design().exportBlocker(List.of(n)).isPresent()).toList();
+		if (!absent.isEmpty()) {
+			warnings.add("the exported files still list " + String.join(", ", absent) + ". The cluster counts the votes of absent nodes and tries to fence them before it starts any service."
+					+ " To go live without them, remove them from the design for now; see \"Add a node\" in the runbook");
+		}
 		request.literalPasswords().map(f -> f.place().line()).distinct()
 				.forEach(l -> warnings.add("line " + l + " of the design has a plain-text password, which ends up in the bundles; use a secret instead"));
 		contents.packagesLeftOut().forEach(p -> warnings.add(p + " and is left out; the nodes are " + contents.system() + " on x86_64"));

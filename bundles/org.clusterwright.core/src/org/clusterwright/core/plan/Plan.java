@@ -26,4 +26,9 @@ public record Plan(String cluster, List<NodeTree> trees) implements Planning {
 	private static boolean matches(PathGlob glob, NativeFile file) {
 		return glob.matches(file.path()) || file instanceof NativeFile.Patch patch && glob.matches(patch.target());
 	}
+
+	/** The design's names for nodes that a user has named in any of their ways. An unknown name stays as it is. */
+	public List<String> names(List<String> typed) {
+		return typed.stream().map(n -> tree(n).map(NodeTree::name).orElse(n)).toList();
+	}
 }

@@ -73,9 +73,9 @@ public final class HardwareSetup {
 		out.section("Switches");
 		List<String> rules = new ArrayList<>();
 		if (switches.size() != 1) {
-			rules.add("Do not stack the switches or aggregate links between them. Each must be able to fail without the other.");
+			rules.add("Each switch must be able to fail without the other. That is simplest if you do not stack them; if you do, run the switch tests of the test plan on every member, including the master.");
 		}
-		rules.add("Turn spanning tree (STP) **off** on the ports of the nodes, and leave it on between switches. A port with STP blocks traffic for half a minute when its switch comes back, and the cluster falls apart.");
+		rules.add("Turn spanning tree (STP) **off** on the ports of the nodes, or make them edge ports (PortFast), and leave it on between switches. An ordinary STP port blocks traffic for half a minute when its switch comes back, and the cluster falls apart.");
 		if (networks > 1) {
 			rules.add("Separate the " + networks + " networks: give each its own VLAN or switches.");
 			outside(site).ifPresent(n -> rules.add("Only the " + RichText.plain(n.title()) + " may reach the Internet."));

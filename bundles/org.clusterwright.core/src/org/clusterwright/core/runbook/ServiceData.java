@@ -85,6 +85,8 @@ public final class ServiceData {
 		Optional<SoleUse> group = site.cluster().volumes().at(device).flatMap(site.cluster().volumes()::groupOf).map(g -> new SoleUse(site.cluster(), g));
 		drbd.ifPresent(r -> lines.add("drbdadm primary " + ShellWords.quote(r.name().value())));
 		group.ifPresent(g -> lines.addAll(g.take()));
+		Optional<String> exclusive = exclusiveVolume(service, device);
+		exclusive.ifPresent(v -> lines.addAll(List.of("lvchange -an " + v, "lvchange -aey " + v)));
 		if (site.cluster().volumes().at(device).flatMap(v -> v.fileSystem()).isEmpty() && direct.stream().noneMatch(f -> f.device().value().equals(device))) {
 			lines.add("mkfs -t " + ShellWords.quote(type) + " " + ShellWords.quote(device));
 		}
@@ -103,9 +105,17 @@ public final class ServiceData {
 		EffectiveNode node = Placement.nodes(site, service).stream().findFirst().orElse(site.first());
 		out.run("For " + RichText.value(site.manual().id(site, service)) + ", on " + RunbookCluster.code(node) + ":", RunbookCluster.lines(lines));
 		List<String> after = new ArrayList<>(List.of("umount " + ShellWords.quote(point)));
+		exclusive.ifPresent(v -> after.add("lvchange -an " + v));
 		drbd.ifPresent(r -> after.add("drbdadm secondary " + ShellWords.quote(r.name().value())));
 		group.ifPresent(g -> after.addAll(g.giveBack()));
 		out.run("Copy its data to " + RichText.value(point) + ", then:", RunbookCluster.lines(after));
+	}
+
+	/** A clustered volume that the service activates on one node, as a shell word. It was created active on all nodes, so any of them could mount it meanwhile. */
+	private Optional<String> exclusiveVolume(EffectiveService service, String device) {
+		List<String> started = service.all().stream().filter(r -> r.type().equals("lvm")).flatMap(r -> text(site.cluster().services().definition(r), "vg-name").stream()).toList();
+		return site.cluster().volumes().at(device).filter(v -> site.cluster().volumes().groupOf(v).filter(site.cluster().lvmConfiguration()::activatesEverywhere)
+				.filter(g -> started.contains(g.name().value())).isPresent()).map(v -> ShellWords.quote(v.device().value()));
 	}
 
 	private Optional<String> mysqlData(EffectiveService service, List<String> programs, String point) {

@@ -13,6 +13,8 @@ import org.clusterwright.model.effective.StorageLayout;
 
 /** Disks of a SAN, which several nodes reach. How they are connected is up to the site. */
 public final class SharedDisks {
+	public static final String TITLE = "The shared disks";
+	public static final String LOST = "A storage path or a LUN is lost";
 	private static final String MAPPER = "/dev/mapper/";
 
 	private SharedDisks() {
@@ -27,6 +29,10 @@ public final class SharedDisks {
 		return Stream.concat(described, named).distinct().toList();
 	}
 
+	public static boolean isMultipath(RunbookCluster site) {
+		return devices(site).stream().anyMatch(d -> d.startsWith(MAPPER));
+	}
+
 	private static void pinned(RunbookCluster site, DocumentBuilder out, List<PlannedDisk> disks) {
 		if (!disks.isEmpty()) {
 			out.text("The bundle has added these names to `/etc/multipath.conf`, unless the file already had an entry for the name or the WWID:");
@@ -36,11 +42,12 @@ public final class SharedDisks {
 	}
 
 	/** Names that an administrator gives: multipathd must be told which disk they are for. */
-	private static void aliases(RunbookCluster site, DocumentBuilder out, List<String> names) {
+	private static void aliases(RunbookCluster site, DocumentBuilder out, List<String> names, boolean hasSection) {
 		if (!names.isEmpty()) {
 			String lines = names.stream().map(n -> "    multipath {\n        wwid WWID\n        alias " + n + "\n    }\n").collect(Collectors.joining());
-			out.text("Tell `multipathd` the name of " + (names.size() == 1 ? "the disk" : "each disk") + " on " + site.all() + ". `WWID` is what `multipath -ll` shows in parentheses.");
-			out.file("Add to `/etc/multipath.conf`:", "multipaths {\n" + lines + "}");
+			out.text("Tell `multipathd` the name of " + RunbookCluster.listed(names.stream().map(n -> RichText.value(MAPPER + n)).toList()) + " on " + site.all()
+					+ ". `WWID` is what `multipath -ll` shows in parentheses. If you set `wwid` on the disk in the design, the bundle does this for you.");
+			out.file("Add to " + (hasSection ? "the `multipaths` section of " : "") + "`/etc/multipath.conf`:", hasSection ? lines : "multipaths {\n" + lines + "}");
 			out.run(site.onAll(), site.system().service("multipathd", "reload") + "\nmultipath -ll");
 		}
 	}
@@ -50,14 +57,15 @@ public final class SharedDisks {
 		if (devices.isEmpty()) {
 			return;
 		}
-		out.section("The shared disks");
+		out.section(TITLE);
 		List<PlannedDisk> pinned = site.cluster().partitions().common().disks().stream().filter(d -> d.wwid().isPresent()).toList();
 		List<String> unpinned = devices.stream().filter(d -> pinned.stream().noneMatch(p -> p.device().equals(d))).toList();
-		out.text("Connect the storage. Every node must see " + RunbookCluster.listed(devices.stream().map(RichText::value).toList()) + ", under the same name.");
-		if (devices.stream().anyMatch(d -> d.startsWith(MAPPER))) {
+		out.text("Connect the storage and present each LUN to " + site.all() + ", and to no other host. On Fibre Channel, zone by the port names in `/sys/class/fc_host/*/port_name`,"
+				+ " with each port of a node on a different fabric. Every node must see " + RunbookCluster.listed(devices.stream().map(RichText::value).toList()) + ", under the same name.");
+		if (isMultipath(site)) {
 			out.run(site.onAll(), site.system().enableMultipath() + "\nmultipath -ll");
 			pinned(site, out, pinned);
-			aliases(site, out, unpinned.stream().filter(d -> d.startsWith(MAPPER) && !d.startsWith(MAPPER + "mpath")).map(d -> d.substring(MAPPER.length())).toList());
+			aliases(site, out, unpinned.stream().filter(d -> d.startsWith(MAPPER) && !d.startsWith(MAPPER + "mpath")).map(d -> d.substring(MAPPER.length())).toList(), !pinned.isEmpty());
 		}
 		if (unpinned.stream().anyMatch(d -> d.startsWith(MAPPER + "mpath"))) {
 			List<EffectiveNode> others = site.nodes().subList(1, site.nodes().size());
@@ -68,6 +76,32 @@ public final class SharedDisks {
 				out.run(site.on(others), site.system().service("multipathd", "start") + "\nmultipath -ll");
 			}
 		}
-		out.check(site.boxes(), "shows the same disk, by its WWID, under " + RunbookCluster.listed(devices.stream().map(RichText::value).toList()));
+		devices.forEach(d -> out.check(site.boxes(), RichText.value(d) + " has the same WWID as on the other nodes"));
+		devices.stream().filter(d -> d.startsWith(MAPPER)).findFirst().ifPresent(d -> pullOnePath(site, out, d));
+	}
+
+	private static void pullOnePath(RunbookCluster site, DocumentBuilder out, String device) {
+		out.run("Test the paths now, before there is any data. On each node in turn:", "watch -n 1 " + ShellWords.quote("dd if=" + ShellWords.quote(device) + " bs=4k count=1 iflag=direct | cksum"));
+		out.text("Pull one storage cable. The clock may pause, but must then go on without an error. Plug the cable back in, wait until `multipath -ll` shows every path `active ready`, and repeat with the next."
+				+ (site.cluster().quorum().disk().isPresent() ? " The pause must be shorter than the quorum disk's interval times tko, or losing one path gets the node fenced." : ""));
+		out.check(site.boxes(), "keeps reading with any one path down");
+	}
+
+	/** The row for the table of symptoms, if there is a SAN. */
+	public static List<List<String>> symptoms(RunbookCluster site) {
+		return isMultipath(site) ? List.of(List.of("Disks hang or fail; `multipath -ll` shows `failed faulty`", Headings.link(LOST))) : List.of();
+	}
+
+	public static void trouble(RunbookCluster site, DocumentBuilder out) {
+		if (!isMultipath(site)) {
+			return;
+		}
+		out.section(LOST);
+		out.run(site.onAll(), "multipath -ll");
+		out.items(Stream.of("Some paths of a LUN are `failed`: **I/O goes on over the others.** Repair the cable, port or switch; `multipathd` restores the path by itself. Leave the other fabric alone until then.",
+				"All paths fail on one node: **its services hang or fail.** If the cluster has not fenced the node, fence it, so that they move. Repair its connection before [[" + Headings.BACK + "]].",
+				"All paths fail on every node: **it is the array or the fabric.** Rebooting nodes does not help. Restore the storage, then see [[" + Headings.COLD_START
+						+ "]] if file systems have gone read-only or have withdrawn.").filter(i -> site.nodes().size() > 1 || !i.contains(Headings.BACK)).toList());
+		out.warn("Never run `fsck` on a file system that is mounted on any node.");
 	}
 }

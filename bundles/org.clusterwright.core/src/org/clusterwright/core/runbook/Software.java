@@ -6,8 +6,10 @@ import java.util.Optional;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.core.facts.SizeTexts;
+import org.clusterwright.model.catalog.ServiceProgram;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveVolume;
+import org.clusterwright.model.effective.ServicePrograms;
 import org.clusterwright.model.effective.VolumeSize;
 
 /** Installing the operating system, and the list of packages. */
@@ -61,5 +63,13 @@ public final class Software {
 	public static void packages(RunbookCluster site, DocumentBuilder out) {
 		out.section("Packages");
 		out.table(List.of("Package", "From", "For"), site.cluster().packages().stream().map(n -> List.of(RichText.value(n.name()), RichText.plain(n.source()), RichText.plain(n.why()))).toList());
+		// A service that is tied to one of several nodes starts the node's own storage.
+		List<String> own = site.cluster().services().all().stream().filter(s -> s.nodes().size() > 1 || site.nodes().size() == 1)
+				.flatMap(s -> site.cluster().servicePrograms().of(s).stream()).map(ServicePrograms.Used::program).filter(p -> p.equals(ServiceProgram.unknown(p.script())))
+				.map(p -> RichText.value(p.script())).distinct().toList();
+		if (!own.isEmpty()) {
+			out.text("The services also start " + RunbookCluster.listed(own) + ", for which no package is known. Install " + (own.size() == 1 ? "it" : "them")
+					+ " yourself on every node that may run the service.");
+		}
 	}
 }

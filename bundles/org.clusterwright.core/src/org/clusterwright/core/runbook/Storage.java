@@ -123,6 +123,9 @@ public final class Storage {
 			return;
 		}
 		out.run(site.onAll(), "pvs\nvgs\nlvs");
+		if (SharedDisks.isMultipath(site)) {
+			out.text("`pvs` must list the multipath devices, not their single paths, and must not report a `duplicate PV`. Otherwise set a `filter` in the design's `lvm` section that rejects the paths.");
+		}
 		for (EffectiveNode node : site.nodes()) {
 			String shown = RunbookCluster.listed(groups.stream().filter(g -> g.nodes().contains(node) && !hidden.contains(g)).map(g -> RunbookCluster.code(g.name()) + " with "
 					+ g.volumes().size() + (g.volumes().size() == 1 ? " volume" : " volumes")).toList());
@@ -139,11 +142,12 @@ public final class Storage {
 
 	public void fileSystems() {
 		boolean gfs2 = volumes.stream().anyMatch(v -> v.gfs2().isPresent());
-		out.chapter(gfs2 && site.nodes().size() > 1 ? "The shared file system" : "File systems");
+		out.chapter(gfs2 && site.nodes().size() > 1 && volumes.stream().filter(v -> v.fileSystem().isPresent()).count() == 1 ? "The shared file system" : "File systems");
 		out.section("Create");
 		for (EffectiveVolume v : volumes) {
 			v.gfs2().ifPresent(g -> describe(v, g));
 		}
+		out.warn("`mkfs` destroys whatever is on a volume. Do this only for new volumes.");
 		for (EffectiveNode node : site.withStep(Procedure.FILE_SYSTEMS)) {
 			List<SoleUse> taken = taken(node, groups.stream().filter(g -> made(g).stream().anyMatch(v -> v.fileSystem().isPresent())).toList());
 			List<String> lines = new ArrayList<>(taken.stream().flatMap(u -> u.take().stream()).toList());

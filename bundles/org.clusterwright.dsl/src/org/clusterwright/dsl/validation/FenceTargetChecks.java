@@ -93,7 +93,7 @@ public class FenceTargetChecks extends DslChecks {
 	private void isTheVictim(EffectiveCluster cluster, EffectiveFenceCall call, FenceTarget.OfNode target) {
 		EffectiveNode victim = call.victim();
 		if (target.node() != victim) {
-			String cure = cluster.fencing().devices().stream().filter(d -> reaches(cluster, d, call)).findFirst().map(d -> "; call " + d.design().getName())
+			String cure = cluster.fencing().callable().stream().filter(d -> reaches(cluster, d, call)).findFirst().map(d -> "; call " + d.design().getName())
 					.or(() -> cluster.hostNames().bmcName(victim).filter(b -> call.plug().isEmpty()).map(b -> "; its own is " + b.value())).orElse("");
 			report(Code.FENCE_OTHER_NODE, call.design(), Literals.FENCE_CALL__DEVICE, Arg.of("victim", victim.name().value()), Arg.of("hit", target.node().name().value()), Arg.of("through", target.through()), Arg.of("cure", cure));
 		}

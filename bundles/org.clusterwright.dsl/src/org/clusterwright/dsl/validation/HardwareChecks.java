@@ -174,8 +174,13 @@ public class HardwareChecks extends DslChecks {
 				.filter(o -> !o.address().isIpv6()).toList();
 		List<AddressOwners.Owner> far = devices.stream().filter(d -> !networks.isNear(d.address())).toList();
 		List<AddressOwners.Owner> cutOff = networks.clusterNetwork().filter(n -> networks.gateway(n).isEmpty()).map(n -> beyondTheMask(effective, n, far)).orElse(List.of());
+		boolean allRouted = devices.size() > 1 && far.equals(devices) && cutOff.isEmpty() && far.stream().allMatch(d -> networks.isReached(d.address()));
 		for (AddressOwners.Owner device : devices) {
 			EStructuralFeature feature = device.kind() == AddressOwners.Kind.BMC ? DesignPackage.Literals.BMC__ADDRESS : DesignPackage.Literals.PDU__ADDRESS;
+			if (allRouted) {
+				report(Code.FENCING_BEHIND_ROUTER, device.element(), feature);
+				return;
+			}
 			if (cutOff.contains(device)) {
 				continue; // told at the subnet
 			}

@@ -99,6 +99,20 @@ public class ResourceValueChecks extends DslChecks {
 		}
 	}
 
+	/** Red Hat supports NFS on GFS2 only if the NFS server is the only user of the file system. */
+	@Check
+	public void exportedGfs2HasNoOtherUser(Cluster cluster) {
+		List<EffectiveService> services = effective(cluster).services().all();
+		for (EffectiveService service : services) {
+			for (EffectiveResource fs : service.all()) {
+				if (fs.type().equals("clusterfs") && fs.tree().anyMatch(r -> r.type().equals("nfsclient") || r.type().equals("exportfs"))) {
+					services.stream().filter(s -> s.design() != service.design() && s.all().stream().anyMatch(r -> r.text().equals(fs.text()))).findFirst()
+							.ifPresent(s -> report(Code.GFS2_EXPORTED_AND_USED, fs.design(), Literals.NAMED__NAME, fs.name().value(), s.name().value()));
+				}
+			}
+		}
+	}
+
 	/** A program can listen only where its service brings the address, or where it always is. */
 	@Check
 	public void programsListenAtHome(Cluster cluster) {

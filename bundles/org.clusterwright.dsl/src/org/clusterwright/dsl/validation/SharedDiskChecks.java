@@ -63,6 +63,15 @@ public class SharedDiskChecks extends DslChecks {
 						.ifPresent(c -> reportValue(Code.BAD_VALUE, Severity.ERROR, wwid, disk.design(), Arg.of("parameter", "wwid"), c))));
 	}
 
+	/** A design without any WWID leaves multipath.conf to the site. */
+	@Check
+	public void noWwidIsForgotten(Cluster cluster) {
+		List<PlannedDisk> disks = effective(cluster).partitions().common().disks().stream().filter(d -> d.isMultipath() && d.shared().value()).toList();
+		if (disks.stream().anyMatch(d -> d.wwid().isPresent())) {
+			disks.stream().filter(d -> d.wwid().isEmpty()).forEach(d -> report(Code.WWID_MISSING, d.design(), Literals.NAMED__NAME, d.device()));
+		}
+	}
+
 	private static Optional<String> complaint(EffectiveCluster cluster, PlannedDisk disk, String wwid, Map<String, PlannedDisk> seen) {
 		if (!disk.isMultipath()) {
 			return Optional.of("only multipath disks have one; name the disk mapper/NAME");

@@ -12,6 +12,7 @@ import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.StepScript;
 import org.clusterwright.formats.TracedWriter;
 import org.clusterwright.formats.edits.TracedEdits;
+import org.clusterwright.formats.lvm.ChosenGroups;
 import org.clusterwright.formats.lvm.LvmSteps;
 import org.clusterwright.formats.lvm.SoleUse;
 import org.clusterwright.model.effective.Effective;
@@ -21,6 +22,7 @@ import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveMount;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveVolume;
+import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.values.Size;
 
@@ -29,6 +31,8 @@ public final class FileSystemSteps implements EditableFormat {
 
 	private static final String HAS = """
 			has_file_system() { # device, type, lock table of a GFS2 that several nodes share
+				group=${1#/dev/}
+				chosen "${group%/*}" || return 0
 				[ "$(blkid -p -o value -s TYPE "$1" 2>/dev/null)" = "$2" ] || return 1
 				[ "$#" = 2 ] || [ "$(blkid -p -o value -s LABEL "$1")" = "$3" ] || die "$1 has the lock table $(blkid -p -o value -s LABEL "$1") instead of $3; nothing was changed"
 			}
@@ -69,12 +73,14 @@ public final class FileSystemSteps implements EditableFormat {
 	private static NativeFile create(EffectiveCluster cluster, EffectiveNode node, List<EffectiveVolume> volumes) {
 		Origin fixed = new Origin.Default(cluster.design(), "mkfs.gfs2(8)");
 		String devices = volumes.stream().map(v -> v.device().value()).collect(Collectors.joining(" "));
-		StepScript script = new StepScript(node, fixed, List.of("Creates the file systems on the logical volumes that this node created. Existing ones are left alone."),
+		StepScript script = new StepScript(node, fixed, List.of("Creates the file systems on the logical volumes that this node created. Existing ones are left alone.", ChosenGroups.USAGE),
 				"all data on " + devices + ".");
+		List<EffectiveVolumeGroup> groups = volumes.stream().flatMap(v -> cluster.volumes().groupOf(v).stream()).distinct().toList();
+		ChosenGroups.define(script, groups, fixed);
 		if (volumes.stream().anyMatch(v -> v.gfs2().map(g -> g.lockProtocol().value().equals("lock_dlm")).orElse(false))) {
 			script.line(cluster.stack().storageTools().lockManagerCheck());
 		}
-		SoleUse.during(script, cluster, volumes.stream().flatMap(v -> cluster.volumes().groupOf(v).stream()).distinct().toList(), fixed);
+		SoleUse.during(script, cluster, groups, fixed);
 		script.out().put(fixed, HAS);
 		volumes.forEach(v -> has(script.out(), v, fixed).put(fixed, " || want ").put(v.device().origin(), word(v.device())).line(fixed, ""));
 		script.line("[ -z \"$todo\" ] || confirm \"This creates file systems on$todo; any data on them will be lost.\"");
@@ -117,6 +123,7 @@ public final class FileSystemSteps implements EditableFormat {
 	private static void directories(EffectiveCluster cluster, StepScript script, EffectiveVolume volume) {
 		Origin origin = cluster.guests().sharedDirectory().origin();
 		script.line("").line("# Copy the guest definitions and scripts to the shared file system. Existing files are kept.");
+		cluster.volumes().groupOf(volume).ifPresent(g -> script.line(g.name().origin(), "chosen " + word(g.name()) + " || exit 0"));
 		script.line("tree=$(cd \"$(dirname \"$0\")/..\" && pwd)");
 		script.line("if [ -d \"$tree/files\" ]; then tree=$tree/files; else tree=${tree%/*}; fi");
 		Effective<String> point = volume.mount().orElseThrow().point();

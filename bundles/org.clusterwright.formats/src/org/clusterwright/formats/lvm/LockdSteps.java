@@ -98,27 +98,31 @@ public final class LockdSteps implements EditableFormat {
 
 	private static StepScript join(EffectiveCluster cluster, EffectiveNode node, List<EffectiveVolumeGroup> groups, LockDaemon locks, Origin fixed) {
 		StepScript script = new StepScript(node, fixed, List.of("Lets this node use the volume groups that another has created with " + Procedure.LVM_CREATE + ".",
-				"Run it on one node at a time."), "");
+				"Run it on one node at a time.", ChosenGroups.USAGE), "");
+		ChosenGroups.define(script, groups, fixed);
 		locks.require(script, groups, fixed);
-		for (EffectiveVolumeGroup group : groups) {
-			if (cluster.lvmConfiguration().usesDevicesFile()) {
-				group.physicalVolumes().forEach(p -> addDevice(script, p, new SoleUse(cluster, group).isHidden()));
-			}
-			if (group.clustered().value()) {
-				script.line(group.name().origin(), "vgchange --lockstart " + LvmSteps.word(group.name()));
-				script.line(group.name().origin(), "vgchange -asy " + LvmSteps.word(group.name()));
-			}
-		}
+		groups.stream().filter(g -> g.clustered().value() || cluster.lvmConfiguration().usesDevicesFile())
+				.forEach(g -> ChosenGroups.only(script, "", g, () -> join(script, cluster, g)));
 		return script.line("lvs --foreign");
+	}
+
+	private static void join(StepScript script, EffectiveCluster cluster, EffectiveVolumeGroup group) {
+		if (cluster.lvmConfiguration().usesDevicesFile()) {
+			group.physicalVolumes().forEach(p -> addDevice(script, p, new SoleUse(cluster, group).isHidden()));
+		}
+		if (group.clustered().value()) {
+			script.line(group.name().origin(), "\tvgchange --lockstart " + LvmSteps.word(group.name()));
+			script.line(group.name().origin(), "\tvgchange -asy " + LvmSteps.word(group.name()));
+		}
 	}
 
 	/** lvmdevices reads the device, and a DRBD secondary cannot be read. */
 	private static void addDevice(StepScript script, EffectivePhysicalVolume volume, boolean secondary) {
 		Origin origin = volume.device().origin();
 		Optional<String> resource = volume.resource().filter(r -> secondary).map(r -> ShellWords.quote(r.getName()));
-		resource.ifPresent(r -> script.line(origin, "drbdadm primary " + r));
-		script.line(origin, "lvm lvmdevices --yes --adddev " + LvmSteps.word(volume.device()));
-		resource.ifPresent(r -> script.line("udevadm settle || true").line(origin, "drbdadm secondary " + r));
+		resource.ifPresent(r -> script.line(origin, "\tdrbdadm primary " + r));
+		script.line(origin, "\tlvm lvmdevices --yes --adddev " + LvmSteps.word(volume.device()));
+		resource.ifPresent(r -> script.line("\tudevadm settle || true").line(origin, "\tdrbdadm secondary " + r));
 	}
 
 	private record Lvmlockd(EffectiveCluster cluster) implements LockDaemon {

@@ -47,7 +47,7 @@ public final class LvmSteps implements EditableFormat {
 			""";
 	private static final String HAS = """
 			has_volume() { # group/volume
-				lvs "$1" >/dev/null 2>&1
+				! chosen "${1%/*}" || lvs "$1" >/dev/null 2>&1
 			}
 			""";
 	private static final String FREE = """
@@ -56,6 +56,7 @@ public final class LvmSteps implements EditableFormat {
 			}
 			# Whether the group exists. If it does, it must be on these devices.
 			has_group() { # group, devices
+				chosen "$1" || return 0
 				name=$1
 				shift
 				found=$(vgs --noheadings -o pv_name "$name" 2>/dev/null) || return 1
@@ -139,8 +140,9 @@ public final class LvmSteps implements EditableFormat {
 		Origin fixed = new Origin.Default(cluster.design(), "lvm(8)");
 		List<EffectiveVolumeGroup> made = groups.stream().filter(g -> !cluster.volumes().isInstalled(g)).toList();
 		String devices = made.stream().flatMap(g -> g.physicalVolumes().stream()).map(p -> p.device().value()).collect(Collectors.joining(" "));
-		StepScript script = new StepScript(node, fixed, List.of("Creates the volume groups and logical volumes that this node is responsible for. Existing ones are left alone."),
+		StepScript script = new StepScript(node, fixed, List.of("Creates the volume groups and logical volumes that this node is responsible for. Existing ones are left alone.", ChosenGroups.USAGE),
 				made.isEmpty() ? "" : "all data on " + devices + ".");
+		ChosenGroups.define(script, groups, fixed);
 		locks.require(script, groups, fixed);
 		SoleUse.during(script, cluster, groups, fixed);
 		script.out().put(fixed, HAS);

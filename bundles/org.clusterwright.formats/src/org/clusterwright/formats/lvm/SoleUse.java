@@ -81,7 +81,7 @@ public final class SoleUse {
 		return ShellWords.quote(group.name().value());
 	}
 
-	/** Has the script run itself between taking the groups and giving them back, however it ends. A group that is in use stays as it is: LVM and DRBD refuse to let go of it. */
+	/** Has the script run itself between taking the groups and giving them back, however it ends. A group that is in use stays as it is: LVM and DRBD refuse to let go of it. Needs {@link ChosenGroups}. */
 	public static void during(StepScript script, EffectiveCluster cluster, List<EffectiveVolumeGroup> groups, Origin fixed) {
 		List<SoleUse> all = groups.stream().map(g -> new SoleUse(cluster, g)).filter(SoleUse::isNeeded).toList();
 		if (all.isEmpty()) {
@@ -91,26 +91,30 @@ public final class SoleUse {
 		script.line("# One node at a time may use " + String.join(", ", all.stream().map(u -> ShellWords.comment(u.group.name().value())).toList())
 				+ ": this one while the script runs, then the one where the service starts.");
 		script.line("if [ -z \"${CLUSTERWRIGHT_HOLDS:-}\" ]; then");
-		for (SoleUse use : all) {
-			for (String resource : use.resources) {
-				script.line("\tdrbdadm primary " + resource + " || die \"DRBD resource\" " + resource
-						+ " \"cannot become primary here. Start drbd on both of its nodes (" + tools.startDrbd() + "), and stop the service that uses it (" + tools.stopService() + ")\"");
-			}
-			if (use.tagged) {
-				script.line("\tif vgs " + use.name() + " >/dev/null 2>&1; then");
-				script.line("\t\towner=$(vgs --noheadings -o vg_tags " + use.name() + " | tr -d ' ')");
-				script.line("\t\t[ -z \"$owner\" ] || [ \"$owner\" = " + use.tag + " ] || die " + use.name() + " \"has the tag $owner: another node uses it. Stop the service there first (clusvcadm -d SERVICE)\"");
-				script.line("\t\tvgchange --addtag " + use.tag + " " + use.name()).line("\tfi");
-			}
-			script.out().put(fixed, "\t! vgs ").put(use.group.name().origin(), use.name()).put(fixed, " >/dev/null 2>&1 || vgchange -ay ").put(use.group.name().origin(), use.name())
-					.line(fixed, "");
-		}
-		script.line("\tstatus=0").line("\tCLUSTERWRIGHT_HOLDS=yes sh \"$0\" || status=$?");
-		for (SoleUse use : all) {
-			script.out().put(fixed, "\t! vgs ").put(use.group.name().origin(), use.name()).put(fixed, " >/dev/null 2>&1 || " + (use.tagged ? "{ " : "") + "vgchange -an ").put(use.group.name().origin(), use.name())
-					.line(fixed, (use.tagged ? " && vgchange --deltag " + use.tag + " " + use.name() + "; }" : "") + " || say \"It is in use here, and stays active.\"");
-			use.resources.forEach(r -> script.line("\tdrbdadm secondary " + r + " || say \"It is in use here, and stays primary.\""));
-		}
+		all.forEach(u -> ChosenGroups.only(script, "\t", u.group, () -> u.take(script, tools, fixed)));
+		script.line("\tstatus=0").line("\tCLUSTERWRIGHT_HOLDS=yes sh \"$0\" \"$@\" || status=$?");
+		all.forEach(u -> ChosenGroups.only(script, "\t", u.group, () -> u.giveBack(script, fixed)));
 		script.line("\ttrap - EXIT").line("\texit \"$status\"").line("fi");
+	}
+
+	private void take(StepScript script, StorageTools tools, Origin fixed) {
+		for (String resource : resources) {
+			script.line("\t\tdrbdadm primary " + resource + " || die \"DRBD resource\" " + resource
+					+ " \"cannot become primary here. Start drbd on both of its nodes (" + tools.startDrbd() + "), and stop the service that uses it (" + tools.stopService() + ")\"");
+		}
+		if (tagged) {
+			script.line("\t\tif vgs " + name() + " >/dev/null 2>&1; then");
+			script.line("\t\t\towner=$(vgs --noheadings -o vg_tags " + name() + " | tr -d ' ')");
+			script.line("\t\t\t[ -z \"$owner\" ] || [ \"$owner\" = " + tag + " ] || die " + name() + " \"has the tag $owner: another node uses it. Stop the service there first (clusvcadm -d SERVICE)\"");
+			script.line("\t\t\tvgchange --addtag " + tag + " " + name()).line("\t\tfi");
+		}
+		script.out().put(fixed, "\t\t! vgs ").put(group.name().origin(), name()).put(fixed, " >/dev/null 2>&1 || vgchange -ay ").put(group.name().origin(), name())
+				.line(fixed, "");
+	}
+
+	private void giveBack(StepScript script, Origin fixed) {
+		script.out().put(fixed, "\t\t! vgs ").put(group.name().origin(), name()).put(fixed, " >/dev/null 2>&1 || " + (tagged ? "{ " : "") + "vgchange -an ").put(group.name().origin(), name())
+				.line(fixed, (tagged ? " && vgchange --deltag " + tag + " " + name() + "; }" : "") + " || say \"It is in use here, and stays active.\"");
+		resources.forEach(r -> script.line("\t\tdrbdadm secondary " + r + " || say \"It is in use here, and stays primary.\""));
 	}
 }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.catalog.FenceWords;
@@ -47,9 +48,22 @@ public final class Fencing {
 		}
 	}
 
-	/** In the author's order; those of one design device in the order of the nodes. */
+	/** The devices of the generated files. A per-node device that only some nodes call exists only for those. */
 	public List<EffectiveFenceDevice> devices() {
+		return devices.values().stream().filter(this::isGenerated).toList();
+	}
+
+	/** All that a node could call, in the author's order; those of one design device in the order of the nodes. */
+	public List<EffectiveFenceDevice> callable() {
 		return List.copyOf(devices.values());
+	}
+
+	private boolean isGenerated(EffectiveFenceDevice device) {
+		return device.node().map(n -> calls(n, device.design())).orElse(true) || cluster.nodes().stream().noneMatch(n -> calls(n, device.design()));
+	}
+
+	private boolean calls(EffectiveNode node, FenceDevice device) {
+		return Stream.concat(methods(node).stream().flatMap(m -> m.calls().stream()), unfence(node).stream()).anyMatch(c -> c.design().getDevice() == device);
 	}
 
 	/** The device that a call for this node means. */

@@ -21,6 +21,9 @@ public interface LvmConfiguration {
 	/** Whether a service moves the group from node to node. */
 	boolean failsOver(EffectiveVolumeGroup group);
 
+	/** Whether activating or deactivating a volume of the group on one node does so on all nodes. */
+	boolean activatesEverywhere(EffectiveVolumeGroup group);
+
 	/** Whether a tag and volume_list say which node owns the group. */
 	boolean isTagged(EffectiveVolumeGroup group);
 

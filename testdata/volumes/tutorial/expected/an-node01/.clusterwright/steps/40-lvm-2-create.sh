@@ -1,8 +1,23 @@
 #!/bin/sh
 # Creates the volume groups and logical volumes that this node is responsible for. Existing ones are left alone.
+# To work on only some volume groups, name them as arguments.
 # Destroys: all data on /dev/drbd0 /dev/drbd1 /dev/drbd2.
 # Runs on: an-node01.alteeve.com, as root.
 …
+groups='shared-vg0 an1-vg0 an2-vg0'
+for group; do
+	case " $groups " in
+	*" $group "*) ;;
+	*) die "$group is not one of this script's volume groups ($groups); nothing was changed" ;;
+	esac
+done
+only=${*:-$groups}
+chosen() { # group
+	case " $only " in
+	*" $1 "*) ;;
+	*) return 1 ;;
+	esac
+}
 # clvmd needs cman to be running on all nodes.
 service cman status >/dev/null || die "start cman on all nodes first: service cman start"
 case $(drbdadm role r0) in
@@ -19,13 +34,14 @@ Primary/*) ;;
 esac
 service clvmd status >/dev/null || die "start clvmd on all nodes first: service clvmd start"
 has_volume() { # group/volume
-	lvs "$1" >/dev/null 2>&1
+	! chosen "${1%/*}" || lvs "$1" >/dev/null 2>&1
 }
 real() {
 	for device; do readlink -f "$device"; done | sort | tr '\n' ' '
 }
 # Whether the group exists. If it does, it must be on these devices.
 has_group() { # group, devices
+	chosen "$1" || return 0
 	name=$1
 	shift
 	found=$(vgs --noheadings -o pv_name "$name" 2>/dev/null) || return 1

@@ -130,4 +130,16 @@ class ExportTest {
 		assertEquals(0, run.exit(), run.err());
 		assertTrue(Files.exists(Path.of(out, "an-node01/an-clusterA.cluster")));
 	}
+
+	@Test
+	void aNodeWithoutMacAddressesBlocksOnlyItsOwnBundle() throws IOException {
+		String text = Designs.tutorial();
+		int second = text.indexOf("node an-node02");
+		Files.writeString(Path.of(design), text.substring(0, second) + text.substring(second).replaceFirst("mac [0-9A-Fa-f:]+ ", ""));
+		CommandLine all = CommandLine.run("export", design, "-o", out);
+		assertTrue(all.exit() == 1 && all.err().contains("Cannot export an-node02 yet"), all.err());
+		assertEquals(1, CommandLine.run("export", design, "-o", out, "--node", "an02").exit());
+		CommandLine one = CommandLine.run("export", design, "-o", out, "--node", "an-node01");
+		assertTrue(one.exit() == 0 && one.err().contains("the exported files still list an-node02"), one.err());
+	}
 }

@@ -158,8 +158,9 @@ class QuorumTest {
 		passes("quorum-disk-missing", "quorum with-disk\nquorumd { label x }\n" + NODES);
 		fails("quorum-disk-unnamed", "quorumd { tko 5 }\n" + NODES);
 		passes("quorum-disk-unnamed", "quorumd { device /dev/sdb }\n" + NODES);
-		fails("quorum-disk-both", "quorumd { device /dev/sdb  label x }\n" + NODES);
-		passes("quorum-disk-both", "quorumd { label x }\n" + NODES);
+		fails("heuristic-alone", "quorumd { label x  heuristic \"true\" }\n" + NODES);
+		passes("heuristic-alone", "quorumd { label x  reboot no  heuristic \"true\" }\n" + NODES);
+		passes("heuristic-alone", "quorumd { label x  heuristic \"true\"  heuristic \"false\" }\n" + NODES);
 		fails("quorum-disk-on-drbd", "quorumd { device /dev/drbd3 }\n" + NODES);
 		fails("quorum-disk-on-drbd", "quorumd { device /dev/sda5 }\ndrbd { resource r0 on sda5 }\n" + NODES);
 		fails("quorum-disk-on-drbd", "quorumd { device /dev/vg/q }\ndrbd { resource r0 on sda5 }\nvolume-group vg on r0 { }\n" + NODES);
@@ -169,8 +170,12 @@ class QuorumTest {
 		fails("quorum-disk-no-heuristic", "quorumd { label x }\n" + NODES);
 		passes("quorum-disk-no-heuristic", "quorumd { label x  heuristic \"true\" }\n" + NODES);
 		passes("quorum-disk-no-heuristic", "quorumd { label x  master-wins yes }\n" + NODES);
-		fails("quorum-disk-slow", "quorumd { label x }\n" + NODES);
-		passes("quorum-disk-slow", "quorumd { label x }\ntotem { token 21s }\n" + NODES);
+		passes("quorum-disk-slow", "quorumd { label x }\n" + NODES);
+		fails("quorum-disk-slow", "quorumd { label x  tko 10 }\n" + NODES);
+		// qdiskd refuses to start with these, although the token is twice interval times tko.
+		fails("quorum-disk-slow", "quorumd { label x  tko 5 }\n" + NODES);
+		fails("quorum-disk-slow", "quorumd { label x  tko 3 }\ntotem { token 9s }\n" + NODES);
+		passes("quorum-disk-slow", "quorumd { label x  tko 10 }\ntotem { token 21s }\n" + NODES);
 	}
 
 	@Test

@@ -214,4 +214,12 @@ class InstallCautionTest extends Unpacked {
 		refused(node.install("dash"), "cannot be trusted");
 		assertEquals(before, node.tree());
 	}
+
+	@ParameterizedTest
+	@ValueSource(strings = {"dash", "busybox ash"})
+	void changesThatNeedAnOutageAreNamed(String shell) throws IOException {
+		conf("<cluster name='an-clusterA' config_version='1'>\n<!-- <cman port='1'/> -->\n<totem\n token='20000' secauth='off' rrp_mode='none'/>\n<quorumd votes='1'/></cluster>\n");
+		String said = node.install(shell, "--dry-run").assertOk().output();
+		assertTrue(said.contains("stopped on all nodes at once:\n  totem token: 20000 -> not set\n  cman two_node: not set -> 1\nThis adds 2 nodes at once"), said);
+	}
 }

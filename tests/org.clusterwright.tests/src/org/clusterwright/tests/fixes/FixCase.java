@@ -165,8 +165,6 @@ record FixCase(String rule, String text, String expected) {
 		all.add(two("quorum-disk-missing", "quorumd {", CLUSTER_HEAD, "    quorum with-disk\n"));
 		all.add(two("quorum-disk-missing/no-disk", "quorum two-node", CLUSTER_HEAD, "    quorum with-disk\n"));
 		all.add(two("quorum-disk-unnamed", "label qdisk", CLUSTER_HEAD, "    quorum with-disk\n    quorumd { master-wins yes }\n"));
-		all.add(two("quorum-disk-both", "quorumd { label q  master-wins yes }", CLUSTER_HEAD, "    quorum with-disk\n    quorumd { label q  device /dev/sdz1  master-wins yes }\n"));
-		all.add(two("quorum-disk-both/device", "quorumd { device /dev/sdz1", CLUSTER_HEAD, "    quorum with-disk\n    quorumd { label q  device /dev/sdz1  master-wins yes }\n"));
 		all.add(two("quorum-disk-votes", "votes 1 ", CLUSTER_HEAD, "    quorum with-disk\n    quorumd { label q  votes 5  master-wins yes }\n"));
 		all.add(two("quorum-disk-no-heuristic", "label q  master-wins yes }", CLUSTER_HEAD, "    quorum with-disk\n    quorumd { label q }\n"));
 		all.add(two("quorum-disk-slow", "token 40s", CLUSTER_HEAD, "    quorum with-disk\n    quorumd { label q  master-wins yes  interval 2s  tko 10 }\n"));

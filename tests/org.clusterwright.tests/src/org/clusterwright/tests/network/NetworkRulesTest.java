@@ -98,6 +98,7 @@ class NetworkRulesTest {
 			new Case("bmc-off-cluster-network", "bmc 10.20.1.2", "bmc 10.40.1.2"),
 			new Case("fence-device-unreached", "gateway 10.255.255.254", "", "bmc 10.20.1.2", "bmc 10.40.1.2"),
 			new Case("fence-device-unreached", "gateway 10.255.255.254", "", "pdu1 address 10.20.2.1", "pdu1 address 10.40.2.1"),
+			new Case("fencing-behind-router", "10.20.1.1", "10.40.1.1", "10.20.1.2", "10.40.1.2", "10.20.2.1", "10.40.2.1"),
 			new Case("pdu-behind-router", "pdu1 address 10.20.2.1", "pdu1 address 10.40.2.1"),
 			new Case("subnet-too-narrow", "bcn 10.20.0.0/16", "bcn 10.20.0.0/24"),
 			new Case("supplies-on-one-pdu", "psu psu1 on pdu1 outlet 2", "psu psu1 on pdu1 outlet 2  psu psu2 on pdu1 outlet 3", "host gate", "pdu pdu2\n host gate"),

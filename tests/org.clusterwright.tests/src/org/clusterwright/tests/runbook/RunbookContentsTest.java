@@ -323,4 +323,15 @@ class RunbookContentsTest {
 		assertFalse(said.contains("refused") || said.contains("nknown command"), said);
 		assertTrue(said.contains("drbdsetup-83 1 primary --overwrite-data-of-peer") && said.contains("drbdsetup-83 2 resume-io"), said);
 	}
+
+	@Test
+	void aSanClusterIsToldHowToGrowAndKeepsItsDatabaseToOneNode() {
+		String text = of("san", Designs.read("testdata/findings/wrong/san-behind-a-router.cluster")).runbook().markdown();
+		for (String fact : List.of("lvchange -aey /dev/vg_pg/lv_pg\nmkdir", "umount /var/lib/pgsql\nlvchange -an /dev/vg_pg/lv_pg", "This cluster can grow while it runs",
+				"gfs2_jadd -j 1 /srv/recipes", "sh steps/40-lvm-2-create.sh GROUP", "A storage path or a LUN is lost", "also start `mes-collector`", "ilo_mes2", "drac_mes3")) {
+			assertTrue(text.contains(fact), fact);
+		}
+		assertFalse(text.contains("ilo_mes3"), "a device that nobody calls");
+		assertTrue(tutorial().runbook().markdown().contains("Plan an outage: `two_node` changes"));
+	}
 }

@@ -299,4 +299,22 @@ class StepsTest {
 		}
 		assertTrue(rgmanager.contains("at_boot acpid off now\n"));
 	}
+
+	@Test
+	void onlyTheNamedGroupsAreTouched() {
+		String named = "#!/bin/sh\nset -- an2-vg0\n" + step(Designs.tutorial(), "an-node01", Procedure.LVM_CREATE);
+		StagedNode node = stage("an-node01.alteeve.com");
+		assertTrue(node.run(named.replace("set -- an2-vg0", "set -- an2"), "yes\n").output().contains("an2 is not one of this script's volume groups"));
+		assertEquals("", node.calls());
+		node.run(named, "yes\n").assertOk();
+		assertEquals(List.of("pvcreate [/dev/drbd2]"), node.calls().lines().filter(l -> l.startsWith("pvcreate")).toList());
+	}
+
+	@Test
+	void onlyTheFileSystemsOfTheNamedGroupsAreMade() {
+		String script = step(Designs.read("testdata/findings/wrong/san-behind-a-router.cluster"), "mes1", Procedure.FILE_SYSTEMS);
+		StagedNode node = stage("mes1.example.com");
+		node.run("#!/bin/sh\nset -- vg_pg\n" + script, "yes\n").assertOk();
+		assertEquals(List.of("mkfs.ext4 [/dev/vg_pg/lv_pg]"), node.calls().lines().filter(l -> l.startsWith("mkfs")).toList());
+	}
 }

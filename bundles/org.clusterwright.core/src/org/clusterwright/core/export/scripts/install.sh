@@ -13,6 +13,7 @@ set -u
 # include earlier
 # include state
 # include room
+# include restart
 
 help() {
 	cat <<END
@@ -421,7 +422,7 @@ fi
 make_plan
 check_cluster
 check_gates
-strangers=$(name_strangers)
+strangers=$(name_strangers; filter_notice; restart_notice)
 if [ -n "$dry" ]; then
 	while IFS=$tab read -r number origin mode owner path gate escape old sum old_mode old_owner source <&3; do
 		content "$origin" "$path" "$number"

@@ -5,15 +5,20 @@ import static org.clusterwright.core.runbook.RunbookCluster.code;
 import static org.clusterwright.core.runbook.RunbookCluster.lines;
 import static org.clusterwright.formats.ShellWords.quote;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.runbook.Growth;
 import org.clusterwright.core.runbook.Headings;
 import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.core.runbook.SharedDisks;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 
 /** Planned work: a node out and back, moves, updates, changes, and stopping the cluster. */
 record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources, SystemdLinux system) {
@@ -26,6 +31,7 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 		}
 		resources.services().stream().findFirst().ifPresent(this::everyday);
 		change();
+		grow();
 		stop();
 	}
 
@@ -82,12 +88,29 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 		out.warn("Load a configuration only while the cluster is healthy" + (site.hasDrbd() ? " and DRBD is in sync" : "")
 				+ ". Resources whose parameters changed are restarted, and those no longer in the design are stopped.");
 		out.run("Then once, on any node:", "pcs cluster reload corosync\nsh steps/" + Procedure.LOAD_CIB + " --replace\npcs status");
-		out.text("`--live` skips the files for storage that is in use; install those while the node is out of the cluster. A new cluster name, transport or link address needs a "
-				+ "restart of the whole cluster. After any change to fencing, power or network, repeat that part of the test plan.");
+		out.text("`--live` refuses the files for storage that is in use. Add `--keep-going` to install the rest, and install those while the node is out of the cluster. A new cluster name, transport or link address needs a "
+				+ "restart of the whole cluster; the dry run lists such changes. After any change to fencing, power or network, repeat that part of the test plan.");
+	}
+
+	/** Maintenance mode keeps Pacemaker from fencing or using the node before the CIB has its fence devices. */
+	private void grow() {
+		Optional<String> outage = site.nodes().size() == 1 ? Optional.of("a single node loses quorum while it waits for the second")
+				: QuorumDevice.of(site.cluster()).map(d -> "the quorum device's votes and algorithm depend on the number of nodes");
+		List<String> prepare = new ArrayList<>(List.of("On the other nodes, run `pcs host auth NAME` for it."));
+		QuorumDevice.of(site.cluster()).ifPresent(d -> prepare.add("Do not create new qnetd certificates; copy `/etc/corosync/qdevice/net/nssdb` from another node."));
+		if (!SharedDisks.devices(site).isEmpty()) {
+			prepare.add("Check that it sees every LUN. If the other nodes have `/etc/lvm/devices/system.devices`, copy its lines for the cluster's physical volumes into the new node's file.");
+		}
+		String load = RichText.value("sh steps/" + Procedure.LOAD_CIB + " --replace");
+		outage.ifPresent(o -> prepare.add("The new node has no fence device until you load the new CIB. Run " + load + " as soon as the cluster is back, before you enable any service."));
+		new Growth(site, out).write(outage, prepare, List.of(
+				"Run `pcs property set maintenance-mode=true`. Nothing fails over from now on. Run `sh install.sh --live` on each running node, and then `pcs cluster reload corosync` on one.",
+				"On the new node, run `pcs cluster start --wait`. It must be `Online` in `pcs status`.",
+				"On any node, run " + load + " and `pcs property set maintenance-mode=`."));
 	}
 
 	private void stop() {
-		out.section("Stop the whole cluster");
+		out.section(Headings.STOP);
 		out.run("Disable the services first, so that they do not move while the nodes leave. On any node:", resources.command("disable", resources.services()));
 		out.run(site.onAny(), "pcs cluster stop --all");
 		out.run(site.onAll(), "poweroff");

@@ -39,6 +39,7 @@ record Troubleshooting(RunbookCluster site, DocumentBuilder out, Resources resou
 		if (site.hasDrbd()) {
 			new DrbdRecovery(site, out, resources).write();
 		}
+		SharedDisks.trouble(site, out);
 		coldStart();
 		if (several()) {
 			partly();
@@ -73,6 +74,7 @@ record Troubleshooting(RunbookCluster site, DocumentBuilder out, Resources resou
 			rows.add(List.of("DRBD stays `Unpromoted`", link(DrbdRecovery.UNPROMOTED)));
 			rows.add(List.of("Split brain: `drbdadm status` shows `StandAlone`", link(Headings.SPLIT)));
 		}
+		rows.addAll(SharedDisks.symptoms(site));
 		rows.add(List.of("All power was lost, or everything is switched off", link(Headings.COLD_START)));
 		if (several()) {
 			rows.add(List.of("After an outage a node stays down and nothing starts", link(Headings.partly(site))));

@@ -13,6 +13,7 @@ import org.clusterwright.core.runbook.Overview;
 import org.clusterwright.core.runbook.Placement;
 import org.clusterwright.core.runbook.Replacement;
 import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.core.runbook.SharedDisks;
 import org.clusterwright.core.runbook.Timings;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.effective.EffectiveService;
@@ -45,6 +46,7 @@ final class Emergency {
 			}
 			rows.add(List.of("Split brain: `/proc/drbd` shows `StandAlone`", link(Headings.SPLIT)));
 		}
+		rows.addAll(SharedDisks.symptoms(site));
 		rows.add(List.of("All power was lost, or everything is switched off", link(Headings.COLD_START)));
 		if (site.nodes().size() > 1) {
 			rows.add(List.of(site.nodes().size() == 2 ? "After an outage only one node comes back" : "After an outage some nodes stay down", link(Headings.partly(site))));
@@ -76,6 +78,7 @@ final class Emergency {
 			fencing();
 		}
 		DrbdTrouble.write(site, out);
+		SharedDisks.trouble(site, out);
 		ColdStart.write(site, out);
 		if (canLoseQuorum(site)) {
 			quorum();
@@ -153,7 +156,7 @@ final class Emergency {
 
 	private void service() {
 		List<EffectiveService> all = site.cluster().services().all();
-		EffectiveService example = all.stream().filter(EffectiveService::isVm).findFirst().orElse(all.get(0));
+		EffectiveService example = all.stream().filter(EffectiveService::isVm).findFirst().or(() -> all.stream().filter(s -> s.nodes().size() > 1).findFirst()).orElse(all.get(0));
 		String name = ShellWords.quote(example.id());
 		String start = Clusvcadm.enable(site, example);
 		out.section(Headings.SERVICE);

@@ -2,15 +2,21 @@ package org.clusterwright.core.runbook.rhcs3;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.runbook.Growth;
 import org.clusterwright.core.runbook.Headings;
 import org.clusterwright.core.runbook.Placement;
 import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.core.runbook.SharedDisks;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.Quorum;
+import org.clusterwright.model.effective.Settings;
 
 /** What is done on purpose: one node out and back, updates, changes, and the whole cluster off. */
 final class PlannedWork {
@@ -34,6 +40,7 @@ final class PlannedWork {
 			update();
 		}
 		change();
+		grow();
 		stop();
 	}
 
@@ -100,14 +107,36 @@ final class PlannedWork {
 				+ site.cluster().version().value() + " now), export, and unpack the new bundle on " + site.all() + ". In its directory:");
 		out.run(site.onAll(), "sh install.sh --live --dry-run | less\nsh install.sh --live");
 		out.run(site.nodes().size() == 1 ? "Then:" : "Then once, on any node:", "cman_tool version -r\ncman_tool version");
-		out.text("`--live` replaces `cluster.conf` while the cluster runs, but skips the files for storage that is in use" + (site.nodes().size() == 1 ? ". " : ": for those take the nodes out one by one. ")
-				+ "Changes to totem, votes or the quorum disk take effect only after `cman` has been restarted on " + site.all() + ".");
+		out.text("`--live` replaces `cluster.conf` while the cluster runs, but refuses the files for storage that is in use. Add `--keep-going` to install the rest"
+				+ (site.nodes().size() == 1 ? ". " : ", and take the nodes out one by one for those. ")
+				+ "Changes to totem, the transport, `two_node`, or the quorum disk's device, timing or heuristics take effect only after the whole cluster has been restarted; the dry run lists them.");
 		out.text("After any change to fencing, power or network, repeat that part of the test plan.");
+	}
+
+	/** qdiskd reloads its votes, but little else. */
+	private void grow() {
+		List<String> prepare = SharedDisks.devices(site).isEmpty() ? List.of() : List.of("Check that it sees every LUN" + (site.cluster().quorum().disk().isPresent() ? ", and that `mkqdisk -L` lists the quorum disk." : "."));
+		new Growth(site, out).write(outageToGrow(), prepare, List.of("Install and load the new bundle on the running nodes, as in [[" + Headings.CHANGE + "]].",
+				"On the new node, continue as in [[" + Headings.BACK + "]]."));
+	}
+
+	private Optional<String> outageToGrow() {
+		Quorum quorum = site.cluster().quorum();
+		if (site.nodes().size() == 1 || quorum.twoNode().value()) {
+			return Optional.of("`two_node` changes, which `cman` reads only when it starts");
+		}
+		if (site.cluster().daemons().value("cman", "transport").filter(t -> t.value().equals("udpu")).isPresent()) {
+			return Optional.of("with the `udpu` transport, `cman` reads the list of nodes only when it starts");
+		}
+		if (quorum.disk().flatMap(d -> Settings.flag(d, "master-wins")).filter(Effective::value).isPresent()) {
+			return Optional.of("`master-wins` is only for two nodes, and `qdiskd` reads it only when it starts");
+		}
+		return Optional.empty();
 	}
 
 	private void stop() {
 		List<EffectiveService> movable = site.cluster().services().all().stream().filter(s -> Placement.nodes(site, s).size() > 1).toList();
-		out.section("Stop the whole cluster");
+		out.section(Headings.STOP);
 		if (!movable.isEmpty()) {
 			out.text("Disable the services first, or they will fail over from node to node as you shut down.");
 			out.run(site.onAny(), RunbookCluster.lines(movable.stream().map(s -> "clusvcadm -d " + ShellWords.quote(s.id())).toList()));

@@ -18,7 +18,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Quorum;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
-import org.clusterwright.model.values.Duration;
+import org.clusterwright.model.stack.rhcs3.QuorumDiskTimes;
 
 /** The quorum disk: whether the last node keeps running, and what happens when a heuristic fails or the disk is gone. Messages are those of qdiskd 3.0.12. */
 final class QuorumDiskTests implements TestChapter {
@@ -82,16 +82,6 @@ final class QuorumDiskTests implements TestChapter {
 		TestChapter.result(out, "Q1: " + (lastGoesOn() ? "the last node kept running" : "the last node stopped"));
 	}
 
-	private long seconds(String key, long otherwise) {
-		return disk.flatMap(d -> Settings.text(d, key)).flatMap(v -> {
-			try {
-				return Optional.of(v.value().matches("\\d+") ? Long.parseLong(v.value()) : Duration.parse(v.value()).millis() / 1000);
-			} catch (IllegalArgumentException e) {
-				return Optional.empty();
-			}
-		}).orElse(otherwise);
-	}
-
 	private void heuristic() {
 		EffectiveNode victim = site.nodes().get(site.nodes().size() - 1);
 		boolean reboots = disk.flatMap(d -> Settings.flag(d, "reboot")).map(Effective::value).orElse(true);
@@ -113,7 +103,7 @@ final class QuorumDiskTests implements TestChapter {
 
 	private void lost() {
 		EffectiveNode victim = site.nodes().get(site.nodes().size() - 1);
-		long seconds = seconds("interval", 1) * seconds("tko", 10);
+		long seconds = QuorumDiskTimes.of(site.cluster()).eviction() / 1000;
 		boolean survives = site.cluster().quorum().nodeVotes() >= site.cluster().quorum().quorum();
 		out.section("Q3: the disk is lost");
 		out.text("Pull all storage cables of " + RunbookCluster.code(victim) + ". After about " + seconds + " s (interval x tko) the others evict it:");

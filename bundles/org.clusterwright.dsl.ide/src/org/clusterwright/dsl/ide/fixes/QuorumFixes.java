@@ -39,11 +39,9 @@ final class QuorumFixes {
 			also(Code.QUORUM_DISK_MISSING, "no-disk", p -> p.effective().nodes().size() == 2 ? p.change(p.cluster(), "Set 'quorum two-node'", c -> Parameters.set(c, "quorum", "two-node"))
 					: p.change(p.cluster(), "Set 'quorum majority'", QuorumFixes::majority)),
 			of(Code.QUORUM_DISK_UNNAMED, p -> p.change(Section.class, "Identify the disk by label: set 'label qdisk'", s -> Parameters.set(s, "label", "qdisk"))),
-			removing(Code.QUORUM_DISK_BOTH, "Remove 'device' and use the label"),
-			also(Code.QUORUM_DISK_BOTH, "device", p -> p.change(Section.class, "Remove 'label' and use the device", s -> Parameters.unset(s, "label"))),
 			of(Code.QUORUM_DISK_VOTES, p -> p.change(Setting.class, "Change to " + p.arg("votes"), s -> Parameters.set(s, p.arg("votes")))),
 			of(Code.QUORUM_DISK_NO_HEURISTIC, p -> p.change(Section.class, "Set 'master-wins yes'", s -> Parameters.set(s, "master-wins", "yes"))),
-			of(Code.QUORUM_DISK_SLOW, p -> token(p, 2 * Long.parseLong(p.arg("millis")))));
+			of(Code.QUORUM_DISK_SLOW, QuorumFixes::slowDisk));
 
 	private QuorumFixes() {
 	}
@@ -70,8 +68,12 @@ final class QuorumFixes {
 		return problem.change(Node.class, "Change to ID " + id, n -> n.setNodeId(id));
 	}
 
-	private static Stream<Cure> token(Problem problem, long millis) {
-		String text = millis % 1000 == 0 ? millis / 1000 + "s" : millis + "ms";
-		return problem.change(problem.cluster(), "Set the token timeout to " + text, c -> Parameters.set(Parameters.section(c, "totem"), "token", text));
+	/** A tko that is not set would grow with the token. */
+	private static Stream<Cure> slowDisk(Problem problem) {
+		String token = Long.parseLong(problem.arg("millis")) / 1000 + "s";
+		return problem.change(problem.cluster(), "Set 'token " + token + "' for 'tko " + problem.arg("tko") + "'", c -> {
+			Parameters.set(Parameters.section(c, "quorumd"), "tko", problem.arg("tko"));
+			Parameters.set(Parameters.section(c, "totem"), "token", token);
+		});
 	}
 }

@@ -1,5 +1,6 @@
 package org.clusterwright.dsl.validation.rhcs3;
 
+import java.util.List;
 import java.util.Optional;
 
 import org.clusterwright.dsl.validation.DslChecks;
@@ -21,6 +22,7 @@ import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.stack.rhcs3.QuorumDiskTimes;
 import org.clusterwright.model.values.Counts;
 import org.eclipse.xtext.validation.Check;
 
@@ -44,9 +46,6 @@ public class QuorumDiskChecks extends DslChecks {
 		boolean label = Settings.text(section, "label").isPresent();
 		if (device.isEmpty() && !label) {
 			report(Code.QUORUM_DISK_UNNAMED, section, DesignPackage.Literals.NAMED__NAME);
-		}
-		if (device.isPresent() && label) {
-			report(Code.QUORUM_DISK_BOTH, device.get().origin().element(), DesignPackage.Literals.SETTING__KEY);
 		}
 		String path = device.map(Effective::value).orElse("");
 		if (path.startsWith("/dev/drbd") || isBehindDrbd(cluster, path)) {
@@ -72,11 +71,18 @@ public class QuorumDiskChecks extends DslChecks {
 	}
 
 	private void quorumDiskIsFasterThanTheToken(Section section) {
-		long interval = effective(section).daemons().millis("quorumd", "interval");
-		long tko = effective(section).daemons().value("quorumd", "tko").map(Effective::value).filter(t -> t.matches("[0-9]{1,9}")).map(Long::valueOf).orElse(10L);
-		long token = effective(section).daemons().millis("totem", "token");
-		if (interval > 0 && token > 0 && token < 2 * interval * tko) {
-			report(Code.QUORUM_DISK_SLOW, section, DesignPackage.Literals.NAMED__NAME, Arg.of("millis", interval * tko), token);
+		QuorumDiskTimes times = QuorumDiskTimes.of(effective(section));
+		if (times.interval() > 0 && times.token() > 0 && times.token() < times.leastToken()) {
+			report(Code.QUORUM_DISK_SLOW, section, DesignPackage.Literals.NAMED__NAME, times.interval(), Arg.of("tko", times.tko()), Arg.of("millis", times.leastToken()), times.token());
+		}
+	}
+
+	/** What a heuristic tests is the same for all nodes, so they all lose their score together. */
+	@Check
+	public void oneOutageDoesNotRebootAll(Section section) {
+		List<Heuristic> heuristics = Statements.all(section, Heuristic.class);
+		if ("quorumd".equals(section.getName()) && heuristics.size() == 1 && Settings.flag(section, "reboot").map(Effective::value).orElse(true)) {
+			report(Code.HEURISTIC_ALONE, heuristics.get(0), Literals.HEURISTIC__PROGRAM);
 		}
 	}
 

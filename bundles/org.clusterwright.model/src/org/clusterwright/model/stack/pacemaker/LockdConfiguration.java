@@ -73,6 +73,11 @@ final class LockdConfiguration implements LvmConfiguration {
 	}
 
 	@Override
+	public boolean activatesEverywhere(EffectiveVolumeGroup group) {
+		return false;
+	}
+
+	@Override
 	public boolean isTagged(EffectiveVolumeGroup group) {
 		return false;
 	}

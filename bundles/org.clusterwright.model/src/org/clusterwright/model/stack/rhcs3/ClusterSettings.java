@@ -101,10 +101,10 @@ final class ClusterSettings {
 	private static List<SettingSpec> quorumd() {
 		String source = "qdisk(5)";
 		return List.of(SettingSpec.of("device", PATH, "The shared disk, the same on every node; never DRBD", source),
-				SettingSpec.of("label", TEXT, "Label given to mkqdisk; overrides device", source),
+				SettingSpec.of("label", TEXT, "Label given to mkqdisk. If set, qdiskd finds the disk by it, and only the runbook uses device", source),
 				SettingSpec.of("votes", number(0, 1_000_000), "Votes for the disk; defaults to the number of nodes minus one", source),
 				SettingSpec.of("interval", seconds(1, 3600), "Time between read/write cycles", source).orElse("1s"),
-				SettingSpec.of("tko", COUNT, "Cycles that a node may miss before it is declared dead", source).orElse("10"),
+				SettingSpec.of("tko", COUNT, "Cycles that a node may miss before it is declared dead; defaults to (token - interval) / 2, in seconds", source),
 				SettingSpec.of("tko-up", COUNT, "Successful cycles before a node is declared alive", source),
 				SettingSpec.of("upgrade-wait", ANY_COUNT, "Cycles to wait before a node bids for master", source).orElse("2"),
 				SettingSpec.of("master-wins", FLAG, "Only the master gets the disk's votes (two nodes, no heuristics)", source),

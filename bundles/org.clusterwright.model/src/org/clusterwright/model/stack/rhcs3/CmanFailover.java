@@ -50,7 +50,7 @@ record CmanFailover(EffectiveCluster cluster) implements Failover {
 	@Override
 	public Span quorumDevice() {
 		Span interval = Span.of(cluster, "quorumd", "interval");
-		long cycles = cluster.daemons().value("quorumd", "tko").map(Effective::value).filter(v -> v.matches("[0-9]{1,9}")).map(Long::parseLong).orElse(0L);
+		long cycles = QuorumDiskTimes.of(cluster).tko();
 		return interval.lasting(interval.millis() * cycles, "quorumd interval x tko");
 	}
 

@@ -109,6 +109,11 @@ final class Lvm2Configuration implements LvmConfiguration {
 	}
 
 	@Override
+	public boolean activatesEverywhere(EffectiveVolumeGroup group) {
+		return group.clustered().value() && group.nodes().size() == cluster.nodes().size();
+	}
+
+	@Override
 	public boolean isTagged(EffectiveVolumeGroup group) {
 		return failsOver(group);
 	}

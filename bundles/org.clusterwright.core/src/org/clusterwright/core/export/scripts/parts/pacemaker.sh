@@ -29,6 +29,16 @@ check_version() { # path
 }
 corosync_version() { sed -n 's/^[[:space:]]*config_version:[[:space:]]*\([0-9]\{1,18\}\).*/\1/p' "$1" 2>/dev/null | head -n 1; }
 
+# What corosync refuses to change on a reload. A link can be added or removed, but not readdressed.
+startup_settings() { # corosync.conf
+	awk '
+		{ sub(/^[ \t]+/, ""); sub(/[ \t\r]+$/, ""); key = value = $0; sub(/[ \t]*[:{].*/, "", key); sub(/^[^:]*:[ \t]*/, "", value) }
+		key ~ /^(transport|ip_version|netmtu|provider)$/ { print key "\t" value }
+		key == "nodeid" { id = value }
+		key == "ring0_addr" { address = value }
+		$0 == "}" && address != "" { print "node " id "\t" address; address = "" }' "$1"
+}
+
 lvm_busy() { # sets $why
 	! process_runs lvmlockd || why="lvmlockd is running; stop the cluster on this node first, then: systemctl stop lvmlockd"
 }

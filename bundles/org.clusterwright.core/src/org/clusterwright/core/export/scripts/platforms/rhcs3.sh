@@ -52,6 +52,31 @@ check_version() { # path, new version; while cman is running
 	done
 }
 
+# qdiskd reloads its votes and a few flags; with udpu, cman does not even reload the list of nodes.
+startup_settings() { # cluster.conf
+	awk '
+		function value(name) {
+			if (!match($0, "[ \t\r\n]" name "[ \t]*=[ \t]*(\"[^\"]*\"|\047[^\047]*\047)")) return ""
+			found = substr($0, RSTART, RLENGTH - 1)
+			sub(/^[^=]*=[ \t]*./, "", found)
+			return found
+		}
+		function show(label, list,    n, i, word) {
+			n = split(list, word, " ")
+			for (i = 1; i <= n; i++) if (value(word[i]) != "") print label " " word[i] "\t" value(word[i])
+		}
+		BEGIN { RS = "<" }
+		/^!--/ { comment = 1 }
+		comment { if (index($0, "-->")) comment = 0; next }
+		$1 == "cman" { show($1, "two_node transport broadcast port cluster_id keyfile"); if (value("transport") == "udpu") unicast = 1 }
+		$1 == "multicast" { show($1, "addr") }
+		$1 == "totem" { show($1, "token consensus join token_retransmits_before_loss_const secauth rrp_mode keyfile netmtu") }
+		$1 == "quorumd" { show($1, "label device interval tko tko_up upgrade_wait min_score master_wins") }
+		$1 == "heuristic" { show($1 " " ++heuristics, "program score interval tko") }
+		$1 == "clusternode" { print "node " value("nodeid") "\t" value("name"); nodes++ }
+		END { if (unicast) print "number of nodes with udpu\t" nodes }' "$1"
+}
+
 lvm_busy() { # sets $why
 	if process_runs clvmd; then
 		why="clvmd is running; stop it first: service clvmd stop"
