@@ -39,7 +39,7 @@ public final class ClusterEdits {
 	/** "2 nodes, 3 networks, 4 guests, 2 services". */
 	public static Effective<String> counts(EffectiveCluster cluster) {
 		String text = String.join(", ", count(cluster.nodes().size(), "node"), count(cluster.networks().all().size(), "network"), count(cluster.guests().all().size(), "guest"),
-				count(cluster.services().all().size(), "service"));
+				count((int) cluster.services().all().stream().filter(s -> !s.isVm()).count(), "service"));
 		return Effective.derived(text, cluster.design(), "the contents of the design");
 	}
 

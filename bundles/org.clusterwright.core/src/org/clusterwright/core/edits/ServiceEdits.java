@@ -21,9 +21,11 @@ import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
+import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
+import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** New failover domains, services and resources, and where resources hang in the tree of a service. */
 public final class ServiceEdits {
@@ -126,5 +128,11 @@ public final class ServiceEdits {
 		List<Statement> all = owner.getStatements();
 		parent.getStatements().remove(resource);
 		all.add(all.indexOf(parent) + 1, resource);
+	}
+
+	/** What a service or vm can depend on: all the others. */
+	public static List<String> dependencies(EObject service) {
+		Cluster cluster = (Cluster) EcoreUtil.getRootContainer(service);
+		return Stacks.effective(cluster).services().all().stream().filter(other -> other.design() != service).map(EffectiveService::id).toList();
 	}
 }

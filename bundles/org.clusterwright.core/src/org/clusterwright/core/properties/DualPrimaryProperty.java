@@ -77,6 +77,6 @@ public record DualPrimaryProperty() implements Property {
 
 	@Override
 	public String help(EObject owner) {
-		return FeatureHelp.text("DualPrimary").map(t -> t + "\nTakes yes or no.").orElse("");
+		return FeatureHelp.text("DualPrimary").orElse("");
 	}
 }

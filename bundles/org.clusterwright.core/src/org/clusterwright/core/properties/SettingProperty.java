@@ -80,10 +80,14 @@ public record SettingProperty(Optional<String> section, String key, Optional<Der
 
 	@Override
 	public Optional<Effective<String>> effective(EffectiveCluster cluster, EObject owner) {
+		Optional<Setting> written = setting(owner);
+		Optional<Effective<String>> byStack = cluster.stack().derived(cluster, owner, key);
+		if (written.isEmpty() && byStack.isPresent()) {
+			return byStack;
+		}
 		if (derivation.isPresent()) {
 			return derivation.get().of(cluster, owner).map(e -> e.map(Derivation::text));
 		}
-		Optional<Setting> written = setting(owner);
 		if (written.isPresent()) {
 			return written(owner).map(t -> Effective.set(t, written.get(), org.clusterwright.model.design.DesignPackage.Literals.SETTING__VALUES));
 		}

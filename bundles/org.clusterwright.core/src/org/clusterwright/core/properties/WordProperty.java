@@ -9,8 +9,8 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.eclipse.emf.ecore.EObject;
 
-/** A feature whose words the language does not fix but a catalogue does: the type of a resource. */
-public record WordProperty(FeatureProperty feature, Function<EObject, List<String>> words) implements Property {
+/** A property whose choices come from elsewhere: the type of a resource from the catalog, a dependency from the design. */
+public record WordProperty(Property feature, Function<EObject, List<String>> words) implements Property {
 	public WordProperty {
 		Objects.requireNonNull(feature);
 		Objects.requireNonNull(words);
@@ -54,6 +54,11 @@ public record WordProperty(FeatureProperty feature, Function<EObject, List<Strin
 	@Override
 	public List<String> choices(EObject owner) {
 		return words.apply(owner);
+	}
+
+	@Override
+	public boolean isOffered(EObject owner) {
+		return feature.isOffered(owner);
 	}
 
 	@Override

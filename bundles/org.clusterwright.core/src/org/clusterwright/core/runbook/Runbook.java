@@ -10,7 +10,7 @@ public final class Runbook {
 
 	public static Document of(RunbookCluster site) {
 		DocumentBuilder out = new DocumentBuilder();
-		String title = "Runbook of " + site.name();
+		String title = "Runbook for " + site.name();
 		if (site.nodes().isEmpty()) {
 			return out.chapter(Overview.TITLE).text("This design has no nodes yet, so there is nothing to install.").build(title, site.edition());
 		}

@@ -24,7 +24,7 @@ public final class TestPlan {
 
 	public static Document of(RunbookCluster site) {
 		DocumentBuilder out = new DocumentBuilder();
-		String title = "Test plan of " + site.name();
+		String title = "Test plan for " + site.name();
 		if (site.nodes().isEmpty()) {
 			return out.chapter("Before the tests").text("This design has no nodes yet, so there is nothing to test.").build(title, site.edition());
 		}

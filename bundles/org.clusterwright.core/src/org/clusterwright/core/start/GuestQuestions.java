@@ -175,6 +175,7 @@ final class GuestQuestions {
 			LogicalVolume volume = Elements.volume(guest.getName(), Elements.amount(ask.size(id + ".disk", "50GiB")));
 			ask.set(guest, "memory", ask.size(id + ".memory", "4GiB").text(), id + ".memory");
 			ask.set(guest, "cpus", ask.required(id + ".cpus", "2"), id + ".cpus");
+			ask.set(guest, "os-variant", ask.text(id + ".os", ""), id + ".os");
 			Insertions.put(guest, MAKE.createGuestNic()).setBridge(lan.getBridge());
 			place.accept(new Row(id, guest, volume, ask.node(id + ".node", nodes.get((i - 1) % nodes.size()), nodes)));
 		}

@@ -68,10 +68,9 @@ final class NetworkQuestions {
 		int count = ask.count("networks", replicated ? 3 : Math.min(nodes.size(), 2), 1, 3);
 		String bmcs = ask.choice("management", CLUSTER, List.of(CLUSTER, LAN, MANAGEMENT));
 		Network lan = network(LAN, "192.168.10.0/24");
-		Network heartbeat = count > 1 ? network(CLUSTER, "10.20.0.0/24") : lan;
-		Network storage = count > 2 ? network(STORAGE, "10.10.0.0/24") : heartbeat;
+		Network inner = count > 1 ? network(CLUSTER, "10.20.0.0/24") : lan;
+		Network storage = count > 2 ? network(STORAGE, "10.10.0.0/24") : inner;
 		management = bmcs.equals(MANAGEMENT) ? network(MANAGEMENT, "10.30.0.0/24") : networks.getOrDefault(bmcs, lan);
-		heartbeat.getRoles().add(NetworkRole.CLUSTER);
 		if (replicated) {
 			storage.getRoles().add(NetworkRole.REPLICATION);
 		}
@@ -79,6 +78,12 @@ final class NetworkQuestions {
 			lan.setBridge(named(MAKE.createBridge(), "vbr0"));
 		}
 		routing(lan);
+		bonding();
+		roles(workload);
+		nics();
+	}
+
+	private void bonding() {
 		if (!bonds.getBonds().isEmpty()) {
 			ask.put(cluster, bonds, "bond-mode");
 			String mode = ask.choice("bond-mode", "active-backup", Stream.concat(Stream.of("active-backup", "802.3ad"), Bonding.MODES.stream()).distinct().toList());
@@ -89,9 +94,17 @@ final class NetworkQuestions {
 				ask.set(cluster, "release", ask.choice("release", releases.words().getLast(), releases.words()), "release");
 			}
 		}
-		List<String> others = Stream.concat(Stream.of("none"), networks.keySet().stream().filter(n -> networks.get(n) != heartbeat)).toList();
+	}
+
+	private void roles(Template workload) {
+		Network firstLink = networks.containsKey(CLUSTER) ? networks.get(ask.choice("first-link", CLUSTER, List.of(CLUSTER, LAN))) : lan();
+		firstLink.getRoles().addFirst(NetworkRole.CLUSTER);
+		List<String> others = Stream.concat(Stream.of("none"), networks.keySet().stream().filter(n -> networks.get(n) != firstLink)).toList();
 		Optional.ofNullable(networks.get(ask.choice("second-link", "none", others))).ifPresent(n -> n.getRoles().add(NetworkRole.RING1));
-		nics();
+		if (workload.hasGuests() && nodes.size() > 1 && networks.size() > 1) {
+			Optional.of(networks.get(ask.choice("migration", firstLink.getName(), List.copyOf(networks.keySet())))).filter(n -> n != firstLink)
+					.ifPresent(n -> n.getRoles().add(NetworkRole.MIGRATION));
+		}
 	}
 
 	Network lan() {

@@ -21,6 +21,7 @@ import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.values.Address;
 
 /**
  * The design that a set of answers makes, and the questions that it took. Answers are texts by question id; what is not answered takes its proposal. Quick enough
@@ -50,10 +51,8 @@ public final class NewDesign {
 		}
 		NetworkQuestions networks = new NetworkQuestions(ask, cluster);
 		networks.build(workload, kind == StorageQuestions.Kind.DRBD);
-		if (template == Template.QNETD) {
-			arbiter(networks);
-		}
-		new FenceQuestions(ask, cluster, networks).build(nodes == 2 && template != Template.QNETD);
+		boolean arbitrated = nodes == 2 && Template.QNETD.isAvailable(Stacks.catalog(cluster)) && arbiter(networks, template == Template.QNETD);
+		new FenceQuestions(ask, cluster, networks).build(nodes == 2 && !arbitrated);
 		StorageQuestions storage = new StorageQuestions(ask, cluster, kind, template == Template.DRBD_QUORUM);
 		switch (workload) {
 			case GUESTS -> new GuestQuestions(ask, cluster, networks.lan(), storage).onOwnResources();
@@ -134,9 +133,14 @@ public final class NewDesign {
 		return replicated ? StorageQuestions.Kind.DRBD : StorageQuestions.Kind.SAN;
 	}
 
-	private void arbiter(NetworkQuestions networks) {
+	/** Returns whether the cluster has a qnetd host. */
+	private boolean arbiter(NetworkQuestions networks, boolean required) {
 		ask.topic(Question.Topic.FENCING);
-		ask.put(cluster, named(MAKE.createHost(), "qnetd"), "qnetd").setAddress(networks.address("qnetd", networks.lan(), QNETD_DISTANCE));
-		Parameters.set(ask.put(cluster, named(MAKE.createSection(), "qdevice"), "qnetd"), "host", "qnetd");
+		Optional<Address> address = required ? Optional.of(networks.address("qnetd", networks.lan(), QNETD_DISTANCE)) : ask.optional("qnetd", "", Address::parse);
+		address.ifPresent(at -> {
+			ask.put(cluster, named(MAKE.createHost(), "qnetd"), "qnetd").setAddress(at);
+			Parameters.set(ask.put(cluster, named(MAKE.createSection(), "qdevice"), "qnetd"), "host", "qnetd");
+		});
+		return address.isPresent();
 	}
 }

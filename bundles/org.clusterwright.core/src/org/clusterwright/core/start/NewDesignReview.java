@@ -33,7 +33,7 @@ public record NewDesignReview(ParsedDesign design, List<Remark> remarks) {
 
 	/** Problems whose cure is another answer than the one at their place. */
 	private static final Map<Code, String> CURES = Map.of(Code.FENCED_BY_BMC_ALONE, "pdus", Code.REPLICATION_ON_USERS_NETWORK, "networks",
-			Code.GATEWAY_ON_INNER_NETWORK, "networks", Code.RINGS_ON_ONE_LINK, "second-link", Code.TWO_LINKS_WITH_DLM, "second-link",
+			Code.GATEWAY_ON_INNER_NETWORK, "first-link", Code.RINGS_ON_ONE_LINK, "second-link", Code.TWO_LINKS_WITH_DLM, "second-link",
 			Code.CLUSTER_BOND_MODE, "bond-mode", Code.BMC_OFF_CLUSTER_NETWORK, "management", Code.PDU_BEHIND_ROUTER, "management");
 	/** One answer causes these for every device, and the first says it all. */
 	private static final Set<Code> FOR_EACH_DEVICE = Set.of(Code.BMC_OFF_CLUSTER_NETWORK, Code.PDU_BEHIND_ROUTER);

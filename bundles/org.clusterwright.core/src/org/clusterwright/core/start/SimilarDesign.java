@@ -115,6 +115,7 @@ public final class SimilarDesign {
 		put("networks", Math.max(1, names.size()));
 		numbered.stream().filter(n -> all(Bmc.class).stream().anyMatch(b -> n.subnet().orElseThrow().value().contains(b.getAddress()))).findFirst()
 				.map(n -> names.computeIfAbsent(n, k -> NetworkQuestions.MANAGEMENT)).filter(n -> !n.equals(NetworkQuestions.STORAGE)).ifPresent(n -> put("management", n));
+		networks.clusterNetwork().ifPresent(n -> put("first-link", names.get(n)));
 		networks.withRole(NetworkRole.RING1).ifPresent(n -> put("second-link", names.get(n)));
 		Map<String, String> owners = new HashMap<>();
 		names.forEach((network, name) -> network(network, name, Optional.ofNullable(owners.putIfAbsent(network.link().value(), name))));

@@ -58,8 +58,8 @@ final class ZonePrinter {
 	List<NativeFile> files() {
 		Networks networks = cluster.networks();
 		policy(take(o -> o.source().isEmpty()));
-		networks.clusterNetwork().ifPresent(n -> subnetZone("Cluster", n, "speak with each other"));
-		networks.withRole(NetworkRole.RING1).ifPresent(n -> subnetZone("Ring1", n, "have their second corosync link"));
+		networks.clusterNetwork().ifPresent(n -> subnetZone("Cluster", n, "communicate"));
+		networks.withRole(NetworkRole.RING1).ifPresent(n -> subnetZone("Ring1", n, "run their second corosync link"));
 		networks.migrationNetwork().ifPresent(n -> subnetZone("Migration", n, "migrate guests"));
 		networks.replicationNetwork().ifPresent(n -> zone("Replication", label(n).map(l -> "DRBD of the other nodes of " + cluster.name().value() + " on the " + l + "."),
 				remaining.stream().flatMap(o -> o.source().stream()).distinct().toList(), remaining));

@@ -5,6 +5,7 @@ import java.util.Optional;
 
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.StackName;
+import org.eclipse.emf.ecore.EObject;
 
 /**
  * The software that runs a cluster, and everything in which one such stack differs from the next. What has a part in several stacks asks here instead of knowing.
@@ -63,6 +64,11 @@ public interface Stack {
 	NodeFiles files(EffectiveCluster cluster);
 
 	LvmConfiguration lvmConfiguration(EffectiveCluster cluster);
+
+	/** The value that this stack writes for a parameter that is not set, where that depends on the design. {@code owner} is the parameter's element or the cluster. */
+	default Optional<Effective<String>> derived(EffectiveCluster cluster, EObject owner, String key) {
+		return Optional.empty();
+	}
 
 	/** What can follow {@code configure}. */
 	default List<String> configurable() {

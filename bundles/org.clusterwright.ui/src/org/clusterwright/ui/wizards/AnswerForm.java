@@ -21,7 +21,7 @@ import org.eclipse.swt.widgets.Label;
 final class AnswerForm {
 	private static final int GAP = 10;
 	/** Widths of table columns in digits, by the last part of the id. */
-	private static final Map<String, Integer> WIDTHS = Map.of("subnet", 15, "first", 13, "vlan", 4, "mtu", 4, "cpus", 3, "mac", 16, "memory", 6, "disk", 7, "address", 13);
+	private static final Map<String, Integer> WIDTHS = Map.of("subnet", 15, "first", 13, "vlan", 4, "mtu", 4, "cpus", 3, "mac", 16, "memory", 6, "disk", 7, "os", 8, "address", 13);
 	private static final int USUAL_WIDTH = 9;
 
 	/** A single question, or the cells of one table. */

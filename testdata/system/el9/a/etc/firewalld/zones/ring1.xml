@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="utf-8"?>
 <zone>
   <short>Ring1</short>
-  <description>The second network, where the nodes of site have their second corosync link.</description>
+  <description>The second network, where the nodes of site run their second corosync link.</description>
   <source address="10.21.0.0/24"/>
   <service name="ssh"/>
   <service name="high-availability"/>

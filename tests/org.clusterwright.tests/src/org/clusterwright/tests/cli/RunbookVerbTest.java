@@ -40,8 +40,8 @@ class RunbookVerbTest {
 	void markdownIsPrinted() {
 		CommandLine run = CommandLine.with(Map.of(), Designs.tutorial(), "runbook", "-");
 		assertEquals(0, run.exit(), run.err());
-		assertTrue(run.out().startsWith("# Runbook of an-clusterA\n") && run.out().contains("\n/etc/init.d/cman start\n"), run.out());
-		assertTrue(CommandLine.with(Map.of(), Designs.tutorial(), "runbook", "-", "--test-plan").out().startsWith("# Test plan of an-clusterA\n"));
+		assertTrue(run.out().startsWith("# Runbook for an-clusterA\n") && run.out().contains("\n/etc/init.d/cman start\n"), run.out());
+		assertTrue(CommandLine.with(Map.of(), Designs.tutorial(), "runbook", "-", "--test-plan").out().startsWith("# Test plan for an-clusterA\n"));
 	}
 
 	@Test

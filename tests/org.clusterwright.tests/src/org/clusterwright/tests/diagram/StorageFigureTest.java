@@ -137,7 +137,7 @@ class StorageFigureTest {
 
 	@Test
 	void mountsOnArraysReplicasAndSharedDisksAreDrawn() {
-		Map.of("databases-on-drbd", List.of("/boot", "<swap>", "/var/lib/pgsql"), "shared-disks", List.of("shared_disk_1", "/srv/mail")).forEach((name, labels) -> {
+		Map.of("databases-on-drbd", List.of("/boot", "<swap>", "/var/lib/pgsql"), "shared-disks", List.of("shared_disk", "/srv/mail")).forEach((name, labels) -> {
 			Scene scene = StorageScene.of(Designs.effective(Designs.read("testdata/findings/right/" + name + ".cluster")), true);
 			assertEquals(List.of(), FigureCheck.of(scene));
 			labels.forEach(l -> Sample.assertHas(TextFigure.of(scene), "[_" + l + "_]"));

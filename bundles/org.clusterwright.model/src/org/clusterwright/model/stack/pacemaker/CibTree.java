@@ -99,13 +99,15 @@ public final class CibTree {
 		return cluster.theme(CibTree.class, () -> new CibTree(cluster));
 	}
 
+	static Optional<Effective<String>> frozenWithoutQuorum(EffectiveCluster cluster) {
+		return Optional.of(Effective.derived("freeze", cluster.design(), "GFS2 and shared volume groups cannot be stopped without quorum")).filter(policy -> Locking.isNeeded(cluster));
+	}
+
 	private NameValues properties() {
 		boolean alone = cluster.nodes().size() == 1 && cluster.fencing().devices().isEmpty();
 		NameValues properties = new NameValues(fixed).put("cluster-name", cluster.name())
 				.put("stonith-enabled", Effective.derived(String.valueOf(!alone), cluster.design(), "only a single node can do without fencing"));
-		if (Locking.isNeeded(cluster)) {
-			properties.put("no-quorum-policy", Effective.derived("freeze", cluster.design(), "GFS2 and shared volume groups cannot be stopped without quorum"));
-		}
+		frozenWithoutQuorum(cluster).ifPresent(policy -> properties.put("no-quorum-policy", policy));
 		return properties.putAll(written("pacemaker"));
 	}
 

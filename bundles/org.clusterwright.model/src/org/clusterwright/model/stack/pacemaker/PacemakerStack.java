@@ -10,6 +10,7 @@ import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.design.ConfigEntry;
+import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.effective.ClusterFile;
 import org.clusterwright.model.effective.Conventions;
@@ -30,6 +31,7 @@ import org.clusterwright.model.effective.Quorum;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.effective.StorageTools;
+import org.eclipse.emf.ecore.EObject;
 
 /** Corosync 3 and Pacemaker 2 on one distribution. Each theme has a class of its own. */
 public final class PacemakerStack implements Stack {
@@ -157,6 +159,16 @@ public final class PacemakerStack implements Stack {
 	@Override
 	public LvmConfiguration lvmConfiguration(EffectiveCluster cluster) {
 		return new LockdConfiguration(cluster);
+	}
+
+	@Override
+	public Optional<Effective<String>> derived(EffectiveCluster cluster, EObject owner, String key) {
+		return switch (key) {
+			case "no-quorum-policy" -> Optional.of(CibTree.frozenWithoutQuorum(cluster).orElseGet(() -> Effective.byDefault("stop", owner, "Pacemaker")));
+			case "mount-options" -> owner instanceof LogicalVolume volume && volume.getGfs2() != null
+					? Optional.of(Effective.byDefault(StorageResources.GFS2_OPTIONS, owner, "gfs2(5)")) : Optional.empty();
+			default -> Optional.empty();
+		};
 	}
 
 	@Override

@@ -27,6 +27,7 @@ import org.eclipse.emf.ecore.EObject;
 
 /** The resources that follow from the design's storage, from DRBD up to GFS2, and which of them a device or a path needs. */
 final class StorageResources {
+	static final String GFS2_OPTIONS = "noatime";
 	private static final Timing DLM = new Timing("90s", "100s", "30s", "20s");
 	private static final Timing LVM = new Timing("90s", "90s", "30s", "90s");
 	private static final Timing MOUNT = new Timing("60s", "60s", "20s", "40s");
@@ -224,7 +225,7 @@ final class StorageResources {
 	private void mount(ConfigElement parent, Effective<String> id, String device, Need clone) {
 		Optional<EffectiveVolume> volume = cluster.volumes().at(device);
 		Optional<EffectiveMount> mount = volume.flatMap(EffectiveVolume::mount);
-		NameValues parameters = new NameValues(id.origin()).put("device", device).put("directory", "").put("fstype", "gfs2").put("options", "noatime");
+		NameValues parameters = new NameValues(id.origin()).put("device", device).put("directory", "").put("fstype", "gfs2").put("options", GFS2_OPTIONS);
 		volume.ifPresent(v -> parameters.put("device", v.device()));
 		mount.ifPresent(m -> parameters.put("directory", m.point()));
 		mount.map(EffectiveMount::options).filter(Effective::isSet).ifPresent(o -> parameters.put("options", o));

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.clusterwright.core.properties.FormArea;
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.core.session.TypedValues;
@@ -49,6 +50,7 @@ public abstract class DesignFormPage extends FormPage {
 	private final List<Runnable> typingListeners = new ArrayList<>();
 	private LocalResourceManager images;
 	private ProblemBar problem;
+	private SectionLinks links;
 	private FormState shown;
 	private Field focused;
 	private ElementTree lastTree;
@@ -88,6 +90,7 @@ public abstract class DesignFormPage extends FormPage {
 		form.setData("org.clusterwright.id", key() + ".form");
 		images = new LocalResourceManager(JFaceResources.getResources(), form);
 		problem = new ProblemBar(form.getForm().getHead(), key());
+		links = new SectionLinks(form, key());
 		form.getBody().setLayout(new Columns());
 		problem.control().setVisible(false);
 		shown = editor.forms().state().orElse(null);
@@ -106,9 +109,11 @@ public abstract class DesignFormPage extends FormPage {
 		return column;
 	}
 
-	/** A section on the cluster itself. */
+	/** A section on the cluster itself; the page's heading links to it. */
 	public final FormSection section(Composite column, String title) {
-		return section(column, title, () -> Optional.of(ElementPath.ROOT));
+		FormSection section = section(column, title, () -> Optional.of(ElementPath.ROOT));
+		links.add(section);
+		return section;
 	}
 
 	/** A section on the element that {@code target} names at each refresh. */
@@ -201,6 +206,9 @@ public abstract class DesignFormPage extends FormPage {
 
 	private void finishRefresh() {
 		refreshed(shown);
+		if (shown.isWritable()) {
+			showBelowTitle(links.update() ? links.control() : null);
+		}
 		if (rowsChanged) {
 			rowsChanged = false;
 			getManagedForm().getForm().getBody().layout(true, true);
@@ -216,14 +224,20 @@ public abstract class DesignFormPage extends FormPage {
 			shown.obstacle().ifPresent(o -> problem.show(o, true, () -> editor.reveal(o.place())));
 		}
 		ScrolledForm form = getManagedForm().getForm();
-		boolean visible = form.getForm().getHeadClient() != null;
 		form.getBody().setVisible(shown != null);
-		if (trouble != visible) {
-			problem.control().setVisible(trouble);
-			form.getForm().setHeadClient(trouble ? problem.control() : null);
-			form.reflow(true);
-		} else if (trouble) {
+		if (trouble) {
+			showBelowTitle(problem.control());
 			problem.control().requestLayout();
+		}
+	}
+
+	/** Null shows nothing. */
+	private void showBelowTitle(Control control) {
+		ScrolledForm form = getManagedForm().getForm();
+		Stream.of(problem.control(), links.control()).forEach(c -> c.setVisible(c == control));
+		if (form.getForm().getHeadClient() != control) {
+			form.getForm().setHeadClient(control);
+			form.reflow(true);
 		}
 	}
 

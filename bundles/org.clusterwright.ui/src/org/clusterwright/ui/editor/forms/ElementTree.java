@@ -31,6 +31,7 @@ import org.eclipse.swt.SWT;
 import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Tree;
+import org.eclipse.swt.widgets.TreeItem;
 import org.eclipse.ui.PlatformUI;
 
 /**
@@ -362,14 +363,11 @@ public final class ElementTree implements Field {
 		refreshing = true;
 		viewer.getTree().setRedraw(false);
 		try {
-			Object[] expanded = viewer.getExpandedElements();
-			boolean first = viewer.getTree().getItemCount() == 0;
+			// New and renamed rows start open.
+			List<Object> closed = Stream.of(viewer.getTree().getItems()).filter(item -> item.getItemCount() > 0 && !item.getExpanded()).map(TreeItem::getData).toList();
 			viewer.setInput(rows);
-			if (first) {
-				viewer.expandAll();
-			} else {
-				viewer.setExpandedElements(expanded);
-			}
+			viewer.expandAll();
+			closed.forEach(row -> viewer.setExpandedState(row, false));
 			ColumnWidths.fit(viewer.getTree(), columns, layout);
 			frame.layout();
 		} finally {

@@ -17,6 +17,7 @@ import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.ui.forms.widgets.ExpandableComposite;
 import org.eclipse.ui.forms.widgets.FormToolkit;
+import org.eclipse.ui.forms.widgets.ScrolledForm;
 import org.eclipse.ui.forms.widgets.Section;
 
 /**
@@ -53,6 +54,22 @@ public final class FormSection {
 
 	void setExpanded(boolean expanded) {
 		section.setExpanded(expanded);
+	}
+
+	String title() {
+		return section.getText();
+	}
+
+	boolean isShown() {
+		return section.getVisible();
+	}
+
+	/** Opens the section, scrolls it to the top of the page and moves the focus into it. */
+	void reveal(ScrolledForm form) {
+		section.setExpanded(true);
+		form.reflow(true);
+		grid.setFocus();
+		form.setOrigin(0, section.getDisplay().map(section, form.getContent(), 0, 0).y);
 	}
 
 	/** Shows or hides the whole section; true where that changes something, and the page has to be laid out anew. */

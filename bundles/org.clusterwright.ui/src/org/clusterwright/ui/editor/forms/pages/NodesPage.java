@@ -66,7 +66,7 @@ public final class NodesPage extends DesignFormPage {
 		Composite right = column(body, 1);
 		addresses(section(right, FormMessages.network_addresses));
 		NetworkSections.fill(this, right);
-		CablingSections.fill(this, left);
+		CablingSections.fill(this, right);
 	}
 
 	private static Derivation ofNode(java.util.function.Function<EffectiveNode, Effective<?>> value) {

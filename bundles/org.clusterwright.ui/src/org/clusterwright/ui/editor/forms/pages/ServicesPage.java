@@ -117,8 +117,8 @@ public final class ServicesPage extends DesignFormPage {
 		section.text("memory", FormMessages.services_memory, SettingProperty.of("memory"));
 		section.text("cpus", FormMessages.services_cpus, SettingProperty.of("cpus"));
 		section.text("install", FormMessages.services_install, SettingProperty.of("install"));
-		section.choice("os-variant", FormMessages.services_osVariant, SettingProperty.of("os-variant"));
-		section.choice("guest-autostart", FormMessages.services_autostart, SettingProperty.of("autostart"));
+		section.text("os-variant", FormMessages.services_osVariant, SettingProperty.of("os-variant"));
+		section.choice("guest-autostart", FormMessages.services_libvirtAutostart, SettingProperty.of("autostart"));
 	}
 
 	private void disks(FormSection section) {
