@@ -42,6 +42,13 @@
     <activityPatternBinding activityId="org.clusterwright.rcp.ide" pattern="org\.eclipse\.ui\.editors/org\.eclipse\.ui\.edit\.text\.(delimiter|goto).*"/>
   </extension>
 
+  <!-- ===== the Problems view follows the active design ===== -->
+  <extension point="org.eclipse.ui.ide.markerSupport">
+    <markerContentGeneratorExtension id="org.clusterwright.rcp.problems" generatorId="org.eclipse.ui.ide.problemsGenerator">
+      <markerFieldConfiguration id="org.clusterwright.rcp.activeDesign" name="%problems.activeDesign" enabled="true" scope="ON_SELECTED_ONLY"/>
+    </markerContentGeneratorExtension>
+  </extension>
+
   <!-- ===== keys: a scheme of our own overrides the platform's without conflicts ===== -->
   <extension point="org.eclipse.ui.bindings">
     <scheme id="org.clusterwright.rcp.keys" name="%product.name" parentId="org.eclipse.ui.defaultAcceleratorConfiguration"/>

@@ -476,7 +476,7 @@
     <key sequence="M1+/" commandId="org.clusterwright.ui.toggleComment" contextId="org.clusterwright.ui.designText" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
     <key sequence="M1+M2+/" commandId="org.clusterwright.ui.addBlockComment" contextId="org.clusterwright.ui.designText" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
     <key sequence="M1+M2+\" commandId="org.clusterwright.ui.removeBlockComment" contextId="org.clusterwright.ui.designText" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
-    <key sequence="M1+BS" commandId="org.clusterwright.ui.resetField" contextId="org.clusterwright.ui.designForm" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
+    <key sequence="M3+BS" commandId="org.clusterwright.ui.resetField" contextId="org.clusterwright.ui.designForm" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
     <key sequence="F3" commandId="org.clusterwright.ui.openDefinition" contextId="org.clusterwright.ui.designText" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
     <key sequence="M1+O" commandId="org.clusterwright.ui.quickOutline" contextId="org.clusterwright.ui.designText" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>
     <key sequence="M1+M2+G" commandId="org.clusterwright.ui.findReferences" contextId="org.clusterwright.ui.designText" schemeId="org.eclipse.ui.defaultAcceleratorConfiguration"/>

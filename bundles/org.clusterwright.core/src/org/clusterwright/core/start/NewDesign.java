@@ -137,6 +137,9 @@ public final class NewDesign {
 	private boolean arbiter(NetworkQuestions networks, boolean required) {
 		ask.topic(Question.Topic.FENCING);
 		Optional<Address> address = required ? Optional.of(networks.address("qnetd", networks.lan(), QNETD_DISTANCE)) : ask.optional("qnetd", "", Address::parse);
+		if (!required) {
+			ask.relabel("qnetd", QuestionTexts.text("qnetd.optional"));
+		}
 		address.ifPresent(at -> {
 			ask.put(cluster, named(MAKE.createHost(), "qnetd"), "qnetd").setAddress(at);
 			Parameters.set(ask.put(cluster, named(MAKE.createSection(), "qdevice"), "qnetd"), "host", "qnetd");

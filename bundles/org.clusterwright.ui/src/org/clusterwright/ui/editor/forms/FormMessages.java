@@ -384,6 +384,7 @@ public final class FormMessages extends NLS {
 	public static String services_service;
 	public static String services_services;
 	public static String services_title;
+	public static String services_titleShort;
 	public static String services_type;
 	public static String services_unnest;
 	public static String services_vm;

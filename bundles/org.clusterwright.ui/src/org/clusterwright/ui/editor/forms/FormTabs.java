@@ -1,6 +1,7 @@
 package org.clusterwright.ui.editor.forms;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.clusterwright.core.properties.PlacedFindings;
@@ -44,10 +45,8 @@ public final class FormTabs {
 
 	/** Titles in fewer letters, where the whole ones do not fit beside each other. */
 	private static String brief(String title) {
-		String plain = title.replace("&&", "&");
-		return plain.equals(FormMessages.network_title.replace("&&", "&")) ? FormMessages.network_titleShort
-				: plain.equals(FormMessages.volumes_title.replace("&&", "&")) ? FormMessages.volumes_titleShort
-				: title;
+		return Map.of(FormMessages.network_title, FormMessages.network_titleShort, FormMessages.volumes_title, FormMessages.volumes_titleShort,
+				FormMessages.services_title, FormMessages.services_titleShort).getOrDefault(title.replace("&&", "&"), title);
 	}
 
 	/** Lets the titles be brief while the tabs have no room for the whole ones. */

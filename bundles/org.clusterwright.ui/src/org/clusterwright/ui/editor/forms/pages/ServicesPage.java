@@ -47,8 +47,6 @@ import org.eclipse.swt.widgets.Composite;
 /** Guests, where services may run, and the services themselves. */
 public final class ServicesPage extends DesignFormPage {
 	private final List<FormSection> guestSections = new ArrayList<>();
-	private List<Composite> columns;
-	private boolean ordered;
 	private ElementTree guests;
 	private ElementTree domains;
 	private ServiceSections services;
@@ -59,19 +57,33 @@ public final class ServicesPage extends DesignFormPage {
 
 	@Override
 	protected void fill(Composite body) {
-		Composite left = column(body, 1);
-		guests(section(left, FormMessages.services_guests));
-		guest(guestSection(left, FormMessages.services_guest));
-		disks(guestSection(left, FormMessages.services_disks));
-		nics(guestSection(left, FormMessages.services_nics));
-		new ParameterTable(guestSection(left, FormMessages.services_guestParameters), "guest-parameters");
-		Composite right = column(body, 1);
-		columns = List.of(left, right);
-		services = new ServiceSections(this, right);
-		domains(section(right, FormMessages.services_domains));
-		domain(section(right, FormMessages.services_domain, () -> domains.selected()));
-		members(section(right, FormMessages.services_members, () -> domains.selected()));
-		services.definitions(right);
+		if (state().filter(state -> !hasGuests(state)).isPresent()) {
+			serviceColumn(column(body, 1));
+			guestColumn(column(body, 1));
+		} else {
+			guestColumn(column(body, 1));
+			serviceColumn(column(body, 1));
+		}
+	}
+
+	private static boolean hasGuests(FormState state) {
+		return Statements.first(state.cluster(), Guest.class).isPresent();
+	}
+
+	private void guestColumn(Composite column) {
+		guests(section(column, FormMessages.services_guests));
+		guest(guestSection(column, FormMessages.services_guest));
+		disks(guestSection(column, FormMessages.services_disks));
+		nics(guestSection(column, FormMessages.services_nics));
+		new ParameterTable(guestSection(column, FormMessages.services_guestParameters), "guest-parameters");
+	}
+
+	private void serviceColumn(Composite column) {
+		services = new ServiceSections(this, column);
+		domains(section(column, FormMessages.services_domains));
+		domain(section(column, FormMessages.services_domain, () -> domains.selected()));
+		members(section(column, FormMessages.services_members, () -> domains.selected()));
+		services.definitions(column);
 	}
 
 	private FormSection guestSection(Composite column, String title) {
@@ -82,13 +94,7 @@ public final class ServicesPage extends DesignFormPage {
 	@Override
 	protected void refreshed(FormState state) {
 		services.showSections();
-		boolean hasGuests = Statements.first(state.cluster(), Guest.class).isPresent();
-		// Decided once, so that adding the first guest moves nothing.
-		if (!ordered && !hasGuests) {
-			columns.getLast().moveAbove(columns.getFirst());
-		}
-		ordered = true;
-		if (guestSections.stream().map(section -> section.setShown(hasGuests)).toList().contains(true)) {
+		if (guestSections.stream().map(section -> section.setShown(hasGuests(state))).toList().contains(true)) {
 			getManagedForm().reflow(true);
 		}
 	}
