@@ -261,7 +261,7 @@ class FormPagesTest {
 		becomes(TEXT);
 		Text delay = field("overview.post-join-delay");
 		assertTrue(delay.setFocus() && Workbench.until(delay::isFocusControl));
-		press(SWT.CTRL, SWT.BS, SWT.BS);
+		press(SWT.ALT, SWT.BS, SWT.BS);
 		becomes(TEXT.replace("    fencing { post-join-delay 30s }\n", ""));
 		assertTrue(Workbench.until(() -> delay.getText().isEmpty()), delay::getText);
 		assertEquals("6s", delay.getMessage());
