@@ -2,7 +2,8 @@ package org.clusterwright.ui.diagram;
 
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.OpenDesign;
-import org.eclipse.swt.layout.FillLayout;
+import org.eclipse.jface.layout.GridDataFactory;
+import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.ui.forms.IManagedForm;
 import org.eclipse.ui.forms.editor.FormEditor;
 import org.eclipse.ui.forms.editor.FormPage;
@@ -21,8 +22,10 @@ public final class PicturePage extends FormPage {
 
 	@Override
 	protected void createFormContent(IManagedForm form) {
-		form.getForm().getBody().setLayout(new FillLayout());
+		GridLayoutFactory.fillDefaults().applyTo(form.getForm().getBody());
 		panel = new DiagramPanel(form.getForm().getBody(), "page");
+		// Otherwise the form scrolls where it is narrower than the toolbar, and cuts off the diagram.
+		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(panel);
 		panel.follow(design);
 	}
 
