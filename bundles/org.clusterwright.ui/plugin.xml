@@ -68,6 +68,7 @@
     <view id="org.clusterwright.ui.help" name="%view.help" icon="icons/help.svg" category="org.clusterwright.ui.views" class="org.clusterwright.ui.help.HelpView"/>
     <view id="org.clusterwright.ui.guide" name="%view.guide" icon="icons/step.svg" category="org.clusterwright.ui.views" class="org.clusterwright.ui.help.GuideView"/>
     <view id="org.clusterwright.ui.diagram" name="%view.diagram" icon="icons/drbd.svg" category="org.clusterwright.ui.views" class="org.clusterwright.ui.diagram.DiagramView"/>
+    <view id="org.clusterwright.ui.whatIf" name="%view.whatIf" icon="icons/what-if.svg" category="org.clusterwright.ui.views" class="org.clusterwright.ui.whatif.WhatIfView"/>
   </extension>
 
   <!-- ===== designs tree, search, tour, preferences; their keys are in the product's scheme ===== -->
@@ -200,7 +201,7 @@
     <definition id="org.clusterwright.ui.designIsShown">
       <or>
         <reference definitionId="org.clusterwright.ui.designIsEdited"/>
-        <with variable="activePartId"><or><equals value="org.clusterwright.ui.generated"/><equals value="org.clusterwright.ui.diagram"/><equals value="org.clusterwright.ui.designs"/></or></with>
+        <with variable="activePartId"><or><equals value="org.clusterwright.ui.generated"/><equals value="org.clusterwright.ui.diagram"/><equals value="org.clusterwright.ui.whatIf"/><equals value="org.clusterwright.ui.designs"/></or></with>
       </or>
     </definition>
     <definition id="org.clusterwright.ui.designTextIsEdited">
@@ -410,6 +411,9 @@
         <command commandId="org.clusterwright.ui.compareFile"/>
         <command commandId="org.clusterwright.ui.compareFolder"/>
       </menu>
+      <command commandId="org.eclipse.ui.views.showView" label="%view.whatIf" icon="icons/what-if.svg" mnemonic="W">
+        <parameter name="org.eclipse.ui.views.showView.viewId" value="org.clusterwright.ui.whatIf"/>
+      </command>
       <command commandId="org.clusterwright.ui.migrate"/>
     </menuContribution>
     <menuContribution locationURI="toolbar:org.eclipse.ui.main.toolbar?after=additions">

@@ -9,6 +9,7 @@ import org.clusterwright.ui.help.GuideView;
 import org.clusterwright.ui.help.HelpView;
 import org.clusterwright.ui.preview.GeneratedView;
 import org.clusterwright.ui.start.TourView;
+import org.clusterwright.ui.whatif.WhatIfView;
 import org.eclipse.ui.IFolderLayout;
 import org.eclipse.ui.IPageLayout;
 import org.eclipse.ui.IPerspectiveFactory;
@@ -27,6 +28,7 @@ public final class ClusterPerspective implements IPerspectiveFactory {
 		IFolderLayout below = layout.createFolder("below", IPageLayout.BOTTOM, 0.78f, editors);
 		below.addView(IPageLayout.ID_PROBLEM_VIEW);
 		below.addView(DiagramView.ID);
+		below.addView(WhatIfView.ID);
 		below.addPlaceholder(TourView.ID);
 		below.addPlaceholder(ClusterView.ID);
 		below.addPlaceholder(StatusView.ID);
@@ -42,7 +44,8 @@ public final class ClusterPerspective implements IPerspectiveFactory {
 		right.addPlaceholder(HelpView.ID);
 		// A guide links to the help, so neither may cover the other.
 		layout.createPlaceholderFolder("guide", IPageLayout.TOP, 0.4f, "right").addPlaceholder(GuideView.ID);
-		for (String view : new String[] { DesignsView.ID, IPageLayout.ID_OUTLINE, IPageLayout.ID_PROBLEM_VIEW, DiagramView.ID, GeneratedView.ID, ClusterView.ID, StatusView.ID, OperatePerspective.TERMINALS, OperatePerspective.LOGS, HelpView.ID,
+		for (String view : new String[] { DesignsView.ID, IPageLayout.ID_OUTLINE, IPageLayout.ID_PROBLEM_VIEW, DiagramView.ID, WhatIfView.ID,
+				GeneratedView.ID, ClusterView.ID, StatusView.ID, OperatePerspective.TERMINALS, OperatePerspective.LOGS, HelpView.ID,
 				GuideView.ID, IPageLayout.ID_PROGRESS_VIEW }) {
 			layout.addShowViewShortcut(view);
 		}

@@ -6,6 +6,7 @@ import org.clusterwright.remote.ui.status.StatusView;
 import org.clusterwright.ui.diagram.DiagramView;
 import org.clusterwright.ui.help.GuideView;
 import org.clusterwright.ui.help.HelpView;
+import org.clusterwright.ui.whatif.WhatIfView;
 import org.eclipse.ui.IFolderLayout;
 import org.eclipse.ui.IPageLayout;
 import org.eclipse.ui.IPerspectiveFactory;
@@ -26,6 +27,7 @@ public final class OperatePerspective implements IPerspectiveFactory {
 		IFolderLayout status = layout.createFolder("status", IPageLayout.BOTTOM, 0.31f, "nodes");
 		status.addView(StatusView.ID);
 		status.addView(RunbookView.ID);
+		status.addPlaceholder(WhatIfView.ID);
 		status.addPlaceholder(IPageLayout.ID_PROBLEM_VIEW);
 		// All of the picture is seen until a terminal opens.
 		IFolderLayout terminals = layout.createFolder("terminals", IPageLayout.TOP, 0.55f, editors);

@@ -10,9 +10,11 @@ import java.util.function.Consumer;
 import org.clusterwright.core.diagram.Look;
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.core.diagram.Scene;
+import org.clusterwright.core.diagram.Shape;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.ShapeStyle;
 import org.clusterwright.core.diagram.Sign;
+import org.clusterwright.core.whatif.PartBoxes;
 import org.clusterwright.ui.diagram.DiagramState.Viewport;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.accessibility.AccessibleAdapter;
@@ -313,6 +315,12 @@ final class DiagramCanvas extends Canvas {
 		} else if (event.button == 1 || event.button == 2) {
 			pressed = new Point(event.x, event.y);
 			dragged = false;
+		} else if (event.button == 3) {
+			// The menu is about what was clicked; a cable is stood for by its plug.
+			Point at = sight.at(event.x, event.y);
+			Optional<Box> box = boxAt(event.x, event.y);
+			box.filter(b -> b.kind() != Shape.Kind.NODE).or(() -> scene().flatMap(s -> PartBoxes.plugNear(s, at.x, at.y, ShapeStyle.BADGE))).or(() -> box)
+					.ifPresent(b -> select(List.of(b), false));
 		}
 	}
 

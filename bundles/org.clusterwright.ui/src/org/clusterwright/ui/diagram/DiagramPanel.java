@@ -57,6 +57,7 @@ public final class DiagramPanel extends Composite {
 	private final String place;
 	private final Legend legend;
 	private final Composite liveLine;
+	private final FailureLayer failures;
 	private final Runnable layers = this::followLive;
 	private IAction withLive;
 	/** What runs, laid over the diagram; null while nobody knows. */
@@ -100,6 +101,7 @@ public final class DiagramPanel extends Composite {
 		liveLine = new Composite(this, SWT.NONE);
 		GridLayoutFactory.fillDefaults().applyTo(liveLine);
 		GridDataFactory.fillDefaults().grab(true, false).exclude(true).applyTo(liveLine);
+		failures = new FailureLayer(this, this::overlay);
 		body = new Composite(this, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, true).applyTo(body);
 		body.setLayout(stack);
@@ -128,7 +130,8 @@ public final class DiagramPanel extends Composite {
 		legend.setVisible(state.hasLegend());
 		legend.show(kind);
 		fillTools();
-		PictureMenu.create(canvas, export);
+		failures.attach(canvas, () -> Optional.ofNullable(shown).flatMap(ClusterSnapshot::effective));
+		PictureMenu.create(canvas, export, failures);
 		LiveLayers.addListener(layers);
 		addListener(SWT.Dispose, e -> {
 			remember();
@@ -224,9 +227,11 @@ public final class DiagramPanel extends Composite {
 		overlay();
 	}
 
-	/** Lays over the diagram what runs; else what is wrong with the text. */
+	/** Lays over the diagram what is predicted, else what runs, else what is wrong with the text. */
 	private void overlay() {
-		boolean shows = live != null && withLive.isChecked();
+		Optional<LiveState> predicted = failures.state();
+		boolean shows = live != null && withLive.isChecked() && predicted.isEmpty();
+		Optional<LiveState> over = shows ? Optional.of(live) : predicted;
 		if (liveLine.getVisible() != shows || ((GridData) liveLine.getLayoutData()).exclude == shows) {
 			liveLine.setVisible(shows);
 			((GridData) liveLine.getLayoutData()).exclude = !shows;
@@ -239,7 +244,7 @@ public final class DiagramPanel extends Composite {
 				canvas.show(null, Map.of());
 				canvas.show(drawn.scene(), drawn.signs());
 			}
-			canvas.overlay(shows ? live.signs(drawn.scene()) : drawn.signs(), shows ? live.looks(drawn.scene()) : Map.of());
+			canvas.overlay(over.map(s -> s.signs(drawn.scene())).orElse(drawn.signs()), over.map(s -> s.looks(drawn.scene())).orElse(Map.of()));
 		}
 	}
 
@@ -321,6 +326,7 @@ public final class DiagramPanel extends Composite {
 		if (next != null) {
 			next.addSessionListener(sessions);
 		}
+		failures.follow(next);
 		followLive();
 	}
 
@@ -392,7 +398,7 @@ public final class DiagramPanel extends Composite {
 						drawn = next;
 						whole = next;
 						canvas.show(next.scene(), next.signs());
-						if (live != null) {
+						if (live != null || failures.state().isPresent()) {
 							overlay();
 						}
 						if (next.scene().stops().isEmpty()) {

@@ -15,16 +15,23 @@ final class PictureMenu {
 	private PictureMenu() {
 	}
 
-	static void create(DiagramCanvas canvas, DiagramExport export) {
+	static void create(DiagramCanvas canvas, DiagramExport export, FailureLayer failures) {
 		MenuManager menu = new MenuManager();
 		menu.add(new Separator(IWorkbenchActionConstants.MB_ADDITIONS));
 		menu.add(new Separator());
 		menu.add(new ContributionItem() {
 			@Override
 			public void fill(Menu parent, int index) {
+				failures.fill(parent);
 				export.fill(parent);
 			}
+
+			@Override
+			public boolean isDynamic() {
+				return true;
+			}
 		});
+		menu.addMenuListener(m -> menu.markDirty());
 		IMenuService service = PlatformUI.getWorkbench().getService(IMenuService.class);
 		service.populateContributionManager(menu, PLACE);
 		canvas.setMenu(menu.createContextMenu(canvas));

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceCall;
@@ -13,6 +14,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Failover;
+import org.clusterwright.model.effective.Fencing;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Settings;
@@ -23,10 +25,13 @@ record PacemakerFailover(EffectiveCluster cluster) implements Failover {
 	/** Logging in, switching off, and seeing that the power is gone. */
 	private static final long SWITCH_OFF = 3_000;
 	private static final long SWITCH_ON = 1_000;
-	/** ipmitool's own retries, for each of the fencer's two attempts. */
-	private static final Span DEAD_BMC = Span.typical(20_000, "timeout of a BMC, typically");
 	/** Until the controller has joined and begins to look for a DC. */
 	private static final long DAEMONS_START = 4_000;
+	/** How long ipmitool retries with its default timeout of 2 s: over lan, over lanplus, and more while it asks which ciphers there are. */
+	private static final long DEAD_LAN = 10_000;
+	private static final long DEAD_LANPLUS = 20_000;
+	private static final long DEAD_CIPHERS = 9_000;
+	/** pcmk_reboot_retries: the fencer runs a failed agent twice. */
 	private static final int ATTEMPTS = 2;
 	private static final Span START = Span.typical(1_500, "start of a service, typically");
 	/** The monitor interval of the ethmonitor clone. */
@@ -147,8 +152,17 @@ record PacemakerFailover(EffectiveCluster cluster) implements Failover {
 	@Override
 	public Span unanswered(EffectiveFenceCall call) {
 		Span login = Span.of(call, "login_timeout", 5);
-		Span agent = call.isForBmc() ? DEAD_BMC : login.lasting(ATTEMPTS * login.millis(), ATTEMPTS + " x login_timeout");
+		Span once = call.isForBmc() ? deadBmc(call) : login;
+		Span agent = once.lasting(ATTEMPTS * once.millis(), ATTEMPTS + " x " + once.source());
 		return fenceTimeout(call).filter(t -> t.millis() < agent.millis()).orElse(agent);
+	}
+
+	private static Span deadBmc(EffectiveFenceCall call) {
+		boolean plus = call.parameter("lanplus").map(p -> Fencing.nativeValue(p).value())
+				.or(() -> call.metadata().map(a -> a.parameters().get("lanplus")).flatMap(FenceAgent.Parameter::defaultText)).filter(v -> v.matches("1|true|yes|on")).isPresent();
+		long usual = !plus ? DEAD_LAN : call.parameter("cipher").isPresent() ? DEAD_LANPLUS : DEAD_LANPLUS + DEAD_CIPHERS;
+		Span timeout = Span.of(call, "ipmitool_timeout", 2);
+		return timeout.lasting(usual * timeout.millis() / 2_000, "timeout of a BMC, typically");
 	}
 
 	@Override
