@@ -25,6 +25,7 @@
   <!-- ===== perspective ===== -->
   <extension point="org.eclipse.ui.perspectives">
     <perspective id="org.clusterwright.rcp.cluster" name="%perspective.cluster" icon="icons/clusterwright16.png" class="org.clusterwright.rcp.ClusterPerspective"/>
+    <perspective id="org.clusterwright.rcp.whatIf" name="%perspective.whatIf" icon="platform:/plugin/org.clusterwright.ui/icons/what-if.svg" class="org.clusterwright.rcp.WhatIfPerspective"/>
     <perspective id="org.clusterwright.rcp.operate" name="%perspective.operate" icon="icons/operate.svg" class="org.clusterwright.rcp.OperatePerspective"/>
   </extension>
 

@@ -28,7 +28,7 @@ public final class ClusterPerspective implements IPerspectiveFactory {
 		IFolderLayout below = layout.createFolder("below", IPageLayout.BOTTOM, 0.78f, editors);
 		below.addView(IPageLayout.ID_PROBLEM_VIEW);
 		below.addView(DiagramView.ID);
-		below.addView(WhatIfView.ID);
+		below.addPlaceholder(WhatIfView.ID);
 		below.addPlaceholder(TourView.ID);
 		below.addPlaceholder(ClusterView.ID);
 		below.addPlaceholder(StatusView.ID);

@@ -14,7 +14,6 @@ import org.clusterwright.core.diagram.Shape.Link;
 import org.clusterwright.core.diagram.Shape.LinkKind;
 import org.clusterwright.core.diagram.Shape.Mark;
 import org.clusterwright.core.facts.FencePaths;
-import org.clusterwright.core.facts.SinglePoints;
 import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Switch;
@@ -24,6 +23,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.failure.SinglePoints;
 import org.eclipse.emf.ecore.EObject;
 
 /**
@@ -50,7 +50,7 @@ public final class NetworkScene {
 		this.options = options;
 		this.arbiter = cluster.daemons().section("qdevice");
 		this.cluster = cluster;
-		this.points = new SinglePoints(cluster);
+		this.points = SinglePoints.of(cluster);
 	}
 
 	public static Scene of(EffectiveCluster cluster) {

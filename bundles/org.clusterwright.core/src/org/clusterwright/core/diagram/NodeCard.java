@@ -11,7 +11,6 @@ import org.clusterwright.core.diagram.Shape.Link;
 import org.clusterwright.core.diagram.Shape.LinkKind;
 import org.clusterwright.core.diagram.Shape.Mark;
 import org.clusterwright.core.diagram.Shape.Point;
-import org.clusterwright.core.facts.SinglePoints;
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Plugged;
 import org.clusterwright.model.design.Psu;
@@ -23,6 +22,7 @@ import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.failure.SinglePoints;
 import org.clusterwright.model.values.Mac;
 import org.eclipse.emf.ecore.EObject;
 

@@ -4,16 +4,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+
 import org.clusterwright.model.design.Bmc;
-import org.clusterwright.model.design.Pdu;
-import org.clusterwright.model.design.Plugged;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceCall;
-import org.clusterwright.model.effective.EffectiveFenceDevice;
 import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNode;
-import org.clusterwright.model.effective.Parameter;
+import org.clusterwright.model.failure.FencePath;
 
 /** In words, how a node is fenced: its methods in the order in which they are tried, each with what it calls and over which switch. */
 public final class FencePaths {
@@ -29,7 +26,8 @@ public final class FencePaths {
 			// What is switched off and on again is told once.
 			Map<String, String> calls = new LinkedHashMap<>();
 			for (EffectiveFenceCall call : method.calls()) {
-				call.device().ifPresent(d -> calls.putIfAbsent(target(call, d, node), over(d, node)));
+				FencePath path = FencePath.of(cluster, call);
+				call.device().ifPresent(d -> calls.putIfAbsent(target(path), over(path)));
 			}
 			List<String> told = new ArrayList<>();
 			calls.forEach((target, over) -> told.add(target + over));
@@ -38,20 +36,12 @@ public final class FencePaths {
 		return paths;
 	}
 
-	private String target(EffectiveFenceCall call, EffectiveFenceDevice device, EffectiveNode node) {
-		Pdu pdu = device.design().getPdu();
-		if (pdu != null) {
-			return pdu.getName() + call.plug().map(Parameter::value).map(v -> " outlet " + v.value()).orElse("");
-		}
-		return bmc(device, node).map(b -> "BMC" + (b.getAddress() == null ? "" : " " + b.getAddress())).orElse(device.name().value());
+	private static String target(FencePath path) {
+		return path.device().map(device -> device instanceof Bmc bmc ? "BMC " + bmc.getAddress()
+				: path.name() + path.call().plug().map(p -> " outlet " + p.value().value()).orElse("")).orElse(path.name());
 	}
 
-	private String over(EffectiveFenceDevice device, EffectiveNode node) {
-		Optional<? extends Plugged> reached = device.design().getPdu() != null ? Optional.of(device.design().getPdu()) : bmc(device, node);
-		return reached.map(p -> p.getSwitch() == null ? " (switch not specified)" : " over " + p.getSwitch().getName()).orElse("");
-	}
-
-	private Optional<Bmc> bmc(EffectiveFenceDevice device, EffectiveNode node) {
-		return device.node().isPresent() ? cluster.hardware().bmc(node) : Optional.empty();
+	private static String over(FencePath path) {
+		return path.device().map(p -> p.getSwitch() == null ? " (switch not specified)" : " over " + p.getSwitch().getName()).orElse("");
 	}
 }

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.core.facts.FenceTexts;
-import org.clusterwright.model.catalog.FenceAgent;
-import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveFenceCall;
 import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.Span;
 import org.clusterwright.model.failure.Part;
 
 /** Every node with every method: how the victim is stopped, what the log must show, and how long it may take. */
@@ -197,9 +197,6 @@ final class FenceTests implements TestChapter {
 
 	/** In seconds: written in the design, else what the catalogue says, else what the agents' library uses. */
 	private long seconds(EffectiveFenceCall call, String key) {
-		Optional<String> written = Optional.ofNullable(site.cluster().fencing().input(call).get(key)).map(Effective::value);
-		Optional<String> known = call.metadata().map(FenceAgent::parameters).map(p -> p.get(key)).filter(FenceAgent.Parameter::supported)
-				.flatMap(FenceAgent.Parameter::defaultText);
-		return written.or(() -> known).filter(v -> v.matches("[0-9]{1,6}")).map(Long::parseLong).orElse(USUAL.getOrDefault(key, 0L));
+		return Span.of(call, key, USUAL.getOrDefault(key, 0L)).millis() / 1000;
 	}
 }

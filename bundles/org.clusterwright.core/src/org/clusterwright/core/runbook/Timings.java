@@ -1,9 +1,15 @@
 package org.clusterwright.core.runbook;
 
+import org.clusterwright.model.effective.Failover;
+
 /** How long the cluster takes to notice a dead node and to begin fencing it, in milliseconds, from the design or the daemons' defaults. */
 public record Timings(long token, long consensus, boolean consensusWritten, long postFailDelay) {
 	public static Timings of(RunbookCluster site) {
 		return site.manual().fenceLog(site).timings();
+	}
+
+	public static Timings of(Failover failover, long postFailDelay) {
+		return new Timings(failover.token().millis(), failover.consensus().millis(), failover.consensus().element().isPresent(), postFailDelay);
 	}
 
 	/** Until the first agent is called. */

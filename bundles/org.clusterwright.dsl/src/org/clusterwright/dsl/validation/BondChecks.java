@@ -26,6 +26,7 @@ import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.failure.SinglePoints;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.values.Address;
@@ -107,6 +108,17 @@ public class BondChecks extends DslChecks {
 		}
 	}
 
+	/** A stack of switches has a warning of its own. */
+	@Check
+	public void linksGoToTwoSwitches(Cluster cluster) {
+		for (SinglePoints.Found point : SinglePoints.of(effective(cluster)).all(SinglePoints.Loss.BOND)) {
+			if (point.bars().size() == 1) {
+				report(Code.BOND_ON_ONE_SWITCH, point.elements().getLast(), DesignPackage.Literals.PLUGGED__SWITCH, ((Named) point.elements().getFirst()).getName(),
+						point.node().name().value(), ((Named) point.bars().getFirst()).getName());
+			}
+		}
+	}
+
 	private void checkMembers(EffectiveBond bond, EffectiveNode node, List<EffectiveNic> members) {
 		String name = bond.name().value();
 		String host = node.name().value();
@@ -120,8 +132,6 @@ public class BondChecks extends DslChecks {
 		if (members.size() == 1) {
 			report(Code.BOND_WITH_ONE_NIC, members.get(0).design(), DesignPackage.Literals.NIC__BOND, name, host);
 		} else {
-			same(members.stream().map(m -> m.design().getSwitch()).map(s -> s == null ? null : s.getName()).toList())
-					.ifPresent(s -> report(Code.BOND_ON_ONE_SWITCH, members.get(members.size() - 1).design(), DesignPackage.Literals.PLUGGED__SWITCH, name, host, s));
 			same(members.stream().map(m -> Settings.text(m.design(), "card").map(Effective::value).orElse(null)).toList())
 					.ifPresent(c -> report(Code.BOND_ON_ONE_CARD, members.get(members.size() - 1).design(), DesignPackage.Literals.NIC__BOND, name, host, c));
 		}

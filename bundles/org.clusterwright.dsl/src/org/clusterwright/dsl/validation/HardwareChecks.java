@@ -25,10 +25,10 @@ import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
-import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Networks;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.failure.SinglePoints;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.values.Address;
@@ -154,10 +154,10 @@ public class HardwareChecks extends DslChecks {
 	@Check
 	public void fencePathsAreApart(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
-		for (EffectiveNode node : effective.nodes()) {
-			effective.hardware().bmc(node).filter(b -> b.getSwitch() != null)
-					.ifPresent(bmc -> effective.hardware().pdus(node).stream().filter(p -> p.getSwitch() == bmc.getSwitch())
-							.forEach(p -> report(Code.BMC_AND_PDU_ON_ONE_SWITCH, bmc, DesignPackage.Literals.PLUGGED__SWITCH, node.name().value(), p.getName(), p.getSwitch().getName())));
+		for (SinglePoints.Found point : SinglePoints.of(effective).all(SinglePoints.Loss.FENCING)) {
+			Bmc bmc = (Bmc) point.elements().getFirst();
+			effective.hardware().pdus(point.node()).stream().filter(p -> p.getSwitch() == bmc.getSwitch()).forEach(p -> report(Code.BMC_AND_PDU_ON_ONE_SWITCH, bmc,
+					DesignPackage.Literals.PLUGGED__SWITCH, point.node().name().value(), p.getName(), p.getSwitch().getName()));
 		}
 	}
 

@@ -43,6 +43,8 @@ final class Damage {
 					.forEach(d -> timeline.weaken(0, Topic.STORAGE, "RAID " + d + " of " + node.name().value() + " runs degraded", node.design()));
 		}
 		cluster.networks().all().forEach(n -> links(rack, n));
+		wiring.switches().stream().filter(s -> !rack.isUp(s)).forEach(s -> Hazards.earlyBonds(cluster, s).forEach(bond -> timeline.unknown("When " + s.getName() + " comes back, "
+				+ bond.name().value() + " returns to it while it is still booting (updelay is shorter than boot-time), and may lose its network.")));
 	}
 
 	private void links(Rack rack, EffectiveNetwork network) {

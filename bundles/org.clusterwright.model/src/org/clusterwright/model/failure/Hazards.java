@@ -1,16 +1,77 @@
 package org.clusterwright.model.failure;
 
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
+import org.clusterwright.model.design.Nic;
+import org.clusterwright.model.design.Switch;
+import org.clusterwright.model.effective.EffectiveBond;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveFenceCall;
 import org.clusterwright.model.effective.EffectiveNetwork;
+import org.clusterwright.model.effective.EffectiveNic;
+import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Failover;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Span;
+import org.clusterwright.model.values.Duration;
 
 /** Where one of a design's times undercuts another. The rules report these, and predictions that run into one say so. */
 public final class Hazards {
 	private Hazards() {
+	}
+
+	/** From a switch's restart until it forwards packets, if the design says. */
+	public static Optional<Span> bootTime(Switch networkSwitch) {
+		return Settings.find(networkSwitch, "boot-time").flatMap(setting -> Settings.parsed(networkSwitch, "boot-time", Duration::parse)
+				.map(time -> new Span(time.value().millis(), "boot-time of " + networkSwitch.getName(), Optional.of(setting))));
+	}
+
+	/** Whether the cluster depends on a switch that is away for longer than the token lives when it restarts. */
+	public static boolean splitsWhileBooting(EffectiveCluster cluster, Switch networkSwitch) {
+		return bootTime(networkSwitch).filter(boot -> boot.millis() >= cluster.failover().token().millis()).isPresent()
+				&& Rack.without(cluster, networkSwitch).partitions().size() > 1;
+	}
+
+	/** The bonds that leave a working link for a switch that has raised its links but is still booting. */
+	public static List<EffectiveBond> earlyBonds(EffectiveCluster cluster, Switch networkSwitch) {
+		long boot = bootTime(networkSwitch).map(Span::millis).orElse(0L);
+		return cluster.bonding().all().stream().filter(bond -> cluster.bonding().monitorMillis(bond) > 0 && cluster.bonding().upDelayMillis(bond) < boot
+				&& cluster.nodes().stream().anyMatch(node -> returnsTo(cluster, bond, node, networkSwitch))).toList();
+	}
+
+	/** Active-backup returns only to a primary link, and 802.3ad only to a switch that answers. */
+	private static boolean returnsTo(EffectiveCluster cluster, EffectiveBond bond, EffectiveNode node, Switch networkSwitch) {
+		Map<String, String> options = new HashMap<>();
+		cluster.bonding().options(bond, node).forEach(o -> options.put(o.name(), o.value().value()));
+		List<Nic> links = cluster.hardware().members(node, bond).stream().map(EffectiveNic::design).toList();
+		Predicate<Nic> taken = nic -> !bond.isActiveBackup() ? !bond.mode().value().equals("4")
+				: cluster.nicNames().device(nic).value().equals(options.get("primary")) && options.getOrDefault("primary_reselect", "always").matches("always|0");
+		return links.stream().anyMatch(n -> n.getSwitch() != networkSwitch) && links.stream().filter(n -> n.getSwitch() == networkSwitch).anyMatch(taken);
+	}
+
+	/** By how many milliseconds the first fence calls of two nodes are apart; absent unless fixed delays alone decide between two nodes. */
+	public static Optional<Long> headStart(EffectiveCluster cluster) {
+		List<EffectiveFenceCall> first = firstCalls(cluster);
+		Failover failover = cluster.failover();
+		if (cluster.nodes().size() != 2 || first.size() != 2 || first.stream().anyMatch(c -> failover.randomDelay(c).millis() > 0)) {
+			return Optional.empty();
+		}
+		return Optional.of(Math.abs(failover.delay(first.get(0)).millis() - failover.delay(first.get(1)).millis()));
+	}
+
+	/** The call whose delay is meant to decide a fence race, but is too short for that. */
+	public static Optional<EffectiveFenceCall> shortHeadStart(EffectiveCluster cluster) {
+		return headStart(cluster).filter(millis -> millis > 0 && millis < Membership.RACE_WINDOW && cluster.quorum().twoNode().value())
+				.flatMap(millis -> firstCalls(cluster).stream().max(Comparator.comparingLong(c -> cluster.failover().delay(c).millis())));
+	}
+
+	private static List<EffectiveFenceCall> firstCalls(EffectiveCluster cluster) {
+		return cluster.nodes().stream().flatMap(n -> cluster.fencing().methods(n).stream().flatMap(m -> m.calls().stream()).limit(1)).toList();
 	}
 
 	/** The timeout that a fence call exceeds, its delay included, even if the device answers. */

@@ -65,6 +65,11 @@ public final class Rack {
 		return new Rack(cluster, failed, false);
 	}
 
+	/** With a switch down, and all that are stacked with it. */
+	static Rack without(EffectiveCluster cluster, Switch stack) {
+		return of(cluster, List.of(new Part(Kind.STACK, "", Optional.empty(), stack, "")));
+	}
+
 	/** The same failures, with everything that the design leaves open turning out badly. */
 	public Rack worstCase() {
 		return new Rack(cluster, failed, true);

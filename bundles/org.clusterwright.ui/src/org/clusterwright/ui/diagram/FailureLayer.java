@@ -81,22 +81,19 @@ final class FailureLayer {
 		return forecast().map(f -> f.consequences().at(scenario.line().map(Forecast.Line::atMillis).orElse(Long.MAX_VALUE)));
 	}
 
-	/** The failures of the selected box. */
+	/** The failures of the selected box, at the top of a menu. */
 	void fill(Menu menu) {
 		List<Part> parts = selected();
 		for (Part part : parts) {
-			MenuItem item = new MenuItem(menu, SWT.CHECK);
+			MenuItem item = new MenuItem(menu, SWT.CHECK, parts.indexOf(part));
 			item.setText(NLS.bind(Messages.whatIf_title, part.failure()).replace("&", "&&") + (part == parts.getFirst() ? "\tX" : ""));
 			item.setSelection(scenario.failed().contains(part.name()));
 			item.addListener(SWT.Selection, e -> scenario.toggle(part.name()));
 		}
 		if (forecast().isPresent()) {
-			MenuItem item = new MenuItem(menu, SWT.PUSH);
+			MenuItem item = new MenuItem(menu, SWT.PUSH, parts.size());
 			item.setText(Messages.whatIf_restore + "\tR");
 			item.addListener(SWT.Selection, e -> scenario.restore());
-		}
-		if (!parts.isEmpty() || forecast().isPresent()) {
-			new MenuItem(menu, SWT.SEPARATOR);
 		}
 	}
 

@@ -17,18 +17,23 @@ final class PictureMenu {
 
 	static void create(DiagramCanvas canvas, DiagramExport export, FailureLayer failures) {
 		MenuManager menu = new MenuManager();
-		menu.add(new Separator(IWorkbenchActionConstants.MB_ADDITIONS));
-		menu.add(new Separator());
 		menu.add(new ContributionItem() {
 			@Override
 			public void fill(Menu parent, int index) {
 				failures.fill(parent);
-				export.fill(parent);
 			}
 
 			@Override
 			public boolean isDynamic() {
 				return true;
+			}
+		});
+		menu.add(new Separator(IWorkbenchActionConstants.MB_ADDITIONS));
+		menu.add(new Separator());
+		menu.add(new ContributionItem() {
+			@Override
+			public void fill(Menu parent, int index) {
+				export.fill(parent);
 			}
 		});
 		menu.addMenuListener(m -> menu.markDirty());

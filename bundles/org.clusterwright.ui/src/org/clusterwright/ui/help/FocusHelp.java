@@ -2,6 +2,7 @@ package org.clusterwright.ui.help;
 
 import java.util.Optional;
 import java.util.function.Supplier;
+
 import org.clusterwright.core.help.CaretHelp;
 import org.clusterwright.core.help.FieldHelp;
 import org.clusterwright.core.help.HelpChapters;
@@ -15,6 +16,7 @@ import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.ui.design.EditedDesign;
 import org.clusterwright.ui.design.SelectedRegion;
 import org.clusterwright.ui.editor.forms.Field;
+import org.clusterwright.ui.whatif.WhatIfView;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.ui.PlatformUI;
@@ -59,6 +61,7 @@ final class FocusHelp {
 			case OURS + "import_differences" -> "import#Differences";
 			case "org.eclipse.ui.problem_view_context" -> HelpChapters.FINDINGS;
 			case OPERATE + "terminals" -> "running#Terminals";
+			case WhatIfView.ID -> "what-if";
 			case OPERATE + "logs" -> "running#Logs";
 			case OPERATE + "runbook" -> "running#Runbook";
 			case OPERATE + "status" -> "running#Status";

@@ -122,7 +122,7 @@ final class MatrixTree {
 			left -= width + 2 * letter;
 		}
 		gc.dispose();
-		tree.getColumn(0).setWidth(Math.max(20 * letter, left - letter));
+		tree.getColumn(0).setWidth(Math.max(16 * letter, left - letter));
 	}
 
 	private void column(String title, int style, Function<Item, String> text, Function<Item, Image> image) {

@@ -24,6 +24,8 @@ import org.eclipse.core.runtime.IProgressMonitor;
 import org.eclipse.core.runtime.jobs.Job;
 import org.eclipse.jface.action.Action;
 import org.eclipse.jface.action.IAction;
+import org.eclipse.jface.action.IToolBarManager;
+import org.eclipse.jface.action.Separator;
 import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.osgi.util.NLS;
@@ -69,7 +71,7 @@ public final class WhatIfView extends ViewPart {
 		GridDataFactory.fillDefaults().grab(true, true).applyTo(sash);
 		matrix = new MatrixTree(sash, parts -> scenario.fail(parts, scenario.isColdStart()), part -> Optional.ofNullable(survey.places().get(part)).ifPresent(design::reveal));
 		timeline = new TimelineText(sash, step -> Optional.ofNullable(scenario).ifPresent(s -> s.show(step)), place -> design.reveal(place));
-		sash.setWeights(56, 44);
+		sash.setWeights(58, 42);
 		sash.addListener(SWT.Resize, e -> sash.setOrientation(sash.getSize().x > 3 * sash.getSize().y / 2 ? SWT.HORIZONTAL : SWT.VERTICAL));
 		pairs = tool(Messages.whatIf_pairs, Messages.whatIf_pairsTip, IAction.AS_CHECK_BOX, () -> {
 			present(null, Messages.whatIf_working);
@@ -92,7 +94,9 @@ public final class WhatIfView extends ViewPart {
 			}
 		};
 		action.setToolTipText(tip);
-		getViewSite().getActionBars().getToolBarManager().add(action);
+		IToolBarManager tools = getViewSite().getActionBars().getToolBarManager();
+		tools.add(new Separator());
+		tools.add(action);
 		return action;
 	}
 

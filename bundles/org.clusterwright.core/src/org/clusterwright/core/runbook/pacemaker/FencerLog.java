@@ -2,7 +2,6 @@ package org.clusterwright.core.runbook.pacemaker;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.runbook.FenceLog;
@@ -10,15 +9,12 @@ import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.Timings;
 import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNode;
-import org.clusterwright.model.stack.pacemaker.Totem;
 
 /** Fencing by corosync 3.1 and Pacemaker 2.1. */
 record FencerLog(RunbookCluster site) implements FenceLog {
 	@Override
 	public Timings timings() {
-		long token = new Totem(site.cluster()).tokenMillis();
-		Optional<Long> consensus = site.millis("totem", "consensus");
-		return new Timings(token, consensus.orElse(token * 6 / 5), consensus.isPresent(), site.millis("pacemaker", "priority-fencing-delay").orElse(0L));
+		return Timings.of(site.cluster().failover(), site.millis("pacemaker", "priority-fencing-delay").orElse(0L));
 	}
 
 	@Override

@@ -19,7 +19,6 @@ import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.SharedDisks;
 import org.clusterwright.core.runbook.Timings;
 import org.clusterwright.model.effective.Quorum;
-import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 
@@ -60,7 +59,7 @@ record Troubleshooting(RunbookCluster site, DocumentBuilder out, Resources resou
 
 	/** votequorum(5): two_node turns it on unless it is set. */
 	static boolean waitsForAll(RunbookCluster site) {
-		return site.cluster().daemons().section("votequorum").flatMap(s -> Settings.flag(s, "wait-for-all")).orElseGet(site.cluster().quorum()::twoNode).value();
+		return site.cluster().failover().waitsForAll();
 	}
 
 	private void index() {

@@ -12,12 +12,9 @@ import org.clusterwright.model.effective.EffectiveNode;
 
 /** Fencing by cman and fenced 3.0.12. */
 record FencedLog(RunbookCluster site) implements FenceLog {
-	/** cman(5): 2 s with two nodes; corosync.conf(5): else 1.2 times the token. */
 	@Override
 	public Timings timings() {
-		long token = site.millis("totem", "token").orElse(10_000L);
-		var written = site.millis("totem", "consensus");
-		return new Timings(token, written.orElse(site.nodes().size() <= 2 ? 2000L : token * 6 / 5), written.isPresent(), site.millis("fencing", "post-fail-delay").orElse(0L));
+		return Timings.of(site.cluster().failover(), site.millis("fencing", "post-fail-delay").orElse(0L));
 	}
 
 	@Override

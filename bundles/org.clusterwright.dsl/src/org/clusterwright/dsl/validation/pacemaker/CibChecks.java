@@ -15,10 +15,9 @@ import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
-import org.clusterwright.model.effective.EffectiveFenceCall;
-import org.clusterwright.model.effective.Fencing;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.failure.Hazards;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Locking;
@@ -58,12 +57,7 @@ public class CibChecks extends DslChecks {
 	@Check
 	public void onlyOneNodeWinsTheRace(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
-		List<EffectiveFenceCall> first = effective.nodes().stream().flatMap(n -> effective.fencing().methods(n).stream().flatMap(m -> m.calls().stream()).limit(1)).toList();
-		if (!effective.quorum().twoNode().value() || first.size() != 2 || prioritiesDecide(effective)) {
-			return;
-		}
-		// A delay with a colon lists one for each node.
-		if (first.stream().noneMatch(c -> c.parameter("pcmk_delay_max").isPresent() || delay(c).contains(":")) && delay(first.get(0)).equals(delay(first.get(1)))) {
+		if (effective.quorum().twoNode().value() && !prioritiesDecide(effective) && Hazards.headStart(effective).filter(millis -> millis == 0).isPresent()) {
 			report(Code.FENCE_RACE, effective.nodes().getFirst().design(), Literals.NAMED__NAME);
 		}
 	}
@@ -71,10 +65,6 @@ public class CibChecks extends DslChecks {
 	private static boolean prioritiesDecide(EffectiveCluster cluster) {
 		return cluster.daemons().millis("pacemaker", "priority-fencing-delay") > 0 && (cluster.daemons().value("resource-defaults", "priority").filter(Effective::isSet).isPresent()
 				|| cluster.services().all().stream().anyMatch(s -> s.parameter("priority").isPresent()));
-	}
-
-	private static String delay(EffectiveFenceCall call) {
-		return call.parameter("delay").or(() -> call.parameter("pcmk_delay_base")).map(p -> Fencing.nativeValue(p).value().replaceFirst("s$", "")).orElse("0");
 	}
 
 	@Check

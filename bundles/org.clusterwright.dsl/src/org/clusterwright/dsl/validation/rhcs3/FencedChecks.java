@@ -20,11 +20,10 @@ import org.clusterwright.model.design.Section;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceCall;
-import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.FenceTarget;
-import org.clusterwright.model.effective.Fencing;
 import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.failure.Hazards;
 import org.clusterwright.model.findings.Code;
 import org.eclipse.xtext.validation.Check;
 
@@ -84,15 +83,7 @@ public class FencedChecks extends DslChecks {
 	@Check
 	public void onlyOneNodeWinsTheRace(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
-		if (effective.nodes().size() != 2) {
-			return;
-		}
-		List<List<EffectiveFenceMethod>> methods = effective.nodes().stream().map(n -> effective.fencing().methods(n)).toList();
-		if (methods.stream().anyMatch(m -> m.isEmpty() || m.get(0).calls().isEmpty())) {
-			return;
-		}
-		long delays = methods.stream().map(m -> m.get(0).calls().get(0).parameter("delay").map(p -> Fencing.nativeValue(p).value()).orElse("0")).distinct().count();
-		if (delays == 1) {
+		if (Hazards.headStart(effective).filter(millis -> millis == 0).isPresent()) {
 			report(Code.FENCE_RACE, effective.nodes().get(0).design(), DesignPackage.Literals.NAMED__NAME);
 		}
 	}

@@ -2,6 +2,7 @@ package org.clusterwright.model.stack.linux;
 
 import java.util.List;
 import java.util.Map;
+
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
 
@@ -104,6 +105,7 @@ public final class NetworkSettings {
 				SettingSpec.of("ports", ValueType.number(1, 4096), "The number of ports.", CABLING),
 				SettingSpec.of("stp", ValueType.FLAG, "Whether the Spanning Tree Protocol is enabled. It must be off on cluster ports and on for uplinks.",
 						"tutorial, Managed and Stacking Switch Notes"),
+				SettingSpec.of("boot-time", ValueType.seconds(1, 3600), "The time from a restart until it forwards packets. Its links come up earlier.", CABLING),
 				SettingSpec.of("managed", ValueType.FLAG, "Whether it is a managed switch.", CABLING));
 	}
 
