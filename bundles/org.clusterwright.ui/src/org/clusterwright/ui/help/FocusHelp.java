@@ -16,7 +16,6 @@ import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.ui.design.EditedDesign;
 import org.clusterwright.ui.design.SelectedRegion;
 import org.clusterwright.ui.editor.forms.Field;
-import org.clusterwright.ui.whatif.WhatIfView;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.ui.PlatformUI;
@@ -61,7 +60,7 @@ final class FocusHelp {
 			case OURS + "import_differences" -> "import#Differences";
 			case "org.eclipse.ui.problem_view_context" -> HelpChapters.FINDINGS;
 			case OPERATE + "terminals" -> "running#Terminals";
-			case WhatIfView.ID -> "what-if";
+			case OURS + "whatIf" -> "what-if";
 			case OPERATE + "logs" -> "running#Logs";
 			case OPERATE + "runbook" -> "running#Runbook";
 			case OPERATE + "status" -> "running#Status";
