@@ -46,7 +46,7 @@ final class StorageNeeds {
 
 	private void add(EffectiveGuest guest) {
 		Stream<String> direct = guest.replicas().stream().map(r -> r.name().value());
-		Stream<String> throughVolumes = guest.disks().stream().flatMap(d -> d.volume().flatMap(cluster.volumes()::groupOf).stream()).flatMap(StorageNeeds::below);
+		Stream<String> throughVolumes = cluster.guests().volumesOf(guest).stream().flatMap(v -> cluster.volumes().groupOf(v).stream()).flatMap(StorageNeeds::below);
 		add("guest:" + guest.name().value() + ".xml", guest.nodes().contains(node), Stream.concat(direct, throughVolumes).distinct().toList());
 	}
 

@@ -2,6 +2,8 @@ package org.clusterwright.core.runbook;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.ShellWords;
@@ -25,9 +27,12 @@ public final class GuestsChapter {
 				g.disks().isEmpty() ? RunbookCluster.NOTHING : g.disks().stream().map(d -> RunbookCluster.code(d.device())).collect(Collectors.joining(", ")),
 				g.nics().isEmpty() ? RunbookCluster.NOTHING : g.nics().stream().map(n -> RunbookCluster.code(n.bridge()) + ", " + RichText.value(n.mac().value().lowerCase()))
 						.collect(Collectors.joining("; ")), g.preferred().map(p -> RunbookCluster.code(p.value())).orElse("any node"))).toList());
-		List<String> images = guests.stream().map(g -> g.settingOrDefault("install").value()).filter(i -> i.startsWith("/")).distinct().toList();
+		List<String> images = guests.stream().flatMap(GuestsChapter::sources).distinct().toList();
 		if (!images.isEmpty()) {
 			out.text("First put " + RunbookCluster.listed(images.stream().map(RichText::value).toList()) + " in place.");
+		}
+		if (guests.stream().anyMatch(g -> !g.images().isEmpty())) {
+			out.note("Image files start small and grow as the guest writes. Watch the free space: a guest is paused when its file system is full.");
 		}
 		String directories = guests.stream().map(g -> RunbookCluster.code(site.cluster().guests().definitions(g.design()))).distinct().collect(Collectors.joining(" or "));
 		out.text("Each script runs `virt-install`. Watch the installation with a VNC viewer through SSH; `virsh vncdisplay` shows the port. When it finishes, the script shuts the guest down and undefines it in libvirt"
@@ -45,5 +50,11 @@ public final class GuestsChapter {
 
 	private static EffectiveNode installedOn(RunbookCluster site, EffectiveGuest guest) {
 		return guest.preferred().map(p -> p.value()).orElse(guest.nodes().isEmpty() ? site.first() : guest.nodes().get(0));
+	}
+
+	/** The files that must exist before the guest's script runs. */
+	private static Stream<String> sources(EffectiveGuest guest) {
+		String install = guest.settingOrDefault("install").value();
+		return install.equals("import") ? guest.images().stream().map(d -> d.device().value()) : Stream.of(install).filter(i -> i.startsWith("/"));
 	}
 }

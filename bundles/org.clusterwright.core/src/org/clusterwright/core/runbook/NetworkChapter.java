@@ -11,12 +11,14 @@ import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.ShellWords;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveBond;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Firewall.Opening;
 import org.clusterwright.model.effective.Networks;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.values.IpVersion;
 
 /** Bridges, bonds and NICs; how to see that they work; names without DNS; the firewall. */
@@ -58,7 +60,7 @@ public final class NetworkChapter {
 				.map(s -> String.valueOf(s.value())).reduce((a, b) -> a + ", " + b).orElse(RunbookCluster.NOTHING),
 				n.device().value().isEmpty() ? RunbookCluster.NOTHING : RunbookCluster.code(n.device()), n.link().value().equals(n.device().value()) || n.link().value().isEmpty() ? RunbookCluster.NOTHING
 						: RunbookCluster.code(n.link()),
-				"." + RichText.plain(site.cluster().networks().suffix(n).value()))).toList());
+				suffix(n))).toList());
 		List<String> head = new ArrayList<>(List.of("Node"));
 		networks.forEach(n -> head.add(RichText.plain(n.name().value())));
 		List<List<String>> rows = new ArrayList<>();
@@ -71,6 +73,11 @@ public final class NetworkChapter {
 		if (networks.stream().anyMatch(n -> !n.device().value().equals(n.carrier().value()))) {
 			out.text("The bridge has the address; the bond or NIC below it has none. Guests plug into bridges.");
 		}
+	}
+
+	private String suffix(EffectiveNetwork network) {
+		return Settings.find(network.design(), "names").isEmpty() ? "." + RichText.plain(site.cluster().networks().suffix(network).value())
+				: "none; for example " + RunbookCluster.code(site.cluster().hostNames().name(site.first(), network));
 	}
 
 	private void load() {
@@ -121,10 +128,11 @@ public final class NetworkChapter {
 
 	private void hosts() {
 		out.section(NAMES);
+		Optional<EffectiveNetwork> network = site.cluster().hostNames().network(site.first(), site.first().hostName().value()).or(site.cluster().networks()::clusterNetwork);
 		out.text("The cluster must work when DNS does not, so `/etc/hosts` lists every name it needs. Each node's host name must resolve to its address on "
-				+ site.cluster().networks().clusterNetwork().map(n -> "the " + RichText.plain(n.title())).orElse("the cluster's network") + ".");
+				+ network.map(n -> "the " + RichText.plain(n.title())).orElse("the cluster's network") + ".");
 		out.run(site.onAll(), "getent hosts " + site.nodes().stream().map(n -> ShellWords.quote(n.hostName().value())).collect(Collectors.joining(" ")));
-		site.cluster().networks().clusterNetwork().ifPresent(net -> out.expect("The lines must begin with:", RunbookCluster.lines(site.nodes().stream().map(n -> site.address(n, net)).toList())));
+		network.ifPresent(net -> out.expect("The lines must begin with:", RunbookCluster.lines(site.nodes().stream().map(n -> site.address(n, net)).toList())));
 		out.check(site.boxes(), "the addresses match");
 	}
 
@@ -137,7 +145,7 @@ public final class NetworkChapter {
 		out.text("The bundle has opened these ports in " + RichText.value(rules.place()) + ":");
 		Map<List<String>, List<EffectiveNode>> rows = new LinkedHashMap<>();
 		for (EffectiveNode node : site.nodes()) {
-			site.cluster().firewall().openings(node).forEach(o -> rows.computeIfAbsent(row(o), k -> new ArrayList<>()).add(node));
+			site.cluster().firewall().openings(node).stream().map(this::row).distinct().forEach(r -> rows.computeIfAbsent(r, k -> new ArrayList<>()).add(node));
 		}
 		List<List<String>> table = new ArrayList<>();
 		rows.forEach((row, where) -> {
@@ -160,7 +168,7 @@ public final class NetworkChapter {
 		Optional<OperatingSystem.FirewallRules> rules = site.system().firewall(IpVersion.V6);
 		if (rules.isPresent() && site.cluster().firewall().managed().value() && !openings.isEmpty()) {
 			out.text("IPv6 has its own firewall. The bundle has opened these ports in " + RichText.value(rules.get().place()) + ":");
-			out.table(List.of("For", "Protocol", "Ports", "From"), openings.stream().map(NetworkChapter::row).toList());
+			out.table(List.of("For", "Protocol", "Ports", "From"), openings.stream().map(this::row).toList());
 			out.run(site.onAll(), rules.get().load());
 		}
 		Networks networks = site.cluster().networks();
@@ -170,7 +178,8 @@ public final class NetworkChapter {
 		out.check(site.boxes(), "no address is `tentative` or `dadfailed`, and every node answers");
 	}
 
-	private static List<String> row(Opening o) {
+	private List<String> row(Opening o) {
+		Optional<Effective<String>> source = o.source().filter(s -> !(o.purpose().equals("ssh") && site.system().opensSshToAll()));
 		String protocol = switch (o.protocol()) {
 			case TCP -> "tcp";
 			case UDP -> "udp";
@@ -178,7 +187,7 @@ public final class NetworkChapter {
 			case IGMP -> "igmp";
 			case MULTICAST -> "multicast";
 		};
-		return List.of(RichText.plain(o.purpose()), protocol, o.ports().map(p -> String.valueOf(p.value())).orElse(RunbookCluster.NOTHING), o.source().map(s -> RichText.value(s.value())).orElse("anywhere")
+		return List.of(RichText.plain(o.purpose()), protocol, o.ports().map(p -> String.valueOf(p.value())).orElse(RunbookCluster.NOTHING), source.map(s -> RichText.value(s.value())).orElse("anywhere")
 				+ o.destination().map(d -> ", to " + RichText.value(d.value())).orElse(""));
 	}
 }

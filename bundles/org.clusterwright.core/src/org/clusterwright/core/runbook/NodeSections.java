@@ -3,6 +3,7 @@ package org.clusterwright.core.runbook;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -13,6 +14,7 @@ import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Psu;
 import org.clusterwright.model.effective.BootServices;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Statements;
 
@@ -33,9 +35,17 @@ public record NodeSections(RunbookCluster site, DocumentBuilder out) {
 		out.table(List.of("Node", "BMC (remote console)", "Power"), rows);
 	}
 
-	/** The names by which the cluster reaches a node to move a guest to it: the node's own, and what migration_mapping makes of it. */
-	private Set<String> names(EffectiveNode node) {
+	/** The names by which the cluster reaches a node to move a guest to it: the node's own, and the one on the migration network. */
+	Set<String> names(EffectiveNode node) {
 		Set<String> names = new LinkedHashSet<>(List.of(node.hostName().value()));
+		if (site.cluster().hostNames().network(node, node.uname().value()).isPresent()) {
+			names.add(node.uname().value());
+		}
+		Optional<Effective<String>> fixed = site.cluster().networks().migrationNetwork().flatMap(n -> site.cluster().stack().migrationName(node, n));
+		if (fixed.isPresent()) {
+			names.add(fixed.get().value());
+			return names;
+		}
 		Placement.guests(site).stream().flatMap(s -> s.parameters().stream()).filter(p -> p.key().replace('_', '-').equals("migration-mapping"))
 				.flatMap(p -> List.of(p.value().value().split(",")).stream()).filter(m -> m.startsWith(node.hostName().value() + ":")).forEach(m -> names.add(m.substring(m.indexOf(':') + 1)));
 		return names;

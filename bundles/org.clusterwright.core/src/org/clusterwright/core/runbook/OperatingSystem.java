@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.model.effective.EffectiveMount;
 import org.clusterwright.model.values.IpVersion;
 
 /** How the shared chapters do things on one distribution. Sentences are {@code RichText} markup. */
@@ -33,6 +34,16 @@ public interface OperatingSystem {
 
 	/** Empty for IPv6 where one set of rules covers both versions. */
 	Optional<FirewallRules> firewall(IpVersion version);
+
+	/** Whether the bundle's firewall lets in SSH from anywhere. */
+	default boolean opensSshToAll() {
+		return false;
+	}
+
+	/** Writes how to let guests use a new file system, where a security policy would stop them. */
+	default void labelForGuests(RunbookCluster site, DocumentBuilder out, EffectiveMount mount) {
+		// nothing to do by default
+	}
 
 	BondMessages bondMessages();
 

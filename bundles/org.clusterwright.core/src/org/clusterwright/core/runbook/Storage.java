@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.Procedure;
@@ -198,12 +199,21 @@ public final class Storage {
 			return;
 		}
 		out.section("Guest files");
-		out.text("The guests' definitions and installation scripts are stored on the shared file system, so that every node sees the same ones. `install.sh` skipped them earlier. Install them now:");
-		String paths = ShellWords.quote(site.cluster().guests().definitions().value()) + " " + ShellWords.quote(site.cluster().guests().provision().value());
+		volumes.stream().filter(v -> v == shared.get() || v.gfs2().isPresent() && holdsGuests(v)).flatMap(v -> v.mount().stream())
+				.forEach(mount -> site.system().labelForGuests(site, out, mount));
+		List<String> definitions = site.cluster().guests().all().stream().map(g -> site.cluster().guests().definitions(g.design()).value()).distinct()
+				.filter(shared.get().mount().orElseThrow()::holds).toList();
+		out.text("The guests' " + (definitions.isEmpty() ? "" : "definitions and ")
+				+ "installation scripts are stored on the shared file system, so that every node sees the same ones. `install.sh` skipped them earlier. Install them now:");
+		String paths = Stream.concat(definitions.stream(), Stream.of(site.cluster().guests().provision().value())).map(ShellWords::quote).collect(Collectors.joining(" "));
 		EffectiveNode node = shared.get().mount().map(EffectiveMount::nodes).filter(n -> !n.isEmpty()).map(n -> n.get(0)).orElse(site.first());
 		out.run(RunbookCluster.on(node), "mkdir -p " + paths + " " + ShellWords.quote(site.cluster().guests().files().value()) + "\ncd " + site.bundle(node)
 				+ "\nsh install.sh --live\nls -l " + paths);
 		out.text("Copy installation images to " + RunbookCluster.code(site.cluster().guests().files()) + ".");
+	}
+
+	private boolean holdsGuests(EffectiveVolume volume) {
+		return site.cluster().guests().all().stream().anyMatch(g -> site.cluster().guests().volumesOf(g).contains(volume));
 	}
 
 	public static String mountCommand(EffectiveVolume volume) {

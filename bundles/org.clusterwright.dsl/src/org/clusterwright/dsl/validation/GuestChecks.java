@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.parsers.SAXParserFactory;
 
@@ -73,6 +74,8 @@ public class GuestChecks extends DslChecks {
 			report(Code.GUEST_UNDEFINED, design, DesignPackage.Literals.NAMED__NAME, design.getName());
 		} else if (guest.disks().isEmpty() && !hasRaw(design, "<disk")) {
 			report(Code.GUEST_WITHOUT_DISK, design, DesignPackage.Literals.NAMED__NAME, design.getName());
+		} else if (guest.disks().isEmpty() && !guest.diskPaths().isEmpty() && !guest.settingOrDefault("install").value().equals("import")) {
+			reportOrigin(Code.GUEST_RAW_DISK, guest.diskPaths().getFirst().origin(), design.getName());
 		}
 		for (EffectiveGuest.Disk disk : guest.disks()) {
 			EffectiveVolume volume = disk.volume().orElse(null);
@@ -111,6 +114,15 @@ public class GuestChecks extends DslChecks {
 		if (cluster.nodes().size() > 1 && !guest.settingOrDefault("cache").value().matches("none|directsync")) {
 			Settings.find(design, "cache").ifPresent(s -> report(Code.GUEST_CACHE, s, DesignPackage.Literals.SETTING__VALUES, guest.settingOrDefault("cache").value()));
 		}
+	}
+
+	@Check
+	public void imagesFollowTheGuest(VmService vm) {
+		EffectiveCluster cluster = effective(vm);
+		boolean moves = cluster.services().all().stream().anyMatch(s -> s.design() == vm && s.nodes().size() > 1);
+		cluster.guests().of(vm.getGuest()).filter(g -> moves).stream().flatMap(g -> g.diskPaths().stream())
+				.filter(p -> p.value().startsWith("/") && !p.value().startsWith("/dev/") && cluster.volumes().sharedAt(p.value()).isEmpty()).findFirst()
+				.ifPresent(p -> report(Code.GUEST_IMAGE_UNSHARED, p.origin().element(), null, InterfaceChecks.printable(p.value()), vm.getGuest().getName()));
 	}
 
 	/** That no two cards have one address is said with the nodes' NICs, in {@link BondChecks}. */
@@ -161,6 +173,9 @@ public class GuestChecks extends DslChecks {
 				report(Code.GUEST_INSTALL, setting, DesignPackage.Literals.SETTING__VALUES, source.replaceAll("[\\x00-\\x1f\\x7f]", "?"));
 			} else if (source.startsWith(cluster.guests().sharedDirectory().value() + "/") && cluster.volumes().shared().isEmpty() && cluster.nodes().size() > 1) {
 				report(Code.GUEST_INSTALL_UNSHARED, setting, DesignPackage.Literals.SETTING__VALUES, source, cluster.guests().sharedDirectory().value());
+			} else if (source.matches("/.+/files/[^/]+") && cluster.volumes().shared().isPresent() && cluster.volumes().sharedAt(source).isEmpty()) {
+				// The usual place, under a mount point that has changed since.
+				report(Code.GUEST_INSTALL_UNSHARED, setting, DesignPackage.Literals.SETTING__VALUES, source, source.substring(0, source.lastIndexOf("/files/")));
 			}
 		});
 	}
@@ -191,9 +206,11 @@ public class GuestChecks extends DslChecks {
 	}
 
 	@Check
-	public void definitionCanBeWritten(Guest guest) {
-		Settings.text(guest, "defined-in").filter(d -> ValueType.PATH.accepts(d.value()) && !Guests.isDirectory(d.value())).ifPresent(
-				d -> reportValue(Code.BAD_VALUE, Severity.ERROR, d, guest, Arg.of("parameter", "defined-in"), "use only letters, digits and _ . + -, with no trailing slash"));
+	public void directoriesCanBeWritten(Guest guest) {
+		for (String key : List.of("defined-in", "images-in")) {
+			Settings.text(guest, key).filter(d -> ValueType.PATH.accepts(d.value()) && !Guests.isDirectory(d.value())).ifPresent(
+					d -> reportValue(Code.BAD_VALUE, Severity.ERROR, d, guest, Arg.of("parameter", key), "use only letters, digits and _ . + -, with no trailing slash"));
+		}
 	}
 
 	@Check

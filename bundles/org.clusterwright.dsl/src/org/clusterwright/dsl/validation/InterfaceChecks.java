@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -46,6 +47,7 @@ public class InterfaceChecks extends DslChecks {
 	private static final Pattern DEVICE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]*");
 	private static final Pattern HOST = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,254}");
 	private static final Pattern FILE_SUFFIX = Pattern.compile("[A-Za-z0-9_.+@%=,-]{1,190}");
+	private static final Pattern UNKNOWN_PLACEHOLDER = Pattern.compile("\\{(?!(?:name|host|uname)\\})\\w*\\}");
 	private static final Pattern DRIVER_OPTION = Pattern.compile("[a-z][a-z0-9_]*");
 	private static final Pattern DRIVER_VALUE = Pattern.compile("[A-Za-z0-9_.,:+-]+");
 
@@ -165,6 +167,12 @@ public class InterfaceChecks extends DslChecks {
 
 	private void nodeNames(Setting names) {
 		EffectiveCluster cluster = effective(names);
+		for (int i = 0; i < names.getValues().size(); i++) {
+			Matcher unknown = UNKNOWN_PLACEHOLDER.matcher(Settings.text(names.getValues().get(i)));
+			if (unknown.find()) {
+				reportAt(Code.BAD_VALUE, names, DesignPackage.Literals.SETTING__VALUES, i, "names", unknown.group() + " is unknown here; use {name}, {host} or {uname}");
+			}
+		}
 		if (cluster.networks().clusterNetwork().filter(n -> n.design() == names.eContainer()).isEmpty()) {
 			return;
 		}

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativePath;
@@ -26,6 +27,7 @@ import org.clusterwright.model.effective.Firewall.Protocol;
 import org.clusterwright.model.effective.Networks;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.values.Address;
+import org.clusterwright.model.values.Cidr;
 import org.clusterwright.model.values.IpVersion;
 import org.clusterwright.model.values.PortRange;
 
@@ -57,13 +59,24 @@ final class ZonePrinter {
 
 	List<NativeFile> files() {
 		Networks networks = cluster.networks();
-		policy(take(o -> o.source().isEmpty()));
+		policy(take(o -> o.source().isEmpty() || !hasZone(o)));
 		networks.clusterNetwork().ifPresent(n -> subnetZone("Cluster", n, "communicate"));
 		networks.withRole(NetworkRole.RING1).ifPresent(n -> subnetZone("Ring1", n, "run their second corosync link"));
 		networks.migrationNetwork().ifPresent(n -> subnetZone("Migration", n, "migrate guests"));
 		networks.replicationNetwork().ifPresent(n -> zone("Replication", label(n).map(l -> "DRBD of the other nodes of " + cluster.name().value() + " on the " + l + "."),
 				remaining.stream().flatMap(o -> o.source().stream()).distinct().toList(), remaining));
 		return files;
+	}
+
+	/** Any other network stays in the node's own zone, with whatever that opens. */
+	private boolean hasZone(Opening opening) {
+		Networks networks = cluster.networks();
+		return opening.purpose().equals(Firewall.DRBD) || Stream.of(networks.clusterNetwork(), networks.withRole(NetworkRole.RING1), networks.migrationNetwork())
+				.flatMap(n -> n.flatMap(EffectiveNetwork::subnet).stream()).anyMatch(subnet -> comesFrom(opening, subnet.value()));
+	}
+
+	private static boolean comesFrom(Opening opening, Cidr subnet) {
+		return subnet.contains(Address.parseAny(opening.source().orElseThrow().value().split("/")[0]));
 	}
 
 	private static Effective<String> label(EffectiveNetwork network) {
@@ -78,7 +91,7 @@ final class ZonePrinter {
 
 	private void subnetZone(String title, EffectiveNetwork network, String purpose) {
 		network.subnet().ifPresent(subnet -> {
-			List<Opening> openings = new ArrayList<>(take(o -> subnet.value().contains(Address.parseAny(o.source().orElseThrow().value().split("/")[0]))));
+			List<Opening> openings = new ArrayList<>(take(o -> comesFrom(o, subnet.value())));
 			if (!openings.isEmpty()) {
 				// The zone takes the whole subnet out of the default zone, where SSH was open.
 				Firewall.opening(cluster, "ssh", Protocol.TCP, new PortRange(22, 22), network).ifPresent(openings::addFirst);
@@ -118,7 +131,10 @@ final class ZonePrinter {
 				  <ingress-zone name="ANY"/>
 				  <egress-zone name="HOST"/>
 				""");
-		openings.forEach(o -> o.destination().ifPresentOrElse(d -> rule("destination", d, o, out), () -> portLine(o, out)));
+		for (Opening opening : openings) {
+			opening.source().or(opening::destination)
+					.ifPresentOrElse(a -> rule(opening.source().isPresent() ? "source" : "destination", a, opening, out), () -> portLine(opening, out));
+		}
 		finish(POLICY, "</policy>", out);
 	}
 

@@ -3,6 +3,7 @@ package org.clusterwright.formats.guests;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.clusterwright.formats.NativeValues;
 import org.clusterwright.formats.imports.DesignDraft;
@@ -50,6 +52,7 @@ final class DomainToDesign {
 	private final EffectiveGuest before;
 	/** The elements that became {@code volume} and {@code bridge} statements, by their paths. */
 	private final Map<String, FoundElement> devices = new HashMap<>();
+	private final List<FoundElement> blockDisks = new ArrayList<>();
 
 	/** {@code cluster} is the draft before the change. */
 	DomainToDesign(DesignDraft draft, EffectiveCluster cluster, Guest guest, FoundElement domain) {
@@ -80,6 +83,14 @@ final class DomainToDesign {
 	/** Second step, given the draft after the first: everything else. Returns whether the guest needed new options, raw XML or omissions. */
 	boolean overrides(EffectiveCluster after, boolean edited) {
 		EffectiveGuest effective = after.guests().of(guest).orElseThrow();
+		Iterator<FoundElement> blocks = blockDisks.iterator();
+		for (int i = 0; i < effective.disks().size(); i++) {
+			EffectiveGuest.Disk disk = effective.disks().get(i);
+			Optional<FoundElement> found = disk.image().isEmpty() && blocks.hasNext() ? Optional.of(blocks.next()) : image(disk);
+			if (found.isPresent()) {
+				devices.put("disk" + i, found.get());
+			}
+		}
 		return new DomainOverrides(draft, effective, devices, edited).write(domain);
 	}
 
@@ -138,12 +149,16 @@ final class DomainToDesign {
 			disks.get(i).setVolume(sources.get(i) instanceof LogicalVolume volume ? volume : null);
 			disks.get(i).setResource(sources.get(i) instanceof DrbdResource resource ? resource : null);
 		}
-		IntStream.range(0, found.size()).forEach(i -> devices.put("disk" + i, found.get(i)));
-		found.stream().findFirst().ifPresent(disk -> {
+		blockDisks.addAll(found);
+		Stream.concat(found.stream(), before.images().stream().flatMap(d -> image(d).stream())).findFirst().ifPresent(disk -> {
 			set("disk-bus", disk.value("target@bus"));
 			set("cache", disk.value("driver@cache"));
 			set("io", disk.value("driver@io"));
 		});
+	}
+
+	private Optional<FoundElement> image(EffectiveGuest.Disk disk) {
+		return domain.all("devices/disk").stream().filter(d -> d.value("source@file").filter(disk.device().value()::equals).isPresent()).findFirst();
 	}
 
 	/** The DRBD resource that a disk is directly on. */

@@ -3,6 +3,7 @@ package org.clusterwright.formats.guests;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.Origin;
@@ -74,9 +75,12 @@ final class DomainWriter {
 			devices.add("emulator", new Effective<>("/usr/libexec/qemu-kvm", fixed));
 		}
 		for (EffectiveGuest.Disk disk : guest.disks()) {
-			DomainElement element = devices.add("disk", "disk" + guest.disks().indexOf(disk), disk.device().origin()).set("type", "block").set("device", "disk");
-			element.add("driver").set("name", "qemu").set("type", "raw").set("cache", guest.settingOrDefault("cache")).set("io", guest.settingOrDefault("io"));
-			element.add("source").set("dev", disk.device());
+			DomainElement element = devices.add("disk", "disk" + guest.disks().indexOf(disk), disk.device().origin())
+					.set("type", disk.image().isPresent() ? "file" : "block").set("device", "disk");
+			DomainElement driver = element.add("driver").set("name", "qemu");
+			disk.image().ifPresentOrElse(image -> driver.set("type", image.format()), () -> driver.set("type", "raw"));
+			driver.set("cache", guest.settingOrDefault("cache")).set("io", guest.settingOrDefault("io"));
+			element.add("source").set(disk.image().isPresent() ? "file" : "dev", disk.device());
 			element.add("target").set("dev", disk.target()).set("bus", guest.settingOrDefault("disk-bus"));
 		}
 		for (EffectiveGuest.Nic nic : guest.nics()) {

@@ -19,6 +19,8 @@ import org.clusterwright.model.design.Option;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
+import org.clusterwright.model.effective.EffectiveMount;
+import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
@@ -56,7 +58,8 @@ public final class ProvisionScripts implements NativeFormat {
 		List<String> what = new ArrayList<>(List.of((imports ? "Starts the guest " + name + " from its existing volumes" : "Installs the guest " + name)
 				+ (isManaged(cluster, guest) ? ", and hands it over to " + cluster.stack().programs().services() + "." : ".")));
 		guest.preferred().ifPresent(n -> what.add("Run it on " + n.value().hostName().value() + ", its preferred node, if possible. Its volumes must be active."));
-		String disks = guest.disks().stream().map(d -> d.device().value()).collect(Collectors.joining(" "));
+		List<EffectiveGuest.Disk> devices = guest.disks().stream().filter(d -> d.image().isEmpty()).toList();
+		String disks = devices.stream().map(d -> d.device().value()).collect(Collectors.joining(" "));
 		StepScript script = StepScript.forNodes(Optional.empty(), guest.nodes().isEmpty() ? cluster.nodes() : guest.nodes(), fixed, what,
 				imports || disks.isEmpty() ? "" : "all data on " + disks + ". It refuses volumes that are not blank.");
 		TracedWriter out = script.out();
@@ -68,7 +71,8 @@ public final class ProvisionScripts implements NativeFormat {
 		}
 		guest.replicas().forEach(r -> out.line(r.name().origin(), "drbdadm primary " + word(r.name()) + " || die " + word(r.name())
 				+ " 'cannot become primary here: it must be up, and not in use on another node'"));
-		for (EffectiveGuest.Disk disk : guest.disks()) {
+		guest.images().forEach(image -> checkImage(out, cluster, image, imports));
+		for (EffectiveGuest.Disk disk : devices) {
 			String device = word(disk.device());
 			out.put(fixed, "[ -b ").put(disk.device().origin(), device).put(fixed, " ] || die \"").put(disk.device()).line(fixed, " is not active here; nothing was changed\"");
 			if (!imports) {
@@ -82,9 +86,31 @@ public final class ProvisionScripts implements NativeFormat {
 		if (!imports && !disks.isEmpty()) {
 			out.put(fixed, "confirm ").put(guest.name().origin(), ShellWords.quote("This installs " + name + "; any data on its volumes will be lost.")).line(fixed, "");
 		}
+		if (!imports) {
+			createImages(out, cluster, guest);
+		}
 		command(out, guest, fixed);
 		handOver(out, cluster, guest, fixed);
 		return out.finish();
+	}
+
+	/** An image that was created below an empty mount point would be on one node only, and hidden later. */
+	private static void checkImage(TracedWriter out, EffectiveCluster cluster, EffectiveGuest.Disk image, boolean imports) {
+		cluster.volumes().sharedAt(image.device().value()).flatMap(EffectiveVolume::mount).map(EffectiveMount::point).ifPresent(
+				point -> out.line(point.origin(), "mountpoint -q " + word(point) + " || die " + word(point) + " 'is not mounted here; nothing was changed'"));
+		String path = word(image.device());
+		out.line(image.device().origin(), imports ? "[ -f " + path + " ] || die " + path + " 'does not exist; copy the image there first'"
+				: "[ ! -e " + path + " ] || die " + path + " 'already exists; nothing was changed. If you no longer need it, remove it'");
+	}
+
+	private static void createImages(TracedWriter out, EffectiveCluster cluster, EffectiveGuest guest) {
+		Effective<String> directory = cluster.guests().images(guest.design());
+		guest.images().stream().findFirst().ifPresent(first -> out.line(directory.origin(), "mkdir -p " + word(directory)));
+		for (EffectiveGuest.Disk disk : guest.images()) {
+			EffectiveGuest.Image image = disk.image().orElseThrow();
+			out.line(image.size().origin(), "(umask 077 && qemu-img create -f " + word(image.format()) + " " + word(disk.device()) + " "
+					+ image.size().value().bytes() / Size.MIB + "M)");
+		}
 	}
 
 	/** Whether the cluster runs the guest. */
@@ -106,7 +132,7 @@ public final class ProvisionScripts implements NativeFormat {
 		argument(out, fixed, "--os-variant", guest.settingOrDefault("os-variant"));
 		for (EffectiveGuest.Disk disk : guest.disks()) {
 			argument(out, fixed, "--disk", new Effective<>("path=" + disk.device().value() + ",bus=" + guest.settingOrDefault("disk-bus").value() + ",cache="
-					+ guest.settingOrDefault("cache").value(), disk.device().origin()));
+					+ guest.settingOrDefault("cache").value() + disk.image().map(i -> ",format=" + i.format().value()).orElse(""), disk.device().origin()));
 		}
 		if (guest.disks().isEmpty()) {
 			out.put(fixed, "\t--nodisks \\\n");

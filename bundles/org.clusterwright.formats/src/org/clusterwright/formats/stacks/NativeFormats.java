@@ -17,6 +17,7 @@ import org.clusterwright.formats.firewalls.NftablesConf;
 import org.clusterwright.formats.gfs2.DlmConf;
 import org.clusterwright.formats.gfs2.FileSystemSteps;
 import org.clusterwright.formats.gfs2.Fstab;
+import org.clusterwright.formats.gfs2.SctpStep;
 import org.clusterwright.formats.gfs2.ServiceFileSystemStep;
 import org.clusterwright.formats.guests.InstallSources;
 import org.clusterwright.formats.guests.LibvirtDomains;
@@ -118,7 +119,7 @@ public final class NativeFormats {
 
 		// storage and guests
 		formats.addAll(List.of(new MultipathAliases(), new PartitionSteps(), new DrbdConf(), new DrbdUpSteps(), new LvmConf(), new LockdSteps(), new FileSystemSteps(),
-				new LibvirtDomains(), new ProvisionScripts(RunningGuestCheck.CIBADMIN), new ServiceFileSystemStep(), new DlmConf(), new ReleaseStep()));
+				new LibvirtDomains(), new ProvisionScripts(RunningGuestCheck.CIBADMIN), new ServiceFileSystemStep(), new DlmConf(), new SctpStep(), new ReleaseStep()));
 		return List.copyOf(formats);
 	}
 }

@@ -6,11 +6,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.design.Guest;
-import org.clusterwright.model.design.GuestDisk;
 import org.clusterwright.model.design.GuestNic;
+import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.values.Mac;
 import org.clusterwright.model.values.Size;
 
@@ -21,8 +22,13 @@ import org.clusterwright.model.values.Size;
 public record EffectiveGuest(Catalog catalog, LibvirtDialect libvirt, Guest design, Effective<String> name, Effective<String> uuid, Effective<Size> memory, Effective<Long> cpus, List<Disk> disks,
 		List<Nic> nics, List<EffectiveNode> nodes, Optional<Effective<EffectiveNode>> preferred) {
 
-	/** A disk on a logical volume or directly on a DRBD resource: the node's device, and the guest's name for it (vda, hda, sda). */
-	public record Disk(GuestDisk design, Optional<EffectiveVolume> volume, Optional<ReplicatedResource> replica, Effective<String> device, Effective<String> target) {
+	/** A disk on a logical volume, directly on a DRBD resource or in an image file: its path on the node, and the guest's name for it (vda, hda, sda). */
+	public record Disk(Statement design, Optional<EffectiveVolume> volume, Optional<ReplicatedResource> replica, Optional<Image> image, Effective<String> device,
+			Effective<String> target) {
+	}
+
+	/** The size that the guest sees, and the format as qemu names it. */
+	public record Image(Effective<Size> size, Effective<String> format) {
 	}
 
 	/** A network card: the node's bridge and the card's address. */
@@ -53,6 +59,16 @@ public record EffectiveGuest(Catalog catalog, LibvirtDialect libvirt, Guest desi
 	/** The DRBD resources that the guest uses directly. */
 	public List<ReplicatedResource> replicas() {
 		return disks.stream().flatMap(d -> d.replica().stream()).distinct().toList();
+	}
+
+	/** The disks that are image files. */
+	public List<Disk> images() {
+		return disks.stream().filter(d -> d.image().isPresent()).toList();
+	}
+
+	/** The files and devices of all its hard disks, including those in raw XML. */
+	public List<Effective<String>> diskPaths() {
+		return Stream.concat(disks.stream().map(Disk::device), RawDisks.paths(design).stream()).toList();
 	}
 
 	/** The firmware, if it is UEFI. */

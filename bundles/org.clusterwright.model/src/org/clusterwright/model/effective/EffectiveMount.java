@@ -12,4 +12,9 @@ public record EffectiveMount(Effective<String> point, Effective<String> options,
 	public EffectiveMount {
 		nodes = List.copyOf(nodes);
 	}
+
+	/** Whether a path is the mount point or lies below it. */
+	public boolean holds(String path) {
+		return (path + "/").startsWith(point.value().replaceFirst("/*$", "/"));
+	}
 }

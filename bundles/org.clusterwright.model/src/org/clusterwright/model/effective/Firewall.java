@@ -37,6 +37,8 @@ public final class Firewall {
 	/** The parameters that pin the ports of NFS 3's helper daemons. */
 	public static final List<String> NFS_PORTS = List.of("mountd-port", "statd-port", "lockd-tcpport", "lockd-udpport");
 
+	/** The purpose of the ports for replication. */
+	public static final String DRBD = "DRBD";
 	/** The purpose of the ports that the firewall section lists. */
 	public static final String LISTED = "custom";
 
@@ -109,7 +111,7 @@ public final class Firewall {
 			return;
 		}
 		Optional<EffectiveNetwork> own = cluster.networks().migrationNetwork();
-		own.or(cluster.networks()::clusterNetwork).ifPresent(n -> tcp("live migration", 49_152, 49_215, n, found));
+		own.map(List::of).orElseGet(cluster.hostNames()::hostNetworks).forEach(n -> tcp("live migration", 49_152, 49_215, n, found));
 		own.ifPresent(n -> tcp("ssh", 22, 22, n, found));
 	}
 
@@ -178,7 +180,7 @@ public final class Firewall {
 			cluster.networks().address(peer, network.get()).ifPresent(address -> {
 				for (PortRange range : PortRange.of(new TreeSet<>(peers.get(peer)))) {
 					Effective<PortRange> ports = new Effective<>(range, portOrigins.get(range.first()));
-					found.add(new Opening("DRBD", Protocol.TCP, Optional.of(ports), Optional.of(address.map(String::valueOf)), network.get().name().origin()));
+					found.add(new Opening(DRBD, Protocol.TCP, Optional.of(ports), Optional.of(address.map(String::valueOf)), network.get().name().origin()));
 				}
 			});
 		}

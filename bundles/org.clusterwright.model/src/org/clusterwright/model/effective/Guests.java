@@ -11,12 +11,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
+import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
 import org.clusterwright.model.design.GuestNic;
 import org.clusterwright.model.design.Nic;
+import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.values.Mac;
 import org.clusterwright.model.values.Size;
@@ -61,7 +65,21 @@ public final class Guests {
 		return Optional.ofNullable(guest).flatMap(g -> Settings.text(g, "defined-in")).filter(d -> isDirectory(d.value())).orElseGet(this::definitions);
 	}
 
-	/** Whether definitions can be written to this path. */
+	/** The directory of one guest's image files. */
+	public Effective<String> images(Guest guest) {
+		return Settings.text(guest, "images-in").filter(d -> isDirectory(d.value())).orElseGet(() -> below("images"));
+	}
+
+	/** The volumes that hold a guest's disks, directly or as files on GFS2. */
+	public List<EffectiveVolume> volumesOf(EffectiveGuest guest) {
+		return Stream.concat(guest.disks().stream().flatMap(d -> d.volume().stream()), guest.diskPaths().stream().flatMap(p -> holder(p).stream())).distinct().toList();
+	}
+
+	private Optional<EffectiveVolume> holder(Effective<String> path) {
+		return cluster.volumes().at(path.value()).or(() -> cluster.volumes().sharedAt(path.value()));
+	}
+
+	/** Whether definitions and images can be written to this path. */
 	public static boolean isDirectory(String path) {
 		return path.matches("(?:/[A-Za-z0-9_][A-Za-z0-9_.+-]{0,199}){1,20}");
 	}
@@ -73,7 +91,7 @@ public final class Guests {
 
 	/** The guest that uses a DRBD resource directly. */
 	public Optional<EffectiveGuest> on(ReplicatedResource resource) {
-		return guests.stream().filter(g -> g.disks().stream().anyMatch(d -> d.design().getResource() == resource.design())).findFirst();
+		return guests.stream().filter(g -> g.replicas().stream().anyMatch(r -> r.design() == resource.design())).findFirst();
 	}
 
 	/** The guests that get a definition and an installation script. */
@@ -117,7 +135,7 @@ public final class Guests {
 		Effective<Size> memory = Settings.parsed(guest, "memory", Size::parse).orElseGet(() -> Effective.byDefault(Size.ofBytes(Size.GIB), guest, "Clusterwright's default"));
 		Effective<Long> cpus = Settings.parsed(guest, "cpus", Long::valueOf).orElseGet(() -> Effective.byDefault(1L, guest, "virt-install(1): one CPU"));
 		List<EffectiveGuest.Disk> disks = disks(guest);
-		List<EffectiveNode> nodes = reach(disks);
+		List<EffectiveNode> nodes = reach(guest, disks);
 		return new EffectiveGuest(cluster.catalog(), cluster.stack().storageTools().libvirt(), guest, name, uuid, memory, cpus, disks, nics(guest, name), nodes, preferred(guest, disks));
 	}
 
@@ -132,20 +150,43 @@ public final class Guests {
 			default -> "vd";
 		};
 		List<EffectiveGuest.Disk> disks = new ArrayList<>();
-		for (GuestDisk disk : Statements.all(guest, GuestDisk.class)) {
-			Supplier<Effective<String>> target = () -> Effective.derived(prefix + letters(disks.size()), disk, "the disk's position in the guest");
-			Optional<ReplicatedResource> replica = cluster.replication().resource(disk.getResource());
-			if (replica.isPresent()) {
-				replica.get().volumes().forEach(v -> disks.add(new EffectiveGuest.Disk(disk, Optional.empty(), replica,
-						Effective.set(v.device().value(), disk, DesignPackage.Literals.GUEST_DISK__RESOURCE), target.get())));
-				continue;
+		Setting images = Settings.find(guest, "image").orElse(null);
+		for (Statement statement : guest.getStatements()) {
+			Supplier<Effective<String>> target = () -> Effective.derived(prefix + letters(disks.size()), statement, "the disk's position in the guest");
+			if (statement instanceof GuestDisk disk) {
+				addDevices(disk, target, disks);
+			} else if (statement == images) {
+				addImages(guest, images, target, disks);
 			}
-			Optional<EffectiveVolume> volume = Optional.ofNullable(disk.getVolume()).flatMap(cluster.volumes()::of);
-			Effective<String> device = volume.map(v -> new Effective<>(v.device().value(), (Origin) new Origin.Set(disk, DesignPackage.Literals.GUEST_DISK__VOLUME)))
-					.orElseGet(() -> Effective.derived("", disk, "unknown volume"));
-			disks.add(new EffectiveGuest.Disk(disk, volume, replica, device, target.get()));
 		}
 		return disks;
+	}
+
+	private void addDevices(GuestDisk disk, Supplier<Effective<String>> target, List<EffectiveGuest.Disk> disks) {
+		Optional<ReplicatedResource> replica = cluster.replication().resource(disk.getResource());
+		if (replica.isPresent()) {
+			replica.get().volumes().forEach(v -> disks.add(new EffectiveGuest.Disk(disk, Optional.empty(), replica, Optional.empty(),
+					Effective.set(v.device().value(), disk, DesignPackage.Literals.GUEST_DISK__RESOURCE), target.get())));
+			return;
+		}
+		Optional<EffectiveVolume> volume = Optional.ofNullable(disk.getVolume()).flatMap(cluster.volumes()::of);
+		Effective<String> device = volume.map(v -> Effective.set(v.device().value(), disk, DesignPackage.Literals.GUEST_DISK__VOLUME))
+				.orElseGet(() -> Effective.derived("", disk, "unknown volume"));
+		disks.add(new EffectiveGuest.Disk(disk, volume, replica, Optional.empty(), device, target.get()));
+	}
+
+	private void addImages(Guest guest, Setting images, Supplier<Effective<String>> target, List<EffectiveGuest.Disk> disks) {
+		Effective<String> format = Settings.text(guest, "image-format").orElseGet(() -> Effective.byDefault("qcow2", guest, "Clusterwright's default"));
+		Effective<String> directory = images(guest);
+		ValueType type = cluster.catalog().spec(guest, "image").orElseThrow().type();
+		int number = 0;
+		for (Effective<String> size : Settings.list(guest, "image")) {
+			String path = directory.value() + "/" + guest.getName() + "-disk" + ++number + (format.value().equals("raw") ? ".img" : ".qcow2");
+			if (type.accepts(size.value())) {
+				disks.add(new EffectiveGuest.Disk(images, Optional.empty(), Optional.empty(), Optional.of(new EffectiveGuest.Image(size.map(Size::parse), format)),
+						Effective.derived(path, images, "the guest's name and the image's position", directory.origin()), target.get()));
+			}
+		}
 	}
 
 	/** a to z, then aa, ab. */
@@ -153,8 +194,12 @@ public final class Guests {
 		return (position < 26 ? "" : letters(position / 26 - 1)) + (char) ('a' + position % 26);
 	}
 
-	private List<EffectiveNode> reach(List<EffectiveGuest.Disk> disks) {
+	private List<EffectiveNode> reach(Guest guest, List<EffectiveGuest.Disk> disks) {
 		Set<EffectiveNode> nodes = new LinkedHashSet<>(cluster.nodes());
+		Stream.concat(disks.stream().filter(d -> d.image().isPresent()).map(EffectiveGuest.Disk::device), RawDisks.paths(guest).stream()).forEach(path -> {
+			holder(path).ifPresent(v -> nodes.retainAll(v.mount().map(EffectiveMount::nodes).orElse(v.nodes())));
+			cluster.replication().at(path.value()).ifPresent(r -> nodes.retainAll(cluster.volumes().nodesOf(r.design())));
+		});
 		disks.forEach(d -> d.volume().ifPresent(v -> nodes.retainAll(new HashSet<>(v.nodes()))));
 		disks.forEach(d -> d.replica().ifPresent(r -> nodes.retainAll(cluster.volumes().nodesOf(r.design()))));
 		return List.copyOf(nodes);

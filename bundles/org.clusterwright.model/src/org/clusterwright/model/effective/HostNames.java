@@ -57,6 +57,17 @@ public final class HostNames {
 		return groups.stream().filter(g -> !g.lines().isEmpty()).toList();
 	}
 
+	/** The network on which /etc/hosts puts one of a node's names. */
+	public Optional<EffectiveNetwork> network(EffectiveNode node, String name) {
+		return lines(node).stream().filter(l -> l.names().stream().anyMatch(n -> n.value().equals(name))).flatMap(l -> cluster.networks().all().stream()
+				.filter(n -> cluster.networks().address(node, n).filter(a -> a.value().equals(l.address().value())).isPresent())).findFirst();
+	}
+
+	/** The networks over which nodes reach each other by their host names: the cluster network, unless {@code names} puts them elsewhere. */
+	public List<EffectiveNetwork> hostNetworks() {
+		return cluster.nodes().stream().flatMap(n -> network(n, n.uname().value()).or(cluster.networks()::clusterNetwork).stream()).distinct().toList();
+	}
+
 	/** The node's name without its domain. */
 	public Effective<String> baseName(EffectiveNode node) {
 		String name = node.name().value();
@@ -112,6 +123,7 @@ public final class HostNames {
 		own.ifPresent(n -> cluster.networks().address(node, n).ifPresent(a -> {
 			List<Effective<String>> names = new ArrayList<>(chosenNames(node, n).orElseGet(() -> clusterNames(node, n)));
 			names.addAll(Settings.list(node.design(), "aliases"));
+			migrationName(node, n).ifPresent(names::add);
 			lines.add(new Line(a, distinct(names)));
 		}));
 		Optional<Bmc> bmc = cluster.hardware().bmc(node);
@@ -119,11 +131,15 @@ public final class HostNames {
 		for (EffectiveNetwork network : cluster.networks().all()) {
 			if (own.isEmpty() || network != own.get()) {
 				List<Effective<String>> names = new ArrayList<>(chosenNames(node, network).orElseGet(() -> List.of(name(node, network))));
-				cluster.networks().migrationNetwork().filter(m -> m == network).flatMap(m -> cluster.stack().migrationName(node, m)).ifPresent(names::add);
+				migrationName(node, network).ifPresent(names::add);
 				cluster.networks().addresses(node, network).forEach(a -> lines.add(new Line(a, distinct(names))));
 			}
 		}
 		return lines;
+	}
+
+	private Optional<Effective<String>> migrationName(EffectiveNode node, EffectiveNetwork network) {
+		return cluster.networks().migrationNetwork().filter(m -> m == network).flatMap(m -> cluster.stack().migrationName(node, m));
 	}
 
 	private List<Effective<String>> names(EObject element, String name) {

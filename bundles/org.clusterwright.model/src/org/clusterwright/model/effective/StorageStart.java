@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.VmService;
@@ -118,9 +119,9 @@ public final class StorageStart {
 	public Set<ReplicatedResource> replicasOf(EffectiveService service) {
 		Set<ReplicatedResource> replicas = new LinkedHashSet<>();
 		if (service.design() instanceof VmService vm) {
-			cluster.guests().of(vm.getGuest()).stream().flatMap(g -> g.disks().stream()).flatMap(d -> d.volume().stream()).flatMap(v -> cluster.volumes().groupOf(v).stream())
+			cluster.guests().of(vm.getGuest()).stream().flatMap(g -> cluster.guests().volumesOf(g).stream()).flatMap(v -> cluster.volumes().groupOf(v).stream())
 					.flatMap(this::replicas).forEach(replicas::add);
-			cluster.guests().of(vm.getGuest()).ifPresent(g -> replicas.addAll(g.replicas()));
+			cluster.guests().of(vm.getGuest()).ifPresent(g -> g.diskPaths().forEach(p -> cluster.replication().at(p.value()).ifPresent(replicas::add)));
 		}
 		for (EffectiveResource resource : service.inStartOrder()) {
 			EffectiveResource defined = cluster.services().definition(resource);
@@ -202,9 +203,10 @@ public final class StorageStart {
 		Set<Part> needs = new LinkedHashSet<>();
 		service.inStartOrder().forEach(r -> needs.addAll(needs(r)));
 		if (service.design() instanceof VmService vm) {
-			cluster.guests().of(vm.getGuest()).ifPresent(g -> g.disks().forEach(d -> d.volume().ifPresent(v -> add(needs, v))));
+			List<EffectiveVolume> volumes = cluster.guests().of(vm.getGuest()).map(cluster.guests()::volumesOf).orElse(List.of());
+			volumes.forEach(v -> add(needs, v));
 			cluster.guests().of(vm.getGuest()).filter(g -> !g.replicas().isEmpty()).ifPresent(g -> needs.add(DRBD));
-			below(service.parameters()).forEach(v -> {
+			Stream.concat(volumes.stream().filter(mounted::contains), below(service.parameters())).forEach(v -> {
 				add(needs, v);
 				needs.add(part(v));
 			});

@@ -1,6 +1,7 @@
 package org.clusterwright.model.effective;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -126,6 +127,12 @@ public final class Volumes {
 			shared = volumes.values().stream().filter(v -> v.gfs2().isPresent() && v.mount().isPresent()).findFirst();
 		}
 		return shared;
+	}
+
+	/** The GFS2 file system that a path lies in; the innermost, if they are nested. */
+	public Optional<EffectiveVolume> sharedAt(String path) {
+		return volumes.values().stream().filter(v -> v.gfs2().isPresent() && v.mount().filter(m -> m.holds(path)).isPresent())
+				.max(Comparator.comparingInt(v -> v.mount().orElseThrow().point().value().length()));
 	}
 
 	/** Whether a service of rgmanager mounts the file system. */

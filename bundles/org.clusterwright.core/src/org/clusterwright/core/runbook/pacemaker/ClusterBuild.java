@@ -42,6 +42,12 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 		system.prepare(site, out);
 		sections.bootServices();
 		out.text(RunbookCluster.script(Procedure.BOOT_SERVICES) + " set these before the reboot.");
+		if (site.hasStep(Procedure.SCTP)) {
+			out.section("SCTP for the lock manager");
+			out.text("`dlm` uses SCTP in this cluster. Without that kernel module, no shared volume group or GFS2 file system starts.");
+			out.run(site.onAll(), "sh steps/" + Procedure.SCTP);
+			out.check(site.boxes(), "`lsmod` lists `sctp`, also after a reboot");
+		}
 		out.section("Authenticate pcs");
 		out.text("`pcs` controls the nodes through `pcsd`, as the user `hacluster`. Give that user the same password everywhere. Both commands prompt for it.");
 		out.run(site.onAll(), "systemctl start pcsd\npasswd hacluster");

@@ -81,4 +81,9 @@ final class Debian12 implements SystemdLinux {
 	public List<String> initPostgres(String data, String mountPoint) {
 		return List.of("runuser -u postgres -- /usr/lib/postgresql/15/bin/initdb --auth-local=peer --auth-host=scram-sha-256 -D " + data);
 	}
+
+	@Override
+	public boolean opensSshToAll() {
+		return true;
+	}
 }

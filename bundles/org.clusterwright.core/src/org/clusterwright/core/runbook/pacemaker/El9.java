@@ -7,6 +7,8 @@ import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.runbook.BundleChapter;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.formats.Procedure;
+import org.clusterwright.formats.ShellWords;
+import org.clusterwright.model.effective.EffectiveMount;
 import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.model.values.IpVersion;
 
@@ -96,5 +98,19 @@ final class El9 implements SystemdLinux {
 	@Override
 	public List<String> initPostgres(String data, String mountPoint) {
 		return List.of("restorecon -R " + mountPoint, "runuser -u postgres -- initdb --auth-local=peer --auth-host=scram-sha-256 -D " + data);
+	}
+
+	@Override
+	public void labelForGuests(RunbookCluster site, DocumentBuilder out, EffectiveMount mount) {
+		String point = mount.point().value().replaceFirst("/+$", "");
+		if (mount.options().value().contains("context=") || mount.nodes().isEmpty()) {
+			return;
+		}
+		out.text("SELinux keeps guests out of a new file system until it is labeled. Label it before any guest runs; from then on libvirt labels each image itself.");
+		// The policy already has a rule for libvirt's own directory.
+		if (!(point + "/").startsWith("/var/lib/libvirt/images/")) {
+			out.run(site.on(mount.nodes()), "dnf install policycoreutils-python-utils\nsemanage fcontext -a -t virt_image_t " + ShellWords.quote(point + "(/.*)?"));
+		}
+		out.run(RunbookCluster.on(mount.nodes().getFirst()), "restorecon -R " + ShellWords.quote(point));
 	}
 }

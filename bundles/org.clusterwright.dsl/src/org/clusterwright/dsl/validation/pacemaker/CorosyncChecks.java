@@ -94,6 +94,8 @@ public class CorosyncChecks extends DslChecks {
 				effective.daemons().section("votequorum").flatMap(s -> Settings.flag(s, key)).filter(Effective::value)
 						.ifPresent(on -> refuse(on, "a quorum device cannot be combined with " + key));
 			}
+			effective.daemons().section("votequorum").flatMap(s -> Settings.flag(s, "wait-for-all")).filter(Effective::value)
+					.ifPresent(on -> reportOrigin(Code.WAITS_DESPITE_QDEVICE, on.origin()));
 			effective.nodes().stream().filter(n -> n.votes().value() != 1).forEach(n -> refuse(n.votes(), "a quorum device needs one vote per node"));
 			device.host().ifPresentOrElse(host -> outside(effective, host), () -> report(Code.QDEVICE_HOST, device.design(), Literals.NAMED__NAME, "set 'host'"));
 		});

@@ -9,6 +9,7 @@ import static org.clusterwright.model.catalog.ValueType.word;
 
 import java.util.List;
 import java.util.Map;
+
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
 
@@ -39,6 +40,9 @@ public final class GuestSettings {
 					"The guest's operating system", INSTALL + " --os-variant").orElse("rhel6"),
 			of("boot-order", word("hd", "cdrom", "network", "fd"), "The boot order after installation", DOMAIN).many().orElse("hd"),
 			of("autostart", FLAG, "Whether libvirt starts the guest at boot. Do not use this for cluster-managed guests", "virsh(1) autostart").orElse("no"),
+			of("image", new ValueType.Bytes(MIB, MIB, 65_536 * GIB), "The sizes of disks that are image files, named GUEST-disk1, GUEST-disk2 and so on", "qemu-img(1)").many(),
+			of("image-format", word("qcow2", "raw"), "The format of the image files", "qemu-img(1)").orElse("qcow2"),
+			of("images-in", ValueType.PATH, "Overrides the directory of the image files, normally images on the shared file system", "qemu-img(1)"),
 			of("disk-bus", word("virtio", "ide", "scsi"), "The disk bus", INSTALL + " --disk bus=").orElse("virtio"),
 			of("cache", word("none", "writethrough", "writeback"), "The disk cache mode; only none is safe with live migration", DOMAIN).orElse("none"),
 			of("io", word("native", "threads"), "The disk I/O mode", DOMAIN).orElse("native"),

@@ -31,10 +31,11 @@ final class DaemonPorts {
 			Effective<PortRange> ports = corosync(cluster, link);
 			links.get(link).subnet().ifPresent(s -> found.add(new Opening("corosync", Protocol.UDP, Optional.of(ports), Optional.of(s.map(String::valueOf)), ports.origin())));
 		}
-		open(cluster, "pcsd", Protocol.TCP, PCSD, links.stream().limit(1), found);
+		// pcs connects to the node names.
+		open(cluster, "pcsd", Protocol.TCP, PCSD, Stream.concat(links.stream().limit(1), cluster.hostNames().hostNetworks().stream()).distinct(), found);
 		if (Locking.isNeeded(cluster)) {
 			open(cluster, "dlm", Protocol.TCP, DLM, links.stream().limit(1), found);
-			if (links.size() > 1 || cluster.daemons().value("dlm", "protocol").filter(p -> p.value().equals("sctp")).isPresent()) {
+			if (links.size() > 1 || Locking.usesSctp(cluster)) {
 				open(cluster, "dlm", Protocol.SCTP, DLM, links.stream(), found);
 			}
 		}

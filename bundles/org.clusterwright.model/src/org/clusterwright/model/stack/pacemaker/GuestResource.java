@@ -3,13 +3,13 @@ package org.clusterwright.model.stack.pacemaker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
-import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
@@ -24,8 +24,9 @@ record GuestResource(CibDraft cib, EffectiveService service) {
 	/** A guest that misses its stop timeout is destroyed, so it gets longer than the agent advises. */
 	static final Timing TIMING = new Timing("90s", "300s", "10s", "30s");
 
-	List<EffectiveGuest.Disk> disks() {
-		return cib.cluster.guests().of(((VmService) service.design()).getGuest()).map(EffectiveGuest::disks).orElse(List.of());
+	/** The devices and files of its disks. */
+	Stream<String> disks() {
+		return cib.cluster.guests().of(((VmService) service.design()).getGuest()).stream().flatMap(g -> g.diskPaths().stream()).map(Effective::value);
 	}
 
 	Effective<String> definition() {
@@ -56,8 +57,8 @@ record GuestResource(CibDraft cib, EffectiveService service) {
 	/** Whether its disks can be active on two nodes at once. */
 	static boolean canMigrate(EffectiveCluster cluster, EffectiveService service) {
 		return cluster.storageStart().replicasOf(service).stream().allMatch(cluster.replication()::isDualPrimary)
-				&& cluster.guests().of(((VmService) service.design()).getGuest()).stream().flatMap(g -> g.disks().stream())
-						.flatMap(d -> cluster.volumes().at(d.device().value()).flatMap(cluster.volumes()::groupOf).stream()).allMatch(g -> g.clustered().value());
+				&& cluster.guests().of(((VmService) service.design()).getGuest()).stream().flatMap(g -> g.diskPaths().stream())
+						.flatMap(d -> cluster.volumes().at(d.value()).flatMap(cluster.volumes()::groupOf).stream()).allMatch(g -> g.clustered().value());
 	}
 
 	private Effective<String> migratesLive() {

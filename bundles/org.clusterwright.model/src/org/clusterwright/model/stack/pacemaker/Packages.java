@@ -88,6 +88,9 @@ final class Packages {
 		if (Locking.isNeeded(cluster)) {
 			add("cluster-wide locks", RESILIENT_STORAGE, "dlm", "dlm-controld");
 		}
+		if (Locking.usesSctp(cluster)) {
+			add("SCTP for the lock manager", BASE, "kernel-modules-extra", "");
+		}
 		if (Locking.locksVolumes(cluster)) {
 			add("shared volume groups", RESILIENT_STORAGE, "lvm2-lockd", "lvm2-lockd");
 		}
@@ -111,6 +114,7 @@ final class Packages {
 	private void workload() {
 		for (EffectiveGuest guest : cluster.guests().all()) {
 			add("guests", BASE, "qemu-kvm libvirt virt-install", "qemu-system-x86 libvirt-daemon-system virtinst");
+			guest.images().forEach(i -> add("disk images", BASE, "qemu-img", "qemu-utils"));
 			Settings.text(guest.design(), "firmware").filter(f -> f.value().equals("uefi")).ifPresent(f -> add("UEFI guests", BASE, "edk2-ovmf", "ovmf"));
 		}
 		cluster.servicePrograms().all().forEach(u -> u.program().packages().forEach(p -> add("the service " + u.program().script(), BASE, p, p)));

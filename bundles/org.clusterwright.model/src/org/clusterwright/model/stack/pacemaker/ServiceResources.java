@@ -191,7 +191,7 @@ final class ServiceResources {
 	}
 
 	private Stream<String> devices(EffectiveService service) {
-		return service.isVm() ? new GuestResource(cib, service).disks().stream().map(d -> d.device().value()) : paths(service).filter(p -> p.startsWith("/dev/"));
+		return service.isVm() ? new GuestResource(cib, service).disks() : paths(service).filter(p -> p.startsWith("/dev/"));
 	}
 
 	private Stream<String> paths(EffectiveService service) {
@@ -203,7 +203,7 @@ final class ServiceResources {
 		Set<Need> needs = new LinkedHashSet<>();
 		definitions(service).forEach(r -> needs.addAll(needs(r)));
 		devices(service).forEach(d -> storage.provider(d).ifPresent(needs::add));
-		paths(service).flatMap(storage::mountsAbove).forEach(needs::add);
+		Stream.concat(paths(service), devices(service)).flatMap(storage::mountsAbove).forEach(needs::add);
 		service.parameter("depend").map(d -> folded.get(d.value().value())).ifPresent(other -> definitions(other).forEach(r -> needs.addAll(needs(r))));
 		return needs;
 	}

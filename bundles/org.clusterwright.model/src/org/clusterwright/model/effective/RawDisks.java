@@ -1,0 +1,29 @@
+package org.clusterwright.model.effective;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.design.DesignPackage;
+import org.clusterwright.model.design.Guest;
+import org.clusterwright.model.design.Raw;
+
+/** The hard disks that a guest has in raw XML. It depends on their storage like on any other disk's. */
+final class RawDisks {
+	private static final Pattern COMMENT = Pattern.compile("(?s)<!--.*?-->");
+	private static final Pattern REMOVABLE = Pattern.compile("^[^>]*device\\s*=\\s*[\"'](?:cdrom|floppy)");
+	private static final Pattern SOURCE = Pattern.compile("<source\\s[^>]*?\\b(?:file|dev)\\s*=\\s*[\"'](/[^\"']*)");
+
+	private RawDisks() {
+	}
+
+	static List<Effective<String>> paths(Guest guest) {
+		return Statements.all(guest, Raw.class).stream().filter(raw -> raw.getText() != null)
+				.flatMap(raw -> paths(raw.getText()).map(path -> Effective.set(path, raw, DesignPackage.Literals.RAW__TEXT))).toList();
+	}
+
+	private static Stream<String> paths(String xml) {
+		return Stream.of(COMMENT.matcher(xml).replaceAll("").split("<disk(?=[\\s>])")).skip(1).map(disk -> disk.split("</disk", 2)[0])
+				.filter(disk -> !REMOVABLE.matcher(disk).find()).flatMap(disk -> SOURCE.matcher(disk).results()).map(source -> source.group(1));
+	}
+}
