@@ -3,9 +3,11 @@ package org.clusterwright.formats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.WholeTexts;
+import org.clusterwright.model.stack.linux.OwnFiles;
 
 /** The files that a design has whole, as its raw texts. */
 public final class WholeFiles {
@@ -18,9 +20,16 @@ public final class WholeFiles {
 		WholeTexts.of(cluster, node.map(EffectiveNode::design)).forEach((path, raw) -> {
 			String text = raw.getText().startsWith("\n") ? raw.getText().substring(1) : raw.getText();
 			TracedText content = new TracedWriter().put(RawFragments.origin(raw), text.isEmpty() || text.endsWith("\n") ? text : text + "\n").finish();
-			files.add(new NativeFile.Whole(new NativePath(path), path.startsWith("/etc/NetworkManager/") ? 0600 : 0644, syntax(path), content, node));
+			files.add(new NativeFile.Whole(new NativePath(path), mode(path, text), syntax(path), content, node));
 		});
 		return files;
+	}
+
+	private static int mode(String path, String text) {
+		if (path.startsWith("/etc/NetworkManager/system-connections/")) {
+			return 0600;
+		}
+		return OwnFiles.accepts(path) && text.startsWith("#!") ? 0755 : 0644;
 	}
 
 	/** The syntax that a path suggests. */

@@ -3,6 +3,7 @@ package org.clusterwright.core.runbook;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.model.design.Bmc;
@@ -10,6 +11,7 @@ import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.Plugged;
 import org.clusterwright.model.design.Psu;
 import org.clusterwright.model.design.Switch;
+import org.clusterwright.model.effective.EffectiveBond;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -40,7 +42,7 @@ public final class HardwareSetup {
 		needs.add("A console for each machine that works without the network. You are about to reconfigure the network; try the console now.");
 		int switches = Statements.all(site.cluster().design(), Switch.class).size();
 		if (switches > 1) {
-			needs.add(switches + " switches, not stacked.");
+			needs.add(switches + (channels(site).isEmpty() ? " switches, not stacked." : " switches that support port channels."));
 		}
 		needs.add("The bundle" + (site.nodes().size() == 1 ? "" : " of each node") + ", the packages of [[" + Software.TITLE + "]]" + (BundleChapter.secretNames(site).isEmpty() ? "." : ", and the passwords of the fence devices."));
 		out.items(needs);
@@ -66,15 +68,22 @@ public final class HardwareSetup {
 
 	private static void switches(RunbookCluster site, DocumentBuilder out) {
 		List<Switch> switches = Statements.all(site.cluster().design(), Switch.class);
-		if (switches.isEmpty() && site.cluster().bonding().all().isEmpty()) {
+		List<EffectiveNetwork> jumbo = NetworkChapter.jumbo(site);
+		if (switches.isEmpty() && site.cluster().bonding().all().isEmpty() && jumbo.isEmpty()) {
 			return;
 		}
 		int networks = site.cluster().networks().all().size();
 		out.section("Switches");
 		List<String> rules = new ArrayList<>();
-		if (switches.size() != 1) {
-			rules.add("Each switch must be able to fail without the other. That is simplest if you do not stack them; if you do, run the switch tests of the test plan on every member, including the master.");
+		for (EffectiveBond bond : channels(site)) {
+			rules.add("Put each node's ports for " + RunbookCluster.code(bond.name()) + " into " + (bond.isLacp() ? "an **LACP**" : "a **static**") + " port channel of their own.");
 		}
+		if (switches.size() != 1) {
+			rules.add(channels(site).isEmpty() ? "Each switch must be able to fail without the other. That is simplest if you do not stack them; if you do, run the switch tests of the test plan on every member, including the master."
+					: "A port channel across two switches needs MLAG or a stack. Prefer MLAG: a stack can fail or reboot as a whole.");
+		}
+		jumbo.forEach(n -> rules.add("Allow an MTU of at least " + site.cluster().networks().mtu(n).orElseThrow().value() + " on every switch port that carries "
+				+ RunbookCluster.code(n.name()) + "."));
 		rules.add("Turn spanning tree (STP) **off** on the ports of the nodes, or make them edge ports (PortFast), and leave it on between switches. An ordinary STP port blocks traffic for half a minute when its switch comes back, and the cluster falls apart.");
 		if (networks > 1) {
 			rules.add("Separate the " + networks + " networks: give each its own VLAN or switches.");
@@ -84,6 +93,10 @@ public final class HardwareSetup {
 		if (!switches.isEmpty()) {
 			out.check(switches.stream().map(s -> RichText.plain(s.getName())).toList(), "configured as described");
 		}
+	}
+
+	private static List<EffectiveBond> channels(RunbookCluster site) {
+		return site.cluster().bonding().all().stream().filter(EffectiveBond::needsPortChannel).toList();
 	}
 
 	/** The network with the way out. */
@@ -141,10 +154,12 @@ public final class HardwareSetup {
 		}
 		boolean bonds = !site.cluster().bonding().all().isEmpty();
 		out.section("Which port is which interface");
-		out.text(site.system().nicNames() + (bonds
+		out.text((site.hasMacs() ? site.system().nicNames() : "The design has no MAC addresses, so each NIC must already have the name that the design gives it.") + (bonds
 				? " If possible, pair an onboard port with a port on an add-in card in each bond." : ""));
 		out.run(site.onAll(), "ip link");
-		out.text("Compare the addresses with the table above. Then pull one cable at a time and check that the right interface shows `NO-CARRIER`. If an address differs, correct the design and export again.");
-		out.check(site.boxes(), "every MAC address is as in the table, and every cable is in the right port");
+		String what = site.hasMacs() ? "addresses" : "names";
+		out.text("Compare the " + what + " with the table above. Then pull one cable at a time and check that the right interface shows `NO-CARRIER`. If "
+				+ (site.hasMacs() ? "an address" : "a name") + " differs, correct the design and export again.");
+		out.check(site.boxes(), "every " + (site.hasMacs() ? "MAC address" : "name") + " is as in the table, and every cable is in the right port");
 	}
 }

@@ -25,6 +25,9 @@ import org.clusterwright.model.values.IpVersion;
 public final class NetworkChapter {
 	static final String TITLE = "The network";
 	public static final String NAMES = "Names without DNS";
+	private static final int ETHERNET_MTU = 1500;
+	/** Bytes of the IPv4 and ICMP headers. */
+	private static final int PING_HEADERS = 28;
 
 	private final RunbookCluster site;
 	private final DocumentBuilder out;
@@ -46,6 +49,7 @@ public final class NetworkChapter {
 		if (!site.cluster().bonding().all().isEmpty()) {
 			bonds();
 		}
+		largePackets();
 		hosts();
 		firewall();
 		if (site.cluster().networks().usesIpv6()) {
@@ -94,7 +98,10 @@ public final class NetworkChapter {
 		EffectiveBond bond = site.cluster().networks().clusterNetwork().flatMap(n -> bonds.stream().filter(b -> b.networks().contains(n)).findFirst()).orElse(bonds.get(0));
 		out.run(RunbookCluster.on(node), "cat /proc/net/bonding/" + ShellWords.quote(bond.name().value()));
 		expectBond(site, out, node, bond);
-		out.text("`Currently Active Slave` is the link in use; either will do. Every slave must be `up` and have the MAC address of the cabling table.");
+		out.text((bond.isActiveBackup() ? "`Currently Active Slave` is the link in use; either will do. " : "") + "Every slave must be `up`"
+				+ (site.hasMacs() ? " and have the MAC address of the cabling table." : "."));
+		bonds.stream().filter(EffectiveBond::isLacp).forEach(b -> out.text("In " + RunbookCluster.code(b.name()) + " all slaves must have the same `Aggregator ID`, "
+				+ "and `Partner Mac Address` must not be all zeros. Otherwise the switch has not formed the port channel."));
 		EffectiveNode from = node;
 		for (EffectiveNode to : site.nodes()) {
 			if (to != from) {
@@ -104,6 +111,24 @@ public final class NetworkChapter {
 		}
 		for (EffectiveBond b : bonds) {
 			out.check(site.boxes(), RunbookCluster.code(b.name()) + ": all links up, each with its own address");
+		}
+	}
+
+	/** The networks with jumbo frames. */
+	static List<EffectiveNetwork> jumbo(RunbookCluster site) {
+		return site.cluster().networks().all().stream().filter(n -> site.cluster().networks().mtu(n).filter(m -> m.value() > ETHERNET_MTU).isPresent()).toList();
+	}
+
+	private void largePackets() {
+		Networks networks = site.cluster().networks();
+		List<String> pings = jumbo(site).stream().filter(n -> networks.address(site.first(), n, IpVersion.V4).isPresent())
+				.flatMap(n -> site.nodes().stream().skip(1).flatMap(to -> networks.address(to, n, IpVersion.V4).stream())
+						.map(address -> "ping -c 3 -M do -s " + (networks.mtu(n).orElseThrow().value() - PING_HEADERS) + " " + address.value())).toList();
+		if (!pings.isEmpty()) {
+			out.section("Check jumbo frames");
+			out.text("A switch with a smaller MTU passes ordinary pings but drops large packets.");
+			out.run(RunbookCluster.on(site.first()), RunbookCluster.lines(pings));
+			out.check(List.of(), "no packet is lost");
 		}
 	}
 

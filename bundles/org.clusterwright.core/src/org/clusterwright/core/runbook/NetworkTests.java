@@ -9,6 +9,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.ShellWords;
@@ -86,7 +88,8 @@ final class NetworkTests implements TestChapter {
 		List<Title> titles = new ArrayList<>();
 		for (Outage o : outages) {
 			titles.add(new Title(o.number() + "a", fail(o), "the bonds use the other link; the cluster does not notice", new Exercise.Outage(o.parts(), false)));
-			titles.add(new Title(o.number() + "b", restore(o), "the bonds stay where they are; the cluster does not notice for five minutes", new Exercise.Outage(o.parts(), true)));
+			titles.add(new Title(o.number() + "b", restore(o), (standsBy(bonds(o)) ? "the bonds stay where they are" : "the links rejoin their bonds")
+					+ "; the cluster does not notice for five minutes", new Exercise.Outage(o.parts(), true)));
 		}
 		return titles;
 	}
@@ -104,12 +107,28 @@ final class NetworkTests implements TestChapter {
 		if (outages.isEmpty()) {
 			return;
 		}
+		List<EffectiveBond> all = site.cluster().bonding().all();
 		out.chapter("The network");
-		out.text("Each link of each bond must be able to fail, and come back, without the cluster noticing. Begin with " + (outages.get(0).isSwitch() ? "the switch" : "the links")
-				+ " whose links are active now. If the active links are mixed, start with either and repeat the first test at the end.");
+		out.text("Each link of each bond must be able to fail, and come back, without the cluster noticing." + (!standsBy(all) ? "" : " Begin with "
+				+ (outages.get(0).isSwitch() ? "the switch whose links" : "the links that")
+				+ " are active now. If the active links are mixed, start with either and repeat the first test at the end."));
 		flood();
-		active();
+		if (standsBy(all)) {
+			active();
+		}
 		outages.forEach(this::test);
+	}
+
+	/** Whether any of the bonds has one active link. In the other modes all links carry traffic, and none takes over. */
+	private static boolean standsBy(List<EffectiveBond> bonds) {
+		return bonds.stream().anyMatch(EffectiveBond::isActiveBackup);
+	}
+
+	/** @param context options of grep for the active link */
+	private static String showLinks(List<EffectiveBond> bonds, String context) {
+		Stream<String> shared = bonds.stream().filter(b -> !b.isActiveBackup())
+				.map(b -> "grep -E 'Slave Interface|MII Status" + (b.isLacp() ? "|Aggregator ID" : "") + "' /proc/net/bonding/" + ShellWords.quote(b.name().value()));
+		return Stream.concat(Stream.of("grep -H " + context + "'Currently Active Slave' /proc/net/bonding/*").filter(c -> standsBy(bonds)), shared).collect(Collectors.joining("\n"));
 	}
 
 	private void flood() {
@@ -135,15 +154,16 @@ final class NetworkTests implements TestChapter {
 		out.section("Which links are active now");
 		out.run(site.onAll(), "grep -H 'Currently Active Slave' /proc/net/bonding/*\n" + site.commands().count());
 		List<String> head = new ArrayList<>(List.of("Node"));
-		site.cluster().bonding().all().forEach(b -> head.add(RichText.plain(b.name().value())));
+		List<EffectiveBond> bonds = site.cluster().bonding().all().stream().filter(EffectiveBond::isActiveBackup).toList();
+		bonds.forEach(b -> head.add(RichText.plain(b.name().value())));
 		out.table(head, site.nodes().stream().map(n -> {
 			List<String> row = new ArrayList<>(List.of(RunbookCluster.code(n)));
-			site.cluster().bonding().all().forEach(b -> row.add(RunbookCluster.listed(site.cluster().hardware().members(n, b).stream().map(x -> "\u2610 " + RunbookCluster.code(site.device(x)))
+			bonds.forEach(b -> row.add(RunbookCluster.listed(site.cluster().hardware().members(n, b).stream().map(x -> "\u2610 " + RunbookCluster.code(site.device(x)))
 					.toList()).replace(" and ", " ").replace(", ", " ")));
 			return row;
 		}).toList());
 		EffectiveNode first = site.first();
-		site.cluster().bonding().all().stream().findFirst().ifPresent(b -> NetworkChapter.expectBond(site, out, first, b));
+		NetworkChapter.expectBond(site, out, first, bonds.getFirst());
 	}
 
 	private void test(Outage o) {
@@ -155,10 +175,12 @@ final class NetworkTests implements TestChapter {
 		out.text(o.isSwitch() ? "Pull the power cord of " + o.name() + ". Write down the time." : "Pull the cables of " + o.name() + ", on " + site.all()
 				+ ". Write down the time.");
 		site.expectEach(out, "The log must show, in any order", n -> o.nics().containsKey(n) ? failing(n, o.nics().get(n)) : "");
-		out.text("(`making interface … the new active one` only for bonds whose active link was there.)");
-		out.run(site.onAll(), "grep -H -A1 'Currently Active Slave' /proc/net/bonding/*");
-		out.table(List.of("Node", "Bond", "Down", "Active now"), rows(o));
 		List<EffectiveBond> bonds = bonds(o);
+		if (standsBy(bonds)) {
+			out.text("(`making interface … the new active one` only for bonds whose active link was there.)");
+		}
+		out.run(site.onAll(), showLinks(bonds, "-A1 "));
+		out.table(List.of("Node", "Bond", "Down", "Active now"), rows(o));
 		out.text("**Time.** " + each(bonds, b -> "must notice within " + site.cluster().bonding().monitorMillis(b) + " + " + site.cluster().bonding().downDelayMillis(b) + " = "
 				+ (site.cluster().bonding().monitorMillis(b) + site.cluster().bonding().downDelayMillis(b)) + " ms (miimon + downdelay)")
 						+ ". The cluster itself would notice only after "
@@ -181,13 +203,17 @@ final class NetworkTests implements TestChapter {
 		out.warn("Wait five full minutes before you call it a success. Problems can show up late: a port that still has STP blocks all traffic for half a minute after its switch is up.");
 		out.text("Links may bounce while the switch boots. That does no harm as long as they are not in use. "
 				+ each(bonds, b -> "may use a link again " + site.cluster().bonding().upDelayMillis(b) + " ms after it is up (updelay)") + ".");
-		out.run(site.onAll(), "grep -H 'Currently Active Slave' /proc/net/bonding/*\n" + site.commands().count());
+		out.run(site.onAll(), showLinks(bonds, "") + "\n" + site.commands().count());
 		List<String> primary = bonds.stream().filter(b -> site.nodes().stream().anyMatch(n -> site.cluster().bonding().options(b, n).stream()
 				.anyMatch(x -> x.name().equals("primary")))).map(b -> RunbookCluster.code(b.name())).toList();
-		out.text(primary.isEmpty() ? "The active links must be the same as before: no bond may switch back by itself, because every change is a risk."
-				: RunbookCluster.listed(primary) + " goes back to its primary link, as the design says; all others must stay where they are.");
+		if (standsBy(bonds)) {
+			out.text(primary.isEmpty() ? "The active links must be the same as before: no bond may switch back by itself, because every change is a risk."
+					: RunbookCluster.listed(primary) + " goes back to its primary link, as the design says; all others must stay where they are.");
+		}
+		bonds.stream().filter(b -> !b.isActiveBackup()).forEach(b -> out.text("All links of " + RunbookCluster.code(b.name()) + " must be `up` again"
+				+ (b.isLacp() ? ", with the same `Aggregator ID`." : ".")));
 		mustNot();
-		out.check(List.of("pass", "fail"), o.number() + "b: five minutes without a cluster message, active links unchanged");
+		out.check(List.of("pass", "fail"), o.number() + "b: five minutes without a cluster message, " + (standsBy(bonds) ? "active links unchanged" : "all links up"));
 		out.fields("Result", "Date", "Who");
 	}
 
@@ -214,7 +240,8 @@ final class NetworkTests implements TestChapter {
 		for (EffectiveNic nic : nics) {
 			lines.add("kernel: \u2026: " + site.device(nic).value() + " NIC Link is Down");
 			lines.add(site.system().bondMessages().down().formatted(nic.bond().orElseThrow().name().value(), site.device(nic).value()));
-			other(node, nic, nics).ifPresent(n -> lines.add(site.system().bondMessages().active().formatted(nic.bond().orElseThrow().name().value(), site.device(n).value())));
+			other(node, nic, nics).filter(n -> nic.bond().orElseThrow().isActiveBackup())
+					.ifPresent(n -> lines.add(site.system().bondMessages().active().formatted(nic.bond().orElseThrow().name().value(), site.device(n).value())));
 		}
 		return RunbookCluster.lines(lines);
 	}

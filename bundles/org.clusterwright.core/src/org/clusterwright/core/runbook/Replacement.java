@@ -3,14 +3,25 @@ package org.clusterwright.core.runbook;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveMount;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectivePhysicalVolume;
+import org.clusterwright.model.effective.EffectiveVolume;
+import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.PlannedArray;
 import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.ReplicaDisk;
 import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.model.effective.Volumes;
 
 /** A disk, a machine or a device that will not come back, and the new one in its place. */
 public final class Replacement {
@@ -47,13 +58,63 @@ public final class Replacement {
 		}
 		List<ReplicaDisk> apart = replicas().stream().filter(d -> !onSystemDisk(d)).toList();
 		if (!apart.isEmpty()) {
-			out.text("If a DRBD backing disk without RAID fails, the node keeps running on its peer's data. Swap the disk, " + (Disks.any(site) ? "partition it as in [[" + Disks.TITLE + "]], " : "") + "and let DRBD resync it. For "
-					+ apart.get(0).disk().map(RunbookCluster::code).orElse("the disk") + ", for example:");
-			String names = DrbdChapter.names(of(apart.get(0)));
-			out.run(RunbookCluster.on(apart.get(0).host().node()), "drbdadm detach " + names + "\ndrbdadm create-md " + names + "\ndrbdadm attach " + names + "\nwatch " + site.commands().drbdStatus());
+			backingDisk(apart.getFirst());
 		}
 		if (replicas().stream().anyMatch(this::onSystemDisk) || replicas().isEmpty()) {
 			out.text("If the system disk is lost, rebuild the node: [[" + NODE + "]].");
+		}
+	}
+
+	private void backingDisk(ReplicaDisk disk) {
+		EffectiveNode node = disk.host().node();
+		String names = DrbdChapter.names(of(disk));
+		String partition = Disks.any(site) ? "partition it as in [[" + Disks.TITLE + "]], " : "";
+		String lead = "If a DRBD backing disk without RAID fails, the node keeps running on its peer's data. ";
+		String example = " For " + disk.disk().map(RunbookCluster::code).orElse("the disk") + ", for example:";
+		Optional<EffectiveVolumeGroup> group = group(disk);
+		if (group.isEmpty()) {
+			out.text(lead + "Swap the disk, " + partition + "and let DRBD resync it." + example);
+			out.run(RunbookCluster.on(node), "drbdadm detach " + names + "\ndrbdadm create-md " + names + "\ndrbdadm attach " + names + "\nwatch " + site.commands().drbdStatus());
+			return;
+		}
+		out.text(lead + "Its volume group is lost with it. Stop the cluster on that node, swap the disk, reboot without starting the cluster, " + partition
+				+ "and create the volumes again before DRBD resyncs them." + example);
+		List<String> lines = recreate(node, List.of(group.get()));
+		lines.addAll(List.of("drbdadm create-md " + names, site.commands().start(), "watch " + site.commands().drbdStatus()));
+		out.run(RunbookCluster.on(node), RunbookCluster.lines(lines));
+		restore(List.of(group.get()));
+	}
+
+	private Optional<EffectiveVolumeGroup> group(ReplicaDisk disk) {
+		return disk.disk().flatMap(d -> site.cluster().volumes().at(d.value())).flatMap(site.cluster().volumes()::groupOf);
+	}
+
+	/** The commands of a node's steps that create these groups, their volumes and their file systems. The steps may also be for shared storage, which must be left alone. */
+	private List<String> recreate(EffectiveNode node, List<EffectiveVolumeGroup> groups) {
+		Set<String> words = groups.stream().flatMap(g -> Stream.of(Stream.of(g.name()), g.physicalVolumes().stream().map(EffectivePhysicalVolume::device),
+				g.volumes().stream().map(EffectiveVolume::device)).flatMap(s -> s)).map(w -> ShellWords.quote(w.value())).collect(Collectors.toSet());
+		List<String> lines = new ArrayList<>();
+		Stream.of(Procedure.LVM_BACKING, Procedure.LVM_CREATE, Procedure.FILE_SYSTEMS).flatMap(step -> site.commands(node, step, "pvcreate ", "vgcreate ", "lvcreate ", "mkfs.").stream())
+				.filter(line -> Stream.of(line.replaceFirst(" -n \\S+", "").split(" ")).anyMatch(words::contains)).forEach(lines::add);
+		List<String> points = unreplicated(groups).stream().filter(v -> v.mount().filter(m -> m.owner().value() == EffectiveMount.Owner.BOOT && m.nodes().contains(node)).isPresent())
+				.map(v -> "mount " + Storage.point(v)).toList();
+		if (!points.isEmpty()) {
+			lines.add("sh steps/" + Procedure.MOUNT_POINTS);
+			lines.addAll(points);
+		}
+		return lines;
+	}
+
+	private List<EffectiveVolume> unreplicated(List<EffectiveVolumeGroup> groups) {
+		Volumes volumes = site.cluster().volumes();
+		return groups.stream().flatMap(g -> g.volumes().stream()).filter(v -> !volumes.isBelowDrbd(v) && !volumes.isInstalled(v)).toList();
+	}
+
+	private void restore(List<EffectiveVolumeGroup> groups) {
+		List<String> empty = unreplicated(groups).stream().map(v -> RunbookCluster.code(v.device())).toList();
+		if (!empty.isEmpty()) {
+			out.warn("The cluster does not restore the contents of " + RunbookCluster.listed(empty) + ". Fill " + (empty.size() == 1 ? "it" : "them")
+					+ " from a backup or another node before services run there again.");
 		}
 	}
 
@@ -65,11 +126,12 @@ public final class Replacement {
 	private List<ReplicatedResource> of(ReplicaDisk disk) {
 		Optional<PlannedDisk> parent = parent(disk);
 		return site.cluster().replication().resources().stream().filter(r -> r.volumes().stream().flatMap(v -> v.disks().stream()).anyMatch(d -> d == disk
-				|| d.host().node() == disk.host().node() && parent.isPresent() && parent(d).equals(parent))).toList();
+				|| d.host().node() == disk.host().node() && (parent.isPresent() && parent(d).equals(parent) || group(d).isPresent() && group(d).equals(group(disk))))).toList();
 	}
 
 	private Optional<PlannedDisk> parent(ReplicaDisk disk) {
-		return site.cluster().partitions().of(disk.host().node()).partitioned().filter(d -> d.partitions().stream().anyMatch(p -> p.device().equals(disk.disk().orElseThrow().value())))
+		List<String> devices = group(disk).map(g -> g.physicalVolumes().stream().map(p -> p.device().value()).toList()).orElseGet(() -> disk.disk().stream().map(Effective::value).toList());
+		return site.cluster().partitions().of(disk.host().node()).partitioned().filter(d -> d.partitions().stream().anyMatch(p -> devices.contains(p.device())))
 				.findFirst();
 	}
 
@@ -78,35 +140,46 @@ public final class Replacement {
 	}
 
 	private void node(List<String> beforeRejoining) {
-		EffectiveNode example = site.nodes().get(site.nodes().size() - 1);
 		boolean drbd = site.hasDrbd();
+		List<EffectiveNode> replicating = Software.drbdNodes(site);
+		EffectiveNode example = (replicating.isEmpty() ? site.nodes() : replicating).getLast();
+		List<EffectiveVolumeGroup> local = site.cluster().volumes().groups().stream().filter(EffectiveVolumeGroup::local).toList();
+		boolean recreates = site.nodes().stream().anyMatch(n -> !recreate(n, local).isEmpty());
 		out.section(NODE);
 		List<String> steps = new ArrayList<>();
 		if (site.nodes().size() > 1) {
 			steps.add("Leave the dead machine unplugged. If the cluster is still waiting for it, see [[" + Headings.FENCING + "]].");
 		}
-		steps.add("Give the new machine the old one's name. Its MAC addresses are new: write them into the design, raise the version, and export." + (site.nodes().size() == 1 ? "" : " Where the BMC or the outlet has changed, install the new bundle on the other nodes too."));
+		steps.add("Give the new machine the old one's name." + (site.hasMacs() ? " Its MAC addresses are new: write them into the design, raise the version, and export."
+				: " If its NICs have other names, correct the design, raise the version, and export.") + (site.nodes().size() == 1 ? "" : " Where the BMC or the outlet has changed, install the new bundle on the other nodes too."));
 		steps.add("On the new machine alone, work through [[" + HardwareSetup.TITLE + "]], [[" + Software.TITLE + "]], [[" + BundleChapter.TITLE + "]], [[" + NetworkChapter.TITLE + "]] and [[" + Headings.NODE_SETUP + "]].");
 		if (Placement.migrates(site)) {
-			steps.add("It has new SSH host keys. On the other nodes remove the old ones (" + RichText.value("ssh-keygen -R " + example.hostName().value()) + "), then repeat [[" + Headings.SSH + "]] everywhere.");
+			steps.add("It has new SSH host keys. On the other nodes remove the old ones (" + new NodeSections(site, out).names(example).stream()
+					.map(name -> RichText.value("ssh-keygen -R " + name)).collect(Collectors.joining(", ")) + "), then repeat [[" + Headings.SSH + "]] everywhere.");
 		}
 		if (site.nodes().size() > 1) {
 			site.cluster().keyFiles().forEach(k -> steps.add("Do not create a new " + RunbookCluster.code(k.path()) + "; copy it from another node with `scp -p`."));
 			steps.addAll(beforeRejoining);
 			steps.add("Start the cluster there, check that it joins, and run its fence tests from the test plan.");
 		}
-		if (drbd) {
-			steps.add((Disks.any(site) ? "Partition the disks as in [[" + Disks.TITLE + "]], and let" : "Let") + " DRBD resync the disks:");
+		if (drbd || recreates) {
+			String work = !recreates ? "let DRBD resync the disks:" : "create the node's own volumes" + (drbd ? ", then let DRBD resync:" : ":");
+			steps.add(Disks.any(site) ? "Partition the disks as in [[" + Disks.TITLE + "]], and " + work : "Now " + work);
 		}
 		out.items(steps);
+		if (recreates) {
+			site.runOne(out, "Only on the new machine", n -> recreate(n, local));
+			restore(local);
+		}
 		if (drbd) {
 			String names = DrbdChapter.names(site.cluster().replication().resources().stream().filter(r -> !r.volumes().isEmpty() && r.isOn(example)).toList());
-			out.run("On the new machine, here " + RunbookCluster.code(example) + ":", "drbdadm create-md " + names + "\n" + site.commands().startDrbd() + "\nwatch " + site.commands().drbdStatus());
+			out.run("On the new machine" + (replicating.size() < site.nodes().size() ? ", if it has DRBD" : "") + ", here " + RunbookCluster.code(example) + ":",
+					 "drbdadm create-md " + names + "\n" + site.commands().startDrbd() + "\nwatch " + site.commands().drbdStatus());
 			out.warn("Do not use `new-current-uuid` here. It would mark the empty disks as up to date.");
 		}
 		List<String> rest = new ArrayList<>();
-		if (!site.cluster().volumes().groups().isEmpty()) {
-			rest.add("Do not create volume groups or file systems" + (drbd ? ": the resync restores them." : " on shared storage: they already exist."));
+		if (site.cluster().volumes().groups().size() > local.size() || drbd && recreates) {
+			rest.add("Do not create " + (recreates ? "any other " : "") + "volume groups or file systems" + (drbd ? ": the resync restores them." : " on shared storage: they already exist."));
 		}
 		if (site.nodes().size() > 1) {
 			rest.add("When everything is " + (drbd ? "`UpToDate/UpToDate`" : "healthy") + ", continue as in [[" + Headings.BACK + "]].");

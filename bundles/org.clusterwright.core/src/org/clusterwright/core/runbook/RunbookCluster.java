@@ -18,6 +18,7 @@ import org.clusterwright.core.plan.Plan;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Passwords;
 import org.clusterwright.formats.ShellWords;
+import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
@@ -195,6 +196,11 @@ public record RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat f
 				.orElse(List.of());
 	}
 
+	/** Whether the design knows any NIC by its MAC address. */
+	public boolean hasMacs() {
+		return nodes().stream().flatMap(n -> cluster.hardware().nics(n).stream()).anyMatch(n -> n.mac().isPresent());
+	}
+
 	public boolean hasDrbd() {
 		return cluster.replication().resources().stream().anyMatch(r -> !r.volumes().isEmpty());
 	}
@@ -202,6 +208,11 @@ public record RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat f
 	/** Whether there is fencing or a bond, for which the first round of tests is. */
 	public boolean isTestable() {
 		return !cluster.bonding().all().isEmpty() || nodes().stream().anyMatch(n -> !cluster.fencing().methods(n).isEmpty());
+	}
+
+	/** Whether this version of DRBD has a quorum of its own. */
+	public boolean hasDrbdQuorum() {
+		return cluster.replication().dialect() == DrbdDialect.V9;
 	}
 
 	/** Whether DRBD has our own script fence a lost peer. */

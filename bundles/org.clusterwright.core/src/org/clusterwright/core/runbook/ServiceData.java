@@ -34,6 +34,7 @@ public final class ServiceData {
 		ServiceData data = new ServiceData(site, out);
 		data.create();
 		site.cluster().services().all().stream().filter(s -> !s.isVm()).forEach(data::write);
+		PostgresData.write(site, out);
 		data.configuration();
 	}
 
@@ -141,8 +142,18 @@ public final class ServiceData {
 		site.cluster().services().all().stream().flatMap(s -> s.all().stream()).map(site.cluster().services()::definition)
 				.forEach(r -> text(r, "config-file").ifPresent(f -> files.add(f.startsWith("/") ? f : text(r, "server-root").map(d -> d + "/" + f).orElse(f))));
 		files.removeIf(f -> direct.stream().anyMatch(d -> f.startsWith(d.mountPoint().value() + "/")));
+		boolean samba = site.cluster().servicePrograms().all().stream().anyMatch(u -> u.program().script().matches("smbd?"));
+		if (samba && files.stream().noneMatch(f -> f.contains("smb"))) {
+			files.add("/etc/samba/smb.conf");
+		}
+		files.removeIf(f -> site.nodes().stream().allMatch(n -> site.file(n, f).isPresent()));
 		if (!files.isEmpty() && site.nodes().size() > 1) {
-			out.text("Configuration files are not shared. Keep " + RunbookCluster.listed(files.stream().map(RichText::value).toList()) + " the same on " + site.all() + ".");
+			out.text("Configuration files are not shared. Keep " + RunbookCluster.listed(files.stream().map(RichText::value).toList()) + " the same on " + site.all()
+					+ ". A file under `/etc` can be part of the design: `raw PATH at file`.");
+		}
+		if (samba && site.nodes().size() > 1) {
+			out.note("Samba keeps accounts and its identity on each node. To make them fail over, set `netbios name` in `smb.conf`, "
+					+ "and point `private dir` and `state directory` to the service's file system.");
 		}
 	}
 }

@@ -128,12 +128,16 @@ public final class Storage {
 			out.text("`pvs` must list the multipath devices, not their single paths, and must not report a `duplicate PV`. Otherwise set a `filter` in the design's `lvm` section that rejects the paths.");
 		}
 		for (EffectiveNode node : site.nodes()) {
-			String shown = RunbookCluster.listed(groups.stream().filter(g -> g.nodes().contains(node) && !hidden.contains(g)).map(g -> RunbookCluster.code(g.name()) + " with "
-					+ g.volumes().size() + (g.volumes().size() == 1 ? " volume" : " volumes")).toList());
+			String shown = RunbookCluster.listed(groups.stream().filter(g -> g.nodes().contains(node) && !hidden.contains(g)).map(g -> withVolumes(g, node)).toList());
 			if (!shown.isEmpty()) {
 				out.check(List.of(RunbookCluster.plain(node)), "shows " + shown);
 			}
 		}
+	}
+
+	private String withVolumes(EffectiveVolumeGroup group, EffectiveNode node) {
+		long count = group.volumes().stream().filter(v -> site.cluster().volumes().existsOn(v, node)).count();
+		return RunbookCluster.code(group.name()) + " with " + count + (count == 1 ? " volume" : " volumes");
 	}
 
 	/** The groups that the node must take before it works on them. */
@@ -177,6 +181,8 @@ public final class Storage {
 			return;
 		}
 		out.section("Mount");
+		mounted.stream().map(v -> v.mount().orElseThrow().point()).filter(p -> p.value().startsWith("/var/") && !p.value().startsWith("/var/lib/libvirt/")).forEach(
+				p -> out.warn("Mounting hides whatever is in " + RunbookCluster.code(p) + " now. Stop any program that uses it, and copy over what you want to keep."));
 		site.runEach(out, n -> {
 			List<EffectiveVolume> here = mounted.stream().filter(v -> v.mount().orElseThrow().nodes().contains(n)).toList();
 			boolean script = site.step(n, Procedure.MOUNT_POINTS).isPresent();
@@ -185,7 +191,7 @@ public final class Storage {
 		out.run(site.onAll(), "df -hT " + mounted.stream().map(Storage::point).distinct().collect(Collectors.joining(" ")));
 		for (EffectiveVolume v : mounted) {
 			out.check(RunbookCluster.boxes(v.mount().orElseThrow().nodes()), RichText.value(v.mount().orElseThrow().point().value())
-					+ (v.mount().orElseThrow().nodes().size() > 1 ? " is mounted; a file created on one node shows up on the others" : " is mounted"));
+					+ (v.gfs2().isPresent() && v.mount().orElseThrow().nodes().size() > 1 ? " is mounted; a file created on one node shows up on the others" : " is mounted"));
 		}
 	}
 

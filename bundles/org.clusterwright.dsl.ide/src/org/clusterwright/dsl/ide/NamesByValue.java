@@ -119,7 +119,8 @@ final class NamesByValue {
 		for (EObject other : EcoreUtil2.eAllContents(cluster)) {
 			if (other instanceof Setting setting && key.equals(setting.getKey()) && element instanceof Service service && service.isPerNode()) {
 				found.addAll(instanceNames(cluster, service, setting));
-			} else if (other instanceof Setting setting && (key.equals(setting.getKey()) || element instanceof DrbdResource && "resource".equals(setting.getKey()))) {
+			} else if (other instanceof Setting setting && (key.equals(setting.getKey()) || key.equals("depend") && "avoid".equals(setting.getKey())
+					|| element instanceof DrbdResource && "resource".equals(setting.getKey()))) {
 				setting.getValues().stream().filter(v -> v instanceof TextValue t && (prefix + name(element).orElse("")).equals(t.getText())).forEach(v -> found.add(new NamedValue(v, DesignPackage.Literals.TEXT_VALUE__TEXT, 0, prefix.length(), n -> prefix + n)));
 			}
 		}

@@ -1,15 +1,24 @@
 package org.clusterwright.dsl.validation;
 
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Heuristic;
+import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.Value;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.WholeTexts;
 import org.clusterwright.model.findings.Code;
@@ -28,8 +37,26 @@ public class RawChecks extends DslChecks {
 			return;
 		}
 		Set<String> paths = effective(raw).files().rawPaths(raw.eContainer());
-		if (!paths.isEmpty() && !paths.contains(raw.getPath())) {
+		if (WholeTexts.ANCHOR.equals(raw.getAnchor()) && (raw.eContainer() instanceof Cluster || raw.eContainer() instanceof Node)) {
+			report(Code.OWN_FILE_PATH, raw, DesignPackage.Literals.RAW__PATH, shown(raw.getPath()),
+					"use a plain path under /etc, /opt or /usr/local that neither the cluster software nor the system manages");
+		} else if (!paths.isEmpty() && !paths.contains(raw.getPath())) {
 			report(Code.RAW_WRITTEN_NOWHERE, raw, DesignPackage.Literals.RAW__PATH, raw.getPath(), String.join(", ", nearest(raw.getPath(), paths)));
+		}
+	}
+
+	/** One path cannot be both a file and a directory, or two files. */
+	@Check
+	public void wholeFilesDoNotCollide(Cluster design) {
+		EffectiveCluster cluster = effective(design);
+		Set<Raw> reported = new HashSet<>();
+		List<String> guests = cluster.guests().described().stream().flatMap(g -> Stream.of(cluster.guests().definitions(g.design()).value() + "/" + g.name().value() + ".xml",
+				cluster.guests().provision().value() + "/" + g.name().value() + ".sh")).toList();
+		for (EffectiveNode node : cluster.nodes()) {
+			Map<String, Raw> files = WholeTexts.of(cluster, Optional.of(node.design()));
+			files.forEach((path, raw) -> Stream.concat(guests.stream(), files.keySet().stream().filter(other -> !other.equals(path)))
+					.filter(other -> (other + "/").startsWith(path + "/") || path.startsWith(other + "/")).findFirst().filter(other -> reported.add(raw))
+					.ifPresent(other -> report(Code.OWN_FILE_PATH, raw, DesignPackage.Literals.RAW__PATH, shown(path), "it collides with " + shown(other))));
 		}
 	}
 

@@ -2,6 +2,7 @@ package org.clusterwright.model.edit;
 
 import java.util.List;
 import java.util.Optional;
+
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Bonds;
@@ -75,6 +76,10 @@ public final class Insertions {
 	}
 
 	private static int rank(Statement statement) {
+		// A guest's images are disks: added before the others, they would replace the boot disk.
+		if (statement instanceof Setting setting && "image".equals(setting.getKey())) {
+			return ORDER.indexOf(GuestDisk.class);
+		}
 		int rank = 0;
 		while (rank < ORDER.size() && !ORDER.get(rank).isInstance(statement)) {
 			rank++;

@@ -1,6 +1,7 @@
 package org.clusterwright.model.effective;
 
 import java.util.List;
+
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.Bonds;
 
@@ -17,5 +18,15 @@ public record EffectiveBond(Bond design, Bonds block, Effective<String> name, Ef
 	/** The only mode that corosync's bond may have. */
 	public boolean isActiveBackup() {
 		return mode.value().equals("1");
+	}
+
+	/** Whether the switch must treat the links as one port: balance-rr, balance-xor, broadcast and 802.3ad. */
+	public boolean needsPortChannel() {
+		return mode.value().matches("[0234]");
+	}
+
+	/** Whether the mode is 802.3ad. */
+	public boolean isLacp() {
+		return mode.value().equals("4");
 	}
 }

@@ -2,6 +2,7 @@ package org.clusterwright.model.effective;
 
 import java.util.Optional;
 import java.util.Set;
+
 import org.clusterwright.model.design.Raw;
 import org.eclipse.emf.ecore.EObject;
 
@@ -10,7 +11,7 @@ public interface NodeFiles {
 	/** The paths that {@code raw} text in a block can have, in order; none where any will do. In a block whose text all goes to one file, DRBD's or a guest's, the path says nothing. */
 	Set<String> rawPaths(EObject block);
 
-	/** Whether a file of this path can be given whole in a design: what only configures, and nothing that other software shares. */
+	/** Whether a file of this path can be given whole in a design: a generated file that nothing else depends on, or a file of the author's own. */
 	boolean canBeWhole(String path);
 
 	/** Whether raw text for the cluster's configuration has a name in quotes: it may refer to what the design defines. */

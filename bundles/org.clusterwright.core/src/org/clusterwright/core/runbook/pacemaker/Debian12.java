@@ -42,7 +42,8 @@ final class Debian12 implements SystemdLinux {
 
 	@Override
 	public void restartNetwork(RunbookCluster site, DocumentBuilder out) {
-		out.text("Remove the installer's stanzas from `/etc/network/interfaces`; keep only `lo` and the `source` line. Then reboot to rename the NICs.");
+		out.text("Remove the installer's stanzas from `/etc/network/interfaces`; keep only `lo` and the `source` line. Then reboot"
+				+ (site.hasMacs() ? " to rename the NICs." : "."));
 		out.run("At the console of each node in turn:", "editor /etc/network/interfaces\nsh steps/" + Procedure.BOOT_SERVICES + "\nupdate-initramfs -u\nreboot");
 		out.run("After the reboot, on " + site.all() + ":", "ip addr");
 	}

@@ -35,9 +35,10 @@ record DrbdRecovery(RunbookCluster site, DocumentBuilder out, Resources resource
 		out.section(Headings.FROZEN);
 		out.text("DRBD has lost a peer and suspends writes until it is sure that the peer cannot write too.");
 		out.run("On the node that hangs:", "drbdadm status\njournalctl -n 500 | grep -E 'drbd|fence-peer'");
-		out.items(List.of("**If the peer is up,** repair the replication network. I/O resumes as soon as the resources reconnect.",
-				"**If the status says** `quorum:no`, bring back a peer. DRBD needs a majority of its nodes.",
-				"**If the peer is dead,** make sure that it is off, as in " + link(Headings.FENCING) + ". Then let DRBD continue without it:"));
+		out.items(Stream.of("**If the peer is up,** repair the replication network. I/O resumes as soon as the resources reconnect.",
+				site.hasDrbdQuorum() ? "**If the status says** `quorum:no`, bring back a peer. DRBD needs a majority of its nodes." : "",
+				"**If the peer is dead,** make sure that it is off, as in " + link(Headings.FENCING) + ". Then let DRBD continue without it:")
+				.filter(item -> !item.isEmpty()).toList());
 		out.warn("If the peer is still running, this causes a split brain.");
 		out.run("On the node that hangs:", "drbdadm resume-io all");
 	}

@@ -23,7 +23,6 @@ import org.clusterwright.core.runbook.Overview;
 import org.clusterwright.core.runbook.Replacement;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.TestChapter;
-import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
@@ -133,9 +132,6 @@ public final class PacemakerManual implements Manual {
 		List<String> steps = new ArrayList<>();
 		QuorumDevice.of(site.cluster()).ifPresent(d -> steps.add("Do not create new qnetd certificates; copy `/etc/corosync/qdevice/net/nssdb` from another node."));
 		steps.add("On the other nodes, run `pcs host auth NAME` for it. Then run `pcs node standby NAME`, so that nothing starts there yet. Do not load the CIB; it gets a copy when it joins.");
-		if (site.hasStep(Procedure.LVM_BACKING)) {
-			steps.add("Once its disks are partitioned, create DRBD's backing volumes with " + RunbookCluster.script(Procedure.LVM_BACKING) + ".");
-		}
 		if (site.cluster().volumes().groups().stream().anyMatch(g -> !g.local())) {
 			steps.add("If the other nodes have `/etc/lvm/devices/system.devices`, copy its lines for the cluster's physical volumes into the new node's file.");
 		}

@@ -44,7 +44,8 @@ record ReplicationTests(RunbookCluster site, DocumentBuilder out) implements Tes
 		out.text("Every disk must be `UpToDate`. Keep something writing to the resource during the test.");
 		out.run(RunbookCluster.on(nodes.getLast()), PacketFilter.drop("tcp dport " + ports, "tcp sport " + ports));
 		out.run("After a minute. " + site.on(nodes), status + "\n" + DrbdRecovery.CONSTRAINTS);
-		out.text("Writes must have resumed on one side. The other must be locked out, either by a `drbd-fence-by-handler` constraint or by DRBD's own quorum (`quorum:no`)."
+		out.text("Writes must have resumed on one side. The other must be locked out"
+				+ (site.hasDrbdQuorum() ? ", either by a `drbd-fence-by-handler` constraint or by DRBD's own quorum (`quorum:no`)." : " by a `drbd-fence-by-handler` constraint.")
 				+ (site.cluster().replication().isDualPrimary(resource) ? " If it was primary too, Pacemaker demotes it, and fences it if that fails." : ""));
 		out.run("Unless it was fenced, remove the block on " + code(nodes.getLast()) + ":", PacketFilter.REMOVE + "\nwatch " + status);
 		out.text("**Must not happen:**");

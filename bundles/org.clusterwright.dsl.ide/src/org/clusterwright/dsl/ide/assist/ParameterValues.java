@@ -58,8 +58,8 @@ public final class ParameterValues {
 			case Network network when key.equals("gateway") -> Stream.of(network.getSubnet(), network.getSecondSubnet())
 					.filter(s -> s != null && s.prefix() < s.version().width() - 1)
 					.forEach(s -> found.add(Suggestion.of(s.usualGateway(), (s.network().isIpv6() ? "first" : "last") + " address of the subnet")));
-			case Service s when key.equals("depend") -> dependencies(cluster, found);
-			case VmService s when key.equals("depend") -> dependencies(cluster, found);
+			case Service s when key.matches("depend|avoid") -> dependencies(cluster, found);
+			case VmService s when key.matches("depend|avoid") -> dependencies(cluster, found);
 			case null, default -> {
 				// only what the type says
 			}

@@ -24,6 +24,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Networks;
 import org.clusterwright.model.effective.NodeFiles;
 import org.clusterwright.model.stack.linux.CommandParameters;
+import org.clusterwright.model.stack.linux.OwnFiles;
 import org.clusterwright.model.stack.linux.RootCommands;
 import org.clusterwright.model.stack.linux.StorageGuards;
 import org.eclipse.emf.ecore.EObject;
@@ -89,7 +90,7 @@ final class Files implements NodeFiles {
 
 	@Override
 	public boolean canBeWhole(String path) {
-		return path.matches(WHOLE.formatted(distribution.choose("NetworkManager/system-connections/[^/]+|firewalld/(?:zones|policies)/[\\w-]+\\.xml",
+		return OwnFiles.accepts(path) || path.matches(WHOLE.formatted(distribution.choose("NetworkManager/system-connections/[^/]+|firewalld/(?:zones|policies)/[\\w-]+\\.xml",
 				"nftables\\.conf|network/interfaces(?:\\.d/[^/]+)?")));
 	}
 
@@ -104,6 +105,8 @@ final class Files implements NodeFiles {
 			return Optional.empty();
 		} else if (raw.eContainer() instanceof Guest) {
 			return CommandParameters.inGuest(raw.getText());
+		} else if (OwnFiles.isOwn(raw)) {
+			return OwnFiles.rootCommand(raw);
 		} else if (DrbdRaw.isForDrbd(raw)) {
 			return CommandParameters.inDrbd(raw.getText());
 		} else if (String.valueOf(raw.getPath()).startsWith(INTERFACES)) {

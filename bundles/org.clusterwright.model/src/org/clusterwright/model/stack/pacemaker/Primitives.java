@@ -1,5 +1,6 @@
 package org.clusterwright.model.stack.pacemaker;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -115,7 +116,12 @@ final class Primitives {
 		List<Parameter> times = Stream.concat(resource.parameters().stream(), defined.parameters().stream()).toList();
 		Effective<String> id = times.stream().filter(p -> !p.isOption() && p.key().equals("id")).findFirst().map(p -> cib.id(p.value()))
 				.orElseGet(() -> cib.id(name(resource), origin));
-		cib.operations(cib.primitive(group, id, agent, parameters), Operation.usual(resource.design(), type.timing(), times, onFailure));
+		List<Operation> operations = new ArrayList<>(Operation.usual(resource.design(), type.timing(), times, onFailure));
+		ReplicatedPostgres.of(cluster, resource).ifPresent(postgres -> {
+			parameters.put("node_list", postgres.nodeList());
+			operations.addAll(postgres.operations(operations.getLast()));
+		});
+		cib.operations(cib.primitive(group, id, agent, parameters), operations);
 	}
 
 	private String name(EffectiveResource resource) {

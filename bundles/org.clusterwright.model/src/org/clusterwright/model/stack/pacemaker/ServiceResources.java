@@ -127,6 +127,33 @@ final class ServiceResources {
 			exclusion(unit, id);
 			borrowedVolumes(unit.first(), id);
 			linkMonitors(unit.first(), id);
+			postgres(unit.first()).ifPresent(p -> primaryAddress(unit, id, p));
+			separation(unit, id);
+		}
+	}
+
+	private Optional<ReplicatedPostgres> postgres(EffectiveService service) {
+		return service.inStartOrder().stream().flatMap(r -> ReplicatedPostgres.of(cluster, r).stream()).findFirst();
+	}
+
+	private void primaryAddress(Unit unit, String id, ReplicatedPostgres postgres) {
+		if (!unit.isClone() || members(unit.first()).size() > 1) {
+			cib.report(Code.POSTGRES_REPLICATION, postgres.origin(), "a service of its own on each node: service NAME per node { start pgsql ... }");
+			return;
+		}
+		postgres.addressService().map(s -> ids.get(s.id())).ifPresentOrElse(address -> postgres.tie(cib, id, address),
+				() -> cib.report(Code.POSTGRES_REPLICATION, postgres.origin(), "master-ip, and a separate service that starts that address"));
+	}
+
+	/** The score outweighs a failover domain's, but not the stickiness of no-failback. */
+	private void separation(Unit unit, String id) {
+		for (Effective<String> other : Settings.list(unit.first().design(), "avoid")) {
+			Optional<Unit> found = units.stream().filter(u -> u != unit && !u.isClone() && u.first().id().equals(other.value())).findFirst();
+			if (unit.isClone() || found.isEmpty()) {
+				cib.report(Code.CIB_IMPOSSIBLE, other.origin(), "'avoid' takes another service:NAME or vm:NAME, and neither of the two may be per node");
+			} else {
+				cib.colocate(id, new Need(found.get().id().value(), false), "-500", Origin.derived(other.origin().element(), "avoid", other.origin()));
+			}
 		}
 	}
 
@@ -145,7 +172,9 @@ final class ServiceResources {
 			return unit.id().value();
 		}
 		Origin origin = Origin.derived(service.design(), unit.isClone() ? "a service on each node is a clone" : "a service is a group");
-		ConfigElement parent = unit.isClone() ? cib.cloneOn(unit.nodes(), unit.id().value(), origin, policy.meta()) : cib.resources;
+		NameValues meta = new NameValues(origin);
+		postgres(service).ifPresent(p -> meta.put("promotable", "true").put("notify", "true"));
+		ConfigElement parent = unit.isClone() ? cib.cloneOn(unit.nodes(), unit.id().value(), origin, meta.putAll(policy.meta())) : cib.resources;
 		ConfigElement group = parent.add("group", origin).set("id", unit.id());
 		if (!unit.isClone()) {
 			cib.meta(group, policy.meta());

@@ -46,6 +46,7 @@ final class ServiceSettings {
 				of("restart-expire-time", seconds(0, 366L * 86_400), "Time after which failures are forgotten (failure-timeout)", source).orElse("0s"),
 				of("depend", TEXT, "What must run first: service:NAME or vm:NAME", source),
 				of("depend-mode", word("hard", "soft"), "Whether it also stops when that stops", source).orElse("hard"),
+				of("avoid", TEXT, "What it should not share a node with, if there is a choice: service:NAME or vm:NAME", source).many(),
 				of("stickiness", SCORE, "How strongly it stays where it is; 1000 in a no-failback domain", source),
 				of("priority", SCORE, "Higher priorities keep running when not all can, and count for priority-fencing-delay", source).orElse("0"));
 	}

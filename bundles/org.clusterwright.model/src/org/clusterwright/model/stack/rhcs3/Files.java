@@ -11,6 +11,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.NodeFiles;
 import org.clusterwright.model.stack.linux.CommandParameters;
 import org.clusterwright.model.stack.linux.InterfaceVariables;
+import org.clusterwright.model.stack.linux.OwnFiles;
 import org.clusterwright.model.stack.linux.RootCommands;
 import org.clusterwright.model.stack.linux.StorageGuards;
 import org.eclipse.emf.ecore.EObject;
@@ -32,7 +33,7 @@ final class Files implements NodeFiles {
 
 	@Override
 	public boolean canBeWhole(String path) {
-		return RawPaths.WHOLE.matcher(path).matches();
+		return RawPaths.WHOLE.matcher(path).matches() || OwnFiles.accepts(path);
 	}
 
 	@Override
@@ -46,6 +47,8 @@ final class Files implements NodeFiles {
 			return Optional.empty();
 		} else if (raw.eContainer() instanceof Guest) {
 			return CommandParameters.inGuest(raw.getText());
+		} else if (OwnFiles.isOwn(raw)) {
+			return OwnFiles.rootCommand(raw);
 		} else if (DrbdRaw.isForDrbd(raw)) {
 			return CommandParameters.inDrbd(raw.getText());
 		} else if (ClusterConfRaws.isOurs(raw)) {

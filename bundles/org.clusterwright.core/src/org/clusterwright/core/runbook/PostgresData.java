@@ -1,0 +1,88 @@
+package org.clusterwright.core.runbook;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.document.RichText;
+import org.clusterwright.formats.ShellWords;
+import org.clusterwright.model.effective.EffectiveMount;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveResource;
+import org.clusterwright.model.effective.EffectiveService;
+import org.eclipse.emf.ecore.EObject;
+
+/** PostgreSQL with a data directory on each node, kept in step by streaming replication or mounted over the one that the package created. */
+record PostgresData(RunbookCluster site, DocumentBuilder out, EffectiveResource defined, List<EffectiveNode> nodes) {
+	private static final String AS_POSTGRES = "runuser -u postgres -- ";
+
+	static void write(RunbookCluster site, DocumentBuilder out) {
+		Map<EObject, PostgresData> found = new LinkedHashMap<>();
+		for (EffectiveService service : site.cluster().services().all()) {
+			service.all().stream().map(site.cluster().services()::definition).filter(r -> r.type().equals("pgsql")).forEach(r -> found
+					.computeIfAbsent(r.design(), d -> new PostgresData(site, out, r, new ArrayList<>())).nodes.addAll(Placement.nodes(site, service)));
+		}
+		found.values().stream().filter(p -> !p.nodes.isEmpty()).forEach(PostgresData::write);
+	}
+
+	private String value(String key, String otherwise) {
+		return defined.parameter(key).map(p -> p.value().value()).orElse(otherwise);
+	}
+
+	private String data() {
+		return value("pgdata", site.system().postgresData());
+	}
+
+	private Optional<EffectiveMount> mount() {
+		return site.cluster().volumes().all().stream().filter(v -> v.gfs2().isEmpty() && !site.cluster().volumes().isInstalled(v)).flatMap(v -> v.mount().stream())
+				.filter(m -> m.owner().value() == EffectiveMount.Owner.BOOT && m.holds(data())).findFirst();
+	}
+
+	private void write() {
+		boolean replicated = value("rep-mode", "").matches("a?sync") && nodes.size() > 1;
+		if (!replicated && mount().isEmpty()) {
+			return;
+		}
+		out.section("The PostgreSQL database " + RichText.plain(defined.name().value()));
+		mount().filter(m -> m.holds(site.system().postgresData())).filter(m -> m.point().value().matches("/var/lib/(?:postgresql|pgsql)/?")).ifPresent(m -> {
+			out.text("The new file system at " + RunbookCluster.code(m.point()) + " is the home directory of `postgres`.");
+			out.run(site.on(nodes), "chown postgres: " + ShellWords.quote(m.point().value()));
+		});
+		out.run("Create the database, unless there is one. " + site.on(replicated ? nodes.subList(0, 1) : nodes), RunbookCluster.lines(create()));
+		if (replicated) {
+			replicate();
+		}
+	}
+
+	private List<String> create() {
+		String data = ShellWords.quote(data());
+		List<String> lines = new ArrayList<>(List.of("install -d -o postgres -g postgres -m 700 " + data));
+		lines.addAll(site.system().initPostgres(data, mount().map(m -> ShellWords.quote(m.point().value())).orElse(data)));
+		lines.add("test -f " + data + "/PG_VERSION || " + lines.removeLast());
+		return lines;
+	}
+
+	private void replicate() {
+		EffectiveNode first = nodes.getFirst();
+		String data = ShellWords.quote(data());
+		String user = value("repuser", "postgres");
+		String config = value("config-file", data() + "/postgresql.conf");
+		String control = AS_POSTGRES + ShellWords.quote(value("pgctl", "/usr/bin/pg_ctl")) + " -D " + data;
+		out.text("Let the standbys in. Edit these files on every node that has them:");
+		out.items(List.of(RichText.value(config) + ": set `listen_addresses = '*'`.",
+				"`pg_hba.conf`: add " + RichText.value("host replication " + user + " samenet scram-sha-256") + ".",
+				"`~postgres/.pgpass`, which you create on every node with owner `postgres` and mode 600: add " + RichText.value("*:*:replication:" + user + ":PASSWORD") + "."));
+		out.run("Start the database by hand and set that password. " + RunbookCluster.on(first), RunbookCluster.lines(List.of(
+				control + " -o " + ShellWords.quote("-c config_file=" + config) + " -w start",
+				AS_POSTGRES + (user.equals("postgres") ? "psql -c '\\password'" : "createuser --replication --pwprompt " + ShellWords.quote(user)))));
+		out.run("Copy it to the standbys; whatever they had is set aside. " + site.on(nodes.subList(1, nodes.size())), RunbookCluster.lines(List.of(
+				"test ! -e " + data + " || mv -T " + data + " " + data + ".old", "install -d -o postgres -g postgres -m 700 " + data,
+				AS_POSTGRES + "pg_basebackup -h " + ShellWords.quote(first.hostName().value()) + " -U " + ShellWords.quote(user) + " -D " + data + " -X stream -P")));
+		out.run("Stop it again. " + RunbookCluster.on(first), control + " -w stop");
+		out.note("After a failover the old primary refuses to start, because its data may have diverged. Copy the database to it again, from the new primary. Then remove "
+				+ RichText.value(value("tmpdir", "/var/lib/pgsql/tmp") + "/PGSQL.lock") + " there and clear the resource's failure.");
+	}
+}

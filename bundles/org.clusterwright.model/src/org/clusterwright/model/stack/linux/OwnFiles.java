@@ -1,0 +1,52 @@
+package org.clusterwright.model.stack.linux;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.effective.WholeTexts;
+
+/** Files of the author's own that a bundle installs, such as smb.conf: where they may go, and what root might run because of them. */
+public final class OwnFiles {
+	private static final Pattern PATH = Pattern.compile("(?:/etc|/opt|/usr/local)(?:/[A-Za-z0-9_][A-Za-z0-9_.+@-]{0,99}){1,10}");
+	/** What is generated or patched on some stack, or would lock everybody out. Nothing above or below these is accepted either. */
+	private static final List<String> RESERVED = Stream.of(("cluster corosync pacemaker dlm lvm drbd.conf drbd.d multipath.conf multipath mdadm.conf mdadm fstab hostname hosts "
+			+ "passwd shadow group gshadow sysctl.conf nfs.conf.d nftables.conf firewalld/zones firewalld/policies network NetworkManager/system-connections systemd/network "
+			+ "sysconfig/iptables sysconfig/ip6tables sysconfig/nfs sysconfig/network sysconfig/network-scripts modprobe.d/bonding.conf udev/rules.d/70-persistent-net.rules")
+			.split(" ")).map(name -> "/etc/" + name).toList();
+	/** Files that only run something through one of {@link #ACTIVE}. */
+	private static final Pattern KNOWN = Pattern.compile("/etc/(?:samba/smb\\.conf|(?:chrony/)?chrony\\.conf|ntp\\.conf|exports|motd|issue|resolv\\.conf"
+			+ "|postgresql/\\d+/\\w+/(?:pg_hba|pg_ident|postgresql)\\.conf)");
+	/** Matched without blanks, which Samba ignores in a parameter's name. */
+	private static final Pattern ACTIVE = Pattern.compile("exec|script|command|program|action|include|confdir|configfile|configbackend|preload|librar|module|hook|winbinddprivileged"
+			+ "|adminusers|no_root_squash|forceuser=root|vfsobjects?=.*/|\\\\$");
+
+	private OwnFiles() {
+	}
+
+	/** Whether a file of the author's own may have this path. */
+	public static boolean accepts(String path) {
+		return PATH.matcher(path).matches() && RESERVED.stream().noneMatch(reserved -> overlap(reserved, path));
+	}
+
+	private static boolean overlap(String one, String other) {
+		return (one + "/").startsWith(other + "/") || other.startsWith(one + "/");
+	}
+
+	/** Whether a raw text is such a file. */
+	public static boolean isOwn(Raw raw) {
+		return WholeTexts.ANCHOR.equals(raw.getAnchor()) && raw.getPath() != null && accepts(raw.getPath());
+	}
+
+	/** The first line that may run something. A file of an unknown kind may be a cron job or a unit, so all of it counts. */
+	public static Optional<String> rootCommand(Raw raw) {
+		if (!KNOWN.matcher(raw.getPath()).matches()) {
+			return Optional.of("possibly anything in " + raw.getPath() + ", which is installed unchecked");
+		}
+		return raw.getText().lines().map(String::strip).filter(line -> !line.startsWith("#") && !line.startsWith(";"))
+				.filter(line -> ACTIVE.matcher(line.toLowerCase(Locale.ROOT).replaceAll("\\s", "")).find()).findFirst();
+	}
+}
