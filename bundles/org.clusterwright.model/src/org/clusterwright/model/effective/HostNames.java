@@ -123,7 +123,6 @@ public final class HostNames {
 		own.ifPresent(n -> cluster.networks().address(node, n).ifPresent(a -> {
 			List<Effective<String>> names = new ArrayList<>(chosenNames(node, n).orElseGet(() -> clusterNames(node, n)));
 			names.addAll(Settings.list(node.design(), "aliases"));
-			migrationName(node, n).ifPresent(names::add);
 			lines.add(new Line(a, distinct(names)));
 		}));
 		Optional<Bmc> bmc = cluster.hardware().bmc(node);
@@ -131,15 +130,11 @@ public final class HostNames {
 		for (EffectiveNetwork network : cluster.networks().all()) {
 			if (own.isEmpty() || network != own.get()) {
 				List<Effective<String>> names = new ArrayList<>(chosenNames(node, network).orElseGet(() -> List.of(name(node, network))));
-				migrationName(node, network).ifPresent(names::add);
+				cluster.networks().migrationNetwork().filter(m -> m == network).flatMap(m -> cluster.stack().migrationName(node, m)).ifPresent(names::add);
 				cluster.networks().addresses(node, network).forEach(a -> lines.add(new Line(a, distinct(names))));
 			}
 		}
 		return lines;
-	}
-
-	private Optional<Effective<String>> migrationName(EffectiveNode node, EffectiveNetwork network) {
-		return cluster.networks().migrationNetwork().filter(m -> m == network).flatMap(m -> cluster.stack().migrationName(node, m));
 	}
 
 	private List<Effective<String>> names(EObject element, String name) {

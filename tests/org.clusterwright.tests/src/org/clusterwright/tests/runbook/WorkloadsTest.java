@@ -56,7 +56,6 @@ class WorkloadsTest {
 	void sshAndSctpArePreparedBeforeTheClusterStarts() {
 		assertTrue(file(VIRT, "/etc/hosts").contains("b-direct.example.com"));
 		assertInOrder(VIRT.runbook().markdown(), "kernel-modules-extra", "sh steps/" + Procedure.SCTP, "b-direct.example.com; do ssh ", "pcs cluster start --all --wait\ncorosync");
-		assertTrue(file(Books.of("", IMAGES.replace(" migration ring1", "").replace("br0 cluster", "br0 cluster migration")), "/etc/hosts").contains("b-lan.example.com"));
 	}
 
 	@Test
@@ -87,7 +86,7 @@ class WorkloadsTest {
 			assertInOrder(Books.section(runbook, section), "vgcreate vg0", "-n share vg0", "mkfs.xfs /dev/vg0/pgdata", "drbdadm create-md files\n");
 		}
 		assertInOrder(runbook, "`vg0` with 2 volumes", "`vg0` with 1 volume\n");
-		assertFalse(runbook.contains("shows up"));
+		assertFalse(runbook.contains("a file created on one node"));
 	}
 
 	@ParameterizedTest
