@@ -1,4 +1,4 @@
-package org.clusterwright.formats.gfs2;
+package org.clusterwright.formats.corosync;
 
 import java.util.List;
 import java.util.Optional;
