@@ -355,10 +355,10 @@ class FormPagesTest {
 		assertTrue(decoration(token).getDescriptionText().contains("token-default"), decoration(token).getDescriptionText());
 		assertFalse(decoration(field("overview.domain")).isVisible());
 		CTabFolder tabs = tabs(field("overview.name"));
-		int network = 1;
-		// No node has a fence method; that is said at the nodes.
-		assertEquals(Icons.of(Severity.ERROR), tabs.getItem(network).getImage());
-		assertTrue(tabs.getItem(network).getToolTipText().startsWith("Errors: "), tabs.getItem(network).getToolTipText());
+		int fencing = 2;
+		// No node has a fence method; that is said at the nodes, and at the tab where it is fixed.
+		assertEquals(Icons.of(Severity.ERROR), tabs.getItem(fencing).getImage());
+		assertTrue(tabs.getItem(fencing).getToolTipText().startsWith("Errors: "), tabs.getItem(fencing).getToolTipText());
 		assertNotNull(tabs.getItem(tabs.getItemCount() - 1).getImage());
 		editor.setActivePage(NETWORK);
 		upToDate();
