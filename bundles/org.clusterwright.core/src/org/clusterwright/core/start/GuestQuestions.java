@@ -24,6 +24,7 @@ import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.PhysicalVolume;
 import org.clusterwright.model.design.Service;
+import org.clusterwright.model.design.SizeAmount;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.edit.Insertions;
@@ -83,14 +84,19 @@ final class GuestQuestions {
 	/** The tutorial's layout. DRBD has two primaries at most, so more than two nodes get GFS2 only on a SAN. */
 	void onClusteredVolumes() {
 		boolean gfs2 = nodes.size() == 2 || !storage.isReplicated();
-		Map<Node, Pool> pools = storage.isReplicated() ? replicatedPools(gfs2) : sanPool();
+		boolean images = storage.isShared() && ask.choice("guest-disks", "volumes", List.of("volumes", "images")).equals("images");
+		Map<Node, Pool> pools = storage.isReplicated() ? replicatedPools(gfs2) : sanPool(images);
 		List<String> scripts = Stacks.of(cluster).conventions().storageScripts().stream().filter(s -> storage.isReplicated() || !s.equals("drbd")).toList();
 		if (!scripts.isEmpty()) {
 			storageService(scripts, gfs2);
 		}
 		guests(0, gfs2 ? "/shared/files" : "/var/lib/libvirt/images", row -> {
 			Pool pool = pools.get(row.home());
-			Insertions.put(row.guest(), MAKE.createGuestDisk()).setVolume(ask.put(pool.group(), row.volume(), row.id() + ".disk", row.id() + ".name"));
+			if (images) {
+				ask.set(row.guest(), "image", ((SizeAmount) row.volume().getAmount()).getSize().text(), row.id() + ".disk");
+			} else {
+				Insertions.put(row.guest(), MAKE.createGuestDisk()).setVolume(ask.put(pool.group(), row.volume(), row.id() + ".disk", row.id() + ".name"));
+			}
 			VmService vm = manage(row, pool.hosts());
 			if (!scripts.isEmpty()) {
 				Parameters.set(vm, "autostart", "no");
@@ -100,9 +106,10 @@ final class GuestQuestions {
 				.ifPresent(vm -> ask.comments.put(vm, "After a cold start, enable the guests once the storage service is up."));
 	}
 
-	private Map<Node, Pool> sanPool() {
+	/** With image files, GFS2 takes the whole LUN. */
+	private Map<Node, Pool> sanPool(boolean images) {
 		VolumeGroup group = group("vg_san", "size", pv -> pv.setDevice(storage.lun()));
-		gfs2(group, Elements.amount(ask.size(SHARED, "40GiB")));
+		gfs2(group, images ? MAKE.createRestAmount() : Elements.amount(ask.size(SHARED, "40GiB")));
 		return nodes.stream().collect(Collectors.toMap(n -> n, n -> new Pool(group, Elements.from(n, nodes))));
 	}
 

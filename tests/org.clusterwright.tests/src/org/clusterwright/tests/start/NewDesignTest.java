@@ -93,7 +93,7 @@ class NewDesignTest {
 			"stack=debian12 bond-mode=802.3ad net.lan.vlan=10", "networks=1", "speed=10000 rate=300MiB/s",
 			"net.cluster.subnet=172.16.0.16/29 net.storage.subnet=10.0.0.0/30", "stack=rhcs3 disk=uefi size=4TB pdu.1.agent=fence_apc_snmp",
 			"stack=rhcs3 bond-mode=802.3ad second-link=storage", "nodes=4 guest.1.peers=node4 live-migration=no",
-			"pdus=0 bmc-only=accept", "template=gfs2 storage=san qnetd=192.168.10.5 migration=lan guest.1.os=win2k22", "nodes=1 pdus=0", "nodes=1 pdus=0 template=postgresql stack=debian12", "nodes=1 pdus=0 stack=rhcs3 template=nfs disk=bios",
+			"pdus=0 bmc-only=accept", "template=gfs2 storage=san qnetd=192.168.10.5 migration=lan guest.1.os=win2k22 guest-disks=images", "nodes=1 pdus=0", "nodes=1 pdus=0 template=postgresql stack=debian12", "nodes=1 pdus=0 stack=rhcs3 template=nfs disk=bios",
 			"template=postgresql also=nfs stack=debian12 nodes=3 clients2=10.1.0.0/16,10.2.0.0/16", "template=nfs also=mariadb stack=rhcs3 clients=10.1.0.0/16,10.2.0.0/16" })
 	void otherHardwareIsCleanToo(String words) {
 		clean(words);
@@ -108,6 +108,7 @@ class NewDesignTest {
 			Files.writeString(Designs.root().resolve(path), review.text());
 		}
 		assertEquals(Designs.read(path), review.text());
+		assertFalse(template.description().isBlank());
 		assertEquals(List.of(), review.remarks());
 	}
 

@@ -350,6 +350,8 @@ public final class FormMessages extends NLS {
 	public static String services_cpus;
 	public static String services_definitionParameters;
 	public static String services_definitions;
+	public static String services_avoid;
+	public static String services_images;
 	public static String services_depend;
 	public static String services_libvirtAutostart;
 	public static String services_disks;

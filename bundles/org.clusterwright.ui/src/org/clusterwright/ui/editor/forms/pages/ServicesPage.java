@@ -122,6 +122,7 @@ public final class ServicesPage extends DesignFormPage {
 		section.choice("prefers", FormMessages.services_prefers, prefers());
 		section.text("memory", FormMessages.services_memory, SettingProperty.of("memory"));
 		section.text("cpus", FormMessages.services_cpus, SettingProperty.of("cpus"));
+		section.text("image", FormMessages.services_images, SettingProperty.of("image"));
 		section.text("install", FormMessages.services_install, SettingProperty.of("install"));
 		section.text("os-variant", FormMessages.services_osVariant, SettingProperty.of("os-variant"));
 		section.choice("guest-autostart", FormMessages.services_libvirtAutostart, SettingProperty.of("autostart"));
