@@ -30,7 +30,11 @@ final class Forwarder implements Proxy {
 		channel = jump.getStreamForwarder(host, port);
 		in = heard.apply(channel.getInputStream());
 		out = channel.getOutputStream();
-		channel.connect(timeout);
+		try {
+			channel.connect(timeout);
+		} catch (JSchException e) {
+			throw new JSchException("the jump host cannot reach it, or does not allow forwarding", e);
+		}
 	}
 
 	@Override

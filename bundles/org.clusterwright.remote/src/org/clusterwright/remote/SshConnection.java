@@ -57,7 +57,7 @@ public final class SshConnection implements Closeable {
 			synchronized (this) {
 				failWhenClosed();
 				session = made;
-				jump = host.via().isEmpty() ? null : new SshConnection(host.lastHop(), questions);
+				jump = host.via().isEmpty() ? null : new SshConnection(host.lastHop(), questions.forJumpHost());
 			}
 			if (jump != null) {
 				reach(jump);

@@ -29,4 +29,9 @@ public interface SshQuestions {
 	Optional<String> secret(SecretRequest asked);
 
 	void warn(String text);
+
+	/** Who answers a jump host, which must not be sent a password that is meant for the nodes. */
+	default SshQuestions forJumpHost() {
+		return this;
+	}
 }

@@ -14,6 +14,11 @@ record GivenPassword(String password, SshQuestions user) implements SshQuestions
 	}
 
 	@Override
+	public SshQuestions forJumpHost() {
+		return user;
+	}
+
+	@Override
 	public boolean trusts(SshHost host, String keyType, String fingerprint) {
 		return user.trusts(host, keyType, fingerprint);
 	}

@@ -36,7 +36,7 @@ final class NodeLogin {
 			Connections follow your ~/.ssh/config; without an entry there, they go to root at the node's address on the cluster network. known_hosts, keys, the agent and ProxyJump work as they do with ssh.
 			  -F CONFIG      read this instead of ~/.ssh/config
 			  --practice     use the design's practice cluster, or with -F another test cluster, never the real one; your own keys, agent and known_hosts are not used
-			  --password-file F  log in with the password in the first line of F, which only you may read (mode 0600); otherwise keys, the agent or a typed password are used
+			  --password-file F  log in with the password in the first line of F, which only you may read (mode 0600); a jump host never gets it
 			  --user U       log in as this user
 			  --network N    use the nodes' addresses on this network of the design
 			  --el6          allow the legacy algorithms of EL6's sshd

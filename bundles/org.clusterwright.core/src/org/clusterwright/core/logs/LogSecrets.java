@@ -14,6 +14,10 @@ public final class LogSecrets {
 			Pattern.compile("(?i)((?:[\\w-]{0,40}(?:pass(?:word|wd|phrase|_?key)|secret|api[-_]?key|auth[-_]?key|private[-_]?key)[\\w-]{0,40}|pass|community|psk)\"?\\s{0,3}[=:]\\s{0,3})" + VALUE),
 			// The nvpairs of a CIB
 			Pattern.compile("(?i)(name=\"[^\"]{0,40}(?:pass|secret|community|token|auth_?key)[^\"]{0,40}\"\\s{1,3}value=)" + VALUE),
+			Pattern.compile("(?i)(value=)" + VALUE + "(?=\\s{1,3}name=\"[^\"]{0,40}(?:pass|secret|community|token|auth_?key))"),
+			// Changes to them, as Pacemaker logs them and as they are typed
+			Pattern.compile("(?i)(nvpair\\[@id='[^']{0,200}(?:pass|secret|community|token|auth_?key)[^']{0,40}'].{0,300}?@value=)(.+)"),
+			Pattern.compile("(?i)(\\bcrm_(?:resource|attribute)\\b(?=.{0,500}?(?:pass|secret|community)).{0,500}?\\s(?:--parameter-value|--update|-v)[ =])" + VALUE),
 			// Password x as an option, or said in words
 			Pattern.compile("(?i)(--?(?:password|passwd|passphrase|secret|community)[ =])" + VALUE),
 			Pattern.compile("(?i)((?:password|passphrase) (?:is|was) |auth[-_]key )" + VALUE),

@@ -2,6 +2,7 @@ package org.clusterwright.core.status;
 
 import java.util.Locale;
 import java.util.Map;
+import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.findings.Severity;
 
 /** What can be said of a running cluster: in a few words, what it means, and what to do. {@code {name}} stands for a word. */
@@ -121,10 +122,10 @@ public enum Concern {
 			"Check its cable and its port{via}."),
 	LINK_MISSING(Severity.WARNING, "{link} is not in {bond} on {node}",
 			"The bond has one link fewer than designed.",
-			"Check MASTER and SLAVE in ifcfg-{link} on {node}."),
+			"Compare the configuration of {link} on {node} with the generated files."),
 	BOND_MISSING(Severity.ERROR, "{bond} does not exist on {node}",
 			"Its networks are down on that node, or running without a spare link.",
-			"Check its ifcfg files, and whether the network was restarted after they were written."),
+			"Check that the generated network files are installed, and that the network was restarted afterward."),
 	WRONG_LINK(Severity.WARNING, "{bond} uses {link} on {node}, not {planned}",
 			"The design prefers {planned}, which is up.",
 			"Run \"ifenslave -c {bond} {planned}\" at a quiet time."),
@@ -249,7 +250,10 @@ public enum Concern {
 		int at = 0;
 		for (int brace = text.indexOf('{'); brace >= 0; brace = text.indexOf('{', at)) {
 			int close = text.indexOf('}', brace);
-			filled.append(text, at, brace).append(words.getOrDefault(text.substring(brace + 1, close), "?"));
+			String word = words.getOrDefault(text.substring(brace + 1, close), "?");
+			// Names come from the nodes, and the commands in quotes get pasted into root's shell.
+			boolean inCommand = text.substring(0, brace).chars().filter(c -> c == '"').count() % 2 == 1;
+			filled.append(text, at, brace).append(inCommand ? ShellWords.quote(word) : word);
 			at = close + 1;
 		}
 		return filled.append(text, at, text.length()).toString();

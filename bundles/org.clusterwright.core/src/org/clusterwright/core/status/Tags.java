@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.clusterwright.formats.xml.XmlParser;
 
 /** The tags of XML that a host sent, one behind the other. What is around them does not matter, be it a complaint of the program or nothing at all; nothing is ever resolved or loaded. */
 final class Tags {
@@ -36,15 +37,11 @@ final class Tags {
 			}
 			Map<String, String> attributes = new HashMap<>();
 			for (Matcher attribute = ATTRIBUTE.matcher(tag.group(3)); attribute.find();) {
-				attributes.put(attribute.group(1), plain(attribute.group(2)));
+				attributes.put(attribute.group(1), XmlParser.value(attribute.group(2)));
 			}
 			tags.add(new Tag(tag.group(2), attributes, depth));
 			depth += tag.group(4).isEmpty() ? 1 : 0;
 		}
 		return tags;
-	}
-
-	private static String plain(String value) {
-		return value.indexOf('&') < 0 ? value : value.replace("&lt;", "<").replace("&gt;", ">").replace("&quot;", "\"").replace("&apos;", "'").replace("&amp;", "&");
 	}
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -80,6 +81,28 @@ class NodeVerbsTest {
 			assertTrue(none.err().contains("an-node02: no log lines found") && none.err().contains("/var/log/syslog and the systemd journal"), none.err());
 			assertEquals("no log lines read\n", none.out());
 			assertTrue(run(ports, "", "logs", directory.resolve("an-node01").toString(), "--follow").err().contains("--follow works only for the nodes of a design"));
+		}
+	}
+
+	@Test
+	void thePasswordFileIsNotSentToAJumpHost() throws Exception {
+		try (Sshd sshd = Sshd.withPassword(directory, "sesame", "PasswordAuthentication yes")) {
+			Path config = Files.writeString(directory.resolve("config"), """
+					Host an-node02
+					  ProxyJump bastion
+					Host *
+					  HostName 127.0.0.1
+					  Port %d
+					  User root
+					  StrictHostKeyChecking accept-new
+					  UserKnownHostsFile %s
+					""".formatted(sshd.port, directory.resolve("known_hosts")));
+			Path password = Files.writeString(directory.resolve("password"), "sesame\n");
+			Files.setPosixFilePermissions(password, PosixFilePermissions.fromString("rw-------"));
+			String tutorial = Designs.root().resolve("examples/an-clusterA.cluster").toString();
+			assertEquals(0, CommandLine.run("ssh", "-F", config.toString(), "--password-file", password.toString(), tutorial, "an-node01", "true").exit());
+			CommandLine jumped = CommandLine.run("ssh", "-F", config.toString(), "--password-file", password.toString(), tutorial, "an-node02", "true");
+			assertTrue(jumped.err().contains("bastion") && jumped.err().contains("refused the login"), jumped.err());
 		}
 	}
 }

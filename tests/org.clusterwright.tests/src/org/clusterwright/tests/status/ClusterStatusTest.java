@@ -142,6 +142,13 @@ class ClusterStatusTest {
 	}
 
 	@Test
+	void aNameFromANodeIsQuotedInCommands() {
+		answers.values().forEach(a -> a.put(Probe.SERVICES, new Answer(0, Designs.read("testdata/status/crm_mon-dead-bmc.xml").replace("ipmi_an02", "r&#59;reboot"))));
+		String look = status(NOW).judgements().get(0).look();
+		assertTrue(look.contains("\"pcs resource cleanup 'r;reboot'\""), look);
+	}
+
+	@Test
 	void theFenceDeviceOfTheLastNodeIsRightlyStopped() {
 		String stopped = Designs.read("testdata/status/crm_mon-dead-bmc.xml").replaceAll("<failure [^>]*>| fail-count=\"\\w+\"", "");
 		assertTrue(said(stopped).contains("Fence device ipmi_an02 is stopped"));
