@@ -35,6 +35,7 @@ final class FenceQuestions {
 	private static final List<String> BMC_AGENTS = List.of("fence_ipmilan", "fence_redfish", "fence_idrac", "fence_ilo3", "fence_ilo4", "fence_ilo5", "fence_imm");
 	private static final List<String> PDU_AGENTS = List.of("fence_apc", "fence_apc_snmp", "fence_eaton_snmp", "fence_emerson", "fence_ipdu", "fence_raritan", "fence_wti");
 	private static final String NONE = "none";
+	private static final String NEGOTIATE = "negotiate";
 	private static final int BMC_DISTANCE = 100;
 	private static final int PDU_DISTANCE = 190;
 
@@ -102,8 +103,11 @@ final class FenceQuestions {
 			ask.set(device, agents.words().user(), ask.required("bmc-user", "admin"), "bmc-user");
 			Parameters.set(device, agents.words().password(), Parameters.secret("bmc"));
 			if (name.equals("fence_ipmilan")) {
-				// IPMI 2.0. The cipher is left to negotiation: BMCs differ in what they accept.
 				Parameters.set(device, "lanplus", "yes");
+			}
+			if (agent.parameters().containsKey("cipher")) {
+				// IPMI 2.0 makes suite 3 mandatory. Negotiating one can take ipmitool 10 s on each call, and a reboot is five calls.
+				Optional.of(ask.choice("bmc-cipher", "3", List.of("3", "17", NEGOTIATE))).filter(c -> !c.equals(NEGOTIATE)).ifPresent(c -> Parameters.set(device, "cipher", c));
 			}
 			return device;
 		});

@@ -145,6 +145,7 @@ public final class SimilarDesign {
 		all(FenceDevice.class).stream().filter(d -> d.getPdu() == null).findFirst().ifPresent(device -> {
 			put("bmc", device.getAgent());
 			copyUser(device, "bmc-user");
+			copy(device, "cipher", "bmc-cipher");
 		});
 		put("pdus", pdus.size());
 		for (int i = 1; i <= pdus.size(); i++) {

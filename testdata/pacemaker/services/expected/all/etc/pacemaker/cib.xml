@@ -19,6 +19,7 @@
           <nvpair id="ipmi_a-instance_attributes-username" name="username" value="root"/>
           <nvpair id="ipmi_a-instance_attributes-password" name="password" value="@SECRET(ipmi)@"/>
           <nvpair id="ipmi_a-instance_attributes-lanplus" name="lanplus" value="1"/>
+          <nvpair id="ipmi_a-instance_attributes-cipher" name="cipher" value="3"/>
           <nvpair id="ipmi_a-instance_attributes-pcmk_delay_base" name="pcmk_delay_base" value="15s"/>
           <nvpair id="ipmi_a-instance_attributes-pcmk_host_list" name="pcmk_host_list" value="a.example.com"/>
         </instance_attributes>
@@ -32,6 +33,7 @@
           <nvpair id="ipmi_b-instance_attributes-username" name="username" value="root"/>
           <nvpair id="ipmi_b-instance_attributes-password" name="password" value="@SECRET(ipmi)@"/>
           <nvpair id="ipmi_b-instance_attributes-lanplus" name="lanplus" value="1"/>
+          <nvpair id="ipmi_b-instance_attributes-cipher" name="cipher" value="3"/>
           <nvpair id="ipmi_b-instance_attributes-pcmk_reboot_action" name="pcmk_reboot_action" value="off"/>
           <nvpair id="ipmi_b-instance_attributes-pcmk_host_list" name="pcmk_host_list" value="b.example.com"/>
         </instance_attributes>

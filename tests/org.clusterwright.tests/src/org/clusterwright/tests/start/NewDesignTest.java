@@ -130,7 +130,8 @@ class NewDesignTest {
 
 	@Test
 	void noHardwareIsInvented() {
-		NewDesignReview review = review(Map.of());
+		assertTrue(review(Map.of()).text().contains("cipher 3"));
+		NewDesignReview review = review(Map.of("bmc-cipher", "negotiate"));
 		assertFalse(review.hasErrors());
 		assertEquals(List.of(), Stream.of("switch", "pdu", " mac ", "cipher").filter(review.text()::contains).toList());
 		assertTrue(review.design().exportBlocker(List.of()).isPresent());
