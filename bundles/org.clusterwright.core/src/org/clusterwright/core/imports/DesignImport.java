@@ -144,6 +144,7 @@ public final class DesignImport {
 			draft.design().setName("imported");
 		}
 		read.reversed().forEach((format, own) -> format.finish(own, draft));
+		formats.stream().filter(format -> !read.containsKey(format)).forEach(format -> format.missing(draft));
 		stopIfRefused(draft);
 		if (read.isEmpty()) {
 			throw new ImportRefused(draft.notes().stream().findFirst().map(n -> n.file() + ": " + n.text())

@@ -88,6 +88,11 @@ public final class FirewalldZones implements EditableFormat, ImportableFormat {
 	}
 
 	@Override
+	public void missing(DesignDraft draft) {
+		new RuleImport(this, draft).addNone();
+	}
+
+	@Override
 	public void finish(List<FoundFile> files, DesignDraft draft) {
 		RuleImport rules = new RuleImport(this, draft);
 		Map<String, List<FoundFile>> byPath = files.stream().collect(Collectors.groupingBy(FoundFile::path));

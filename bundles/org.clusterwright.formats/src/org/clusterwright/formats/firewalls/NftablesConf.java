@@ -131,6 +131,11 @@ public final class NftablesConf implements EditableFormat, ImportableFormat {
 	}
 
 	@Override
+	public void missing(DesignDraft draft) {
+		new RuleImport(this, draft).addNone();
+	}
+
+	@Override
 	public void finish(List<FoundFile> files, DesignDraft draft) {
 		RuleImport rules = new RuleImport(this, draft);
 		if (files.stream().allMatch(f -> hasOurShape(f.text())) && !generate(draft.effective()).isEmpty()) {

@@ -26,6 +26,13 @@ record RuleImport(ImportableFormat format, DesignDraft draft) {
 		draft.comment(section, List.of("The nodes keep the firewall configuration that they have."));
 	}
 
+	/** Nor may nodes that have no firewall get one from an import. */
+	void addNone() {
+		if (!format.generate(draft.effective()).isEmpty()) {
+			leaveUnmanaged();
+		}
+	}
+
 	/** {@code files} are the nodes' versions of one path. */
 	void read(NativePath path, List<FoundFile> files, Function<String, Optional<ListedPorts>> listed) {
 		Map<FoundFile, List<String>> extra = new LinkedHashMap<>();

@@ -31,6 +31,10 @@ public interface ImportableFormat extends NativeFormat {
 	default void finish(List<FoundFile> files, DesignDraft draft) {
 	}
 
+	/** Called instead of {@link #finish} if the sources have no file of this format. */
+	default void missing(DesignDraft draft) {
+	}
+
 	/** The files to compare with existing ones. They are whole files, even if the format normally patches what a node has. */
 	default List<NativeFile> compared(EffectiveCluster cluster) {
 		return generate(cluster);

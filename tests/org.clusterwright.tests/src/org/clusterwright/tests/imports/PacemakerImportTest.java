@@ -113,6 +113,15 @@ class PacemakerImportTest {
 	}
 
 	@Test
+	void aNodeWithoutAFirewallGetsNone() throws IOException {
+		write("etc/corosync/corosync.conf", "totem {\ncluster_name: c\n}\nnodelist {\nnode {\nname: a\nnodeid: 1\nring0_addr: 10.0.0.1\n}\n}\n");
+		write("etc/hostname", "a\n");
+		write("etc/network/interfaces", "auto eno1\niface eno1 inet static\n address 10.0.0.1/24\n");
+		String design = DesignImportTest.read(directory).text();
+		assertTrue(design.contains("manage no"), design);
+	}
+
+	@Test
 	void aRootHasItsCibBelowVar() throws IOException {
 		write("var/lib/pacemaker/cib/cib.xml", CIB);
 		write("etc/os-release", "ID=ubuntu\n");
