@@ -13,8 +13,8 @@ public final class Procedure {
 	public static final String LVM_RESCAN = "40-lvm-1-rescan.sh";
 	public static final String LVM_CREATE = "40-lvm-2-create.sh";
 	public static final String LVM_ACTIVATE = "40-lvm-3-activate.sh";
-	public static final String FILE_SYSTEMS = "41-gfs2-1-create.sh";
-	public static final String MOUNT_POINTS = "41-gfs2-2-mount.sh";
+	public static final String FILE_SYSTEMS = "41-volumes-1-mkfs.sh";
+	public static final String MOUNT_POINTS = "41-volumes-2-mount.sh";
 	public static final String SERVICE_FILE_SYSTEMS = "42-service-file-systems.sh";
 	public static final String STORAGE_RELEASE = "49-release-storage.sh";
 	public static final String LOAD_CIB = "60-load-cib.sh";

@@ -35,6 +35,12 @@ final class LoadStep {
 			trap 'rm -rf "$work"; [ ! -t 0 ] || stty echo' EXIT
 			trap 'exit 130' INT TERM HUP
 			cp "$cib" "$work/cib.xml"
+			# Pacemaker writes these itself, but only when it elects a controller.
+			for name in dc-version cluster-infrastructure have-watchdog; do
+				if value=$(crm_attribute --query --quiet --name "$name" 2> /dev/null); then
+					CIB_file=$work/cib.xml crm_attribute --name "$name" --update "$value"
+				fi
+			done
 			if [ "$mode" = fencing ]; then
 				for path in "//constraints/*[not(self::rsc_location and @rsc=//resources/*[$early]/@id)]" //tags //acls "$late"; do
 					CIB_file=$work/cib.xml cibadmin --delete-all --force --xpath "$path"

@@ -58,9 +58,9 @@ class StorageEditTest {
 			lvm-2-create.sh ~ -c y ~ -c y -s 8192k ~ proposed ~ extent-size 8MiB
 			lvm-2-create.sh ~ -L 10g ~ -L 90g ~ refused ~ shared-vg0
 			lvm-2-create.sh ~ -n lv_shared ~ -n other ~ refused ~ in the design
-			gfs2-1-create.sh ~ -j 2 ~ -j 3 -J 64 ~ proposed ~ journal-size 64MiB
-			gfs2-2-mount.sh ~ rw,suid\\S* ~ defaults,noatime ~ proposed ~ mount-options defaults, noatime
-			gfs2-2-mount.sh ~ /logs gfs2 ~ /srv/logs gfs2 ~ offered ~ mount /srv/logs
+			volumes-1-mkfs.sh ~ -j 2 ~ -j 3 -J 64 ~ proposed ~ journal-size 64MiB
+			volumes-2-mount.sh ~ rw,suid\\S* ~ defaults,noatime ~ proposed ~ mount-options defaults, noatime
+			volumes-2-mount.sh ~ /logs gfs2 ~ /srv/logs gfs2 ~ offered ~ mount /srv/logs
 			""")
 	void edit(String name, String pattern, String replacement, String outcome, String expected) {
 		NativeFile file = file(PLAN, name);
