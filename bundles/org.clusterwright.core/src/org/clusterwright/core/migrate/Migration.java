@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.migrate.MigrationNote.Kind;
 import org.clusterwright.dsl.ide.ClusterEditor;
@@ -113,13 +114,21 @@ public record Migration(String cluster, StackName from, StackName to, List<Migra
 			if (finding.isError()) {
 				notes.add(Kind.BLOCKER, offset, finding.code().id(), sentence(finding));
 			} else if (finding.code() == Code.NO_EQUIVALENT) {
-				notes.add(Kind.LOSS, offset, finding.args().getFirst().replace("'", ""), finding.args().getLast());
+				notes.add(Kind.LOSS, offset, finding.args().getFirst().replaceAll("\\B'|'\\B", ""), finding.args().getLast());
 			} else if (!known && IGNORED.contains(finding.code())) {
-				notes.add(Kind.LOSS, offset, finding.code().id(), sentence(finding));
+				notes.add(Kind.LOSS, offset, topic(migrated, finding), sentence(finding));
 			} else if (!known && (finding.severity() == Severity.WARNING || APPROXIMATE.contains(finding.code()))) {
-				notes.add(Kind.DECISION, offset, finding.code().id(), sentence(finding));
+				notes.add(Kind.DECISION, offset, topic(migrated, finding), sentence(finding));
 			}
 		}
+	}
+
+	/** The statement that a problem is in, up to the problem. */
+	private static String topic(ParsedDesign design, Finding finding) {
+		String text = design.text();
+		int offset = finding.place().offset();
+		int start = Stream.of("\n", "{ ", "  ").mapToInt(gap -> text.lastIndexOf(gap, offset - 1) + 1).max().orElseThrow();
+		return text.substring(start, offset + finding.place().length()).strip().lines().findFirst().orElse("");
 	}
 
 	private static String sentence(Finding finding) {
