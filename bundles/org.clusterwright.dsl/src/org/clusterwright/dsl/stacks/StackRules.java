@@ -8,6 +8,7 @@ import org.clusterwright.dsl.validation.pacemaker.DeviceFileChecks;
 import org.clusterwright.dsl.validation.pacemaker.DrbdVersionChecks;
 import org.clusterwright.dsl.validation.pacemaker.El9AgentChecks;
 import org.clusterwright.dsl.validation.pacemaker.OverrideSafetyChecks;
+import org.clusterwright.dsl.validation.pacemaker.ResourceSafetyChecks;
 import org.clusterwright.dsl.validation.pacemaker.RetiredChecks;
 import org.clusterwright.dsl.validation.pacemaker.StorageToolChecks;
 import org.clusterwright.dsl.validation.rhcs3.BootChecks;
@@ -27,6 +28,7 @@ import org.eclipse.xtext.validation.ComposedChecks;
 		// the cluster
 		ClusterConfChecks.class, TotemChecks.class, FencedChecks.class, QuorumDiskChecks.class, RgmanagerChecks.class, StorageStartChecks.class,
 		RetiredChecks.class, CorosyncChecks.class, CibChecks.class, El9AgentChecks.class, ConfigureChecks.class, OverrideSafetyChecks.class,
+		ResourceSafetyChecks.class,
 
 		// the system
 		BootChecks.class, NetworkScriptChecks.class, DeviceFileChecks.class,

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import org.clusterwright.model.catalog.Catalog;
@@ -34,6 +35,7 @@ import org.clusterwright.model.effective.WholeTexts;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.eclipse.emf.ecore.EObject;
+import org.eclipse.xtext.EcoreUtil2;
 import org.eclipse.xtext.validation.Check;
 
 /** DRBD's options: known to its version, sayable in its syntax, and safe together - above all with two primaries. */
@@ -161,6 +163,11 @@ public class DrbdOptionChecks extends DslChecks {
 				.ifPresent(o -> report(code, o.origin().element(), null, o.text().value()));
 	}
 
+	private boolean isRaw(ReplicatedResource neighbor, String name) {
+		Pattern definition = Pattern.compile("\\bresource\\s+\"?" + Pattern.quote(name) + "\"?\\s*\\{");
+		return EcoreUtil2.getAllContentsOfType(effective(neighbor.design()).design(), Raw.class).stream().anyMatch(r -> r.getText() != null && definition.matcher(r.getText()).find());
+	}
+
 	/** The resources that {@code after} chains are followed at most once each, so a circle ends. */
 	private void after(Replication replication, ReplicatedResource resource, Map<String, ReplicatedResource> byName) {
 		Optional<DrbdOption> after = resource.options().after();
@@ -168,6 +175,9 @@ public class DrbdOptionChecks extends DslChecks {
 			return;
 		}
 		ReplicatedResource next = byName.get(resourceOf(after.get()));
+		if (next == null && isRaw(resource, resourceOf(after.get()))) {
+			return;
+		}
 		boolean sound = next != null && resource.hosts().stream().allMatch(h -> next.isOn(h.node()));
 		Set<ReplicatedResource> seen = new HashSet<>();
 		for (ReplicatedResource r = next; sound && r != null; r = r.options().after().map(o -> byName.get(resourceOf(o))).orElse(null)) {

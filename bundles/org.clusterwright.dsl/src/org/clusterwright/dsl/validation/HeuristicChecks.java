@@ -34,7 +34,7 @@ public class HeuristicChecks extends DslChecks {
 				report(Code.HEURISTIC_ASKS_NODE, heuristic, Literals.HEURISTIC__PROGRAM, word, owner.get().name());
 			} else if (word.equals("localhost") || word.matches("127(\\.[0-9]+){3}")) {
 				report(Code.HEURISTIC_ASKS_NODE, heuristic, Literals.HEURISTIC__PROGRAM, word, "localhost");
-			} else if (AddressOwners.address(word).filter(a -> !effective.networks().isReached(a)).isPresent()) {
+			} else if (AddressOwners.address(word).filter(a -> !effective.networks().all().isEmpty() && !effective.networks().isReached(a)).isPresent()) {
 				report(Code.HEURISTIC_UNREACHED, heuristic, Literals.HEURISTIC__PROGRAM, word);
 			}
 		}

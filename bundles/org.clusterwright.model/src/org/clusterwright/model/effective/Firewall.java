@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.values.IpVersion;
@@ -79,6 +80,7 @@ public final class Firewall {
 		replication(node, found);
 		cluster.networks().clusterNetwork().ifPresent(n -> tcp("ssh", 22, 22, n, found));
 		fenceXvm(found);
+		fenceKdump(found);
 		found.addAll(forClients(IpVersion.V4));
 		return List.copyOf(found);
 	}
@@ -124,13 +126,22 @@ public final class Firewall {
 		});
 	}
 
+	/** A crashed node reports that it is writing its dump. Unheard, the next fence method cuts the dump short. */
+	private void fenceKdump(List<Opening> found) {
+		cluster.fencing().devices().stream().filter(d -> d.agent().value().equals("fence_kdump")).findFirst().ifPresent(d -> {
+			PortRange port = d.parameters().stream().filter(p -> p.key().equals("ipport")).map(p -> p.value().value()).filter(ValueType.PORTS::accepts).findFirst()
+					.map(PortRange::parse).orElse(new PortRange(7410, 7410));
+			cluster.hostNames().hostNetworks().forEach(n -> opening(cluster, "fence_kdump", Protocol.UDP, port, n).ifPresent(found::add));
+		});
+	}
+
 	/** What services offer, to anybody but only on their floating addresses; on all addresses of the node where a service has none. */
 	private void services(List<Opening> found) {
 		Set<String> open = new LinkedHashSet<>();
 		for (ServicePrograms.Used used : cluster.servicePrograms().all()) {
 			List<Optional<Effective<String>>> addresses = used.addresses().isEmpty() ? List.of(Optional.empty()) : used.addresses().stream().map(Optional::of).toList();
 			for (Optional<Effective<String>> address : addresses) {
-				if (open.add(used.program().script() + " " + address.map(Effective::value).orElse(""))) {
+				if (open.add(used.program() + " " + address.map(Effective::value).orElse(""))) {
 					used.program().tcp().forEach(p -> found.add(offered(used, Protocol.TCP, p, address)));
 					used.program().udp().forEach(p -> found.add(offered(used, Protocol.UDP, p, address)));
 				}

@@ -6,6 +6,8 @@ import java.util.Optional;
 
 import org.clusterwright.model.catalog.ResourceAgents;
 import org.clusterwright.model.catalog.ServiceProgram;
+import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.values.PortRange;
 
 /** The daemons that services offer, and what each needs of the node: packages, ports, and whether it runs at boot. */
 public final class ServicePrograms {
@@ -38,7 +40,8 @@ public final class ServicePrograms {
 		for (EffectiveResource resource : tree) {
 			Optional<String> script = script(cluster.services().definition(resource));
 			Optional<ServiceProgram> program = script.isPresent() ? script.filter(s -> !storage.contains(s)).map(agents::program) : agents.programOf(resource.type());
-			program.ifPresent(p -> found.add(new Used(p, p.neededBy().contains(resource.type()), resource.name().origin(), addresses)));
+			Optional<PortRange> port = cluster.services().definition(resource).parameter("pgport").map(p -> p.value().value()).filter(ValueType.PORTS::accepts).map(PortRange::parse);
+			program.map(p -> port.map(p::on).orElse(p)).ifPresent(p -> found.add(new Used(p, p.neededBy().contains(resource.type()), resource.name().origin(), addresses)));
 		}
 		Settings.flag(service.design(), "nfslock").filter(Effective::value).ifPresent(f -> found.add(new Used(agents.program("nfslock"), true, f.origin(), addresses)));
 		return found;

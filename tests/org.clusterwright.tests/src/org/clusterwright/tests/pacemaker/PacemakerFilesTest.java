@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.formats.cib.Cib;
 import org.clusterwright.formats.corosync.CorosyncConf;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.StorageLayout;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.stack.Stacks;
@@ -73,6 +74,16 @@ class PacemakerFilesTest {
 		assertPlaces(before, started);
 		assertEquals("", Tool.run(folder, "crm_verify", "-V", "-x", "cib.xml").assertOk().output());
 		assertPlaces(after, simulate(List.of("--node-fail=" + lost + ".example.com")));
+	}
+
+	@Test
+	void standbyMigratesAGuestOnDrbd() throws IOException {
+		Tool.require("crm_simulate");
+		Files.writeString(folder.resolve("cib.xml"), withAttributesOfAgents(Cases.cib(Cases.design("guests.cluster"))));
+		assertPlaces("vm1=node1", simulate(List.of("--node-up=node1.example.com", "--node-up=node2.example.com")));
+		Tool.run(folder, Map.of("CIB_file", "cib.xml"), "", "crm_attribute", "--node", "node1.example.com", "--name", "standby", "--update", "on").assertOk();
+		String plan = Tool.run(folder, "crm_simulate", "--run", "-x", "cib.xml").assertOk().output();
+		assertEquals(List.of("Migrate"), matches("(\\w+) +vm1 +\\( node1", plan).toList(), plan);
 	}
 
 	/** On a real node, the fencer and the agents of DRBD and of the link monitor set these. */
@@ -153,6 +164,14 @@ class PacemakerFilesTest {
 				""").partitions().common();
 		assertEquals("/dev/mapper/" + partition, layout.disks().getFirst().partitions().getFirst().device());
 		assertEquals(mirror, layout.arrays().getFirst().bytes().orElseThrow().value());
+	}
+
+	@Test
+	void theFirewallOpensThePortsThatAreSet() {
+		EffectiveCluster cluster = Designs.effective(Cases.design("services").replace("pgdata /srv/db/main", "pgport 5433").replace("stack debian12",
+				"stack debian12  fence-device k agent fence_kdump  configure corosync { totem { interface { }  interface { linknumber 1  mcastport 5417 } } }"));
+		List<String> ports = cluster.firewall().openings(cluster.nodes().getFirst()).stream().map(o -> o.ports().orElseThrow().value().toString()).toList();
+		assertTrue(ports.containsAll(List.of("5410", "5417", "5433", "7410")) && !ports.contains("5411") && !ports.contains("5432"), ports.toString());
 	}
 
 	@Test

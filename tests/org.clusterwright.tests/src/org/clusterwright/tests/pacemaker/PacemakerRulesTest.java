@@ -48,6 +48,23 @@ class PacemakerRulesTest {
 			two-links-with-dlm | san      | eno2 migration     | eno2 ring1
 			unsafe-property    | san      | stack el9          | $0 pacemaker { no-quorum-policy stop }
 			unsafe-property    | san      | stack el9          | $0 pacemaker { stonith-enabled no }
+			ipmi-cipher        | services | cipher 3           | ''
+			primary-unwatched  | services | start agent marker | option promotable true $0
+			data-stays-behind  | services | pgdata /srv/db/main | pgdata /srv/dbx
+			fence-option-unsafe | services | cipher 3          | $0 option pcmk_reboot_action status
+			fence-option-unsafe | services | cipher 3          | $0 option pcmk_host_list "a b"
+			unsafe-property    | services | cipher 3           | $0 option "method" cycle
+			unsafe-property    | services | max-restarts 2     | option requires nothing
+			unsafe-property    | services | timeout 60s        | option on-fail ignore
+			unsafe-property    | services | qdevice.*          | votequorum { wait-for-all no }
+			unsafe-property    | services | stack debian12     | $0 configure cib { without order-drbd-files-clone-files }
+			unsafe-property    | services | stack debian12     | $0 configure cib { clone drbd-files-clone { meta { promoted-max 2 } } }
+			unsafe-property    | services | start nfsclient    | start exportfs x { directory /srv/files/x fsid 1 } start exportfs y { directory /srv/files/y fsid 1 } $0
+			constraint-left-over | services | stack debian12   | $0 configure cib { location cli-prefer-db { rsc db node a.example.com score 1 } }
+			corosync-refuses   | services | stack debian12     | $0 votequorum { option two_node 1 }
+			agent-misused      | services | ocf:pacemaker:Dummy | ocf:heartbeat:IPadr2
+			agent-misused      | services | ocf:pacemaker:Dummy | ocf:heartbeat:IPaddr2
+			timeout-short      | san      | migrate-timeout 600s | stop-timeout 1s
 			timeout-short      | services | stop-timeout 120s  | stop-timeout 5s
 			resource-renamed   | san      | service sql        | service dlm
 			storage-service-folded | san  | start script smb   | ''
@@ -57,6 +74,14 @@ class PacemakerRulesTest {
 		assertFalse(Designs.codes(design).contains(code));
 		List<String> codes = Designs.codes(design.replaceAll(pattern, replacement));
 		assertTrue(codes.contains(code) && !codes.contains(Code.SYNTAX.id()) && !codes.contains(Code.CHECK_FAILED.id()), codes.toString());
+	}
+
+	@Test
+	void aWatchdogFencesOnlyWhereQuorumCanBeLost() {
+		String design = "cluster c { stack el9  pacemaker { option stonith-watchdog-timeout 10 }  node a  node b  node c }";
+		assertFalse(Designs.codes(design).contains("not-fenced"));
+		assertTrue(Designs.effective(design).packages().stream().anyMatch(p -> p.name().equals("sbd")));
+		assertTrue(Designs.codes(design.replace("node c", "")).contains("not-fenced"));
 	}
 
 	@Test

@@ -10,26 +10,36 @@ import java.util.stream.Stream;
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.config.CibView;
+import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveResource;
+import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.failure.Hazards;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.model.stack.pacemaker.OcfAgents;
 import org.clusterwright.model.stack.pacemaker.ResourceType;
 import org.clusterwright.model.values.Duration;
+import org.clusterwright.model.values.Spelling;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
 
 /** What the CIB cannot express, and what makes it unsafe. */
 @ForStack({StackName.EL9, StackName.DEBIAN12})
 public class CibChecks extends DslChecks {
+	/** What VirtualDomain advises. */
+	private static final String GUEST_TIMEOUT = "90s";
+
 	@Check
 	public void cibDoesWhatTheDesignSays(Cluster cluster) {
 		CibTree.deviations(effective(cluster)).forEach(d -> reportOrigin(d.code(), d.origin(), d.arguments().toArray()));
@@ -41,7 +51,7 @@ public class CibChecks extends DslChecks {
 		effective.daemons().section("pacemaker").filter(s -> effective.nodes().size() > 1).ifPresent(section -> {
 			for (String key : List.of("stonith-enabled", "startup-fencing")) {
 				Settings.flag(section, key).filter(on -> !on.value())
-						.ifPresent(off -> reportOrigin(Code.UNSAFE_PROPERTY, off.origin(), key + " no", "resources start while a lost node may still run them"));
+						.ifPresent(off -> reportValue(Code.UNSAFE_PROPERTY, Severity.ERROR, off, section, key + " no", "resources start while a lost node may still run them"));
 			}
 			Settings.text(section, "no-quorum-policy").ifPresent(policy -> {
 				if (policy.value().equals("ignore")) {
@@ -74,6 +84,13 @@ public class CibChecks extends DslChecks {
 	}
 
 	@Check
+	public void ipmiAnswersInTime(Cluster cluster) {
+		CibTree.view(effective(cluster)).fenceDevices().stream()
+				.filter(d -> CibView.parameter(d, "lanplus").map(on -> on.matches("1|true|yes|on")).orElse(CibView.agent(d).matches("stonith:fence_(ipmilanplus|ilo[345])")))
+				.filter(d -> CibView.parameter(d, "cipher").isEmpty()).findFirst().ifPresent(d -> reportOrigin(Code.IPMI_CIPHER, d.attributes().get("type").origin()));
+	}
+
+	@Check
 	public void operationsHaveTime(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
 		Map<EObject, String> types = new LinkedHashMap<>();
@@ -83,11 +100,30 @@ public class CibChecks extends DslChecks {
 			atLeast((Block) design, "stop-timeout", advised.stop());
 			atLeast((Block) design, "monitor-timeout", advised.monitor());
 		}));
+		effective.services().all().stream().filter(EffectiveService::isVm).forEach(guest -> {
+			atLeast(guest.design(), "start-timeout", GUEST_TIMEOUT);
+			atLeast(guest.design(), "stop-timeout", GUEST_TIMEOUT);
+		});
 	}
 
 	private void atLeast(Block block, String key, String advised) {
 		Settings.parsed(block, key, Duration::parse).filter(t -> t.value().millis() < Duration.parse(advised).millis())
 				.ifPresent(t -> reportOrigin(Code.TIMEOUT_SHORT, t.origin(), key, advised));
+	}
+
+	/** Other agents than ours may well exist, so only near misses are reported. */
+	@Check
+	public void agentsAreSpelledRight(Cluster cluster) {
+		for (EffectiveResource resource : effective(cluster).services().defined()) {
+			resource.parameter("type").filter(t -> resource.type().equals("agent")).map(Parameter::value).ifPresent(type -> {
+				Map<String, List<String>> known = OcfAgents.parameters();
+				known.keySet().stream().filter(a -> !known.containsKey(type.value()) && !type.value().endsWith(":IPaddr") && Spelling.distance(a, type.value()) <= 1).findFirst()
+						.ifPresent(meant -> reportOrigin(Code.AGENT_MISUSED, type.origin(), type.value(), "does not exist; did you mean " + meant + "?"));
+				known.getOrDefault(type.value(), List.of()).stream().filter(p -> p.endsWith("!") && ConfigFile.CIB.block(cluster).isEmpty()).map(p -> p.replace("!", ""))
+						.filter(p -> resource.parameters().stream().noneMatch(own -> own.key().equals(p)))
+						.forEach(p -> reportOrigin(Code.AGENT_MISUSED, type.origin(), type.value(), "needs the option " + p));
+			});
+		}
 	}
 
 	/** Pacemaker would start none of them. */

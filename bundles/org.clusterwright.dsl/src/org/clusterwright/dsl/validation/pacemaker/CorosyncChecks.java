@@ -81,6 +81,8 @@ public class CorosyncChecks extends DslChecks {
 		if (twoNode.value() && written(cluster, "votequorum", "wait-for-all").isEmpty()) {
 			reportOrigin(Code.WAITS_FOR_ALL, twoNode.origin());
 		}
+		effective(cluster).daemons().section("votequorum").filter(s -> twoNode.value()).flatMap(s -> Settings.flag(s, "wait-for-all")).filter(on -> !on.value())
+				.ifPresent(off -> reportOrigin(Code.UNSAFE_PROPERTY, off.origin(), "wait-for-all no", "a fenced node that starts without a network fences the survivor"));
 	}
 
 	@Check
@@ -90,6 +92,8 @@ public class CorosyncChecks extends DslChecks {
 			if (effective.quorum().twoNode().value()) {
 				refuse(effective.quorum().twoNode(), "a quorum device cannot be combined with two-node; remove this line");
 			}
+			CorosyncTree.derived(effective).child("quorum").map(q -> q.attributes().get("two_node")).filter(on -> on.value().equals("1") && !effective.quorum().twoNode().value())
+					.ifPresent(on -> refuse(on, "a quorum device cannot be combined with two_node; remove this option"));
 			for (String key : List.of("auto-tie-breaker", "last-man-standing")) {
 				effective.daemons().section("votequorum").flatMap(s -> Settings.flag(s, key)).filter(Effective::value)
 						.ifPresent(on -> refuse(on, "a quorum device cannot be combined with " + key));

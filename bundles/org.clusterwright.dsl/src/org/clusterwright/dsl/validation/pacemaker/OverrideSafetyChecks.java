@@ -18,6 +18,7 @@ import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
+import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.design.Configure;
 import org.clusterwright.model.design.DesignFactory;
@@ -30,6 +31,7 @@ import org.clusterwright.model.effective.EffectiveFenceCall;
 import org.clusterwright.model.effective.EffectiveFenceDevice;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.FenceTarget;
+import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.pacemaker.CibTree;
@@ -55,10 +57,37 @@ public class OverrideSafetyChecks extends DslChecks {
 				return;
 			}
 			CibView designed = new CibView(CibTree.derived(cluster));
-			CibView actual = new CibView(CibTree.of(cluster));
+			CibView actual = CibTree.view(cluster);
 			actual.section("crm_config").stream().flatMap(ConfigElement::all).forEach(this::property);
 			cluster.nodes().forEach(node -> fencing(cluster, node, designed.fencing(node.uname().value()), actual.fencing(node.uname().value())));
 		});
+	}
+
+	/** Options of the design's own devices reach the CIB unchecked too. */
+	@Check
+	public void fenceOptionsAreSafe(Cluster design) {
+		EffectiveCluster cluster = effective(design);
+		CibView cib = CibTree.view(cluster);
+		for (ConfigElement device : cib.fenceDevices()) {
+			CibView.parameters(device).forEach((name, value) -> {
+				if (value.origin() instanceof Origin.Set && !(value.origin().element() instanceof ConfigEntry)) {
+					flaw(cluster, device, name, value.value()).ifPresent(why -> reportOrigin(Code.FENCE_OPTION_UNSAFE, value.origin(), why));
+					if (name.equals("method") && value.value().equals("cycle")) {
+						reportOrigin(Code.UNSAFE_PROPERTY, value.origin(), "method cycle", "the agent reports success before the node is off");
+					}
+				}
+			});
+		}
+	}
+
+	private static Optional<String> flaw(EffectiveCluster cluster, ConfigElement device, String name, String value) {
+		if (name.matches("pcmk_(?:reboot|off)_action")) {
+			return Optional.of("'" + value + "' does not switch a node off").filter(why -> !value.matches("off|reboot"));
+		}
+		return cluster.nodes().stream().filter(n -> name.matches("pcmk_host_(?:list|map)"))
+				.filter(n -> CibTree.view(cluster).levels(n.uname().value()).stream().anyMatch(level -> level.contains(device.id())))
+				.flatMap(n -> CibView.targets(device).containsKey(n.uname().value()) ? wrongHit(cluster, device, n).stream()
+						: Stream.of("a method of " + n.name().value() + " calls the device, but it does not list " + n.uname().value())).findFirst();
 	}
 
 	private void property(ConfigElement pair) {
@@ -96,14 +125,19 @@ public class OverrideSafetyChecks extends DslChecks {
 	}
 
 	private boolean hitsAnother(EffectiveCluster cluster, ConfigElement device, EffectiveNode victim) {
+		Optional<String> hit = wrongHit(cluster, device, victim);
+		hit.ifPresent(why -> unsafe(CibView.parameters(device).values().stream(), why));
+		return hit.isPresent();
+	}
+
+	private static Optional<String> wrongHit(EffectiveCluster cluster, ConfigElement device, EffectiveNode victim) {
 		Optional<String> hit = CibView.targets(device).isEmpty() ? Optional.empty() : switch (cluster.fenceTargets().of(asCall(cluster, device, victim))) {
 			case FenceTarget.OfNode target when target.node() != victim -> Optional.of(target.node().name().value());
 			case FenceTarget.Outlet outlet when !outlet.fed().isEmpty() && !outlet.fed().contains(victim) ->
 				Optional.of(outlet + ", which feeds " + Wording.list(outlet.fed().stream().map(n -> n.name().value()).sorted().toList()));
 			default -> Optional.empty();
 		};
-		hit.ifPresent(what -> unsafe(CibView.parameters(device).values().stream(), "to fence " + victim.name().value() + ", " + device.id() + " would switch off " + what));
-		return hit.isPresent();
+		return hit.map(what -> "to fence " + victim.name().value() + ", " + device.id() + " would switch off " + what);
 	}
 
 	private static EffectiveFenceCall asCall(EffectiveCluster cluster, ConfigElement device, EffectiveNode victim) {

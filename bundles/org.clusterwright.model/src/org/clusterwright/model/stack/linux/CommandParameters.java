@@ -20,7 +20,9 @@ public final class CommandParameters {
 	private static final Pattern ARGUMENTS = Pattern.compile("(?:ssh|httpd|mysqld|named|nmbd|smbd|slapd|postmaster|catalina)-options|(?:hypervisor|migration)-uri");
 
 	private static final String INSTALLED = "/(?:(?:usr/)?s?bin|usr/lib(?:64|exec)?|usr/share|etc/(?:rc\\.d/)?init\\.d)/[A-Za-z0-9_.+/-]+";
-	private static final Pattern ORDINARY_PROGRAM = Pattern.compile("[A-Za-z0-9_-]+|" + INSTALLED);
+	/** DRBD's {@code file} is no script. */
+	private static final String DRBD_FILE = "/etc/drbd\\.conf|/etc/drbd\\.d/[\\w.-]+\\.(?:res|conf)";
+	private static final Pattern ORDINARY_PROGRAM = Pattern.compile("[A-Za-z0-9_-]+|" + DRBD_FILE + "|" + INSTALLED);
 	private static final Pattern ORDINARY_ARGUMENTS = Pattern.compile("(?:(?!/|\\S*(?i:command|\\+ext:))[A-Za-z0-9_.,:%=@+/-]++\\s*+|" + INSTALLED + "\\s*+)*+");
 	private static final Pattern TO_NOWHERE = Pattern.compile("(?:[12&]?>\\s*/dev/null|2>&1)");
 	private static final String PLAIN_ARGUMENTS = "(?:\\s+[A-Za-z0-9_.,:%=@+/-]+)*+";

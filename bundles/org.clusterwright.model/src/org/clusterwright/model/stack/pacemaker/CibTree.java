@@ -3,6 +3,7 @@ package org.clusterwright.model.stack.pacemaker;
 import java.util.List;
 import java.util.Optional;
 
+import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.config.Overrides;
@@ -53,6 +54,11 @@ public final class CibTree {
 		ConfigElement tree = derived(cluster);
 		Overrides.apply(ConfigFile.CIB, cluster.design(), tree);
 		return tree;
+	}
+
+	/** The same, shared by all who only read it. */
+	public static CibView view(EffectiveCluster cluster) {
+		return cluster.theme(CibView.class, () -> new CibView(of(cluster)));
 	}
 
 	/** The same without the design's {@code configure} block. */

@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
@@ -45,7 +47,13 @@ final class DaemonPorts {
 	/** knet counts up from the port of link 0; the old transports also send from the port below. */
 	private static Effective<PortRange> corosync(EffectiveCluster cluster, int link) {
 		int below = new Totem(cluster).isKnet() ? 0 : 1;
-		return cluster.quorum().port().map(p -> new PortRange(p.intValue() + link - below, p.intValue() + link));
+		return configuredPort(cluster, link).orElseGet(() -> cluster.quorum().port().map(p -> p.intValue() + link)).map(p -> new PortRange(p - below, p));
+	}
+
+	private static Optional<Effective<Integer>> configuredPort(EffectiveCluster cluster, int link) {
+		return ConfigFile.COROSYNC.block(cluster.design()).flatMap(b -> CorosyncTree.of(cluster).child("totem")).stream().flatMap(t -> t.children("interface").stream())
+				.filter(i -> i.value("linknumber").or(() -> i.value("ringnumber")).orElse("0").equals(String.valueOf(link))).map(i -> i.attributes().get("mcastport"))
+				.filter(p -> p != null && p.value().matches("[1-9][0-9]{1,4}") && ValueType.PORTS.accepts(p.value())).map(p -> p.map(Integer::valueOf)).findFirst();
 	}
 
 	private static void open(EffectiveCluster cluster, String purpose, Protocol protocol, int port, Stream<EffectiveNetwork> networks, List<Opening> found) {

@@ -63,6 +63,8 @@ record GuestResource(CibDraft cib, EffectiveService service) {
 
 	private Effective<String> migratesLive() {
 		boolean possible = canMigrate(cib.cluster, service);
+		Parameter.options(service.design()).stream().filter(o -> !possible && o.key().equals("allow-migrate") && o.value().value().matches("true|yes|on|1"))
+				.forEach(o -> cib.report(Code.UNSAFE_PROPERTY, o.value().origin(), "allow-migrate true", "every move fails: the guest's disks are active on one node only"));
 		Optional<Effective<String>> written = Settings.text(service.design(), "migrate");
 		if (written.filter(w -> w.value().equals("restart")).isPresent()) {
 			return written.get().map(w -> "false");

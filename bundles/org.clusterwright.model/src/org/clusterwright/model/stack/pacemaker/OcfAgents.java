@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.DataLines;
@@ -58,6 +59,11 @@ public final class OcfAgents implements ResourceAgents {
 	/** How a resource type runs on the cluster's distribution. */
 	public static Optional<ResourceType> type(EffectiveCluster cluster, String type) {
 		return Optional.ofNullable(on(cluster.stack().name()).types.get(type));
+	}
+
+	/** The parameters of each agent that has a resource type, without those that are named like a keyword. A required one ends in {@code !}. */
+	public static Map<String, List<String>> parameters() {
+		return words("ocf-agents.txt").collect(Collectors.toMap(List::getFirst, w -> w.subList(5, w.size())));
 	}
 
 	@Override

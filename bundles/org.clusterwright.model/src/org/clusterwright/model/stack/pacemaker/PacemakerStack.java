@@ -178,8 +178,8 @@ public final class PacemakerStack implements Stack {
 
 	@Override
 	public boolean hasConfiguredFencing(EffectiveCluster cluster, EffectiveNode node) {
-		return ConfigFile.CIB.block(cluster.design()).isPresent()
-				&& cluster.theme(CibView.class, () -> new CibView(CibTree.of(cluster))).fencing(node.uname().value()).stream().flatMap(List::stream)
+		return Sbd.fencesWithoutDevice(cluster) || ConfigFile.CIB.block(cluster.design()).isPresent()
+				&& CibTree.view(cluster).fencing(node.uname().value()).stream().flatMap(List::stream)
 						.anyMatch(device -> device.origin().element() instanceof ConfigEntry && !CibView.agent(device).endsWith("fence_kdump"));
 	}
 }

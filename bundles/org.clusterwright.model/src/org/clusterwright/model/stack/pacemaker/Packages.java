@@ -49,7 +49,13 @@ final class Packages {
 			add("fence devices", HIGH_AVAILABILITY, el9, el9.startsWith("fence-agents-") ? "fence-agents" : el9);
 			// What the agents run, but do not depend on.
 			String tool = el9.endsWith("ipmilan") ? "ipmitool" : agent.matches("apc|wti") ? "telnet" : "";
+			if (agent.equals("kdump")) {
+				add("crash dumps", BASE, "kexec-tools", "kdump-tools");
+			}
 			add("fence devices", BASE, tool, agent.endsWith("snmp") ? "snmp" : tool);
+		}
+		if (Sbd.isUsed(cluster)) {
+			add("fencing by watchdog", HIGH_AVAILABILITY, "sbd", "sbd");
 		}
 		QuorumDevice.of(cluster).ifPresent(d -> add("the quorum device", HIGH_AVAILABILITY, "corosync-qdevice", "corosync-qdevice"));
 	}

@@ -62,7 +62,9 @@ final class Primitives {
 
 	/** Whether it runs on every node anyway: as a storage clone or, for libvirt, from boot. */
 	boolean isInfrastructure(EffectiveResource resource) {
-		return resource.type().equals("drbd") || resource.type().equals("clusterfs") || initScript(cluster.services().definition(resource))
+		EffectiveResource defined = cluster.services().definition(resource);
+		Optional<String> unit = Optional.of(defined).filter(d -> d.type().equals("systemd")).map(d -> text(d, "unit").orElse(d.name().value()).replaceFirst("\\.service$", ""));
+		return resource.type().equals("drbd") || resource.type().equals("clusterfs") || unit.filter(STORAGE_DAEMONS::contains).isPresent() || initScript(defined)
 				.filter(s -> STORAGE_DAEMONS.contains(s) || s.equals("libvirtd") && !cluster.guests().all().isEmpty()).isPresent();
 	}
 

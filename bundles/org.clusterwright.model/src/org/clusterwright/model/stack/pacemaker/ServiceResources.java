@@ -115,7 +115,8 @@ final class ServiceResources {
 			Policy policy = new Policy(cib, service, racesStorage(service));
 			String id = write(unit, policy);
 			unit.services().forEach(s -> ids.put(s.id(), id));
-			needs.forEach(n -> cib.require(id, List.of(n), Origin.derived(service.design(), "it needs the storage that it lies on")));
+			boolean migrates = service.isVm() && GuestResource.canMigrate(cluster, service);
+			needs.forEach(n -> cib.require(id, List.of(migrates ? storage.forMigration(n) : n), Origin.derived(service.design(), "it needs the storage that it lies on")));
 			if (!unit.isClone()) {
 				policies.put(id, policy);
 			}

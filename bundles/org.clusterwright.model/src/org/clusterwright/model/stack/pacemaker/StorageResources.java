@@ -31,6 +31,7 @@ final class StorageResources {
 	private static final Timing DLM = new Timing("90s", "100s", "30s", "20s");
 	private static final Timing LVM = new Timing("90s", "90s", "30s", "90s");
 	private static final Timing MOUNT = new Timing("60s", "60s", "20s", "40s");
+	private static final Timing MARKER = new Timing("20s", "20s", "60s", "20s");
 	/** A node whose locking has failed blocks the others until it is fenced. */
 	private static final Map<String, String> FENCE = Map.of("on-fail", "fence");
 
@@ -72,6 +73,22 @@ final class StorageResources {
 
 	Optional<Need> replica(String name) {
 		return Optional.ofNullable(replicas.get(name));
+	}
+
+	/**
+	 * What a guest that migrates live waits for instead of a promotion. Ordered directly after one, it would be shut down rather than migrated whenever its node
+	 * is demoted, as on standby. With a third node that happens anyway, since the next promotion is part of the same transition.
+	 */
+	Need forMigration(Need need) {
+		return cluster.replication().resources().stream().filter(r -> replica(r.name().value()).equals(Optional.of(need)) && r.hosts().size() == 2).findFirst()
+				.map(resource -> {
+					Origin origin = Origin.derived(resource.design(), "it runs where DRBD is primary, so that standby migrates the guest instead of restarting it");
+					Effective<String> id = cib.id("primary-" + resource.name().value(), origin);
+					ConfigElement clone = cib.cloneOn(cluster.volumes().nodesOf(resource.design()), id.value(), origin, new NameValues(origin));
+					primitive(clone, id, "ocf:pacemaker:Dummy", new NameValues(origin), Operation.usual(resource.design(), MARKER, List.of(), Map.of()));
+					cib.require(clone.id(), List.of(need), origin);
+					return new Need(clone.id(), false);
+				}).orElse(need);
 	}
 
 	/** The clone that has taken the place of a clusterfs resource. */

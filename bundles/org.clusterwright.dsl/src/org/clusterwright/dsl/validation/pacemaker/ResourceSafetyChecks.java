@@ -1,0 +1,143 @@
+package org.clusterwright.dsl.validation.pacemaker;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.clusterwright.dsl.validation.DslChecks;
+import org.clusterwright.dsl.validation.ForStack;
+import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.config.CibView;
+import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.config.ConfigFile;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.Configure;
+import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveResource;
+import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.Parameter;
+import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.eclipse.xtext.validation.Check;
+
+/** Resources that would lose or corrupt data. Most rules read the finished CIB, so it does not matter whether a statement, an option or an override is to blame. */
+@ForStack({StackName.EL9, StackName.DEBIAN12})
+public class ResourceSafetyChecks extends DslChecks {
+	private static final String TRUE = "(?i)true|y(es)?|on|1";
+	private static final String FALSE = "(?i)false|no?|off|0";
+	private static final String DRBD = "ocf:linbit:drbd";
+	private static final Set<String> WITH_DATA = Set.of("ocf:heartbeat:VirtualDomain", "ocf:heartbeat:Filesystem", "ocf:heartbeat:LVM-activate", DRBD);
+	private static final List<String> DATA_PATHS = List.of("directory", "nfs-shared-infodir", "pgdata", "datadir");
+
+	@Check
+	public void resourcesWaitForFencing(Cluster cluster) {
+		CibView cib = CibTree.view(effective(cluster));
+		Stream<Map<String, Effective<String>>> guarded = cib.resources().stream().filter(r -> r.all().map(CibView::agent).anyMatch(WITH_DATA::contains)).map(CibView::meta);
+		Stream.concat(Stream.of(cib.settings("rsc_defaults")), guarded)
+				.forEach(meta -> refuse(meta, "requires", "nothing|quorum", "a resource starts elsewhere before its lost node is fenced"));
+		String ignored = "a resource that failed to stop is started a second time";
+		refuse(cib.settings("op_defaults"), "on-fail", "ignore", ignored);
+		cib.resources().stream().flatMap(r -> r.children("operations").stream()).flatMap(o -> o.children().stream()).filter(op -> op.value("name").equals(Optional.of("stop")))
+				.forEach(op -> refuse(op.attributes(), "on-fail", "ignore", ignored));
+		refuse(cib.settings("crm_config"), "maintenance-mode", TRUE, "nothing starts or fails over");
+		if (ConfigFile.CIB.block(cluster).isEmpty()) {
+			refuse(cib.settings("crm_config"), "symmetric-cluster", FALSE, "storage and fence devices have nowhere to run");
+		}
+	}
+
+	private void refuse(Map<String, Effective<String>> values, String name, String unsafe, String consequence) {
+		Optional.ofNullable(values.get(name)).filter(v -> v.value().matches(unsafe))
+				.ifPresent(v -> reportOrigin(Code.UNSAFE_PROPERTY, v.origin(), name + " " + v.value(), consequence));
+	}
+
+	@Check
+	public void drbdIsManagedAsConfigured(Cluster cluster) {
+		EffectiveCluster effective = effective(cluster);
+		for (ConfigElement clone : CibTree.view(effective).section("resources")) {
+			clone.children("primitive").stream().filter(p -> CibView.agent(p).equals(DRBD)).forEach(drbd -> {
+				refuse(CibView.meta(clone), "notify", FALSE, "DRBD's agent refuses to start");
+				if (effective.replication().resources().stream()
+						.anyMatch(r -> CibView.parameter(drbd, "drbd_resource").equals(Optional.of(r.name().value())) && !effective.replication().isDualPrimary(r))) {
+					Stream.of("promoted-max", "master-max")
+							.forEach(name -> refuse(CibView.meta(clone), name, "[2-9]", "Pacemaker promotes a second node, which DRBD refuses without dual-primary"));
+				}
+			});
+		}
+	}
+
+	@Check
+	public void primariesAreWatched(Cluster cluster) {
+		for (ConfigElement resource : CibTree.view(effective(cluster)).section("resources")) {
+			boolean promotable = resource.tag().equals("master") || Optional.ofNullable(CibView.meta(resource).get("promotable")).filter(p -> p.value().matches(TRUE)).isPresent();
+			if (promotable && resource.all().noneMatch(e -> e.tag().equals("op") && e.value("role").filter(r -> r.matches("Promoted|Master")).isPresent())) {
+				reportOrigin(Code.PRIMARY_UNWATCHED, resource.origin(), resource.id());
+			}
+		}
+	}
+
+	@Check
+	public void constraintsAreKept(Configure block) {
+		if (!ConfigFile.of(block).equals(Optional.of(ConfigFile.CIB))) {
+			return;
+		}
+		CibView actual = CibTree.view(effective(block));
+		Set<String> resources = actual.resources().stream().map(ConfigElement::id).collect(Collectors.toSet());
+		Set<String> constraints = actual.section("constraints").stream().map(ConfigElement::id).collect(Collectors.toSet());
+		for (ConfigElement lost : new CibView(CibTree.derived(effective(block))).section("constraints")) {
+			Set<String> tied = subjects(lost);
+			if (!constraints.contains(lost.id()) && tied.size() == 2 && resources.containsAll(tied)
+					&& actual.section("constraints").stream().noneMatch(c -> c.tag().equals(lost.tag()) && subjects(c).containsAll(tied))) {
+				report(Code.UNSAFE_PROPERTY, block, Literals.NAMED__NAME, "without " + lost.id(), "a resource can start where or before what it needs is running");
+			}
+		}
+		actual.section("constraints").stream().filter(c -> c.id().matches("(?:cli-(?:ban|prefer)|drbd-fence-by-handler)-.*")).forEach(c -> reportOrigin(
+				Code.CONSTRAINT_LEFT_OVER, c.origin(), c.id(), c.id().startsWith("cli-") ? "moving a resource by hand" : "an interruption of DRBD's replication"));
+	}
+
+	private static Set<String> subjects(ConfigElement constraint) {
+		return constraint.all().flatMap(e -> (e.tag().equals("resource_ref") ? Stream.of("id") : Stream.of("first", "then", "rsc", "with-rsc")).flatMap(a -> e.value(a).stream()))
+				.collect(Collectors.toSet());
+	}
+
+	@Check
+	public void devicesAndExportsAreDistinct(Cluster cluster) {
+		Map<String, String> mounts = new HashMap<>();
+		for (ConfigElement resource : CibTree.view(effective(cluster)).resources()) {
+			Map<String, Effective<String>> parameters = CibView.parameters(resource);
+			Effective<String> device = parameters.get("device");
+			if (CibView.agent(resource).endsWith(":Filesystem") && device != null && device.value().startsWith("/dev/drbd")) {
+				Optional.ofNullable(mounts.putIfAbsent(device.value(), resource.id())).ifPresent(
+						other -> reportOrigin(Code.UNSAFE_PROPERTY, device.origin(), "device " + device.value(), "'" + resource.id() + "' mounts what '" + other + "' has mounted"));
+			}
+			Map<String, String> exports = new HashMap<>();
+			resource.children("primitive").stream().filter(p -> CibView.agent(p).endsWith(":exportfs")).map(CibView::parameters)
+					.filter(p -> p.containsKey("fsid") && p.containsKey("directory"))
+					.filter(p -> !exports.computeIfAbsent(p.get("fsid").value(), id -> p.get("directory").value()).equals(p.get("directory").value()))
+					.forEach(p -> refuse(p, "fsid", ".*", "clients of this export see " + exports.get(p.get("fsid").value()) + ", which has the same one"));
+		}
+	}
+
+	@Check
+	public void dataMovesWithItsService(Cluster cluster) {
+		EffectiveCluster effective = effective(cluster);
+		for (EffectiveService service : effective.services().all()) {
+			List<EffectiveResource> resources = service.all().stream().map(effective.services()::definition).toList();
+			List<String> own = resources.stream().flatMap(r -> r.parameter("mountpoint").stream()).map(p -> p.value().value()).toList();
+			// A service that mounts nothing gets its data in a way that the design does not show.
+			if (!own.isEmpty() && service.nodes().size() > 1) {
+				List<String> mounts = Stream.concat(own.stream(), effective.volumes().all().stream().filter(v -> v.gfs2().isPresent()).flatMap(v -> v.mount().stream())
+						.map(m -> m.point().value())).map(m -> m.replaceFirst("/*$", "/")).toList();
+				resources.stream().filter(r -> r.parameter("fsid").filter(id -> id.value().value().matches("0|root")).isEmpty())
+						.flatMap(r -> DATA_PATHS.stream().flatMap(key -> r.parameter(key).stream())).map(Parameter::value)
+						.filter(path -> mounts.stream().noneMatch((path.value() + "/")::startsWith))
+						.forEach(path -> reportOrigin(Code.DATA_STAYS_BEHIND, path.origin(), path.value(), service.name().value()));
+			}
+		}
+	}
+}
