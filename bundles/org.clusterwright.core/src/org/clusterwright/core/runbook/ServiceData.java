@@ -11,9 +11,11 @@ import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.lvm.SoleUse;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.ServiceFileSystem;
 
@@ -71,7 +73,8 @@ public final class ServiceData {
 					begin();
 					startDrbd();
 				}
-				fill(service, device.get(), point.get(), text(fs, "fstype").orElse("ext4"));
+				fill(service, device.get(), point.get(), text(fs, "fstype")
+						.or(() -> site.cluster().volumes().at(device.get()).flatMap(EffectiveVolume::fileSystem).map(Effective::value)).orElse("ext4"));
 			}
 		}
 	}
@@ -103,7 +106,10 @@ public final class ServiceData {
 		service.all().stream().filter(r -> r.type().equals("exportfs")).flatMap(r -> text(site.cluster().services().definition(r), "directory").stream())
 				.filter(d -> d.startsWith(point + "/")).distinct().forEach(d -> lines.add("mkdir -p " + ShellWords.quote(d)));
 		mysqlData(service, programs, point).ifPresent(data -> lines.add("mysql_install_db --user=mysql --datadir=" + ShellWords.quote(data)));
-		EffectiveNode node = Placement.nodes(site, service).stream().findFirst().orElse(site.first());
+		// A group with a system ID belongs to the node that created it until the service takes it over.
+		EffectiveNode node = site.cluster().volumes().at(device).flatMap(site.cluster().volumes()::groupOf)
+				.filter(g -> site.cluster().lvmConfiguration().failsOver(g) && !site.cluster().lvmConfiguration().isTagged(g)).map(g -> g.nodes().getFirst())
+				.or(() -> Placement.nodes(site, service).stream().findFirst()).orElse(site.first());
 		out.run("For " + RichText.value(site.manual().id(site, service)) + ", on " + RunbookCluster.code(node) + ":", RunbookCluster.lines(lines));
 		List<String> after = new ArrayList<>(List.of("umount " + ShellWords.quote(point)));
 		exclusive.ifPresent(v -> after.add("lvchange -an " + v));
@@ -150,6 +156,13 @@ public final class ServiceData {
 		if (!files.isEmpty() && site.nodes().size() > 1) {
 			out.text("Configuration files are not shared. Keep " + RunbookCluster.listed(files.stream().map(RichText::value).toList()) + " the same on " + site.all()
 					+ ". A file under `/etc` can be part of the design: `raw PATH at file`.");
+		}
+		List<String> programs = site.cluster().servicePrograms().all().stream().map(u -> u.program().script()).toList();
+		if (programs.stream().anyMatch(p -> p.startsWith("postgresql"))) {
+			out.note("PostgreSQL starts out listening on localhost only. Clients need `listen_addresses = '*'` in `postgresql.conf`, and a line in `pg_hba.conf`.");
+		}
+		if (programs.contains("mariadb")) {
+			out.note("Check that MariaDB's `bind-address` does not limit it to localhost.");
 		}
 		if (samba && site.nodes().size() > 1) {
 			out.note("Samba keeps accounts and its identity on each node. To make them fail over, set `netbios name` in `smb.conf`, "

@@ -123,7 +123,8 @@ public final class Storage {
 		if (hidden.size() == groups.size()) {
 			return;
 		}
-		out.run(site.onAll(), "pvs\nvgs\nlvs");
+		out.run(site.onAll(), groups.stream().anyMatch(g -> site.cluster().lvmConfiguration().failsOver(g) && !site.cluster().lvmConfiguration().isTagged(g))
+				? "pvs --foreign\nvgs --foreign\nlvs --foreign" : "pvs\nvgs\nlvs");
 		if (SharedDisks.isMultipath(site)) {
 			out.text("`pvs` must list the multipath devices, not their single paths, and must not report a `duplicate PV`. Otherwise set a `filter` in the design's `lvm` section that rejects the paths.");
 		}

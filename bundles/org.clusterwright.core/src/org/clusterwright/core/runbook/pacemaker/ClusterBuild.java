@@ -20,6 +20,7 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Quorum;
 import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
+import org.clusterwright.model.stack.pacemaker.Sbd;
 
 /** From an installed operating system to a cluster that has quorum and fencing, but no services yet. */
 record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux system) {
@@ -63,6 +64,31 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 		sections.keys();
 		QuorumDevice.of(site.cluster()).flatMap(QuorumDevice::host).ifPresent(this::qnetd);
 		SharedDisks.write(site, out);
+		if (Sbd.isUsed(site.cluster())) {
+			sbd();
+		}
+		if (site.cluster().fencing().devices().stream().anyMatch(d -> d.agent().value().equals("fence_kdump"))) {
+			kdump();
+		}
+	}
+
+	private void sbd() {
+		String devices = Sbd.devices(site.cluster()).stream().map(d -> " device=" + quote(d)).collect(Collectors.joining());
+		out.section("SBD");
+		out.text("With SBD, a node resets itself through its watchdog. Use a hardware watchdog: `softdog` does not fire when the kernel hangs.");
+		out.run(site.onAll(), "pcs stonith sbd watchdog list");
+		if (!devices.isEmpty()) {
+			out.warn("This overwrites the start of the SBD disks.");
+			out.run("Once, on " + code(site.first()) + ":", "pcs stonith sbd device setup" + devices);
+		}
+		out.run("Before the cluster starts, once on " + code(site.first()) + ":", "pcs stonith sbd enable watchdog=/dev/watchdog" + devices + "\npcs stonith sbd status");
+		out.check(site.boxes(), "SBD is installed and enabled");
+	}
+
+	private void kdump() {
+		out.section("Crash dumps");
+		out.text("`fence_kdump` only listens. It succeeds if the crash kernel of the lost node runs `fence_kdump_send`; otherwise the next method follows after a minute.");
+		out.text("Enable kdump on " + site.all() + ", and have it notify the other nodes. With kexec-tools, list them after `fence_kdump_nodes` in `/etc/kdump.conf`, then restart `kdump`.");
 	}
 
 	private String hosts() {

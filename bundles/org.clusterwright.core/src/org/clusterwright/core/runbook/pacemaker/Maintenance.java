@@ -13,6 +13,7 @@ import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.core.runbook.Growth;
 import org.clusterwright.core.runbook.Headings;
+import org.clusterwright.core.runbook.Placement;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.SharedDisks;
 import org.clusterwright.formats.Procedure;
@@ -40,11 +41,21 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 		out.text("Take out one node at a time, and only while the cluster is healthy."
 				+ (site.hasDrbd() ? " Every DRBD disk must be `UpToDate`; otherwise this node may have the only good copy." : ""));
 		out.run("On the node:", "pcs status" + (site.hasDrbd() ? "\ndrbdadm status" : ""));
+		site.nodes().forEach(this::migrateFirst);
 		out.run("Move everything off it, check the result, and stop the cluster there:", "pcs node standby --wait\npcs status\npcs cluster stop");
 		out.text("The node will not be fenced now. You can reboot it, switch it off and unplug it.");
 		if (Troubleshooting.waitsForAll(site)) {
 			out.warn("Do not restart the rest of the cluster in the meantime: it would wait for this node before starting anything.");
 		}
+	}
+
+	/** Standby would promote DRBD on a third node at the same time, and Pacemaker does not migrate a guest across a promotion. */
+	private void migrateFirst(EffectiveNode node) {
+		List<String> moves = resources.movable(node).stream().filter(s -> Placement.guest(site, s).stream().flatMap(g -> g.replicas().stream())
+				.anyMatch(r -> r.hosts().size() > 2 && site.cluster().replication().isDualPrimary(r)))
+				.map(s -> "pcs resource move-with-constraint " + resources.id(s) + " " + quote(Placement.nodes(site, s).get(1).uname().value()) + " --wait\npcs resource clear " + resources.id(s))
+				.toList();
+		out.run("Standby restarts guests; only a move to the other node where their DRBD is `Promoted` is live. To take out " + code(node) + ", first run on any node:", lines(moves));
 	}
 
 	private void bringBack() {
