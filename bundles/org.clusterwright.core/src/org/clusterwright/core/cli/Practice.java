@@ -87,7 +87,7 @@ final class Practice implements Verb {
 		switch (action) {
 			case "status" -> printer.status(arguments.has("--json"));
 			case "wait" -> {
-				boolean settled = cluster.awaitSettled(WAIT);
+				boolean settled = cluster.awaitRecovery(WAIT);
 				printer.status(false);
 				if (!settled) {
 					streams.complain("the cluster did not settle within " + WAIT.toMinutes() + " minutes");

@@ -11,12 +11,14 @@ import org.clusterwright.core.practice.PracticeCluster.Result;
 import org.clusterwright.core.practice.PracticeState.Power;
 import org.clusterwright.formats.xml.XmlParser;
 import org.clusterwright.formats.xml.XmlTree.Element;
+import org.clusterwright.model.effective.Failover;
 
 /** Takes freshly booted nodes to a working cluster, as an administrator would: wait for quorum, load the CIB, wait for the resources. */
 final class ClusterStart {
 	private static final Duration PATIENCE = Duration.ofSeconds(120);
 	private static final Duration QUERY = Duration.ofSeconds(20);
 	private static final long POLL_MILLIS = 400;
+	private static final long SLACK_MILLIS = 2000;
 
 	private final PracticeCluster cluster;
 
@@ -48,6 +50,14 @@ final class ClusterStart {
 			status(node).stream().flatMap(s -> children(s, "failures")).limit(10).map(ClusterStart::sentence).forEach(troubles::add);
 		}
 		return troubles;
+	}
+
+	/** A pulled cable changes nothing until corosync misses its token. */
+	void awaitNotice() throws IOException {
+		Failover failover = cluster.plan().cluster().failover();
+		long broken = cluster.journal().stream().filter(e -> e.kind() == Event.Kind.FAILED).mapToLong(Event::millis).max().orElse(0);
+		long left = broken + failover.token().millis() + failover.consensus().millis() + SLACK_MILLIS - System.currentTimeMillis();
+		sleep(Math.clamp(left, 0, PATIENCE.toMillis()));
 	}
 
 	boolean awaitSettled(Duration patience) throws IOException {
@@ -120,11 +130,15 @@ final class ClusterStart {
 
 	/** False when the time is up. */
 	private static boolean pause(long deadline) throws IOException {
+		sleep(POLL_MILLIS);
+		return System.nanoTime() - deadline < 0;
+	}
+
+	private static void sleep(long millis) throws IOException {
 		try {
-			Thread.sleep(POLL_MILLIS);
+			Thread.sleep(millis);
 		} catch (InterruptedException e) {
 			throw Script.cancelled();
 		}
-		return System.nanoTime() - deadline < 0;
 	}
 }

@@ -54,7 +54,8 @@ record LabDirectory(Path path) {
 		try (Stream<Path> paths = Files.list(parent())) {
 			for (LabDirectory lab : paths.sorted().map(LabDirectory::new).toList()) {
 				if (lab.isAbandoned()) {
-					lab.remove();
+					// Another process may be doing the same, and one that cannot be removed is in nobody's way.
+					lab.tryToRemove();
 				} else {
 					alive.add(lab);
 				}
@@ -114,14 +115,14 @@ record LabDirectory(Path path) {
 
 	/** Ends whatever runs and removes the rest. An interrupt does not keep it from finishing. */
 	void remove() throws IOException {
-		if (Files.exists(path.resolve("host/down.sh"))) {
-			String complaint = start("down.sh", List.of()).finish();
-			if (Files.exists(path)) {
-				throw new PracticeException("the practice cluster in " + path + " could not be removed: " + complaint.strip());
-			}
-		} else {
-			new Script(List.of("rm", "-rf", "--", path.toString())).finish();
+		String complaint = tryToRemove();
+		if (Files.exists(path) && !complaint.isBlank()) {
+			throw new PracticeException("the practice cluster in " + path + " could not be removed: " + complaint.strip());
 		}
+	}
+
+	private String tryToRemove() throws IOException {
+		return (Files.exists(path.resolve("host/down.sh")) ? start("down.sh", List.of()) : new Script(List.of("rm", "-rf", "--", path.toString()))).finish();
 	}
 
 	private boolean isAbandoned() {

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 import org.clusterwright.core.files.Sha256;
 
@@ -13,6 +14,8 @@ import org.clusterwright.core.files.Sha256;
 record NodeImage(Path file) {
 	/** Each of about 320 packages is downloaded, unpacked and set up. */
 	private static final int EXPECTED_STEPS = 3 * 320;
+	private static final Pattern STEP = Pattern.compile("Get:|Unpacking |Setting up ");
+	private static final String BUILDING = "Building the nodes' image, only this once (130 MB from Debian)";
 
 	static NodeImage ofUser() throws IOException {
 		Optional<Path> given = variable("CLUSTERWRIGHT_PRACTICE_IMAGE");
@@ -35,14 +38,13 @@ record NodeImage(Path file) {
 	/** If another process is building it, this waits for that one. */
 	void build(LabDirectory lab, Progress progress) throws IOException {
 		Files.createDirectories(file.getParent());
-		progress.report("Building the nodes' image, only this once (130 MB from Debian)", 0);
+		progress.report(BUILDING, 0);
 		Script script = lab.start("image.sh", List.of(file.toString()));
 		try {
 			int steps = 0;
 			for (Optional<String> line = script.nextLine(); line.isPresent(); line = script.nextLine()) {
-				Optional<String> step = line.flatMap(NodeImage::step);
-				if (step.isPresent()) {
-					progress.report("Building the nodes' image: " + step.get(), Math.min(100, 100 * ++steps / EXPECTED_STEPS));
+				if (STEP.matcher(line.get()).lookingAt()) {
+					progress.report(BUILDING, Math.min(100, 100 * ++steps / EXPECTED_STEPS));
 				}
 			}
 		} finally {
@@ -51,13 +53,5 @@ record NodeImage(Path file) {
 		if (!exists()) {
 			throw new PracticeException("the nodes' image could not be built. It needs a Debian mirror; set CLUSTERWRIGHT_MIRROR to use another one.\n" + script.lastLines());
 		}
-	}
-
-	private static Optional<String> step(String line) {
-		return Optional.ofNullable(switch (line.split("[ :]", 2)[0]) {
-			case "Get" -> "downloading packages";
-			case "Unpacking", "Setting" -> "installing packages";
-			default -> null;
-		});
 	}
 }

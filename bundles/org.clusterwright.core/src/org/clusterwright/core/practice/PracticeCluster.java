@@ -286,6 +286,12 @@ public final class PracticeCluster implements AutoCloseable {
 		return new ClusterStart(this).awaitSettled(patience);
 	}
 
+	/** As {@link #awaitSettled}, after giving the nodes time to notice the last failure. */
+	public boolean awaitRecovery(Duration patience) throws IOException {
+		new ClusterStart(this).awaitNotice();
+		return awaitSettled(patience);
+	}
+
 	/** Lets it run until somebody calls {@link #down}. */
 	public synchronized void keep() throws IOException {
 		if (lifeline != null) {

@@ -89,7 +89,7 @@ public final class PracticePlan {
 			return Optional.of("a practice cluster has at most " + MOST_NETWORKS + " networks");
 		}
 		return runs(cluster.stack()) ? Optional.empty()
-				: Optional.of("the daemons of " + cluster.stack().name() + " need a kernel of their own time and cannot run here; practice the design on "
+				: Optional.of("the daemons of " + cluster.stack().name() + " cannot run on a current kernel; practice the design on "
 						+ stacks().stream().map(StackName::toString).collect(Collectors.joining(" or ")) + " instead");
 	}
 

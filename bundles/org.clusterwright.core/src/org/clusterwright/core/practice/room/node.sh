@@ -1,19 +1,20 @@
 #!/bin/bash
 # node.sh DIRECTORY HOST_NAME TARGET: process 1 of a node, in namespaces of its own. It leaves the room's file system and becomes systemd.
-# It prints a line when nothing of the room is left in sight; all other output goes to the console, which is standard error.
+# It prints a line when it is on the node's disk; all other output goes to the console, which is standard error.
 set -eu
 node=$1
-cd "$node/root"
 
-mount --bind . .
-cd "$node/root"
+# The disk may hold anything after the first boot, so it is not touched until the room is out of sight. The read-only image serves as an initramfs.
+mount --bind /run/image /run/image
+cd /run/image
+mount --bind "$node/root" mnt
 mount -t proc proc proc
 mount -t sysfs -o ro sysfs sys
 mount -t cgroup2 cgroup2 sys/fs/cgroup
 mount -t tmpfs -o mode=755,size=1m tmpfs dev
 mount -t tmpfs -o mode=755,size=64m tmpfs run
 mount -t tmpfs -o mode=1777,size=64m tmpfs tmp
-mkdir -p dev/{pts,shm} run/{sshd,resource-agents,stand-in}
+mkdir dev/{pts,shm} run/{sshd,resource-agents,stand-in,initramfs}
 mount -t devpts -o newinstance,ptmxmode=666,mode=620,gid=5 devpts dev/pts
 mount -t tmpfs -o mode=1777,size=256m tmpfs dev/shm
 ln -s pts/ptmx dev/ptmx
@@ -24,17 +25,24 @@ for device in null zero full random urandom tty; do
 done
 touch run/stand-in.socket
 mount --bind "$node/stand-in.socket" run/stand-in.socket
-hostname "$2"
 # Pacemaker slows down to one action at a time when the load is high, and the host's load is not the node's.
 echo '0.00 0.00 0.00 1/100 1' > run/loadavg
 mount --bind run/loadavg proc/loadavg
-
+hostname "$2"
 exec < "$node/files.tar"
 pivot_root . .
 umount --lazy .
+
+for directory in proc sys dev run tmp; do
+  mount --rbind /$directory /mnt/$directory
+done
+cd /mnt
+pivot_root . run/initramfs
 cd /
 echo inside
 exec >&2
+umount --lazy /run/initramfs
+rmdir /run/initramfs
 
 # The design's files are unpacked only now, when no path or link in them can lead out of the node.
 if [ ! -d /etc/practice ]; then

@@ -35,4 +35,5 @@ hash -r
 umount --lazy .
 cd /
 mount -o remount,bind,ro /
+mount -o remount,bind,ro /run/image
 exec python3 -B /run/lab/room/room.py
