@@ -1,7 +1,10 @@
 package org.clusterwright.ui.diagram;
 
+import java.util.List;
 import java.util.Optional;
-import org.eclipse.emf.ecore.EObject;
+import org.clusterwright.core.whatif.PartBoxes;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.failure.Part;
 import org.eclipse.swt.widgets.Display;
 
 /** What is selected in the diagram that the user is in. */
@@ -9,9 +12,12 @@ public final class PictureSelection {
 	private PictureSelection() {
 	}
 
-	/** The element of the design that the selected box stands for. */
-	public static Optional<EObject> element() {
-		return Display.getCurrent().getFocusControl() instanceof DiagramCanvas canvas ? canvas.selected().stream().findFirst().flatMap(box -> box.element()) : Optional.empty();
+	/** What can fail at the selected box. {@code cluster} is the one that the diagram was drawn from. */
+	public static List<Part> parts(EffectiveCluster cluster) {
+		if (Display.getCurrent().getFocusControl() instanceof DiagramCanvas canvas && !canvas.selected().isEmpty()) {
+			return canvas.scene().map(scene -> new PartBoxes(scene).at(canvas.selected().getFirst(), cluster)).orElse(List.of());
+		}
+		return List.of();
 	}
 
 	/** The name of the node on which the selected thing is shown: what several nodes have is written once in the design, but stands at each of them in the diagram. */

@@ -3,6 +3,7 @@ import concurrent.futures
 import contextlib
 import os
 import pathlib
+import select
 import socket
 import subprocess
 import time
@@ -55,6 +56,7 @@ class Host:
 class Bmc(Host):
     """OpenIPMI's simulator, which calls chassis.sh for everything that has to do with power. It sits behind relay()."""
     SIMULATOR = ("127.0.0.1", 9001)
+    CLIENTS = 16
 
     def __init__(self, plan, room):
         super().__init__(plan)
@@ -74,16 +76,22 @@ class Bmc(Host):
         """Passes requests on to the simulator, noting who asks, except for one that it would leave unanswered."""
         outside = socket.socket(self.family, socket.SOCK_DGRAM)
         outside.bind((self.plan["address"], self.plan["listen"]))
+        # A socket toward the simulator for each recent client, so that a reply finds its way back however late it comes.
+        insides = {}
         while True:
-            with contextlib.suppress(OSError), socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as inside:
-                request, client = outside.recvfrom(2000)
-                self.asker = self.room.node_at(client[0])
-                reply = cipher_suites(request)
-                if not reply:
-                    inside.settimeout(1)
-                    inside.sendto(request, self.SIMULATOR)
-                    reply = inside.recv(2000)
-                outside.sendto(reply, client)
+            for ready in select.select([outside, *insides.values()], [], [])[0]:
+                with contextlib.suppress(OSError):
+                    packet, sender = ready.recvfrom(2000)
+                    if ready is not outside:
+                        outside.sendto(packet, next(client for client, inside in insides.items() if inside is ready))
+                    elif reply := cipher_suites(packet):
+                        outside.sendto(reply, sender)
+                    else:
+                        self.asker = self.room.node_at(sender[0])
+                        insides[sender] = insides.pop(sender, None) or socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+                        insides[sender].sendto(packet, self.SIMULATOR)
+            while len(insides) > self.CLIENTS:
+                insides.pop(next(iter(insides))).close()
 
     def chassis(self, connection):
         order = connection.makefile(errors="replace").readline(100).strip()

@@ -7,7 +7,6 @@ import java.util.Optional;
 import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.model.failure.Part;
-import org.clusterwright.model.failure.Parts;
 import org.clusterwright.remote.ui.practice.FaultMenu;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
@@ -38,10 +37,7 @@ public final class PracticeMenu extends CompoundContributionItem {
 		return page.getSelection() instanceof IStructuredSelection selection && selection.getFirstElement() instanceof LiveNode node ? Optional.of(node.name()) : PictureSelection.node();
 	}
 
-	/** What all nodes have is one element of the design; then the node that it was picked at counts. */
 	private static List<String> selectedParts(OpenDesign design) {
-		Optional<String> node = PictureSelection.node();
-		return design.session().flatMap(ClusterSession::lastReadable).flatMap(s -> s.effective()).flatMap(cluster -> PictureSelection.element().map(Parts.of(cluster)::at)).orElse(List.of())
-				.stream().filter(p -> p.node().isEmpty() || p.node().map(n -> n.name().value()).equals(node)).map(Part::name).toList();
+		return design.session().flatMap(ClusterSession::lastReadable).flatMap(s -> s.effective()).map(PictureSelection::parts).orElse(List.of()).stream().map(Part::name).toList();
 	}
 }
