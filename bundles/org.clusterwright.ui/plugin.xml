@@ -67,7 +67,8 @@
     <view id="org.clusterwright.ui.generated" name="%view.generated" icon="icons/generated.svg" category="org.clusterwright.ui.views" class="org.clusterwright.ui.preview.GeneratedView"/>
     <view id="org.clusterwright.ui.help" name="%view.help" icon="icons/help.svg" category="org.clusterwright.ui.views" class="org.clusterwright.ui.help.HelpView"/>
     <view id="org.clusterwright.ui.guide" name="%view.guide" icon="icons/step.svg" category="org.clusterwright.ui.views" class="org.clusterwright.ui.help.GuideView"/>
-    <view id="org.clusterwright.ui.diagram" name="%view.diagram" icon="icons/drbd.svg" category="org.clusterwright.ui.views" class="org.clusterwright.ui.diagram.DiagramView"/>
+    <view id="org.clusterwright.ui.diagram" name="%view.diagram" icon="icons/drbd.svg" category="org.clusterwright.ui.views" class="org.clusterwright.ui.diagram.DiagramView"
+        allowMultiple="true"/>
     <view id="org.clusterwright.ui.whatIf" name="%view.whatIf" icon="icons/what-if.svg" category="org.clusterwright.ui.views" class="org.clusterwright.ui.whatif.WhatIfView"/>
   </extension>
 

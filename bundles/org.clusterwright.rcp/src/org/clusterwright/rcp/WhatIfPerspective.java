@@ -13,14 +13,14 @@ public final class WhatIfPerspective implements IPerspectiveFactory {
 	public void createInitialLayout(IPageLayout layout) {
 		layout.setEditorAreaVisible(false);
 		String editors = layout.getEditorArea();
-		IFolderLayout failures = layout.createFolder("failures", IPageLayout.BOTTOM, 0.54f, editors);
+		IFolderLayout failures = layout.createFolder("failures", IPageLayout.BOTTOM, 0.58f, editors);
 		failures.addView(WhatIfView.ID);
 		failures.addPlaceholder(IPageLayout.ID_PROBLEM_VIEW);
 		failures.addPlaceholder(IPageLayout.ID_PROGRESS_VIEW);
 		IFolderLayout diagram = layout.createFolder("diagram", IPageLayout.RIGHT, 0.5f, editors);
-		diagram.addView(DiagramView.ID);
+		diagram.addView(DiagramView.ID + ":" + DiagramView.CABLING);
 		diagram.addPlaceholder(HelpView.ID);
-		for (String view : new String[] { WhatIfView.ID, DiagramView.ID, IPageLayout.ID_PROBLEM_VIEW, HelpView.ID, IPageLayout.ID_PROGRESS_VIEW }) {
+		for (String view : new String[] { WhatIfView.ID, IPageLayout.ID_PROBLEM_VIEW, HelpView.ID, IPageLayout.ID_PROGRESS_VIEW }) {
 			layout.addShowViewShortcut(view);
 		}
 	}

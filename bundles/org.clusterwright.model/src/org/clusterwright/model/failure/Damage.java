@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 import org.clusterwright.model.design.Nic;
+import org.clusterwright.model.effective.EffectiveBond;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNetwork;
@@ -42,12 +43,16 @@ final class Damage {
 			rack.disks().degraded(node).stream().filter(d -> rack.isRunning(node))
 					.forEach(d -> timeline.weaken(0, Topic.STORAGE, "RAID " + d + " of " + node.name().value() + " runs degraded", node.design()));
 		}
-		cluster.networks().all().forEach(n -> links(rack, n));
+		Map<String, List<EffectiveBond>> standby = new LinkedHashMap<>();
+		cluster.networks().all().forEach(n -> links(rack, n, standby));
+		standby.forEach((nodes, bonds) -> timeline.weaken(0, Topic.NETWORK, Phrases.listed(bonds.stream().map(b -> b.name().value())) + " of " + nodes
+				+ Phrases.verb(bonds.stream().distinct().toList(), "loses", "lose") + " a standby link", bonds.getFirst().block()));
 		wiring.switches().stream().filter(s -> !rack.isUp(s)).forEach(s -> Hazards.earlyBonds(cluster, s).forEach(bond -> timeline.unknown("When " + s.getName() + " comes back, "
 				+ bond.name().value() + " returns to it while it is still booting (updelay is shorter than boot-time), and may lose its network.")));
 	}
 
-	private void links(Rack rack, EffectiveNetwork network) {
+	/** Adds the bonds that only lose a standby link to {@code standby}, by the names of their nodes. */
+	private void links(Rack rack, EffectiveNetwork network, Map<String, List<EffectiveBond>> standby) {
 		String name = network.name().value();
 		tell(n -> rack.isRunning(n) && healthy.isAttached(n, network) && !rack.isAttached(n, network), nodes -> timeline.weaken(0, Topic.NETWORK,
 				Phrases.nodes(nodes) + Phrases.verb(nodes, "has", "have") + " no link to " + name + otherRing(rack, nodes, network), network.design()));
@@ -57,7 +62,7 @@ final class Damage {
 			Span monitor = new Span(wiring.bondFailover(network).orElse(0), "link monitor of " + bond.name().value(), Optional.of(bond.block()));
 			tell(hit.and(moves), nodes -> timeline.weaken(monitor.millis(), Topic.NETWORK, bond.name().value() + " of " + Phrases.nodes(nodes) + " switches to "
 					+ Phrases.listed(nodes.stream().flatMap(n -> rack.activeLinks(n, network).stream()).map(Nic::getName)), bond.block(), monitor));
-			tell(hit.and(moves.negate()), nodes -> timeline.weaken(0, Topic.NETWORK, bond.name().value() + " of " + Phrases.nodes(nodes) + " loses a standby link", bond.block()));
+			tell(hit.and(moves.negate()), nodes -> standby.computeIfAbsent(Phrases.nodes(nodes), k -> new ArrayList<>()).add(bond));
 			if (Hazards.isSlow(cluster, network) && cluster.nodes().stream().anyMatch(hit.and(moves))) {
 				timeline.unknown(bond.name().value() + " takes longer to switch than the token lives, so a node may be fenced meanwhile.");
 			}

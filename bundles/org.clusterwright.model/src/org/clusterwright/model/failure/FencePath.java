@@ -25,11 +25,14 @@ import org.clusterwright.model.values.Address;
  * @param node the node that it stops by itself, as a BMC does
  * @param supplies the power supplies that it switches
  * @param assumed whether the design does not say what it takes away, so that it is taken to be the victim
+ * @param useless whether it always fails
  */
 public record FencePath(EffectiveFenceCall call, String name, Optional<Plugged> device, Optional<Address> address, Optional<EffectiveNode> node, List<Psu> supplies,
 		boolean assumed, boolean useless) {
 	/** They wait for a crash dump or a person, and so do not fence a node that hangs or is cut off. */
 	private static final Set<String> PASSIVE = Set.of("fence_kdump", "fence_manual", "fence_ack_manual");
+	/** It succeeds and does nothing. */
+	private static final String PRETENDS = "fence_dummy";
 
 	private record Known(Map<FenceCall, FencePath> paths) {
 	}
@@ -48,6 +51,9 @@ public record FencePath(EffectiveFenceCall call, String name, Optional<Plugged> 
 		Optional<EffectiveNode> victim = Optional.of(call.victim());
 		if (call.device().filter(d -> !PASSIVE.contains(d.agent().value())).isEmpty()) {
 			return new FencePath(call, name, device, address, Optional.empty(), List.of(), false, true);
+		}
+		if (call.device().orElseThrow().agent().value().equals(PRETENDS)) {
+			return new FencePath(call, name, device, address, Optional.empty(), List.of(), false, false);
 		}
 		return switch (cluster.fenceTargets().of(call)) {
 			case FenceTarget.OfNode target -> new FencePath(call, name, device, address, Optional.of(target.node()), List.of(), false, false);

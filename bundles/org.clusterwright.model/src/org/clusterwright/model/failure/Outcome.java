@@ -98,12 +98,12 @@ record Outcome(EffectiveCluster cluster, Membership membership, Timeline timelin
 		Fate first = same.getFirst();
 		String where = first.kind() == Kind.TWICE ? Phrases.nodes(first.on()) : Phrases.nodes(same.stream().flatMap(f -> f.on().stream().limit(1)).toList());
 		String text = switch (first.kind()) {
-			case UNAFFECTED -> Phrases.verb(same, "stays", "stay") + " as before";
+			case UNAFFECTED -> first.on().isEmpty() ? Phrases.verb(same, "is", "are") + " not started" : Phrases.verb(same, "stays", "stay") + " on " + where;
 			case STARTED -> Phrases.verb(same, "starts", "start") + " on " + where;
 			case MIGRATED -> Phrases.verb(same, "runs", "run") + " on " + where + " without a restart";
 			case PAUSED -> Phrases.verb(same, "goes", "go") + " on after a pause in I/O";
 			case MOVED -> Phrases.verb(same, "restarts", "restart") + " on " + where + (same.stream().anyMatch(f -> f.on().size() > 1) ? " or another node" : "");
-			case UNREACHABLE -> Phrases.verb(same, "runs", "run") + " out of reach";
+			case UNREACHABLE -> Phrases.verb(same, "is", "are") + " running but unreachable";
 			case DOWN -> Phrases.verb(same, "is", "are") + " down";
 			case BLOCKED -> Phrases.verb(same, "is", "are") + " blocked";
 			case TWICE -> Phrases.verb(same, "runs", "run") + " twice";

@@ -74,7 +74,7 @@ final class Recovery {
 			return fate(load, Kind.BLOCKED, List.of(), membership.now(), "DRBD waits for its peer for ever (wfc-timeout 0)");
 		}
 		if (!failover.startsByItself(load.service())) {
-			return fate(load, Kind.UNAFFECTED, List.of(), membership.now(), "it is started by hand (autostart no)");
+			return fate(load, Kind.UNAFFECTED, List.of(), membership.now(), "autostart is off");
 		}
 		Span wait = waits.stream().flatMap(Optional::stream).max(Comparator.comparingLong(Span::millis))
 				.orElse(cluster.storageStart().replicasOf(load.service()).isEmpty() ? Span.NONE : STORAGE_START);

@@ -113,7 +113,7 @@ public final class DiagramPanel extends Composite {
 		empty.setText(Messages.diagram_open);
 		canvas = new DiagramCanvas(body);
 		canvas.addListener(SWT.Resize, e -> {
-			if (live != null) {
+			if (live != null || failures.state().isPresent()) {
 				overlay();
 			}
 		});
@@ -238,7 +238,7 @@ public final class DiagramPanel extends Composite {
 			layout();
 		}
 		if (drawn != null && canvas.scene().isPresent()) {
-			DiagramSnapshot fitting = whole.summary().filter(s -> shows && canvas.isTooShortFor(whole.scene())).orElse(whole);
+			DiagramSnapshot fitting = whole.summary().filter(s -> over.isPresent() && canvas.isTooShortFor(whole.scene())).orElse(whole);
 			if (fitting != drawn) {
 				drawn = fitting;
 				canvas.show(null, Map.of());

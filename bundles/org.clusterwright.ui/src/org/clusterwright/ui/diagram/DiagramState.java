@@ -1,6 +1,7 @@
 package org.clusterwright.ui.diagram;
 
 import java.util.Optional;
+
 import org.eclipse.core.runtime.preferences.InstanceScope;
 import org.osgi.service.prefs.BackingStoreException;
 import org.osgi.service.prefs.Preferences;
@@ -17,7 +18,8 @@ record DiagramState(DiagramPanel.Kind kind, boolean hasSizes, boolean hasLegend,
 	static DiagramState load(String place) {
 		Preferences node = node(place);
 		double zoom = node.getDouble("zoom", 0);
-		DiagramPanel.Kind kind = node.get("kind", "").equals(DiagramPanel.Kind.NETWORK.name()) ? DiagramPanel.Kind.NETWORK : DiagramPanel.Kind.STORAGE;
+		String first = place.equals(DiagramView.CABLING) ? DiagramPanel.Kind.NETWORK.name() : "";
+		DiagramPanel.Kind kind = node.get("kind", first).equals(DiagramPanel.Kind.NETWORK.name()) ? DiagramPanel.Kind.NETWORK : DiagramPanel.Kind.STORAGE;
 		return new DiagramState(kind, node.getBoolean("sizes", false), node.getBoolean("legend", false), zoom > 0 ? Optional.of(new Viewport(zoom, node.getDouble("left", 0), node.getDouble("top", 0))) : Optional.empty());
 	}
 

@@ -2,6 +2,7 @@ package org.clusterwright.ui.editor;
 
 import java.util.Optional;
 import java.util.function.Consumer;
+
 import org.clusterwright.core.properties.FormArea;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.TypedValues;
@@ -393,7 +394,12 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 		if (source == null) {
 			return;
 		}
-		getSite().getPage().getNavigationHistory().markLocation(this);
+		IWorkbenchPage page = getSite().getPage();
+		if (!page.isEditorAreaVisible()) {
+			page.setEditorAreaVisible(true);
+			page.activate(this);
+		}
+		page.getNavigationHistory().markLocation(this);
 		setActiveEditor(source);
 		source.reveal(place);
 		source.setFocus();

@@ -141,7 +141,8 @@ final class MatrixTree {
 
 			@Override
 			public String getToolTipText(Object element) {
-				return ((Item) element).label();
+				Item item = (Item) element;
+				return item.row().cases().size() == 1 ? item.row().summary() : item.children().isEmpty() ? null : item.label();
 			}
 		});
 	}

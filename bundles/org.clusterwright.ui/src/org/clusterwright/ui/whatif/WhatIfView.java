@@ -147,7 +147,7 @@ public final class WhatIfView extends ViewPart {
 		});
 		// Pairs take seconds in a big cluster, so they show up in the Progress view and can be canceled.
 		job.setSystem(!two);
-		job.setPriority(Job.DECORATE);
+		job.setPriority(two ? Job.LONG : Job.SHORT);
 		job.schedule(pause);
 	}
 
@@ -176,6 +176,7 @@ public final class WhatIfView extends ViewPart {
 		}
 		Optional<Forecast> forecast = Optional.ofNullable(scenario).flatMap(Scenario::forecast);
 		matrix.select(scenario == null ? Set.of() : scenario.failed());
+		setContentDescription(survey == null && forecast.isPresent() ? waiting : "");
 		coldStart.setEnabled(scenario != null);
 		coldStart.setChecked(scenario != null && scenario.isColdStart());
 		replay.setEnabled(forecast.isPresent());

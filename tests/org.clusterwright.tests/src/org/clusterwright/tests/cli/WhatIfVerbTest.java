@@ -1,0 +1,43 @@
+package org.clusterwright.tests.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.clusterwright.tests.Designs;
+import org.junit.jupiter.api.Test;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+
+class WhatIfVerbTest {
+	private static final String TUTORIAL = Designs.root().resolve("examples/an-clusterA.cluster").toString();
+
+	@Test
+	void theMatrixOfSixteenNodesFitsOnAScreen() {
+		CommandLine run = CommandLine.run("what-if", Designs.root().resolve("testdata/findings/right/sixteen-nodes.cluster").toString());
+		assertEquals(0, run.exit(), run.err());
+		assertTrue(run.out().lines().count() <= 24 && run.out().lines().allMatch(l -> l.length() <= 100), run.out());
+		assertTrue(run.out().lines().toList().get(1).matches("\\*/power +blocked .*"), "the nodes are fenced by their BMCs alone");
+	}
+
+	@Test
+	void theManualShowsWhatIsPrinted() {
+		String printed = CommandLine.run("what-if", TUTORIAL, "an01/power").out();
+		assertTrue(Designs.read("docs/what-if.md").contains(printed.replaceAll("(?m)^(?=.)", "    ")), printed);
+	}
+
+	@Test
+	void jsonHasTheOutcomeOfEachTopic() {
+		JsonObject prediction = JsonParser.parseString(CommandLine.run("what-if", TUTORIAL, "an-node01/power", "switch2", "--json").out()).getAsJsonObject()
+				.getAsJsonArray("predictions").get(0).getAsJsonObject();
+		assertEquals("blocked", prediction.get("outcome").getAsString());
+		assertEquals("[\"ipmi\",\"pdu\"]", prediction.getAsJsonArray("fencing").get(0).getAsJsonObject().get("failedMethods").toString());
+	}
+
+	@Test
+	void aMisspelledPartGetsASuggestion() {
+		CommandLine run = CommandLine.run("what-if", TUTORIAL, "swich1");
+		assertEquals(2, run.exit());
+		assertTrue(run.err().contains("did you mean switch1?"), run.err());
+	}
+}
