@@ -12,6 +12,9 @@ public final class Passwords {
 	/** The same with the whole value, but only as files write it, since documents have sentences about passwords too. */
 	private static final Pattern VALUE = Pattern.compile("(" + Secrets.PASSWORD + "(?:[ \\t]*=[ \\t]*|[ \\t]+(?=[\"']|[^\\s;]+;)))(?![\"']?/)(\"(?:[^\"\\\\\\n]|\\\\.)++\"|'[^'\\n]+'|[^\\s;\"',]+)");
 
+	/** A line of Debian's interfaces file. */
+	private static final Pattern STANZA = Pattern.compile("(?m)^([ \\t]*[a-z][a-z0-9-]*-" + Secrets.PASSWORD + "[ \\t]+)(?![\"']?/)([^;\\n]+)$");
+
 	private static final Pattern PLACEHOLDER = Pattern.compile("[\"']?" + Secrets.PLACEHOLDER + "[\"']?");
 
 	private Passwords() {
@@ -31,7 +34,11 @@ public final class Passwords {
 
 	/** A text as everybody may read it: passwords that are written out are hidden, placeholders stay. */
 	public static String masked(String text) {
-		return VALUE.matcher(text).replaceAll(m -> Matcher.quoteReplacement(Secrets.namesIn(m.group(2)).isEmpty() ? m.group(1) + "\"\u2026\"" : m.group()));
+		return masked(STANZA, masked(VALUE, text));
+	}
+
+	private static String masked(Pattern password, String text) {
+		return password.matcher(text).replaceAll(m -> Matcher.quoteReplacement(Secrets.namesIn(m.group(2)).isEmpty() ? m.group(1) + "\"\u2026\"" : m.group()));
 	}
 
 	/** The whole lines that a span lies in: the word may be the format's and the value the author's. */

@@ -1,16 +1,15 @@
 package org.clusterwright.core.cli;
 
+import com.google.gson.FormattingStyle;
+import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
-
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
-
-import com.google.gson.FormattingStyle;
-import com.google.gson.stream.JsonWriter;
 
 /** The findings of a run, as lines for people or as one JSON object for machines. */
 final class FindingReport {
@@ -32,9 +31,9 @@ final class FindingReport {
 		print(out, entries);
 	}
 
-	/** Prints errors and warnings, and counts the notes. */
+	/** Prints errors and warnings, and counts the notes, except those about commands that root will run. */
 	void print(Output out) {
-		List<Entry> shown = entries.stream().filter(e -> e.finding().severity() != Severity.INFO).toList();
+		List<Entry> shown = entries.stream().filter(e -> e.finding().severity() != Severity.INFO || e.finding().code() == Code.RUN_BY_ROOT).toList();
 		print(out, shown);
 		int notes = entries.size() - shown.size();
 		if (notes > 0) {

@@ -19,10 +19,11 @@ final class EmbeddedPasswords {
 			Pattern.compile("\\b(?:sshpass ++-p *+|fence_\\w++" + ARGUMENTS + "-p *+|ipmitool" + ARGUMENTS + "-P *+|mysql\\w*+" + ARGUMENTS + "-p)" + WORD),
 			Pattern.compile("\\buser(?:name)?=[^\\s,%\"']{1,100}+%" + WORD),
 			Pattern.compile("passwd[_-]script=[\"']?[\\w/]{0,20}(?:echo|printf) ++(?:-n )?+" + WORD),
+			Pattern.compile("\\bcurl" + ARGUMENTS + "(?:-u|--user) *+[^\\s:]{1,100}+:" + WORD),
 			Pattern.compile("://[^\\s:/@]{1,100}+:" + LITERAL + "([^\\s/\"']{1,200})@"));
 	/** After "password is", an ordinary word is taken for the rest of the sentence. */
 	private static final Pattern IN_PROSE = Pattern.compile("(?i)\\b(?:passw(?:or)?d|passphrase|secret)(?: ?[:=] *+| (?:is|was):? (?![a-z-]++[.,;:]?(?!\\S)))" + WORD);
-	private static final Pattern HINT = Pattern.compile("(?i)pass|secret|_pwd|community| -p|%|://");
+	private static final Pattern HINT = Pattern.compile("(?i)pass|secret|_pwd|community|curl| -p|%|://");
 
 	private EmbeddedPasswords() {
 	}

@@ -12,8 +12,8 @@ public final class NativePasswords {
 	static final String MASK = "***";
 
 	private static final String QUOTED = "\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|\"[^\"\\n]*+\"|'[^'\\n]*+'";
-	/** {@code passwd = "x"}, {@code KEY=x} and {@code shared-secret x;}: name, separator, value. */
-	private static final Pattern SETTING = Pattern.compile("(?<![\\w-])([\\w-]{3,60}+)(\\s*+=\\s*+(?=[\"'])|=|(?<=secret)\\s++(?=\"|[^\\s;]++\\s*+;))");
+	/** {@code passwd = "x"}, {@code KEY=x}, {@code shared-secret x;} and {@code wpa-psk x}: name, separator, value. */
+	private static final Pattern SETTING = Pattern.compile("(?<![\\w-])([\\w-]{3,60}+)(\\s*+=\\s*+(?=[\"'])|=|(?<=secret)\\s++(?=\"|[^\\s;]++\\s*+;)|(?<=-psk|-password|-passphrase|wireless-key)[ \\t]++(?=\\S))");
 	private static final Pattern VALUE = Pattern.compile(QUOTED + "|[^\\s;]++");
 	private static final Pattern XML_VALUE = Pattern.compile("\"[^\"]*+\"|'[^']*+'");
 

@@ -124,7 +124,7 @@ public enum Code {
 	TEXT_NOT_XML(Severity.ERROR),
 	OPTION_NAME(Severity.ERROR),
 	OPTION_IN_HEAD(Severity.ERROR),
-	RAW_NOT_XML(Severity.ERROR),
+	RAW_NOT_XML(Severity.ERROR), RAW_NOT_RULES(Severity.ERROR),
 	RAW_ANCHOR(Severity.ERROR),
 	// fencing
 	POST_JOIN_DELAY(Severity.INFO),

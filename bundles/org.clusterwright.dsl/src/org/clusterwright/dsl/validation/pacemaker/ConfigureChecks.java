@@ -11,10 +11,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
@@ -41,6 +41,10 @@ public class ConfigureChecks extends DslChecks {
 	private static final Pattern TIME = Pattern.compile("(?i)[0-9.]+ *(?:ms|msec|us|usec|s|sec|m|min|h|hr)?|P[0-9TYMWDHS]+");
 	private static final Pattern NOT_IN_XML = Pattern.compile("[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f]");
 	private static final Pattern NOT_IN_COROSYNC = Pattern.compile("[\\x00-\\x08\\x0a-\\x1f{]");
+	private static final Pattern ALERT_SAMPLE = Pattern.compile("/usr/share/pacemaker/alerts/[\\w.-]+");
+	/** A name with a leading hyphen would be an option to pcs and crm, and a provider is part of a path. */
+	private static final Pattern PARAMETER = Pattern.compile("[^\\s=-][^\\s=]*");
+	private static final Pattern PROVIDER = Pattern.compile("\\.?\\w[\\w.-]*");
 	/** Their ids refer to other elements. */
 	private static final Set<String> REFERENCES = Set.of("resource_ref", "obj_ref", "role");
 	/** What an element needs: one of the alternatives, each a list of attributes or children. */
@@ -61,6 +65,7 @@ public class ConfigureChecks extends DslChecks {
 				cib(tree);
 			} else {
 				tree.all().forEach(section -> syntax(section, COROSYNC_KEY, NOT_IN_COROSYNC));
+				tree.all().map(section -> section.attributes().get("logfile")).filter(Objects::nonNull).forEach(this::logFile);
 			}
 		});
 	}
@@ -68,13 +73,24 @@ public class ConfigureChecks extends DslChecks {
 	/** Tells the reader of somebody else's design what the nodes would run. */
 	private void commands(EffectiveCluster cluster, ConfigElement element) {
 		element.attributes().forEach((key, value) -> {
-			boolean program = key.startsWith("exec_") && element.tag().equals("heuristics") || key.equals("type") && value.value().startsWith("/");
+			boolean program = key.startsWith("exec_") && element.tag().equals("heuristics") || key.equals("type") && value.value().startsWith("/")
+					|| key.equals("path") && element.tag().equals("alert") && !ALERT_SAMPLE.matcher(value.value()).matches();
 			if (isWritten(value.origin()) && (program || key.equals("value"))) {
 				Optional<String> command = program ? Optional.of(value.value())
 						: element.value("name").flatMap(name -> cluster.files().rootCommand(value.origin().element(), name, value.value()));
 				command.ifPresent(c -> at(Code.RUN_BY_ROOT, value.origin(), c.replaceAll("\\p{Cntrl}", "?")));
 			}
 		});
+	}
+
+	private void logFile(Effective<String> path) {
+		try {
+			ValueType.WRITTEN.check(path.value());
+		} catch (IllegalArgumentException e) {
+			if (isWritten(path.origin())) {
+				invalid(path.origin(), "logfile", e.getMessage());
+			}
+		}
 	}
 
 	private void syntax(ConfigElement element, Pattern name, Pattern forbidden) {
@@ -144,6 +160,8 @@ public class ConfigureChecks extends DslChecks {
 		return switch (name.equals("id") && REFERENCES.contains(element.tag()) ? "id-ref" : name) {
 			case "rsc", "with-rsc", "first", "then", "template", "id-ref", "reference", "devices" ->
 				Stream.of(value.split(",")).filter(id -> !ids.contains(id) && !id.equals("watchdog")).findFirst().map(id -> "nothing has the id " + id);
+			case "name" -> unless(!element.tag().equals("nvpair") || PARAMETER.matcher(value).matches(), "a name cannot start with '-' or contain spaces or '='");
+			case "provider" -> unless(PROVIDER.matcher(value).matches(), "a provider is a name, not a path");
 			case "score" -> unless(SCORE.matcher(value).matches(), "score must be a number, INFINITY or \"-INFINITY\"");
 			case "interval", "timeout" -> unless(!isWritten(found.origin()) || TIME.matcher(value).matches(), name + " must be a time such as 30s");
 			default -> unless(choices.isEmpty() || choices.contains(value), name + " must be one of " + String.join(", ", choices));

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.dsl.validation.InterfaceChecks;
+import org.clusterwright.dsl.validation.XmlFragments;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.Cluster;
@@ -46,6 +46,9 @@ public class DeviceFileChecks extends DslChecks {
 	/** The modes, by number, that an option is limited to. */
 	private static final Map<String, String> MODES = Map.of("primary", "156", "lacp_rate", "4", "arp_interval", "0123", "arp_validate", "0123",
 			"packets_per_slave", "0", "tlb_dynamic_lb", "56");
+	/** Strings and comments. */
+	private static final Pattern NFT_TEXT = Pattern.compile("\"[^\"]*\"|#.*");
+	private static final Pattern NFT_ESCAPE = Pattern.compile("\"|\\binclude\\b");
 	private static final Pattern OFF = Pattern.compile("0|none|slow");
 	private static final Pattern IFCFG_VARIABLE = Pattern.compile("[A-Z][A-Z0-9_]*");
 
@@ -119,6 +122,27 @@ public class DeviceFileChecks extends DslChecks {
 		} else if (isInClusterConfiguration(raw.eContainer())) {
 			report(Code.NO_EQUIVALENT, raw, Literals.RAW__PATH, "Raw text for " + InterfaceChecks.printable(raw.getPath()), "Use a 'configure cib' or 'configure corosync' block.");
 		}
+	}
+
+	@Check
+	public void rawRulesStayInTheirPlace(Raw raw) {
+		if (raw.getPath() == null || raw.getText() == null || WholeTexts.isWhole(effective(raw).files(), raw)) {
+			return;
+		}
+		if (raw.getPath().startsWith("/etc/firewalld/")) {
+			XmlFragments.problem(raw.getText()).ifPresent(why -> report(Code.RAW_NOT_XML, raw, Literals.RAW__TEXT, why));
+		} else if (raw.getPath().equals("/etc/nftables.conf") && !isRules(raw.getText())) {
+			report(Code.RAW_NOT_RULES, raw, Literals.RAW__TEXT);
+		}
+	}
+
+	private static boolean isRules(String text) {
+		String code = NFT_TEXT.matcher(text).replaceAll(" ");
+		int depth = 0;
+		for (int i = 0; i < code.length() && depth >= 0; i++) {
+			depth += code.charAt(i) == '{' ? 1 : code.charAt(i) == '}' ? -1 : 0;
+		}
+		return depth == 0 && !NFT_ESCAPE.matcher(code).find();
 	}
 
 	private static boolean isInClusterConfiguration(EObject block) {

@@ -1,16 +1,10 @@
 package org.clusterwright.dsl.validation.rhcs3;
 
-import java.io.IOException;
-import java.io.StringReader;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
-import javax.xml.XMLConstants;
-import javax.xml.parsers.ParserConfigurationException;
-import javax.xml.parsers.SAXParser;
-import javax.xml.parsers.SAXParserFactory;
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
+import org.clusterwright.dsl.validation.XmlFragments;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
@@ -33,9 +27,6 @@ import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.rhcs3.ClusterConfRaws;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
-import org.xml.sax.InputSource;
-import org.xml.sax.SAXException;
-import org.xml.sax.helpers.DefaultHandler;
 
 /** What reaches cluster.conf as it is written: free texts, options and fragments. They must be possible in XML and must not break out of their place. */
 @ForStack(StackName.RHCS3)
@@ -110,25 +101,7 @@ public class ClusterConfChecks extends DslChecks {
 			report(Code.RAW_ANCHOR, raw, DesignPackage.Literals.RAW__ANCHOR, raw.getAnchor(), String.join(", ", ClusterConfRaws.ANCHORS));
 		}
 		if (raw.getText() != null) {
-			try {
-				parse("<fragment>" + raw.getText() + "</fragment>");
-			} catch (SAXException e) {
-				report(Code.RAW_NOT_XML, raw, DesignPackage.Literals.RAW__TEXT, e.getMessage());
-			}
-		}
-	}
-
-	private static void parse(String xml) throws SAXException {
-		try {
-			SAXParserFactory factory = SAXParserFactory.newInstance();
-			factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
-			factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
-			SAXParser parser = factory.newSAXParser();
-			// The parser's complaints become findings, which are the same in every locale.
-			parser.setProperty("http://apache.org/xml/properties/locale", Locale.ROOT);
-			parser.parse(new InputSource(new StringReader(xml)), new DefaultHandler());
-		} catch (IOException | ParserConfigurationException e) {
-			throw new IllegalStateException("the JDK's XML parser does not work", e);
+			XmlFragments.problem(raw.getText()).ifPresent(why -> report(Code.RAW_NOT_XML, raw, DesignPackage.Literals.RAW__TEXT, why));
 		}
 	}
 

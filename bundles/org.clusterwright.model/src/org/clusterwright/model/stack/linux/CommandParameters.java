@@ -2,7 +2,6 @@ package org.clusterwright.model.stack.linux;
 
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -13,9 +12,9 @@ import java.util.stream.Stream;
  */
 public final class CommandParameters {
 	/** What a shell runs: further tests of a guest, tests of the quorum disk. DRBD's handlers are of this kind too. */
-	private static final Set<String> SHELL = Set.of("status-program", "program", "external-monitor30-cmd");
+	private static final Pattern SHELL = Pattern.compile("status-program|program|external-monitor30-cmd|.+-command");
 	/** Programs, and directories that programs are taken from. */
-	private static final Pattern PROGRAM = Pattern.compile("file|agent|(?:client-)?binary|pgctl|psql|httpd|slapd|ldapsearch|rndc|.+-script|.+-userexit|dir-executable|java-home|(?!api-|store-|override-).+-path");
+	private static final Pattern PROGRAM = Pattern.compile("file|binfile|agent|(?:client-)?binary|pgctl|psql|httpd|slapd|ldapsearch|rndc|.+-script|.+-userexit|.+-executable|java-home|(?!api-|store-|override-).+-path");
 	/** Arguments that a program gets as they are; some programs can be told by them to run others. */
 	private static final Pattern ARGUMENTS = Pattern.compile("(?:ssh|httpd|mysqld|named|nmbd|smbd|slapd|postmaster|catalina)-options|(?:hypervisor|migration)-uri");
 
@@ -43,7 +42,7 @@ public final class CommandParameters {
 		if (value.isBlank()) {
 			return Optional.empty();
 		}
-		boolean ordinary = SHELL.contains(key) ? isOrdinary(value)
+		boolean ordinary = SHELL.matcher(key).matches() ? isOrdinary(value)
 				: PROGRAM.matcher(key).matches() ? ORDINARY_PROGRAM.matcher(value).matches() && !value.contains("..") : !ARGUMENTS.matcher(key).matches() || ORDINARY_ARGUMENTS.matcher(value).matches();
 		return ordinary ? Optional.empty() : Optional.of(value);
 	}

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.Network;
@@ -23,6 +23,7 @@ import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Networks;
 import org.clusterwright.model.effective.NodeFiles;
+import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.stack.linux.CommandParameters;
 import org.clusterwright.model.stack.linux.OwnFiles;
 import org.clusterwright.model.stack.linux.RootCommands;
@@ -39,6 +40,9 @@ final class Files implements NodeFiles {
 	/** Not the keywords that start a stanza. */
 	private static final Pattern STANZA_KEY = Pattern.compile("(?:inet6\\.)?(?!(?:iface|mapping|auto|source|source-directory|rename|allow-.*|no-.*)$)[a-z][a-z0-9_-]*");
 	private static final Pattern COMMAND = Pattern.compile("(?:inet6\\.)?(?:(?:pre-|post-)?(?:up|down)|script)");
+	/** Files from anywhere but the usual directory may contain commands. */
+	private static final Pattern SOURCE = Pattern.compile("source(?:-directory)?\\s+(?!(?:/etc/network/)?interfaces\\.d(?:/[\\w*][\\w.*-]*|/)?$).*");
+	private static final Pattern SECRET = Pattern.compile("([\\w.-]+)\\s+\"?" + Secrets.PLACEHOLDER + "\"?");
 	/** ifupdown pastes values into shell commands without quoting them. */
 	private static final Pattern PLAIN = Pattern.compile("[\\w \\t.,:/+=@%*-]+");
 
@@ -111,7 +115,7 @@ final class Files implements NodeFiles {
 			return CommandParameters.inDrbd(raw.getText());
 		} else if (String.valueOf(raw.getPath()).startsWith(INTERFACES)) {
 			return raw.getText().lines().map(String::strip).filter(l -> !l.isEmpty() && !l.startsWith("#"))
-					.filter(l -> COMMAND.matcher(l.split("\\s")[0]).matches() || !PLAIN.matcher(l).matches()).findFirst();
+					.filter(l -> COMMAND.matcher(l.split("\\s")[0]).matches() || SOURCE.matcher(l).matches() || !isPlain(l)).findFirst();
 		}
 		return RootCommands.first(String.valueOf(raw.getPath()), raw.getText());
 	}
@@ -128,8 +132,14 @@ final class Files implements NodeFiles {
 	public boolean isInterfaceVariable(String name, String value) {
 		return value.chars().noneMatch(Character::isISOControl) && switch (distribution) {
 			case EL9 -> PROFILE_KEY.matcher(name).matches();
-			case DEBIAN12 -> STANZA_KEY.matcher(name).matches() && PLAIN.matcher(value).matches();
+			case DEBIAN12 -> STANZA_KEY.matcher(name).matches() && isPlain(name + " " + value) && !value.isEmpty();
 		};
+	}
+
+	/** ifupdown hands a password to its helpers in the environment, so a secret is safe. */
+	private static boolean isPlain(String line) {
+		Matcher secret = SECRET.matcher(line);
+		return PLAIN.matcher(line).matches() || secret.matches() && Secrets.isPassword(secret.group(1));
 	}
 
 	/** Pacemaker does not read cib.xml from /etc, so that file needs no guard. */
