@@ -164,7 +164,11 @@ public final class FenceTexts {
 	/** A here-document in which the shell puts the values of variables. */
 	private static String expanding(String agent, Map<String, String> input) {
 		StringBuilder text = new StringBuilder(agent + " <<END\n");
-		input.forEach((key, value) -> text.append(key).append('=').append(value.equals(HIDDEN) ? "$password" : withVariables(value.replaceAll("([\\\\$`])", "\\\\$1"))).append('\n'));
+		input.forEach((key, value) -> text.append(inert(key)).append('=').append(value.equals(HIDDEN) ? "$password" : withVariables(inert(value))).append('\n'));
 		return text.append("END\n").toString();
+	}
+
+	private static String inert(String text) {
+		return text.replaceAll("([\\\\$`])", "\\\\$1").replaceAll("\\p{Cntrl}", "?");
 	}
 }

@@ -17,7 +17,10 @@ final class CibWords {
 	}
 
 	static String word(ConfigElement element, String attribute) {
-		return quote(element.value(attribute).orElse(""));
+		String value = element.value(attribute).orElse("");
+		// Typed as they are, a tab would complete and a line break would split the command.
+		return value.matches("[^\t\r\n]*") ? quote(value)
+				: "$'" + value.replace("\\", "\\\\").replace("'", "\\'").replace("\t", "\\t").replace("\r", "\\r").replace("\n", "\\n") + "'";
 	}
 
 	static boolean isPassword(ConfigElement pair) {
