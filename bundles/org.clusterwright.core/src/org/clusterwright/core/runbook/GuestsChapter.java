@@ -1,12 +1,14 @@
 package org.clusterwright.core.runbook;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.ShellWords;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
 
@@ -26,13 +28,19 @@ public final class GuestsChapter {
 				RichText.plain(g.memory().value().text()), String.valueOf(g.cpus().value()),
 				g.disks().isEmpty() ? RunbookCluster.NOTHING : g.disks().stream().map(d -> RunbookCluster.code(d.device())).collect(Collectors.joining(", ")),
 				g.nics().isEmpty() ? RunbookCluster.NOTHING : g.nics().stream().map(n -> RunbookCluster.code(n.bridge()) + ", " + RichText.value(n.mac().value().lowerCase()))
-						.collect(Collectors.joining("; ")), g.preferred().map(p -> RunbookCluster.code(p.value())).orElse("any node"))).toList());
+						.collect(Collectors.joining("; ")), home(site, g).map(RunbookCluster::code).orElse("any node"))).toList());
 		List<String> images = guests.stream().flatMap(GuestsChapter::sources).distinct().toList();
 		if (!images.isEmpty()) {
 			out.text("First put " + RunbookCluster.listed(images.stream().map(RichText::value).toList()) + " in place.");
 		}
 		if (guests.stream().anyMatch(g -> !g.images().isEmpty())) {
 			out.note("Image files start small and grow as the guest writes. Watch the free space: a guest is paused when its file system is full.");
+		}
+		List<String> existing = guests.stream().filter(g -> g.settingOrDefault("install").value().equals("import") && g.disks().size() > g.images().size())
+				.map(g -> RunbookCluster.code(g.name())).toList();
+		if (!existing.isEmpty()) {
+			out.warn("Nothing installs a system in " + RunbookCluster.listed(existing) + " (`install import`). First copy each old disk to its device above, with "
+					+ "`qemu-img convert -n -O raw OLD DEVICE`." + (site.hasDrbd() ? " DRBD must be primary for that, and its device is a little smaller than the disk below it." : ""));
 		}
 		String directories = guests.stream().map(g -> RunbookCluster.code(site.cluster().guests().definitions(g.design()))).distinct().collect(Collectors.joining(" or "));
 		out.text("Each script runs `virt-install`. Watch the installation with a VNC viewer through SSH; `virsh vncdisplay` shows the port. When it finishes, the script shuts the guest down and undefines it in libvirt"
@@ -48,8 +56,14 @@ public final class GuestsChapter {
 		}
 	}
 
+	/** A failover domain outranks the guest's own preference. */
+	private static Optional<EffectiveNode> home(RunbookCluster site, EffectiveGuest guest) {
+		return Placement.guests(site).stream().filter(s -> s.name().value().equals(guest.name().value())).flatMap(s -> s.preferred().stream()).filter(guest.nodes()::contains)
+				.findFirst().or(() -> guest.preferred().map(Effective::value));
+	}
+
 	private static EffectiveNode installedOn(RunbookCluster site, EffectiveGuest guest) {
-		return guest.preferred().map(p -> p.value()).orElse(guest.nodes().isEmpty() ? site.first() : guest.nodes().get(0));
+		return home(site, guest).orElse(guest.nodes().isEmpty() ? site.first() : guest.nodes().get(0));
 	}
 
 	/** The files that must exist before the guest's script runs. */

@@ -56,7 +56,9 @@ final class LostNetworkTests implements TestChapter {
 					steps + " The node loses the others. One side must fence the other and keep running; nothing may run on both.");
 		} else {
 			add(what, "the cluster stays whole", new Exercise.Outage(parts, false), steps + " Every node must remain a member, and none may be fenced."
-					+ (lost.stream().anyMatch(this::replicates) ? " DRBD loses its peer, so expect what the replication test describes." : ""));
+					+ (lost.stream().anyMatch(this::replicates) ? " DRBD loses its peer, so expect what the replication test describes." : "")
+					+ (lost.stream().anyMatch(n -> site.cluster().networks().gateway(n).isPresent())
+							? " Clients cannot reach what runs there. It moves only if the cluster watches the link, as with `monitor-link yes` on a service's address." : ""));
 		}
 	}
 

@@ -16,7 +16,8 @@ public record ReplicaUse(RunbookCluster site) {
 	public void table(DocumentBuilder out) {
 		List<List<String>> rows = new ArrayList<>();
 		for (ReplicatedResource r : site.replicated()) {
-			rows.add(List.of(RunbookCluster.code(r.name()), holds(r), preferred(r).map(n -> RunbookCluster.code(n) + ", where its guests normally run").orElse("the side with the newer files")));
+			rows.add(List.of(RunbookCluster.code(r.name()), holds(r), preferred(r).map(n -> RunbookCluster.code(n) + ", where its guests normally run")
+					.orElse(site.cluster().guests().on(r).isPresent() ? "the side where the guest ran last" : "the side with the newer files")));
 		}
 		out.table(List.of("Resource", "Holds", "Usually keep"), rows);
 	}

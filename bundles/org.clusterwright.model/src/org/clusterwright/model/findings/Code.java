@@ -184,6 +184,7 @@ public enum Code {
 	IPMI_CIPHER(Severity.INFO),
 	PRIMARY_UNWATCHED(Severity.WARNING),
 	DATA_STAYS_BEHIND(Severity.WARNING),
+	GUEST_WINDOWS(Severity.WARNING),
 	AGENT_MISUSED(Severity.WARNING),
 	FENCE_OPTION_UNSAFE(Severity.ERROR),
 	CONSTRAINT_LEFT_OVER(Severity.WARNING),
@@ -351,7 +352,7 @@ public enum Code {
 
 	/** For warnings and notes. What runs as root is reported for the sake of whoever receives a design, so its author cannot hide it. */
 	public boolean canBeSilenced() {
-		return !blocksExport() && !EnumSet.of(RAW_RUN_BY_ROOT, SILENCE_WITHOUT_REASON, SILENCE_UNUSED).contains(this);
+		return !blocksExport() && !EnumSet.of(RAW_RUN_BY_ROOT, RUN_BY_ROOT, SILENCE_WITHOUT_REASON, SILENCE_UNUSED).contains(this);
 	}
 
 	public static Optional<Code> of(String id) {

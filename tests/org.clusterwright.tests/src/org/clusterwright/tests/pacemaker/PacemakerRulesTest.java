@@ -64,6 +64,8 @@ class PacemakerRulesTest {
 			corosync-refuses   | services | stack debian12     | $0 votequorum { option two_node 1 }
 			agent-misused      | services | ocf:pacemaker:Dummy | ocf:heartbeat:IPadr2
 			agent-misused      | services | ocf:pacemaker:Dummy | ocf:heartbeat:IPaddr2
+			guest-windows      | san      | install pxe        | $0 os-variant win2k22
+			unsafe-property    | san      | stack el9          | $0 configure corosync { totem { crypto_hash none } }
 			timeout-short      | san      | migrate-timeout 600s | stop-timeout 1s
 			timeout-short      | services | stop-timeout 120s  | stop-timeout 5s
 			resource-renamed   | san      | service sql        | service dlm

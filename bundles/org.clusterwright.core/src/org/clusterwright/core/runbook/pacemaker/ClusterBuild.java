@@ -18,6 +18,7 @@ import org.clusterwright.core.runbook.Software;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Quorum;
+import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 import org.clusterwright.model.stack.pacemaker.Sbd;
@@ -69,6 +70,18 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 		}
 		if (site.cluster().fencing().devices().stream().anyMatch(d -> d.agent().value().equals("fence_kdump"))) {
 			kdump();
+		}
+		alerts();
+	}
+
+	private void alerts() {
+		List<String> agents = CibTree.view(site.cluster()).section("alerts").stream().flatMap(a -> a.value("path").stream()).distinct().toList();
+		if (!agents.isEmpty()) {
+			out.section("Alert agents");
+			out.text("Pacemaker runs these as `hacluster`, and sends nothing if one is missing. Install them on " + site.all()
+					+ "; samples are in `/usr/share/pacemaker/alerts`. The one for mail needs a working `sendmail`.");
+			out.run(site.onAll(), lines(agents.stream().map(a -> "runuser -u hacluster -- test -x " + quote(a) + " && echo ok").toList()));
+			out.check(site.boxes(), "every agent is `ok`. Look for its messages during the fence tests");
 		}
 	}
 

@@ -67,6 +67,11 @@ final class El9 implements SystemdLinux {
 			out.text("Leave SELinux enforcing, but exempt DRBD. If the policy blocks its fence-peer handler, DRBD can freeze I/O at the first failure.");
 			out.run(site.onAll(), "dnf install policycoreutils-python-utils\nsemanage permissive -a drbd_t");
 		}
+		if (site.cluster().servicePrograms().all().stream().anyMatch(u -> u.program().script().equals("smb"))) {
+			out.section("SELinux and Samba");
+			out.text("SELinux keeps Samba out of directories that are not labeled for it, although Pacemaker reports it as started. Allow it to share them:");
+			out.run(site.onAll(), "setsebool -P samba_export_all_rw on");
+		}
 	}
 
 	@Override

@@ -17,6 +17,7 @@ import org.clusterwright.core.runbook.Placement;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.SharedDisks;
 import org.clusterwright.formats.Procedure;
+import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
@@ -41,7 +42,10 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 		out.text("Take out one node at a time, and only while the cluster is healthy."
 				+ (site.hasDrbd() ? " Every DRBD disk must be `UpToDate`; otherwise this node may have the only good copy." : ""));
 		out.run("On the node:", "pcs status" + (site.hasDrbd() ? "\ndrbdadm status" : ""));
-		site.nodes().forEach(this::migrateFirst);
+		if (site.nodes().stream().anyMatch(n -> !migrations(n).isEmpty())) {
+			out.text("With DRBD on more than two nodes, standby restarts a guest. Migrate it first, to the other node where `pcs status` shows its DRBD as `Promoted`.");
+			site.nodes().forEach(n -> out.run("To take out " + code(n) + ", on any node:", lines(migrations(n))));
+		}
 		out.run("Move everything off it, check the result, and stop the cluster there:", "pcs node standby --wait\npcs status\npcs cluster stop");
 		out.text("The node will not be fenced now. You can reboot it, switch it off and unplug it.");
 		if (Troubleshooting.waitsForAll(site)) {
@@ -50,12 +54,11 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 	}
 
 	/** Standby would promote DRBD on a third node at the same time, and Pacemaker does not migrate a guest across a promotion. */
-	private void migrateFirst(EffectiveNode node) {
-		List<String> moves = resources.movable(node).stream().filter(s -> Placement.guest(site, s).stream().flatMap(g -> g.replicas().stream())
+	private List<String> migrations(EffectiveNode node) {
+		return resources.movable(node).stream().filter(s -> Placement.guest(site, s).stream().flatMap(g -> g.replicas().stream())
 				.anyMatch(r -> r.hosts().size() > 2 && site.cluster().replication().isDualPrimary(r)))
 				.map(s -> "pcs resource move-with-constraint " + resources.id(s) + " " + quote(Placement.nodes(site, s).get(1).uname().value()) + " --wait\npcs resource clear " + resources.id(s))
 				.toList();
-		out.run("Standby restarts guests; only a move to the other node where their DRBD is `Promoted` is live. To take out " + code(node) + ", first run on any node:", lines(moves));
 	}
 
 	private void bringBack() {
@@ -66,7 +69,8 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 		}
 		for (EffectiveNode node : site.nodes()) {
 			out.run("To move back what belongs on " + code(node) + " and has not returned by itself, on any node:", lines(resources.movable(node).stream()
-					.filter(s -> s.preferred().isPresent() || s.isVm()).map(s -> "pcs resource move " + resources.id(s) + " " + quote(node.uname().value())).toList()));
+					.filter(s -> s.preferred().isPresent() || Placement.guest(site, s).flatMap(EffectiveGuest::preferred).isPresent())
+					.map(s -> "pcs resource move " + resources.id(s) + " " + quote(node.uname().value())).toList()));
 		}
 	}
 

@@ -66,6 +66,8 @@ public class ConfigureChecks extends DslChecks {
 			} else {
 				tree.all().forEach(section -> syntax(section, COROSYNC_KEY, NOT_IN_COROSYNC));
 				tree.all().map(section -> section.attributes().get("logfile")).filter(Objects::nonNull).forEach(this::logFile);
+				tree.all().map(section -> section.attributes().get("crypto_hash")).filter(hash -> hash != null && isWritten(hash.origin()) && hash.value().equals("none"))
+						.forEach(hash -> at(Code.UNSAFE_PROPERTY, hash.origin(), "crypto_hash none", "any host on the cluster network can join"));
 			}
 		});
 	}
