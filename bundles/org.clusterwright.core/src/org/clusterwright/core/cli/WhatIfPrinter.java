@@ -60,7 +60,8 @@ record WhatIfPrinter(Output out, boolean json) {
 			table(matrix.rows());
 			out.line("");
 			String example = matrix.rows().getFirst().cases().getFirst().stream().map(p -> ShellWords.quote(p.name())).collect(Collectors.joining(" "));
-			String legend = pairs ? "These pairs are worse than either failure alone." : "A node alone hangs; * is any node. Time is until the cluster has recovered.";
+			String legend = pairs ? "These pairs are worse than either failure alone."
+					: "A node's name by itself means that it hangs; * is any node. Time is until the cluster has recovered; + means at least.";
 			paragraph("", legend + " For a timeline, name the parts: what-if FILE " + example);
 		}
 		notes("Not in the design:", matrix.gaps());
@@ -139,7 +140,7 @@ record WhatIfPrinter(Output out, boolean json) {
 	/** Never empty. A number stays with its unit, and a count with what it counts. */
 	private static List<String> wrap(String text, int width) {
 		List<String> lines = new ArrayList<>(List.of(""));
-		for (String word : text.split(" (?!s\\b|more\\)|\\(\\+)")) {
+		for (String word : text.split(" (?!s\\b|more\\))")) {
 			String line = lines.getLast().isEmpty() ? word : lines.getLast() + " " + word;
 			if (line.length() > width && !lines.getLast().isEmpty()) {
 				lines.add(word);

@@ -14,6 +14,7 @@ import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.failure.Part;
+import org.clusterwright.model.failure.WhatIf;
 import org.clusterwright.model.failure.Wiring;
 
 /** Failures that no bond hides: a node loses a whole network, or a switch fails that carries no bond's link. A network for replication alone has its test in that chapter. */
@@ -56,10 +57,16 @@ final class LostNetworkTests implements TestChapter {
 					steps + " The node loses the others. One side must fence the other and keep running; nothing may run on both.");
 		} else {
 			add(what, "the cluster stays whole", new Exercise.Outage(parts, false), steps + " Every node must remain a member, and none may be fenced."
-					+ (lost.stream().anyMatch(this::replicates) ? " DRBD loses its peer, so expect what the replication test describes." : "")
+					+ (lost.stream().anyMatch(this::replicates) ? withDrbd(parts) : "")
 					+ (lost.stream().anyMatch(n -> site.cluster().networks().gateway(n).isPresent())
 							? " Clients cannot reach what runs there. It moves only if the cluster watches the link, as with `monitor-link yes` on a service's address." : ""));
 		}
+	}
+
+	private String withDrbd(List<Part> parts) {
+		return WhatIf.of(site.cluster()).failure(parts).fences().stream().findFirst()
+				.map(f -> " This holds only while DRBD is not in use. Once it is, losing the replication link gets a node fenced after about " + (f.atMillis() + 500) / 1000 + " s.")
+				.orElse(" DRBD loses its peer, so expect what the replication test describes.");
 	}
 
 	private void unbonded(Switch device) {

@@ -61,13 +61,15 @@ public record Cells(Verdict verdict, String quorum, String fencing, String repli
 
 	private static String services(Prediction prediction) {
 		Fate.Kind worst = prediction.services().stream().map(Fate::kind).max(Comparator.naturalOrder()).orElse(Fate.Kind.UNAFFECTED);
-		return worst == Fate.Kind.UNAFFECTED ? NOTHING : prediction.services().stream().filter(f -> f.kind() == worst).count() + " " + words(worst);
+		long broken = prediction.services().stream().filter(f -> f.kind().compareTo(Fate.Kind.MOVED) > 0).count();
+		long count = prediction.services().stream().filter(f -> f.kind() == worst).count();
+		return worst == Fate.Kind.UNAFFECTED ? NOTHING : broken > count && worst != Fate.Kind.TWICE ? broken + " out" : count + " " + words(worst);
 	}
 
 	/** What does not heal by itself has no time. */
 	private static String time(Prediction prediction) {
 		long seconds = (prediction.millis() + 500) / 1000;
-		return prediction.verdict().isWorseThan(Verdict.RACE) || seconds == 0 ? NOTHING : seconds + " s";
+		return prediction.verdict().isWorseThan(Verdict.RACE) || seconds == 0 ? NOTHING : seconds + (prediction.mayTakeLonger() ? "+ s" : " s");
 	}
 
 	static String words(Enum<?> constant) {

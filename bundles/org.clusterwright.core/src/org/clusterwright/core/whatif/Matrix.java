@@ -103,7 +103,7 @@ public record Matrix(List<Row> rows, List<String> gaps) {
 			List<Part> parts = cases.stream().map(List::getFirst).toList();
 			List<Part> plain = parts.stream().filter(p -> family(p) == p.kind()).toList();
 			boolean cables = 2 * plain.size() == parts.size();
-			return names(cables ? plain : parts) + (cables ? ", or a cable" : "") + (first.getFirst().kind() == Kind.NETWORK ? " (whole network)" : "");
+			return names(cables ? plain : parts) + (cables ? ", or its cable" : "") + (first.getFirst().kind() == Kind.NETWORK ? " (whole network)" : "");
 		}
 
 		/** What several nodes have is named once: with a star for all nodes, else with the number of the others. */
@@ -116,7 +116,7 @@ public record Matrix(List<Row> rows, List<String> gaps) {
 				if (nodes.isEmpty() || nodes.size() > 1 && nodes.size() == cluster.nodes().size()) {
 					return e.getKey().equals("*") ? "any node" : e.getKey();
 				}
-				return nodes.getFirst().name().value() + ownName(first, nodes.getFirst()) + (nodes.size() > 1 ? " (+" + (nodes.size() - 1) + ")" : "");
+				return nodes.getFirst().name().value() + ownName(first, nodes.getFirst()) + (nodes.size() > 1 ? " (" + (nodes.size() - 1) + " more)" : "");
 			}).collect(Collectors.joining(", "));
 		}
 

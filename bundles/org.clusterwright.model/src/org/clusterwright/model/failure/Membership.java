@@ -266,8 +266,8 @@ final class Membership {
 			race.addAll(winner.partition);
 			race.addAll(loser.partition);
 			String risk = winner.chance() + loser.chance() > 0 ? "A random delay decides who survives" : "Either may lose power, or both";
-			timeline.add(winner.shot(), Topic.FENCING, Phrases.nodes(race) + " fence each other. " + risk + "; from here on, " + Phrases.nodes(winner.partition) + " is assumed to win",
-					loser.victim.design());
+			timeline.add(winner.shot(), Topic.FENCING, Phrases.nodes(cluster.nodes().stream().filter(race::contains).toList()) + " fence each other. " + risk + "; from here on, "
+					+ Phrases.nodes(winner.partition) + " is assumed to win", loser.victim.design());
 		} else {
 			timeline.add(dead, Topic.FENCING, names + " loses power " + Phrases.seconds(loser.shot() - dead) + " before it would have fenced " + loser.victim.name().value(),
 					loser.victim.design());

@@ -6,8 +6,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -61,24 +62,32 @@ record Outcome(EffectiveCluster cluster, Membership membership, Timeline timelin
 
 	private String summary(Verdict verdict, Collection<List<Fate>> alike) {
 		List<String> clauses = new ArrayList<>(fencing());
-		if (membership.quorate().isEmpty() && fates.stream().noneMatch(f -> f.why().contains("no node is left") || f.why().contains("no quorum"))) {
+		List<Fate> told = toldOf(alike);
+		if (membership.quorate().isEmpty() && told.stream().noneMatch(f -> f.why().contains("no node is left") || f.why().contains("no quorum"))) {
 			clauses.add(membership.partitions().isEmpty() ? "no node is left" : "there is no quorum");
 		}
 		Stream.of(Replica.State.SPLIT_BRAIN, Replica.State.LOST).filter(this::has).forEach(s -> clauses.add(s == Replica.State.LOST ? "DRBD has no copy left" : "DRBD has a split brain"));
-		Optional<Kind> worst = alike.stream().map(same -> same.getFirst().kind()).max(Comparator.naturalOrder());
-		List<Fate> worstOff = alike.stream().filter(same -> same.getFirst().kind() == worst.orElseThrow()).flatMap(List::stream).toList();
 		if (verdict == Verdict.DEGRADED) {
 			clauses.addAll(unfenceable.isEmpty() ? timeline.weaknesses().stream().limit(1).toList() : List.of(Phrases.nodes(unfenceable) + " can no longer be fenced at all"));
 		}
-		if (!worstOff.isEmpty()) {
-			clauses.add(names(worstOff) + news(worstOff));
+		String assumed = membership.race().isEmpty() ? "" : "if " + membership.race().getFirst().name().value() + " wins, ";
+		told.stream().collect(Collectors.groupingBy(Fate::kind, TreeMap::new, Collectors.toList())).values().forEach(same -> clauses.add(assumed + names(same) + news(same)));
+		if (verdict == Verdict.BLOCKED && told.isEmpty()) {
+			clauses.add("nothing is started or recovered meanwhile");
 		}
 		return clauses.isEmpty() ? "Nothing changes." : Phrases.capital(String.join("; ", clauses)) + ".";
 	}
 
+	/** All services that do not recover; if there are none, those that are hit hardest. */
+	private static List<Fate> toldOf(Collection<List<Fate>> alike) {
+		List<Fate> all = alike.stream().flatMap(List::stream).toList();
+		Kind worst = all.stream().map(Fate::kind).max(Comparator.naturalOrder()).orElse(Kind.UNAFFECTED);
+		return all.stream().filter(f -> f.kind() == worst || f.kind().compareTo(Kind.MOVED) > 0).toList();
+	}
+
 	private List<String> fencing() {
 		if (!membership.race().isEmpty()) {
-			return List.of(Phrases.nodes(membership.race()) + " race, and either may be fenced");
+			return List.of(Phrases.nodes(cluster.nodes().stream().filter(membership.race()::contains).toList()) + " race, and either or both may be fenced");
 		}
 		Map<String, List<EffectiveNode>> alike = new LinkedHashMap<>();
 		membership.fences().forEach(f -> alike.computeIfAbsent(switch (f.result()) {

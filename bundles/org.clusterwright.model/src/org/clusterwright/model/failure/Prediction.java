@@ -26,6 +26,11 @@ public record Prediction(List<Part> failed, Verdict verdict, String summary, Rac
 		return timeline.isEmpty() ? 0 : timeline.getLast().atMillis();
 	}
 
+	/** Whether the times are only the earliest: corosync can run on for a while without its system disk. */
+	public boolean mayTakeLonger() {
+		return failed.stream().flatMap(p -> p.node().stream()).anyMatch(rack.disks()::isSystemLost);
+	}
+
 	public Optional<Fate> fate(String service) {
 		return services.stream().filter(f -> f.name().equals(service)).findFirst();
 	}

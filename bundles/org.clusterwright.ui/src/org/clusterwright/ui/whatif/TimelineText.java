@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.whatif.Forecast;
 import org.clusterwright.model.failure.Phrases;
@@ -139,7 +140,9 @@ final class TimelineText {
 	}
 
 	private Optional<Runnable> link(int offset) {
-		return Optional.ofNullable(offset < 0 || offset >= text.getCharCount() ? null : text.getStyleRangeAtOffset(offset)).map(s -> (Runnable) s.data);
+		// A point in the right half of a character has the offset of the next one.
+		return Stream.of(offset, offset - 1).filter(at -> at >= 0 && at < text.getCharCount()).map(text::getStyleRangeAtOffset).filter(s -> s != null && s.data != null)
+				.map(s -> (Runnable) s.data).findFirst();
 	}
 
 	private void styled(String words, Consumer<StyleRange> style) {

@@ -75,6 +75,18 @@ class WhatIfTest {
 	}
 
 	@Test
+	void aDeadBmcIsTriedTwice() {
+		assertEquals(6_600 + 2 * 10_000 + 4_000, fail(ON_EL9, "an-node01/power").fences().getFirst().atMillis());
+		assertEquals(6_600 + 2 * 29_000 + 2 * 4_000, fail(NFS, "node2/power").fences().getFirst().atMillis(), "lanplus, then two PDUs");
+	}
+
+	@Test
+	void theSummaryNamesEveryServiceThatDoesNotRecover() {
+		expect("blocked: web, mail and db are down: there is no quorum; files is blocked: DRBD's I/O is frozen.", fail(with(THREE, "stack rhcs3", "stack el9"), "hv1", "hv2"));
+		assertTrue(fail(TUTORIAL, "an-node01/sda").mayTakeLonger());
+	}
+
+	@Test
 	void aFenceDeviceBehindTheFailedSwitchBlocksRecovery() {
 		expect("degraded: bond0 of an-node01 and an-node02 switches to eth3.", fail(TUTORIAL, "switch1"));
 		expect("failover: an-node01 is fenced by pdu; vm1 and vm2 restart on an-node02.", fail(TUTORIAL, "switch1", "an-node01"));

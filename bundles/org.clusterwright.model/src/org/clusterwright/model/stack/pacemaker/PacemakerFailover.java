@@ -27,10 +27,10 @@ record PacemakerFailover(EffectiveCluster cluster) implements Failover {
 	private static final long SWITCH_ON = 1_000;
 	/** Until the controller has joined and begins to look for a DC. */
 	private static final long DAEMONS_START = 4_000;
-	/** How long ipmitool retries with its default timeout of 2 s: over lan, over lanplus, and more while it asks which ciphers there are. */
-	private static final long DEAD_LAN = 10_000;
-	private static final long DEAD_LANPLUS = 20_000;
-	private static final long DEAD_CIPHERS = 9_000;
+	/** ipmitool 1.8.19 gives up after 5 times its timeout over lan, and after 8 times plus 13 s over lanplus. */
+	private static final int LAN_TRIES = 5;
+	private static final int LANPLUS_TRIES = 8;
+	private static final long LANPLUS_BACKOFF = 13_000;
 	/** pcmk_reboot_retries: the fencer runs a failed agent twice. */
 	private static final int ATTEMPTS = 2;
 	private static final Span START = Span.typical(1_500, "start of a service, typically");
@@ -160,9 +160,8 @@ record PacemakerFailover(EffectiveCluster cluster) implements Failover {
 	private static Span deadBmc(EffectiveFenceCall call) {
 		boolean plus = call.parameter("lanplus").map(p -> Fencing.nativeValue(p).value())
 				.or(() -> call.metadata().map(a -> a.parameters().get("lanplus")).flatMap(FenceAgent.Parameter::defaultText)).filter(v -> v.matches("1|true|yes|on")).isPresent();
-		long usual = !plus ? DEAD_LAN : call.parameter("cipher").isPresent() ? DEAD_LANPLUS : DEAD_LANPLUS + DEAD_CIPHERS;
 		Span timeout = Span.of(call, "ipmitool_timeout", 2);
-		return timeout.lasting(usual * timeout.millis() / 2_000, "timeout of a BMC, typically");
+		return timeout.lasting(plus ? LANPLUS_TRIES * timeout.millis() + LANPLUS_BACKOFF : LAN_TRIES * timeout.millis(), "timeout of a BMC, typically");
 	}
 
 	@Override
