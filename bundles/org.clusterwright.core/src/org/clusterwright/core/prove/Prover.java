@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.clusterwright.core.practice.PracticeCluster;
 import org.clusterwright.core.practice.PracticeException;
@@ -54,8 +55,9 @@ public final class Prover {
 	private final Map<String, Basis> bases = new LinkedHashMap<>();
 	private final Map<String, TestResult> results = new ConcurrentHashMap<>();
 	private final Queue<Job> doubtful = new ConcurrentLinkedQueue<>();
-	/** Booting takes much more processor time than anything else, and would slow down the other clusters. */
+	/** Booting takes more processor time than anything else, and would slow down the other clusters. The first boots alone, since it may have to build the image. */
 	private final Semaphore booting = new Semaphore(1, true);
+	private final AtomicBoolean booted = new AtomicBoolean();
 
 	public Prover(Subject subject, Listener listener) {
 		this.subject = subject;
@@ -183,6 +185,7 @@ public final class Prover {
 					troubles = bench.troubles();
 					started = bench.start();
 					if (started) {
+						booting.release(booted.getAndSet(true) ? 0 : Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
 						return bench;
 					}
 				} finally {
