@@ -37,7 +37,7 @@ public final class HelpChapters {
 		}
 	}
 
-	private static final List<String> IDS = List.of(FIRST, "stages", "language", "quorum", "drbd", "gfs2", "files", "import", "what-if", "running", "practice", "trouble", "keys");
+	private static final List<String> IDS = List.of(FIRST, "stages", "language", "quorum", "drbd", "gfs2", "files", "import", "what-if", "running", "practice", "prove", "trouble", "keys");
 
 	private HelpChapters() {
 	}

@@ -4,9 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.ReplicatedResource;
 
@@ -28,6 +31,7 @@ final class StorageNeeds {
 		cluster.replication().resources().forEach(needs::add);
 		cluster.volumes().groups().forEach(needs::add);
 		cluster.guests().described().forEach(needs::add);
+		cluster.services().all().forEach(needs::add);
 		return needs.lines.toString();
 	}
 
@@ -48,6 +52,22 @@ final class StorageNeeds {
 		Stream<String> direct = guest.replicas().stream().map(r -> r.name().value());
 		Stream<String> throughVolumes = cluster.guests().volumesOf(guest).stream().flatMap(v -> cluster.volumes().groupOf(v).stream()).flatMap(StorageNeeds::below);
 		add("guest:" + guest.name().value() + ".xml", guest.nodes().contains(node), Stream.concat(direct, throughVolumes).distinct().toList());
+	}
+
+	/** What lies on a node's own disk exists only where the service normally runs, even if another node has a disk of that name. */
+	private void add(EffectiveService service) {
+		Optional<EffectiveGuest> guest = service.design() instanceof VmService vm ? cluster.guests().of(vm.getGuest()) : Optional.empty();
+		List<EffectiveNode> nodes = service.nodes();
+		if (nodes.size() < 2 || service.preferred().or(() -> guest.flatMap(EffectiveGuest::preferred).map(Effective::value)).orElse(nodes.getFirst()) == node) {
+			return;
+		}
+		guest.filter(g -> g.disks().stream().anyMatch(d -> isLocal(d.device().value()))).ifPresent(g -> add("guest:" + g.name().value() + ".xml", false, List.of()));
+		service.inStartOrder().stream().flatMap(r -> cluster.services().definition(r).parameter("device").stream()).map(p -> p.value().value()).filter(this::isLocal)
+				.forEach(device -> add("device:" + device, false, List.of()));
+	}
+
+	private boolean isLocal(String device) {
+		return cluster.partitions().isUnshared(device) || cluster.volumes().at(device).flatMap(cluster.volumes()::groupOf).filter(g -> g.local() && below(g).findAny().isEmpty()).isPresent();
 	}
 
 	private void add(String what, boolean present, List<String> resources) {

@@ -11,12 +11,18 @@ import org.clusterwright.core.runbook.Exercise;
  */
 public final class Attempts {
 	private static final int MOST = 4;
-	/** A node normally answers a query within a tenth of this. */
-	private static final long SLOW_MILLIS = 2_000;
 
 	private record Attempt(Recording recording, List<Fault> faults, long stall) {
 		boolean isStalled() {
-			return stall > 0;
+			return stall > 0 || recording.isSlow();
+		}
+
+		String trouble() {
+			return stall > 0 ? "stalled for " + Times.seconds(stall) : "was overloaded";
+		}
+
+		List<Fault.Kind> kinds() {
+			return faults.stream().map(Fault::kind).toList();
 		}
 
 		boolean isPass() {
@@ -42,7 +48,7 @@ public final class Attempts {
 		if (!isConclusive()) {
 			// Corosync reports a pause only if it is long for its own token timeout.
 			long paused = new Testimony(recording.logs(), recording.begun(), subject::called).stall();
-			attempts.add(new Attempt(recording, Judge.faults(subject, exercise, recording), Math.max(paused, recording.stall() >= SLOW_MILLIS ? recording.stall() : 0)));
+			attempts.add(new Attempt(recording, Judge.faults(subject, exercise, recording), Math.max(paused, recording.stall() >= Recording.STALL_MILLIS ? recording.stall() : 0)));
 		}
 	}
 
@@ -55,8 +61,8 @@ public final class Attempts {
 		return !isConclusive() && attempts.size() < MOST;
 	}
 
-	Recording decisive() {
-		return attempts.getLast().recording();
+	List<Recording> recordings() {
+		return attempts.stream().map(Attempt::recording).toList();
 	}
 
 	List<String> notes() {
@@ -68,13 +74,13 @@ public final class Attempts {
 			if (attempt.isPass()) {
 				notes.add(which + " found no fault.");
 			} else if (attempt.isStalled()) {
-				notes.add(which + " does not count: this machine stalled for " + Times.seconds(attempt.stall()) + ".");
+				notes.add(which + " does not count: this machine " + attempt.trouble() + ".");
 			} else {
-				notes.add(which + (attempt.faults().equals(last.faults()) ? " failed in the same way." : " failed: " + attempt.faults().getFirst().text() + "."));
+				notes.add(which + (attempt.kinds().equals(last.kinds()) ? " failed in the same way." : " failed: " + attempt.faults().getFirst().text() + "."));
 			}
 		}
-		if (isConclusive() && last.isStalled()) {
-			notes.add("This machine stalled for " + Times.seconds(last.stall()) + ", so the times may be too long.");
+		if (isConclusive() && last.isStalled() && !(exercise instanceof Exercise.Outage || exercise instanceof Exercise.LoneStart)) {
+			notes.add("This machine " + last.trouble() + ", so the times may be too long.");
 		}
 		return notes;
 	}

@@ -5,6 +5,7 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -35,7 +36,7 @@ final class Bench implements AutoCloseable {
 	private Snapshot before;
 	private long prepared = System.currentTimeMillis();
 	private long begun;
-	private long slowestAnswer;
+	private LongSummaryStatistics answers = new LongSummaryStatistics();
 
 	/** Takes over the cluster, and ends it with {@link #close}. */
 	Bench(Subject subject, PracticeCluster lab, StallWatch stalls) {
@@ -56,7 +57,7 @@ final class Bench implements AutoCloseable {
 		for (String id : disabled) {
 			command("crm_resource", "--resource", id, "--meta", "--set-parameter", "target-role", "--parameter-value", "Started");
 		}
-		if (!disabled.isEmpty()) {
+		if (!disabled.isEmpty() || !lab.troubles().isEmpty()) {
 			lab.awaitSettled(SETTLE);
 		}
 		return true;
@@ -125,7 +126,7 @@ final class Bench implements AutoCloseable {
 	/** A test of what happens to a node's services needs them there, also where the design leaves their place open. */
 	private void prepare(Exercise exercise) throws IOException {
 		prepared = System.currentTimeMillis();
-		slowestAnswer = 0;
+		answers = new LongSummaryStatistics();
 		List<Subject.Service> placed = switch (exercise) {
 			case Exercise.Death death -> subject.movable(death.victim().name().value());
 			case Exercise.Move move -> List.of(subject.service(move.service()));
@@ -197,7 +198,7 @@ final class Bench implements AutoCloseable {
 		for (String node : lab.state().nodes(Power.RUNNING)) {
 			long asked = System.currentTimeMillis();
 			PacemakerView.of(ask(node, "crm_mon", "--one-shot", "--inactive", "--output-as=xml").output(), subject::called).ifPresent(view -> views.put(node, view));
-			slowestAnswer = Math.max(slowestAnswer, System.currentTimeMillis() - asked);
+			answers.accept(System.currentTimeMillis() - asked);
 		}
 		List<String> running = lab.state().nodes(Power.RUNNING);
 		views.keySet().retainAll(running);
@@ -221,8 +222,8 @@ final class Bench implements AutoCloseable {
 		for (String node : subject.nodes()) {
 			logs.put(node, lab.log(node).lines().skip(logged.get(node)).toList());
 		}
-		long stall = Math.max(slowestAnswer, stalls.longestSince(prepared));
-		return new Recording(begun, ended, before, after, lab.journal().stream().filter(e -> e.millis() >= begun).toList(), logs, stall);
+		long stall = Math.max(answers.getMax(), stalls.longestSince(prepared));
+		return new Recording(begun, ended, before, after, lab.journal().stream().filter(e -> e.millis() >= begun).toList(), logs, stall, Math.round(answers.getAverage()));
 	}
 
 	@Override

@@ -24,13 +24,14 @@ public record Comparison(String other, List<String> changes) {
 	 *
 	 * @param outcome the first fault, or the prediction of a test that did not run
 	 * @param millis  measured, or predicted for a test that did not run
+	 * @param busy    whether the machine was too busy for that time to be right
 	 */
-	public record Row(String number, String what, String aim, Status status, String outcome, OptionalLong millis) {
+	public record Row(String number, String what, String aim, Status status, String outcome, OptionalLong millis, boolean busy) {
 		static Row of(TestResult result) {
 			boolean predicted = result.status() == Status.NOT_RUN;
 			String outcome = predicted ? result.forecast().map(Forecast::summary).orElse("") : result.faults().stream().map(Fault::text).findFirst().orElse("");
 			Times times = predicted ? result.forecast().map(Forecast::times).orElse(Times.NONE) : result.account().times();
-			return new Row(result.test().number(), result.test().what(), result.test().aim(), result.status(), outcome, times.total());
+			return new Row(result.test().number(), result.test().what(), result.test().aim(), result.status(), outcome, times.total(), result.recording().filter(Recording::isSlow).isPresent());
 		}
 
 		boolean isLike(Row other) {
@@ -76,7 +77,8 @@ public record Comparison(String other, List<String> changes) {
 		long to = row.millis().getAsLong();
 		long noise = old.status() == Status.NOT_RUN && row.status() == Status.NOT_RUN ? 999 : Math.max(NOISE_MILLIS, Math.min(from, to) * NOISE_PERCENT / 100);
 		return Math.abs(to - from) <= noise ? Optional.empty() : Optional.of(noun(exercise) + (to > from ? " grows" : " shrinks") + " from " + Math.round(from / 1000.0) + " to "
-				+ Times.seconds(to) + (!predicted ? "" : old.status() == row.status() ? " (predicted)" : " (one of them predicted)"));
+				+ Times.seconds(to) + (!predicted ? "" : old.status() == row.status() ? " (predicted)" : " (one of them predicted)")
+				+ (old.busy() || row.busy() ? ", but the machine was too busy for exact times" : ""));
 	}
 
 	private static String state(Row row) {

@@ -18,8 +18,9 @@ public final class Evidence {
 
 	public static void save(Proof proof, Path directory) throws IOException {
 		for (TestResult result : proof.results()) {
-			if (result.recording().isPresent()) {
-				save(result.recording().get(), Files.createDirectories(directory.resolve(result.test().number())));
+			List<Recording> attempts = result.attempts();
+			for (int i = 1; i <= attempts.size(); i++) {
+				save(attempts.get(i - 1), Files.createDirectories(directory.resolve(result.test().number() + (i < attempts.size() ? "-attempt" + i : ""))));
 			}
 		}
 	}
@@ -29,7 +30,7 @@ public final class Evidence {
 		for (Map.Entry<String, List<String>> log : recording.logs().entrySet()) {
 			FileReplacement.put(directory.resolve(log.getKey() + ".log"), (String.join("\n", log.getValue()) + "\n").getBytes(StandardCharsets.UTF_8));
 		}
-		Recording rest = new Recording(recording.begun(), recording.ended(), recording.before(), recording.after(), recording.journal(), Map.of(), recording.stall());
+		Recording rest = new Recording(recording.begun(), recording.ended(), recording.before(), recording.after(), recording.journal(), Map.of(), recording.stall(), recording.answer());
 		FileReplacement.put(directory.resolve("recording.json"), (new Gson().toJson(rest) + "\n").getBytes(StandardCharsets.UTF_8));
 	}
 }

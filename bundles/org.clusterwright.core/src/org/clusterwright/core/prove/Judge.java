@@ -19,6 +19,8 @@ import org.clusterwright.model.failure.Wiring;
 
 /** Decides whether a test passed. Who lost power is taken from the hardware, never from the cluster's own belief, and the prediction plays no part. */
 public final class Judge {
+	private static final String NO_DISK = ": its disk is not on ";
+
 	private final Subject subject;
 	private final Recording recording;
 	private final Testimony log;
@@ -61,7 +63,8 @@ public final class Judge {
 		nobodyElseIsOff(List.of(victim));
 		boolean off = unplugged ? outletsWereOff(death) : recording.poweredOff().contains(victim);
 		if (log.about(Testimony.FENCED, victim).isEmpty()) {
-			add(Kind.NOT_FENCED, victim + " was not fenced" + failedDevices(victim), false);
+			boolean missed = recording.powerCuts().stream().anyMatch(this::isMisfire);
+			add(Kind.NOT_FENCED, victim + (missed ? " itself was never fenced" : " was not fenced" + failedDevices(victim)), false);
 		} else if (!off) {
 			believed(victim, unplugged ? "the outlets that feed it were never all off" : "it never lost power");
 		} else {
@@ -113,20 +116,35 @@ public final class Judge {
 	/** Two nodes that both try to fence the other at once. If the survivor could have been hit, it was only lucky. */
 	private boolean race(String one, String other, boolean bothCanFence) {
 		List<String> off = recording.poweredOff();
-		if (off.isEmpty() || !log.says(one, Testimony.REQUESTED, other) || !log.says(other, Testimony.REQUESTED, one)) {
+		if (off.isEmpty() || !aimed(one, other) || !aimed(other, one) || recording.powerCuts().stream().anyMatch(this::isMisfire)) {
 			return false;
 		}
-		boolean delayed = !log.of(Testimony.DELAYED).isEmpty();
+		// The loser may die before it can log its delay.
+		boolean delayed = !log.of(Testimony.DELAYED).isEmpty() || subject.mayDelayFencing();
 		String advice = "Add a delay, such as 'delay 15s', to the first fence call of exactly one node";
 		if (off.size() == 2) {
 			add(Kind.RACE, one + " and " + other + " fenced each other, and both lost power" + (delayed ? " in spite of the delay. " : ". ") + advice, !delayed);
 			return true;
 		}
-		if (bothCanFence && !delayed && log.of(Testimony.DEVICE_FAILED).isEmpty() && !subject.cluster().stack().hasConfiguredFencing(subject.cluster(), subject.node(one))) {
+		if (bothCanFence && !delayed && log.of(Testimony.DEVICE_FAILED).isEmpty()) {
 			add(Kind.RACE, one + " and " + other + " tried to fence each other at the same time, and only luck saved one of them. " + advice, true);
 			return true;
 		}
 		return false;
+	}
+
+	private boolean aimed(String node, String target) {
+		return log.says(node, Testimony.REQUESTED, target) || recording.powerCuts().stream().anyMatch(cut -> cut.by().equals(node) && cut.node().equals(target));
+	}
+
+	/** Whether the node that asked a device to switch off wanted to fence some other node than the one that went dark. */
+	private boolean isMisfire(Event cut) {
+		List<String> targets = targets(cut.by());
+		return !targets.isEmpty() && !targets.contains(cut.node());
+	}
+
+	private List<String> targets(String node) {
+		return log.of(Testimony.REQUESTED).stream().filter(l -> l.host().equals(node)).map(Testimony.Line::node).distinct().toList();
 	}
 
 	private void outage() {
@@ -140,7 +158,7 @@ public final class Judge {
 	}
 
 	private void loneStart(String node) {
-		List<String> targets = log.of(Testimony.REQUESTED).stream().map(Testimony.Line::node).distinct().toList();
+		List<String> targets = targets(node);
 		if (!targets.isEmpty()) {
 			add(Kind.DID_NOT_WAIT, node + " did not wait: it began to fence " + listed(targets), true);
 		} else if (recording.after().view(node).filter(v -> v.elected()).isEmpty()) {
@@ -171,14 +189,13 @@ public final class Judge {
 
 	private void nobodyElseIsOff(List<String> meant) {
 		for (Event cut : recording.powerCuts()) {
-			if (meant.contains(cut.node())) {
-				continue;
-			}
-			if (isRequested(cut.node())) {
+			if (isMisfire(cut)) {
+				add(Kind.WRONG_NODE, "The wrong node was fenced: " + cut.by() + " aimed at " + listed(targets(cut.by())) + ", but " + cut.subject() + " powered off " + cut.node(), true);
+			} else if (!isRequested(cut.node()) && !meant.contains(cut.node())) {
+				// Not certain: a starved node may lose its last lines with its power.
+				add(Kind.WRONG_NODE, "The wrong node was fenced: " + cut.subject() + " powered off " + cut.node() + ", which nobody had asked for", false);
+			} else if (!meant.contains(cut.node())) {
 				add(Kind.NODE_LOST, cut.node() + " was fenced, but should have stayed", false);
-			} else {
-				List<String> targets = log.of(Testimony.REQUESTED).stream().map(Testimony.Line::node).distinct().toList();
-				add(Kind.WRONG_NODE, "The wrong node was fenced: " + (targets.isEmpty() ? "" : "the cluster aimed at " + listed(targets) + ", but ") + cut.text(), true);
 			}
 		}
 	}
@@ -193,12 +210,12 @@ public final class Judge {
 
 	private String failedDevices(String node) {
 		List<String> failed = log.devices(Testimony.DEVICE_FAILED, node);
-		return failed.isEmpty() ? "" : ": " + listed(failed) + " failed";
+		return failed.isEmpty() ? " within " + Times.seconds(recording.ended() - recording.begun()) : ": " + listed(failed) + " failed";
 	}
 
 	private void ranTwice() {
 		List<Event> seen = recording.events(Event.Kind.RAN_TWICE);
-		seen.forEach(e -> add(Kind.RAN_TWICE, e.text(), true));
+		seen.forEach(e -> add(Kind.RAN_TWICE, e.text(), !recording.isSlow()));
 		for (Resource service : recording.after().services()) {
 			List<String> nodes = recording.after().nodesOf(service.id());
 			if (nodes.size() > 1 && seen.stream().noneMatch(e -> service.members().contains(e.subject()))) {
@@ -221,7 +238,7 @@ public final class Judge {
 				byCause.computeIfAbsent(left.isEmpty() ? ": no node is left" : cause(resource.id(), candidates).orElse(""), c -> new ArrayList<>()).add(subject.name(resource.id()));
 			}
 		}
-		byCause.forEach((cause, names) -> add(Kind.SERVICE_DOWN, listed(names) + " did not come back" + cause, false));
+		byCause.forEach((cause, names) -> add(Kind.SERVICE_DOWN, listed(names) + " did not come back" + cause, cause.startsWith(NO_DISK)));
 	}
 
 	private void neverRan(List<String> ids) {
@@ -235,8 +252,8 @@ public final class Judge {
 	/** Why a resource runs on none of these nodes, as the end of a sentence. */
 	private Optional<String> cause(String id, List<String> nodes) {
 		List<String> members = recording.before().resources().stream().filter(r -> r.id().equals(id)).flatMap(r -> r.members().stream()).toList();
-		return subject.service(id).filter(s -> nodes.stream().noneMatch(s.possible()::contains)).map(s -> ": its disk is not on " + listed(nodes))
-				.or(() -> recording.events(Event.Kind.REFUSED).stream().filter(e -> members.contains(e.subject())).findFirst().map(e -> ": its disk is not available on " + e.node()))
+		return subject.service(id).filter(s -> !nodes.isEmpty() && nodes.stream().noneMatch(s.possible()::contains)).map(s -> NO_DISK + listed(nodes))
+				.or(() -> recording.events(Event.Kind.REFUSED).stream().filter(e -> members.contains(e.subject())).findFirst().map(e -> NO_DISK + e.node()))
 				.or(() -> log.of(Testimony.START_FAILED).stream().filter(l -> members.contains(l.word("service"))).findFirst().map(l -> ": " + l.word("service") + " failed to start on " + l.node()));
 	}
 

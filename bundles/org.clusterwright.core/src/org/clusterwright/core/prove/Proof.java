@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.core.prove.TestResult.Status;
@@ -65,9 +67,12 @@ public record Proof(String cluster, long version, String stack, String checksum,
 		}
 		List<String> different = compared.stream().filter(r -> !r.differences().isEmpty()).map(r -> r.test().number()).toList();
 		List<TestResult> timed = compared.stream().filter(r -> r.deviation().isPresent()).toList();
-		List<String> off = timed.stream().filter(r -> !r.isOnTime()).map(r -> r.test().number()).toList();
-		return (different.isEmpty() ? "Every outcome was as predicted." : "The outcome of " + RunbookCluster.listed(different) + " was not as predicted.")
-				+ (timed.isEmpty() ? "" : off.isEmpty() ? " Every time was within " + TOLERANCE_PERCENT + "% of the prediction."
-						: " The time of " + RunbookCluster.listed(off) + " was more than " + TOLERANCE_PERCENT + "% off the prediction.");
+		Map<Boolean, List<String>> off = timed.stream().filter(r -> !r.isOnTime())
+				.collect(Collectors.partitioningBy(r -> r.recording().orElseThrow().isSlow(), Collectors.mapping(r -> r.test().number(), Collectors.toList())));
+		boolean onTime = !timed.isEmpty() && timed.stream().allMatch(TestResult::isOnTime);
+		return (different.isEmpty() ? with(Status.FAILED).isEmpty() ? "Every outcome was as predicted." : "The prediction foresaw every outcome, including what failed." : "The outcome of " + RunbookCluster.listed(different) + " was not as predicted.")
+				+ (onTime ? " Every time was within " + TOLERANCE_PERCENT + "% of the prediction." : "")
+				+ (off.get(false).isEmpty() ? "" : " The time of " + RunbookCluster.listed(off.get(false)) + " was more than " + TOLERANCE_PERCENT + "% off the prediction.")
+				+ (off.get(true).isEmpty() ? "" : " The machine was too busy to measure the time of " + RunbookCluster.listed(off.get(true)) + ".");
 	}
 }

@@ -25,7 +25,7 @@ public final class ProofJson {
 	private record SavedFault(String text) {
 	}
 
-	private record Outcome(String summary, Double seconds) {
+	private record Outcome(String summary, Double seconds, boolean busy) {
 	}
 
 	private final JsonWriter json;
@@ -65,16 +65,17 @@ public final class ProofJson {
 			json.endObject();
 		}
 		if (result.recording().isPresent()) {
-			measured(result.account());
+			measured(result.account(), result.recording().get().isSlow());
 		}
 		texts("differences", result.differences());
 		texts("notes", result.notes());
 		json.endObject();
 	}
 
-	private void measured(Account account) throws IOException {
+	private void measured(Account account, boolean busy) throws IOException {
 		json.name("measured").beginObject();
 		outcome(account.summary(), account.times());
+		json.name("busy").value(busy);
 		texts("poweredOff", account.poweredOff());
 		json.name("services").beginArray();
 		for (Account.Whereabouts service : account.services()) {
@@ -142,7 +143,7 @@ public final class ProofJson {
 			Optional<Outcome> outcome = Optional.ofNullable(status == Status.NOT_RUN ? test.predicted() : test.measured());
 			Optional<String> text = status == Status.NOT_RUN ? outcome.map(Outcome::summary) : test.faults().stream().findFirst().map(SavedFault::text);
 			OptionalLong millis = outcome.map(Outcome::seconds).map(s -> OptionalLong.of(Math.round(s * 1000))).orElse(OptionalLong.empty());
-			return new Comparison.Row(test.number(), test.what(), test.aim(), status, text.orElse(""), millis);
+			return new Comparison.Row(test.number(), test.what(), test.aim(), status, text.orElse(""), millis, outcome.filter(Outcome::busy).isPresent());
 		});
 	}
 }

@@ -67,8 +67,8 @@ public final class ProofReport {
 		} else {
 			out.verdict(true, "The design passed every test " + (isWhole() ? "" : "of this selection ") + "that can be proven without its hardware.");
 		}
-		out.text("The design was booted as a live cluster of " + proof.nodes().size() + (proof.nodes().size() == 1 ? " node" : " nodes") + " and broken as its test plan describes. Of "
-				+ (isWhole() ? "the " + proof.planned() : proof.results().size() + " selected from the " + proof.planned()) + " tests: **" + proof.tally() + "**. " + plain(proof.agreement()));
+		out.text("The design was booted as a live cluster of " + proof.nodes().size() + (proof.nodes().size() == 1 ? " node" : " nodes") + " and broken as its test plan describes. Results for "
+				+ (isWhole() ? "all " : proof.results().size() + " of the ") + proof.planned() + " tests: **" + proof.tally() + "**. " + plain(proof.agreement()));
 	}
 
 	private boolean isWhole() {

@@ -12,8 +12,17 @@ import org.clusterwright.core.practice.Event;
  * @param journal what the simulated hardware did since
  * @param logs    what each node logged since
  * @param stall   the longest time that this machine kept the test waiting, in milliseconds
+ * @param answer  how long a node took on average to answer a query, in milliseconds; under 100 on an idle machine
  */
-public record Recording(long begun, long ended, Snapshot before, Snapshot after, List<Event> journal, Map<String, List<String>> logs, long stall) {
+public record Recording(long begun, long ended, Snapshot before, Snapshot after, List<Event> journal, Map<String, List<String>> logs, long stall, long answer) {
+	static final long STALL_MILLIS = 2_000;
+	private static final long SLOW_ANSWER_MILLIS = 400;
+
+	/** Whether this machine was too busy for timeouts and times to mean anything. */
+	boolean isSlow() {
+		return stall >= STALL_MILLIS || answer >= SLOW_ANSWER_MILLIS;
+	}
+
 	List<Event> events(Event.Kind kind) {
 		return journal.stream().filter(e -> e.kind() == kind).toList();
 	}

@@ -21,6 +21,7 @@ import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.Failover;
 import org.clusterwright.model.stack.Stacks;
 
 /** The design under test, in plain words that the threads of a proof can share. */
@@ -106,6 +107,13 @@ public final class Subject {
 
 	Timings timings() {
 		return timings;
+	}
+
+	/** Whether anything in the design gives a node a head start, or could. */
+	boolean mayDelayFencing() {
+		Failover failover = cluster.failover();
+		return cluster.daemons().millis("pacemaker", "priority-fencing-delay") > 0 || cluster.nodes().stream().anyMatch(node -> cluster.stack().hasConfiguredFencing(cluster, node)
+				|| cluster.fencing().methods(node).stream().limit(1).flatMap(m -> m.calls().stream()).anyMatch(c -> failover.delay(c).millis() + failover.randomDelay(c).millis() > 0));
 	}
 
 	List<String> nodes() {

@@ -13,10 +13,10 @@ import org.clusterwright.core.trial.TestRun;
 /**
  * A row of a proof.
  *
- * @param recording absent if the test did not run
- * @param notes     about this machine and repeated attempts, as sentences
+ * @param attempts the last one decides; none if the test did not run
+ * @param notes    about this machine and repeated attempts, as sentences
  */
-public record TestResult(PlannedTest test, Basis basis, Status status, List<Fault> faults, Account account, Optional<Forecast> forecast, Optional<Recording> recording, List<String> notes) {
+public record TestResult(PlannedTest test, Basis basis, Status status, List<Fault> faults, Account account, Optional<Forecast> forecast, List<Recording> attempts, List<String> notes) {
 	public enum Status {
 		PASSED("passed"),
 		/** A simulated test went well, which proves nothing about the real thing. */
@@ -39,15 +39,19 @@ public record TestResult(PlannedTest test, Basis basis, Status status, List<Faul
 
 	/** With the prediction for the real cluster. */
 	public static TestResult notRun(Subject subject, PlannedTest test) {
-		return new TestResult(test, Basis.of(test.exercise(), subject), Status.NOT_RUN, List.of(), Account.NONE, Forecast.of(subject, test.exercise()), Optional.empty(), List.of());
+		return new TestResult(test, Basis.of(test.exercise(), subject), Status.NOT_RUN, List.of(), Account.NONE, Forecast.of(subject, test.exercise()), List.of(), List.of());
 	}
 
 	/** Judges the last of the attempts at a test. */
 	public static TestResult of(Subject subject, PlannedTest test, Basis basis, Attempts attempts) {
-		Recording recording = attempts.decisive();
+		Recording recording = attempts.recordings().getLast();
 		List<Fault> faults = attempts.isConclusive() ? Judge.faults(subject, test.exercise(), recording) : List.of();
 		Status status = !attempts.isConclusive() ? Status.INCONCLUSIVE : !faults.isEmpty() ? Status.FAILED : basis.kind() == Basis.Kind.REAL ? Status.PASSED : Status.NO_FAULT;
-		return new TestResult(test, basis, status, faults, Account.of(subject, recording), Forecast.of(subject, test.exercise(), recording.before()), Optional.of(recording), attempts.notes());
+		return new TestResult(test, basis, status, faults, Account.of(subject, recording), Forecast.of(subject, test.exercise(), recording.before()), attempts.recordings(), attempts.notes());
+	}
+
+	public Optional<Recording> recording() {
+		return attempts.isEmpty() ? Optional.empty() : Optional.of(attempts.getLast());
 	}
 
 	/** Whether it ran, and the machine let it come to a result. */
@@ -81,7 +85,7 @@ public record TestResult(PlannedTest test, Basis basis, Status status, List<Faul
 
 	/** All that is worth saying without the evidence, as a paragraph. */
 	public String explanation() {
-		Stream<String> outcome = faults.isEmpty() ? recording.map(r -> account.summary()).stream() : faults.stream().map(Fault::text);
+		Stream<String> outcome = faults.isEmpty() ? recording().map(r -> account.summary()).stream() : faults.stream().map(Fault::text);
 		return Stream.of(Stream.concat(outcome, differences().stream()).map(s -> s + "."), notes.stream(), Stream.of("Expected: " + test.aim() + "."),
 				forecast.map(f -> "Predicted: " + f.headline()).stream(), Stream.of(basis.why())).flatMap(s -> s).collect(Collectors.joining(" ")).strip();
 	}
@@ -89,7 +93,7 @@ public record TestResult(PlannedTest test, Basis basis, Status status, List<Faul
 	/** As a run of the test plan. */
 	TestRun run() {
 		TestRun.Verdict verdict = status == Status.FAILED ? TestRun.Verdict.FAILED : status == Status.PASSED ? TestRun.Verdict.PASSED : TestRun.Verdict.STOPPED;
-		return new TestRun(test.number(), test.what(), test.aim(), "PRACTICE", Instant.ofEpochMilli(recording.map(Recording::begun).orElse(0L)), "", verdict,
+		return new TestRun(test.number(), test.what(), test.aim(), "PRACTICE", Instant.ofEpochMilli(recording().map(Recording::begun).orElse(0L)), "", verdict,
 				faults.stream().map(Fault::text).toList(), account.moments(), account.log());
 	}
 }

@@ -4,6 +4,7 @@ import org.eclipse.osgi.util.NLS;
 
 /** The texts of this package. */
 public final class Messages extends NLS {
+	public static String all;
 	public static String broken;
 	public static String cancelled;
 	public static String column_basis;

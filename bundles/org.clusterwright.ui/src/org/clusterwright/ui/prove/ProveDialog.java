@@ -37,6 +37,7 @@ import org.eclipse.ui.PlatformUI;
 final class ProveDialog extends Dialog implements Prover.Listener {
 	private static final int START = IDialogConstants.CLIENT_ID;
 	private static final int OPEN = START + 1;
+	private static final int ALL = START + 2;
 	private static final int RESULT = 3;
 
 	private final Path report;
@@ -71,7 +72,7 @@ final class ProveDialog extends Dialog implements Prover.Listener {
 
 	@Override
 	protected Point getInitialSize() {
-		return new Point(convertWidthInCharsToPixels(135), convertHeightInCharsToPixels(40));
+		return new Point(convertWidthInCharsToPixels(150), convertHeightInCharsToPixels(42));
 	}
 
 	@Override
@@ -100,6 +101,7 @@ final class ProveDialog extends Dialog implements Prover.Listener {
 
 	@Override
 	protected void createButtonsForButtonBar(Composite parent) {
+		createButton(parent, ALL, Messages.all, false);
 		createButton(parent, OPEN, Messages.open, false).setEnabled(false);
 		createButton(parent, IDialogConstants.CANCEL_ID, IDialogConstants.CLOSE_LABEL, false);
 		createButton(parent, START, Messages.start, true);
@@ -148,6 +150,10 @@ final class ProveDialog extends Dialog implements Prover.Listener {
 	protected void buttonPressed(int id) {
 		if (id == OPEN) {
 			openReport();
+		} else if (id == ALL) {
+			boolean check = checked().size() < table.getItemCount();
+			Stream.of(table.getItems()).forEach(i -> i.setChecked(check));
+			getButton(START).setEnabled(check);
 		} else if (id != START) {
 			super.buttonPressed(id);
 		} else if (job != null) {
@@ -219,6 +225,7 @@ final class ProveDialog extends Dialog implements Prover.Listener {
 	private void label(String text) {
 		getButton(START).setText(text);
 		setButtonLayoutData(getButton(START));
+		getButton(ALL).setEnabled(job == null && prospect.subject().obstacle().isEmpty());
 		getShell().layout(true, true);
 	}
 

@@ -1,0 +1,97 @@
+package org.clusterwright.tests.prove;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.List;
+
+import org.clusterwright.core.practice.Event;
+import org.clusterwright.core.prove.Fault;
+import org.clusterwright.core.prove.TestResult;
+import org.clusterwright.core.prove.TestResult.Status;
+import org.junit.jupiter.api.Test;
+
+/** Verdicts on recordings of real practice clusters, and on such recordings with one fact changed. */
+class JudgeTest {
+	private static void assertFails(Recorded recorded, Fault.Kind kind, String text) {
+		TestResult result = recorded.result();
+		assertEquals(Status.FAILED, result.status());
+		assertEquals(kind, result.faults().getFirst().kind(), result.faults().toString());
+		assertTrue(result.faults().getFirst().text().startsWith(text), result.faults().toString());
+	}
+
+	@Test
+	void aNodeIsFencedByEachMethodAsPredicted() throws IOException {
+		for (String number : List.of("F1", "F2")) {
+			TestResult result = Recorded.of("no-delay", number).result();
+			assertEquals(Status.PASSED, result.status(), result.faults().toString());
+			assertEquals(List.of(), result.differences());
+			assertTrue(result.deviation().isPresent() && result.isOnTime(), result.deviation().toString());
+		}
+		assertEquals("an-node01 was fenced by ipmi_an01; vm1 and vm2 moved to an-node02", Recorded.of("no-delay", "F1").as("S1").result().account().summary());
+	}
+
+	@Test
+	void aSimulatedTestCanFailButNotPass() throws IOException {
+		assertEquals(Status.NO_FAULT, Recorded.of("no-delay", "N1a").result().status());
+		assertFails(Recorded.of("one-switch", "N1a"), Fault.Kind.NODE_LOST, "The cluster fell apart: an-node01 and an-node02 lost each other");
+	}
+
+	@Test
+	void theHardwareIsBelievedAndNotTheCluster() throws IOException {
+		Recorded powered = Recorded.of("no-delay", "F1").without(e -> e.kind() == Event.Kind.POWER_OFF);
+		assertFails(powered, Fault.Kind.NOT_FENCED, "ipmi_an01 reported that an-node01 was fenced, but it never lost power");
+		assertEquals(List.of("Fencing was predicted to power off an-node01; it powered off none"), powered.result().differences());
+		assertFails(Recorded.of("no-delay", "F2").without(e -> e.kind() == Event.Kind.OUTLET_OFF), Fault.Kind.NOT_FENCED,
+				"pdu2 reported that an-node01 was fenced, but the outlets that feed it were never all off");
+	}
+
+	@Test
+	void anotherMethodIsNoProofOfThisOne() throws IOException {
+		Recorded byPdu = Recorded.of("no-delay", "F1").logging(line -> line.replace("using ipmi_an01", "using pdu2"));
+		assertFails(byPdu, Fault.Kind.WRONG_METHOD, "The method ipmi did not fence an-node01; pdu2 did");
+		assertEquals(Status.PASSED, byPdu.as("S1").result().status());
+	}
+
+	@Test
+	void swappedWiresFenceTheWrongNode() throws IOException {
+		assertFails(Recorded.of("swapped-outlets", "F2"), Fault.Kind.WRONG_NODE, "The wrong node was fenced: an-node02 aimed at an-node01, but pdu2 powered off an-node02");
+		assertFails(Recorded.of("swapped-bmcs", "F1"), Fault.Kind.WRONG_NODE, "The wrong node was fenced: an-node02 aimed at an-node01, but an-node02/bmc powered off an-node02");
+	}
+
+	@Test
+	void aRaceFailsEvenIfOneNodeIsLucky() throws IOException {
+		Recorded race = Recorded.of("no-delay", "Q1");
+		assertFails(race, Fault.Kind.RACE, "an-node01 and an-node02 fenced each other, and both lost power");
+		assertFails(race.without(e -> e.node().equals("an-node01")), Fault.Kind.RACE, "an-node01 and an-node02 tried to fence each other at the same time");
+	}
+
+	@Test
+	void aHeadStartDecidesTheRaceEvenIfTheLoserCouldNotLogIt() throws IOException {
+		assertEquals(Status.PASSED, Recorded.of("sound", "Q1").logging(line -> line.replace("Delaying", "")).result().status());
+	}
+
+	@Test
+	void aGuestMustComeBackAndNeverRunTwice() throws IOException {
+		assertFails(Recorded.of("guest-without-disk", "F3"), Fault.Kind.SERVICE_DOWN, "vm4 did not come back: its disk is not on an-node01");
+		Recorded good = Recorded.of("no-delay", "F1");
+		assertFails(good.and(new Event(good.recording().ended(), Event.Kind.RAN_TWICE, "an-node02", "vm1", "", "vm1 ran twice")), Fault.Kind.RAN_TWICE, "vm1 ran twice");
+	}
+
+	@Test
+	void aBusyMachineIsNeverBlamedOnTheDesign() throws IOException {
+		Recorded good = Recorded.of("no-delay", "N1a");
+		Recorded bad = Recorded.of("one-switch", "N1a");
+		Recorded paused = bad.logging(l -> l.replaceFirst("\\[TOTEM ] A processor failed.*", "[MAIN  ] Corosync main process was not scheduled for 3512.5000 ms (threshold is 2400.0000 ms)"));
+		for (Recorded busy : List.of(bad.stalled(4_000), paused)) {
+			assertEquals(Status.INCONCLUSIVE, busy.result().status());
+			assertEquals(List.of(), busy.result().faults());
+			assertEquals(List.of("Attempt 1 of 2 does not count: this machine stalled for 4 s."), Recorded.after(busy, good).notes());
+		}
+		assertEquals(Status.INCONCLUSIVE, bad.answeringIn(900).result().status());
+		assertEquals(Status.NO_FAULT, Recorded.after(bad, good, good).status());
+		assertEquals(Status.FAILED, Recorded.after(bad, good, bad).status());
+		assertEquals(Status.FAILED, Recorded.after(Recorded.of("swapped-outlets", "F2").stalled(9_000)).status(), "no stall swaps outlets");
+	}
+}
