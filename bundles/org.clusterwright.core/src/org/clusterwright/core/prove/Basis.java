@@ -62,7 +62,7 @@ public record Basis(Kind kind, String why) {
 			case Exercise.Outage outage when outage.parts().stream().anyMatch(p -> carriesBond(p, cluster)) ->
 				new Basis(Kind.SIMULATED, "The bonds are simulated. This checks the cabling in the design, but not the bonding driver or the switches.");
 			case Exercise.Outage outage when outage.parts().stream().anyMatch(p -> carriesReplication(p, cluster)) ->
-				new Basis(Kind.SIMULATED, "DRBD is a stand-in, so it does not notice that it has lost its peer.");
+				new Basis(Kind.SIMULATED, "DRBD is a stand-in, so it does not notice that it has lost its peer. The real one does, which can end in fencing.");
 			case Exercise.Move move when move.live() -> new Basis(Kind.SIMULATED, "Pacemaker runs the migration, but the guest is a stand-in with no memory to copy.");
 			default -> REAL;
 		};

@@ -27,6 +27,8 @@ final class Bench implements AutoCloseable {
 	private static final long AFTERMATH_MILLIS = 3_000;
 	/** A cluster that looks idle with something wrong may be between two steps. */
 	private static final long DOUBT_MILLIS = 8_000;
+	/** How long to watch what follows once a test has failed. */
+	private static final long SEQUEL_MILLIS = 20_000;
 	private static final long PATIENCE_MILLIS = 120_000;
 
 	private final Subject subject;
@@ -92,7 +94,11 @@ final class Bench implements AutoCloseable {
 			}
 			case Exercise.Outage outage -> {
 				lab.fail(parts);
-				Recording broken = watch.until(r -> r.ended() - begun >= quiet, 0);
+				// Once a node is lost the test has failed, and unreachable fence devices would take minutes to give up.
+				Recording broken = watch.until(r -> r.ended() - begun >= quiet, 0, r -> hasLoss(r) && r.ended() - begun >= quiet + SEQUEL_MILLIS);
+				if (hasLoss(broken)) {
+					return List.of(broken);
+				}
 				lab.heal(parts);
 				return outage.undone() ? List.of(broken, watch.until(r -> r.ended() - broken.ended() >= quiet, 0)) : List.of(broken);
 			}
@@ -243,6 +249,11 @@ final class Bench implements AutoCloseable {
 
 		/** Until it has {@code reacted} and has then been at rest for {@code millis}. */
 		Recording until(Predicate<Recording> reacted, long millis) throws IOException {
+			return until(reacted, millis, r -> false);
+		}
+
+		/** Or until there is {@code enough} to judge by. */
+		Recording until(Predicate<Recording> reacted, long millis, Predicate<Recording> enough) throws IOException {
 			long deadline = System.currentTimeMillis() + patience;
 			long resting = Long.MAX_VALUE;
 			while (true) {
@@ -250,7 +261,7 @@ final class Bench implements AutoCloseable {
 				Recording now = recording();
 				resting = reacted.test(now) && isAtRest(now) ? Math.min(resting, now.ended()) : Long.MAX_VALUE;
 				long rest = now.ended() - resting;
-				if (now.ended() > deadline || rest >= DOUBT_MILLIS || rest >= millis && (now.after().running().isEmpty() || Judge.faults(subject, exercise, now).isEmpty())) {
+				if (now.ended() > deadline || enough.test(now) || rest >= DOUBT_MILLIS || rest >= millis && (now.after().running().isEmpty() || Judge.faults(subject, exercise, now).isEmpty())) {
 					return now;
 				}
 			}

@@ -56,8 +56,10 @@ final class LostNetworkTests implements TestChapter {
 			add(what, "exactly one node is fenced", new Exercise.Split(parts, node, Optional.empty()),
 					steps + " The node loses the others. One side must fence the other and keep running; nothing may run on both.");
 		} else {
-			add(what, "the cluster stays whole", new Exercise.Outage(parts, false), steps + " Every node must remain a member, and none may be fenced."
-					+ (lost.stream().anyMatch(this::replicates) ? withDrbd(parts) : "")
+			boolean replicates = lost.stream().anyMatch(this::replicates);
+			add(what, (replicates ? "without DRBD running, " : "") + "the cluster stays whole", new Exercise.Outage(parts, false),
+					steps + " Every node must remain a member, and none may be fenced."
+					+ (replicates ? withDrbd(parts) : "")
 					+ (lost.stream().anyMatch(n -> site.cluster().networks().gateway(n).isPresent())
 							? " Clients cannot reach what runs there. It moves only if the cluster watches the link, as with `monitor-link yes` on a service's address." : ""));
 		}

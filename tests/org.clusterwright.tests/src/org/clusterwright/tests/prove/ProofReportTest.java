@@ -65,7 +65,7 @@ class ProofReportTest {
 			json.endObject();
 		}
 		for (List<Comparison.Row> rows : List.of(Comparison.rows(before), ProofJson.read(saved.toString()).orElseThrow())) {
-			assertEquals(List.of("F1 (hang an-node01): failover grows from 11 to 26 s", "Q1 (cut off a running node): no longer fails"), Comparison.of("before", rows, after).changes());
+			assertEquals(List.of("F1 (hang an-node01): failover grows from 11 to 30 s", "Q1 (cut off a running node): no longer fails"), Comparison.of("before", rows, after).changes());
 			assertEquals(List.of(), Comparison.of("itself", rows, before).changes());
 		}
 		assertTrue(Comparison.of("after", Comparison.rows(after), before).changes().getLast().contains("now fails. an-node01 and an-node02 fenced each other"));
