@@ -165,6 +165,9 @@ public final class Consequences {
 		if (home || ends) {
 			hosted.computeIfAbsent(name, n -> new LinkedHashMap<>()).put(fate.name(), new long[] { home ? 0 : fate.atMillis(), ends ? Long.MAX_VALUE : fate.atMillis() - 1 });
 		}
+		if (ends && fate.kind().compareTo(Fate.Kind.MOVED) > 0) {
+			mark(name, node.design(), fate.atMillis(), Tone.TROUBLED, "in trouble", fate.name() + ": " + fate.why());
+		}
 		if (!(fate.service().design() instanceof VmService vm) || vm.getGuest() == null) {
 			return;
 		}

@@ -30,6 +30,11 @@ public interface Failover {
 	record Run(EffectiveFenceCall call, Action action) {
 	}
 
+	/** Whether the design changes the cluster's behavior in the programs' own terms, so that the answers here may be wrong. */
+	default boolean isOverridden() {
+		return false;
+	}
+
 	/** Until a silent node is declared lost. */
 	Span token();
 

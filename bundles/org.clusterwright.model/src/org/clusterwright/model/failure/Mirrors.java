@@ -60,7 +60,7 @@ final class Mirrors {
 			split.forEach(m -> m.writers().forEach(side -> victims.merge(side, m.estranged(side), (a, b) -> Stream.concat(a.stream(), b.stream()).distinct().toList())));
 			membership.fence(victims, at, false);
 		} else {
-			timeline.add(at, Topic.STORAGE, prefix + "forbids it to be Primary", first.resource.design(), first.detection());
+			timeline.add(at, Topic.STORAGE, prefix + "bars it from being Primary", first.resource.design(), first.detection());
 			split.stream().filter(m -> m.writers().size() > 1 && m.freezes()).findFirst().ifPresent(m -> demote(m, at));
 		}
 	}
@@ -84,7 +84,7 @@ final class Mirrors {
 		all.forEach(m -> states.put(m, m.state(twice.contains(m))));
 		tell(m -> switch (states.get(m)) {
 			case CONNECTED, OFFLINE -> List.of();
-			case DEGRADED -> m.isWhole() ? List.of() : List.of("writes go on with one copy less");
+			case DEGRADED -> m.isWhole() ? List.of() : List.of("writes resume without the lost peer");
 			case FROZEN -> List.of("I/O stays frozen");
 			case SPLIT_BRAIN -> List.of("both sides write, and the copies diverge (split brain)");
 			case LOST -> List.of("no copy is left");

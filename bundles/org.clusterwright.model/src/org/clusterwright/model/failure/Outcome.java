@@ -25,6 +25,8 @@ record Outcome(EffectiveCluster cluster, Membership membership, Timeline timelin
 				.forEach(f -> alike.computeIfAbsent(f.atMillis() + " " + news(List.of(f)), k -> new ArrayList<>()).add(f));
 		alike.values().forEach(same -> timeline.add(Timeline.step(same.getFirst().atMillis(), Topic.SERVICES, names(same) + news(same), spans.apply(same.getFirst()),
 				same.getFirst().service().design())));
+		fates.stream().filter(f -> f.kind() == Kind.MOVED && f.service().all().stream().anyMatch(r -> r.type().matches("nfsserver|nfsexport|exportfs"))).forEach(f -> timeline.add(
+				f.atMillis(), Topic.SERVICES, "NFS clients of " + f.name() + " wait for the grace period, usually 90 s more, before they can open or lock files", f.service().design()));
 		Verdict verdict = verdict();
 		Prediction prediction = new Prediction(failed, verdict, summary(verdict, alike.values()), membership.rack(), membership.quorate(), membership.lostAt(), membership.fences(),
 				membership.race(), unfenceable, replicas, fates, timeline.steps(), List.of());
@@ -36,13 +38,15 @@ record Outcome(EffectiveCluster cluster, Membership membership, Timeline timelin
 
 	private Verdict verdict() {
 		Rack rack = membership.rack();
+		// A configure block may well have a ping resource that moves the service.
+		boolean unreachable = has(Kind.UNREACHABLE) && !cluster.failover().isOverridden();
 		if (has(Kind.TWICE) || has(Replica.State.SPLIT_BRAIN) || has(Replica.State.LOST) || !undead().isEmpty()) {
 			return Verdict.DATA_AT_RISK;
 		}
 		if (has(Kind.BLOCKED) || has(Replica.State.FROZEN) && !has(Kind.DOWN) || membership.fences().stream().anyMatch(f -> f.result() == Fence.Result.FAILED)) {
 			return Verdict.BLOCKED;
 		}
-		if (has(Kind.DOWN) || has(Kind.UNREACHABLE) || membership.acting().isEmpty() || membership.fences().stream().anyMatch(f -> f.result() == Fence.Result.WRONG_NODE)) {
+		if (has(Kind.DOWN) || unreachable || membership.acting().isEmpty() || membership.fences().stream().anyMatch(f -> f.result() == Fence.Result.WRONG_NODE)) {
 			return Verdict.OUTAGE;
 		}
 		if (!membership.race().isEmpty()) {

@@ -132,8 +132,15 @@ final class Recovery {
 		return load.networks().entrySet().stream().filter(n -> !rack.isAttached(home, n.getKey())).max(Comparator.comparing(n -> n.getValue().isPresent())).map(network -> {
 			String why = noLink(home, network.getKey());
 			return network.getValue().map(check -> start(load, Kind.MOVED, n -> n != home, check, why))
-					.orElseGet(() -> fate(load, Kind.UNREACHABLE, List.of(home), 0, why + ", which the cluster does not check for"));
+					.orElseGet(() -> fate(load, Kind.UNREACHABLE, List.of(home), 0, why + remedy(load)));
 		});
+	}
+
+	private String remedy(Load load) {
+		if (failover.isOverridden()) {
+			return ", unless a configure block moves it";
+		}
+		return load.service().isVm() ? ", which the cluster does not check for" : ", which the cluster checks only with 'monitor-link yes' on the address";
 	}
 
 	/** On the best node that can take it, after a wait. */

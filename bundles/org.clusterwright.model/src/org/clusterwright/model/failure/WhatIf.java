@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import org.clusterwright.model.design.Configure;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -16,7 +15,6 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Span;
-import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.failure.Step.Topic;
 import org.clusterwright.model.values.Counts;
 
@@ -144,7 +142,7 @@ public final class WhatIf {
 		List<Fate> fates = cold ? recovery.afterColdStart() : recovery.afterFailure();
 		List<Replica> replicas = cold ? List.of() : mirrors.end(fates);
 		List<EffectiveNode> unfenceable = damage.afterwards(membership.rack(), membership.acting());
-		if (membership.lostAt().isPresent() && Statements.first(cluster.design(), Configure.class).isPresent()) {
+		if ((membership.lostAt().isPresent() || fates.stream().anyMatch(f -> f.kind() == Fate.Kind.UNREACHABLE)) && cluster.failover().isOverridden()) {
 			timeline.unknown("The design has a configure block, which the prediction does not follow.");
 		}
 		return new Outcome(cluster, membership, timeline, fates, replicas, unfenceable).prediction(List.copyOf(rack.failed()), recovery::spans);

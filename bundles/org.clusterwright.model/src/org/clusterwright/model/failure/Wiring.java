@@ -131,7 +131,18 @@ public final class Wiring {
 		if (!rootless.isEmpty()) {
 			gaps.add("The design does not describe the system disk of " + Phrases.nodes(rootless) + ".");
 		}
+		List<String> devices = undescribedDisks();
+		if (!devices.isEmpty()) {
+			gaps.add("The design does not describe the disk under " + Phrases.listed(devices.stream()) + ". Add a 'disk' statement to see it fail.");
+		}
 		return gaps;
+	}
+
+	private List<String> undescribedDisks() {
+		Stream<String> physical = cluster.volumes().groups().stream().flatMap(g -> g.physicalVolumes().stream()).filter(p -> p.resource().isEmpty()).map(p -> p.device().value());
+		Stream<String> backing = cluster.replication().resources().stream().flatMap(r -> r.volumes().stream()).flatMap(v -> v.copies().stream()).flatMap(d -> d.disk().stream())
+				.map(Effective::value).filter(path -> cluster.volumes().at(path).isEmpty());
+		return Stream.concat(physical, backing).distinct().filter(path -> cluster.nodes().stream().allMatch(n -> cluster.partitions().of(n).knowsNothingOf(path))).toList();
 	}
 
 	Optional<String> switchGap() {

@@ -1,6 +1,7 @@
 package org.clusterwright.tests.failure;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.HashMap;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
@@ -19,6 +21,7 @@ import org.clusterwright.model.failure.Prediction;
 import org.clusterwright.model.failure.Replica;
 import org.clusterwright.model.failure.Verdict;
 import org.clusterwright.model.failure.WhatIf;
+import org.clusterwright.model.failure.Wiring;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 
@@ -191,6 +194,19 @@ class WhatIfTest {
 		assertEquals(Verdict.UNKNOWN, fail(with(TUTORIAL, "raid 5", "raid 10"), "an-node01/sda/1", "an-node01/sda/2").verdict());
 		EffectiveCluster nfs = Designs.effective(NFS);
 		assertEquals(Verdict.UNKNOWN, WhatIf.of(nfs).failure(Parts.of(nfs).undescribed()).verdict());
+	}
+
+	@Test
+	void onlyAConfigureBlockThatMayMatterMakesItUnknown() {
+		assertEquals(Verdict.FAILOVER, fail(with(NFS, "votequorum {", "configure cib { alert mail { path /bin/true } }  votequorum {"), "node1").verdict());
+		String ping = with(NFS, "votequorum {", "configure cib { primitive ping { } }  votequorum {");
+		assertEquals(List.of(Verdict.UNKNOWN, Verdict.UNKNOWN), Stream.of("node1", "node1/lan").map(part -> fail(ping, part).verdict()).toList());
+	}
+
+	@Test
+	void aDiskThatIsOnlyNamedIsAGap() {
+		assertTrue(Wiring.of(Designs.effective(with(NFS, "on sdb1", "on sdc"))).gaps().getLast().contains("the disk under /dev/sdc"));
+		assertFalse(Wiring.of(Designs.effective(DRBD_QUORUM)).gaps().toString().contains("the disk under"));
 	}
 
 	@Test

@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.FenceAgent;
+import org.clusterwright.model.design.ConfigEntry;
+import org.clusterwright.model.design.Configure;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceCall;
@@ -19,6 +21,7 @@ import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Span;
+import org.clusterwright.model.effective.Statements;
 
 /** How corosync and Pacemaker react to a failure. Times that the design does not set were measured on the practice cluster, with real agents and simulated devices. */
 record PacemakerFailover(EffectiveCluster cluster) implements Failover {
@@ -36,6 +39,13 @@ record PacemakerFailover(EffectiveCluster cluster) implements Failover {
 	private static final Span START = Span.typical(1_500, "start of a service, typically");
 	/** The monitor interval of the ethmonitor clone. */
 	private static final Span LINK_CHECK = Span.typical(10_000, "monitor of the link");
+
+	/** Alerts, access control and logging change nothing about a failover. */
+	@Override
+	public boolean isOverridden() {
+		return Statements.all(cluster.design(), Configure.class).stream().flatMap(c -> Statements.all(c, ConfigEntry.class).stream())
+				.anyMatch(entry -> !String.valueOf(entry.getKey()).matches("alerts?|acl.*|logging"));
+	}
 
 	@Override
 	public Span token() {
