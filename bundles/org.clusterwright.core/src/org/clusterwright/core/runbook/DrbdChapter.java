@@ -80,8 +80,10 @@ public final class DrbdChapter {
 		site.runEach(out, n -> on(n).isEmpty() ? List.of() : List.of("drbdadm create-md " + names(on(n))));
 		site.expectEach(out, "**Predicted**, for each resource in turn", this::created);
 		out.text("The offsets may be omitted for a blank disk. If they differ, stop: the disk is not the planned size. " + RunbookCluster.script(Procedure.DRBD_METADATA) + " compares the sizes before it writes.");
-		out.text("If `drbdadm` refuses because it finds an old file system, wipe the start of that disk. `dd` does not ask for confirmation, so double-check the name:");
-		out.run("Only for a disk that was refused:", RunbookCluster.lines(resources.stream().flatMap(r -> r.volume().disks().stream()).flatMap(d -> d.disk().stream()).map(Effective::value).distinct()
+		out.warn("If `drbdadm` refuses because it finds a file system, stop: that disk holds data. This runbook is for empty disks, and the steps that follow destroy what is there. "
+				+ "Back it up and restore it later, or convert the disk as the DRBD User's Guide describes, with room for the metadata and a full initial sync.");
+		out.text("If you no longer need the data, wipe the start of that disk. `dd` does not ask for confirmation, so double-check the name:");
+		out.run("Only for a disk whose data can go:", RunbookCluster.lines(resources.stream().flatMap(r -> r.volume().disks().stream()).flatMap(d -> d.disk().stream()).map(Effective::value).distinct()
 				.map(d -> "dd if=/dev/zero of=" + ShellWords.quote(d) + " bs=4M count=1000").toList()));
 		nodes().forEach(n -> out.check(List.of(RunbookCluster.plain(n)), "`successfully created` for " + RunbookCluster.listed(on(n).stream().map(r -> RunbookCluster.code(r.name())).toList())));
 	}

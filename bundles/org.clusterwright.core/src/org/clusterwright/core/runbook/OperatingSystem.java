@@ -47,6 +47,11 @@ public interface OperatingSystem {
 
 	BondMessages bondMessages();
 
+	/** The commands that give a filled file system its security labels; the argument is a shell word. */
+	default List<String> relabel(String mountPoint) {
+		return List.of();
+	}
+
 	/** PostgreSQL's default data directory. */
 	String postgresData();
 

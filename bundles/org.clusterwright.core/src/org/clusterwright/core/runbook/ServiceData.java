@@ -111,7 +111,8 @@ public final class ServiceData {
 				.filter(g -> site.cluster().lvmConfiguration().failsOver(g) && !site.cluster().lvmConfiguration().isTagged(g)).map(g -> g.nodes().getFirst())
 				.or(() -> Placement.nodes(site, service).stream().findFirst()).orElse(site.first());
 		out.run("For " + RichText.value(site.manual().id(site, service)) + ", on " + RunbookCluster.code(node) + ":", RunbookCluster.lines(lines));
-		List<String> after = new ArrayList<>(List.of("umount " + ShellWords.quote(point)));
+		List<String> after = new ArrayList<>(site.system().relabel(ShellWords.quote(point)));
+		after.add("umount " + ShellWords.quote(point));
 		exclusive.ifPresent(v -> after.add("lvchange -an " + v));
 		drbd.ifPresent(r -> after.add("drbdadm secondary " + ShellWords.quote(r.name().value())));
 		group.ifPresent(g -> after.addAll(g.giveBack()));
@@ -160,6 +161,9 @@ public final class ServiceData {
 		List<String> programs = site.cluster().servicePrograms().all().stream().map(u -> u.program().script()).toList();
 		if (programs.stream().anyMatch(p -> p.startsWith("postgresql"))) {
 			out.note("PostgreSQL starts out listening on localhost only. Clients need `listen_addresses = '*'` in `postgresql.conf`, and a line in `pg_hba.conf`.");
+		}
+		if (programs.contains("nfs-server")) {
+			out.note("After a failover, NFS clients wait up to 90 seconds for new opens and locks. That is the server's grace period.");
 		}
 		if (programs.contains("mariadb")) {
 			out.note("Check that MariaDB's `bind-address` does not limit it to localhost.");

@@ -72,6 +72,16 @@ final class El9 implements SystemdLinux {
 			out.text("SELinux keeps Samba out of directories that are not labeled for it, although Pacemaker reports it as started. Allow it to share them:");
 			out.run(site.onAll(), "setsebool -P samba_export_all_rw on");
 		}
+		if (site.cluster().services().defined().stream().anyMatch(r -> r.type().equals("apache"))) {
+			statusPage(site, out);
+		}
+	}
+
+	/** Debian serves it to localhost by default. */
+	private static void statusPage(RunbookCluster site, DocumentBuilder out) {
+		out.section("Apache's status page");
+		out.text("The resource agent checks Apache through `/server-status`, and counts it as failed without that page. Keep the rest of `/etc/httpd` the same on " + site.all() + " too.");
+		out.run(site.onAll(), "printf '%s\\n' '<Location /server-status>' 'SetHandler server-status' 'Require local' '</Location>' > /etc/httpd/conf.d/status.conf");
 	}
 
 	@Override
@@ -93,6 +103,11 @@ final class El9 implements SystemdLinux {
 	@Override
 	public List<CibSyntax> shells() {
 		return List.of(new PcsSyntax());
+	}
+
+	@Override
+	public List<String> relabel(String mountPoint) {
+		return List.of("restorecon -R " + mountPoint);
 	}
 
 	@Override
