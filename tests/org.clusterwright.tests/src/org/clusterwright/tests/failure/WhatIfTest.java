@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class WhatIfTest {
 	private static final String TUTORIAL = Designs.tutorial();
 	private static final String ON_EL9 = TUTORIAL.replace("stack rhcs3", "stack el9");
-	private static final String NFS = Designs.read("examples/nfs.cluster");
+	private static final String NFS = Designs.read("examples/nfs.cluster").replace("monitor-link yes", "");
 	private static final String THREE = Designs.read("examples/three-nodes.cluster");
 	private static final String QNETD = Designs.read("examples/qnetd.cluster");
 	private static final String DRBD_QUORUM = Designs.read("examples/drbd-quorum.cluster");
