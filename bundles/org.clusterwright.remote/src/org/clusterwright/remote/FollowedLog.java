@@ -240,14 +240,22 @@ public final class FollowedLog extends InputStream {
 				}
 				reason = e.getMessage();
 			}
-			if (isClosed() || link != null && link.state() instanceof LinkState.Off) {
+			if (isUnwanted()) {
 				return false;
 			}
 			disconnect();
 			listener.lost(host, reason, wait);
 			pause(wait);
+			// The next try would revive a link that was disconnected during the pause.
+			if (isUnwanted()) {
+				return false;
+			}
 		}
 		return true;
+	}
+
+	private boolean isUnwanted() {
+		return isClosed() || link != null && link.state() instanceof LinkState.Off;
 	}
 
 	private void connect() throws IOException {

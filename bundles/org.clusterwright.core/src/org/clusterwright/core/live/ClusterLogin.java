@@ -33,7 +33,7 @@ public record ClusterLogin(Place place, SshConfig config, Optional<String> netwo
 		SshConfig with = config.with(chosen.options());
 		if (place == Place.PRACTICE && !with.names(node.name())) {
 			// Its address in the design is that of the real one.
-			throw new IOException("the practice cluster has no node " + node.name() + ": its ssh_config has no entry for it");
+			throw new IOException("the practice cluster is not running, or has no node " + node.name());
 		}
 		SshHost host = SshHost.of(node.name(), new SshHost.Known(node.address(), USER), with);
 		Optional<String> wanted = place == Place.PRACTICE || chosen.address().isPresent() ? Optional.empty() : network.map(node.addresses()::get);

@@ -38,6 +38,7 @@ public final class PracticeBar extends Composite {
 		text = new Label(this, SWT.WRAP);
 		text.setData("org.clusterwright.id", "practice.text");
 		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).hint(1, SWT.DEFAULT).applyTo(text);
+		text.addListener(SWT.Resize, e -> fit());
 		button = new Button(this, SWT.PUSH);
 		button.setData("org.clusterwright.id", "practice.button");
 		button.addListener(SWT.Selection, e -> press(start));
@@ -84,7 +85,7 @@ public final class PracticeBar extends Composite {
 				case Practice.Phase.Running running -> say(summary(running), !running.state().ranTwice().isEmpty(), Messages.bar_break, true);
 			}
 		}
-		getParent().layout(true, true);
+		fit();
 	}
 
 	private String summary(Practice.Phase.Running running) {
@@ -100,12 +101,21 @@ public final class PracticeBar extends Composite {
 	}
 
 	private void say(String said, boolean alarming, String action, boolean enabled) {
-		text.setText(String.join("\n", said.lines().map(VisibleText::of).toList()).replace("&", "&&"));
+		text.setText(VisibleText.of(said).replace("&", "&&"));
 		text.setFont(alarming ? JFaceResources.getFontRegistry().getBold(JFaceResources.DEFAULT_FONT) : null);
 		if (!button.getText().equals(action)) {
 			button.setText(action);
 		}
 		button.setEnabled(enabled);
+		text.setToolTipText(text.getText());
+	}
+
+	/** More than two lines would leave no room for the nodes. */
+	private void fit() {
+		GridData data = (GridData) text.getLayoutData();
+		int line = text.computeSize(SWT.DEFAULT, SWT.DEFAULT).y;
+		data.heightHint = Math.min(text.computeSize(Math.max(1, text.getSize().x), SWT.DEFAULT).y, 2 * line);
+		text.requestLayout();
 	}
 
 	private void press(Runnable start) {

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.practice.PracticeCluster;
 import org.clusterwright.core.runbook.PlannedTest;
 import org.clusterwright.core.status.ClusterWatch;
 import org.clusterwright.core.trial.TestLog;
@@ -24,7 +25,10 @@ import org.clusterwright.core.trial.TestReport;
 import org.clusterwright.core.trial.TestRun;
 import org.clusterwright.core.trial.TestRun.Moment;
 import org.clusterwright.core.trial.TestRun.Verdict;
+import org.clusterwright.model.failure.Part;
 import org.clusterwright.remote.SshHost;
+import org.clusterwright.remote.ui.cluster.LiveClusters;
+import org.clusterwright.remote.ui.practice.Practice;
 import org.eclipse.core.runtime.ILog;
 import org.eclipse.core.runtime.Status;
 import org.eclipse.core.runtime.jobs.Job;
@@ -54,17 +58,22 @@ final class RunningTest {
 		this.recording = new TestRecording(test, watch.status(), Clock.systemUTC());
 	}
 
-	/** @param hang whether the node of the test is to be hung; else somebody does what the test says */
+	/**
+	 * Call it on the UI thread.
+	 *
+	 * @param hang whether the node of the test is to be hung; else somebody does what the test says
+	 */
 	static RunningTest start(ClusterWatch watch, PlannedTest test, List<PlannedTest> plan, Path design, boolean hang) {
 		RunningTest started = new RunningTest(watch, test, plan, design);
 		synchronized (ALL) {
 			ALL.put(watch, started);
 		}
 		watch.addListener(started.changes);
+		Optional<PracticeCluster> practice = LiveClusters.practice(watch.cluster()).flatMap(Practice::running).map(Practice.Phase.Running::cluster);
 		Job.createSystem(Messages.test_job, monitor -> {
 			started.log = new TestLog(watch.cluster());
 			if (hang) {
-				test.hangs().flatMap(watch.cluster()::node).ifPresent(started::hang);
+				test.hangs().flatMap(watch.cluster()::node).ifPresent(node -> practice.ifPresentOrElse(p -> started.crash(p, node), () -> started.hang(node)));
 			}
 		}).schedule();
 		return started;
@@ -88,6 +97,15 @@ final class RunningTest {
 		ending = true;
 		watch.removeListener(changes);
 		forget();
+	}
+
+	/** A practice node shares this machine's kernel, and cannot crash itself. */
+	private void crash(PracticeCluster practice, LiveNode node) {
+		try {
+			practice.fail(practice.parts().named(node.name()).stream().toArray(Part[]::new));
+		} catch (IOException e) {
+			problem = NLS.bind(Messages.test_notHung, node.name(), VisibleText.of(String.valueOf(e.getMessage())));
+		}
 	}
 
 	private void hang(LiveNode node) {
