@@ -98,7 +98,11 @@ final class NodeLogin {
 
 	private static Path practiceConfig(String design, Arguments arguments) throws UsageException, IOException {
 		Optional<Path> given = configFile(arguments);
-		return given.isPresent() ? given.get() : PracticeCluster.sshConfigOf(Path.of(design)).orElseThrow(() -> Practice.notRunning(design));
+		Optional<Path> config = given.isPresent() ? given : PracticeCluster.sshConfigOf(Path.of(design));
+		if (config.isEmpty()) {
+			throw Practice.notRunning(design);
+		}
+		return config.get();
 	}
 
 	static SshConfig config(Arguments arguments) throws UsageException {

@@ -104,10 +104,17 @@ final class Practice implements Verb {
 
 	/** The practice cluster that runs for a design. */
 	static PracticeCluster attach(String file, Supplier<ClusterLanguage> language) throws IOException {
-		return PracticeCluster.of(Path.of(file), language).orElseThrow(() -> notRunning(file));
+		Optional<PracticeCluster> cluster = PracticeCluster.of(Path.of(file), language);
+		if (cluster.isEmpty()) {
+			throw notRunning(file);
+		}
+		return cluster.get();
 	}
 
-	static PracticeException notRunning(String file) {
+	static PracticeException notRunning(String file) throws IOException {
+		if (PracticeCluster.exists(Path.of(file))) {
+			return new PracticeException("the practice cluster of " + file + " is still starting");
+		}
 		return new PracticeException("no practice cluster of " + file + " is running; start one with \"clusterwright practice " + file + " up\"");
 	}
 

@@ -84,6 +84,11 @@ public final class PracticeCluster implements AutoCloseable {
 		return running(design).map(lab -> lab.path().resolve(SSH_CONFIG));
 	}
 
+	/** Whether one of a design file exists, even if it is not up yet. */
+	public static boolean exists(Path design) throws IOException {
+		return !LabDirectory.of(design).isEmpty();
+	}
+
 	/** Ends the one of a design file, even if it is still starting or the file is gone. False if there is none. */
 	public static boolean down(Path design) throws IOException {
 		List<LabDirectory> labs = LabDirectory.of(design);

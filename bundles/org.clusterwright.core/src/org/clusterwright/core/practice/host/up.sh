@@ -37,6 +37,8 @@ limit() {
 
 own=$(own_cgroup)
 new_cgroup "$own"
+echo 1000 > "$own/$name/cgroup.max.descendants"
+echo 20 > "$own/$name/cgroup.max.depth"
 # The room manages what is below its own cgroup. The limits are set above it, out of its reach; mode 700 there keeps other users out.
 mkdir -m 777 "$own/$name/room"
 chmod 666 "$own/$name/room"/cgroup.{procs,threads,subtree_control}

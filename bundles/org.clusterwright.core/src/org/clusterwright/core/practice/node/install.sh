@@ -15,10 +15,6 @@ for unit in systemd-networkd.service systemd-modules-load.service timers.target 
   ln -sf /dev/null "$units/$unit"
 done
 
-# A keyring for each service would use up the kernel's quota of keys, which all nodes of all your practice clusters share.
-mkdir -p $units/service.d
-printf '[Service]\nKeyringMode=inherit\n' > $units/service.d/practice.conf
-
 cat > /etc/practice/sshd_config <<'END'
 HostKey /etc/practice/host_key
 AuthorizedKeysFile /etc/practice/authorized_keys

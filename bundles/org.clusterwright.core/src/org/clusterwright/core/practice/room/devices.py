@@ -96,7 +96,7 @@ class Bmc(Host):
     def chassis(self, connection):
         order = connection.makefile(errors="replace").readline(100).strip()
         by = self.asker
-        cause = " by its BMC" + (f", for {by}" if by else "")
+        cause = " by its BMC" + (f" at the request of {by}" if by else "")
         if order == "get power":
             connection.sendall(b"power:0\n" if self.node.state == "OFF" else b"power:1\n")
         if order in ("set power 0", "set shutdown 1", "set reset 1"):
@@ -133,7 +133,7 @@ class Pdu(Host):
         self.outlets[outlet] = on
         fed = next((node.name for node in self.room.nodes.values() for supply in node.plan["supplies"]
                     if (supply["pdu"], supply["outlet"]) == (self.name, outlet)), "")
-        text = f"{self.name} switched {'on' if on else 'off'} outlet {outlet}, which feeds {fed or 'no node'}" + (f", for {by}" if by else "")
+        text = f"{self.name} switched {'on' if on else 'off'} outlet {outlet}, which feeds {fed or 'no node'}" + (f", at the request of {by}" if by else "")
         journal.note("OUTLET_ON" if on else "OUTLET_OFF", text, fed, self.name, by)
         self.room.update(self.name, f" by outlet {outlet} of {self.name}", by)
 

@@ -144,12 +144,13 @@ class Node:
         journal.note("BOOTED", f"{self.name} booted", self.name)
 
     def await_end(self, process, cgroup):
-        """The kernel ends a process 1 with SIGHUP if it asks for a reboot."""
-        reboot = process.wait() in (-signal.SIGHUP, 128 + signal.SIGHUP)
+        """The kernel ends a process 1 with SIGHUP if it asks for a reboot, and with SIGINT if it powers off."""
+        status = abs(process.wait()) % 128
         with lock:
             if process is self.process:
-                self.power_off(cause=" by its own operating system")
-                if reboot:
+                asked = status in (0, signal.SIGHUP, signal.SIGINT)
+                self.power_off(cause=" by its own operating system" if asked else " because its process 1 died; the practice cluster may have run out of memory")
+                if status == signal.SIGHUP:
                     self.power_on(cause=" again for a reboot")
         for _ in range(100):
             if subprocess.run(["find", cgroup, "-depth", "-type", "d", "-delete"], capture_output=True).returncode == 0:

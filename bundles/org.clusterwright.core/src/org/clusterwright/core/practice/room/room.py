@@ -84,7 +84,7 @@ class Room:
                 self.pdus[supply["pdu"]].switch(supply["outlet"], True)
         if not node.fed:
             raise Refused(f"{node.name} has no power")
-        node.power_on(cause=" by hand")
+        node.power_on()
         if node.state == "FIRMWARE":
             node.boot(cluster)
 

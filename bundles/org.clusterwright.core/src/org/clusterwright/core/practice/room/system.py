@@ -11,7 +11,10 @@ import time
 CLONE_NEWNET = 0x40000000
 SYS_KEYCTL, KEYCTL_JOIN_SESSION_KEYRING = 250, 1
 PR_SET_SECCOMP, SECCOMP_MODE_FILTER = 22, 2
-AUDIT_ARCH_X86_64, X32_SYSCALLS, SYS_SOCKET, SYS_IO_URING_SETUP = 0xc000003e, 0x40000000, 41, 425
+AUDIT_ARCH_X86_64, X32_CALLS, SYS_SOCKET = 0xc000003e, 0x40000000, 41
+# Offsets in struct seccomp_data.
+CALL, ARCHITECTURE, FIRST_ARGUMENT = 0, 4, 16
+DENIED_CALLS = {"add_key": 248, "request_key": 249, "keyctl": 250, "perf_event_open": 298, "bpf": 321, "userfaultfd": 323, "io_uring_setup": 425}
 libc = ctypes.CDLL(None, use_errno=True)
 
 # Held for every change to power, cables or the journal.
@@ -37,25 +40,18 @@ def leave_host():
     if libc.unshare(CLONE_NEWNET) != 0:
         raise OSError(ctypes.get_errno(), "cannot create a network namespace")
     libc.syscall(SYS_KEYCTL, KEYCTL_JOIN_SESSION_KEYRING, None)
-    forbid_vsock()
+    restrict_system_calls()
 
 
-def forbid_vsock():
-    """Sockets between virtual machines and their host ignore network namespaces. A seccomp filter denies them, and the other ways to make a socket."""
+def restrict_system_calls():
+    """A seccomp filter against what ignores namespaces (keys, and sockets between virtual machines and their host) and against risky calls that no node needs."""
     load, jump_equal, jump_at_least, give = 0x20, 0x15, 0x35, 0x06
-    allow, deny = 0x7fff0000, 0x00050000 | errno.ENOSYS
+    allow, deny = (give, 0, 0, 0x7fff0000), (give, 0, 0, 0x00050000 | errno.ENOSYS)
     # The instruction, how many to skip if true and if false, the operand.
-    program = [
-        (load, 0, 0, 4),  # The architecture.
-        (jump_equal, 0, 7, AUDIT_ARCH_X86_64),
-        (load, 0, 0, 0),  # The system call.
-        (jump_at_least, 5, 0, X32_SYSCALLS),
-        (jump_equal, 4, 0, SYS_IO_URING_SETUP),
-        (jump_equal, 0, 2, SYS_SOCKET),
-        (load, 0, 0, 16),  # Its first argument.
-        (jump_equal, 1, 0, socket.AF_VSOCK),
-        (give, 0, 0, allow),
-        (give, 0, 0, deny)]
+    program = [(load, 0, 0, ARCHITECTURE), (jump_equal, 1, 0, AUDIT_ARCH_X86_64), deny, (load, 0, 0, CALL), (jump_at_least, 0, 1, X32_CALLS), deny]
+    for call in DENIED_CALLS.values():
+        program += [(jump_equal, 0, 1, call), deny]
+    program += [(jump_equal, 0, 3, SYS_SOCKET), (load, 0, 0, FIRST_ARGUMENT), (jump_equal, 0, 1, socket.AF_VSOCK), deny, allow]
     code = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", *instruction) for instruction in program))
     if libc.prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, struct.pack("HP", len(program), ctypes.addressof(code))) != 0:
         raise OSError(ctypes.get_errno(), "cannot install a seccomp filter")
