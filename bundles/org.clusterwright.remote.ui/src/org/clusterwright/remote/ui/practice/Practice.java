@@ -57,6 +57,8 @@ public final class Practice {
 	private final Runnable polls = this::poll;
 	private Phase phase = new Phase.Off();
 	private Job starting;
+	/** Jobs may outlive the display. */
+	private volatile boolean ended;
 
 	private Practice(IFile design) {
 		this.design = design;
@@ -251,6 +253,7 @@ public final class Practice {
 
 	/** The workbench is closing, and will not wait for a job. */
 	void end(boolean keep) {
+		ended = true;
 		cancel();
 		try {
 			if (phase instanceof Phase.Running running) {
@@ -269,7 +272,7 @@ public final class Practice {
 	}
 
 	private void later(Runnable work) {
-		if (!display.isDisposed()) {
+		if (!ended) {
 			display.asyncExec(work);
 		}
 	}
