@@ -1,12 +1,14 @@
 package org.clusterwright.formats;
 
 import java.util.Locale;
+import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.DrbdPeer;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.NodeAddress;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Section;
+import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Setting;
 import org.eclipse.emf.ecore.EObject;
 
@@ -24,9 +26,15 @@ public final class DesignWords {
 			case DrbdPeer p -> "peer " + (p.getNode() == null ? "" : p.getNode().getName()) + of(p);
 			case Bonds b -> "bonds " + String.join(", ", b.getBonds().stream().map(Named::getName).toList());
 			case Section s -> s.getName() + " section" + of(s);
+			case Bond b -> "bond " + b.getName();
+			case ServiceResource r -> r.getType() + " " + r.getName() + of(outermost(r));
 			case Named n -> kind(element) + " " + n.getName() + of(element);
 			default -> kind(element) + of(element);
 		};
+	}
+
+	private static EObject outermost(ServiceResource resource) {
+		return resource.eContainer() instanceof ServiceResource parent ? outermost(parent) : resource;
 	}
 
 	private static String of(EObject element) {

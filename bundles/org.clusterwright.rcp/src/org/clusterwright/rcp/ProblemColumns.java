@@ -17,7 +17,7 @@ import org.eclipse.ui.IWorkbenchWindow;
 /** Gives the messages in the Problems view all the room there is: the view is small, and its columns need no titles. */
 final class ProblemColumns implements IPartListener2 {
 	private static final String FOLLOWED = "org.clusterwright.fitted";
-	private static final Map<String, Integer> COLUMN_CHARACTERS = Map.of("Resource", 20, "Location", 11, "Path", 0, "Type", 0);
+	private static final Map<String, Integer> COLUMN_CHARACTERS = Map.of("Resource", 0, "Location", 11, "Path", 0, "Type", 0);
 
 	private ProblemColumns() {
 	}
@@ -47,7 +47,7 @@ final class ProblemColumns implements IPartListener2 {
 		tree.getDisplay().asyncExec(() -> widenMessage(tree));
 	}
 
-	/** The platform cuts the message short to make room for the workspace path and the marker type, which mean nothing here. */
+	/** The platform cuts the message short to make room for the file, its path and the marker type; the view lists one design only. */
 	private static void widenMessage(Tree tree) {
 		if (tree.isDisposed() || tree.getColumnCount() == 0 || tree.getClientArea().width == 0) {
 			return;

@@ -12,6 +12,7 @@ public final class Messages extends NLS {
 	public static String affected_title;
 	public static String affected_up;
 	public static String assist_nothing;
+	public static String command_failed;
 	public static String comment_cannot;
 	public static String comment_none;
 	public static String compare_choose;

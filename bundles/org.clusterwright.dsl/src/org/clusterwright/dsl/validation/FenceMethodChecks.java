@@ -103,7 +103,7 @@ public class FenceMethodChecks extends DslChecks {
 			return !calls.isEmpty() && calls.stream().allMatch(c -> c.metadata().filter(FenceAgent::isOfOneMachine).isPresent());
 		}).toList();
 		if (!nodes.isEmpty() && effective.nodes().size() > 1) {
-			report(Code.FENCED_BY_BMC_ALONE, nodes.get(0).design(), DesignPackage.Literals.NAMED__NAME, nodes.stream().map(n -> n.name().value()).collect(Collectors.joining(", ")));
+			report(Code.FENCED_BY_BMC_ALONE, nodes.get(0).design(), DesignPackage.Literals.NAMED__NAME, Wording.nodes(nodes));
 		}
 	}
 

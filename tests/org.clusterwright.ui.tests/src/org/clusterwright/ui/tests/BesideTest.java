@@ -385,9 +385,9 @@ class BesideTest {
 	@Test
 	void generateWritesTheFilesAndTheirStateIsShown() throws Exception {
 		open("export");
-		assertFalse(label("cluster.conf").contains("same"), label("cluster.conf"));
+		assertFalse(label("cluster.conf").contains("unchanged"), label("cluster.conf"));
 		generate();
-		until(() -> label("hosts").contains("  same") && label("cluster.conf").contains("  same"), () -> labels().toString());
+		until(() -> label("hosts").contains("  unchanged") && label("cluster.conf").contains("  unchanged"), () -> labels().toString());
 		IFile file = ResourceUtil.getFile(editor.getEditorInput());
 		Path written = LastWritten.directory(file).orElseThrow();
 		assertEquals(file.getProject().getLocation().toPath().resolve("an-clusterA-generated"), written);
@@ -395,7 +395,7 @@ class BesideTest {
 		IDocument document = editor.source().document();
 		document.replace(document.get().indexOf("version 8"), 9, "version 9");
 		until(() -> label("cluster.conf").contains("  changed"), () -> labels().toString());
-		assertTrue(label("hosts").contains("  same"), label("hosts"));
+		assertTrue(label("hosts").contains("  unchanged"), label("hosts"));
 		Files.delete(written.resolve("an-node01/etc/hosts"));
 		file.getProject().refreshLocal(IResource.DEPTH_INFINITE, new NullProgressMonitor());
 		until(() -> label("hosts").contains("  new"), () -> labels().toString());

@@ -100,7 +100,7 @@ class ExportTest {
 		assertEquals(0, new ProcessBuilder("sha256sum", "-c", list.toString()).directory(temp.resolve("out").toFile()).inheritIO().start().waitFor());
 		assertEquals(temp.resolve("out").toRealPath(), LastWritten.bundles(file).orElseThrow().toRealPath());
 		Tree files = Workbench.find(Tree.class, "generated.tree");
-		assertTrue(Workbench.until(() -> Arrays.stream(files.getItem(0).getItems()).allMatch(i -> i.getText().contains("  same"))),
+		assertTrue(Workbench.until(() -> Arrays.stream(files.getItem(0).getItems()).allMatch(i -> i.getText().contains("  unchanged"))),
 				() -> Arrays.stream(files.getItem(0).getItems()).map(TreeItem::getText).toList().toString());
 	}
 

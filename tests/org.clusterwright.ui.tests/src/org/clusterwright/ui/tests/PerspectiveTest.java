@@ -46,7 +46,7 @@ class PerspectiveTest {
 
 	@Test
 	void problemsAreNotHiddenInGroups() throws Exception {
-		Workbench.tutorial("groups");
+		Workbench.open(Workbench.tutorial("groups"));
 		IViewPart problems = Workbench.page().showView(IPageLayout.ID_PROBLEM_VIEW);
 		Tree tree = (Tree) ((Viewer) problems.getSite().getSelectionProvider()).getControl();
 		assertTrue(Workbench.until(() -> tree.getItemCount() > 1 && !tree.getItem(0).getText().isBlank()), "empty");
