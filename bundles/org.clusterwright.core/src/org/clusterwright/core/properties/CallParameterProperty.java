@@ -96,7 +96,7 @@ public record CallParameterProperty(String key, Set<Code> codes) implements Prop
 
 	@Override
 	public String help(EObject owner) {
-		return ParameterSpecs.help(key, spec(owner));
+		return spec(owner).isEmpty() ? key + "\nThe fence agent of the selected call does not take this parameter." : ParameterSpecs.help(key, spec(owner));
 	}
 
 	@Override

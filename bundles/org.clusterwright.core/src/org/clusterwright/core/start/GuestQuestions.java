@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Amount;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
@@ -182,7 +183,7 @@ final class GuestQuestions {
 			LogicalVolume volume = Elements.volume(guest.getName(), Elements.amount(ask.size(id + ".disk", "50GiB")));
 			ask.set(guest, "memory", ask.size(id + ".memory", "4GiB").text(), id + ".memory");
 			ask.set(guest, "cpus", ask.required(id + ".cpus", "2"), id + ".cpus");
-			ask.set(guest, "os-variant", ask.text(id + ".os", ""), id + ".os");
+			system(guest, id + ".os");
 			Insertions.put(guest, MAKE.createGuestNic()).setBridge(lan.getBridge());
 			place.accept(new Row(id, guest, volume, ask.node(id + ".node", nodes.get((i - 1) % nodes.size()), nodes)));
 		}
@@ -190,6 +191,22 @@ final class GuestQuestions {
 			String source = ask.required("install", images + "/install.iso");
 			Statements.all(cluster, Guest.class).forEach(g -> ask.set(g, "install", source, "install"));
 		}
+	}
+
+	private void system(Guest guest, String id) {
+		String variant = ask.text(id, "");
+		ask.set(guest, "os-variant", variant, id);
+		if (variant.startsWith("win") && Stacks.catalog(cluster).spec("guest", "disk-bus").isPresent()) {
+			ask.comments.put(guest, "Windows Setup has no virtio drivers. Switch to virtio once you have installed them.");
+			Parameters.set(guest, "disk-bus", usable("disk-bus", "sata", "ide"));
+			Parameters.set(guest, "nic-model", usable("nic-model", "e1000e", "e1000"));
+			Parameters.set(guest, "clock", "localtime");
+		}
+	}
+
+	/** Older hypervisors lack the newer devices. */
+	private String usable(String key, String newer, String older) {
+		return Stacks.catalog(cluster).spec("guest", key).orElseThrow().type() instanceof ValueType.Word known && !known.words().contains(newer) ? older : newer;
 	}
 
 	private VmService manage(Row row, List<Node> hosts) {

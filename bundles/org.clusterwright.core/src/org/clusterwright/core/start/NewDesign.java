@@ -53,7 +53,7 @@ public final class NewDesign {
 		networks.build(workload, kind == StorageQuestions.Kind.DRBD);
 		boolean arbitrated = nodes == 2 && Template.QNETD.isAvailable(Stacks.catalog(cluster)) && arbiter(networks, template == Template.QNETD);
 		new FenceQuestions(ask, cluster, networks).build(nodes == 2 && !arbitrated);
-		StorageQuestions storage = new StorageQuestions(ask, cluster, kind, template == Template.DRBD_QUORUM);
+		StorageQuestions storage = new StorageQuestions(ask, cluster, kind, template == Template.DRBD_QUORUM, !workload.hasGuests());
 		switch (workload) {
 			case GUESTS -> new GuestQuestions(ask, cluster, networks.lan(), storage).onOwnResources();
 			case GFS2 -> new GuestQuestions(ask, cluster, networks.lan(), storage).onClusteredVolumes();

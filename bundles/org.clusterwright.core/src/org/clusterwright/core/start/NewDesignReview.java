@@ -35,7 +35,7 @@ public record NewDesignReview(ParsedDesign design, List<Remark> remarks) {
 	private static final Map<Code, String> CURES = Map.of(Code.FENCED_BY_BMC_ALONE, "pdus", Code.REPLICATION_ON_USERS_NETWORK, "networks",
 			Code.GATEWAY_ON_INNER_NETWORK, "first-link", Code.RINGS_ON_ONE_LINK, "second-link", Code.TWO_LINKS_WITH_DLM, "second-link",
 			Code.CLUSTER_BOND_MODE, "bond-mode", Code.BMC_OFF_CLUSTER_NETWORK, "management", Code.PDU_BEHIND_ROUTER, "management");
-	/** One answer causes these for every device, and the first says it all. */
+	/** One answer causes these for every device, at addresses that may not have been asked for yet. */
 	private static final Set<Code> FOR_EACH_DEVICE = Set.of(Code.BMC_OFF_CLUSTER_NETWORK, Code.PDU_BEHIND_ROUTER);
 
 	public NewDesignReview {
@@ -57,15 +57,14 @@ public record NewDesignReview(ParsedDesign design, List<Remark> remarks) {
 			if (macs.indexOf(finding) > 0 || question.filter(q -> interview.mistakes.containsKey(q.id())).isPresent()) {
 				continue;
 			}
-			String message = !macs.contains(finding) ? finding.message()
+			String message = FOR_EACH_DEVICE.contains(finding.code()) ? "Fencing will depend on a network that other traffic shares, or on a router"
+					: !macs.contains(finding) ? finding.message()
 					: macs.size() + (macs.size() == 1 ? " MAC address is" : " MAC addresses are") + " missing. You can continue, but export will need them";
 			remarks.add(new Remark(finding.severity(), message, question, Optional.of(finding)));
 		}
 		// One answer can go into every node.
 		Set<String> seen = new HashSet<>();
 		remarks.removeIf(r -> !seen.add(r.withPath()));
-		Set<Code> warned = new HashSet<>();
-		remarks.removeIf(r -> r.finding().filter(f -> FOR_EACH_DEVICE.contains(f.code()) && !warned.add(f.code())).isPresent());
 		remarks.sort(Comparator.comparing(Remark::severity));
 		return new NewDesignReview(design, remarks);
 	}

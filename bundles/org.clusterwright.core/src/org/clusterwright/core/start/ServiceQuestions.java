@@ -11,14 +11,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-import org.clusterwright.model.design.Amount;
+import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
-import org.clusterwright.model.design.SizeAmount;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Conventions;
@@ -67,7 +67,7 @@ final class ServiceQuestions {
 		String name = ask.required(id("service"), taken.contains(usual) ? NextFree.name(usual, taken) : usual);
 		Service service = ask.put(cluster, named(MAKE.createService(), name), id("service"));
 		String address = networks.address(id("address"), networks.lan(), FLOATING_DISTANCE) + "/" + networks.lan().getSubnet().prefix();
-		ServiceResource fs = fileSystem(service, last ? MAKE.createRestAmount() : Elements.amount(ask.size("data-size", "200GiB")));
+		ServiceResource fs = fileSystem(service, device(name, last));
 		switch (workload) {
 			case POSTGRESQL -> server(fs, address, conventions.postgresql());
 			case MARIADB -> server(fs, address, conventions.mariadb());
@@ -82,16 +82,27 @@ final class ServiceQuestions {
 		return question + suffix;
 	}
 
-	private ServiceResource fileSystem(Service service, Amount amount) {
+	/** The full path of the device for a service's data. */
+	private String device(String service, boolean last) {
+		if (storage.isShared()) {
+			return storage.lun();
+		}
+		if (storage.hasOwnVolumes()) {
+			return ask.required(id("volume"), "/dev/vg0/" + service).replaceFirst("^(?!/)", "/dev/");
+		}
+		return "/dev/" + (last ? storage.allocate(MAKE.createRestAmount(), "size") : storage.allocate(Elements.amount(ask.size("data-size", "200GiB")), "data-size"));
+	}
+
+	private ServiceResource fileSystem(Service service, String device) {
 		List<Node> nodes = Statements.all(cluster, Node.class);
 		List<Node> hosts = storage.hosts(id("peers"), ask.node(id("node"), suffix.isEmpty() ? nodes.getFirst() : nodes.getLast(), nodes));
 		service.setDomain(Elements.domain(cluster, hosts));
 		String name = service.getName();
 		ServiceResource fs = Elements.start(storage.isReplicated() ? Elements.start(service, "drbd", name) : service, "fs", name + "_fs");
 		if (storage.isReplicated()) {
-			storage.resource(name, storage.allocate(amount, amount instanceof SizeAmount ? "data-size" : "size"), hosts, id("service"));
+			storage.resource(name, storage.hasOwnVolumes() ? device : device.substring("/dev/".length()), hosts, id(storage.hasOwnVolumes() ? "volume" : "service"));
 		} else {
-			ask.set(fs, "device", storage.isShared() ? storage.lun() : "/dev/" + storage.allocate(amount, "size"), "lun");
+			ask.set(fs, "device", device, storage.isShared() ? "lun" : id("volume"));
 		}
 		return fs;
 	}
@@ -123,9 +134,13 @@ final class ServiceQuestions {
 		ask.comments.put(server, "The lock state fails over with the data, but stays outside the export.");
 		Parameters.set(server, "nfs-shared-infodir", directory + "/state");
 		Parameters.set(server, "nfs-no-notify", "true");
+		String exported = ask.required(id("export"), directory + "/export").replaceFirst("(?<=.)/$", "");
+		if (!exported.startsWith(directory + "/") || (exported + "/").startsWith(directory + "/state/")) {
+			ask.reject(id("export"), "Enter a directory below " + directory + " other than state, which holds the server's locks");
+		}
 		for (int i = 0; i < clients.size(); i++) {
 			ServiceResource export = Elements.start(server, "exportfs", numbered(name + "_export", i));
-			Parameters.set(export, "directory", directory + "/export");
+			ask.set(export, "directory", exported, id("export"));
 			ask.set(export, "clientspec", clients.get(i), id("clients"));
 			Parameters.set(export, "fsid", "1");
 			Parameters.set(export, "options", "rw,sync");
@@ -141,6 +156,11 @@ final class ServiceQuestions {
 	private ServiceResource floating(Block parent, String address) {
 		ServiceResource ip = Elements.start(parent, "ip", address);
 		ask.sources.put(ip, List.of(id("address")));
+		// Where corosync has another network, a node that loses the LAN stays a member and would keep the service.
+		SettingSpec watch = Stacks.catalog(cluster).resourceAgents().of("ip").orElseThrow().parameters().get("monitor-link");
+		if (Statements.all(cluster, Network.class).size() > 1 && !watch.defaultText().equals(Optional.of("yes"))) {
+			Parameters.set(ip, watch.key(), "yes");
+		}
 		return ip;
 	}
 }

@@ -23,11 +23,13 @@ import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.PartitionKind;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.SizeAmount;
+import org.clusterwright.model.edit.Names;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.DeviceNames;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Size;
+import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** The disk for the cluster's data, and DRBD on it. The workload then takes what it needs. */
 final class StorageQuestions {
@@ -52,7 +54,7 @@ final class StorageQuestions {
 	private long used;
 
 	/** With {@code quorum}, every resource must have DRBD's own. */
-	StorageQuestions(Interview ask, Cluster cluster, Kind kind, boolean quorum) {
+	StorageQuestions(Interview ask, Cluster cluster, Kind kind, boolean quorum, boolean forServices) {
 		this.ask = ask;
 		this.cluster = cluster;
 		this.kind = kind;
@@ -65,7 +67,7 @@ final class StorageQuestions {
 			ask.set(disk, "wwid", ask.text("wwid", ""), "wwid");
 			disk.setSize(diskSize());
 		} else {
-			localDisk();
+			localDisk(forServices);
 		}
 		if (isReplicated()) {
 			replication();
@@ -88,9 +90,22 @@ final class StorageQuestions {
 		return ask.value("size", "1TB", TypedSize::parse, Size.parse("1TB"));
 	}
 
-	private void localDisk() {
-		String use = ask.choice("disk", "data", List.of("data", "uefi", "bios"));
+	/** Whether the user creates the devices for the data, so that the design has no disk. */
+	boolean hasOwnVolumes() {
+		return disk.eContainer() == null;
+	}
+
+	private void localDisk(boolean forServices) {
+		String use = ask.choice("disk", "data", forServices ? List.of("data", "uefi", "bios", "volume") : List.of("data", "uefi", "bios"));
+		if (use.equals("volume")) {
+			EcoreUtil.remove(disk);
+			ask.sources.remove(disk);
+			return;
+		}
 		disk.setName(ask.required("device", use.equals("data") ? "sdb" : "sda").replaceFirst("^/dev/(?=.)", ""));
+		if (!Names.isSafe(disk, disk.getName())) {
+			ask.reject("device", "Enter a whole disk, like sdb" + (forServices ? "; for a logical volume, change the disk layout" : ""));
+		}
 		Size size = diskSize();
 		long sector = Long.parseLong(ask.choice("sector-size", "512", List.of("512", "4096")));
 		disk.setSize(size.isMultipleOf(sector) ? size : Size.ofBytes(size.bytes() / Size.MIB * Size.MIB));

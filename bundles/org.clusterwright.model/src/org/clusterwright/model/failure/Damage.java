@@ -71,7 +71,7 @@ final class Damage {
 
 	private String otherRing(Rack rack, List<EffectiveNode> nodes, EffectiveNetwork network) {
 		return wiring.rings().stream().filter(r -> r != network && wiring.rings().contains(network) && nodes.stream().allMatch(n -> rack.isAttached(n, r))).findFirst()
-				.map(r -> "; corosync goes on over " + r.name().value()).orElse("");
+				.map(r -> "; corosync continues over the " + r.title()).orElse("");
 	}
 
 	/** Returns the members that can no longer be fenced. */

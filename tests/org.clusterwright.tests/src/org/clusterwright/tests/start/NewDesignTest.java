@@ -93,7 +93,7 @@ class NewDesignTest {
 			"stack=debian12 bond-mode=802.3ad net.lan.vlan=10", "networks=1", "speed=10000 rate=300MiB/s",
 			"net.cluster.subnet=172.16.0.16/29 net.storage.subnet=10.0.0.0/30", "stack=rhcs3 disk=uefi size=4TB pdu.1.agent=fence_apc_snmp",
 			"stack=rhcs3 bond-mode=802.3ad second-link=storage", "nodes=4 guest.1.peers=node4 live-migration=no",
-			"pdus=0 bmc-only=accept", "template=gfs2 storage=san qnetd=192.168.10.5 migration=lan guest.1.os=win2k22 guest-disks=images", "nodes=1 pdus=0", "nodes=1 pdus=0 template=postgresql stack=debian12", "nodes=1 pdus=0 stack=rhcs3 template=nfs disk=bios",
+			"pdus=0 bmc-only=accept", "template=mariadb disk=volume also=nfs volume2=vg0/home export2=/srv/nfs/home", "template=gfs2 storage=san qnetd=192.168.10.5 migration=lan guest.1.os=win2k22 guest-disks=images", "nodes=1 pdus=0", "nodes=1 pdus=0 template=postgresql stack=debian12", "nodes=1 pdus=0 stack=rhcs3 template=nfs disk=bios",
 			"template=postgresql also=nfs stack=debian12 nodes=3 clients2=10.1.0.0/16,10.2.0.0/16", "template=nfs also=mariadb stack=rhcs3 clients=10.1.0.0/16,10.2.0.0/16" })
 	void otherHardwareIsCleanToo(String words) {
 		clean(words);
@@ -125,6 +125,7 @@ class NewDesignTest {
 				+ "net.cluster.mtu=9000 net.storage.mtu=9000 node.2.2.outlet=7 management=mgmt node.1.bmc=10.30.0.70");
 		assertGenerates(plan, "hv-b", "IPADDR=\"192.168.5.50\"", "GATEWAY=\"192.168.5.1\"", "bond1.30", "MTU=\"9000\"", "name=\"pdu2\" port=\"7\" action=\"off\"", "10.30.0.71");
 		assertTrue(review(answers("template=gfs2 nodes=4 node.1.peer=3")).text().contains("resource r1 on sdb1 between node1, node3"));
+		assertGenerates(clean("template=nfs"), "node1", "ethmonitor");
 		assertGenerates(clean("net.lan.first=192.168.10.31,192.168.10.47"), "node2", "address1=192.168.10.47/24");
 	}
 
@@ -139,7 +140,7 @@ class NewDesignTest {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "name=", "name=a-name-that-is-too-long stack=rhcs3", "net.lan.subnet=10.20.0.1/16", "net.lan.first=10.9.9.9", "net.lan.first=192.168.10.5,192.168.10.6 nodes=3", "net.lan.mtu=big", "net.lan.vlan=5000",
-			"gateway=192.168.10.12", "gateway=10.9.9.9", "dns=x", "size=many", "rate=fast", "nic.lan2.2.mac=zz", "node.1.name=$(id)", "node.2.bmc=10.20.0.111", "bmc=none pdus=0",
+			"gateway=192.168.10.12", "gateway=10.9.9.9", "dns=x", "size=many", "device=/dev/vg0/home", "export=/srv/nfs template=nfs", "rate=fast", "nic.lan2.2.mac=zz", "node.1.name=$(id)", "node.2.bmc=10.20.0.111", "bmc=none pdus=0",
 			"node.2.1.outlet=1", "label=msdos size=4TB", "size=1TB guest.2.disk=5TB", "guest.1.peers=nobody nodes=3", "address=192.168.10.11 template=nfs", "template=qnetd stack=rhcs3",
 			"node.2.name=node1", "guest.2.name=vm1" })
 	void aWrongAnswerIsReportedAtItsQuestion(String words) {
