@@ -164,6 +164,11 @@ public class GuestChecks extends DslChecks {
 		});
 	}
 
+	/** A mount point that cannot be used is reported by itself. */
+	private static boolean hasSoundSharedMount(EffectiveCluster cluster) {
+		return cluster.volumes().shared().flatMap(v -> v.mount()).filter(m -> MountPoints.complaint(m.point().value(), false).isEmpty()).isPresent();
+	}
+
 	@Check
 	public void guestCanBeInstalled(Guest design) {
 		EffectiveCluster cluster = effective(design);
@@ -173,7 +178,7 @@ public class GuestChecks extends DslChecks {
 				report(Code.GUEST_INSTALL, setting, DesignPackage.Literals.SETTING__VALUES, source.replaceAll("[\\x00-\\x1f\\x7f]", "?"));
 			} else if (source.startsWith(cluster.guests().sharedDirectory().value() + "/") && cluster.volumes().shared().isEmpty() && cluster.nodes().size() > 1) {
 				report(Code.GUEST_INSTALL_UNSHARED, setting, DesignPackage.Literals.SETTING__VALUES, source, cluster.guests().sharedDirectory().value());
-			} else if (source.matches("/.+/files/[^/]+") && cluster.volumes().shared().isPresent() && cluster.volumes().sharedAt(source).isEmpty()) {
+			} else if (source.matches("/.+/files/[^/]+") && hasSoundSharedMount(cluster) && cluster.volumes().sharedAt(source).isEmpty()) {
 				// The usual place, under a mount point that has changed since.
 				report(Code.GUEST_INSTALL_UNSHARED, setting, DesignPackage.Literals.SETTING__VALUES, source, source.substring(0, source.lastIndexOf("/files/")));
 			}

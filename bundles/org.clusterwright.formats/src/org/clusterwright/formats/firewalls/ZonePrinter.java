@@ -60,7 +60,7 @@ final class ZonePrinter {
 	List<NativeFile> files() {
 		Networks networks = cluster.networks();
 		policy(take(o -> o.source().isEmpty() || !hasZone(o)));
-		networks.clusterNetwork().ifPresent(n -> subnetZone("Cluster", n, "communicate"));
+		networks.clusterNetwork().ifPresent(n -> subnetZone("Cluster", n, "speak with each other"));
 		networks.withRole(NetworkRole.RING1).ifPresent(n -> subnetZone("Ring1", n, "run their second corosync link"));
 		networks.migrationNetwork().ifPresent(n -> subnetZone("Migration", n, "migrate guests"));
 		networks.replicationNetwork().ifPresent(n -> zone("Replication", label(n).map(l -> "DRBD of the other nodes of " + cluster.name().value() + " on the " + l + "."),

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="utf-8"?>
 <zone>
   <short>Cluster</short>
-  <description>The A &lt;b&gt;&amp;&quot;quoted&quot; $(label), where the nodes of site communicate.</description>
+  <description>The A &lt;b&gt;&amp;&quot;quoted&quot; $(label), where the nodes of site speak with each other.</description>
   <source address="10.20.0.0/24"/>
   <service name="ssh"/>
   <service name="high-availability"/>

@@ -144,6 +144,13 @@ class VolumeRulesTest {
 				Arguments.of("gfs2 shared mount /shared { mount-options noatime }", "gfs2 shared", "guest-install-unshared"),
 				Arguments.of("install /shared", "autostart yes install /shared", "guest-autostart"), Arguments.of("install pxe", "install pxe cache writeback", "guest-cache"),
 				Arguments.of("on sda6", "on sda6  resource own on sdb { net { option allow-two-primaries no } } } guest g3 { resource own  bridge br0  memory 1GiB  cpus 1", "guest-not-promoted"),
+				Arguments.of("mount /shared", "mount /moved", "guest-install-unshared"),
+				Arguments.of("guest g1 { volume v1", "guest g1 { images-in /srv  image 8GiB", "guest-image-unshared"),
+				Arguments.of("guest g2 { volume v2", "guest g2 { raw libvirt at devices \"<disk type='file'><source file='/shared/a.img'/></disk>\"", "guest-raw-disk"),
+				Arguments.of("vm g1\n", "failover-domain d ordered { member a priority 2  member b priority 1 }  vm g3 in d\n"
+						+ "guest g3 prefers a { volume v3  bridge br0  memory 1GiB  cpus 1 }\n", "guest-prefers-elsewhere"),
+				Arguments.of("install pxe }", "install pxe  os-variant win2k22 }  stack el9", "guest-windows"),
+				Arguments.of("vm g1\n", "service nfs { start clusterfs shared { start nfsexport e { start nfsclient c { target 192.168.7.0/24 } } } }\n", "gfs2-exported-and-used"),
 				Arguments.of("install pxe", "install pxe uuid x", "guest-uuid"),
 				Arguments.of("install pxe", "install pxe uuid 00000000-0000-0000-0000-000000000001 }\n guest g3 { bridge br0 volume v3 memory 1GiB cpus 1 uuid 00000000-0000-0000-0000-000000000001",
 						"guest-uuid-twice"),
