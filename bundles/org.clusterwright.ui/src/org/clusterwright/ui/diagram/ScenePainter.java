@@ -237,7 +237,8 @@ final class ScenePainter {
 			return;
 		}
 		int x = look.x() - SIGN / 2;
-		int y = look.y() - SIGN / 2;
+		// A title has no padding for a sign to overlap.
+		int y = look.y() - (item.shape() instanceof Box box && box.kind() == Kind.TITLE ? SIGN - 1 : SIGN / 2);
 		for (Sign sign : overlay.signs().getOrDefault(item.shape(), List.of())) {
 			Image image = Icons.of(sign.severity());
 			Rectangle size = image.getBounds();
