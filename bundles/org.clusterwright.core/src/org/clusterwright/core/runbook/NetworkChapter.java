@@ -179,6 +179,7 @@ public final class NetworkChapter {
 			table.add(all);
 		});
 		out.table(List.of("For", "Protocol", "Ports", "From", "On"), table);
+		site.system().alsoOpens().ifPresent(out::text);
 		out.run(site.onAll(), rules.load());
 		if (site.nodes().stream().anyMatch(n -> site.tree(n).map(t -> t.files().stream().anyMatch(f -> f instanceof NativeFile.Patch p
 				&& p.target().text().equals("/etc/sysctl.conf"))).orElse(false))) {

@@ -35,6 +35,11 @@ public interface OperatingSystem {
 	/** Empty for IPv6 where one set of rules covers both versions. */
 	Optional<FirewallRules> firewall(IpVersion version);
 
+	/** A sentence about what the bundle's firewall opens beyond the design's ports. */
+	default Optional<String> alsoOpens() {
+		return Optional.empty();
+	}
+
 	/** Whether the bundle's firewall lets in SSH from anywhere. */
 	default boolean opensSshToAll() {
 		return false;

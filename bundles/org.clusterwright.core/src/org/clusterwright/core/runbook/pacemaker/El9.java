@@ -90,6 +90,12 @@ final class El9 implements SystemdLinux {
 	}
 
 	@Override
+	public Optional<String> alsoOpens() {
+		return Optional.of("Each zone also lets its subnet use SSH. A zone for a corosync link opens all of firewalld's `high-availability` service, which includes pcsd; "
+				+ "`firewall-cmd --info-service=high-availability` lists its ports.");
+	}
+
+	@Override
 	public String installQnetd() {
 		return "dnf install pcs corosync-qnetd\npcs qdevice setup model net --enable --start\n"
 				+ "firewall-cmd --permanent --add-service=high-availability\nfirewall-cmd --reload";
