@@ -105,6 +105,7 @@ public final class PracticeBar extends Composite {
 		text.setFont(alarming ? JFaceResources.getFontRegistry().getBold(JFaceResources.DEFAULT_FONT) : null);
 		if (!button.getText().equals(action)) {
 			button.setText(action);
+			button.requestLayout();
 		}
 		button.setEnabled(enabled);
 		text.setToolTipText(text.getText());
