@@ -42,7 +42,7 @@ public final class PracticePlan {
 	private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,63}");
 	private static final Pattern REPLACEABLE = Pattern.compile("(ocf:\\w[\\w.-]*|lsb|systemd|service):\\w[\\w.@-]*");
 	/** They need nothing that a node here lacks. */
-	private static final Pattern REAL = Pattern.compile("ocf:heartbeat:(IPaddr2|IPsrcaddr|Route|Dummy|Delay|Stateful|symlink)|ocf:pacemaker:(Dummy|Stateful|ping|attribute)");
+	private static final Pattern REAL = Pattern.compile("ocf:heartbeat:(IPaddr2|ethmonitor|IPsrcaddr|Route|Dummy|Delay|Stateful|symlink)|ocf:pacemaker:(Dummy|Stateful|ping|attribute)");
 
 	private final String text;
 	private final EffectiveCluster cluster;

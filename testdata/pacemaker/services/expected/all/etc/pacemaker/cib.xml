@@ -270,7 +270,7 @@
       <rsc_location id="location-files-a" rsc="files" node="a.example.com" score="99"/>
       <rsc_location id="location-files-eno2" rsc="files">
         <rule id="location-files-eno2-rule" score="-INFINITY">
-          <expression id="location-files-eno2-rule-expr" attribute="ethmonitor-eno2" operation="ne" value="1"/>
+          <expression id="location-files-eno2-rule-expr" attribute="ethmonitor-eno2" operation="eq" value="0"/>
         </rule>
       </rsc_location>
       <rsc_order id="order-db-_1st-web" first="db" first-action="start" then="_1st-web" then-action="start" symmetrical="false"/>

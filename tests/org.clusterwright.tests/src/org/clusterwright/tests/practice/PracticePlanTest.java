@@ -11,10 +11,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.practice.PracticeException;
 import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Test;
@@ -48,6 +48,15 @@ class PracticePlanTest {
 		List<String> standIns = plan(Designs.read("examples/nfs.cluster")).standIns();
 		assertTrue(standIns.containsAll(List.of("ocf:linbit:drbd", "ocf:heartbeat:nfsserver")), standIns.toString());
 		assertFalse(standIns.stream().anyMatch(a -> a.contains("IPaddr2") || a.contains("fence_")), standIns.toString());
+	}
+
+	/** A stand-in would never report a link down, and the real agent does not start without arping. */
+	@Test
+	void theLinkMonitorIsRealAndHasItsTools() throws IOException {
+		String nfs = Designs.read("examples/nfs.cluster");
+		assertEquals(List.of(), plan(nfs).standIns().stream().filter(agent -> agent.contains("ethmonitor")).toList());
+		EffectiveCluster debian = Designs.effective(nfs.replace("stack el9", "stack debian12"));
+		assertTrue(debian.stack().packages(debian).stream().anyMatch(p -> p.name().equals("iputils-arping")));
 	}
 
 	@Test

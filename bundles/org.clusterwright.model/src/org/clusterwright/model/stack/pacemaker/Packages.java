@@ -123,6 +123,9 @@ final class Packages {
 			guest.images().forEach(i -> add("disk images", BASE, "qemu-img", "qemu-utils"));
 			Settings.text(guest.design(), "firmware").filter(f -> f.value().equals("uefi")).ifPresent(f -> add("UEFI guests", BASE, "edk2-ovmf", "ovmf"));
 		}
+		if (CibTree.view(cluster).resources().stream().anyMatch(r -> r.value("type").filter("ethmonitor"::equals).isPresent())) {
+			add("watching links", BASE, "iputils bc", "iputils-arping bc");
+		}
 		cluster.servicePrograms().all().forEach(u -> u.program().packages().forEach(p -> add("the service " + u.program().script(), BASE, p, p)));
 	}
 

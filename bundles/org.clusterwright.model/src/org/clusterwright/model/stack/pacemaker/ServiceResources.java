@@ -299,7 +299,8 @@ final class ServiceResources {
 			}
 			ConfigElement location = cib.constraints.add("rsc_location", origin).set("id", cib.id("location-" + id + "-" + link)).set("rsc", id);
 			ConfigElement rule = location.add("rule", origin).set("id", cib.id(location.id() + "-rule")).set("score", "-INFINITY");
-			rule.add("expression", origin).set("id", cib.id(rule.id() + "-expr")).set("attribute", attribute).set("operation", "ne").set("value", "1");
+			// Not "ne 1": the attribute is missing wherever the monitor is stopped or broken, and that must not stop the service.
+			rule.add("expression", origin).set("id", cib.id(rule.id() + "-expr")).set("attribute", attribute).set("operation", "eq").set("value", "0");
 		});
 	}
 }
