@@ -37,8 +37,8 @@ record PacemakerFailover(EffectiveCluster cluster) implements Failover {
 	/** pcmk_reboot_retries: the fencer runs a failed agent twice. */
 	private static final int ATTEMPTS = 2;
 	private static final Span START = Span.typical(1_500, "start of a service, typically");
-	/** The monitor interval of the ethmonitor clone. */
-	private static final Span LINK_CHECK = Span.typical(10_000, "monitor of the link");
+	/** Half of the ethmonitor clone's interval, and its four more tries, 10 s apart. Measured: 46 s. */
+	private static final Span LINK_CHECK = Span.typical(45_000, "monitor of the link");
 
 	/** Alerts, access control and logging change nothing about a failover. */
 	@Override
