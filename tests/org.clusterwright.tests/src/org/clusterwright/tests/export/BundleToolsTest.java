@@ -93,10 +93,9 @@ class BundleToolsTest {
 		for (BundleFormat format : List.of(BundleFormat.TAR_GZ, BundleFormat.RPM)) {
 			Path here = top.resolve("here-" + format.word());
 			Path there = top.resolve("there-" + format.word());
-			Path design = Designs.root().resolve("examples/an-clusterA.cluster");
 			Exports.write(Exports.tutorial(here, format));
 			Path elsewhere = Files.createDirectories(top.resolve("somewhere else " + format.word()));
-			Path copy = Files.copy(design, elsewhere.resolve("an-clusterA.cluster"));
+			Path copy = Files.writeString(elsewhere.resolve("an-clusterA.cluster"), Designs.tutorial());
 			export(format, copy.toString(), there, List.of("-Duser.language=tr", "-Duser.country=TR", "-Duser.timezone=Asia/Kathmandu", "-Duser.name=gül", "-Dfile.encoding=ISO-8859-1",
 					"-Djava.io.tmpdir=" + elsewhere), "umask 077; sleep 1.1; \"$@\"");
 			List<String> archives = List.of("an-clusterA" + format.suffix(), "an-node01" + format.suffix(), "an-node02" + format.suffix());
