@@ -103,8 +103,12 @@ final class ServiceImport {
 		for (String replica : promotedBefore(resource)) {
 			parent = members.start(parent, "drbd", replica);
 		}
+		boolean linkMonitored = constraints("rsc", resource).flatMap(ConfigElement::all).anyMatch(e -> e.value("attribute").orElse("").startsWith("ethmonitor-"));
 		for (ConfigElement primitive : group.children("primitive")) {
 			parent = members.add(parent, primitive, service.isPerNode());
+			if (linkMonitored && CibView.agent(primitive).equals("ocf:heartbeat:IPaddr2")) {
+				lifting.attempt(parent, "monitor-link", "yes");
+			}
 		}
 		if (!service.isPerNode()) {
 			domain(resource, service, Literals.SERVICE__DOMAIN);
