@@ -119,9 +119,9 @@ public class GuestChecks extends DslChecks {
 	@Check
 	public void imagesFollowTheGuest(VmService vm) {
 		EffectiveCluster cluster = effective(vm);
-		boolean moves = cluster.services().all().stream().anyMatch(s -> s.design() == vm && s.nodes().size() > 1);
-		cluster.guests().of(vm.getGuest()).filter(g -> moves).stream().flatMap(g -> g.diskPaths().stream())
+		cluster.guests().of(vm.getGuest()).stream().flatMap(g -> g.diskPaths().stream())
 				.filter(p -> p.value().startsWith("/") && !p.value().startsWith("/dev/") && cluster.volumes().sharedAt(p.value()).isEmpty()).findFirst()
+				.filter(p -> cluster.services().instances(vm).stream().anyMatch(s -> s.nodes().size() > 1))
 				.ifPresent(p -> report(Code.GUEST_IMAGE_UNSHARED, p.origin().element(), null, InterfaceChecks.printable(p.value()), vm.getGuest().getName()));
 	}
 

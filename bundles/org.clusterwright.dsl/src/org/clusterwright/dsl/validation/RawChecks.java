@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Heuristic;
@@ -20,6 +19,7 @@ import org.clusterwright.model.design.Value;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.effective.WholeTexts;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.values.Spelling;
@@ -53,6 +53,10 @@ public class RawChecks extends DslChecks {
 		List<String> guests = cluster.guests().described().stream().flatMap(g -> Stream.of(cluster.guests().definitions(g.design()).value() + "/" + g.name().value() + ".xml",
 				cluster.guests().provision().value() + "/" + g.name().value() + ".sh")).toList();
 		for (EffectiveNode node : cluster.nodes()) {
+			// A node without raw text of its own has nothing that the first one lacks.
+			if (node != cluster.nodes().getFirst() && Statements.all(node.design(), Raw.class).isEmpty()) {
+				continue;
+			}
 			Map<String, Raw> files = WholeTexts.of(cluster, Optional.of(node.design()));
 			files.forEach((path, raw) -> Stream.concat(guests.stream(), files.keySet().stream().filter(other -> !other.equals(path)))
 					.filter(other -> (other + "/").startsWith(path + "/") || path.startsWith(other + "/")).findFirst().filter(other -> reported.add(raw))
