@@ -10,10 +10,13 @@ import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.CTabFolder;
 import org.eclipse.swt.dnd.Clipboard;
 import org.eclipse.swt.dnd.TextTransfer;
+import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Canvas;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Link;
+import org.eclipse.swt.widgets.Listener;
+import org.eclipse.swt.widgets.Shell;
 
 /** What a user does with the Terminals view. */
 final class Terminals {
@@ -29,8 +32,21 @@ final class Terminals {
 		LiveClusters.all().forEach(c -> c.disconnect());
 		CTabFolder tabs = Workbench.find(CTabFolder.class, "terminals.tabs");
 		assertTrue(Workbench.until(() -> Workbench.all(Link.class, tabs).stream().filter(l -> "terminal.state".equals(l.getData("org.clusterwright.id"))).allMatch(l -> l.getText().startsWith("Not connected"))));
-		for (int left = 20; left > 0 && tabs.getItemCount() > 0; left--) {
-			Clicks.run(COMMAND + "close");
+		Display display = tabs.getDisplay();
+		// A session that is still reading a flood learns late that it was disconnected, and closing it asks first.
+		Listener confirm = e -> {
+			if (e.widget instanceof Shell dialog) {
+				Workbench.all(Button.class, dialog).stream().filter(b -> b.getText().replace("&", "").equals("End Programs"))
+						.forEach(b -> display.asyncExec(() -> b.notifyListeners(SWT.Selection, new Event())));
+			}
+		};
+		display.addFilter(SWT.Show, confirm);
+		try {
+			for (int left = 20; left > 0 && tabs.getItemCount() > 0; left--) {
+				Clicks.run(COMMAND + "close");
+			}
+		} finally {
+			display.removeFilter(SWT.Show, confirm);
 		}
 		assertEquals(0, tabs.getItemCount());
 	}
