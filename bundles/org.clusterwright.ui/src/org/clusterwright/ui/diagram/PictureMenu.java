@@ -35,6 +35,12 @@ final class PictureMenu {
 			public void fill(Menu parent, int index) {
 				export.fill(parent);
 			}
+
+			/** Otherwise only the first of its items survives an update of the menu. */
+			@Override
+			public boolean isDynamic() {
+				return true;
+			}
 		});
 		menu.addMenuListener(m -> menu.markDirty());
 		IMenuService service = PlatformUI.getWorkbench().getService(IMenuService.class);
