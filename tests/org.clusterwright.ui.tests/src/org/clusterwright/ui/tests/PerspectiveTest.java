@@ -21,11 +21,16 @@ import org.eclipse.swt.widgets.Tree;
 import org.eclipse.ui.IPageLayout;
 import org.eclipse.ui.IViewPart;
 import org.eclipse.ui.PlatformUI;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.FrameworkUtil;
 
 class PerspectiveTest {
+	@AfterEach
+	void close() {
+		Workbench.closeEditors();
+	}
 
 	@Test
 	void everyBundleResolves() {
