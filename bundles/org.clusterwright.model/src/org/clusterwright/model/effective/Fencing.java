@@ -34,6 +34,7 @@ public final class Fencing {
 	private final List<String> first;
 	private final Map<Key, EffectiveFenceDevice> devices = new LinkedHashMap<>();
 	private final Map<Node, List<EffectiveFenceMethod>> methods = new HashMap<>();
+	private List<EffectiveFenceDevice> generated;
 
 	Fencing(EffectiveCluster cluster) {
 		this.cluster = cluster;
@@ -50,7 +51,10 @@ public final class Fencing {
 
 	/** The devices of the generated files. A per-node device that only some nodes call exists only for those. */
 	public List<EffectiveFenceDevice> devices() {
-		return devices.values().stream().filter(this::isGenerated).toList();
+		if (generated == null) {
+			generated = devices.values().stream().filter(this::isGenerated).toList();
+		}
+		return generated;
 	}
 
 	/** All that a node could call, in the author's order; those of one design device in the order of the nodes. */
