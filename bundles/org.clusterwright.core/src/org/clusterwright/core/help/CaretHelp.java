@@ -13,8 +13,8 @@ import org.clusterwright.model.findings.Finding;
 public final class CaretHelp {
 	/** Where to read more, by the first word of what the card is about. */
 	private static final Map<String, String> CHAPTERS = Map.ofEntries(Map.entry("cluster", "stages"), Map.entry("node", "bare"), Map.entry("network", "bare#Plan the networks"),
-			Map.entry("bond", "bare#Plan the networks"), Map.entry("nic", "bare#Know your interfaces"), Map.entry("bmc", "quorum#Fence devices in the tutorial"),
-			Map.entry("pdu", "quorum#Fence devices in the tutorial"), Map.entry("fence", "quorum"), Map.entry("disk", "bare#Partition the disk"), Map.entry("partition", "bare#Partition the disk"),
+			Map.entry("bond", "bare#Plan the networks"), Map.entry("nic", "bare#Know your interfaces"), Map.entry("bmc", "quorum#Fence devices"),
+			Map.entry("pdu", "quorum#Fence devices"), Map.entry("fence", "quorum"), Map.entry("disk", "bare#Partition the disk"), Map.entry("partition", "bare#Partition the disk"),
 			Map.entry("drbd", "drbd"), Map.entry("volume", "gfs2"), Map.entry("logical", "gfs2"), Map.entry("gfs2", "gfs2"), Map.entry("guest", "bare#The first guest"), Map.entry("service", "gfs2#One owner"));
 
 	private CaretHelp() {

@@ -32,7 +32,7 @@ public class FenceMethodChecks extends DslChecks {
 	private static final Set<String> TAKES_AWAY = Set.of("reboot", "off", "disable", "cycle", "poweroff");
 	/** Succeeds and does nothing; for tests of fenced itself. */
 	private static final String PRETENDS = "fence_dummy";
-	/** Succeeds when the node tells that it writes a crash dump, and cuts nothing. */
+	/** Succeeds when the node reports that it is writing a crash dump; it never cuts the power. */
 	private static final String WAITS = "fence_kdump";
 
 	@Check
@@ -52,7 +52,8 @@ public class FenceMethodChecks extends DslChecks {
 			}
 			List<EffectiveFenceCall> calls = methods.stream().flatMap(m -> m.calls().stream()).toList();
 			if (!calls.isEmpty() && calls.stream().allMatch(c -> agent(c).equals(WAITS))) {
-				report(Code.NO_POWER_OFF, calls.get(0).design(), DesignPackage.Literals.FENCE_CALL__DEVICE, WAITS);
+				report(Code.NO_POWER_OFF, calls.get(0).design(), DesignPackage.Literals.FENCE_CALL__DEVICE, WAITS,
+						"it only detects a crash dump in progress. Add a second method that calls a BMC or PDU");
 			}
 		}
 	}
@@ -61,7 +62,9 @@ public class FenceMethodChecks extends DslChecks {
 		Map<EffectiveFenceCall, FenceTarget.Outlet> outlets = outlets(cluster, method);
 		if (method.calls().stream().noneMatch(c -> TAKES_AWAY.contains(action(c)) && !agent(c).equals(PRETENDS))) {
 			EffectiveFenceCall call = method.calls().get(0);
-			report(Code.NO_POWER_OFF, call.design(), DesignPackage.Literals.FENCE_CALL__DEVICE, agent(call).equals(PRETENDS) ? PRETENDS : "action " + action(call));
+			boolean pretends = agent(call).equals(PRETENDS);
+			report(Code.NO_POWER_OFF, call.design(), DesignPackage.Literals.FENCE_CALL__DEVICE, pretends ? PRETENDS : "action " + action(call),
+					"the cluster would consider it fenced while it is still running. " + (pretends ? "Call a BMC or PDU instead" : "Use 'action reboot'"));
 		}
 		bmcHasPower(node, method, outlets);
 		if (!outlets.isEmpty() && outlets.size() == method.calls().size() && outlets.values().stream().allMatch(o -> o.pdu().isPresent())) {

@@ -154,6 +154,14 @@ class QuickFixTest {
 	}
 
 	@Test
+	void noActionMakesKdumpCutThePower() {
+		String text = Designs.cluster("fence-device k agent fence_kdump  node a id 1 { method m { call k } }");
+		String message = Designs.LANGUAGE.validate(text).findings().stream().filter(f -> f.code() == Code.NO_POWER_OFF).findFirst().orElseThrow().message();
+		assertEquals("fence_kdump never powers the node off; it only detects a crash dump in progress. Add a second method that calls a BMC or PDU", message);
+		assertEquals(List.of(), titles(text, "no-power-off"));
+	}
+
+	@Test
 	void whatTakesTheRestIsNotMovedBeforeWhatTakesTheRest() {
 		assertEquals(List.of(), titles(Designs.tutorial().replace("volume vm0001_1 50% of group", "volume vm0001_1 rest"), "volume-after-rest"));
 	}

@@ -4,6 +4,7 @@ import static org.clusterwright.dsl.ide.fixes.FixRule.also;
 import static org.clusterwright.dsl.ide.fixes.FixRule.of;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,14 +38,20 @@ final class FenceMethodFixes {
 			of(Code.OUTLETS_MISSED, p -> p.change(FenceMethod.class, "Switch all of the node's outlets", FenceMethodFixes::addMissed)),
 			of(Code.OUTLET_OF_OTHER, FenceMethodFixes::ownOutlet),
 			also(Code.OUTLET_BEYOND_COUNT, "call", FenceMethodFixes::ownOutlet),
-			of(Code.NO_POWER_OFF, p -> p.change(FenceCall.class, "Set 'action reboot'", c -> {
-				c.getParameters().removeIf(s -> "option".equals(s.getKey()));
-				Parameters.set(c, "action", "reboot");
-			})),
+			of(Code.NO_POWER_OFF, FenceMethodFixes::reboot),
 			of(Code.FENCE_RACE, p -> delay(p, 0)),
 			also(Code.FENCE_RACE, "second", p -> delay(p, 1)));
 
 	private FenceMethodFixes() {
+	}
+
+	/** No action makes fence_kdump or fence_dummy cut the power. */
+	private static Stream<Cure> reboot(Problem problem) {
+		return problem.at(FenceCall.class).filter(c -> c.getDevice() == null || !Arrays.asList("fence_kdump", "fence_dummy").contains(c.getDevice().getAgent())).stream()
+				.flatMap(call -> problem.change(call, "Set 'action reboot'", c -> {
+					c.getParameters().removeIf(s -> "option".equals(s.getKey()));
+					Parameters.set(c, "action", "reboot");
+				}));
 	}
 
 	private static Stream<Cure> addMethods(Problem problem) {
