@@ -128,7 +128,7 @@ public final class Disks {
 			out.text("Use `parted` for a GPT, and enter only the lines for missing partitions. A blank disk needs `mklabel gpt` first; on any other disk that command wipes the partition table.");
 			out.run("In `parted -a none " + RichText.plain(disk.device()) + "`:", "unit s\n" + RunbookCluster.lines(PartitionSteps.partedCommands(disk, layout.system())));
 		} else {
-			out.text("Turn off DOS compatibility with `c`, look at the table with `p`, then answer `fdisk` with the lines below, partition by partition.");
+			out.text("Turn off DOS compatibility with `c`, print the table with `p`, then enter the lines below, one partition at a time.");
 			out.run(site.on(nodes), "fdisk -u " + device);
 			out.run("In `fdisk`:", "c\np");
 		}
@@ -159,7 +159,7 @@ public final class Disks {
 		}
 		return site.cluster().replication().resources().stream().filter(r -> r.volumes().stream().flatMap(v -> v.disks().stream()).anyMatch(d -> d.disk()
 				.filter(x -> x.value().equals(p.device())).isPresent()))
-				.findFirst().map(r -> "backing device of DRBD resource " + RunbookCluster.code(r.name())).orElse("");
+				.findFirst().map(r -> "backing disk of DRBD resource " + RunbookCluster.code(r.name())).orElse("");
 	}
 
 	/** As fdisk prints it. */

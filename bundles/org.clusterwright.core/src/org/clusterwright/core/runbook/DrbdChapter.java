@@ -83,7 +83,7 @@ public final class DrbdChapter {
 		out.warn("If `drbdadm` refuses because it finds a file system, stop: that disk holds data. This runbook is for empty disks, and the steps that follow destroy what is there. "
 				+ "Back it up and restore it later, or convert the disk as the DRBD User's Guide describes, with room for the metadata and a full initial sync.");
 		out.text("If you no longer need the data, wipe the start of that disk. `dd` does not ask for confirmation, so double-check the name:");
-		out.run("Only for a disk whose data can go:", RunbookCluster.lines(resources.stream().flatMap(r -> r.volume().disks().stream()).flatMap(d -> d.disk().stream()).map(Effective::value).distinct()
+		out.run("Only if the data on the disk is no longer needed:", RunbookCluster.lines(resources.stream().flatMap(r -> r.volume().disks().stream()).flatMap(d -> d.disk().stream()).map(Effective::value).distinct()
 				.map(d -> "dd if=/dev/zero of=" + ShellWords.quote(d) + " bs=4M count=1000").toList()));
 		nodes().forEach(n -> out.check(List.of(RunbookCluster.plain(n)), "`successfully created` for " + RunbookCluster.listed(on(n).stream().map(r -> RunbookCluster.code(r.name())).toList())));
 	}
@@ -106,7 +106,7 @@ public final class DrbdChapter {
 		}
 		out.section("DRBD's metadata");
 		out.text("DRBD stores its metadata at the end of each disk: a superblock of 4 KiB, an activity log of 32 KiB, and a bitmap with one bit for every 4 KiB.");
-		out.table(List.of("Resource", "Node", "Disk", "Bytes", "Left for data"), rows);
+		out.table(List.of("Resource", "Node", "Disk", "Bytes", "Usable for data"), rows);
 		resources.stream().flatMap(r -> r.volume().disks().stream()).filter(d -> sums(d).isPresent()).findFirst().ifPresent(d -> arithmetic(d, sums(d).get()));
 	}
 

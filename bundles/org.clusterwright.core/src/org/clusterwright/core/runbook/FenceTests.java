@@ -125,7 +125,7 @@ final class FenceTests implements TestChapter {
 					+ " succeed. Watch the log on " + watchers + ".";
 			case UNPLUG -> "Make " + before(test) + " fail first: unplug the network cable of the device" + (test.before().size() == 1 ? "" : "s") + " that it uses. Then hang "
 					+ RunbookCluster.code(victim) + "; " + RunbookCluster.code(test.tested().name())
-					+ " must fence it. Watch the log on " + watchers + ", and plug the cable in again afterwards.";
+					+ " must fence it. Watch the log on " + watchers + ", and plug the cable back in afterwards.";
 		});
 		out.run(site.onAll(), site.commands().members());
 		switch (way(test)) {
@@ -149,15 +149,15 @@ final class FenceTests implements TestChapter {
 			mustNot.add(RichText.value(log.failure()) + ": the first method must succeed at once.");
 			List<String> later = test.methods().subList(1, test.methods().size()).stream().map(m -> RunbookCluster.code(m.name())).toList();
 			if (!later.isEmpty()) {
-				mustNot.add(RunbookCluster.listed(later) + (later.size() == 1 ? " is" : " are") + " used" + (usesPlug(test) ? ". Look at the PDU: the outlet must stay on." : "."));
+				mustNot.add(RunbookCluster.listed(later) + (later.size() == 1 ? " is" : " are") + " used" + (usesPlug(test) ? ". Check the PDU: the outlet must stay on." : "."));
 			}
 		} else {
 			mustNot.add(RichText.value(log.failure()) + " for " + RunbookCluster.code(test.tested().name()) + " itself, or fencing starting over with the first method.");
 		}
-		mustNot.add("The log reports success, but the machine never lost power. Watch it.");
+		mustNot.add("The log reports success, but the machine never lost power. Watch the machine itself.");
 		out.text("**Must not happen:**");
 		out.items(mustNot);
-		out.text("When " + RunbookCluster.code(victim) + " is back, start the cluster there. It must have joined before the next test.");
+		out.text("When " + RunbookCluster.code(victim) + " is back, start the cluster there. Wait for it to join before the next test.");
 		out.run(RunbookCluster.on(victim), site.commands().start() + "\n" + site.commands().members());
 		out.check(List.of("pass", "fail"), test.number() + ": " + RunbookCluster.code(test.tested().name()) + " fenced " + RunbookCluster.code(victim));
 		out.fields("Seconds until success", "Result", "Date", "Who");

@@ -37,7 +37,7 @@ public record Growth(RunbookCluster site, DocumentBuilder out) {
 				() -> out.text("This cluster can grow while it runs. Add one node at a time, so that the running nodes keep quorum until it has joined."));
 		List<String> steps = new ArrayList<>();
 		steps.add("Add the node and its fence methods to the design, and to the failover domains of the services that it may run."
-				+ (site.hasDrbd() ? " Keep each DRBD resource on its present nodes with `between`." : "") + " Resolve any new problems, raise the version, and export.");
+				+ (site.hasDrbd() ? " Keep each DRBD resource on its current nodes with `between`." : "") + " Resolve any new problems, raise the version, and export.");
 		steps.add("On the new machine alone, work through these chapters of the new runbook: " + link(HardwareSetup.TITLE) + ", " + link(Software.TITLE) + ", " + link(BundleChapter.TITLE) + ", "
 				+ link(NetworkChapter.TITLE) + " and " + link(Headings.NODE_SETUP) + ". Do not start the cluster there yet, and do not create anything on shared storage.");
 		site.cluster().keyFiles().forEach(k -> steps.add("Do not create a new " + RunbookCluster.code(k.path()) + "; copy it from another node with `scp -p`."));
@@ -62,16 +62,16 @@ public record Growth(RunbookCluster site, DocumentBuilder out) {
 	private void lun() {
 		boolean multipath = SharedDisks.isMultipath(site);
 		out.section("Add a LUN");
-		out.text("Present the LUN to " + site.all() + ", let them find it, and note its WWID.");
+		out.text("Present the LUN to " + site.all() + ", rescan, and note its WWID.");
 		out.run(site.onAll(), "for host in /sys/class/scsi_host/*; do echo '- - -' > \"$host/scan\"; done\n" + (multipath ? "multipath -ll" : "cat /proc/partitions"));
 		List<String> steps = new ArrayList<>();
 		steps.add("Add the disk" + (multipath ? " with its `wwid`" : "") + " and a new volume group to the design, but no service yet. Raise the version, export, and run `sh install.sh --live --keep-going` on "
 				+ site.all() + "." + (multipath ? " Then run " + RichText.value(site.system().service("multipathd", "reload")) + " there." : ""));
 		if (site.nodes().size() > 1) {
-			steps.add("If it left `lvm.conf` unchanged, do this for one node after the other: " + link(Headings.OUT) + ", run `sh install.sh` again, and " + link(Headings.BACK) + ".");
+			steps.add("If it left `lvm.conf` unchanged, do this on one node at a time: " + link(Headings.OUT) + ", run `sh install.sh` again, and " + link(Headings.BACK) + ".");
 		}
 		steps.add("On " + RunbookCluster.code(site.first()) + ", run " + command(Procedure.LVM_CREATE, "the volumes") + " and then " + command(Procedure.FILE_SYSTEMS, "the file systems")
-				+ ". Given the new group's name, they leave the groups that are in use alone.");
+				+ ". Pass the new group's name, so that they leave the groups in use alone.");
 		if (site.hasStep(Procedure.LVM_ACTIVATE)) {
 			steps.add("On each other node whose bundle has it, run " + RichText.value("sh steps/" + Procedure.LVM_ACTIVATE + " GROUP") + ".");
 		}

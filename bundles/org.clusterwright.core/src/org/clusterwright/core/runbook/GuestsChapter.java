@@ -39,8 +39,8 @@ public final class GuestsChapter {
 		List<String> existing = guests.stream().filter(g -> g.settingOrDefault("install").value().equals("import") && g.disks().size() > g.images().size())
 				.map(g -> RunbookCluster.code(g.name())).toList();
 		if (!existing.isEmpty()) {
-			out.warn("Nothing installs a system in " + RunbookCluster.listed(existing) + " (`install import`). First copy each old disk to its device above, with "
-					+ "`qemu-img convert -n -O raw OLD DEVICE`." + (site.hasDrbd() ? " DRBD must be primary for that, and its device is a little smaller than the disk below it." : ""));
+			out.warn("No operating system is installed in " + RunbookCluster.listed(existing) + " (`install import`). First copy each old disk to its device above, with "
+					+ "`qemu-img convert -n -O raw OLD DEVICE`." + (site.hasDrbd() ? " DRBD must be primary for that, and its device is a little smaller than its backing disk." : ""));
 		}
 		String directories = guests.stream().map(g -> RunbookCluster.code(site.cluster().guests().definitions(g.design()))).distinct().collect(Collectors.joining(" or "));
 		out.text("Each script runs `virt-install`. Watch the installation with a VNC viewer through SSH; `virsh vncdisplay` shows the port. When it finishes, the script shuts the guest down and undefines it in libvirt"

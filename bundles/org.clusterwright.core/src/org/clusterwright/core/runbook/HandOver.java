@@ -22,7 +22,7 @@ public final class HandOver {
 		site.nodes().forEach(n -> site.cluster().fencing().methods(n).forEach(m -> out.check(List.of(RunbookCluster.plain(n)), "fenced by " + RunbookCluster.code(m.name()))));
 		out.check(List.of(), "first round passed");
 		out.fields("Date", "Who");
-		out.text("Do not continue until all of it has passed.");
+		out.text("Do not continue until every test has passed.");
 	}
 
 	public static void secondRound(DocumentBuilder out) {
@@ -38,6 +38,6 @@ public final class HandOver {
 		out.check(List.of(), "the test plan is filled in and kept with this runbook");
 		out.check(List.of(), "a printed copy of this runbook is kept next to the machines");
 		out.check(List.of(), "the next person knows where the passwords and the design are");
-		out.fields("Handed over by", "Taken over by", "Date");
+		out.fields("Handed over by", "Accepted by", "Date");
 	}
 }

@@ -47,7 +47,7 @@ public final class HardwareSetup {
 		needs.add("The bundle" + (site.nodes().size() == 1 ? "" : " of each node") + ", the packages of [[" + Software.TITLE + "]]" + (BundleChapter.secretNames(site).isEmpty() ? "." : ", and the passwords of the fence devices."));
 		out.items(needs);
 		if (site.nodes().size() > 1) {
-			out.warn("Do not run a cluster without fencing that you have tested. The first failure would hang it until someone intervenes.");
+			out.warn("Never run a cluster without working, tested fencing. The first failure would hang it until someone intervenes.");
 		}
 	}
 
@@ -63,7 +63,7 @@ public final class HardwareSetup {
 		}
 		out.section("BIOS settings");
 		out.items(settings);
-		out.check(site.boxes(), "set; tested by pulling the power cord and plugging it in again");
+		out.check(site.boxes(), "set; tested by pulling the power cord and plugging it back in");
 	}
 
 	private static void switches(RunbookCluster site, DocumentBuilder out) {
@@ -131,7 +131,7 @@ public final class HardwareSetup {
 			out.warn("Plug the BMCs into one switch and the PDUs into the other. Otherwise one dead switch disables all fencing.");
 		}
 		if (!rows.isEmpty() || !power.isEmpty()) {
-			out.check(site.boxes(), "cabled as shown, and every cable is labelled");
+			out.check(site.boxes(), "cabled as shown, and every cable is labeled");
 		}
 	}
 

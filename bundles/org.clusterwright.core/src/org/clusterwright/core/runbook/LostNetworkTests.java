@@ -54,14 +54,14 @@ final class LostNetworkTests implements TestChapter {
 		String steps = "On " + code(node) + ", pull every cable of " + code(network.link()) + ", and wait a minute.";
 		if (lost.containsAll(wiring.rings())) {
 			add(what, "exactly one node is fenced", new Exercise.Split(parts, node, Optional.empty()),
-					steps + " The node loses the others. One side must fence the other and keep running; nothing may run on both.");
+					steps + " The node loses contact with the others. One side must fence the other and keep running; nothing may run on both.");
 		} else {
 			boolean replicates = lost.stream().anyMatch(this::replicates);
-			add(what, (replicates ? "without DRBD running, " : "") + "the cluster stays whole", new Exercise.Outage(parts, false),
+			add(what, (replicates ? "without DRBD running, " : "") + "all nodes stay in the cluster", new Exercise.Outage(parts, false),
 					steps + " Every node must remain a member, and none may be fenced."
 					+ (replicates ? withDrbd(parts) : "")
 					+ (lost.stream().anyMatch(n -> site.cluster().networks().gateway(n).isPresent())
-							? " Clients cannot reach what runs there. It moves only if the cluster watches the link, as with `monitor-link yes` on a service's address." : ""));
+							? " Clients cannot reach what runs there. Services only move if the cluster monitors the link, as with `monitor-link yes` on a service's address." : ""));
 		}
 	}
 
@@ -75,7 +75,7 @@ final class LostNetworkTests implements TestChapter {
 		List<EffectiveNic> nics = site.nodes().stream().flatMap(n -> site.cluster().hardware().nics(n).stream()).filter(n -> n.design().getSwitch() == device).toList();
 		if (nics.stream().noneMatch(n -> n.bond().isPresent())) {
 			String name = RichText.value(device.getName());
-			site.parts().of(Part.Kind.SWITCH, device).ifPresent(part -> add("switch " + name + " off", "the cluster stays whole", new Exercise.Outage(List.of(part), false),
+			site.parts().of(Part.Kind.SWITCH, device).ifPresent(part -> add("switch " + name + " off", "all nodes stay in the cluster", new Exercise.Outage(List.of(part), false),
 					"Pull the power cord of " + name + ", and wait a minute. Every node must remain a member, and none may be fenced."));
 		}
 	}
@@ -98,7 +98,7 @@ final class LostNetworkTests implements TestChapter {
 			out.section(test.title().number() + ": " + RichText.of(test.title().what()).text());
 			out.text(test.steps());
 			out.run("On any node that is still up:", site.commands().members());
-			out.text("Plug everything in again. Every node must be a member before the next test.");
+			out.text("Plug everything back in. Every node must be a member before the next test.");
 			TestChapter.result(out, test.title().number() + ": " + test.title().aim());
 		}
 	}

@@ -75,7 +75,7 @@ public final class NetworkChapter {
 		}
 		out.table(head, rows);
 		if (networks.stream().anyMatch(n -> !n.device().value().equals(n.carrier().value()))) {
-			out.text("The bridge has the address; the bond or NIC below it has none. Guests plug into bridges.");
+			out.text("The IP address is on the bridge, not on the bond or NIC under it. Guests connect to the bridges.");
 		}
 	}
 
@@ -88,7 +88,7 @@ public final class NetworkChapter {
 		out.section("Restart the network");
 		site.system().restartNetwork(site, out);
 		out.text("If a node is unreachable afterwards, run `sh rollback.sh` at its console to restore the old files.");
-		out.check(site.boxes(), "`ip addr` shows every address of the plan on its device");
+		out.check(site.boxes(), "`ip addr` shows every planned address on the right interface");
 	}
 
 	private void bonds() {
@@ -99,7 +99,7 @@ public final class NetworkChapter {
 		out.run(RunbookCluster.on(node), "cat /proc/net/bonding/" + ShellWords.quote(bond.name().value()));
 		expectBond(site, out, node, bond);
 		out.text((bond.isActiveBackup() ? "`Currently Active Slave` is the link in use; either will do. " : "") + "Every slave must be `up`"
-				+ (site.hasMacs() ? " and have the MAC address of the cabling table." : "."));
+				+ (site.hasMacs() ? " and have the MAC address shown in the cabling table." : "."));
 		bonds.stream().filter(EffectiveBond::isLacp).forEach(b -> out.text("In " + RunbookCluster.code(b.name()) + " all slaves must have the same `Aggregator ID`, "
 				+ "and `Partner Mac Address` must not be all zeros. Otherwise the switch has not formed the port channel."));
 		EffectiveNode from = node;

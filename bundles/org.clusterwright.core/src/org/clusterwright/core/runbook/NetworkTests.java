@@ -99,7 +99,7 @@ final class NetworkTests implements TestChapter {
 	}
 
 	private static String restore(Outage o) {
-		return o.isSwitch() ? "switch " + o.name() + " on" : "plug them in again";
+		return o.isSwitch() ? "switch " + o.name() + " on" : "plug them back in";
 	}
 
 	@Override
@@ -137,7 +137,7 @@ final class NetworkTests implements TestChapter {
 			out.text("Ping something on each network from the node.");
 			return;
 		}
-		out.text("Run a flood ping from every node on each network, each in its own terminal. Every dot left on the screen is a lost packet. One or two during a failover are fine; a growing row is not.");
+		out.text("Run a flood ping from every node on each network, each in its own terminal. Every dot left on the screen is a lost packet. One or two during a failover are fine; a growing line of dots is not.");
 		for (int i = 0; i < site.nodes().size(); i++) {
 			EffectiveNode from = site.nodes().get(i);
 			EffectiveNode to = site.nodes().get((i + 1) % site.nodes().size());
@@ -169,7 +169,7 @@ final class NetworkTests implements TestChapter {
 	private void test(Outage o) {
 		out.section(o.number() + "a: " + title(o) + " fails");
 		if (!o.fencing().isEmpty()) {
-			out.note("While it is off " + RunbookCluster.listed(o.fencing()) + " cannot be reached. A node that dies now is fenced by another method or not at all.");
+			out.note("While it is off, " + RunbookCluster.listed(o.fencing()) + " cannot be reached. A node that dies now is fenced by another method or not at all.");
 		}
 		out.run(site.onAll(), site.commands().count());
 		out.text(o.isSwitch() ? "Pull the power cord of " + o.name() + ". Write down the time." : "Pull the cables of " + o.name() + ", on " + site.all()
@@ -197,17 +197,17 @@ final class NetworkTests implements TestChapter {
 
 	private void back(Outage o, List<EffectiveBond> bonds) {
 		out.section(o.number() + "b: " + title(o) + " comes back");
-		out.text("Leave it off for a minute. Then " + (o.isSwitch() ? "plug the power cord in again." : "plug the cables in again."));
+		out.text("Leave it off for a minute. Then " + (o.isSwitch() ? "plug the power cord back in." : "plug the cables back in."));
 		site.expectEach(out, "Then the log must show", n -> RunbookCluster.lines(o.nics().getOrDefault(n, List.of()).stream()
 				.map(x -> site.system().bondMessages().up().formatted(x.bond().orElseThrow().name().value(), site.device(x).value())).toList()));
 		out.warn("Wait five full minutes before you call it a success. Problems can show up late: a port that still has STP blocks all traffic for half a minute after its switch is up.");
-		out.text("Links may bounce while the switch boots. That does no harm as long as they are not in use. "
+		out.text("Links may flap while the switch boots. That does no harm as long as they are not in use. "
 				+ each(bonds, b -> "may use a link again " + site.cluster().bonding().upDelayMillis(b) + " ms after it is up (updelay)") + ".");
 		out.run(site.onAll(), showLinks(bonds, "") + "\n" + site.commands().count());
 		List<String> primary = bonds.stream().filter(b -> site.nodes().stream().anyMatch(n -> site.cluster().bonding().options(b, n).stream()
 				.anyMatch(x -> x.name().equals("primary")))).map(b -> RunbookCluster.code(b.name())).toList();
 		if (standsBy(bonds)) {
-			out.text(primary.isEmpty() ? "The active links must be the same as before: no bond may switch back by itself, because every change is a risk."
+			out.text(primary.isEmpty() ? "The active links must be the same as before: no bond may fail back by itself, because every change is a risk."
 					: RunbookCluster.listed(primary) + " goes back to its primary link, as the design says; all others must stay where they are.");
 		}
 		bonds.stream().filter(b -> !b.isActiveBackup()).forEach(b -> out.text("All links of " + RunbookCluster.code(b.name()) + " must be `up` again"

@@ -56,7 +56,7 @@ public record NodeSections(RunbookCluster site, DocumentBuilder out) {
 			out.section("Key files");
 			out.table(List.of("File", "For"), site.cluster().keyFiles().stream().map(k -> List.of(RichText.value(k.path().value()), RichText.plain(k.purpose()))).toList());
 			out.text("These keys are random and must be identical on " + site.all() + ". They are not part of any package or bundle. The script creates them and copies them over SSH; it never replaces an existing key.");
-			site.cluster().keyFiles().stream().filter(k -> k.outside()).forEach(k -> out.text("A machine outside of the cluster reads " + RunbookCluster.code(k.path())
+			site.cluster().keyFiles().stream().filter(k -> k.outside()).forEach(k -> out.text("A machine outside the cluster reads " + RunbookCluster.code(k.path())
 					+ " too. If it already has a key, copy that key here before you run the script. Otherwise copy the new one there afterwards."));
 			out.run(RunbookCluster.on(node), "sh steps/" + Procedure.KEYS);
 		}
@@ -68,7 +68,7 @@ public record NodeSections(RunbookCluster site, DocumentBuilder out) {
 				+ "Every node needs a key that the others accept, and must know their host keys under every name used for migration.");
 		String hosts = site.nodes().stream().map(n -> ShellWords.quote(n.hostName().value())).collect(Collectors.joining(" "));
 		out.run(site.onAll(), "test -f /root/.ssh/id_rsa || ssh-keygen -t rsa -N '' -f /root/.ssh/id_rsa\nfor name in " + hosts + "; do ssh-copy-id -i /root/.ssh/id_rsa.pub root@$name; done");
-		out.text("Then log in under every name, and answer `yes` to the host keys. Do it twice:");
+		out.text("Then log in using every name, and answer `yes` to accept each host key. Run this twice:");
 		out.run(site.onAll(), "for name in " + site.nodes().stream().flatMap(n -> names(n).stream()).map(ShellWords::quote).collect(Collectors.joining(" ")) + "; do ssh root@$name uname -n; done");
 		out.text("If you are still asked for a password and SELinux is enabled, relabel the new files: `restorecon -R /root/.ssh`.");
 		out.check(site.boxes(), "the second run prints every host name without prompting");

@@ -51,7 +51,7 @@ record PostgresData(RunbookCluster site, DocumentBuilder out, EffectiveResource 
 			out.text("The new file system at " + RunbookCluster.code(m.point()) + " is the home directory of `postgres`.");
 			out.run(site.on(nodes), "chown postgres: " + ShellWords.quote(m.point().value()));
 		});
-		out.run("Create the database, unless there is one. " + site.on(replicated ? nodes.subList(0, 1) : nodes), RunbookCluster.lines(create()));
+		out.run("Create the database if it does not exist yet. " + site.on(replicated ? nodes.subList(0, 1) : nodes), RunbookCluster.lines(create()));
 		if (replicated) {
 			replicate();
 		}
@@ -71,14 +71,14 @@ record PostgresData(RunbookCluster site, DocumentBuilder out, EffectiveResource 
 		String user = value("repuser", "postgres");
 		String config = value("config-file", data() + "/postgresql.conf");
 		String control = AS_POSTGRES + ShellWords.quote(value("pgctl", "/usr/bin/pg_ctl")) + " -D " + data;
-		out.text("Let the standbys in. Edit these files on every node that has them:");
+		out.text("Allow the standbys to connect. Edit these files on every node that has them:");
 		out.items(List.of(RichText.value(config) + ": set `listen_addresses = '*'`.",
 				"`pg_hba.conf`: add " + RichText.value("host replication " + user + " samenet scram-sha-256") + ".",
 				"`~postgres/.pgpass`, which you create on every node with owner `postgres` and mode 600: add " + RichText.value("*:*:replication:" + user + ":PASSWORD") + "."));
 		out.run("Start the database by hand and set that password. " + RunbookCluster.on(first), RunbookCluster.lines(List.of(
 				control + " -o " + ShellWords.quote("-c config_file=" + config) + " -w start",
 				AS_POSTGRES + (user.equals("postgres") ? "psql -c '\\password'" : "createuser --replication --pwprompt " + ShellWords.quote(user)))));
-		out.run("Copy it to the standbys; whatever they had is set aside. " + site.on(nodes.subList(1, nodes.size())), RunbookCluster.lines(List.of(
+		out.run("Copy it to the standbys. Their existing data is moved aside. " + site.on(nodes.subList(1, nodes.size())), RunbookCluster.lines(List.of(
 				"test ! -e " + data + " || mv -T " + data + " " + data + ".old", "install -d -o postgres -g postgres -m 700 " + data,
 				AS_POSTGRES + "pg_basebackup -h " + ShellWords.quote(first.hostName().value()) + " -U " + ShellWords.quote(user) + " -D " + data + " -X stream -P")));
 		out.run("Stop it again. " + RunbookCluster.on(first), control + " -w stop");

@@ -150,8 +150,8 @@ public final class Replacement {
 		if (site.nodes().size() > 1) {
 			steps.add("Leave the dead machine unplugged. If the cluster is still waiting for it, see [[" + Headings.FENCING + "]].");
 		}
-		steps.add("Give the new machine the old one's name." + (site.hasMacs() ? " Its MAC addresses are new: write them into the design, raise the version, and export."
-				: " If its NICs have other names, correct the design, raise the version, and export.") + (site.nodes().size() == 1 ? "" : " Where the BMC or the outlet has changed, install the new bundle on the other nodes too."));
+		steps.add("Give the new machine the old one's name." + (site.hasMacs() ? " Its MAC addresses are new: enter them in the design, raise the version, and export."
+				: " If its NICs have other names, correct the design, raise the version, and export.") + (site.nodes().size() == 1 ? "" : " If the BMC or the outlet has changed, install the new bundle on the other nodes too."));
 		steps.add("On the new machine alone, work through [[" + HardwareSetup.TITLE + "]], [[" + Software.TITLE + "]], [[" + BundleChapter.TITLE + "]], [[" + NetworkChapter.TITLE + "]] and [[" + Headings.NODE_SETUP + "]].");
 		if (Placement.migrates(site)) {
 			steps.add("It has new SSH host keys. On the other nodes remove the old ones (" + new NodeSections(site, out).names(example).stream()

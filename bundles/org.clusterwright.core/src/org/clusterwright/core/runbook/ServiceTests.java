@@ -58,7 +58,7 @@ final class ServiceTests implements TestChapter {
 		moved().ifPresent(this::move);
 		if (!owners.isEmpty()) {
 			out.chapter("Failover");
-			out.warn("As in a power cut, anything not yet written to disk is lost. Do this before there is data that matters.");
+			out.warn("As in a power outage, anything not yet written to disk is lost. Do this before there is data that matters.");
 			owners.forEach(this::failover);
 		}
 		outage();
@@ -67,7 +67,7 @@ final class ServiceTests implements TestChapter {
 	private void move(EffectiveService service) {
 		out.chapter("A planned move");
 		out.section("M1: " + service.name().value() + " moves to " + target(service).name().value());
-		out.text(isLive(service) ? "Log in to the guest and stay logged in. The session must survive, and the guest's uptime must not start over." : "Keep a client using the service, and time the interruption.");
+		out.text(isLive(service) ? "Log in to the guest and stay logged in. The session must survive, and the guest's uptime must not reset." : "Keep a client using the service, and time the interruption.");
 		out.run(site.onAny(), site.manual().move(site, service, target(service)) + "\n" + site.commands().status());
 		out.run("To move it back, on any node:", site.manual().move(site, service, Placement.nodes(site, service).getFirst()));
 		TestChapter.result(out, "M1: " + moveAim(service));
@@ -100,7 +100,7 @@ final class ServiceTests implements TestChapter {
 			must.add(RichText.value(site.commands().status()) + " shows every service running on its preferred node.");
 		}
 		out.items(must);
-		out.check(List.of("pass", "fail"), "P1: everything runs again");
+		out.check(List.of("pass", "fail"), "P1: everything is running again");
 		out.fields("Minutes", "Corrections to the runbook", "Date", "Who");
 	}
 }

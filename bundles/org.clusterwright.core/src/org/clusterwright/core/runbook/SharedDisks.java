@@ -70,7 +70,7 @@ public final class SharedDisks {
 		if (unpinned.stream().anyMatch(d -> d.startsWith(MAPPER + "mpath"))) {
 			List<EffectiveNode> others = site.nodes().subList(1, site.nodes().size());
 			if (!others.isEmpty()) {
-				out.text("Each node numbers the paths by itself, so `mpatha` here may be `mpathb` there. Copy the names of the first node to the others:");
+				out.text("Each node names its multipath devices independently, so `mpatha` on one may be `mpathb` on another. Copy the first node's names to the others:");
 				out.run(site.on(others), site.system().service("multipathd", "stop") + "\nmultipath -F");
 				out.run(RunbookCluster.on(site.first()), RunbookCluster.lines(others.stream().map(n -> "scp /etc/multipath/bindings root@" + ShellWords.quote(n.name().value()) + ":/etc/multipath/").toList()));
 				out.run(site.on(others), site.system().service("multipathd", "start") + "\nmultipath -ll");
@@ -82,7 +82,7 @@ public final class SharedDisks {
 
 	private static void pullOnePath(RunbookCluster site, DocumentBuilder out, String device) {
 		out.run("Test the paths now, before there is any data. On each node in turn:", "watch -n 1 " + ShellWords.quote("dd if=" + ShellWords.quote(device) + " bs=4k count=1 iflag=direct | cksum"));
-		out.text("Pull one storage cable. The clock may pause, but must then go on without an error. Plug the cable back in, wait until `multipath -ll` shows every path `active ready`, and repeat with the next."
+		out.text("Pull one storage cable. The clock in `watch` may pause, but must then continue without an error. Plug the cable back in, wait until `multipath -ll` shows every path `active ready`, and repeat with the next."
 				+ (site.cluster().quorum().disk().isPresent() ? " The pause must be shorter than the quorum disk's interval times tko, or losing one path gets the node fenced." : ""));
 		out.check(site.boxes(), "keeps reading with any one path down");
 	}
@@ -98,7 +98,7 @@ public final class SharedDisks {
 		}
 		out.section(LOST);
 		out.run(site.onAll(), "multipath -ll");
-		out.items(Stream.of("Some paths of a LUN are `failed`: **I/O goes on over the others.** Repair the cable, port or switch; `multipathd` restores the path by itself. Leave the other fabric alone until then.",
+		out.items(Stream.of("Some paths of a LUN are `failed`: **I/O continues on the other paths.** Repair the cable, port or switch; `multipathd` restores the path by itself. Leave the other fabric alone until then.",
 				"All paths fail on one node: **its services hang or fail.** If the cluster has not fenced the node, fence it, so that they move. Repair its connection before [[" + Headings.BACK + "]].",
 				"All paths fail on every node: **it is the array or the fabric.** Rebooting nodes does not help. Restore the storage, then see [[" + Headings.COLD_START
 						+ "]] if file systems have gone read-only or have withdrawn.").filter(i -> site.nodes().size() > 1 || !i.contains(Headings.BACK)).toList());

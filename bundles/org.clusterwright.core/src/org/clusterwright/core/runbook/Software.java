@@ -21,7 +21,7 @@ public final class Software {
 
 	public static void system(RunbookCluster site, DocumentBuilder out) {
 		out.section("The operating system");
-		out.text("A minimal installation is enough. In the installer give " + (site.nodes().size() == 1 ? "the machine its full name:" : "each machine its full host name, exactly as shown:"));
+		out.text("A minimal installation is enough. In the installer, give " + (site.nodes().size() == 1 ? "the machine its full name:" : "each machine its full host name, exactly as shown:"));
 		out.table(List.of("Node", "Host name"), site.nodes().stream().map(n -> List.of(RunbookCluster.code(n), RunbookCluster.code(n.uname()))).toList());
 		if (Disks.any(site)) {
 			out.text("Create only the partitions that the system itself needs, without LVM unless the design has it there, and leave the rest of the disk free. [[" + Disks.TITLE + "]] has the sizes.");

@@ -59,7 +59,7 @@ public final class Storage {
 		List<LvmConfiguration.Parameter> parameters = site.cluster().lvmConfiguration().parameters().stream().filter(p -> !failsOver || !p.path().equals("activation/volume_list")).toList();
 		if (!parameters.isEmpty()) {
 			out.section("LVM settings");
-			out.text("`install.sh` has set this in `/etc/lvm/lvm.conf`." + (site.hasDrbd() ? " LVM must use DRBD's devices and never the disks below them, although it finds the same signature on both." : "")
+			out.text("`install.sh` has set this in `/etc/lvm/lvm.conf`." + (site.hasDrbd() ? " LVM must use DRBD's devices and never their backing disks, even though both have the same signature." : "")
 					+ (clustered() ? " Locking is cluster-wide." : ""));
 			out.table(List.of("Parameter", "Value"), parameters.stream().map(p -> List.of(RichText.value(p.path()), RichText.value(p.list() ? p.values().value().stream().map(v -> "\""
 					+ v + "\"").collect(Collectors.joining(", ", "[ ", " ]"))
@@ -90,7 +90,7 @@ public final class Storage {
 			}
 		}
 		out.table(List.of("Group", "On", "Volume", "Size", "Normally used by"), rows);
-		out.warn("Everything on these devices is lost." + (site.nodes().size() > 1 ? " Create each group once, on the node named below." : ""));
+		out.warn("This destroys everything on these devices." + (site.nodes().size() > 1 ? " Create each group once, on the node named below." : ""));
 	}
 
 	public void createByHand() {
@@ -109,7 +109,7 @@ public final class Storage {
 			out.run("Then, on " + RunbookCluster.code(node) + ":", RunbookCluster.lines(site.commands(node, Procedure.LVM_ACTIVATE, "vgchange ")));
 		}
 		if (!makers.isEmpty()) {
-			out.text(RunbookCluster.script(Procedure.LVM_CREATE) + " does the same, after it has checked that the devices are blank."
+			out.text(RunbookCluster.script(Procedure.LVM_CREATE) + " does the same, but first checks that the devices are blank."
 					+ (site.hasStep(Procedure.LVM_ACTIVATE) ? " Follow it with " + RunbookCluster.script(Procedure.LVM_ACTIVATE) + "." : ""));
 		}
 	}
@@ -117,8 +117,8 @@ public final class Storage {
 	public void check() {
 		List<EffectiveVolumeGroup> hidden = groups.stream().filter(g -> new SoleUse(site.cluster(), g).isHidden()).toList();
 		if (!hidden.isEmpty()) {
-			out.text("DRBD lets one node at a time see " + RunbookCluster.listed(hidden.stream().map(g -> RunbookCluster.code(g.name())).toList())
-					+ ", so it has been released again for the service to activate.");
+			out.text("Only one node at a time can access " + RunbookCluster.listed(hidden.stream().map(g -> RunbookCluster.code(g.name())).toList())
+					+ ", so it has been deactivated again; the service will activate it.");
 		}
 		if (hidden.size() == groups.size()) {
 			return;
@@ -126,7 +126,7 @@ public final class Storage {
 		out.run(site.onAll(), groups.stream().anyMatch(g -> site.cluster().lvmConfiguration().failsOver(g) && !site.cluster().lvmConfiguration().isTagged(g))
 				? "pvs --foreign\nvgs --foreign\nlvs --foreign" : "pvs\nvgs\nlvs");
 		if (SharedDisks.isMultipath(site)) {
-			out.text("`pvs` must list the multipath devices, not their single paths, and must not report a `duplicate PV`. Otherwise set a `filter` in the design's `lvm` section that rejects the paths.");
+			out.text("`pvs` must list the multipath devices, not their individual paths, and must not report a `duplicate PV`. Otherwise set a `filter` in the design's `lvm` section that rejects the paths.");
 		}
 		for (EffectiveNode node : site.nodes()) {
 			String shown = RunbookCluster.listed(groups.stream().filter(g -> g.nodes().contains(node) && !hidden.contains(g)).map(g -> withVolumes(g, node)).toList());
@@ -162,7 +162,7 @@ public final class Storage {
 			out.run("Once, on " + RunbookCluster.code(node) + ":", RunbookCluster.lines(lines));
 		}
 		if (!site.withStep(Procedure.FILE_SYSTEMS).isEmpty()) {
-			out.text(RunbookCluster.script(Procedure.FILE_SYSTEMS) + " does the same, after it has checked that the volumes are blank.");
+			out.text(RunbookCluster.script(Procedure.FILE_SYSTEMS) + " does the same, but first checks that the volumes are blank.");
 		}
 		mount();
 		directories();

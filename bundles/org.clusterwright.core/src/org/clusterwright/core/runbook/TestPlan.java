@@ -76,7 +76,7 @@ public final class TestPlan {
 		needs.add("The clocks agree, so that you can compare the logs.");
 		out.items(needs);
 		out.run(site.onAll(), site.commands().members() + "\ndate");
-		out.check(site.boxes(), "member, and the clock is right");
+		out.check(site.boxes(), "is a member, and its clock is correct");
 		windows(site, out);
 		passwords(site, out);
 		devices(site, out);
@@ -91,7 +91,7 @@ public final class TestPlan {
 		}
 		out.section("Terminals");
 		List<String> items = new ArrayList<>();
-		items.add("For fencing: one row for each node, so " + nodes + (nodes == 1 ? " row" : " rows") + " of two terminals. Type in the left one, and let the right one watch the log.");
+		items.add("For fencing: one row for each node, so " + nodes + (nodes == 1 ? " row" : " rows") + " of two terminals. Type in the left one, and follow the log in the right one.");
 		if (bonds > 0) {
 			items.add("For the network, beside it: one column for each node and one row for each bond, so " + nodes + (nodes == 1 ? " column" : " columns") + " by " + bonds
 					+ (bonds == 1 ? " row" : " rows") + " of small terminals, each with the state of one bond.");
@@ -154,7 +154,7 @@ public final class TestPlan {
 		if (first.isEmpty()) {
 			out.text("This design has neither fence methods nor bonds, so there is nothing to test yet.");
 		}
-		out.section("Second round: when everything runs");
+		out.section("Second round: with everything running");
 		table(out, second);
 	}
 
@@ -164,8 +164,8 @@ public final class TestPlan {
 
 	private static void after(DocumentBuilder out) {
 		out.chapter("Result");
-		out.check(List.of(), "all tests passed; what failed was fixed and tested again");
-		out.check(List.of(), "the logs of the tests are kept");
+		out.check(List.of(), "all tests passed; any failures were fixed and retested");
+		out.check(List.of(), "the test logs have been saved");
 		out.fields("Result", "Date", "Who");
 	}
 }

@@ -104,7 +104,7 @@ public final class DrbdSteps implements NativeFormat {
 	}
 
 	private static Origin fixed(Replication replication) {
-		return new Origin.Default(replication.design().orElseThrow(), "the tutorial: initializing the DRBD resources");
+		return new Origin.Default(replication.design().orElseThrow(), "drbdadm(8)");
 	}
 
 	private static void each(TracedWriter out, List<ReplicatedResource> resources, String before, String after) {

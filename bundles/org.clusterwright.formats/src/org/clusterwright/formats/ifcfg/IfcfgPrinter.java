@@ -38,7 +38,7 @@ final class IfcfgPrinter {
 	private record Piece(String prefix, Effective<String> value) {
 	}
 
-	private static final String TUTORIAL = "tutorial, Setting Up the Network";
+	private static final String INITSCRIPTS = "EL6 initscripts, sysconfig.txt";
 	/** The tutorial has no NM_CONTROLLED, ONBOOT, DELAY and STP here. */
 	private static final String BRIDGE = "# Without ONBOOT the bridge would not come up at boot; with the usual DELAY of 15 seconds the cluster would not start.";
 
@@ -61,7 +61,7 @@ final class IfcfgPrinter {
 			case BOND -> bond(device);
 			case VLAN -> vlan(device);
 			case BRIDGE -> {
-				out.line(new Origin.Default(structure.element(), TUTORIAL), BRIDGE);
+				out.line(new Origin.Default(structure.element(), INITSCRIPTS), BRIDGE);
 				bridge(device);
 			}
 		}
@@ -191,7 +191,7 @@ final class IfcfgPrinter {
 
 	private void fixed(String key, String text) {
 		EObject element = structure.element();
-		value(key, Effective.byDefault(text, element, TUTORIAL));
+		value(key, Effective.byDefault(text, element, INITSCRIPTS));
 	}
 
 	private static Piece piece(DriverOption option) {

@@ -52,7 +52,7 @@ final class ArrayPlanner {
 		Optional<Effective<Long>> measured = Settings.parsed(array, "measured-sectors", t -> Math.min(Counts.parse(t), 1L << 53) * 512);
 		Optional<Effective<Long>> bytes = !problems.isEmpty() ? Optional.empty() : measured.or(() -> bytes(level, members.subList(0, (int) active), metadata.value(), chunk.value()));
 		Effective<Long> sectorSize = Effective.byDefault(512L, array, "md uses 512-byte sectors");
-		Effective<String> label = Settings.text(array, "label").orElseGet(() -> Effective.byDefault("msdos", array, "the tutorial's partition table"));
+		Effective<String> label = Settings.text(array, "label").orElseGet(() -> Effective.byDefault("msdos", array, "as in fdisk"));
 		DiskFacts facts = new DiskFacts(array, name, DeviceNames.infix(stack, name), bytes.map(b -> b.map(n -> n / 512)), sectorSize, label, Optional.empty(),
 				Statements.all(array, Partition.class), problems);
 		return new PlannedArray(array, name, Effective.set(level, array, Literals.RAID_ARRAY__LEVEL), members, spares, metadata, bitmap, chunk, bytes,

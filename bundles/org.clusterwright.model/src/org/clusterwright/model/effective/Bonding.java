@@ -148,7 +148,7 @@ public final class Bonding {
 		Effective<String> name = Effective.set(bond.getName() == null ? "" : bond.getName(), bond, DesignPackage.Literals.NAMED__NAME);
 		Effective<String> mode = Settings.parsed(block, "mode", Bonding::modeNumber)
 				.or(() -> isAsWritten(block) ? Optional.of(Effective.byDefault("0", block, "the bonding driver's default")) : Optional.empty())
-				.orElseGet(() -> Effective.byDefault("1", block, "tutorial, Creating the Bonded Interfaces: active-backup is the only mode that Red Hat supports in clusters"));
+				.orElseGet(() -> Effective.byDefault("1", block, "active-backup works with any pair of switches"));
 		return new EffectiveBond(bond, block, name, mode, cluster.networks().on(bond));
 	}
 

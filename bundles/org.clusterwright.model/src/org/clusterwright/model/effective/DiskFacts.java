@@ -26,7 +26,7 @@ record DiskFacts(Named design, String name, String infix, Optional<Effective<Lon
 			sectorSize = Effective.byDefault(512L, disk, "the standard sector size");
 		}
 		Effective<String> label = either(disk, base, Disk::getLabel).map(d -> Effective.set(d.getLabel(), d, Literals.DISK__LABEL))
-				.orElseGet(() -> Effective.byDefault("msdos", disk, "the tutorial's partition table"));
+				.orElseGet(() -> Effective.byDefault("msdos", disk, "as in fdisk"));
 		if (!label.value().equals("msdos") && !label.value().equals("gpt")) {
 			problems.add(new PlanProblem(Code.DISK_LABEL, label.origin().element(), Literals.DISK__LABEL, List.of(Arg.of("label", label.value()))));
 		}

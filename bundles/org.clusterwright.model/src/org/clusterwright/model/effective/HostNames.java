@@ -44,9 +44,9 @@ public final class HostNames {
 	HostNames(EffectiveCluster cluster) {
 		this.cluster = cluster;
 		cluster.nodes().forEach(n -> groups.add(new Group(baseName(n), Optional.of(n), lines(n))));
-		add("Fence devices", "tutorial, Updating /etc/hosts",
+		add("Fence devices", "hosts(5)",
 				Statements.all(cluster.design(), Pdu.class).stream().map(p -> line(p, p.getAddress(), DesignPackage.Literals.PDU__ADDRESS, names(p, p.getName()))).toList());
-		add("Switches", "the tutorial reserves addresses for switches but does not list them",
+		add("Switches", "hosts(5)",
 				Statements.all(cluster.design(), Switch.class).stream().map(s -> line(s, s.getAddress(), DesignPackage.Literals.SWITCH__ADDRESS, names(s, s.getName()))).toList());
 		add("Other hosts", "hosts(5)", Statements.all(cluster.design(), Host.class).stream()
 				.map(h -> line(h, h.getAddress(), DesignPackage.Literals.HOST__ADDRESS, hostNames(h))).toList());

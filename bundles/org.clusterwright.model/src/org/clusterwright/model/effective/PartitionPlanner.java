@@ -174,7 +174,7 @@ final class PartitionPlanner {
 			steps.add("free: " + last + " - " + start + " = " + free);
 			steps.add(p + "% of it: int(" + free + " x " + p + " / 100) = " + part);
 			steps.add("end: " + start + " + " + part + " = " + end);
-			return Optional.of(Effective.derived(end, partition, "start plus " + p + "% of the free sectors, inclusive as in the tutorial", written));
+			return Optional.of(Effective.derived(end, partition, "start plus " + p + "% of the free sectors; the end sector is inclusive", written));
 		}
 		if (amount.getBase() == PercentBase.DISK && facts.sectors().isPresent()) {
 			long sectors = ofDisk(p, steps);

@@ -19,7 +19,7 @@ public final class Replication {
 	/** The parameter that lists the defaults which a design does without. */
 	public static final String LEAVE_OUT = "leave-out";
 	private static final List<String> GLOBALS = List.of("usage-count", "minor-count", "dialog-refresh", "disable-ip-verification", "udev-always-use-vnr");
-	private static final String SEED = "the tutorial's global_common.conf";
+	private static final String OWN_DEFAULT = "chosen by Clusterwright";
 
 	private final Catalog catalog;
 	private final DrbdDialect dialect;
@@ -111,7 +111,7 @@ public final class Replication {
 	/** The common protocol; what a resource says goes before it. */
 	public Optional<Effective<String>> protocol() {
 		return drbd.map(d -> protocol(d, common)
-				.orElseGet(() -> Effective.byDefault("C", d, "the tutorial: a write completes once it is on both disks")));
+				.orElseGet(() -> Effective.byDefault("C", d, "a write completes once it is on both disks")));
 	}
 
 	static Optional<Effective<String>> protocol(Block block, DrbdOptions options) {
@@ -181,7 +181,7 @@ public final class Replication {
 		for (String name : GLOBALS) {
 			Optional<DrbdOption> said = section.flatMap(s -> Statements.all(s, Option.class).stream().filter(o -> name.equals(o.getKey())).findFirst()).map(DrbdOptions::nativeOption)
 					.or(() -> section.flatMap(s -> Settings.text(s, name)).or(() -> Settings.text(design, name)).flatMap(t -> global(name, t)));
-			said.or(() -> name.equals("usage-count") && leftOut(name).isEmpty() ? Optional.of(DrbdOption.of(name, Effective.byDefault("yes", design, SEED))) : Optional.empty())
+			said.or(() -> name.equals("usage-count") && leftOut(name).isEmpty() ? Optional.of(DrbdOption.of(name, Effective.byDefault("yes", design, OWN_DEFAULT))) : Optional.empty())
 					.ifPresent(globals::add);
 		}
 		section.map(s -> Statements.all(s, Option.class)).orElse(List.of()).stream().filter(o -> o.getKey() != null && !GLOBALS.contains(o.getKey()))

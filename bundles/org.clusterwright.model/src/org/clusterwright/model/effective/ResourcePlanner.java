@@ -42,7 +42,7 @@ final class ResourcePlanner {
 		this.drbd = drbd;
 		this.nextMinor = first(cluster.catalog(), drbd, "first-minor");
 		this.nextPort = first(cluster.catalog(), drbd, "first-port");
-		this.metaDisk = Settings.text(drbd, "meta-disk").or(() -> passedMetaDisk(drbd)).orElseGet(() -> Effective.byDefault("internal", drbd, "the tutorial: at the end of the backing disk"));
+		this.metaDisk = Settings.text(drbd, "meta-disk").or(() -> passedMetaDisk(drbd)).orElseGet(() -> Effective.byDefault("internal", drbd, "at the end of the backing disk"));
 	}
 
 	List<ReplicatedResource> plan() {

@@ -253,7 +253,7 @@ public final class Volumes {
 	private EffectiveMount mount(LogicalVolume volume, boolean shared, List<EffectiveNode> nodes) {
 		Effective<String> point = Effective.set(volume.getMountPoint(), volume, DesignPackage.Literals.LOGICAL_VOLUME__MOUNT_POINT);
 		List<Effective<String>> written = Settings.list(volume, "mount-options");
-		Effective<String> options = written.isEmpty() ? Effective.byDefault(MOUNT_OPTIONS, volume, "the tutorial's fstab line")
+		Effective<String> options = written.isEmpty() ? Effective.byDefault(MOUNT_OPTIONS, volume, "mount(8)")
 				: new Effective<>(String.join(",", written.stream().map(Effective::value).toList()), written.get(0).origin());
 		Effective<EffectiveMount.Owner> owner = Settings.text(volume, "mounted-by")
 				.map(t -> t.map(o -> o.equals("init") ? EffectiveMount.Owner.BOOT : EffectiveMount.Owner.SERVICE))

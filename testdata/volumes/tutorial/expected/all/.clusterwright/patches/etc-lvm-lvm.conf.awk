@@ -1,7 +1,7 @@
 # Patches /etc/lvm/lvm.conf: awk -f THIS < lvm.conf > lvm.conf.new. Running it again changes nothing.
 # Each setting replaces the existing or commented-out one, or is added to its section.
 BEGIN {
-	want("devices/filter", "[ \"a|^/dev/drbd[0-9]+$|\", \"r|.*|\" ]", "a regular expression: the tutorial's /dev/drbd* means drb and any number of d")
+	want("devices/filter", "[ \"a|^/dev/drbd[0-9]+$|\", \"r|.*|\" ]", "regular expressions, not wildcards; the first match wins")
 	want("global/locking_type", "3", "")
 	want("global/fallback_to_local_locking", "0", "")
 }

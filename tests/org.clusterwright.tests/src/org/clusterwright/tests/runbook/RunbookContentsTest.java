@@ -87,7 +87,7 @@ class RunbookContentsTest {
 			assertFalse(book.contains("mount -t ext4 /dev/vg_sys/lv_root"), book);
 			assertFalse(book.contains("Who mounts / from now on"), book);
 		}
-		assertFalse(bare.contains("Everything on these devices is lost"), bare);
+		assertFalse(bare.contains("This destroys everything on these devices"), bare);
 	}
 
 	@Test
@@ -154,7 +154,7 @@ class RunbookContentsTest {
 	@Test
 	void whatInitMountsGetsItsLineOfFstab() {
 		String init = of("", STORAGE).runbook().markdown();
-		assertTrue(init.contains("from the line in `/etc/fstab` that the script above has added"), section(init, "Who mounts /data from now on"));
+		assertTrue(init.contains("using the line that the script above added to `/etc/fstab`"), section(init, "Who mounts /data from now on"));
 		String service = tutorial().runbook().markdown().replaceAll("\\s+", " ");
 		assertTrue(service.contains("must have **no** line in `/etc/fstab`"));
 	}

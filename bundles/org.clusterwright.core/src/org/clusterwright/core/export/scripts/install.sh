@@ -314,7 +314,7 @@ back_up() {
 		number=$((number + 1))
 		if [ "$old" != - ]; then
 			take_copy "$path" "$set/old/$number" 2> "$work/error" || no_backup
-			sum_of "$set/old/$number" && [ "$sum" = "$old" ] || { say "$path is being changed by somebody else" > "$work/error"; no_backup; }
+			sum_of "$set/old/$number" && [ "$sum" = "$old" ] || { say "$path is being changed by another process" > "$work/error"; no_backup; }
 		fi
 		printf '%s\t%s\t%s\t%s\t%s\t%s\n' file "$number" "$old" "$wanted_sum" "$gate" "$path" >> "$work/journal" || no_backup
 	done 3< "$work/changes"
@@ -394,7 +394,7 @@ next_steps() {
 	[ -z "$missing" ] || say "  - install the missing packages:$missing (see packages.txt)"
 	activation | sed 's/^/  - /'
 	say "  - check the installation: $(call verify.sh)"
-	say "  - continue with $here/runbook.html (or runbook.md). Its scripts, none of which has been run:"
+	say "  - continue with $here/runbook.html (or runbook.md). It uses these scripts, none of which has been run:"
 	awk -F '\t' '$1 == "step" && $5 ~ /\.sh$/ && ++n <= 3 { print "      steps/" $5 } END { if (n > 3) print "      and " n - 3 " more" }' "$here/MANIFEST"
 }
 tell_later() {

@@ -48,7 +48,7 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 			out.section("SCTP for the lock manager");
 			out.text("`dlm` uses SCTP in this cluster. Without that kernel module, no shared volume group or GFS2 file system starts.");
 			out.run(site.onAll(), "sh steps/" + Procedure.SCTP);
-			out.check(site.boxes(), "`lsmod` lists `sctp`, also after a reboot");
+			out.check(site.boxes(), "`lsmod` lists `sctp`, even after a reboot");
 		}
 		out.section("Authenticate pcs");
 		out.text("`pcs` controls the nodes through `pcsd`, as the user `hacluster`. Give that user the same password everywhere. Both commands prompt for it.");
@@ -79,7 +79,7 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 		if (!agents.isEmpty()) {
 			out.section("Alert agents");
 			out.text("Pacemaker runs these as `hacluster`, and sends nothing if one is missing. Install them on " + site.all()
-					+ "; samples are in `/usr/share/pacemaker/alerts`. The one for mail needs a working `sendmail`.");
+					+ "; samples are in `/usr/share/pacemaker/alerts`. The mail agent needs a working `sendmail`.");
 			out.run(site.onAll(), lines(agents.stream().map(a -> "runuser -u hacluster -- test -x " + quote(a) + " && echo ok").toList()));
 			out.check(site.boxes(), "every agent is `ok`. Look for its messages during the fence tests");
 		}
@@ -100,7 +100,7 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 
 	private void kdump() {
 		out.section("Crash dumps");
-		out.text("`fence_kdump` only listens. It succeeds if the crash kernel of the lost node runs `fence_kdump_send`; otherwise the next method follows after a minute.");
+		out.text("`fence_kdump` never powers a node off; it only detects a crash dump in progress. It succeeds if the lost node's crash kernel runs `fence_kdump_send`. Otherwise it times out after a minute, and the next method is tried.");
 		out.text("Enable kdump on " + site.all() + ", and have it notify the other nodes. With kexec-tools, list them after `fence_kdump_nodes` in `/etc/kdump.conf`, then restart `kdump`.");
 	}
 

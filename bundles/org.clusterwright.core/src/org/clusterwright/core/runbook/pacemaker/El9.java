@@ -22,7 +22,7 @@ final class El9 implements SystemdLinux {
 	@Override
 	public String nicNames() {
 		return "The bundle identifies each NIC by its MAC address, so the addresses in the design must be correct. "
-				+ "A NIC may keep the name that the kernel gave it, such as `eno1`, where this runbook shows its name in the design.";
+				+ "This runbook uses the NIC names from the design, but on the node a NIC may keep its kernel name, such as `eno1`.";
 	}
 
 	@Override
@@ -80,7 +80,7 @@ final class El9 implements SystemdLinux {
 	/** Debian serves it to localhost by default. */
 	private static void statusPage(RunbookCluster site, DocumentBuilder out) {
 		out.section("Apache's status page");
-		out.text("The resource agent checks Apache through `/server-status`, and counts it as failed without that page. Keep the rest of `/etc/httpd` the same on " + site.all() + " too.");
+		out.text("The resource agent checks Apache through `/server-status`, and reports a failure if that page is missing. Keep the rest of `/etc/httpd` the same on " + site.all() + " too.");
 		out.run(site.onAll(), "printf '%s\\n' '<Location /server-status>' 'SetHandler server-status' 'Require local' '</Location>' > /etc/httpd/conf.d/status.conf");
 	}
 

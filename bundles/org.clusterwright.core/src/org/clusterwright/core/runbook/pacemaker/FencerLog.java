@@ -22,7 +22,7 @@ record FencerLog(RunbookCluster site) implements FenceLog {
 		Timings t = timings();
 		out.section("How long it takes");
 		out.table(List.of("What", "Time", "From"), List.of(
-				List.of("no token from the victim: it is lost", Timings.seconds(t.token()), "`token`, plus `token_coefficient` for each node beyond two"),
+				List.of("the token times out, and the victim is declared lost", Timings.seconds(t.token()), "`token`, plus `token_coefficient` for each node beyond two"),
 				List.of("the others agree on the new membership", Timings.seconds(t.consensus()), t.consensusWritten() ? "`consensus`" : "1.2 x token"),
 				List.of("head start for the busier node", Timings.seconds(t.postFailDelay()), "`priority-fencing-delay`"),
 				List.of("**until fencing starts**", "**" + Timings.seconds(t.untilFencing()) + "**", "the sum")));

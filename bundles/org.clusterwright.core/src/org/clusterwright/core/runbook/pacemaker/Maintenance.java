@@ -68,7 +68,7 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 			out.run("DRBD now resyncs. Do not move anything until every disk is `UpToDate` again:", "watch drbdadm status");
 		}
 		for (EffectiveNode node : site.nodes()) {
-			out.run("To move back what belongs on " + code(node) + " and has not returned by itself, on any node:", lines(resources.movable(node).stream()
+			out.run("To move services back to " + code(node) + " if they have not failed back, on any node:", lines(resources.movable(node).stream()
 					.filter(s -> s.preferred().isPresent() || Placement.guest(site, s).flatMap(EffectiveGuest::preferred).isPresent())
 					.map(s -> "pcs resource move " + resources.id(s) + " " + quote(node.uname().value())).toList()));
 		}
@@ -81,7 +81,7 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 				"Update and reboot it." + (site.hasDrbd() ? " After a kernel update, check that `modinfo drbd` still finds the same major version." : ""),
 				"An update may re-enable services at boot. " + RunbookCluster.script(Procedure.BOOT_SERVICES) + " resets them.",
 				link(Headings.BACK) + ", and check that the cluster is healthy before you start on the next."));
-		out.run("On the node that is out:", system.update() + "\nreboot");
+		out.run("On the node that you took out:", system.update() + "\nreboot");
 		out.note("Update " + site.all() + " within a few days. A node with an older Pacemaker may be unable to rejoin once the others are newer.");
 	}
 

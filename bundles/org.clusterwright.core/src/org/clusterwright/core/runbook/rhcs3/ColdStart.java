@@ -83,11 +83,11 @@ final class ColdStart {
 		if (site.cluster().bootServices().startsAtBoot("drbd")) {
 			out.text("If the boot hangs while DRBD waits for its peer, type `yes` on the console.");
 		}
-		out.text("Make sure that " + (two ? "the missing node is off, and leave it off until this one works. Then, on the node that came back:" : "the missing nodes are off, and leave them off until the others work. Then, on the nodes that came back:"));
+		out.text("Make sure that " + (two ? "the missing node is off, and leave it off until this one is working. Then, on the node that came back:" : "the missing nodes are off, and leave them off until the others are working. Then, on the nodes that came back:"));
 		out.run("", "/etc/init.d/cman start\nfence_tool ls");
 		long alone = site.first().votes().value() + quorum.diskVotes().map(v -> v.value()).orElse(0L);
 		if (alone < quorum.quorum()) {
-			out.text("Together they need " + quorum.quorum() + " votes. With fewer, the start fails at `Waiting for quorum`. In that case lower the number, and start again:");
+			out.text("Together they need " + quorum.quorum() + " votes. With fewer, the start fails at `Waiting for quorum`. In that case, lower the expected votes and try again:");
 			out.run("", "cman_tool expected -e 1\n/etc/init.d/cman start");
 		}
 		out.text("After a minute or two " + (two ? "it fences the missing node" : "they fence the missing ones") + " as a precaution. That fails if a BMC has no power: see [[" + Headings.FENCING + "]].");
@@ -118,7 +118,7 @@ final class ColdStart {
 		List<ReplicatedResource> resources = site.replicated();
 		boolean everywhere = resources.stream().allMatch(r -> site.nodes().stream().allMatch(r::isOn));
 		String names = DrbdChapter.names(everywhere ? resources : resources.subList(0, 1));
-		out.text("DRBD cannot know whether its data is the newest. Without its peer it shows `Consistent/DUnknown` and refuses to become primary. If you are sure, force it"
+		out.text("DRBD cannot tell whether its data is up to date. Without its peer it shows `Consistent/DUnknown` and refuses to become primary. If you are sure, force it"
 				+ (everywhere ? ":" : ", for each resource whose other node is missing. For " + RunbookCluster.code(resources.get(0).name()) + ":"));
 		out.run("", "modprobe drbd\ndrbdadm up " + names + "\ndrbdadm -- --overwrite-data-of-peer primary " + names + "\ncat /proc/drbd");
 	}

@@ -77,7 +77,7 @@ final class DrbdTrouble {
 		out.section(REFUSED);
 		out.text("A service does not start on the surviving node, and the log says `Refusing to be Primary while peer is not outdated`. DRBD must fence the peer before it takes over, but the fence device does not "
 				+ "answer. `fence_ack_manual` does not help here: it tells the cluster, not DRBD.");
-		out.text("Make sure that the peer is off, as in [[" + Headings.FENCING + "]]. Then make this node primary by force, and start the service:");
+		out.text("Make sure that the peer is off, as in [[" + Headings.FENCING + "]]. Then force this node to become primary, and start the service:");
 		List<String> lines = new ArrayList<>(List.of("drbdadm -- --overwrite-data-of-peer primary " + DrbdChapter.names(waiting)));
 		waiting.stream().flatMap(r -> use.users(r).stream()).distinct().forEach(s -> lines.add("clusvcadm -e " + ShellWords.quote(s.id())));
 		out.run("On the surviving node:", RunbookCluster.lines(lines));
@@ -129,14 +129,14 @@ final class DrbdTrouble {
 		release.add("drbdadm disconnect " + name);
 		release.add("drbdadm -- --discard-my-data connect " + name);
 		out.run(loser, RunbookCluster.lines(release));
-		out.run(keeper, "drbdadm connect " + name + "    # not needed where it is in WFConnection\nwatch cat /proc/drbd");
+		out.run(keeper, "drbdadm connect " + name + "    # not needed if it is in WFConnection\nwatch cat /proc/drbd");
 		if (dual) {
 			List<String> back = new ArrayList<>(List.of("drbdadm primary " + name));
 			use.groups(resource).forEach(g -> back.add("vgchange -a ly " + ShellWords.quote(g.name().value())));
-			out.run("When it says `UpToDate/UpToDate`, on the node that lost:", RunbookCluster.lines(back));
+			out.run("When it says `UpToDate/UpToDate`, on the node that lost its changes:", RunbookCluster.lines(back));
 		}
 		if (!services.isEmpty()) {
-			out.run("When it says `UpToDate/UpToDate`, start the service again if you have stopped it:", RunbookCluster.lines(services.stream().map(s -> "clusvcadm -e " + s).toList()));
+			out.run("When it says `UpToDate/UpToDate`, start the service again if you stopped it:", RunbookCluster.lines(services.stream().map(s -> "clusvcadm -e " + s).toList()));
 		}
 		if (!shared.isEmpty()) {
 			out.run("On one node, while it is unmounted everywhere:", RunbookCluster.lines(shared.stream().map(v -> "fsck.gfs2 -y " + ShellWords.quote(v.device().value())).toList()));

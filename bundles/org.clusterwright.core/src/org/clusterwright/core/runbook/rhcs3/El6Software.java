@@ -30,7 +30,7 @@ final class El6Software {
 	private static void packages(RunbookCluster site, DocumentBuilder out, List<RequiredPackage> needed) {
 		Software.packages(site, out);
 		out.run(site.onAll(), "yum install " + needed.stream().filter(n -> !n.source().equals(Packages.ELREPO)).map(RequiredPackage::name).collect(Collectors.joining(" ")));
-		out.text("**Without Internet:** if the bundle was exported with your RPM files, they are in its directory `packages`. Unpack and check it as in [[" + BundleChapter.TITLE + "]], then:");
+		out.text("**Without Internet:** if the bundle was exported with your RPM files, they are in its `packages` directory. Unpack and check it as in [[" + BundleChapter.TITLE + "]], then:");
 		out.run(site.onAll(), "sh verify.sh --bundle && sed -n 's,.*  packages/,packages/,p' SHA256SUMS | xargs -d '\\n' yum -y --nogpgcheck localinstall");
 	}
 
@@ -48,7 +48,7 @@ final class El6Software {
 				make install
 				chkconfig --add drbd
 				""");
-		out.text("Either way it must not start at boot by itself:");
+		out.text("Either way, disable it at boot:");
 		out.run(site.onAll(), "chkconfig drbd off\nmodinfo drbd | grep ^version");
 	}
 }

@@ -34,7 +34,7 @@ record El6Storage(RunbookCluster site, DocumentBuilder out, Storage storage) {
 	private void failover() {
 		out.section("Rebuild the initramfs");
 		out.text("`rgmanager` moves " + RunbookCluster.listed(storage.groups().stream().filter(site.cluster().lvmConfiguration()::failsOver).map(g -> RunbookCluster.code(g.name())).toList())
-				+ " from node to node and tags it with the name of its owner. `activation/volume_list` keeps every other node from activating it, at boot too, where the copy of `lvm.conf` in the initramfs counts. "
+				+ " from node to node and tags it with the name of its owner. `activation/volume_list` keeps every other node from activating it. At boot, LVM reads the copy of `lvm.conf` in the initramfs. "
 				+ "`rgmanager` refuses to start the service while the initramfs is older than `lvm.conf`, so rebuild it whenever you change that file:");
 		out.run(site.onAll(), "lvm dumpconfig activation/volume_list\ndracut -f");
 		site.expectEach(out, "`volume_list`", n -> site.cluster().lvmConfiguration().parameters(n).stream().filter(p -> p.path().equals("activation/volume_list"))
@@ -62,7 +62,7 @@ record El6Storage(RunbookCluster site, DocumentBuilder out, Storage storage) {
 		if (site.hasDrbd()) {
 			boolean dual = site.cluster().replication().resources().stream().allMatch(r -> site.cluster().replication().isDualPrimary(r));
 			out.text(dual ? "Every resource must be `cs:Connected ro:Primary/Primary ds:UpToDate/UpToDate`."
-					: "Every resource must be `cs:Connected` and `ds:UpToDate/UpToDate`. One that may have only one primary stays `Secondary/Secondary` until a node takes it.");
+					: "Every resource must be `cs:Connected` and `ds:UpToDate/UpToDate`. A single-primary resource stays `Secondary/Secondary` until a node promotes it.");
 		}
 	}
 
@@ -77,7 +77,7 @@ record El6Storage(RunbookCluster site, DocumentBuilder out, Storage storage) {
 				case SERVICE -> out.text((site.cluster().volumes().startedByService(v) ? "An `rgmanager` service mounts it after starting the underlying storage."
 						: "You do, by hand as above. No service of this design mounts it.") + " So it must have **no** line in `/etc/fstab`, or the init scripts would try too early.");
 				case BOOT -> {
-					out.text("The init scripts do, from the line in `/etc/fstab` that the script above has added:");
+					out.text("The init scripts do, using the line that the script above added to `/etc/fstab`:");
 					out.run(site.on(mount.nodes()), "grep " + Storage.point(v) + " /etc/fstab" + (v.gfs2().isPresent() ? "\n/etc/init.d/gfs2 status" : ""));
 				}
 			}

@@ -113,7 +113,7 @@ final class Emergency {
 		Timings t = Timings.of(site);
 		boolean services = !site.cluster().services().all().isEmpty();
 		out.section(Headings.SILENT);
-		out.text("The others notice within " + Timings.seconds(t.untilFencing()) + (services ? ", fence it, and then take over its services" : " and fence it") + ". See whether that worked. On another node:");
+		out.text("The others notice within " + Timings.seconds(t.untilFencing()) + (services ? ", fence it, and then take over its services" : " and fence it") + ". Check that this worked. On another node:");
 		out.run("", "cman_tool nodes\ngrep " + (site.hasHandler() ? "-E 'fence|obliterate-peer'" : "fence") + " /var/log/messages | tail -n 20" + (services ? "\nclustat" : ""));
 		out.items(List.of(
 				"`fence \u2026 success`: **the worst is over.** Find out why the node died before you let it rejoin: check its console, its BMC's event log, and the last lines of its own log. Then [["
@@ -134,7 +134,7 @@ final class Emergency {
 		commands("Confirm that it is off", "fence_ack_manual ");
 		out.expect("The log then says:", "fenced[\u2026]: fence \u2026 overridden by administrator intervention");
 		if (site.hasHandler()) {
-			out.text("DRBD asks for fencing itself, and may still be waiting: see [[" + Headings.FROZEN + "]]" + (DrbdTrouble.refuses(site) ? " and [[" + DrbdTrouble.REFUSED + "]]" : "") + ".");
+			out.text("DRBD requests fencing separately, and may still be waiting: see [[" + Headings.FROZEN + "]]" + (DrbdTrouble.refuses(site) ? " and [[" + DrbdTrouble.REFUSED + "]]" : "") + ".");
 		}
 		out.text("Leave the machine off until its fence device works again.");
 	}
@@ -164,7 +164,7 @@ final class Emergency {
 		out.table(List.of("State", "Meaning", "Do"), List.of(
 				List.of("`stopped`", "No node could start it.", "Read the log, fix the cause" + (DrbdTrouble.refuses(site) ? " (`Refusing to be Primary`: " + link(DrbdTrouble.REFUSED) + ")" : "") + ", then " + RichText.value(start)),
 				List.of("`disabled`", "Someone disabled it, or it has to be started by hand.", RichText.value(start)),
-				List.of("`failed`", "It could not be stopped. Parts of it may still run.", "On its last owner make sure that nothing of it is left (" + (example.isVm() ? "`virsh list`"
+				List.of("`failed`", "It could not be stopped. Parts of it may still be running.", "On its last owner, make sure that none of it is still running (" + (example.isVm() ? "`virsh list`"
 						: "processes, mounts, addresses") + "). Then " + RichText.value("clusvcadm -d " + name) + " and " + RichText.value(start)),
 				List.of("`started`", "It is running but not responding.", RichText.value("clusvcadm -R " + name))));
 		out.run("To find the cause, on the node where it should run:", "grep rgmanager /var/log/messages | tail -n 40");

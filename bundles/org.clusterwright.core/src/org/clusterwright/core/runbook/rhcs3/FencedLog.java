@@ -22,14 +22,14 @@ record FencedLog(RunbookCluster site) implements FenceLog {
 		Timings t = timings();
 		out.section("How long it takes");
 		out.table(List.of("What", "Time", "From"), List.of(
-				List.of("no token from the victim: it is lost", Timings.seconds(t.token()), "`totem token`"),
+				List.of("the token times out, and the victim is declared lost", Timings.seconds(t.token()), "`totem token`"),
 				List.of("the others agree on the new membership", Timings.seconds(t.consensus()), t.consensusWritten() ? "`totem consensus`" : site.nodes().size() <= 2
 						? "cman, with two nodes" : "1.2 x token, corosync's own rule"),
 				List.of("`fenced` waits before it acts", Timings.seconds(t.postFailDelay()), "`post_fail_delay`"),
 				List.of("**the first agent is called, after at most**", "**" + Timings.seconds(t.untilFencing()) + "**", t.token() + " + " + t.consensus() + " + "
 						+ t.postFailDelay() + " ms")));
 		out.text("The agents add their own time. Expect about 15 seconds for a reset by IPMI, and about 25 when IPMI fails first and a PDU takes over. The limits "
-				+ "below are the agents' own timeouts. When a method fails `fenced` tries the next, and after the last one it starts over.");
+				+ "below are the agents' own timeouts. When a method fails, `fenced` tries the next, and after the last one it starts over.");
 	}
 
 	@Override

@@ -79,7 +79,7 @@ final class FirstStart {
 		String label = Settings.text(disk, "label").map(Effective::value).orElse(site.name());
 		Optional<String> device = Settings.text(disk, "device").map(Effective::value);
 		out.section("The quorum disk");
-		out.text("The quorum disk is a disk or partition of 10 MiB or more that every node can access. It must be dedicated, must not be on DRBD or LVM, and must be labelled before `cman` starts."
+		out.text("The quorum disk is a disk or partition of 10 MiB or more that every node can access. It must be dedicated, must not be on DRBD or LVM, and must be labeled before `cman` starts."
 				+ (device.isEmpty() ? " Its name may differ from node to node; it is found by its label." : ""));
 		out.run(site.onAll(), "cat /proc/partitions");
 		out.warn("`mkqdisk` overwrites the disk you give it. Check its size first.");
@@ -107,7 +107,7 @@ final class FirstStart {
 				dlm_controld[\u2026]: dlm_controld 3.0.12 started
 				gfs_controld[\u2026]: gfs_controld 3.0.12 started
 				""".formatted(CONF, address, site.nodes().size(), ids));
-		out.text("If `The network interface` shows an address of another network, `/etc/hosts` is wrong: go back to [[" + NetworkChapter.NAMES + "]].");
+		out.text("If `The network interface` shows an address on another network, `/etc/hosts` is wrong: go back to [[" + NetworkChapter.NAMES + "]].");
 	}
 
 	private static void status(RunbookCluster site, DocumentBuilder out) {
@@ -130,7 +130,7 @@ final class FirstStart {
 			out.table(List.of("Node name", "Node ID", "Node addresses"), site.nodes().subList(1, site.nodes().size()).stream().map(n -> List.of(RunbookCluster.code(n.hostName()), String.valueOf(n.id().value()),
 					site.cluster().networks().clusterNetwork().map(x -> site.address(n, x)).orElse("\u2026"))).toList());
 		}
-		out.text("If the cluster id or the multicast address differs, the file on the node has another cluster's name." + (site.nodes().size() > 1 ? " If `Nodes` is smaller than " + site.nodes().size()
+		out.text("If the cluster ID or the multicast address differs, the file on the node has another cluster's name." + (site.nodes().size() > 1 ? " If `Nodes` is smaller than " + site.nodes().size()
 				+ ", some nodes cannot see each other: check the firewall and multicast on the switches." : ""));
 		out.text("Check the parameters that corosync is using:");
 		out.run(RunbookCluster.on(site.first()), "corosync-objctl | grep -E '^(cluster|totem)\\.'");

@@ -92,7 +92,7 @@ final class NetworkFiles {
 			case "mode" -> "`1` (active-backup) uses one link and keeps the other ready. It is the safest mode for corosync, and the only one that Red Hat supports on every EL6 release.";
 			case "miimon" -> "how often the link is checked, in milliseconds.";
 			case "use_carrier" -> "`1` asks the NIC's driver. Try `0` if a pulled cable goes unnoticed.";
-			case "updelay" -> "how long a link must be up before it is used, in milliseconds. Switches show a link before they forward anything; raise it if the switch test loses packets.";
+			case "updelay" -> "how long a link must be up before it is used, in milliseconds. Switches bring a link up before they forward packets; raise it if the switch test loses packets.";
 			case "downdelay" -> "how long a link must be down before it is disabled, in milliseconds.";
 			case "primary" -> "the link that is used whenever it is up.";
 			default -> null;

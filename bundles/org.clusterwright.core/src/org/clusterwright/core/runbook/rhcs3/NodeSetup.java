@@ -35,7 +35,7 @@ final class NodeSetup {
 
 	private void clocks() {
 		out.section("Clocks");
-		out.text((site.nodes().size() == 1 ? "" : "After a failure you compare the logs of the nodes line by line, so their clocks must agree. ") + "Add your time servers to `/etc/ntp.conf`, then set the clock and start NTP:");
+		out.text((site.nodes().size() == 1 ? "" : "You can only compare the nodes' logs after a failure if their clocks agree. ") + "Add your time servers to `/etc/ntp.conf`, then set the clock and start NTP:");
 		out.run(site.onAll(), "/etc/init.d/ntpd stop\nntpd -gq\nhwclock --systohc\nchkconfig ntpd on\n/etc/init.d/ntpd start\nntpq -p");
 		out.check(site.boxes(), "after a few minutes `ntpq -p` marks a server with `*`");
 	}
@@ -47,7 +47,7 @@ final class NodeSetup {
 			return;
 		}
 		out.section("SELinux");
-		out.text("EL6 enforces SELinux, and the High Availability add-on is supported that way. Fence agents need permission to use the network:");
+		out.text("EL6 runs SELinux in enforcing mode, which the High Availability Add-On supports. Fence agents need permission to use the network:");
 		out.run(site.onAll(), "setsebool -P fenced_can_network_connect on\ngetenforce");
 		if (handler) {
 			out.text("DRBD and its handler are not part of that policy. If SELinux stops " + Emergency.handler() + ", DRBD freezes all I/O at the first failure. Run SELinux in permissive mode until everything has been tested; [["

@@ -86,16 +86,16 @@ final class PlannedWork {
 			out.run("", "watch cat /proc/drbd");
 		}
 		for (EffectiveNode node : site.nodes()) {
-			out.run("To bring back what belongs on " + RunbookCluster.code(node) + ", on any node:", RunbookCluster.lines(Placement.movable(site, node).stream().map(s -> Clusvcadm.move(s, node)).toList()));
+			out.run("To move services back to " + RunbookCluster.code(node) + ", on any node:", RunbookCluster.lines(Placement.movable(site, node).stream().map(s -> Clusvcadm.move(s, node)).toList()));
 		}
 	}
 
 	private void update() {
 		out.section("Install updates");
-		out.text("One node at a time, so that the services stay available.");
+		out.text("Update one node at a time, so that the services stay available.");
 		out.items(List.of("[[" + Headings.OUT + "]].", "Update and reboot it." + (site.hasDrbd() ? " A new kernel needs a DRBD module built for it: `modinfo drbd` must find one before the cluster starts again." : ""),
 				"An update may re-enable services at boot. " + RunbookCluster.script(Procedure.BOOT_SERVICES) + " resets them.", "[[" + Headings.BACK + "]], and check that the cluster is healthy before you start on the next."));
-		out.run("On the node that is out:", "yum update\nreboot");
+		out.run("On the node that you took out:", "yum update\nreboot");
 		if (!Placement.guests(site).isEmpty()) {
 			out.note("A running guest can migrate from an older release to a newer one, but not always back. Update " + site.all() + " within a few days.");
 		}

@@ -77,8 +77,8 @@ final class QuorumDiskTests implements TestChapter {
 		out.run(RunbookCluster.on(left), "cman_tool status");
 		long votes = left.votes().value() + quorum.diskVotes().map(Effective::value).orElse(0L);
 		out.expect("", "Nodes: 1\nTotal votes: " + votes + "\nQuorum: " + quorum.quorum() + (lastGoesOn() ? "" : " Activity blocked"));
-		out.text(lastGoesOn() ? RunbookCluster.code(left) + " must fence each of the others, one after the other, and keep running."
-				: "The quorum disk of this design has too few votes to keep the last node going. If you expected it to continue, give the disk one vote less than there are nodes.");
+		out.text(lastGoesOn() ? RunbookCluster.code(left) + " must fence each of the others in turn and keep running."
+				: "The quorum disk of this design has too few votes to keep the last node going. If you expected it to continue, give the disk one vote fewer than there are nodes.");
 		TestChapter.result(out, "Q1: " + (lastGoesOn() ? "the last node kept running" : "the last node stopped"));
 	}
 
@@ -94,7 +94,7 @@ final class QuorumDiskTests implements TestChapter {
 			out.text("Break whatever the first one checks, on " + RunbookCluster.code(victim) + " only.");
 		}
 		out.expect("The log on " + RunbookCluster.code(victim) + ":", "qdiskd[\u2026]: Score insufficient for master operation (\u2026); downgrading");
-		out.text(reboots ? "The node then reboots itself at once, which also removes the rule. The others must stay quorate and continue." : "The node stays up, without the vote of the disk. The others must stay quorate and continue.");
+		out.text(reboots ? "The node then reboots itself at once, which also removes the rule. The others must stay quorate and continue." : "The node stays up, without the disk's votes. The others must stay quorate and continue.");
 		if (reboots && programs.size() == 1) {
 			out.warn("The target of the only heuristic is a single point of failure: when it is down for all nodes, **all of them reboot**. Use several heuristics, or `reboot no`, if you do not want that.");
 		}

@@ -57,7 +57,7 @@ final class Reference {
 		}
 		int to = AFTER_STAGES.stream().mapToInt(lines::indexOf).filter(i -> i >= 0).min().orElse(lines.size());
 		out.chapter(STAGES);
-		out.text("Piece by piece, in the order in which the tutorial adds them. The whole file is in [[" + Headings.FILES + "]].");
+		out.text("This chapter builds up the file one piece at a time. The whole file is in [[" + Headings.FILES + "]].");
 		ChapterText.write(lines.subList(from, to), out);
 	}
 }

@@ -38,7 +38,7 @@ final class RgmanagerChapter {
 		List<List<String>> rows = new ArrayList<>();
 		for (EffectiveDomain d : site.cluster().services().domains()) {
 			List<String> kind = new ArrayList<>();
-			kind.add(d.restricted().value() ? "only these nodes" : "these nodes by preference");
+			kind.add(d.restricted().value() ? "only these nodes" : "prefers these nodes");
 			if (d.ordered().value()) {
 				kind.add("in this order");
 			}
@@ -67,7 +67,7 @@ final class RgmanagerChapter {
 		List<EffectiveService> services = site.cluster().services().all().stream().filter(s -> !s.isVm()).toList();
 		if (site.nodes().stream().anyMatch(n -> !StartOrder.stop(site, n, true).isEmpty())) {
 			out.section("Stop what was started by hand");
-			out.text("From now on services own the storage. Let them start it themselves:");
+			out.text("From now on, cluster services manage the storage. Stop it, so that they can start it themselves:");
 			site.runEach(out, n -> StartOrder.stop(site, n, true));
 		}
 		List<String> left = StartOrder.scripts(site, site.first(), false);
@@ -80,7 +80,7 @@ final class RgmanagerChapter {
 		out.run(site.onAll(), "/etc/init.d/rgmanager start\nwatch clustat");
 		if (!late.isEmpty()) {
 			out.text((services.isEmpty() ? "Start" : "When the other services are `started`, start") + " the " + (late.stream().allMatch(EffectiveService::isVm) ? "guests" : "rest")
-					+ ". `-F` puts each where its failover domain wants it; without it they would all start on the node where you run the command.");
+					+ ". `-F` starts each on its failover domain's preferred node; without it, they would all start on the node where you run the command.");
 			out.run(site.onAny(), RunbookCluster.lines(late.stream().map(s -> Clusvcadm.enable(site, s)).toList()));
 		}
 		out.expect("After a minute or two `clustat` shows:", clustat(site));

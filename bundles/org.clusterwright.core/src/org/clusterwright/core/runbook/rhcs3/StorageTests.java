@@ -56,7 +56,7 @@ final class StorageTests implements TestChapter {
 		if (delayed.isPresent()) {
 			out.text("Both nodes now try to fence each other. " + RunbookCluster.code(survivor) + " must win, because the design delays its fencing.");
 		} else {
-			out.warn("Both nodes now try to fence each other, and no fence call of this design has a `delay`. Either may win, or both go down. Give one node's first fence call a `delay` of 15 s, and that node wins.");
+			out.warn("Both nodes now try to fence each other, and no fence call of this design has a `delay`. Either may win, or both may go down. Give one node's first fence call a `delay` of 15 s, and that node wins.");
 		}
 		String device = network.map(n -> n.carrier().value()).filter(d -> !d.isEmpty()).orElse("eth1");
 		out.run(RunbookCluster.on(victim), "ip link set " + ShellWords.quote(device) + " down");
@@ -65,7 +65,7 @@ final class StorageTests implements TestChapter {
 		out.run(RunbookCluster.on(survivor), "cat /proc/drbd");
 		out.text("`WFConnection`, `Primary/Unknown`, `UpToDate/Outdated`, and `r-----`: writes have resumed.");
 		out.text("**Must not happen:**");
-		out.items(List.of("`s-----` stays: I/O is frozen. The log has the reason; the runbook covers recovery under \u201c" + Headings.FROZEN + "\u201d.", "Both nodes go down.",
+		out.items(List.of("`s-----` does not clear: I/O is frozen. The log has the reason; the runbook covers recovery under \u201c" + Headings.FROZEN + "\u201d.", "Both nodes go down.",
 				"`Split-Brain detected` when the node is back."));
 		out.text("Bring " + RunbookCluster.code(victim) + " back as in the runbook. DRBD must connect and copy only what was missed.");
 		TestChapter.result(out, "D1: " + RunbookCluster.code(victim) + " was fenced, writes resumed, and DRBD is `UpToDate/UpToDate` again");

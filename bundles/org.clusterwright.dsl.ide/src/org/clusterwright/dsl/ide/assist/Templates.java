@@ -129,7 +129,7 @@ public final class Templates {
 		t.line().text("partition 3 primary ").hole("4GiB").text(" swap").line().text("partition 4 extended rest");
 		t.line().text("partition 5 logical ").hole("20GiB").text(" align 64KiB");
 		t.line().text("partition 6 logical 50% of rest align 64KiB").line().text("partition 7 logical rest align 64KiB");
-		return t.close().as("disk …", "a disk with the tutorial's partitions");
+		return t.close().as("disk …", "a disk with system and DRBD partitions");
 	}
 
 	private Suggestion partition() {

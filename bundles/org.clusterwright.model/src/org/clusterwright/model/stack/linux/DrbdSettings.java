@@ -25,7 +25,7 @@ public final class DrbdSettings {
 	/** The default fence-peer handler of 8.3. */
 	public static final String FENCE_PEER = "/sbin/obliterate-peer.sh";
 	private static final String MAN = "drbd.conf(5), DRBD 8.3";
-	private static final String SEED = "the tutorial's global_common.conf";
+	private static final String OWN_DEFAULT = "chosen by Clusterwright";
 	private static final String STOCK = "the global_common.conf that DRBD 8.3.11 ships";
 	private static final long SECTOR = 512;
 
@@ -51,18 +51,18 @@ public final class DrbdSettings {
 			Map.entry("drbd", List.of(
 					of("protocol", PROTOCOL, "When a write completes. With C, once it is on both disks.", MAN).orElse("C"),
 					RATE, META_DISK,
-					of("first-port", PORT, "The TCP port of the first resource. Later resources count up from it.", "the tutorial's resources").orElse("7789"),
-					of("first-minor", MINOR, "The minor number of the first resource. Later resources count up from it.", "the tutorial's resources").orElse("0"),
+					of("first-port", PORT, "The TCP port of the first resource. Later resources count up from it.", "Clusterwright").orElse("7789"),
+					of("first-minor", MINOR, "The minor number of the first resource. Later resources count up from it.", "Clusterwright").orElse("0"),
 					of("usage-count", word("yes", "no", "ask"), "Whether to take part in LINBIT's usage counter.", MAN).orElse("yes"),
 					of("minor-count", number(1, 255), "The number of devices that the kernel module supports.", MAN),
 					of("leave-out", word("usage-count", "protocol", "fencing", "handlers", "fence-peer", "pri-on-incon-degr", "pri-lost-after-sb", "local-io-error"),
-							"Defaults that Clusterwright must not add to the global and common sections; handlers stands for all four handlers.", SEED).many(),
+							"Defaults that Clusterwright must not add to the global and common sections; handlers stands for all four handlers.", OWN_DEFAULT).many(),
 					of("file", ValueType.PATH, "The file with the global and common sections. If it is not the default, the resources go there too.", MAN)
 							.orElse(DrbdRaw.GLOBAL_COMMON),
 					of("include", TEXT, "The include patterns of /etc/drbd.conf. Generated files that no pattern matches are included as well.", MAN).many(), LAYOUT)),
 			Map.entry("drbdresource", List.of(
 					of("protocol", PROTOCOL, "The replication protocol for this resource.", MAN), RATE, META_DISK, DEVICE, MINOR_NUMBER, PORT_NUMBER,
-					of("file", ValueType.PATH, "The file with this resource: /etc/drbd.conf or one in /etc/drbd.d. Derived: /etc/drbd.d/NAME.res.", MAN), LAYOUT)),
+					of("file", ValueType.PATH, "The file that defines this resource: /etc/drbd.conf or one in /etc/drbd.d. The default is /etc/drbd.d/NAME.res.", MAN), LAYOUT)),
 			Map.entry("drbdpeer", List.of(
 					of("address", ValueType.IP, "The node's address for this resource. The default is its address on the replication network.", MAN),
 					META_DISK, PORT_NUMBER, of("uname", TEXT, "What uname -n prints on the host, if that is not its name in the cluster.", MAN))),
@@ -89,7 +89,7 @@ public final class DrbdSettings {
 					handler("pri-lost-after-sb", "Called when this node is primary and loses automatic split-brain recovery.")
 							.orElse("/usr/lib/drbd/notify-pri-lost-after-sb.sh; /usr/lib/drbd/notify-emergency-reboot.sh; echo b > /proc/sysrq-trigger ; reboot -f"),
 					handler("pri-lost", "Called when this node is primary but should become the resync target."),
-					of("fence-peer", TEXT, "Called to fence a lost peer. Exit code 7 means that it was fenced.", SEED).orElse(FENCE_PEER),
+					of("fence-peer", TEXT, "Called to fence a lost peer. Exit code 7 means that it was fenced.", OWN_DEFAULT).orElse(FENCE_PEER),
 					handler("local-io-error", "Called when the backing disk reports an I/O error.")
 							.orElse("/usr/lib/drbd/notify-io-error.sh; /usr/lib/drbd/notify-emergency-shutdown.sh; echo o > /proc/sysrq-trigger ; halt -f"),
 					handler("initial-split-brain", "Called for every split brain, whether or not it is resolved automatically."), handler("split-brain", "Called when a split brain needs manual recovery."),
@@ -98,7 +98,7 @@ public final class DrbdSettings {
 			Map.entry("drbd.disk", List.of(
 					of("size", new ValueType.Bytes(SECTOR, 0, 34359738368L * SECTOR), "Use only this much of the backing disk.", MAN),
 					of("on-io-error", word("pass_on", "call-local-io-error", "detach"), "What to do when the backing disk reports an I/O error.", MAN).orElse("pass_on"),
-					of("fencing", word("dont-care", "resource-only", "resource-and-stonith"), "What to do when the peer is lost. resource-and-stonith suspends I/O until it is fenced.", SEED)
+					of("fencing", word("dont-care", "resource-only", "resource-and-stonith"), "What to do when the peer is lost. resource-and-stonith suspends I/O until it is fenced.", OWN_DEFAULT)
 							.orElse("resource-and-stonith"),
 					flag("use-bmbv", "Assume that the backing disks have the same request limits."), flag("no-disk-barrier", "Disable write barriers."),
 					flag("no-disk-flushes", "Disable disk flushes. Only safe with a battery-backed cache."), flag("no-disk-drain", "Disable write ordering entirely. Dangerous."),

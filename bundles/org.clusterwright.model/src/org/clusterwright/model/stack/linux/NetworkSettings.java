@@ -9,7 +9,7 @@ import org.clusterwright.model.catalog.ValueType;
 /** Parameters of networks, bonds, switches and nodes. */
 public final class NetworkSettings {
 	private static final String BONDING = "Linux bonding.txt, bonding driver 3.5.0";
-	private static final String TUTORIAL_BONDS = "tutorial, Creating the Bonded Interfaces";
+	private static final String CLUSTER_BONDS = "Linux bonding.txt; default chosen for clusters";
 	private static final String INITSCRIPTS = "EL6 initscripts, sysconfig.txt";
 	private static final String CABLING = "hardware inventory; used only for validation and diagrams";
 	private static final ValueType BOND_DELAY = ValueType.millis(0, 3_600_000);
@@ -41,9 +41,9 @@ public final class NetworkSettings {
 				SettingSpec.of("mtu", ValueType.number(68, 65_535), "The MTU in bytes for every interface on the network. The default is the driver's, usually 1500.",
 						"ifcfg MTU; " + INITSCRIPTS),
 				SettingSpec.of("addresses", ValueType.TEXT, "The pattern for node addresses, one per IP version, where {id} is the node ID: \"10.20.0.{id}\". The default is "
-						+ "the subnet address plus the ID, counted from ::100 for IPv6.", "tutorial, Network").many(),
+						+ "the subnet address plus the ID, counted from ::100 for IPv6.", "Clusterwright").many(),
 				SettingSpec.of("suffix", ValueType.TEXT, "The suffix of node names on this network, as in an-node01.sn. The default is the network name.",
-						"tutorial, Updating /etc/hosts"),
+						"hosts(5)"),
 				SettingSpec.of("names", ValueType.TEXT, "The nodes' names on this network in /etc/hosts, instead of the usual ones. {name} stands for the node's name "
 						+ "without its domain, {uname} for its uname without the domain, and {host} for its host name; none omits the lines.", "hosts(5)").many(),
 				SettingSpec.of("address-variables", ValueType.word("IPADDR0", "NETMASK0", "PREFIX", "PREFIX0", "GATEWAY0"),
@@ -66,13 +66,13 @@ public final class NetworkSettings {
 	private static List<SettingSpec> bonds() {
 		return List.of(
 				SettingSpec.of("mode", ValueType.word("active-backup", "balance-rr", "balance-xor", "broadcast", "802.3ad", "balance-tlb", "balance-alb", "0", "1", "2", "3", "4", "5", "6"),
-						"The bonding mode, by name or number. Use active-backup (1) for corosync.", TUTORIAL_BONDS).orElse("active-backup"),
-				SettingSpec.of("miimon", BOND_DELAY, "The link monitoring interval, in whole milliseconds; 0ms disables it.", TUTORIAL_BONDS).orElse("100ms"),
-				SettingSpec.of("use-carrier", ValueType.FLAG, "Whether to use the driver's carrier state instead of MII or ethtool ioctls.", TUTORIAL_BONDS).orElse("yes"),
-				SettingSpec.of("updelay", BOND_DELAY, "How long a link must be up before it is used; a multiple of miimon. Switches bring links up before they forward packets.", TUTORIAL_BONDS)
+						"The bonding mode, by name or number. Use active-backup (1) for corosync.", CLUSTER_BONDS).orElse("active-backup"),
+				SettingSpec.of("miimon", BOND_DELAY, "The link monitoring interval, in whole milliseconds; 0ms disables it.", CLUSTER_BONDS).orElse("100ms"),
+				SettingSpec.of("use-carrier", ValueType.FLAG, "Whether to use the driver's carrier state instead of MII or ethtool ioctls.", CLUSTER_BONDS).orElse("yes"),
+				SettingSpec.of("updelay", BOND_DELAY, "How long a link must be up before it is used; a multiple of miimon. Switches bring links up before they forward packets.", CLUSTER_BONDS)
 						.orElse("0ms"),
-				SettingSpec.of("downdelay", BOND_DELAY, "How long a link must be down before it is disabled; a multiple of miimon.", TUTORIAL_BONDS).orElse("0ms"),
-				SettingSpec.of("primary-link", ValueType.number(1, 64), "The number of the link to prefer whenever it is up (primary=ETHX). Every switchover is a risk, so the tutorial sets none.",
+				SettingSpec.of("downdelay", BOND_DELAY, "How long a link must be down before it is disabled; a multiple of miimon.", CLUSTER_BONDS).orElse("0ms"),
+				SettingSpec.of("primary-link", ValueType.number(1, 64), "The number of the link to prefer whenever it is up (primary=ETHX). Every switchover is a risk, so there is none by default.",
 						BONDING),
 				SettingSpec.of("primary-reselect", ValueType.word("always", "better", "failure", "0", "1", "2"), "When to switch back to the primary link after it recovers.", BONDING),
 				SettingSpec.of("arp-interval", BOND_DELAY, "The ARP monitoring interval, in whole milliseconds. An alternative to miimon.", BONDING),
@@ -104,14 +104,14 @@ public final class NetworkSettings {
 				SettingSpec.of("model", ValueType.TEXT, "Make and model.", CABLING),
 				SettingSpec.of("ports", ValueType.number(1, 4096), "The number of ports.", CABLING),
 				SettingSpec.of("stp", ValueType.FLAG, "Whether the Spanning Tree Protocol is enabled. It must be off on cluster ports and on for uplinks.",
-						"tutorial, Managed and Stacking Switch Notes"),
-				SettingSpec.of("boot-time", ValueType.seconds(1, 3600), "The time from a restart until it forwards packets. Its links come up earlier.", CABLING),
+						CABLING),
+				SettingSpec.of("boot-time", ValueType.seconds(1, 3600), "How long the switch takes to forward packets after a restart. Its links come up earlier.", CABLING),
 				SettingSpec.of("managed", ValueType.FLAG, "Whether it is a managed switch.", CABLING));
 	}
 
 	private static List<SettingSpec> switchPort() {
 		return List.of(
-				SettingSpec.of("stp", ValueType.FLAG, "Whether the Spanning Tree Protocol is on for this port.", "tutorial, Managed and Stacking Switch Notes"),
+				SettingSpec.of("stp", ValueType.FLAG, "Whether the Spanning Tree Protocol is on for this port.", CABLING),
 				SettingSpec.of("vlans", ValueType.number(1, 4094), "The VLANs of this port.", CABLING).many(),
 				SettingSpec.of("description", ValueType.TEXT, "What the port is for.", CABLING));
 	}

@@ -19,11 +19,11 @@ public final class StorageSettings {
 							"IDEMA LBA1-03").orElse("no"),
 					SettingSpec.of("wwid", ValueType.TEXT, "The WWID of a multipath disk, as multipath -ll shows it. It gives the disk the same name on every node.", "multipath.conf(5)"),
 					SettingSpec.of("id", ValueType.TEXT, "The disk identifier for a new msdos partition table: eight hexadecimal digits, such as 0x00056856.", SFDISK),
-					SettingSpec.of("model", ValueType.TEXT, "The disk model. For documentation only.", "the tutorial's hardware"),
-					SettingSpec.of("serial", ValueType.TEXT, "The serial number. For documentation only.", "the tutorial's hardware"),
+					SettingSpec.of("model", ValueType.TEXT, "The disk model. For documentation only.", "hardware inventory"),
+					SettingSpec.of("serial", ValueType.TEXT, "The serial number. For documentation only.", "hardware inventory"),
 					SettingSpec.of("geometry", ValueType.TEXT, "Heads and sectors per track, as shown by fdisk. For documentation only.", "fdisk(8)")),
 			"partition", List.of(
-					SettingSpec.of("note", ValueType.TEXT, "What the partition is for. For documentation only.", "the tutorial's storage plan")),
+					SettingSpec.of("note", ValueType.TEXT, "What the partition is for. For documentation only.", "Clusterwright")),
 			"raidarray", List.of(
 					SettingSpec.of("metadata", ValueType.word("0.90", "1.0", "1.1", "1.2"), "The superblock format. 0.90 and 1.0 are stored at the end of each member.", MDADM).orElse("1.2"),
 					SettingSpec.of("chunk", new ValueType.Bytes(Size.KIB, 4 * Size.KIB, Size.GIB), "The chunk size, for levels 0, 4, 5, 6 and 10.", MDADM).orElse("512KiB"),

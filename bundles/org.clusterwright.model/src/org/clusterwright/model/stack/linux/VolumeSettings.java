@@ -46,7 +46,7 @@ public final class VolumeSettings {
 					of("archive", FLAG, "Whether to archive the metadata before each change", LVM_CONF),
 					of("retain-days", number(0, 36500), "The minimum number of days to keep archives", LVM_CONF),
 					of("stock-settings", TEXT, "The settings that an imported lvm.conf lists with their stock values, or none. Only generate --for-comparison uses this", LVM_CONF).many(),
-					of("spelling", TEXT, "Settings that an imported lvm.conf spaces or quotes in its own way. Only generate --for-comparison uses this", LVM_CONF).many()),
+					of("spelling", TEXT, "Settings that have nonstandard spacing or quoting in an imported lvm.conf. Only generate --for-comparison uses this", LVM_CONF).many()),
 			"volumegroup", List.of(
 					of("clustered", FLAG, "Whether the group uses cluster locking. The default is yes if several nodes can access its physical volumes", VGCREATE + " -c"),
 					of("extent-size", new ValueType.Bytes(KIB, KIB, 16 * GIB), "The allocation unit, a power of two", VGCREATE + " -s").orElse("4MiB"),
@@ -69,7 +69,7 @@ public final class VolumeSettings {
 					of("lock-table", TEXT, "CLUSTER:FILESYSTEM. By default it is derived from the cluster and file system names", MKFS + " -t"),
 					of("mounted-by", word("rgmanager", "init"), "What mounts the file system: an rgmanager service (clusterfs), or init from /etc/fstab. The default is "
 							+ "rgmanager for GFS2, otherwise init", "mount.gfs2(8)"),
-					of("mount-options", TEXT, "Options for mount(8)", "mount(8); the tutorial's fstab line").many().orElse("rw, suid, dev, exec, nouser, async")));
+					of("mount-options", TEXT, "Options for mount(8)", "mount(8)").many().orElse("rw, suid, dev, exec, nouser, async")));
 
 	private VolumeSettings() {
 	}

@@ -62,7 +62,7 @@ final class ClusterSettings {
 				of("token-retransmits-before-loss-const", COUNT, "Retransmits before the token is declared lost", source).orElse("4"),
 				of("consensus", MILLIS, "Time to agree on a new membership; 1.2 times the token timeout by default", source),
 				of("join", MILLIS, "Time to wait for join messages", source).orElse("50ms"),
-				of("fail-recv-const", COUNT, "Token rotations without expected messages before a new membership", source).orElse("2500"),
+				of("fail-recv-const", COUNT, "Token rotations without receiving messages before a new membership is formed", source).orElse("2500"),
 				of("seqno-unchanged-const", COUNT, "Token rotations without traffic before merge detection starts", source).orElse("30"),
 				of("netmtu", number(256, 65_536), "Largest packet in bytes", source),
 				of("window-size", COUNT, "Messages per token rotation", source).orElse("50"),
@@ -89,7 +89,7 @@ final class ClusterSettings {
 				of("tie-breaker", TEXT, "lowest, highest, or the ID of the node that wins a tie", source).orElse("lowest"),
 				of("tls", word("on", "off", "required"), "Encrypt the connection", source).orElse("on"),
 				of("timeout", MILLIS, "How often the device reports to corosync", source).orElse("10s"),
-				of("sync-timeout", MILLIS, "The same during a membership change", source).orElse("30s"),
+				of("sync-timeout", MILLIS, "How often the device reports to corosync during a membership change", source).orElse("30s"),
 				of("heuristics-interval", MILLIS, "Time between runs of the heuristics", source).orElse("30s"));
 	}
 
@@ -97,24 +97,24 @@ final class ClusterSettings {
 		String source = "Pacemaker Explained: cluster options";
 		return List.of(
 				of("stonith-enabled", FLAG, "Fence lost nodes before recovering their resources", source).orElse("yes"),
-				of("no-quorum-policy", word("stop", "freeze", "demote", "suicide", "ignore"), "What a partition without quorum does; freeze with dlm, otherwise stop", source),
+				of("no-quorum-policy", word("stop", "freeze", "demote", "suicide", "ignore"), "What a partition does without quorum. The default is freeze with dlm, otherwise stop", source),
 				of("stonith-action", word("reboot", "off"), "What fencing does to a node", source).orElse("reboot"),
 				of("stonith-timeout", SECONDS, "Time allowed for a fence action", source).orElse("60s"),
-				of("stonith-max-attempts", COUNT, "Failed attempts before fencing is no longer retried at once", source).orElse("10"),
-				of("priority-fencing-delay", SECONDS, "Head start in a fence race for the node that runs the resources of highest priority", source).orElse("0s"),
-				of("startup-fencing", FLAG, "Fence nodes that have not been seen at start-up", source).orElse("yes"),
+				of("stonith-max-attempts", COUNT, "Number of failed attempts after which fencing is no longer retried immediately", source).orElse("10"),
+				of("priority-fencing-delay", SECONDS, "Head start in a fence race for the node that runs the highest-priority resources", source).orElse("0s"),
+				of("startup-fencing", FLAG, "Fence nodes that have not been seen at startup", source).orElse("yes"),
 				of("concurrent-fencing", FLAG, "Fence several nodes at once", source),
-				of("dc-deadtime", SECONDS, "Time to wait for other nodes at start-up", source).orElse("20s"),
+				of("dc-deadtime", SECONDS, "Time to wait for other nodes at startup", source).orElse("20s"),
 				of("cluster-recheck-interval", SECONDS, "How often time-based settings are re-evaluated", source).orElse("900s"),
 				of("start-failure-is-fatal", FLAG, "Move a resource after one failed start", source).orElse("yes"),
 				of("migration-limit", COUNT, "Simultaneous live migrations per node", source),
-				of("maintenance-mode", FLAG, "Start, stop and monitor nothing", source).orElse("no"));
+				of("maintenance-mode", FLAG, "Do not start, stop or monitor any resources", source).orElse("no"));
 	}
 
 	private static List<SettingSpec> resourceDefaults() {
 		String source = "Pacemaker Explained: resource meta-attributes";
 		return List.of(
-				of("resource-stickiness", SCORE, "How strongly a resource stays where it is; failover domains score up to 100", source).orElse("0"),
+				of("resource-stickiness", SCORE, "How strongly a resource prefers to stay where it is; failover domains score up to 100", source).orElse("0"),
 				of("migration-threshold", SCORE, "Failures before a resource moves to another node", source),
 				of("failure-timeout", SECONDS, "Time after which failures are forgotten", source),
 				of("priority", SCORE, "Weight of a resource for priority-fencing-delay", source).orElse("0"));
@@ -123,7 +123,7 @@ final class ClusterSettings {
 	private static List<SettingSpec> operationDefaults() {
 		String source = "Pacemaker Explained: operations";
 		return List.of(
-				of("timeout", SECONDS, "Timeout of operations that have none of their own", source).orElse("20s"),
+				of("timeout", SECONDS, "Timeout for operations that do not set one", source).orElse("20s"),
 				of("record-pending", FLAG, "Show operations in the status while they run", source).orElse("yes"));
 	}
 
@@ -143,17 +143,17 @@ final class ClusterSettings {
 	private static List<SettingSpec> dlm() {
 		String source = "dlm.conf(5)";
 		return List.of(
-				of("protocol", word("detect", "tcp", "sctp"), "Protocol of lock traffic; two corosync links need sctp", source).orElse("detect"),
-				of("log-debug", FLAG, "Debug messages of the kernel", source).orElse("no"),
+				of("protocol", word("detect", "tcp", "sctp"), "Protocol for lock traffic; two corosync links need sctp", source).orElse("detect"),
+				of("log-debug", FLAG, "Enable kernel debug messages", source).orElse("no"),
 				of("enable-fencing", FLAG, "Recovery waits for fencing", source).orElse("yes"),
 				of("enable-quorum-fencing", FLAG, "Fencing needs quorum", source).orElse("yes"),
 				of("enable-quorum-lockspace", FLAG, "Lockspace operations need quorum", source).orElse("yes"),
-				of("enable-plock", FLAG, "Cluster-wide POSIX locks", source).orElse("yes"),
-				of("plock-debug", FLAG, "Debug messages of POSIX locks", source).orElse("no"),
-				of("plock-rate-limit", SCORE, "POSIX locks per second; 0 is unlimited", source).orElse("0"),
+				of("enable-plock", FLAG, "Enable cluster-wide POSIX locks", source).orElse("yes"),
+				of("plock-debug", FLAG, "Enable debug messages for POSIX locks", source).orElse("no"),
+				of("plock-rate-limit", SCORE, "Maximum POSIX lock operations per second; 0 means no limit", source).orElse("0"),
 				of("plock-ownership", FLAG, "Cache locks on the node that uses them", source).orElse("no"),
 				of("drop-resources-time", MILLIS, "How often unused locks are dropped", source).orElse("10s"),
-				of("drop-resources-count", SCORE, "How many are dropped at once", source).orElse("10"),
-				of("drop-resources-age", MILLIS, "How long a lock must be unused", source).orElse("10s"));
+				of("drop-resources-count", SCORE, "How many unused locks are dropped at a time", source).orElse("10"),
+				of("drop-resources-age", MILLIS, "How long a lock must be unused before it is dropped", source).orElse("10s"));
 	}
 }

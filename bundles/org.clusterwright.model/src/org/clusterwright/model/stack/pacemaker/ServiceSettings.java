@@ -42,13 +42,13 @@ final class ServiceSettings {
 				of("autostart", FLAG, "Start when the configuration is loaded (target-role)", source).orElse("yes"),
 				of("exclusive", FLAG, "Never share a node with another service or guest", source).orElse("no"),
 				of("recovery", word("restart", "relocate", "disable", "restart-disable"), "What happens after a failure", source).orElse("restart"),
-				of("max-restarts", SCORE, "Restarts in place before it moves; 0 is unlimited (migration-threshold)", source).orElse("0"),
+				of("max-restarts", SCORE, "Maximum restarts before it moves to another node; 0 means no limit (migration-threshold)", source).orElse("0"),
 				of("restart-expire-time", seconds(0, 366L * 86_400), "Time after which failures are forgotten (failure-timeout)", source).orElse("0s"),
 				of("depend", TEXT, "What must run first: service:NAME or vm:NAME", source),
-				of("depend-mode", word("hard", "soft"), "Whether it also stops when that stops", source).orElse("hard"),
-				of("avoid", TEXT, "What it should not share a node with, if there is a choice: service:NAME or vm:NAME", source).many(),
-				of("stickiness", SCORE, "How strongly it stays where it is; 1000 in a no-failback domain", source),
-				of("priority", SCORE, "Higher priorities keep running when not all can, and count for priority-fencing-delay", source).orElse("0"));
+				of("depend-mode", word("hard", "soft"), "Whether this service stops when its dependency does", source).orElse("hard"),
+				of("avoid", TEXT, "Services or guests to keep on another node where possible: service:NAME or vm:NAME", source).many(),
+				of("stickiness", SCORE, "How strongly it prefers to stay where it is; the default is 1000 in a no-failback domain", source),
+				of("priority", SCORE, "If not everything can run, higher priorities win. Also used by priority-fencing-delay", source).orElse("0"));
 	}
 
 	private static List<SettingSpec> guest() {
@@ -56,7 +56,7 @@ final class ServiceSettings {
 		return List.of(
 				of("path", PATH, "Directory of the guest's definition", source),
 				of("xmlfile", PATH, "The guest's definition", source),
-				of("migrate", word("live", "pause", "restart"), "How the guest moves; restart if its disks cannot be active on two nodes", source).orElse("live"),
+				of("migrate", word("live", "pause", "restart"), "How the guest moves. The default is restart if its disks cannot be active on two nodes", source).orElse("live"),
 				of("migrate-timeout", TIME, "Time allowed for a live migration", source).orElse("300s"),
 				of("hypervisor-uri", TEXT, "The libvirt connection", source).orElse("qemu:///system"),
 				of("tunnelled", FLAG, "Migrate through libvirt's own connection", source).orElse("no"),

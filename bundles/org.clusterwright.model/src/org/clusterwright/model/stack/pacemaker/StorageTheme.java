@@ -55,7 +55,7 @@ final class StorageTheme {
 				"volumegroup", List.of(
 						of("clustered", FLAG, "Whether nodes share the group through lvmlockd. Default: yes if several use it at once", "vgcreate(8) --shared")),
 				"logicalvolume", List.of(
-						of("mounted-by", word("pacemaker", "init", "rgmanager"), "Who mounts the file system: the cluster, or init from /etc/fstab. "
+						of("mounted-by", word("pacemaker", "init", "rgmanager"), "What mounts the file system: the cluster, or init from /etc/fstab. "
 								+ "Default: the cluster for GFS2, otherwise init", "gfs2(5)")));
 	}
 
@@ -66,7 +66,7 @@ final class StorageTheme {
 	private static List<SettingSpec> guests() {
 		return List.of(
 				of("cpus", number(1, 255), "The number of virtual CPUs", DOMAIN).orElse("1"),
-				of("cpu-mode", word("host-model", "host-passthrough", "maximum"), "How the guest's CPU follows the node's, unless cpu-model is set", DOMAIN)
+				of("cpu-mode", word("host-model", "host-passthrough", "maximum"), "How the guest's CPU is derived from the node's, unless cpu-model is set", DOMAIN)
 						.orElse("host-model"),
 				of("cpu-model", TEXT, "A CPU from virsh cpu-models x86_64. If the nodes' CPUs differ, live migration needs one that all of them support", DOMAIN),
 				of("machine", TEXT, "The machine type: q35, pc, or a fixed version such as pc-q35-7.2", DOMAIN).orElse("q35"),
@@ -75,7 +75,7 @@ final class StorageTheme {
 				of("os-variant", TEXT, "The guest's operating system, from virt-install --osinfo list", "virt-install(1)").orElse("linux2022"),
 				of("autostart", FLAG, "Whether libvirt starts the guest at boot. Not for guests that Pacemaker manages", "virsh(1) autostart").orElse("no"),
 				of("disk-bus", word("virtio", "scsi", "sata", "ide"), "The disk bus; q35 has no IDE", DOMAIN).orElse("virtio"),
-				of("cache", word("none", "directsync", "writethrough", "writeback"), "How the node caches the disks; live migration needs none or directsync", DOMAIN)
+				of("cache", word("none", "directsync", "writethrough", "writeback"), "The disk cache mode; live migration needs none or directsync", DOMAIN)
 						.orElse("none"),
 				of("nic-model", word("virtio", "e1000e", "e1000", "rtl8139"), "The NIC model", DOMAIN).orElse("virtio"),
 				of("keymap", TEXT, "A fixed VNC keymap, such as de. Current viewers work best without one", DOMAIN),

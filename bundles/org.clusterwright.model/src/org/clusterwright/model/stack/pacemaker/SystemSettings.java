@@ -21,12 +21,12 @@ final class SystemSettings {
 			Map.entry("localhost-names", "The names of 127.0.0.1 in /etc/hosts; none omits the line."),
 			Map.entry("localhost6-names", "The names of ::1 in /etc/hosts; none omits the line."),
 			Map.entry("leave-out", "Keys to omit from the device's configuration, usually because the imported file lacked them. In a network it applies to the VLAN device."),
-			Map.entry("file-suffix", "The name of the NetworkManager profile and its file, if not the device name. In a network it applies to the VLAN device."),
+			Map.entry("file-suffix", "The name of the NetworkManager profile and its file, if not the device name. In a network it applies to the VLAN device. Ignored on Debian."),
 			Map.entry("multicast-snooping", "Whether the bridge forwards multicast only to ports that asked for it. The kernel's default is yes."),
 			Map.entry("mode", "How the bond uses its links, by name or number. Only active-backup works with any pair of switches."),
 			Map.entry("bonds as-written", "Whether only the parameters of this block are set. The mode then defaults to balance-rr."),
 			Map.entry("nic as-written", "Whether the NIC already has this name on the node, so that no .link file is generated for it."),
-			Map.entry("ethtool", "Link settings in the words of ethtool -s, as in \"speed 1000 duplex full autoneg on\"."),
+			Map.entry("ethtool", "Link settings in the syntax of ethtool -s, as in \"speed 1000 duplex full autoneg on\"."),
 			Map.entry("uname", "What uname -n prints on the node, if that is not its name in corosync.conf."),
 			Map.entry("ring1-name", "The node's name or address on the second corosync link. The default comes from the network with the role ring1."),
 			Map.entry("manage", "Whether to generate the firewall configuration."));
@@ -49,7 +49,7 @@ final class SystemSettings {
 				"cluster", distribution.choose(List.of(), List.of(SettingSpec.of("interfaces-file", ValueType.PATH,
 						"/etc/network/interfaces, or a file in /etc/network/interfaces.d. The default is a file there named after the cluster.", "interfaces(5)"))),
 				"bonds", List.of(
-						bond("xmit-hash-policy", "What selects the link for a packet.", "layer2 layer3+4 layer2+3 encap2+3 encap3+4 vlan+srcmac 0 1 2 3 4 5"),
+						bond("xmit-hash-policy", "How packets are distributed across links.", "layer2 layer3+4 layer2+3 encap2+3 encap3+4 vlan+srcmac 0 1 2 3 4 5"),
 						bond("arp-validate", "Which links' ARP replies are validated.", "none active backup all filter filter_active filter_backup 0 1 2 3 4 5 6")),
 				"firewall", List.of(nfs("mountd-port", "port of rpc.mountd", "20048"), nfs("statd-port", "port of rpc.statd", "662"),
 						nfs("lockd-tcpport", "TCP port of lockd", "32803"), nfs("lockd-udpport", "UDP port of lockd", "32769")),

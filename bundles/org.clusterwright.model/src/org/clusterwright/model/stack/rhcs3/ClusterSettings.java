@@ -40,10 +40,10 @@ final class ClusterSettings {
 
 	private static List<SettingSpec> cluster() {
 		return List.of(
-				SettingSpec.of("stack", word(StackName.all()), "The software that runs the cluster", "the tutorial: EL6 with cman and rgmanager").orElse(StackName.RHCS3.toString()),
+				SettingSpec.of("stack", word(StackName.all()), "The software that runs the cluster", "Clusterwright").orElse(StackName.RHCS3.toString()),
 				SettingSpec.of("release", word("6.0", "6.1", "6.2", "6.3", "6.4", "6.5", "6.6", "6.7", "6.8", "6.9", "6.10"),
 						"The oldest release that a node runs. Cluster traffic may use bonding modes 0 and 2 from 6.4, and mode 4 from 6.6", "Red Hat's support policy for cluster interconnects"),
-				SettingSpec.of("domain", TEXT, "DNS domain of the nodes, PDUs and switches", "the tutorial's host names"),
+				SettingSpec.of("domain", TEXT, "DNS domain of the nodes, PDUs and switches", "Clusterwright"),
 				SettingSpec.of("quorum", word("two-node", "majority", "with-disk"),
 						"How quorum is decided: two-node relies on fencing, majority counts votes, and with-disk adds the votes of a quorum disk (quorumd section)",
 						"cman(5); derived from the number of nodes"),
@@ -76,8 +76,8 @@ final class ClusterSettings {
 		return List.of(SettingSpec.of("token", millis(30, DAY_MILLIS), "Time without the token before a node is declared lost", "cman(5)").orElse("10000ms"),
 				SettingSpec.of("token-retransmits-before-loss-const", COUNT, "Number of retransmits before the token is declared lost", source).orElse("20"),
 				SettingSpec.of("consensus", millis(1, DAY_MILLIS), "Time to reach consensus before a new membership round starts; 2 s with two nodes", "cman(5)"),
-				SettingSpec.of("join", millis(1, DAY_MILLIS), "Time to wait for join messages", "the tutorial's corosync-objctl").orElse("60ms"),
-				SettingSpec.of("fail-recv-const", COUNT, "Token rotations without receiving messages before a new membership is formed", "the tutorial's corosync-objctl").orElse("2500"),
+				SettingSpec.of("join", millis(1, DAY_MILLIS), "Time to wait for join messages", "corosync-objctl on EL6").orElse("60ms"),
+				SettingSpec.of("fail-recv-const", COUNT, "Token rotations without receiving messages before a new membership is formed", "corosync-objctl on EL6").orElse("2500"),
 				SettingSpec.of("seqno-unchanged-const", COUNT, "Token rotations without traffic before merge detection starts", source).orElse("30"),
 				SettingSpec.of("netmtu", number(256, 65_536), "Network MTU in bytes", source).orElse("1500"),
 				SettingSpec.of("window-size", COUNT, "Maximum messages per token rotation", source).orElse("50"),
@@ -186,7 +186,7 @@ final class ClusterSettings {
 	}
 
 	private static List<SettingSpec> bootServices() {
-		String source = "the tutorial starts them manually, so that a fenced node is checked first";
+		String source = "off, so that you can check a fenced node before it rejoins";
 		return List.of(SettingSpec.of("cman", FLAG, "Join the cluster when the node boots", source).orElse("off"),
 				SettingSpec.of("rgmanager", FLAG, "Start services when the node boots", source).orElse("off"));
 	}

@@ -54,7 +54,7 @@ BEGIN {
 pass == 1 { sum[substr($0, 67)] = substr($0, 1, 64); next }
 FNR == 1 {
 	begun = 1
-	if ($0 != "clusterwright-manifest\t1") { say("this script does not know this version of MANIFEST; use the scripts from the same bundle"); exit }
+	if ($0 != "clusterwright-manifest\t1") { say("this script does not support this MANIFEST version; use the scripts from the same bundle"); exit }
 	next
 }
 $1 in once {

@@ -6,7 +6,7 @@ rooms=
 entered=none
 go_home() {
 	entered=none
-	cd -- "${root:-/}" || die "${root:-/} cannot be entered any more"
+	cd -- "${root:-/}" || die "${root:-/} is no longer accessible"
 }
 stand_in() { # directory below the root; nothing for the root itself
 	entered=none

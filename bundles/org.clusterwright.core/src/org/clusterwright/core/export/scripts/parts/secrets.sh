@@ -16,20 +16,20 @@ read_secrets='
 load_secrets() { # file
 	case $1 in
 		*.gpg)
-			command -v gpg >/dev/null || die "$1 needs gpg, which is not installed; give the values with --secrets FILE"
+			command -v gpg >/dev/null || die "$1 needs gpg, which is not installed; supply the values with --secrets FILE"
 			opened=$(gpg -d "$1") || die "gpg could not decrypt $1. Nothing was changed" ;;
 		*)
 			[ -f "$1" ] || die "$1 is not a regular file; a secrets file has NAME=VALUE lines"
 			set -- "$1" "$(stat -L -c '%a %u' "$1")"
 			[ "${2%% *}" = 600 ] || die "$1 has mode ${2%% *}; a secrets file must have mode 600 (chmod 0600 $1)"
-			[ "${2##* }" = "$user" ] || die "$1 is not yours; a secrets file must be owned by the user who runs this script"
+			[ "${2##* }" = "$user" ] || die "$1 is owned by another user; a secrets file must be owned by the user who runs this script"
 			opened=$(cat "$1") || die "$1 cannot be read" ;;
 	esac
 	secrets=$(printf '%s\n' "$opened" | awk "$read_secrets") || die "$1 is not a valid secrets file: see above. Nothing was changed"
 	opened=
 }
 ask_secret() { # name
-	echo_off=$(stty -g) && stty -echo || die "cannot turn off terminal echo; give the values with --secrets FILE"
+	echo_off=$(stty -g) && stty -echo || die "cannot turn off terminal echo; supply the values with --secrets FILE"
 	printf 'Value of the secret %s: ' "$1" >&2
 	IFS= read -r first || first=
 	printf '\nRepeat it: ' >&2
@@ -132,7 +132,7 @@ stage_secret() { # path, escape
 	if holds_placeholder "$new"; then
 		[ -n "$root$dry" ] || die "$1 would still contain the text @SECRET(, which marks a missing value; no value may contain it. Nothing was changed"
 		if [ -n "$root" ] && [ -f ".$1" ] && has_passwords ".$1"; then
-			refuse "$root$1 has passwords, and the new one would have placeholders instead. Use --secrets FILE, or move the old file away first"
+			refuse "$root$1 has passwords, and the new one would have placeholders instead. Use --secrets FILE, or move the old file aside first"
 		fi
 		waiting="$waiting$newline  $1"
 	fi

@@ -2,7 +2,7 @@
 # journal is written and flushed before the first file is touched; "done" when all is installed. A set without journal touched nothing.
 state_directory() { # cluster; sets $state
 	for name in /var /var/lib /var/lib/clusterwright "/var/lib/clusterwright/$1"; do
-		[ ! -h "$root$name" ] || die "$root$name is a symbolic link, and links are not followed; put a real directory there"
+		[ ! -h "$root$name" ] || die "$root$name is a symbolic link, and links are not followed; replace it with a real directory"
 	done
 	state=$root/var/lib/clusterwright/$1
 	[ -d "$state" ] || return 0
@@ -12,7 +12,7 @@ state_directory() { # cluster; sets $state
 		"$user "*[2367] | "0 "*[2367] | "$user "*[2367]? | "0 "*[2367]?) ;;
 		"$user "* | "0 "*) return 0 ;;
 	esac
-	die "$state belongs to somebody else, or others can write there, so the backups in it cannot be trusted; move it away, or: chown root $(typed "$state"); chmod 0700 $(typed "$state")"
+	die "$state belongs to another user, or others can write there, so the backups in it cannot be trusted; move it aside, or run: chown root $(typed "$state"); chmod 0700 $(typed "$state")"
 }
 
 # Makes it. A tree may have no /var/lib: that then appears in one step, with a note that it was made here, so that it can go again.

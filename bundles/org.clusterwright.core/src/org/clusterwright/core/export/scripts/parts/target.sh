@@ -9,7 +9,7 @@ reachable() {
 			*) break ;;
 		esac
 		if [ -h "$walked" ]; then
-			why="$root${walked#.} is a symbolic link, and links are not followed; put a real directory there, or change the path in the design"
+			why="$root${walked#.} is a symbolic link, and links are not followed; replace it with a real directory, or change the path in the design"
 			return 1
 		elif [ ! -d "$walked" ]; then
 			[ ! -e "$walked" ] || { why="$root${walked#.} is not a directory"; return 1; }
@@ -17,7 +17,7 @@ reachable() {
 		fi
 	done
 	if [ -h ".$1" ]; then
-		why="$root$1 is a symbolic link, and links are not followed; put the file there that it points to, or change the path in the design"
+		why="$root$1 is a symbolic link, and links are not followed; replace it with the file that it points to, or change the path in the design"
 		return 1
 	elif [ -e ".$1" ] && [ ! -f ".$1" ]; then
 		why="$root$1 is not a regular file"
