@@ -148,7 +148,7 @@ final class Practice implements Verb {
 		PracticePlan plan = PracticePlan.of(design);
 		long errors = design.findings().stream().filter(Finding::isError).count();
 		if (errors > 0) {
-			streams.warn("the design has " + errors + (errors == 1 ? " error" : " errors") + " and is booted as it is; run \"clusterwright validate\" for details");
+			streams.warn("the design has " + errors + (errors == 1 ? " error" : " errors") + " and is booted anyway; run \"clusterwright validate\" for details");
 		}
 		plan.unsimulated().forEach(streams::warn);
 		try (PracticeCluster cluster = start(plan, file, streams)) {

@@ -30,7 +30,7 @@ final class PracticePrinter {
 
 	void started() throws IOException {
 		nodes(cluster.state());
-		section("Did not work at the start", cluster.troubles());
+		section("Problems at startup", cluster.troubles());
 		section("What is real", PracticePlan.SIMULATED);
 		if (!cluster.plan().standIns().isEmpty()) {
 			line("  Stand-ins: " + String.join(", ", cluster.plan().standIns()));

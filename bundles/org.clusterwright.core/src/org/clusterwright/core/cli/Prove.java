@@ -213,7 +213,7 @@ final class Prove implements Verb {
 					comparison = Optional.of(Comparison.of(baseline.get().name(), rows(baseline.get()), proof));
 				}
 			} catch (InterruptedIOException e) {
-				streams.complain("cancelled; the practice clusters are gone, and no report was written");
+				streams.complain("canceled; the practice clusters were removed, and no report was written");
 				streams.err().flush();
 				return FAILED;
 			} finally {
@@ -255,7 +255,7 @@ final class Prove implements Verb {
 				Evidence.save(proof, Path.of(arguments.value("--logs").get()));
 			}
 			proof.obstacle().ifPresent(why -> streams.complain("nothing was proven, because " + why
-					+ subject.otherStack().map(stack -> "; to prove the design on today's stack, add --stack " + stack).orElse("")));
+					+ subject.otherStack().map(stack -> "; to prove the design on a current stack, add --stack " + stack).orElse("")));
 			List<String> open = proof.with(Status.INCONCLUSIVE).stream().map(r -> r.test().number()).toList();
 			if (!open.isEmpty()) {
 				streams.complain("this machine was too busy to decide every test, which says nothing about the design; try again with --jobs 1 --only " + String.join(" ", open));

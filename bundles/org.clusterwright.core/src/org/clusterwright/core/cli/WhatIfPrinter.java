@@ -55,13 +55,13 @@ record WhatIfPrinter(Output out, boolean json) {
 		}
 		Matrix matrix = pairs ? Matrix.pairs(cluster, () -> false) : Matrix.singles(cluster, () -> false);
 		if (matrix.rows().isEmpty()) {
-			out.line("No pair of failures is worse than one of them alone.");
+			out.line("No pair of failures is worse than either failure alone.");
 		} else {
 			table(matrix.rows());
 			out.line("");
 			String example = matrix.rows().getFirst().cases().getFirst().stream().map(p -> ShellWords.quote(p.name())).collect(Collectors.joining(" "));
 			String legend = pairs ? "These pairs are worse than either failure alone."
-					: "A node's name by itself means that it hangs; * is any node. Time is until the cluster has recovered; + means at least.";
+					: "A node name by itself means that the node hangs; * is any node. Time is the time to recover; + means at least.";
 			paragraph("", legend + " For a timeline, name the parts: what-if FILE " + example);
 		}
 		notes("Not in the design:", matrix.gaps());

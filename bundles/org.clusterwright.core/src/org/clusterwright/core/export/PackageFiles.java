@@ -29,7 +29,7 @@ final class PackageFiles {
 	/** The packages in a directory in the order of their names. @throws IOException with a message for the user when one of them is no binary package */
 	static List<Found> in(Path directory, Packaging.Format format) throws IOException {
 		if (!Files.isDirectory(directory)) {
-			throw new IOException(directory + (Files.exists(directory) ? " is not a directory" : ": no such directory") + "; --packages wants the directory of your " + format + " files");
+			throw new IOException(directory + (Files.exists(directory) ? " is not a directory" : ": no such directory") + "; --packages takes the directory that contains your " + format + " files");
 		}
 		List<Path> files;
 		try (Stream<Path> all = Files.list(directory)) {

@@ -32,16 +32,16 @@ public final class FieldHelp {
 			"guests", new Page("Guests", "bare#The first guest", "guest"),
 			"services", new Page("Services", "gfs2#One owner", s -> List.of("service", "vmservice", "failoverdomain", s.programs().services(), "guest")));
 	private static final String WIZARD = "wizard_";
-	/** Fields that are no parameter of the catalogue. */
+	/** Fields that are not parameters in the catalog. */
 	private static final Map<String, String> WORDS = Map.ofEntries(
-			Map.entry("address", "An IPv4 address. Empty takes the derived one, which is shown greyed: the subnet's address plus the node's id."),
-			Map.entry("subnet", "An IPv4 network with its prefix length, like 10.20.0.0/16, without host bits. No two networks may overlap."),
-			Map.entry("mac", "The MAC address of the card, as ip link prints it. Without it nothing keeps the card's name the same at each boot."),
-			Map.entry("outlet", "The number of the PDU's outlet that feeds the node. A wrong number fences another machine: compare with the plug, and test."),
-			Map.entry("size", "The disk's size: the number of sectors that fdisk -lu prints, or a size with its unit. Partitions are planned to the sector."),
-			Map.entry("rate", "How fast a resynchronisation may be: about 30 % of what disk and network were measured to sustain."),
-			Map.entry("gateway", "The router of the network. Only the Internet-Facing Network should have one."),
-			Map.entry("dns", "Name servers, at most three. The cluster's own names are in /etc/hosts."));
+			Map.entry("address", "An IP address. Leave it empty to use the derived one, shown in gray: by default, the subnet address plus the node ID."),
+			Map.entry("subnet", "A subnet in CIDR notation, such as 10.20.0.0/16, without host bits. Subnets must not overlap."),
+			Map.entry("mac", "The NIC's MAC address, as shown by ip link. It keeps the NIC's name stable across reboots."),
+			Map.entry("outlet", "The PDU outlet that powers the node. A wrong number fences another machine, so check the cabling and test it."),
+			Map.entry("size", "The disk size: the sector count shown by fdisk -lu, or a size with a unit. Partitions are calculated to the exact sector."),
+			Map.entry("rate", "The resync rate. Use about 30% of the measured disk or network throughput, whichever is lower."),
+			Map.entry("gateway", "The network's gateway. Only the network that clients use should have one."),
+			Map.entry("dns", "Up to three name servers. The cluster's own names are in /etc/hosts."));
 
 	private FieldHelp() {
 	}
@@ -53,9 +53,9 @@ public final class FieldHelp {
 
 	private static Optional<String> words(Stack stack, String field) {
 		return switch (field) {
-			case "name" -> Optional.of("The name of it. The cluster's has at most " + stack.limits().clusterName()
-					+ " characters, is unique on the network, and is written into every GFS2 file system: choose it before you format.");
-			case "version" -> Optional.of("The version of " + stack.configuration().name() + ". Raise it at each change: nodes take a changed file only when the number has grown.");
+			case "name" -> Optional.of("The element's name. A cluster name has at most " + stack.limits().clusterName()
+					+ " characters and must be unique on the network. It is stored in every GFS2 file system, so choose it before you format.");
+			case "version" -> Optional.of("The version of " + stack.configuration().name() + ". Increase it with every change: nodes only accept a file with a higher version.");
 			default -> Optional.ofNullable(WORDS.get(field));
 		};
 	}

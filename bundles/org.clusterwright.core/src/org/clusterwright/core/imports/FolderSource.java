@@ -54,7 +54,7 @@ final class FolderSource extends SimpleFileVisitor<Path> {
 			} else if (tree.wants(entry)) {
 				read(file, entry);
 			} else if (attributes.isSymbolicLink() && NEEDED.matcher(entry).find() && Files.isDirectory(file)) {
-				tree.skip(entry, "links to folders are not followed; name the folder as a source of its own");
+				tree.skip(entry, "links to folders are not followed; add the folder as a separate source");
 			}
 		} catch (FileSystemException e) {
 			tree.skip(entry, unreadable(e));

@@ -56,7 +56,7 @@ final class LeavingRhcs3 implements Departure {
 	public void explain(EffectiveCluster before, EffectiveCluster after, Notes notes) {
 		notes.add(Kind.GAIN, before.design(), "security updates", "Regular updates for EL6 ended in November 2020.");
 		notes.add(Kind.CHANGE, before.design(), "commands",
-				"'pcs status' replaces clustat, 'pcs resource' clusvcadm, and 'pcs stonith confirm' fence_ack_manual. Update your monitoring and scripts.");
+				"'pcs status' replaces clustat, 'pcs resource' replaces clusvcadm, and 'pcs stonith confirm' replaces fence_ack_manual. Update your monitoring and scripts.");
 		membership(before, after, notes);
 		fencing(before, notes);
 		storage(before, after, notes);
@@ -68,7 +68,7 @@ final class LeavingRhcs3 implements Departure {
 	private static void membership(EffectiveCluster before, EffectiveCluster after, Notes notes) {
 		if (after.quorum().twoNode().value()) {
 			notes.add(Kind.DECISION, before.quorum().twoNode().origin().element(), "cold start with one node",
-					"After a full outage cman fenced the missing node and carried on. Now a lone node waits until someone runs 'pcs quorum unblock'. "
+					"After a full outage, cman fenced the missing node and carried on. Now a lone node waits until someone runs 'pcs quorum unblock'. "
 							+ "If it must start unattended, add a quorum device: 'qdevice { host ... }'.");
 		}
 		EObject network = before.networks().clusterNetwork().<EObject>map(EffectiveNetwork::design).orElse(before.design());
@@ -90,7 +90,7 @@ final class LeavingRhcs3 implements Departure {
 
 	private static void storage(EffectiveCluster before, EffectiveCluster after, Notes notes) {
 		before.replication().design().filter(d -> before.replication().usesFencePeerScript()).ifPresent(d -> notes.add(Kind.CHANGE, d, "DRBD fencing",
-				"obliterate-peer.sh fenced a lost peer at once. DRBD's own handler replaces it, and bars the peer from being primary with a constraint."));
+				"obliterate-peer.sh fenced a lost peer at once. DRBD's own handler replaces it, and adds a constraint that keeps the peer from being promoted."));
 		for (EffectiveVolumeGroup group : before.volumes().groups()) {
 			String topic = "volume-group " + group.name().value();
 			if (group.clustered().value()) {

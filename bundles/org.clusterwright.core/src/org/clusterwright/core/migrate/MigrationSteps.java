@@ -19,7 +19,7 @@ record MigrationSteps(EffectiveCluster before, EffectiveCluster after, Departure
 		String system = after.stack().programs().system();
 		boolean guests = !before.guests().all().isEmpty();
 		return List.of(
-				new MigrationStep("Finish the design", "Keep a copy of the old design and its bundles. Apply the migration, work through the points above, and export new bundles.",
+				new MigrationStep("Finish the design", "Keep a copy of the old design and its bundles. Apply the migration, work through the items above, and export new bundles.",
 						List.of(), UNTOUCHED),
 				new MigrationStep("Rehearse", "Check that " + system + " supports your CPUs, disk controllers and NICs. Build the new cluster on spare machines and restore a backup onto it. "
 						+ "Use an isolated network: it has the same addresses and could fence your production nodes.", List.of(), UNTOUCHED),
@@ -28,7 +28,7 @@ record MigrationSteps(EffectiveCluster before, EffectiveCluster after, Departure
 				new MigrationStep("Copy the data out", "Copy " + (guests ? "the guests' disks and " : "") + "the contents of every cluster file system to storage outside the cluster, "
 						+ "along with each node's /etc. Storage that stopped with its service has to be activated by hand, on one node only. Verify the copies." + (guests ? " Run each command on a node that has the disk." : ""),
 						copies(before, "dd bs=4M conv=fsync if=%1$s of=%2$s"), "Release what you activated, and enable the services again."),
-				new MigrationStep("Set the old disks aside", "Stop the whole cluster as in the old runbook. Label and remove each node's disks, and fit new ones. "
+				new MigrationStep("Set the old disks aside", "Stop the whole cluster as in the old runbook. Label and remove each node's disks, and install new ones. "
 						+ "On a SAN, unmap the old LUNs, present new ones, and update their WWIDs in the design.", List.of(), OLD_DISKS),
 				new MigrationStep("Build the new cluster", "Install " + system + " and follow the new runbook, including the fence tests, until the storage is ready. Do not "
 						+ (guests ? "install the guests or " : "") + "start the services.", List.of(), OLD_DISKS),

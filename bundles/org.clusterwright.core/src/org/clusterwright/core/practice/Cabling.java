@@ -63,7 +63,7 @@ final class Cabling {
 		for (EffectiveNetwork network : networks) {
 			String device = network.device().value();
 			if (!DEVICE.matcher(device).matches()) {
-				throw new PracticeException("the network " + network.name().value() + " is on \"" + device + "\", which cannot be the name of an interface");
+				throw new PracticeException("the network " + network.name().value() + " is on \"" + device + "\", which is not a valid interface name");
 			}
 			// A second network on the same interface needs a port of its own, so that it can be cut alone.
 			String name = ports.containsKey(device) ? "net" + networks.indexOf(network) : device;

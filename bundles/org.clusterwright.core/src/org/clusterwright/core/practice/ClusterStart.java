@@ -91,7 +91,7 @@ final class ClusterStart {
 	private Optional<String> corosyncFailure() throws IOException {
 		for (String node : cluster.plan().nodes()) {
 			if (cluster.state().nodes().get(node) == Power.OFF) {
-				return Optional.of(node + " went off while it booted: " + cluster.console(node));
+				return Optional.of(node + " powered off while booting: " + cluster.console(node));
 			}
 			if (cluster.log(node).contains("Failed to start corosync.service")) {
 				String reason = cluster.log(node).lines().filter(l -> l.matches(".* corosync\\[.*(?i:error|invalid|can't|cannot|exiting).*")).findFirst().orElse("");

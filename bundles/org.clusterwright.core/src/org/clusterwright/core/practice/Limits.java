@@ -28,6 +28,6 @@ record Limits(int memoryMiB, int tasks, int cpuPercent, int diskMiB) {
 		held.add(tasks + " processes");
 		String limited = "Limits for the whole cluster: " + String.join(", ", held) + ". Each node has a disk of " + diskMiB + " MiB, kept in memory.";
 		return open.isEmpty() ? List.of(limited)
-				: List.of(limited, "Not limited: " + String.join(" and ", open) + ", because no cgroup controller is delegated to you. Practice only designs that you trust.");
+				: List.of(limited, "No limit on " + String.join(" and ", open) + ", because no cgroup controller is delegated to you. Practice only designs that you trust.");
 	}
 }

@@ -15,7 +15,7 @@ record NodeImage(Path file) {
 	/** Each of about 320 packages is downloaded, unpacked and set up. */
 	private static final int EXPECTED_STEPS = 3 * 320;
 	private static final Pattern STEP = Pattern.compile("Get:|Unpacking |Setting up ");
-	private static final String BUILDING = "Building the nodes' image, only this once (130 MB from Debian)";
+	private static final String BUILDING = "Building the node image, first start only (130 MB from Debian)";
 
 	static NodeImage ofUser() throws IOException {
 		Optional<Path> given = variable("CLUSTERWRIGHT_PRACTICE_IMAGE");

@@ -32,7 +32,7 @@ public final class PracticePlan {
 	/** What is true of every practice cluster. */
 	public static final List<String> SIMULATED = List.of(
 			"The nodes run Debian 12's systemd, corosync, Pacemaker and fence agents, whatever the design's stack, and start the cluster at every boot.",
-			"BMCs, PDUs and switches are simulated, wired as the design's bmc, psu, nic and via statements say.",
+			"BMCs, PDUs and switches are simulated, wired according to the design's bmc, psu, nic and via statements.",
 			"A bond is simulated: it fails over at once, and is down when none of its NICs reaches a working switch.",
 			"Storage, guests and applications are stand-ins without data. DRBD replicates nothing and never calls its fence-peer handler.");
 
@@ -158,7 +158,7 @@ public final class PracticePlan {
 		for (EffectiveNode node : cluster.nodes()) {
 			for (String name : List.of(node.name().value(), node.uname().value())) {
 				if (!NAME.matcher(name).matches()) {
-					throw new PracticeException("\"" + name + "\" cannot be the name of a host");
+					throw new PracticeException("\"" + name + "\" is not a valid host name");
 				}
 			}
 			if (!seen.add(node.name().value())) {

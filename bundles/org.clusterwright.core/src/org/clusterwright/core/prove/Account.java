@@ -66,7 +66,7 @@ public record Account(String summary, List<String> poweredOff, List<String> fenc
 		places.stream().filter(p -> !p.before().equals(p.after())).forEach(p -> moved.computeIfAbsent(p.after(), k -> new ArrayList<>()).add(p.name()));
 		moved.forEach((nodes, names) -> parts.add(listed(names) + (nodes.isEmpty() ? (names.size() == 1 ? " is" : " are") + " not running" : " moved to " + listed(nodes))));
 		if (parts.isEmpty()) {
-			return !log.of(Testimony.LOST).isEmpty() ? "No node was fenced, and nothing moved" : started ? "Everything runs where it did before" : "Every node stayed in the cluster, and nothing moved";
+			return !log.of(Testimony.LOST).isEmpty() ? "No node was fenced, and nothing moved" : started ? "Everything is running where it was before" : "Every node stayed in the cluster, and nothing moved";
 		}
 		return String.join("; ", parts);
 	}

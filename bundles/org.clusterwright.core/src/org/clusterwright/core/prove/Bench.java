@@ -21,7 +21,7 @@ final class Bench implements AutoCloseable {
 	private static final Duration QUERY = Duration.ofSeconds(30);
 	private static final Duration SETTLE = Duration.ofSeconds(120);
 	private static final long POLL_MILLIS = 1_500;
-	/** Beyond the moment at which the nodes would have lost each other. */
+	/** Beyond the moment at which the nodes would have lost contact with each other. */
 	private static final long MARGIN_MILLIS = 3_000;
 	/** For an order that a BMC has accepted and not yet carried out. */
 	private static final long AFTERMATH_MILLIS = 3_000;

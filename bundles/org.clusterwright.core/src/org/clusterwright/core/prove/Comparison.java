@@ -97,7 +97,7 @@ public record Comparison(String other, List<String> changes) {
 
 	/** The changes, or that there are none. */
 	public List<String> sentences() {
-		return changes.isEmpty() ? List.of("No result has changed, and no time by more than two runs of the same design would differ.")
+		return changes.isEmpty() ? List.of("No result has changed, and all times are within the normal variation between runs.")
 				: changes.stream().map(c -> c.endsWith(".") ? c : c + ".").toList();
 	}
 }

@@ -123,7 +123,7 @@ public final class Judge {
 		boolean delayed = !log.of(Testimony.DELAYED).isEmpty() || subject.mayDelayFencing();
 		String advice = "Add a delay, such as 'delay 15s', to the first fence call of exactly one node";
 		if (off.size() == 2) {
-			add(Kind.RACE, one + " and " + other + " fenced each other, and both lost power" + (delayed ? " in spite of the delay. " : ". ") + advice, !delayed);
+			add(Kind.RACE, one + " and " + other + " fenced each other, and both lost power" + (delayed ? " despite the delay. " : ". ") + advice, !delayed);
 			return true;
 		}
 		if (bothCanFence && !delayed && log.of(Testimony.DEVICE_FAILED).isEmpty()) {
@@ -151,7 +151,7 @@ public final class Judge {
 		nobodyElseIsOff(List.of());
 		List<String> lost = log.of(Testimony.LOST).stream().map(Testimony.Line::node).distinct().sorted().toList();
 		if (!lost.isEmpty()) {
-			add(Kind.NODE_LOST, lost.size() > 1 ? "The cluster fell apart: " + listed(lost) + " lost each other" : lost.getFirst() + " dropped out of the cluster", false);
+			add(Kind.NODE_LOST, lost.size() > 1 ? "The cluster split: " + listed(lost) + " lost contact with each other" : lost.getFirst() + " dropped out of the cluster", false);
 		}
 		lost.stream().filter(n -> isRequested(n) && log.about(Testimony.FENCED, n).isEmpty() && !recording.poweredOff().contains(n))
 				.forEach(n -> add(Kind.NOT_FENCED, n + " was not fenced" + failedDevices(n), false));
@@ -193,9 +193,9 @@ public final class Judge {
 				add(Kind.WRONG_NODE, "The wrong node was fenced: " + cut.by() + " aimed at " + listed(targets(cut.by())) + ", but " + cut.subject() + " powered off " + cut.node(), true);
 			} else if (!isRequested(cut.node()) && !meant.contains(cut.node())) {
 				// Not certain: a starved node may lose its last lines with its power.
-				add(Kind.WRONG_NODE, "The wrong node was fenced: " + cut.subject() + " powered off " + cut.node() + ", which nobody had asked for", false);
+				add(Kind.WRONG_NODE, "The wrong node was fenced: " + cut.subject() + " powered off " + cut.node() + ", which no node had requested", false);
 			} else if (!meant.contains(cut.node())) {
-				add(Kind.NODE_LOST, cut.node() + " was fenced, but should have stayed", false);
+				add(Kind.NODE_LOST, cut.node() + " was fenced, but should have stayed up", false);
 			}
 		}
 	}

@@ -70,7 +70,7 @@ public record Proof(String cluster, long version, String stack, String checksum,
 		Map<Boolean, List<String>> off = timed.stream().filter(r -> !r.isOnTime())
 				.collect(Collectors.partitioningBy(r -> r.recording().orElseThrow().isSlow(), Collectors.mapping(r -> r.test().number(), Collectors.toList())));
 		boolean onTime = !timed.isEmpty() && timed.stream().allMatch(TestResult::isOnTime);
-		return (different.isEmpty() ? with(Status.FAILED).isEmpty() ? "Every outcome was as predicted." : "The prediction foresaw every outcome, including what failed." : "The outcome of " + RunbookCluster.listed(different) + " was not as predicted.")
+		return (different.isEmpty() ? with(Status.FAILED).isEmpty() ? "Every outcome was as predicted." : "Every outcome was as predicted, including the failures." : "The outcome of " + RunbookCluster.listed(different) + " was not as predicted.")
 				+ (onTime ? " Every time was within " + TOLERANCE_PERCENT + "% of the prediction." : "")
 				+ (off.get(false).isEmpty() ? "" : " The time of " + RunbookCluster.listed(off.get(false)) + " was more than " + TOLERANCE_PERCENT + "% off the prediction.")
 				+ (off.get(true).isEmpty() ? "" : " The machine was too busy to measure the time of " + RunbookCluster.listed(off.get(true)) + ".");

@@ -63,11 +63,11 @@ public final class ProofReport {
 		} else if (!proof.with(Status.INCONCLUSIVE).isEmpty()) {
 			out.warn("No result: the machine was too busy to decide " + listed(numbers(proof.with(Status.INCONCLUSIVE))) + ". That says nothing about the design; run them again.");
 		} else if (proof.with(Status.PASSED).isEmpty()) {
-			out.note("None of these tests can be passed on a practice cluster.");
+			out.note("None of these tests can pass on a practice cluster.");
 		} else {
 			out.verdict(true, "The design passed every test " + (isWhole() ? "" : "of this selection ") + "that can be proven without its hardware.");
 		}
-		out.text("The design was booted as a live cluster of " + proof.nodes().size() + (proof.nodes().size() == 1 ? " node" : " nodes") + " and broken as its test plan describes. Results for "
+		out.text("The design was booted as a live cluster of " + proof.nodes().size() + (proof.nodes().size() == 1 ? " node" : " nodes") + " and put through the failures in its test plan. Results for "
 				+ (isWhole() ? "all " : proof.results().size() + " of the ") + proof.planned() + " tests: **" + proof.tally() + "**. " + plain(proof.agreement()));
 	}
 
@@ -79,7 +79,7 @@ public final class ProofReport {
 		out.table(List.of("Test", "What was done", "Basis", "Result", "Measured", "Predicted"), proof.results().stream().map(r -> List.of(
 				plain(r.test().number()), plain(r.test().what() + by(r)), r.basis().kind().label(), status(r),
 				seconds(r.account().times().total()), r.differences().isEmpty() ? seconds(predicted(r, Times::total)) : "**differs**")).toList());
-		out.text("Times run from the fault until the node is fenced and its services run again. Only real tests can pass.");
+		out.text("Times are measured from the fault until the node is fenced and its services are running again. Only real tests can pass.");
 	}
 
 	/** Tests of a node's methods can read alike without it. */
@@ -105,8 +105,8 @@ public final class ProofReport {
 		out.text("Each test ran on a practice cluster: one machine on which every node boots from the files that the design generates. Which node lost power is taken from the simulated "
 				+ "BMCs and PDUs, not from what the cluster believes. The report shows whether the **design** is sound. Only the same tests on site can show that the hardware is cabled as designed.");
 		out.table(List.of("Basis", "Meaning"), List.of(
-				List.of(Basis.Kind.REAL.label(), "The real corosync, Pacemaker and fence agents made every decision that the test is about."),
-				List.of(Basis.Kind.SIMULATED.label(), "The test ran, but a simulation played the part that it is about. It can fail, but it cannot pass."),
+				List.of(Basis.Kind.REAL.label(), "The real corosync, Pacemaker and fence agents made every decision that the test covers."),
+				List.of(Basis.Kind.SIMULATED.label(), "The test ran, but the part under test was simulated. It can fail, but it cannot pass."),
 				List.of(Basis.Kind.NOT_PROVABLE.label(), "The test did not run.")));
 		out.section("What was simulated");
 		out.items(proof.limits().stream().map(RichText::plain).toList());

@@ -79,7 +79,7 @@ public final class HardwareSetup {
 			rules.add("Put each node's ports for " + RunbookCluster.code(bond.name()) + " into " + (bond.isLacp() ? "an **LACP**" : "a **static**") + " port channel of their own.");
 		}
 		if (switches.size() != 1) {
-			rules.add(channels(site).isEmpty() ? "Each switch must be able to fail without the other. That is simplest if you do not stack them; if you do, run the switch tests of the test plan on every member, including the master."
+			rules.add(channels(site).isEmpty() ? "Each switch must be able to fail without affecting the other. That is simplest if you do not stack them; if you do, run the switch tests of the test plan on every member, including the master."
 					: "A port channel across two switches needs MLAG or a stack. Prefer MLAG: a stack can fail or reboot as a whole.");
 		}
 		jumbo.forEach(n -> rules.add("Allow an MTU of at least " + site.cluster().networks().mtu(n).orElseThrow().value() + " on every switch port that carries "

@@ -85,7 +85,7 @@ public final class Overview {
 			return;
 		}
 		out.section("The storage");
-		out.figure(site.cluster().guests().all().isEmpty() ? "From the disks at the top to what uses them." : "From the disks at the top to the guests. Dotted guests normally run on another node.", TextFigure.of(StorageScene.of(site.cluster(), false)));
+		out.figure(site.cluster().guests().all().isEmpty() ? "Disks are at the top, with what uses them below." : "Disks are at the top, and guests at the bottom. Dotted guests normally run on another node.", TextFigure.of(StorageScene.of(site.cluster(), false)));
 	}
 
 	private static void order(RunbookCluster site, DocumentBuilder out, List<String> parts) {

@@ -41,7 +41,7 @@ public final class ServiceData {
 	}
 
 	private void begin() {
-		out.section("Data of the services");
+		out.section("Service data");
 		out.text("The services' file systems are still empty. Populate each one before " + site.manager() + " uses it.");
 	}
 

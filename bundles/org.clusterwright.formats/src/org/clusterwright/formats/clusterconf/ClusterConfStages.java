@@ -47,7 +47,7 @@ public final class ClusterConfStages {
 
 	private static Element cut(Element whole, int stage) {
 		Element root = copyOf(whole);
-		root.set("config_version", new Effective<>(String.valueOf(stage), new Origin.Default(whole.origin().element(), "tutorial, stages of cluster.conf")));
+		root.set("config_version", new Effective<>(String.valueOf(stage), new Origin.Default(whole.origin().element(), "the number of this stage")));
 		for (ClusterConfTree child : whole.children()) {
 			if (child instanceof Element element) {
 				if (has(element.name(), stage)) {

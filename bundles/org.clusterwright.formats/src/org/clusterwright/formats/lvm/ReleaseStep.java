@@ -50,7 +50,7 @@ public final class ReleaseStep implements NativeFormat {
 		}
 		Origin fixed = new Origin.Default(cluster.design(), "Pacemaker starts the storage");
 		StepScript script = new StepScript(node, fixed, List.of("Stops the storage that the earlier steps started, so that Pacemaker can take over.",
-				"Run it on one node after the other, just before loading the whole CIB. Anything in use is refused, not forced."), "");
+				"Run it on one node at a time, just before loading the whole CIB. Anything in use is refused, not forced."), "");
 		script.out().put(fixed, FUNCTIONS);
 		groups.stream().flatMap(g -> g.volumes().stream()).flatMap(v -> v.mount().stream()).map(EffectiveMount::point)
 				.sorted(Comparator.comparing(Effective::value, Comparator.reverseOrder())).forEach(p -> script.line(p.origin(), "unmount " + LvmSteps.word(p)));

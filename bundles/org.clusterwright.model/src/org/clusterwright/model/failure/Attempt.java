@@ -134,10 +134,10 @@ final class Attempt {
 		if (fixed.millis() + random.millis() > 0) {
 			now += fixed.millis();
 			String most = random.millis() > 0 ? ", and may wait up to " + Phrases.seconds(random.millis()) + " more" : "";
-			steps.add(Timeline.step(now, Topic.FENCING, by.name().value() + " has waited before fencing " + victim.name().value() + most, List.of(fixed), run.call().design()));
+			steps.add(Timeline.step(now, Topic.FENCING, by.name().value() + " finishes its delay before fencing " + victim.name().value() + most, List.of(fixed), run.call().design()));
 		}
 		Hazards.lateCall(cluster, run).ifPresent(timeout -> unknowns.add("Fencing " + victim.name().value() + " takes longer than " + timeout.source() + " ("
-				+ Phrases.seconds(timeout.millis()) + ") and may be given up."));
+				+ Phrases.seconds(timeout.millis()) + ") and may time out."));
 	}
 
 	private void carryOut(Action action, FencePath path, Set<Psu> off) {
@@ -168,7 +168,7 @@ final class Attempt {
 	private void giveUp() {
 		String name = victim.name().value();
 		if (failed.isEmpty() && cluster.stack().hasConfiguredFencing(cluster, victim)) {
-			unknowns.add(name + " is fenced by devices in a configure block, which the prediction does not follow.");
+			unknowns.add(name + " is fenced by devices in a configure block, which the prediction does not analyze.");
 			succeeded = Optional.of("configure");
 			hits.put(victim, now + LOGIN);
 			now += LOGIN + POWER_OFF;

@@ -38,7 +38,7 @@ final class Damage {
 		tell(n -> rack.isPowered(n) && rack.disks().isSystemLost(n), nodes -> timeline.add(0, Topic.STORAGE,
 				Phrases.nodes(nodes) + Phrases.verb(nodes, "has", "have") + " no system disk; this counts as a hang, though the cluster may notice only later", nodes.getFirst().design()));
 		tell(n -> rack.isRunning(n) && !wiring.supplies(n).stream().allMatch(rack::feeds), nodes -> timeline.weaken(0, Topic.HARDWARE,
-				Phrases.nodes(nodes) + Phrases.verb(nodes, "runs", "run") + " on one power supply less", nodes.getFirst().design()));
+				Phrases.nodes(nodes) + Phrases.verb(nodes, "loses", "lose") + " one power supply", nodes.getFirst().design()));
 		for (EffectiveNode node : cluster.nodes()) {
 			rack.disks().degraded(node).stream().filter(d -> rack.isRunning(node))
 					.forEach(d -> timeline.weaken(0, Topic.STORAGE, "RAID " + d + " of " + node.name().value() + " runs degraded", node.design()));
@@ -64,7 +64,7 @@ final class Damage {
 					+ Phrases.listed(nodes.stream().flatMap(n -> rack.activeLinks(n, network).stream()).map(Nic::getName)), bond.block(), monitor));
 			tell(hit.and(moves.negate()), nodes -> standby.computeIfAbsent(Phrases.nodes(nodes), k -> new ArrayList<>()).add(bond));
 			if (Hazards.isSlow(cluster, network) && cluster.nodes().stream().anyMatch(hit.and(moves))) {
-				timeline.unknown(bond.name().value() + " takes longer to switch than the token lives, so a node may be fenced meanwhile.");
+				timeline.unknown(bond.name().value() + " takes longer to fail over than the token timeout, so a node may be fenced in the meantime.");
 			}
 		});
 	}

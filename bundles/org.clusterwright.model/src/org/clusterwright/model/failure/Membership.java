@@ -126,7 +126,7 @@ final class Membership {
 			return;
 		}
 		partitions.forEach(p -> timeline.add(now, Topic.QUORUM, votes(p), cluster.design(), failover.forming()));
-		failover.startupFencing().ifPresentOrElse(wait -> fenceTheLost(victim -> wait), () -> writeOff("fencing at start-up is off"));
+		failover.startupFencing().ifPresentOrElse(wait -> fenceTheLost(victim -> wait), () -> writeOff("startup fencing is off"));
 		settle();
 	}
 
@@ -165,7 +165,7 @@ final class Membership {
 			timeline.add(formed, Topic.QUORUM, "No partition has quorum", cluster.design(), wait);
 		}
 		if (partitions.size() > 1 && cluster.quorum().disk().flatMap(d -> Statements.first(d, Heuristic.class)).isPresent()) {
-			timeline.unknown("The heuristics of the quorum device decide which partition goes on.");
+			timeline.unknown("The heuristics of the quorum device decide which partition survives.");
 		}
 		now = Math.max(now, formed);
 	}
@@ -220,7 +220,7 @@ final class Membership {
 	private void writeOff(String because) {
 		for (EffectiveNode lost : acting().stream().flatMap(p -> unclean(p.getFirst()).stream()).distinct().toList()) {
 			writtenOff.put(lost, now);
-			timeline.add(now, Topic.FENCING, lost.name().value() + " is taken to be off, unchecked: " + because, lost.design());
+			timeline.add(now, Topic.FENCING, lost.name().value() + " is assumed to be off without being fenced: " + because, lost.design());
 		}
 	}
 

@@ -51,7 +51,7 @@ final class Mirrors {
 		Mirror first = split.stream().min(Comparator.comparingLong(m -> m.detection().millis())).orElseThrow();
 		long at = Math.max(first.detection().millis(), membership.now());
 		if (!split.stream().allMatch(Mirror::hasOwnHandler)) {
-			timeline.unknown("DRBD has a fence-peer handler of its own; it is assumed to act like " + cluster.replication().fencePeer() + ".");
+			timeline.unknown("DRBD has a custom fence-peer handler; it is assumed to act like " + cluster.replication().fencePeer() + ".");
 		}
 		String prefix = "DRBD " + names(split) + ": the peer is lost; the fence-peer handler ";
 		if (cluster.failover().fencesForDrbd()) {
@@ -60,7 +60,7 @@ final class Mirrors {
 			split.forEach(m -> m.writers().forEach(side -> victims.merge(side, m.estranged(side), (a, b) -> Stream.concat(a.stream(), b.stream()).distinct().toList())));
 			membership.fence(victims, at, false);
 		} else {
-			timeline.add(at, Topic.STORAGE, prefix + "bars it from being Primary", first.resource.design(), first.detection());
+			timeline.add(at, Topic.STORAGE, prefix + "keeps it from being promoted", first.resource.design(), first.detection());
 			split.stream().filter(m -> m.writers().size() > 1 && m.freezes()).findFirst().ifPresent(m -> demote(m, at));
 		}
 	}

@@ -77,7 +77,7 @@ record Outcome(EffectiveCluster cluster, Membership membership, Timeline timelin
 		String assumed = membership.race().isEmpty() ? "" : "if " + membership.race().getFirst().name().value() + " wins, ";
 		told.stream().collect(Collectors.groupingBy(Fate::kind, TreeMap::new, Collectors.toList())).values().forEach(same -> clauses.add(assumed + names(same) + news(same)));
 		if (verdict == Verdict.BLOCKED && told.isEmpty()) {
-			clauses.add("nothing is started or recovered meanwhile");
+			clauses.add("nothing is started or recovered in the meantime");
 		}
 		return clauses.isEmpty() ? "Nothing changes." : Phrases.capital(String.join("; ", clauses)) + ".";
 	}
@@ -114,7 +114,7 @@ record Outcome(EffectiveCluster cluster, Membership membership, Timeline timelin
 			case UNAFFECTED -> first.on().isEmpty() ? Phrases.verb(same, "is", "are") + " not started" : Phrases.verb(same, "stays", "stay") + " on " + where;
 			case STARTED -> Phrases.verb(same, "starts", "start") + " on " + where;
 			case MIGRATED -> Phrases.verb(same, "runs", "run") + " on " + where + " without a restart";
-			case PAUSED -> Phrases.verb(same, "goes", "go") + " on after a pause in I/O";
+			case PAUSED -> Phrases.verb(same, "resumes", "resume") + " after a pause in I/O";
 			case MOVED -> Phrases.verb(same, "restarts", "restart") + " on " + where + (same.stream().anyMatch(f -> f.on().size() > 1) ? " or another node" : "");
 			case UNREACHABLE -> Phrases.verb(same, "is", "are") + " running but unreachable";
 			case DOWN -> Phrases.verb(same, "is", "are") + " down";

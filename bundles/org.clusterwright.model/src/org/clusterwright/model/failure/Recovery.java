@@ -49,7 +49,7 @@ final class Recovery {
 	List<Fate> afterFailure() {
 		workloads.all().forEach(l -> workloads.home(l).ifPresent(busy::add));
 		return withDependencies(workloads.all().stream().map(l -> workloads.home(l).map(home -> rack.isRunning(home) ? running(l, home) : orphaned(l, home))
-				.orElseGet(() -> fate(l, Kind.DOWN, List.of(), 0, "no node may run it and has its disks"))).toList());
+				.orElseGet(() -> fate(l, Kind.DOWN, List.of(), 0, "no node that may run it has its disks"))).toList());
 	}
 
 	List<Fate> afterColdStart() {
@@ -71,7 +71,7 @@ final class Recovery {
 		}
 		List<Optional<Span>> waits = mirrors.of(load).stream().filter(m -> !m.isWhole()).map(m -> failover.peerWait(m.resource)).toList();
 		if (waits.contains(Optional.empty())) {
-			return fate(load, Kind.BLOCKED, List.of(), membership.now(), "DRBD waits for its peer for ever (wfc-timeout 0)");
+			return fate(load, Kind.BLOCKED, List.of(), membership.now(), "DRBD waits for its peer forever (wfc-timeout 0)");
 		}
 		if (!failover.startsByItself(load.service())) {
 			return fate(load, Kind.UNAFFECTED, List.of(), membership.now(), "autostart is off");

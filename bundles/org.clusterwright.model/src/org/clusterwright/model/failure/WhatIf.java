@@ -143,7 +143,7 @@ public final class WhatIf {
 		List<Replica> replicas = cold ? List.of() : mirrors.end(fates);
 		List<EffectiveNode> unfenceable = damage.afterwards(membership.rack(), membership.acting());
 		if ((membership.lostAt().isPresent() || fates.stream().anyMatch(f -> f.kind() == Fate.Kind.UNREACHABLE)) && cluster.failover().isOverridden()) {
-			timeline.unknown("The design has a configure block, which the prediction does not follow.");
+			timeline.unknown("The design has a configure block, which the prediction does not analyze.");
 		}
 		return new Outcome(cluster, membership, timeline, fates, replicas, unfenceable).prediction(List.copyOf(rack.failed()), recovery::spans);
 	}

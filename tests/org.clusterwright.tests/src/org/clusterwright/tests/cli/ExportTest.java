@@ -85,7 +85,7 @@ class ExportTest {
 		assertUsage("--format must be one of tar.gz, dir, rpm", "export", design, "-o", out, "--format", "zip");
 		assertUsage("there is no node x; the nodes are an-node01, an-node02", "export", design, "-o", out, "--node", "x");
 		assertUsage("no such directory: ", "export", design, "-o", out + "/deeper");
-		assertUsage("--packages wants the directory of your RPM files", "export", design, "-o", out, "--packages", top.resolve("none").toString());
+		assertUsage("--packages takes the directory that contains your RPM files", "export", design, "-o", out, "--packages", top.resolve("none").toString());
 		String values = secret("values", "ipmi=a\n").toString();
 		assertUsage("--secrets requires --with-secrets", "export", design, "-o", out, "--secrets", values);
 		assertUsage("--passphrase-file requires --with-secrets", "export", design, "-o", out, "--passphrase-file", values);

@@ -103,7 +103,7 @@ class WhatIfTest {
 	void onlyADelayDecidesARace() {
 		assertEquals(2, fail(TUTORIAL, "an-node01/corosync").race().size());
 		assertEquals(Verdict.RACE, fail(with(NFS, "delay 15s", "delay 2s"), "node1/corosync").verdict());
-		expect("failover: node2 is fenced by bmc; files goes on after a pause in I/O.", fail(NFS, "node1/corosync"));
+		expect("failover: node2 is fenced by bmc; files resumes after a pause in I/O.", fail(NFS, "node1/corosync"));
 		// The protected node cannot reach the other's BMC, so the delay only costs time.
 		expect("failover: node1 is fenced by bmc; files restarts on node2.", fail(NFS, "node1/cluster"));
 		String priority = with(NFS, " delay 15s", "", "votequorum {", "pacemaker { priority-fencing-delay 15s }  resource-defaults { priority 1 }  votequorum {");

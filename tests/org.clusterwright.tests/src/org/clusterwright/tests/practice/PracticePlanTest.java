@@ -93,10 +93,10 @@ class PracticePlanTest {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-			short an01 { | short an01 { uname "a\\nProxyCommand x" | cannot be the name of a host
-			short an01 { | short an01 { uname "-F/etc/shadow"     | cannot be the name of a host
-			bridge vbr0  | bridge a-name-too-long-for-linux       | cannot be the name of an interface
-			bridge vbr0  | bridge lo                              | cannot be the name of an interface
+			short an01 { | short an01 { uname "a\\nProxyCommand x" | is not a valid host name
+			short an01 { | short an01 { uname "-F/etc/shadow"     | is not a valid host name
+			bridge vbr0  | bridge a-name-too-long-for-linux       | is not a valid interface name
+			bridge vbr0  | bridge lo                              | is not a valid interface name
 			short an01 { | short an01 {{                          | syntax errors
 			""")
 	void namesThatWouldReachACommandAreRefused(String from, String to, String reason) {

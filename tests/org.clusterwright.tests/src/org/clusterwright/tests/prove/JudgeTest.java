@@ -35,7 +35,7 @@ class JudgeTest {
 	@Test
 	void aSimulatedTestCanFailButNotPass() throws IOException {
 		assertEquals(Status.NO_FAULT, Recorded.of("no-delay", "N1a").result().status());
-		assertFails(Recorded.of("one-switch", "N1a"), Fault.Kind.NODE_LOST, "The cluster fell apart: an-node01 and an-node02 lost each other");
+		assertFails(Recorded.of("one-switch", "N1a"), Fault.Kind.NODE_LOST, "The cluster split: an-node01 and an-node02 lost contact with each other");
 	}
 
 	@Test

@@ -95,7 +95,7 @@ class RunbookContentsTest {
 		String endless = tutorial().runbook().markdown();
 		assertFalse(endless.contains("pkill -f wait-connect"), endless);
 		String text = of("endless", Designs.tutorial().replaceAll("startup \\{.*", "")).runbook().markdown();
-		assertTrue(text.contains("pkill -f wait-connect") && !text.contains("takes some minutes, because DRBD waits"), text);
+		assertTrue(text.contains("pkill -f wait-connect") && !text.contains("takes a few minutes, because DRBD waits"), text);
 	}
 
 	@Test
@@ -293,10 +293,10 @@ class RunbookContentsTest {
 	/** A database does not start on an empty directory, and a single primary must be one before it is mounted. */
 	@Test
 	void dataOfServicesIsPutInPlaceBeforeTheyStart() {
-		String databases = section(of("", Designs.read("testdata/findings/right/mysql-and-apache.cluster")).runbook().markdown(), "Data of the services");
+		String databases = section(of("", Designs.read("testdata/findings/right/mysql-and-apache.cluster")).runbook().markdown(), "Service data");
 		assertTrue(databases.contains("mount -t ext4 /dev/san/mysql /var/lib/mysql\nmysql_install_db --user=mysql --datadir=/var/lib/mysql\n"), databases);
 		assertTrue(databases.contains("`/etc/my.cnf` and `/etc/httpd/conf/httpd.conf`"), databases);
-		String nfs = section(of("", Designs.read("testdata/findings/right/nfs-by-scripts.cluster")).runbook().markdown(), "Data of the services");
+		String nfs = section(of("", Designs.read("testdata/findings/right/nfs-by-scripts.cluster")).runbook().markdown(), "Service data");
 		assertTrue(nfs.contains("/etc/init.d/drbd start\n") && nfs.contains("sh steps/42-service-file-systems.sh\n")
 				&& nfs.contains("drbdadm primary nfs\nmkdir -p /export\nmount -t ext4 /dev/drbd0 /export\n") && nfs.contains("umount /export\ndrbdadm secondary nfs\n"), nfs);
 	}

@@ -165,7 +165,7 @@ class ClusterStatusTest {
 		assertEquals(List.of("vm1 is off"), said(usual.replace(vm1 + "active=\"true\"", vm1.replace("Started", "Stopped") + "target_role=\"Stopped\" active=\"false\"").replaceFirst("(?s)(id=\"vm1\"[^>]*>)\\s*<node [^>]*/>", "$1")));
 		assertEquals(List.of("vm1 can no longer run on an-node02"),
 				said(usual.replace("</pacemaker-result>", "<node_history><node name=\"an-node02.alteeve.com\"><resource_history id=\"vm1\" migration-threshold=\"3\" fail-count=\"3\"/></node></node_history></pacemaker-result>")));
-		assertEquals(List.of("Fencing is switched off", "The cluster is in maintenance mode"), said(usual.replace("stonith-enabled=\"true\"", "stonith-enabled=\"false\"").replace("maintenance-mode=\"false\"", "maintenance-mode=\"true\"")));
+		assertEquals(List.of("Fencing is disabled", "The cluster is in maintenance mode"), said(usual.replace("stonith-enabled=\"true\"", "stonith-enabled=\"false\"").replace("maintenance-mode=\"false\"", "maintenance-mode=\"true\"")));
 	}
 
 	/** A practice cluster has plain interfaces; these are the words of one whose storage network was cut. */

@@ -103,7 +103,7 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 		out.warn("Load a configuration only while the cluster is healthy" + (site.hasDrbd() ? " and DRBD is in sync" : "")
 				+ ". Resources whose parameters changed are restarted, and those no longer in the design are stopped.");
 		out.run("Then once, on any node:", "pcs cluster reload corosync\nsh steps/" + Procedure.LOAD_CIB + " --replace\npcs status");
-		out.text("`--live` refuses the files for storage that is in use. Add `--keep-going` to install the rest, and install those while the node is out of the cluster. A new cluster name, transport or link address needs a "
+		out.text("`--live` does not replace the files for storage that is in use. Add `--keep-going` to install the rest, and install those while the node is out of the cluster. A new cluster name, transport or link address needs a "
 				+ "restart of the whole cluster; the dry run lists such changes. After any change to fencing, power or network, repeat that part of the test plan.");
 	}
 

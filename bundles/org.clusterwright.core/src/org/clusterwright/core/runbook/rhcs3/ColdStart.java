@@ -108,7 +108,7 @@ final class ColdStart {
 			out.run("The storage service starts DRBD, which now waits for its peer forever, because the design sets no timeout. Once `/proc/drbd` lists the resources, cancel the wait:", "pkill -f wait-connect");
 		}
 		if (!Clusvcadm.late(site).isEmpty()) {
-			out.text((StartOrder.startedByService(site, "drbd") && !waits ? "The storage service takes some minutes, because DRBD waits for its peer once more. " : "") + "Then start the guests as in [[" + Headings.COLD_START + "]].");
+			out.text((StartOrder.startedByService(site, "drbd") && !waits ? "The storage service takes a few minutes, because DRBD waits for its peer again. " : "") + "Then start the guests as in [[" + Headings.COLD_START + "]].");
 		}
 		out.text("Once a missing node is repaired, see [[" + Headings.BACK + "]]." + (drbd ? " DRBD resyncs it automatically." : ""));
 	}

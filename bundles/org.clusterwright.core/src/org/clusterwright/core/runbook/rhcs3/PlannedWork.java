@@ -107,7 +107,7 @@ final class PlannedWork {
 				+ site.cluster().version().value() + " now), export, and unpack the new bundle on " + site.all() + ". In its directory:");
 		out.run(site.onAll(), "sh install.sh --live --dry-run | less\nsh install.sh --live");
 		out.run(site.nodes().size() == 1 ? "Then:" : "Then once, on any node:", "cman_tool version -r\ncman_tool version");
-		out.text("`--live` replaces `cluster.conf` while the cluster runs, but refuses the files for storage that is in use. Add `--keep-going` to install the rest"
+		out.text("`--live` replaces `cluster.conf` while the cluster runs, but not the files for storage that is in use. Add `--keep-going` to install the rest"
 				+ (site.nodes().size() == 1 ? ". " : ", and take the nodes out one by one for those. ")
 				+ "Changes to totem, the transport, `two_node`, or the quorum disk's device, timing or heuristics take effect only after the whole cluster has been restarted; the dry run lists them.");
 		out.text("After any change to fencing, power or network, repeat that part of the test plan.");

@@ -49,7 +49,7 @@ final class ReplicationHover {
 		}
 		resource.volume().usableBytes().ifPresent(b -> facts.add("Usable", HoverCardBuilder.bytes(b), "the smaller disk minus the DRBD metadata"));
 		facts.add("Dual-primary", cluster.replication().isDualPrimary(resource) ? "yes" : "no");
-		resource.volume().disks().stream().findFirst().ifPresent(d -> facts.add("Meta-data", d.metaDisk()));
+		resource.volume().disks().stream().findFirst().ifPresent(d -> facts.add("Metadata", d.metaDisk()));
 		cluster.replication().option(resource, "disk", "fencing").ifPresent(f -> facts.add("Fencing", f));
 		facts.add("Volume groups", cluster.volumes().groups().stream().filter(g -> g.physicalVolumes().stream().anyMatch(p -> p.resource().filter(r -> r == resource.design()).isPresent()))
 				.map(g -> g.name().value()).collect(Collectors.joining(", ")));

@@ -97,7 +97,7 @@ public class ConfigureChecks extends DslChecks {
 
 	private void syntax(ConfigElement element, Pattern name, Pattern forbidden) {
 		if (!element.tag().isEmpty() && !name.matcher(element.tag()).matches()) {
-			invalid(element.origin(), element.tag(), "the file cannot have such a name");
+			invalid(element.origin(), element.tag(), "that name is not allowed in this file");
 		}
 		element.attributes().forEach((key, value) -> {
 			if (isWritten(value.origin()) && (!name.matcher(key).matches() || forbidden.matcher(value.value()).find())) {
@@ -133,9 +133,9 @@ public class ConfigureChecks extends DslChecks {
 			if (element.value("id").isPresent() && !REFERENCES.contains(element.tag()) && !Set.of("node", "acl_target", "acl_group").contains(element.tag())) {
 				ConfigElement other = ids.putIfAbsent(element.id(), element);
 				if (other != null) {
-					invalid(isWritten(element.origin()) ? element.origin() : other.origin(), title(element), "another element has the same id");
+					invalid(isWritten(element.origin()) ? element.origin() : other.origin(), title(element), "another element has the same ID");
 				} else if (!XML_NAME.matcher(element.id()).matches()) {
-					invalid(element.origin(), title(element), "an id starts with a letter and has only letters, digits, '.', '_' and '-'");
+					invalid(element.origin(), title(element), "an ID must start with a letter and contain only letters, digits, '.', '_' and '-'");
 				}
 			}
 		}

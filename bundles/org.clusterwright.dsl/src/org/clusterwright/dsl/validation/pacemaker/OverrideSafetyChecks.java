@@ -175,7 +175,7 @@ public class OverrideSafetyChecks extends DslChecks {
 	private void same(ConfigElement designed, ConfigElement actual, String key) {
 		String expected = designed.value(key).orElse(key.equals("two_node") ? "0" : "");
 		actual.value(key).filter(value -> !value.equals(expected)).ifPresent(value -> unsafe(Stream.of(actual.attributes().get(key)),
-				"the rest of the design does not know that " + key + " is " + value + "; set it there instead"));
+				"the rest of the design is not aware that " + key + " is " + value + "; set it there instead"));
 	}
 
 	/** Reports at the first of the values that the block sets, or else at the block. */

@@ -53,7 +53,7 @@ final class CibDraft {
 			return name;
 		}
 		report(Code.RESOURCE_RENAMED, name.origin(), name.value(), id);
-		return Effective.derived(id, name.origin().element(), "the name as a unique XML id", name.origin());
+		return Effective.derived(id, name.origin().element(), "the name as a unique XML ID", name.origin());
 	}
 
 	Effective<String> id(String name, Origin origin) {

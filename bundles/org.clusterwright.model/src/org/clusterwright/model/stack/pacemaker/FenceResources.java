@@ -105,8 +105,8 @@ final class FenceResources {
 		}
 		for (EffectiveFenceCall call : cluster.fencing().unfence(node)) {
 			if (call.device().filter(d -> instances.get(d).stream().noneMatch(i -> i.targets().containsKey(node))).isPresent()) {
-				cib.report(Code.NO_EQUIVALENT, Origin.derived(call.design(), "unfencing"), "Unfencing with a device that no method of the node calls",
-						"Pacemaker unfences with the device that fences.");
+				cib.report(Code.NO_EQUIVALENT, Origin.derived(call.design(), "unfencing"), "Unfencing with a device that none of the node's methods calls",
+						"Pacemaker uses the same device for fencing and unfencing.");
 			}
 		}
 	}

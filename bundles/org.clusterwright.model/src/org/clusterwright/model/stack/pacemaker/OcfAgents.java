@@ -32,7 +32,7 @@ public final class OcfAgents implements ResourceAgents {
 	private static final Map<String, Map<String, String>> DEFAULTS = Map.of(
 			"debian12 ocf:heartbeat:pgsql", Map.of("pgctl", "/usr/lib/postgresql/15/bin/pg_ctl"),
 			"debian12 ocf:heartbeat:mysql", Map.of("config", "/etc/mysql/my.cnf", "socket", "/run/mysqld/mysqld.sock"));
-	private static final SettingSpec ID = SettingSpec.of("id", ValueType.TEXT, "Its id in the CIB; by default its name and type", "Clusterwright");
+	private static final SettingSpec ID = SettingSpec.of("id", ValueType.TEXT, "Its ID in the CIB; by default its name and type", "Clusterwright");
 	private static final SettingSpec IN_PLACE = SettingSpec.of(INLINE, ValueType.FLAG, "Defined where the service starts it", "Clusterwright").orElse("no");
 
 	private final Map<String, ResourceType> types = new LinkedHashMap<>();

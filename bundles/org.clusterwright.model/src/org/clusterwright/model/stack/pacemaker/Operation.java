@@ -24,6 +24,6 @@ record Operation(String name, Effective<String> interval, Effective<String> time
 	}
 
 	static Effective<String> advised(EObject at, String time) {
-		return Effective.byDefault(time, at, "at least what the agent advises");
+		return Effective.byDefault(time, at, "at least what the agent recommends");
 	}
 }

@@ -37,7 +37,7 @@ record Policy(CibDraft cib, EffectiveService service, boolean racesStorage) {
 		stickiness().ifPresent(s -> meta.put("resource-stickiness", s));
 		Settings.text(at, "priority").ifPresent(p -> {
 			meta.put("priority", p);
-			cib.report(Code.NEAREST_EQUIVALENT, p.origin(), "The highest priority keeps running when not everything can; for a start order, use 'depend'");
+			cib.report(Code.NEAREST_EQUIVALENT, p.origin(), "If not everything can run, the highest priority wins; for a start order, use 'depend'");
 		});
 		recovery(meta);
 		Settings.flag(at, "autostart").filter(a -> !a.value()).ifPresent(off -> {
@@ -123,7 +123,7 @@ record Policy(CibDraft cib, EffectiveService service, boolean racesStorage) {
 		service.parameter("restart-expire-time").ifPresent(time -> {
 			meta.put("failure-timeout", time);
 			restarts.ifPresent(r -> cib.report(Code.NEAREST_EQUIVALENT, time.value().origin(),
-					"This becomes failure-timeout: failures are forgotten all at once, when there has been none for this long"));
+					"This becomes failure-timeout: all failures are forgotten once there have been none for this long"));
 		});
 	}
 

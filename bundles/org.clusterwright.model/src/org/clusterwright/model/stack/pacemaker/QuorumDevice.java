@@ -16,7 +16,7 @@ public record QuorumDevice(Section design, Optional<Effective<String>> host, Eff
 			Effective<String> algorithm = cluster.daemons().value("qdevice", "algorithm").orElseThrow();
 			long votes = algorithm.value().equals("lms") ? Math.max(1, cluster.nodes().size() - 1) : 1;
 			return new QuorumDevice(section, Settings.text(section, "host").map(h -> resolve(cluster, h)), algorithm,
-					Effective.derived(votes, section, "one vote with ffsplit, one less than there are nodes with lms", algorithm.origin()));
+					Effective.derived(votes, section, "one vote with ffsplit, one fewer than there are nodes with lms", algorithm.origin()));
 		});
 	}
 

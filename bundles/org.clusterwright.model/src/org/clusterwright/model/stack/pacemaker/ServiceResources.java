@@ -116,7 +116,7 @@ final class ServiceResources {
 			String id = write(unit, policy);
 			unit.services().forEach(s -> ids.put(s.id(), id));
 			boolean migrates = service.isVm() && GuestResource.canMigrate(cluster, service);
-			needs.forEach(n -> cib.require(id, List.of(migrates ? storage.forMigration(n) : n), Origin.derived(service.design(), "it needs the storage that it lies on")));
+			needs.forEach(n -> cib.require(id, List.of(migrates ? storage.forMigration(n) : n), Origin.derived(service.design(), "it needs its underlying storage")));
 			if (!unit.isClone()) {
 				policies.put(id, policy);
 			}
@@ -151,7 +151,7 @@ final class ServiceResources {
 		for (Effective<String> other : Settings.list(unit.first().design(), "avoid")) {
 			Optional<Unit> found = units.stream().filter(u -> u != unit && !u.isClone() && u.first().id().equals(other.value())).findFirst();
 			if (unit.isClone() || found.isEmpty()) {
-				cib.report(Code.CIB_IMPOSSIBLE, other.origin(), "'avoid' takes another service:NAME or vm:NAME, and neither of the two may be per node");
+				cib.report(Code.CIB_IMPOSSIBLE, other.origin(), "'avoid' takes another service:NAME or vm:NAME, and neither may be per node");
 			} else {
 				cib.colocate(id, new Need(found.get().id().value(), false), "-500", Origin.derived(other.origin().element(), "avoid", other.origin()));
 			}
