@@ -81,7 +81,7 @@ final class RgmanagerAgents implements ResourceAgents {
 			List<String> words = List.of(line.split(" "));
 			String type = words.get(0);
 			Map<String, SettingSpec> parameters = new LinkedHashMap<>();
-			words.stream().skip(2).map(w -> w.replace("!", "")).forEach(a -> parameters.put(key(a), SettingSpec.of(key(a), type(type, a), "attribute " + a, "rgmanager's " + type + ".sh")));
+			words.stream().skip(2).map(w -> w.replace("!", "")).forEach(a -> parameters.put(key(a), SettingSpec.of(key(a), type(type, a), "The agent's parameter " + a, "rgmanager's " + type + ".sh")));
 			ServiceSettings.EVERYWHERE.forEach(s -> parameters.put(s.key(), s));
 			parameters.put(ResourceAgents.INLINE, INLINE);
 			List<String> required = words.stream().skip(2).filter(w -> w.endsWith("!")).map(w -> key(w.replace("!", ""))).toList();
