@@ -140,7 +140,8 @@ public final class ClusterSession implements AutoCloseable {
 
 	/** Whether a snapshot still speaks of the text as it is now. */
 	public boolean isUpToDate(ClusterSnapshot snapshot) {
-		return snapshot.stamp() == stamp();
+		// Results that arrive after closing would be shown on whatever text the editor has by then.
+		return latest != null && snapshot.stamp() == stamp();
 	}
 
 	/**

@@ -9,8 +9,10 @@ import org.clusterwright.core.compare.WrittenPlace;
 import org.clusterwright.ui.Preferences;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.resources.ProjectScope;
+import org.eclipse.core.runtime.ICoreRunnable;
 import org.eclipse.core.runtime.ILog;
 import org.eclipse.core.runtime.IPath;
+import org.eclipse.core.runtime.jobs.Job;
 import org.eclipse.core.runtime.preferences.IEclipsePreferences;
 import org.osgi.service.prefs.BackingStoreException;
 
@@ -111,7 +113,14 @@ public final class LastWritten {
 		for (String key : both ? List.of(FORMAT) : List.of(FORMAT, LATEST)) {
 			settings(to).put(key + name(to), settings(from).get(key + name(from), ""));
 		}
-		flush(to);
+		// An editor hears of a move while the workspace is locked.
+		Job job = Job.createSystem(to.getName(), (ICoreRunnable) monitor -> {
+			if (to.getProject().isAccessible()) {
+				flush(to);
+			}
+		});
+		job.setRule(to.getWorkspace().getRoot());
+		job.schedule();
 	}
 
 	private static String text(IFile design, Path path) {

@@ -35,6 +35,8 @@ public final class DesignBuilder extends IncrementalProjectBuilder {
 	public static final String MARKER = "org.clusterwright.ui.problem";
 	/** The marker's attribute that holds the stable code of the finding. */
 	public static final String CODE = "code";
+	/** A message may quote a name of any length, but a marker holds at most 64 KB. */
+	private static final int LONGEST_MESSAGE = 2_000;
 
 	@Override
 	protected IProject[] build(int kind, Map<String, String> arguments, IProgressMonitor monitor) throws CoreException {
@@ -138,8 +140,14 @@ public final class DesignBuilder extends IncrementalProjectBuilder {
 			case INFO -> IMarker.SEVERITY_INFO;
 		};
 		int offset = finding.place().offset();
-		return Map.of(IMarker.MESSAGE, finding.message(), IMarker.SEVERITY, severity, IMarker.LINE_NUMBER, finding.place().line(), IMarker.CHAR_START, offset, IMarker.CHAR_END,
+		return Map.of(IMarker.MESSAGE, shortened(finding.message()), IMarker.SEVERITY, severity, IMarker.LINE_NUMBER, finding.place().line(), IMarker.CHAR_START, offset, IMarker.CHAR_END,
 				offset + finding.place().length(), CODE, finding.code().id());
+	}
+
+	/** Keeps the end, which says what to do. */
+	private static String shortened(String message) {
+		int half = LONGEST_MESSAGE / 2;
+		return message.length() <= LONGEST_MESSAGE ? message : message.substring(0, half) + "\u2026" + message.substring(message.length() - half);
 	}
 
 	@Override

@@ -78,9 +78,10 @@ final class Clicks {
 			@Override
 			public void run() {
 				List<Shell> fresh = Arrays.stream(display.getShells()).filter(s -> !there.contains(s) && s.isVisible() && !s.getText().isEmpty()).toList();
+				String title = fresh.isEmpty() ? "" : fresh.get(0).getText();
 				try {
 					if (steps[done.size()].test(fresh)) {
-						done.add(fresh.isEmpty() ? "" : fresh.get(0).getText());
+						done.add(title);
 					}
 				} catch (RuntimeException | AssertionError e) {
 					fresh.forEach(Shell::dispose);

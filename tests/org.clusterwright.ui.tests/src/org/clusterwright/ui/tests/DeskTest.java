@@ -26,6 +26,7 @@ import org.clusterwright.ui.start.TourView;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.resources.IMarker;
 import org.eclipse.core.resources.IResource;
+import org.eclipse.core.resources.IncrementalProjectBuilder;
 import org.eclipse.core.runtime.CoreException;
 import org.eclipse.core.runtime.NullProgressMonitor;
 import org.eclipse.swt.SWT;
@@ -38,8 +39,10 @@ import org.eclipse.ui.IWorkbenchCommandConstants;
 import org.eclipse.ui.commands.ICommandService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Getting around: the Designs tree, search, Back, several rows at once, preferences and the tour. */
+@ExtendWith(NoLoggedErrors.class)
 class DeskTest {
 	private static final String TEXT = """
 			cluster one version 1 {
@@ -127,6 +130,16 @@ class DeskTest {
 		assertTrue(Workbench.until(() -> hasMarker(IMarker.SEVERITY_ERROR)));
 		Workbench.closeEditors();
 		assertTrue(Workbench.until(() -> !hasMarker(IMarker.SEVERITY_ERROR)));
+	}
+
+	@Test
+	void aProblemOfAnyLengthIsListed() throws Exception {
+		file = Workbench.design("desk", "a".repeat(70_000));
+		Workbench.inBackground(() -> {
+			file.getProject().build(IncrementalProjectBuilder.FULL_BUILD, null);
+			return null;
+		});
+		assertTrue(hasMarker(IMarker.SEVERITY_ERROR));
 	}
 
 	@Test

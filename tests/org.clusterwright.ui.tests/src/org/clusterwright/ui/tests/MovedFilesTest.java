@@ -18,8 +18,10 @@ import org.eclipse.swt.custom.StyledText;
 import org.eclipse.ui.ide.ResourceUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The file of an open design is renamed, moved or deleted in the explorer: what was typed and not saved stays. */
+@ExtendWith(NoLoggedErrors.class)
 class MovedFilesTest {
 	private static final String TYPED = "// typed and not saved\n";
 

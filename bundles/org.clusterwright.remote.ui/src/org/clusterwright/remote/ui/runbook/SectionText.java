@@ -30,6 +30,8 @@ final class SectionText {
 	private final List<StyleRange> styles = new ArrayList<>();
 	private final List<Integer> paragraphs = new ArrayList<>();
 	private int lines;
+	/** The widget reports the caret halfway through a change, when its lines cannot be measured yet. */
+	private boolean changing;
 
 	/** @param selected called when the selection may have changed */
 	SectionText(Composite parent, Runnable selected) {
@@ -38,8 +40,9 @@ final class SectionText {
 		text.setData("org.clusterwright.id", "runbook.text");
 		text.setMargins(MARGIN, 0, MARGIN, MARGIN);
 		text.addCaretListener(e -> {
-			text.redraw();
-			selected.run();
+			if (!changing) {
+				caretMoved();
+			}
 		});
 		text.addLineBackgroundListener(e -> {
 			int line = text.getLineAtOffset(e.lineOffset);
@@ -47,6 +50,17 @@ final class SectionText {
 				e.lineBackground = commandBackground(line == caretLine());
 			}
 		});
+	}
+
+	private void caretMoved() {
+		text.redraw();
+		selected.run();
+	}
+
+	private void change(Runnable change) {
+		changing = true;
+		change.run();
+		changing = false;
 	}
 
 	StyledText control() {
@@ -69,7 +83,7 @@ final class SectionText {
 		lines = 0;
 		Iterator<RunbookStep> remaining = steps.iterator();
 		blocks.forEach(block -> write(block, remaining));
-		text.setText(content.toString());
+		change(() -> text.setText(content.toString()));
 		text.setStyleRanges(styles.toArray(StyleRange[]::new));
 		paragraphs.forEach(line -> text.setLineVerticalIndent(line, MARGIN));
 		selected.run();
@@ -81,11 +95,12 @@ final class SectionText {
 			boolean advance = line == caretLine() && command.leadsOn();
 			String note = "  # " + NLS.bind(Messages.sent, String.join(", ", command.sentTo()));
 			int end = text.getOffsetAtLine(line) + command.text().length();
-			text.replaceTextRange(end, text.getLine(line).length() - command.text().length(), note);
+			change(() -> text.replaceTextRange(end, text.getLine(line).length() - command.text().length(), note));
 			text.setStyleRange(new StyleRange(end, note.length(), colour(palette().good()), null));
 			if (advance) {
 				text.setSelection(text.getOffsetAtLine(line + 1));
 			}
+			caretMoved();
 		});
 	}
 
