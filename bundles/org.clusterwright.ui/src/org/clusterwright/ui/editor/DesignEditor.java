@@ -287,7 +287,7 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 
 	@Override
 	public void setFocus() {
-		super.setFocus();
+		formPage().ifPresentOrElse(DesignFormPage::setFocus, super::setFocus);
 		file().ifPresent(ActiveDesign::remember);
 	}
 

@@ -66,9 +66,9 @@ public final class HelpText {
 
 	/** The same page with other values: the place in it stays. */
 	void replace(HelpPage next) {
-		int top = text.getTopIndex();
+		int top = text.getTopPixel();
 		show(next);
-		text.setTopIndex(top);
+		text.setTopPixel(top);
 	}
 
 	void reveal(int offset) {

@@ -31,6 +31,7 @@ import org.eclipse.swt.widgets.Listener;
 import org.eclipse.swt.widgets.Text;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeItem;
+import org.eclipse.ui.forms.widgets.ScrolledForm;
 import org.eclipse.ui.handlers.IHandlerService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -183,6 +184,22 @@ class FormPagesTest {
 		event.item = tree.getItem(index);
 		tree.notifyListeners(SWT.Selection, event);
 		Workbench.settle();
+	}
+
+	@Test
+	void aPageStaysWhereItWasScrolled() throws Exception {
+		open(NETWORK);
+		ScrolledForm form = Workbench.find(ScrolledForm.class, "network.form");
+		Text name = Workbench.all(Text.class, form).getFirst();
+		assertTrue(name.setFocus() && Workbench.until(name::isFocusControl), "no focus");
+		Workbench.settle();
+		form.setOrigin(0, 900);
+		editor.setActivePage(OVERVIEW);
+		editor.setActivePage(NETWORK);
+		name.getParent().notifyListeners(SWT.MouseDown, new Event());
+		Workbench.settle();
+		assertEquals(900, form.getOrigin().y);
+		assertTrue(name.isFocusControl());
 	}
 
 	@Test

@@ -324,7 +324,10 @@ public abstract class DesignFormPage extends FormPage {
 	/** Shows the field or table where something was typed, with its element. */
 	public void showField(TypedValues.Spot spot) {
 		select(spot.element());
-		fields.stream().filter(f -> spot.field().equals(f.id()) || spot.field().startsWith(f.id() + "/")).findFirst().ifPresent(f -> f.control().setFocus());
+		fields.stream().filter(f -> spot.field().equals(f.id()) || spot.field().startsWith(f.id() + "/")).findFirst().ifPresent(f -> {
+			f.control().setFocus();
+			FormWidgets.reveal(f.control());
+		});
 	}
 
 	/** The element that is selected in the table that was used last. */
@@ -369,9 +372,7 @@ public abstract class DesignFormPage extends FormPage {
 
 	@Override
 	public void setFocus() {
-		if (focused != null && !focused.control().isDisposed() && focused.control().isEnabled()) {
-			focused.control().setFocus();
-		} else if (filled) {
+		if (filled && !FormWidgets.lastFocus(getManagedForm().getForm()).map(Control::setFocus).orElse(false)) {
 			fields.stream().filter(f -> !(f instanceof FactLine) && f.control().isEnabled()).findFirst().ifPresentOrElse(f -> f.control().setFocus(), problem::setFocus);
 		}
 	}

@@ -1,5 +1,9 @@
 package org.clusterwright.ui.editor.forms;
 
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.ScrolledComposite;
 import org.eclipse.swt.graphics.GC;
@@ -8,6 +12,7 @@ import org.eclipse.swt.graphics.TextLayout;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Display;
+import org.eclipse.swt.widgets.Text;
 import org.eclipse.ui.forms.widgets.FormToolkit;
 
 /**
@@ -15,6 +20,8 @@ import org.eclipse.ui.forms.widgets.FormToolkit;
  * must, so that a button which lies partly out of sight is gone from under the pointer when the mouse button goes up, and the click is lost.
  */
 public final class FormWidgets extends FormToolkit {
+
+	private static final String LAST_FOCUS = "org.clusterwright.lastFocus";
 
 	public FormWidgets(Display display) {
 		super(display);
@@ -28,12 +35,25 @@ public final class FormWidgets extends FormToolkit {
 		}
 	}
 
+	/** The platform's bypasses {@link #adapt(Control, boolean, boolean)}. */
+	@Override
+	public Text createText(Composite parent, String value, int style) {
+		Text text = new Text(parent, getBorderStyle() | style | getOrientation());
+		text.setText(value);
+		adapt(text, true, false);
+		return text;
+	}
+
+	/** Unlike the platform's, does not move the focus, and with it the page, to the first field when the background or a label is clicked. */
+	@Override
+	public void adapt(Composite composite) {
+		composite.setBackground(getColors().getBackground());
+	}
+
 	/** Brings one control into sight. */
 	private static final class Sight {
 		private final Control control;
 		private boolean pressed;
-		/** The focus went with the window; when it comes back the page stays as it was scrolled. */
-		private boolean away;
 
 		Sight(Control control) {
 			this.control = control;
@@ -42,33 +62,45 @@ public final class FormWidgets extends FormToolkit {
 				pressed = false;
 				revealLater();
 			});
-			control.addListener(SWT.FocusIn, e -> revealLater());
-			control.addListener(SWT.FocusOut, e -> {
-				pressed = false;
-				away = e.display.getActiveShell() != control.getShell();
+			control.addListener(SWT.FocusIn, e -> page(control).ifPresent(this::focused));
+			control.addListener(SWT.FocusOut, e -> pressed = false);
+			control.addListener(SWT.KeyDown, e -> {
+				if (e.character != 0 && (e.stateMask & (SWT.MOD1 | SWT.MOD3)) == 0) {
+					revealLater();
+				}
 			});
+		}
+
+		/** When the focus only comes back, from another page, view or window, the page stays as it was scrolled. */
+		private void focused(ScrolledComposite page) {
+			if (page.getData(LAST_FOCUS) != control) {
+				page.setData(LAST_FOCUS, control);
+				revealLater();
+			}
 		}
 
 		/** The focus comes before the mouse event that brings it, and a click does its work behind it. */
 		private void revealLater() {
 			control.getDisplay().asyncExec(() -> {
 				if (!control.isDisposed() && control.isFocusControl() && !pressed) {
-					if (!away) {
-						reveal(control);
-					}
-					away = false;
+					reveal(control);
 				}
 			});
 		}
 	}
 
+	/** The control of a page that had the focus last, if it can still take it. */
+	static Optional<Control> lastFocus(ScrolledComposite page) {
+		return Optional.ofNullable((Control) page.getData(LAST_FOCUS)).filter(c -> !c.isDisposed() && c.isEnabled());
+	}
+
+	private static Optional<ScrolledComposite> page(Control control) {
+		return Stream.iterate(control.getParent(), Objects::nonNull, Control::getParent).filter(ScrolledComposite.class::isInstance).map(ScrolledComposite.class::cast).findFirst();
+	}
+
 	/** Scrolls as little as it must. */
-	private static void reveal(Control control) {
-		Composite around = control.getParent();
-		while (around != null && !(around instanceof ScrolledComposite)) {
-			around = around.getParent();
-		}
-		if (around instanceof ScrolledComposite page) {
+	static void reveal(Control control) {
+		page(control).ifPresent(page -> {
 			Point origin = page.getOrigin();
 			int top = control.getDisplay().map(control, page.getContent(), 0, 0).y;
 			int end = top + control.getSize().y - page.getClientArea().height;
@@ -76,7 +108,7 @@ public final class FormWidgets extends FormToolkit {
 			if (y != origin.y) {
 				page.setOrigin(origin.x, y);
 			}
-		}
+		});
 	}
 
 	/** Paints the hint of an empty table. */
