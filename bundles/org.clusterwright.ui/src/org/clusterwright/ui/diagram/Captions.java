@@ -23,6 +23,11 @@ final class Captions {
 		named = scene.boxes().stream().filter(b -> b.kind() == Kind.NODE || b.isBar()).sorted(Comparator.comparing(Box::isBar)).toList();
 	}
 
+	/** Whether a caption stands in for the label of a box. */
+	static boolean replaces(Box box, double zoom) {
+		return zoom < TOO_SMALL && (box.isBar() || box.kind() == Kind.TITLE && box.element().isPresent());
+	}
+
 	/** Returns the names that it painted. */
 	List<String> paint(GC gc, VisibleArea sight, Rectangle window, Palette palette) {
 		List<Rectangle> taken = new ArrayList<>();

@@ -34,6 +34,8 @@ import org.eclipse.swt.widgets.ScrollBar;
  */
 final class DiagramCanvas extends Canvas {
 	private static final double STEP = 1.2;
+	/** Pixels that a line of an ordinary desktop font takes at most. */
+	private static final double USUAL_LINE = 20;
 	private static final int DRAG = 4;
 	/** Milliseconds between tiles that are painted ahead. */
 	private static final int AHEAD = 10;
@@ -193,14 +195,17 @@ final class DiagramCanvas extends Canvas {
 		go(sight.zoomed(next, getClientArea().width / 2, getClientArea().height / 2));
 	}
 
-	/** As large as all of it fits, and not larger than 100 %. */
+	/** As large as all of it fits, and not larger than 100 %, or correspondingly more with a large desktop font. */
 	void fit() {
 		fitted = true;
 		Rectangle area = getClientArea();
 		if (scene == null || !VisibleArea.isRoom(area)) {
 			redraw();
 		} else {
-			turnTo(VisibleArea.fitting(scene, area));
+			GC gc = new GC(this);
+			double largest = Math.max(1, gc.getFontMetrics().getHeight() / USUAL_LINE);
+			gc.dispose();
+			turnTo(VisibleArea.fitting(scene, area, largest));
 		}
 	}
 

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.diagram.Look;
 import org.clusterwright.core.diagram.Look.Tone;
@@ -59,6 +60,10 @@ final class ScenePainter {
 	/** Below this zoom text is not written, and below this one lines have no bends. */
 	private static final double READABLE = 0.4;
 	private static final double BENDS_SEEN = 0.6;
+	/** Below this zoom a NIC or BMC shows its name only; its tooltip has the address. */
+	private static final double DETAILS_SEEN = 0.65;
+	private static final int LARGEST_LABEL = 20;
+	private static final int LABEL_MARGIN = 3;
 	private static final int SIGN = 14;
 	private static final int PLATE = 26;
 	private static final int PLATE_LETTER = 10;
@@ -105,7 +110,7 @@ final class ScenePainter {
 				case Link link -> link(gc, link, palette, zoom);
 			}
 		});
-		texts(gc, texts);
+		texts(gc, texts, zoom);
 	}
 
 	/** Paints what is selected once more, over a scene that was painted without. */
@@ -121,7 +126,7 @@ final class ScenePainter {
 			}
 			signs(gc, item, palette, zoom, overlay, texts);
 		}
-		texts(gc, texts);
+		texts(gc, texts, zoom);
 	}
 
 	/** Else there is a stroke. */
@@ -129,14 +134,14 @@ final class ScenePainter {
 		return !item.lines().isEmpty() && item.type().size() * zoom >= 11 * READABLE;
 	}
 
-	private void texts(GC gc, List<Text> items) {
+	private void texts(GC gc, List<Text> items, double zoom) {
 		Transform before = new Transform(gc.getDevice());
 		gc.getTransform(before);
 		Transform fine = new Transform(gc.getDevice());
 		gc.getTransform(fine);
 		fine.scale(1f / FINE, 1f / FINE);
 		gc.setTransform(fine);
-		items.forEach(t -> text(gc, (Box) t.item().shape(), t.item(), t.color()));
+		items.stream().filter(t -> !Captions.replaces((Box) t.item().shape(), zoom)).forEach(t -> text(gc, (Box) t.item().shape(), t.item(), t.color(), zoom));
 		gc.setTransform(before);
 		fine.dispose();
 		before.dispose();
@@ -200,25 +205,36 @@ final class ScenePainter {
 		}
 	}
 
-	private void text(GC gc, Box box, PreparedScene.Item item, int color) {
+	private void text(GC gc, Box box, PreparedScene.Item item, int color, double zoom) {
 		ShapeStyle look = item.look();
 		ShapeStyle.Type type = item.type();
-		gc.setFont(font(type));
 		gc.setForeground(color(color));
-		List<String> lines = item.lines();
+		List<String> lines = zoom < DETAILS_SEEN && (box.kind() == Kind.NIC || box.kind() == Kind.BMC) ? item.lines().subList(0, 1) : item.lines();
 		org.eclipse.swt.graphics.Point[] sizes = item.extents(line -> extent(gc, type, line));
+		int size = grown(item, lines.size(), Stream.of(sizes).limit(lines.size()).mapToInt(s -> s.x).max().orElse(0), zoom);
+		gc.setFont(font(new ShapeStyle.Type(size, type.isBold(), type.isLeft())));
 		for (int i = 0; i < lines.size(); i++) {
-			int x = type.isLeft() ? FINE * look.textLeft(box) : FINE * look.x() + (FINE * look.width() - sizes[i].x) / 2;
-			gc.drawText(lines.get(i), x, FINE * look.textMiddle(i, lines.size()) - sizes[i].y / 2, SWT.DRAW_TRANSPARENT);
+			int x = type.isLeft() ? FINE * look.textLeft(box) : FINE * look.x() + (FINE * look.width() - sizes[i].x * size / type.size()) / 2;
+			gc.drawText(lines.get(i), x, FINE * look.textMiddle(i, lines.size()) - sizes[i].y * size / type.size() / 2, SWT.DRAW_TRANSPARENT);
 		}
 	}
 
-	/** In the font of the type, which is set. */
+	/** Zoomed out, a label keeps its size on the screen for as long as its box has room. {@code widest} is its longest line, in fine units. */
+	private static int grown(PreparedScene.Item item, int lines, int widest, double zoom) {
+		int size = item.type().size();
+		int high = item.type().isLeft() || lines > 1 ? ShapeStyle.LINE_HEIGHT - 1 : Math.min(LARGEST_LABEL, item.look().height() * 3 / 4);
+		int wide = size * FINE * (item.look().width() - 2 * LABEL_MARGIN) / Math.max(1, widest);
+		return Math.max(size, Math.min((int) (size / zoom), Math.min(high, wide)));
+	}
+
 	private org.eclipse.swt.graphics.Point extent(GC gc, ShapeStyle.Type type, String line) {
 		if (extents.size() > MANY_TEXTS) {
 			extents.clear();
 		}
-		return extents.computeIfAbsent(new Written(type, line), w -> gc.textExtent(w.line(), SWT.DRAW_TRANSPARENT));
+		return extents.computeIfAbsent(new Written(type, line), w -> {
+			gc.setFont(font(type));
+			return gc.textExtent(w.line(), SWT.DRAW_TRANSPARENT);
+		});
 	}
 
 	private void badge(GC gc, Point at, Palette palette) {

@@ -19,9 +19,9 @@ record VisibleArea(double zoom, double left, double top) {
 		return new VisibleArea(Math.clamp(viewport.zoom(), LEAST, MOST), viewport.left(), viewport.top());
 	}
 
-	/** As large as all of it fits, but not larger than 100 %. */
-	static VisibleArea fitting(Scene scene, Rectangle window) {
-		double zoom = Math.clamp(Math.min((window.width - 2.0 * MARGIN) / Math.max(1, scene.width()), (window.height - 2.0 * MARGIN) / Math.max(1, scene.height())), LEAST, 1);
+	/** As large as all of it fits, up to a zoom of {@code largest}. */
+	static VisibleArea fitting(Scene scene, Rectangle window, double largest) {
+		double zoom = Math.clamp(Math.min((window.width - 2.0 * MARGIN) / Math.max(1, scene.width()), (window.height - 2.0 * MARGIN) / Math.max(1, scene.height())), LEAST, largest);
 		return new VisibleArea(zoom, -MARGIN / zoom, -MARGIN / zoom).near(scene, window);
 	}
 
