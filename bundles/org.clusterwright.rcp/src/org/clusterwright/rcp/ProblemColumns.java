@@ -2,11 +2,17 @@ package org.clusterwright.rcp;
 
 import java.util.Map;
 import java.util.Optional;
+import org.clusterwright.ui.CellText;
 import org.eclipse.jface.layout.PixelConverter;
+import org.eclipse.jface.viewers.CellLabelProvider;
 import org.eclipse.jface.viewers.TreeViewer;
+import org.eclipse.jface.viewers.TreeViewerColumn;
+import org.eclipse.jface.viewers.ViewerCell;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeColumn;
+import org.eclipse.swt.widgets.TreeItem;
 import org.eclipse.ui.IPageLayout;
 import org.eclipse.ui.IPartListener2;
 import org.eclipse.ui.IViewPart;
@@ -14,9 +20,13 @@ import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.IWorkbenchPartReference;
 import org.eclipse.ui.IWorkbenchWindow;
 
-/** Gives the messages in the Problems view all the room there is: the view is small, and its columns need no titles. */
+/** Gives the messages in the Problems view all the room there is, and wraps them: the view is small, and its columns need no titles. */
 final class ProblemColumns implements IPartListener2 {
 	private static final String FOLLOWED = "org.clusterwright.fitted";
+	/** Wrapping waits until a sash has stopped moving. */
+	private static final int RESIZE_MILLIS = 60;
+	/** For the icon, and the indent of a row in a group. */
+	private static final int INDENT = 72;
 	private static final Map<String, Integer> COLUMN_CHARACTERS = Map.of("Resource", 0, "Location", 11, "Path", 0, "Type", 0);
 
 	private ProblemColumns() {
@@ -43,12 +53,14 @@ final class ProblemColumns implements IPartListener2 {
 		Tree tree = viewer.getTree();
 		tree.setData(FOLLOWED, true);
 		tree.setHeaderVisible(false);
-		tree.addListener(SWT.Resize, e -> tree.getDisplay().asyncExec(() -> widenMessage(tree)));
-		tree.getDisplay().asyncExec(() -> widenMessage(tree));
+		Runnable fit = () -> widenMessage(viewer);
+		tree.addListener(SWT.Resize, e -> tree.getDisplay().timerExec(RESIZE_MILLIS, fit));
+		tree.getDisplay().asyncExec(fit);
 	}
 
 	/** The platform cuts the message short to make room for the file, its path and the marker type; the view lists one design only. */
-	private static void widenMessage(Tree tree) {
+	private static void widenMessage(TreeViewer viewer) {
+		Tree tree = viewer.getTree();
 		if (tree.isDisposed() || tree.getColumnCount() == 0 || tree.getClientArea().width == 0) {
 			return;
 		}
@@ -60,5 +72,37 @@ final class ProblemColumns implements IPartListener2 {
 			rest -= column.getWidth();
 		}
 		tree.getColumn(0).setWidth(Math.max(rest, tree.getClientArea().width * 2 / 3));
+		if (!(viewer.getLabelProvider(0) instanceof Wrapping)) {
+			Wrapping wrapping = new Wrapping(viewer.getLabelProvider(0), tree.getColumn(0));
+			new TreeViewerColumn(viewer, tree.getColumn(0)).setLabelProvider(wrapping);
+		}
+		relabel(viewer, tree.getItems());
+	}
+
+	private static void relabel(TreeViewer viewer, TreeItem[] items) {
+		for (TreeItem item : items) {
+			if (item.getData() != null) {
+				viewer.update(item.getData(), null);
+				relabel(viewer, item.getItems());
+			}
+		}
+	}
+
+	private static final class Wrapping extends CellLabelProvider {
+		private final CellLabelProvider platform;
+		private final TreeColumn column;
+
+		Wrapping(CellLabelProvider platform, TreeColumn column) {
+			this.platform = platform;
+			this.column = column;
+		}
+
+		@Override
+		public void update(ViewerCell cell) {
+			platform.update(cell);
+			GC gc = new GC(column.getParent());
+			cell.setText(CellText.wrapped(gc, cell.getText(), column.getWidth() - INDENT));
+			gc.dispose();
+		}
 	}
 }

@@ -9,6 +9,7 @@ import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.prove.Prover;
 import org.clusterwright.core.prove.Subject;
 import org.clusterwright.core.prove.TestResult;
+import org.clusterwright.ui.CellText;
 import org.clusterwright.ui.DecisionDialog;
 import org.eclipse.core.runtime.jobs.IJobChangeListener;
 import org.eclipse.jface.dialogs.Dialog;
@@ -17,6 +18,7 @@ import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.program.Program;
 import org.eclipse.swt.widgets.Button;
@@ -38,7 +40,10 @@ final class ProveDialog extends Dialog implements Prover.Listener {
 	private static final int START = IDialogConstants.CLIENT_ID;
 	private static final int OPEN = START + 1;
 	private static final int ALL = START + 2;
+	private static final int WHAT = 1;
 	private static final int RESULT = 3;
+	/** In a cell: its margins and an icon. */
+	private static final int PADDING = 32;
 
 	private final Path report;
 	private final Display display;
@@ -90,6 +95,7 @@ final class ProveDialog extends Dialog implements Prover.Listener {
 		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(table);
 		Stream.of(Messages.column_test, Messages.column_what, Messages.column_basis, Messages.column_result).forEach(title -> new TableColumn(table, SWT.NONE).setText(title));
 		table.addListener(SWT.Selection, e -> selected((TableItem) e.item, e.detail == SWT.CHECK));
+		table.addListener(SWT.Resize, e -> fit());
 		detail = new Text(area, SWT.MULTI | SWT.WRAP | SWT.READ_ONLY | SWT.V_SCROLL | SWT.BORDER);
 		row.copy().hint(1, convertHeightInCharsToPixels(3)).applyTo(detail);
 		bar = new ProgressBar(area, SWT.SMOOTH);
@@ -119,15 +125,35 @@ final class ProveDialog extends Dialog implements Prover.Listener {
 			show(item, result);
 		}
 		Stream.of(table.getColumns()).forEach(TableColumn::pack);
+		fit();
 		table.select(0);
 		selected(table.getItem(0), false);
 		label(subject.otherStack().map(stack -> NLS.bind(Messages.otherStack, stack)).orElse(Messages.start));
+	}
+
+	/** The two columns of sentences share what the others leave. */
+	private void fit() {
+		int room = table.getClientArea().width - table.getColumn(0).getWidth() - table.getColumn(WHAT + 1).getWidth();
+		if (room > 0) {
+			table.getColumn(WHAT).setWidth(room / 3);
+			table.getColumn(RESULT).setWidth(room - room / 3);
+			Stream.of(table.getItems()).forEach(this::wrap);
+		}
+	}
+
+	private void wrap(TableItem item) {
+		GC gc = new GC(table);
+		for (int column : new int[] {WHAT, RESULT}) {
+			item.setText(column, CellText.wrapped(gc, item.getText(column).replace('\n', ' '), table.getColumn(column).getWidth() - PADDING));
+		}
+		gc.dispose();
 	}
 
 	private void show(TableItem item, TestResult result) {
 		String text = result.recording().isPresent() ? result.headline() : result.forecast().map(f -> NLS.bind(Messages.predicted, f.headline())).orElse("");
 		item.setData(result);
 		item.setText(new String[] {result.test().number(), result.test().what(), result.basis().kind().label(), VisibleText.of(text)});
+		wrap(item);
 		item.setImage(RESULT, result.status() == TestResult.Status.FAILED ? PlatformUI.getWorkbench().getSharedImages().getImage(ISharedImages.IMG_OBJS_ERROR_TSK) : null);
 		if (item.getParent().getSelectionIndex() == table.indexOf(item)) {
 			selected(item, false);

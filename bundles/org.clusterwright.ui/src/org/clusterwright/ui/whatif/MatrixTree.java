@@ -12,6 +12,7 @@ import org.clusterwright.core.whatif.Forecast;
 import org.clusterwright.core.whatif.Matrix;
 import org.clusterwright.model.failure.Part;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.ui.CellText;
 import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.Messages;
 import org.eclipse.jface.viewers.ColumnLabelProvider;
@@ -47,7 +48,13 @@ final class MatrixTree {
 		}
 	}
 
+	/** For the expander and the icon. */
+	private static final int INDENT = 44;
+	private static final int RESIZE_MILLIS = 60;
+
 	private final TreeViewer viewer;
+	private final Runnable rewrap = this::rewrap;
+	private int namesWidth;
 	private List<Item> items = List.of();
 	private boolean updating;
 
@@ -59,7 +66,7 @@ final class MatrixTree {
 		viewer.setUseHashlookup(true);
 		viewer.setContentProvider(new Content());
 		ColumnViewerToolTipSupport.enableFor(viewer);
-		column(Messages.whatIf_failure, SWT.LEFT, Item::label, item -> Optional.of(Forecast.severity(item.row().cells().verdict())).filter(s -> s != Severity.INFO).map(Icons::of).orElse(null));
+		column(Messages.whatIf_failure, SWT.LEFT, this::wrappedLabel, item -> Optional.of(Forecast.severity(item.row().cells().verdict())).filter(s -> s != Severity.INFO).map(Icons::of).orElse(null));
 		for (int i = 0; i < Cells.TITLES.size(); i++) {
 			int index = i;
 			column(Cells.TITLES.get(i), i == Cells.TITLES.size() - 1 ? SWT.RIGHT : SWT.LEFT, item -> item.row().cells().texts().get(index), item -> null);
@@ -122,7 +129,25 @@ final class MatrixTree {
 			left -= width + 2 * letter;
 		}
 		gc.dispose();
-		tree.getColumn(0).setWidth(Math.max(16 * letter, left - letter));
+		int names = Math.max(16 * letter, left - letter);
+		if (names != namesWidth) {
+			namesWidth = names;
+			tree.getColumn(0).setWidth(names);
+			tree.getDisplay().timerExec(RESIZE_MILLIS, rewrap);
+		}
+	}
+
+	private void rewrap() {
+		if (!control().isDisposed()) {
+			quietly(viewer::refresh);
+		}
+	}
+
+	private String wrappedLabel(Item item) {
+		GC gc = new GC(control());
+		String label = CellText.wrapped(gc, item.label(), namesWidth - INDENT);
+		gc.dispose();
+		return label;
 	}
 
 	private void column(String title, int style, Function<Item, String> text, Function<Item, Image> image) {

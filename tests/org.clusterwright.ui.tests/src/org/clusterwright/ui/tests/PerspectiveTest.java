@@ -50,12 +50,13 @@ class PerspectiveTest {
 	}
 
 	@Test
-	void problemsAreNotHiddenInGroups() throws Exception {
+	void problemsAreNeitherHiddenInGroupsNorCut() throws Exception {
 		Workbench.open(Workbench.tutorial("groups"));
 		IViewPart problems = Workbench.page().showView(IPageLayout.ID_PROBLEM_VIEW);
 		Tree tree = (Tree) ((Viewer) problems.getSite().getSelectionProvider()).getControl();
 		assertTrue(Workbench.until(() -> tree.getItemCount() > 1 && !tree.getItem(0).getText().isBlank()), "empty");
 		assertTrue(Arrays.stream(tree.getItems()).allMatch(i -> i.getItemCount() == 0), "grouped");
+		assertTrue(Workbench.until(() -> Arrays.stream(tree.getItems()).anyMatch(i -> i.getText().contains("\n"))), "not wrapped");
 	}
 
 	@Test

@@ -10,6 +10,7 @@ import org.clusterwright.core.status.StatusTable;
 import org.clusterwright.core.status.StatusTable.Cell;
 import org.clusterwright.core.status.StatusTable.Row;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.ui.CellText;
 import org.clusterwright.ui.Icons;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.graphics.GC;
@@ -100,14 +101,10 @@ final class NodeColumns {
 		}
 	}
 
-	/** GTK shows line breaks in cells, but does not wrap by itself. */
 	private void wrap(int column, int width, Function<Row, String> texts) {
 		GC gc = new GC(table);
 		for (int i = 0; i < shown.rows().size(); i++) {
-			String wrapped = Stream.of(texts.apply(shown.rows().get(i)).split(" ")).reduce((text, word) -> {
-				String lastLine = text.substring(text.lastIndexOf('\n') + 1);
-				return text + (gc.textExtent(lastLine + " " + word).x > width ? "\n" : " ") + word;
-			}).orElse("");
+			String wrapped = CellText.wrapped(gc, texts.apply(shown.rows().get(i)), width);
 			if (!table.getItem(i).getText(column).equals(wrapped)) {
 				table.getItem(i).setText(column, wrapped);
 			}

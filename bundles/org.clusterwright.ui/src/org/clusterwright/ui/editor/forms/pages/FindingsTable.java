@@ -2,21 +2,25 @@ package org.clusterwright.ui.editor.forms.pages;
 
 import java.util.List;
 import org.clusterwright.model.findings.Finding;
+import org.clusterwright.ui.CellText;
 import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.editor.forms.FormSection;
 import org.clusterwright.ui.editor.forms.FormState;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.TableColumn;
-import org.eclipse.swt.widgets.TableItem;
 
 /** What is wrong with the whole design, worst first. Enter or a double click goes to the place. */
 final class FindingsTable {
 	private static final int LINES = 6;
+	/** The summary counts them all. */
+	private static final int MOST = 100;
+	private static final int ICON = 36;
 
 	private final FormSection section;
 	private final Label summary;
@@ -27,7 +31,7 @@ final class FindingsTable {
 		this.section = section;
 		summary = section.note("");
 		summary.setData("org.clusterwright.id", section.page().key() + ".findingsSummary");
-		table = section.toolkit().createTable(section.grid(), SWT.SINGLE | SWT.FULL_SELECTION | SWT.VIRTUAL | SWT.V_SCROLL | SWT.BORDER);
+		table = section.toolkit().createTable(section.grid(), SWT.SINGLE | SWT.FULL_SELECTION | SWT.V_SCROLL | SWT.BORDER);
 		table.setData("org.clusterwright.id", section.page().key() + ".findings");
 		table.setToolTipText(FormMessages.overview_findingsTip);
 		FormSection.wide(table);
@@ -35,19 +39,27 @@ final class FindingsTable {
 		data.heightHint = LINES * table.getItemHeight();
 		data.widthHint = FormSection.characters(table, 40);
 		TableColumn column = new TableColumn(table, SWT.NONE);
-		table.addListener(SWT.Resize, e -> column.setWidth(table.getClientArea().width));
-		table.addListener(SWT.SetData, e -> fill((TableItem) e.item, shown.get(e.index)));
+		table.addListener(SWT.Resize, e -> {
+			column.setWidth(table.getClientArea().width);
+			fill();
+		});
 		table.addListener(SWT.DefaultSelection, e -> section.page().reveal(shown.get(table.getSelectionIndex()).place()));
 	}
 
-	private static void fill(TableItem item, Finding finding) {
-		item.setImage(Icons.of(finding.severity()));
-		item.setText(NLS.bind(FormMessages.overview_findingLine, finding.place().line(), finding.message()));
+	private void fill() {
+		GC gc = new GC(table);
+		for (int i = 0; i < table.getItemCount(); i++) {
+			Finding finding = shown.get(i);
+			String line = NLS.bind(FormMessages.overview_findingLine, finding.place().line(), finding.message());
+			table.getItem(i).setImage(Icons.of(finding.severity()));
+			table.getItem(i).setText(CellText.wrapped(gc, line, table.getClientArea().width - ICON));
+		}
+		gc.dispose();
 	}
 
 	void show(FormState state) {
 		List<Finding> next = state.findings().all().stream().sorted((a, b) -> a.severity().compareTo(b.severity())).toList();
-		if (next.equals(shown) && table.getItemCount() == next.size() && !summary.getText().isEmpty()) {
+		if (next.equals(shown) && !summary.getText().isEmpty()) {
 			return;
 		}
 		shown = next;
@@ -60,8 +72,8 @@ final class FindingsTable {
 		});
 		int selected = table.getSelectionIndex();
 		int top = table.getTopIndex();
-		table.setItemCount(next.size());
-		table.clearAll();
+		table.setItemCount(Math.min(MOST, next.size()));
+		fill();
 		if (selected >= 0 && selected < next.size()) {
 			table.select(selected);
 		}
