@@ -58,6 +58,15 @@
     <key sequence="M1+\" commandId="org.clusterwright.rcp.sideBySide" schemeId="org.clusterwright.rcp.keys"/>
     <key sequence="M1+Q" commandId="org.eclipse.ui.file.exit" schemeId="org.clusterwright.rcp.keys"/>
     <key sequence="F8" commandId="org.clusterwright.ui.nextTourStep" schemeId="org.clusterwright.rcp.keys"/>
+    <key sequence="M1+M3+1" commandId="org.eclipse.ui.perspectives.showPerspective" schemeId="org.clusterwright.rcp.keys">
+      <parameter id="org.eclipse.ui.perspectives.showPerspective.perspectiveId" value="org.clusterwright.rcp.cluster"/>
+    </key>
+    <key sequence="M1+M3+2" commandId="org.eclipse.ui.perspectives.showPerspective" schemeId="org.clusterwright.rcp.keys">
+      <parameter id="org.eclipse.ui.perspectives.showPerspective.perspectiveId" value="org.clusterwright.rcp.whatIf"/>
+    </key>
+    <key sequence="M1+M3+3" commandId="org.eclipse.ui.perspectives.showPerspective" schemeId="org.clusterwright.rcp.keys">
+      <parameter id="org.eclipse.ui.perspectives.showPerspective.perspectiveId" value="org.clusterwright.rcp.operate"/>
+    </key>
     <key sequence="M2+M3+D" commandId="org.eclipse.ui.views.showView" schemeId="org.clusterwright.rcp.keys">
       <parameter id="org.eclipse.ui.views.showView.viewId" value="org.clusterwright.ui.designs"/>
     </key>

@@ -9,6 +9,7 @@ import org.eclipse.jface.action.MenuManager;
 import org.eclipse.jface.action.Separator;
 import org.eclipse.jface.action.ToolBarContributionItem;
 import org.eclipse.jface.action.ToolBarManager;
+import org.eclipse.ui.IPerspectiveDescriptor;
 import org.eclipse.ui.IWorkbenchActionConstants;
 import org.eclipse.ui.IWorkbenchCommandConstants;
 import org.eclipse.ui.IWorkbenchWindow;
@@ -114,15 +115,27 @@ final class Menus extends ActionBarAdvisor {
 
 	private MenuManager window() {
 		MenuManager menu = new MenuManager(Messages.menu_window, IWorkbenchActionConstants.M_WINDOW);
+		for (IPerspectiveDescriptor perspective : window.getWorkbench().getPerspectiveRegistry().getPerspectives()) {
+			menu.add(show(perspective));
+		}
+		menu.add(new Separator());
 		MenuManager views = new MenuManager(Messages.menu_showView, "showView");
 		views.add(ContributionItemFactory.VIEWS_SHORTLIST.create(window));
 		menu.add(views);
 		menu.add(command("org.clusterwright.rcp.sideBySide", "S"));
+		menu.add(command(IWorkbenchCommandConstants.WINDOW_MAXIMIZE_ACTIVE_VIEW_OR_EDITOR, "M"));
 		add(menu, ActionFactory.RESET_PERSPECTIVE);
 		menu.add(new Separator(IWorkbenchActionConstants.MB_ADDITIONS));
 		menu.add(new Separator());
 		menu.add(command(IWorkbenchCommandConstants.WINDOW_PREFERENCES, "P"));
 		return menu;
+	}
+
+	private CommandContributionItem show(IPerspectiveDescriptor perspective) {
+		CommandContributionItemParameter item = new CommandContributionItemParameter(window, null, IWorkbenchCommandConstants.PERSPECTIVES_SHOW_PERSPECTIVE, CommandContributionItem.STYLE_PUSH);
+		item.parameters = Map.of(IWorkbenchCommandConstants.PERSPECTIVES_SHOW_PERSPECTIVE_PARM_ID, perspective.getId());
+		item.label = perspective.getLabel();
+		return new CommandContributionItem(item);
 	}
 
 	private MenuManager help() {

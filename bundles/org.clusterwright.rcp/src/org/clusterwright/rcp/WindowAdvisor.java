@@ -76,6 +76,7 @@ class WindowAdvisor extends WorkbenchWindowAdvisor {
 		}
 		FileDrop.into(window).listenOn(window.getShell());
 		ProblemColumns.keep(window);
+		ViewToolBars.keepInPlace(window.getShell());
 		window.getShell().getDisplay().asyncExec(() -> IdeFeatures.disableCommands(window));
 	}
 
