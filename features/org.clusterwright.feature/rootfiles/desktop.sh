@@ -6,6 +6,8 @@ desktop_flags="-XX:+UseSerialGC -Xms512m -Xmx1g -Xmn32m -XX:MetaspaceSize=256m -
 # The optimizing compiler takes over a third of a start's processor time unless it is kept to code that stays hot. JDK 21 has no AOTReplayTraining.
 desktop_flags="$desktop_flags -XX:Tier4InvocationThreshold=60000 -XX:Tier4CompileThreshold=120000 -XX:Tier4BackEdgeThreshold=200000"
 desktop_flags="$desktop_flags -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
+# Huge pages save a tenth of a start. Mapping the cache in place and reflecting without generated code save a little more.
+desktop_flags="$desktop_flags -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:ArchiveRelocationMode=0 -Djdk.reflect.useNativeAccessorOnly=true"
 
 # run_desktop COMMAND... runs the desktop, and again whenever it ends with 23, which is how it asks to be restarted. Signals reach it.
 run_desktop() {
