@@ -76,6 +76,11 @@ public interface Failover {
 	/** How long an agent takes to give up on a device that does not answer. */
 	Span unanswered(EffectiveFenceCall call);
 
+	/** How much longer that takes at worst, if the cluster's periodic check of the device is hanging just then. */
+	default Span checkInTheWay(EffectiveFenceCall call) {
+		return Span.NONE;
+	}
+
 	/** How long the cluster waits for a call, its delay included; absent if it waits for ever. */
 	Optional<Span> fenceTimeout(EffectiveFenceCall call);
 

@@ -111,7 +111,9 @@ final class Attempt {
 				Span lost = failover.unanswered(run.call());
 				now += lost.millis();
 				spent.add(lost);
-				steps.add(Timeline.step(now, Topic.FENCING, by.name().value() + " fails to fence " + victim.name().value() + " by " + name + ": " + path.obstacle(rack, by), spent, method.design()));
+				long check = failover.checkInTheWay(run.call()).millis();
+				String later = check > 0 ? "; up to " + Phrases.seconds(check) + " later if the device is being monitored just then" : "";
+				steps.add(Timeline.step(now, Topic.FENCING, by.name().value() + " fails to fence " + victim.name().value() + " by " + name + ": " + path.obstacle(rack, by) + later, spent, method.design()));
 				failed.add(name);
 				return;
 			}

@@ -25,7 +25,7 @@ import org.clusterwright.model.values.Counts;
 public final class WhatIf {
 	/** Setting up and handing over a live migration, apart from the memory. */
 	private static final Span HANDOVER = Span.typical(2_000, "handover of a guest, typically");
-	private static final Span EMPTY_HANDOVER = Span.typical(500, "handover of a stand-in, typically");
+	private static final Span EMPTY_HANDOVER = Span.typical(100, "handover of a stand-in, typically");
 	private static final long USUAL_MEGABITS = 1_000;
 
 	private final EffectiveCluster cluster;

@@ -36,6 +36,7 @@ record PacemakerFailover(EffectiveCluster cluster) implements Failover {
 	private static final long LANPLUS_BACKOFF = 13_000;
 	/** pcmk_reboot_retries: the fencer runs a failed agent twice. */
 	private static final int ATTEMPTS = 2;
+	private static final Span DEVICE_MONITOR = Span.typical(20_000, "monitor timeout of the device");
 	private static final Span START = Span.typical(1_500, "start of a service, typically");
 	/** Half of the ethmonitor clone's interval, and its four more tries, 10 s apart. Measured: 46 s. */
 	private static final Span LINK_CHECK = Span.typical(45_000, "monitor of the link");
@@ -165,6 +166,12 @@ record PacemakerFailover(EffectiveCluster cluster) implements Failover {
 		Span once = call.isForBmc() ? deadBmc(call) : login;
 		Span agent = once.lasting(ATTEMPTS * once.millis(), ATTEMPTS + " x " + once.source());
 		return fenceTimeout(call).filter(t -> t.millis() < agent.millis()).orElse(agent);
+	}
+
+	/** The fencer runs one action per device at a time. */
+	@Override
+	public Span checkInTheWay(EffectiveFenceCall call) {
+		return call.isForBmc() ? DEVICE_MONITOR : Span.NONE;
 	}
 
 	private static Span deadBmc(EffectiveFenceCall call) {
