@@ -12,8 +12,8 @@ stand_in() { # directory below the root; nothing for the root itself
 	entered=none
 	cd -P -- "$root$1/" || return 1
 	set -- "$root$1"
-	# Not the shell's own word for it, nor that of its variable.
-	[ "$(env -u PWD pwd)" = "${1:-/}" ] || { say "$1 has become a symbolic link" >&2; return 1; }
+	# Ask the kernel where we are: pwd and $PWD may only repeat what cd was told.
+	[ "$(readlink -f .)" = "${1:-/}" ] || { say "$1 has become a symbolic link" >&2; return 1; }
 }
 
 # Copies a file from below the root as it is. One that is there only by way of a link is somebody else's.
