@@ -39,7 +39,8 @@ public final class FlatJava {
 	private static String ofTheBuild() {
 		List<String> path = new ArrayList<>();
 		MODULES.forEach(m -> path.add(Designs.root().resolve("bundles/org.clusterwright." + m + "/target/classes").toString()));
-		path.add(Designs.root().resolve("tests/org.clusterwright.tests/target/classes").toString());
+		// Tycho runs a test module in its own directory.
+		path.add(Path.of("target/classes").toAbsolutePath().toString());
 		String repository = System.getenv().getOrDefault("MAVEN_REPO_LOCAL", System.getProperty("user.home") + "/.m2/repository");
 		List<String> libraries = Designs.read("releng/cli/libraries").lines().filter(l -> !l.startsWith("#")).toList();
 		for (Matcher m = ARTIFACT.matcher(Designs.read("targetplatform/clusterwright.target")); m.find();) {

@@ -38,7 +38,7 @@ final class IfcfgPrinter {
 	private record Piece(String prefix, Effective<String> value) {
 	}
 
-	private static final String INITSCRIPTS = "EL6 initscripts, sysconfig.txt";
+	private static final String INITSCRIPTS = "initscripts, sysconfig.txt";
 	/** The tutorial has no NM_CONTROLLED, ONBOOT, DELAY and STP here. */
 	private static final String BRIDGE = "# Without ONBOOT the bridge would not come up at boot; with the usual DELAY of 15 seconds the cluster would not start.";
 

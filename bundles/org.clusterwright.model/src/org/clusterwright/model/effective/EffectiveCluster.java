@@ -55,7 +55,7 @@ public final class EffectiveCluster {
 
 	/** What the design says of its stack. */
 	public Effective<String> stackName() {
-		return Settings.text(design, "stack").orElseGet(() -> Effective.byDefault(stack.name().toString(), design, "EL6 with cman and rgmanager"));
+		return Settings.text(design, "stack").orElseGet(() -> Effective.byDefault(stack.name().toString(), design, "Clusterwright"));
 	}
 
 	/** The DNS domain of the nodes; absent where node names are complete by themselves. */

@@ -19,11 +19,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.clusterwright.core.bundle.BundleEntry;
-import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.bundle.BundlePath;
+import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.core.export.BundleRequest;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
@@ -35,6 +36,7 @@ import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.FlatJava;
 import org.clusterwright.tests.Plans;
+import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.Tool;
 import org.eclipse.core.runtime.NullProgressMonitor;
 import org.eclipse.core.runtime.OperationCanceledException;
@@ -45,6 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nothing leaves its place, nothing half written looks whole, nothing of others is touched. */
+@SecondLane
 class BundleSafetyTest {
 	@TempDir
 	Path top;
@@ -310,6 +313,7 @@ class BundleSafetyTest {
 			if (exports >= 2 && files != null && files.length >= round) {
 				return;
 			}
+			LockSupport.parkNanos(200_000);
 		}
 	}
 

@@ -23,11 +23,13 @@ import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.FlatJava;
 import org.clusterwright.tests.Plans;
+import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Bundles in the hands of the programs that open them, and the same bytes wherever they are made. */
+@SecondLane
 class BundleToolsTest {
 	@TempDir
 	Path top;

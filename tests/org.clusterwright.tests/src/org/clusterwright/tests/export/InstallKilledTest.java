@@ -20,6 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** install.sh and rollback.sh killed with kill -9: run again it completes, or rollback brings back every byte. */
+@SecondLane
 class InstallKilledTest {
 	private static final int POINTS = 200;
 	private static final int TIMES = 12;

@@ -10,24 +10,26 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.Tool;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The scripts on the machine itself, without --root: a busybox in a chroot is the node, with its own /proc and /sys and fake programs of the cluster. */
+@SecondLane
 class InstallOnNodeTest {
 	private static final List<String> PROGRAMS = List.of("sh", "awk", "sed", "cat", "sha256sum", "stat", "mktemp", "rm", "rmdir", "mkdir", "mv", "cp", "dd", "ln", "readlink", "sort", "id", "head",
-			"tail", "tr", "date", "chmod", "chown", "sync", "stty", "diff", "env", "pwd");
+			"tail", "tr", "date", "chmod", "chown", "sync", "stty", "diff");
 	private static final String SECRETS = "ipmi=one\npdu=two\n";
 
 	@TempDir(factory = Installation.InMemory.class)

@@ -30,12 +30,14 @@ import org.clusterwright.remote.SshConfig;
 import org.clusterwright.remote.SshConnection;
 import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.SshQuestions;
+import org.clusterwright.tests.SecondLane;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connections that are kept, to the system's own sshd. */
 @Timeout(60)
+@SecondLane
 class HostLinkTest {
 	private static final String TRUSTING = "StrictHostKeyChecking accept-new";
 

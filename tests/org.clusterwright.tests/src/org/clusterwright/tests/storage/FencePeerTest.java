@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The fence-peer script with fake programs first on its PATH: only a fence_node that returned 0 may lead to exit code 7. */
+@SecondLane
 class FencePeerTest {
 	private static final String STATUS = """
 			Version: 6.2.0

@@ -9,17 +9,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.gfs2.FileSystemSteps;
-import org.clusterwright.formats.guests.RunningGuestCheck;
 import org.clusterwright.formats.guests.ProvisionScripts;
+import org.clusterwright.formats.guests.RunningGuestCheck;
 import org.clusterwright.formats.lvm.LvmSteps;
 import org.clusterwright.formats.services.ServiceSteps;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StagedNode;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Test;
@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scripts of volumes and services: judged by shells and shellcheck, and run with programs that only write down how they were called. */
+@SecondLane
 class StepsTest {
 	private static final List<NativeFormat> FORMATS = List.of(new LvmSteps(), new FileSystemSteps(), new ServiceSteps(), new ProvisionScripts(RunningGuestCheck.CLUSTAT));
 

@@ -39,7 +39,7 @@ final class ProductProcess implements AutoCloseable {
 		}
 		Path result = directory.resolve(script + ".result");
 		Path output = directory.resolve(script + ".output");
-		List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx700m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
+		List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx700m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+UseTransparentHugePages",
 				"-XX:+AutoCreateSharedArchive", "-XX:SharedArchiveFile=" + CLASSES.toAbsolutePath(), "-Xlog:disable", "--enable-native-access=ALL-UNNAMED",
 				// The workspace as a user has it who names none.
 				"-Dosgi.instance.area.default=" + directory.resolve("workspace"), "-D" + SCRIPT + "=" + script, "-D" + RESULT + "=" + result, "-jar", launcher(), "-install",

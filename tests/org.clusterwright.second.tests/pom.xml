@@ -1,0 +1,18 @@
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>org.clusterwright</groupId><artifactId>org.clusterwright.parent</artifactId><version>1.0.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
+  <artifactId>org.clusterwright.second.tests</artifactId>
+  <!-- The headless tests marked @SecondLane. Tycho forks one JVM per module, and its reports get mixed up when classes run side by side in one. -->
+  <packaging>eclipse-test-plugin</packaging>
+  <build><plugins>
+    <plugin>
+      <groupId>org.eclipse.tycho</groupId><artifactId>tycho-surefire-plugin</artifactId><version>${tycho.version}</version>
+      <configuration>
+        <trimStackTrace>false</trimStackTrace>
+        <!-- The optimising compiler would take as much processor time as the tests themselves. -->
+        <argLine>-Xms1g -Xmx1g -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m --enable-native-access=ALL-UNNAMED "-Dclusterwright.root=${clusterwright.root}"</argLine>
+        <groups>second-lane</groups>
+      </configuration>
+    </plugin>
+  </plugins></build>
+</project>
