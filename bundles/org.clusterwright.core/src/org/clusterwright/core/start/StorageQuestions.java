@@ -145,6 +145,8 @@ final class StorageQuestions {
 			mesh = version.equals("9");
 		});
 		ask.set(drbd, "rate", ask.required("rate", linkSpeed().equals(GIGABIT) ? "30MiB/s" : "100MiB/s"), "rate");
+		// By default DRBD reports each node to LINBIT.
+		Parameters.set(drbd, "usage-count", "no");
 		if (Stacks.of(cluster).conventions().storageScripts().contains("drbd")) {
 			// The init script would wait for the peer forever.
 			Section startup = Parameters.section(drbd, "startup");
