@@ -5,7 +5,6 @@ import static org.clusterwright.core.runbook.RunbookCluster.code;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.model.design.Nic;
@@ -13,6 +12,7 @@ import org.clusterwright.model.design.Switch;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.failure.Fate;
 import org.clusterwright.model.failure.Part;
 import org.clusterwright.model.failure.WhatIf;
 import org.clusterwright.model.failure.Wiring;
@@ -32,9 +32,16 @@ final class LostNetworkTests implements TestChapter {
 		this.out = out;
 		this.wiring = Wiring.of(site.cluster());
 		if (site.nodes().size() > 1) {
-			site.cluster().networks().all().stream().filter(n -> wiring.rings().contains(n) || !replicates(n)).forEach(n -> network(site.nodes().getLast(), n));
+			site.cluster().networks().all().stream().filter(n -> wiring.rings().contains(n) || !replicates(n)).forEach(n -> network(victim(n), n));
 			wiring.switches().forEach(this::unbonded);
 		}
+	}
+
+	/** Losing the clients' network shows something only on a node that serves them. */
+	private EffectiveNode victim(EffectiveNetwork network) {
+		EffectiveNode last = site.nodes().getLast();
+		List<EffectiveNode> busy = site.cluster().services().all().stream().flatMap(s -> s.preferred().stream()).toList();
+		return site.cluster().networks().gateway(network).isEmpty() || busy.isEmpty() || busy.contains(last) ? last : busy.getFirst();
 	}
 
 	private boolean replicates(EffectiveNetwork network) {
@@ -60,9 +67,18 @@ final class LostNetworkTests implements TestChapter {
 			add(what, (replicates ? "without DRBD running, " : "") + "all nodes stay in the cluster", new Exercise.Outage(parts, false),
 					steps + " Every node must remain a member, and none may be fenced."
 					+ (replicates ? withDrbd(parts) : "")
-					+ (lost.stream().anyMatch(n -> site.cluster().networks().gateway(n).isPresent())
-							? " Clients cannot reach what runs there. Services only move if the cluster monitors the link, as with `monitor-link yes` on a service's address." : ""));
+					+ (lost.stream().anyMatch(n -> site.cluster().networks().gateway(n).isPresent()) ? forClients(parts) : ""));
 		}
+	}
+
+	private String forClients(List<Part> parts) {
+		List<Fate> moved = WhatIf.of(site.cluster()).withSimulatedStorage().failure(parts).services().stream()
+				.filter(f -> f.kind() == Fate.Kind.MOVED || f.kind() == Fate.Kind.MIGRATED).toList();
+		if (moved.isEmpty()) {
+			return " Clients cannot reach what runs there. Services only move if the cluster monitors the link, as with `monitor-link yes` on a service's address.";
+		}
+		return " " + RunbookCluster.listed(moved.stream().map(f -> code(f.service().name())).toList()) + " must move to another node after about "
+				+ (moved.getLast().atMillis() + 500) / 1000 + " s.";
 	}
 
 	private String withDrbd(List<Part> parts) {
