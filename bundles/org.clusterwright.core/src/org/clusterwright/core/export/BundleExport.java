@@ -2,6 +2,7 @@ package org.clusterwright.core.export;
 
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.bundle.Bundle;
 import org.clusterwright.core.bundle.BundleEntry;
 import org.clusterwright.core.bundle.BundleFormat;
@@ -156,12 +156,10 @@ public final class BundleExport {
 	}
 
 	private Result put(Path directory, List<Bundle> bundles, List<String> warnings) throws IOException {
-		boolean made = !Files.exists(directory, LinkOption.NOFOLLOW_LINKS);
+		boolean made = false;
 		Optional<Result> result = Optional.empty();
 		try {
-			if (made) {
-				Files.createDirectory(directory);
-			}
+			made = create(directory);
 			try (OutputLock alone = OutputLock.take(directory.toRealPath().resolve(LOCK), () -> FlushedDirectory.checkCancelled(monitor))) {
 				result = Optional.of(putAlone(directory, bundles, warnings));
 			}
@@ -174,6 +172,16 @@ public final class BundleExport {
 			if (made && result.isEmpty()) {
 				deleteIfEmpty(directory);
 			}
+		}
+	}
+
+	/** False if it exists. Asking first would race with another export. */
+	private static boolean create(Path directory) throws IOException {
+		try {
+			Files.createDirectory(directory);
+			return true;
+		} catch (FileAlreadyExistsException e) {
+			return false;
 		}
 	}
 
