@@ -1,6 +1,7 @@
 package org.clusterwright.rcp;
 
 import java.util.Map;
+import java.util.Optional;
 import org.clusterwright.ui.imports.ImportHandler;
 import org.eclipse.jface.action.GroupMarker;
 import org.eclipse.jface.action.ICoolBarManager;
@@ -12,7 +13,9 @@ import org.eclipse.jface.action.ToolBarManager;
 import org.eclipse.ui.IPerspectiveDescriptor;
 import org.eclipse.ui.IWorkbenchActionConstants;
 import org.eclipse.ui.IWorkbenchCommandConstants;
+import org.eclipse.ui.IWorkbenchPreferenceConstants;
 import org.eclipse.ui.IWorkbenchWindow;
+import org.eclipse.ui.PlatformUI;
 import org.eclipse.ui.actions.ActionFactory;
 import org.eclipse.ui.actions.ContributionItemFactory;
 import org.eclipse.ui.application.ActionBarAdvisor;
@@ -115,8 +118,8 @@ final class Menus extends ActionBarAdvisor {
 
 	private MenuManager window() {
 		MenuManager menu = new MenuManager(Messages.menu_window, IWorkbenchActionConstants.M_WINDOW);
-		for (IPerspectiveDescriptor perspective : window.getWorkbench().getPerspectiveRegistry().getPerspectives()) {
-			menu.add(show(perspective));
+		for (String id : PlatformUI.getPreferenceStore().getString(IWorkbenchPreferenceConstants.PERSPECTIVE_BAR_EXTRAS).split(",")) {
+			Optional.ofNullable(window.getWorkbench().getPerspectiveRegistry().findPerspectiveWithId(id)).map(this::show).ifPresent(menu::add);
 		}
 		menu.add(new Separator());
 		MenuManager views = new MenuManager(Messages.menu_showView, "showView");
@@ -135,6 +138,7 @@ final class Menus extends ActionBarAdvisor {
 		CommandContributionItemParameter item = new CommandContributionItemParameter(window, null, IWorkbenchCommandConstants.PERSPECTIVES_SHOW_PERSPECTIVE, CommandContributionItem.STYLE_PUSH);
 		item.parameters = Map.of(IWorkbenchCommandConstants.PERSPECTIVES_SHOW_PERSPECTIVE_PARM_ID, perspective.getId());
 		item.label = perspective.getLabel();
+		item.icon = perspective.getImageDescriptor();
 		return new CommandContributionItem(item);
 	}
 

@@ -12,15 +12,18 @@ import org.clusterwright.core.imports.ImportedDesign;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.ui.CellText;
 import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.design.DesignFiles;
 import org.eclipse.core.runtime.CoreException;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Table;
+import org.eclipse.swt.widgets.TableItem;
 import org.eclipse.ui.IWorkbenchPage;
 
 /** Where the new design and its passwords go, and what is left to do in it. */
@@ -28,6 +31,7 @@ final class SavePage extends ImportPage {
 
 	private static final String EXTENSION = "." + DesignFiles.EXTENSION;
 	private static final int MOST_FINDINGS = 500;
+	private static final int ICON = 36;
 
 	private NewFile target;
 	private PasswordsRow passwords;
@@ -54,6 +58,7 @@ final class SavePage extends ImportPage {
 		findings = table(area, SWT.SINGLE, "findings");
 		column(findings, Messages.column_problem, 1);
 		column(findings, Messages.column_line, 0);
+		findings.getColumn(0).addListener(SWT.Resize, e -> wrapFindings());
 	}
 
 	@Override
@@ -72,6 +77,7 @@ final class SavePage extends ImportPage {
 		findings.setVisible(!problems.isEmpty());
 		problems.stream().sorted(Comparator.comparing(Finding::severity)).limit(MOST_FINDINGS)
 				.forEach(f -> row(findings, f, f.message(), String.valueOf(f.place().line())).setImage(Icons.of(f.severity())));
+		wrapFindings();
 		validate();
 		target.setFocus();
 	}
@@ -98,5 +104,13 @@ final class SavePage extends ImportPage {
 		}
 		DesignFiles.open(file, page);
 		return true;
+	}
+
+	private void wrapFindings() {
+		GC gc = new GC(findings);
+		for (TableItem item : findings.getItems()) {
+			item.setText(CellText.wrapped(gc, item.getText().replace('\n', ' '), findings.getColumn(0).getWidth() - ICON));
+		}
+		gc.dispose();
 	}
 }

@@ -133,6 +133,8 @@ public final class RunbookView extends ViewPart {
 			int same = items.indexOf(combo.getText());
 			combo.setItems(items.toArray(String[]::new));
 			combo.select(Math.max(0, same));
+			// An empty list is lower than a line of a large font.
+			combo.requestLayout();
 		}
 	}
 
