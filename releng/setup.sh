@@ -111,6 +111,6 @@ all_modules() { sed -n 's#.*<module>\(.*\)</module>.*#\1#p' pom.xml | grep -v '^
 
 # Builds the desktop if its sources changed, and sets $product to its directory.
 build_desktop() {
-  build .build/product.stamp .build/product.log "$(sources $(all_modules))" ./mvnx package -DskipTests -pl '!tests/org.clusterwright.tests,!tests/org.clusterwright.ui.tests'
+  build .build/product.stamp .build/product.log "$(sources $(all_modules))" ./mvnx package -DskipTests -pl "$(all_modules | paste -sd,)"
   product=$root/releng/org.clusterwright.product/target/products/org.clusterwright.product/linux/gtk/x86_64
 }
