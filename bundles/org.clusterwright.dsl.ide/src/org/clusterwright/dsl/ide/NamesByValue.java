@@ -3,14 +3,15 @@ package org.clusterwright.dsl.ide;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
-
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.Gfs2;
 import org.clusterwright.model.design.Guest;
+import org.clusterwright.model.design.Host;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.RaidArray;
@@ -102,25 +103,25 @@ final class NamesByValue {
 		return files;
 	}
 
-	/** The values that name an element: device paths, who depends on a service or guest, which resource is synchronised first, which node becomes primary. */
+	/** The values that name an element: device paths, who depends on a service or guest, which resource is synchronised first, which node becomes primary, which host is contacted. */
 	static List<NamedValue> values(EObject element) {
-		String key = switch (element) {
-			case Service s -> "depend";
-			case Guest g -> "depend";
-			case DrbdResource r -> "after";
-			case Node n -> "become-primary-on";
-			default -> "";
+		Set<String> keys = switch (element) {
+			case Service s -> Set.of("depend", "avoid");
+			case Guest g -> Set.of("depend", "avoid");
+			case DrbdResource r -> Set.of("after", "resource");
+			case Node n -> Set.of("become-primary-on");
+			case Host h -> Set.of("host", "ip", "ipaddr", "target", "clientspec");
+			default -> Set.of();
 		};
 		String prefix = element instanceof Service ? "service:" : element instanceof Guest ? "vm:" : "";
 		List<NamedValue> found = new ArrayList<>(element instanceof Named named ? DevicePaths.of(named) : List.of());
-		if (key.isEmpty() || !(EcoreUtil.getRootContainer(element) instanceof Cluster cluster)) {
+		if (keys.isEmpty() || !(EcoreUtil.getRootContainer(element) instanceof Cluster cluster)) {
 			return found;
 		}
 		for (EObject other : EcoreUtil2.eAllContents(cluster)) {
-			if (other instanceof Setting setting && key.equals(setting.getKey()) && element instanceof Service service && service.isPerNode()) {
+			if (other instanceof Setting setting && "depend".equals(setting.getKey()) && element instanceof Service service && service.isPerNode()) {
 				found.addAll(instanceNames(cluster, service, setting));
-			} else if (other instanceof Setting setting && (key.equals(setting.getKey()) || key.equals("depend") && "avoid".equals(setting.getKey())
-					|| element instanceof DrbdResource && "resource".equals(setting.getKey()))) {
+			} else if (other instanceof Setting setting && keys.contains(String.valueOf(setting.getKey()))) {
 				setting.getValues().stream().filter(v -> v instanceof TextValue t && (prefix + name(element).orElse("")).equals(t.getText())).forEach(v -> found.add(new NamedValue(v, DesignPackage.Literals.TEXT_VALUE__TEXT, 0, prefix.length(), n -> prefix + n)));
 			}
 		}

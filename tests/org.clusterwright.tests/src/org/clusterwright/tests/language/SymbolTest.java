@@ -110,6 +110,12 @@ class SymbolTest {
 	}
 
 	@Test
+	void aHostIsRenamedWhereItIsContacted() {
+		String text = "cluster c {\n    stack el9\n    qdevice { host arbiter }\n    host arbiter 10.1.0.9\n    fence-device f agent fence_apc { ip arbiter }\n}\n";
+		assertEquals(text.replace("arbiter", "backup"), renamed(text, "arbiter 10", "backup"));
+	}
+
+	@Test
 	void aGroupIsRenamedInQualifiedNamesToo() {
 		String text = "cluster c {\n    volume-group a on /dev/sdb1 { volume v 1GiB  volume w 1GiB }\n    guest g { volume a/v }\n    guest h { volume w }\n}\n";
 		assertEquals(text.replace("group a ", "group b ").replace("a/v", "b/v"), renamed(text, "a on", "b"));
