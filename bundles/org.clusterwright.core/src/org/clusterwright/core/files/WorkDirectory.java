@@ -71,7 +71,7 @@ public final class WorkDirectory implements AutoCloseable {
 	public static WorkDirectory make(Path named) throws IOException {
 		IN_USE.add(named);
 		try {
-			if (Files.getFileStore(named.getParent()).supportsFileAttributeView("posix")) {
+			if (named.getFileSystem().supportedFileAttributeViews().contains("posix")) {
 				Files.createDirectory(named, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
 			} else {
 				Files.createDirectory(named);
@@ -146,9 +146,18 @@ public final class WorkDirectory implements AutoCloseable {
 		return Files.readAttributes(path, BasicFileAttributes.class, options).fileKey();
 	}
 
+	private String fileSystemType() {
+		try {
+			return Files.getFileStore(path).type();
+		} catch (IOException e) {
+			// In a chroot the mount table does not list it. An unknown type gets the strictest check.
+			return "";
+		}
+	}
+
 	private boolean isOurs() throws IOException {
 		Path self = Path.of("/proc/self");
-		String type = Files.getFileStore(path).type();
+		String type = fileSystemType();
 		if (!Files.exists(self) || WITHOUT_OWNERS.matcher(type).matches()) {
 			return true;
 		}

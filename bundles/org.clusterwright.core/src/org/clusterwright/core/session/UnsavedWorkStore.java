@@ -47,7 +47,7 @@ public final class UnsavedWorkStore {
 		}
 		if (!Files.isDirectory(directory)) {
 			Files.createDirectories(directory);
-			if (Files.getFileStore(directory).supportsFileAttributeView("posix")) {
+			if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
 				Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString(OWNER_ONLY));
 			}
 		}
