@@ -18,6 +18,13 @@ exports offline installers and watches the running cluster over SSH.
 %install
 cp -al "%{tree}/." "%{buildroot}"
 
+%postun
+# The desktop keeps its caches here when root runs it.
+if [ "$1" = 0 ]; then
+  rm -rf /opt/clusterwright/desktop/configuration
+  rmdir /opt/clusterwright/desktop /opt/clusterwright 2> /dev/null || :
+fi
+
 %files
 %defattr(-,root,root,-)
 /opt/clusterwright
