@@ -1,8 +1,8 @@
 package org.clusterwright.rcp;
 
 import java.util.stream.Stream;
-
 import org.clusterwright.ui.browse.DesignsView;
+import org.clusterwright.ui.diagram.DiagramView;
 import org.eclipse.e4.ui.model.application.MApplication;
 import org.eclipse.e4.ui.model.application.MApplicationElement;
 import org.eclipse.e4.ui.model.application.descriptor.basic.MPartDescriptor;
@@ -46,10 +46,23 @@ final class SavedLayout {
 			}
 		}
 		ungroupProblems(application, model);
+		relabel(workbench, application, model);
 		for (MPerspective perspective : model.findElements(application, ClusterPerspective.ID, MPerspective.class)) {
 			if (perspective.getTags().remove(SHORTCUT + EXPLORER)) {
 				perspective.getTags().add(SHORTCUT + DesignsView.ID);
 				perspective.getTags().remove(SHORTCUT + ClusterPerspective.ERROR_LOG);
+			}
+		}
+	}
+
+	/** A saved layout keeps the names that its perspectives and views had then. */
+	private static void relabel(IWorkbench workbench, MApplication application, EModelService model) {
+		for (MPerspective perspective : model.findElements(application, ClusterPerspective.ID, MPerspective.class)) {
+			perspective.setLabel(workbench.getPerspectiveRegistry().findPerspectiveWithId(ClusterPerspective.ID).getLabel());
+		}
+		for (MPlaceholder place : model.findElements(application, DiagramView.ID, MPlaceholder.class)) {
+			if (place.getRef() instanceof MPart part) {
+				part.setLabel(model.getPartDescriptor(DiagramView.ID).getLabel());
 			}
 		}
 	}
