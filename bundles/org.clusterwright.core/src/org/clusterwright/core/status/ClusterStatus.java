@@ -205,6 +205,9 @@ public final class ClusterStatus {
 		if (sight.isEmpty() && nodes.stream().noneMatch(NodeState::answers)) {
 			return nodes.stream().anyMatch(n -> n.contact() == Contact.CONNECTING) ? "connecting" : nodes.stream().allMatch(n -> n.contact() == Contact.OFF) || nodes.stream().noneMatch(NodeState::isSilent) ? "not connected" : "no node is responding";
 		}
+		if (!partitions().isEmpty()) {
+			return "the cluster has split";
+		}
 		long members = nodes.stream().filter(n -> health(n) == Health.MEMBER).count();
 		long guests = services.stream().filter(s -> s.planned().filter(Service::guest).isPresent()).count();
 		long running = services.stream().filter(s -> s.planned().filter(Service::guest).isPresent() && s.isRunning() && s.state().filter(t -> t.phase() == Phase.FAILED).isEmpty()).count();

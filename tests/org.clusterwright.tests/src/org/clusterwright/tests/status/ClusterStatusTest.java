@@ -70,6 +70,7 @@ class ClusterStatusTest {
 		change("an-node01", Probe.MEMBERS, "   2   M", "   2   X");
 		change("an-node02", Probe.MEMBERS, "   1   M", "   1   X");
 		assertEquals("an-node01 and an-node02 cannot see each other", said().get(0));
+		assertEquals("the cluster has split", status(NOW).summary());
 	}
 
 	/** Nobody may be sent to the power switch of a healthy node. */
