@@ -63,6 +63,8 @@ final class PracticePrinter {
 		lines.forEach(this::line);
 		if (lines.isEmpty()) {
 			line("Nothing has changed.");
+		} else if (cluster.failed().stream().anyMatch(cluster.plan()::isReplication)) {
+			line(PracticePlan.NO_REPLICATION);
 		}
 	}
 

@@ -41,9 +41,11 @@ final class Prove implements Verb {
 	}
 
 	private final Supplier<ClusterLanguage> language;
+	private final Supplier<ClusterLanguage> asWritten;
 
-	Prove(Supplier<ClusterLanguage> language) {
+	Prove(Supplier<ClusterLanguage> language, Supplier<ClusterLanguage> asWritten) {
 		this.language = language;
+		this.asWritten = asWritten;
 	}
 
 	@Override
@@ -140,7 +142,7 @@ final class Prove implements Verb {
 		List<Finding> errors = design.findings().stream().filter(Finding::isError).toList();
 		findings.add(source.name(), errors);
 		boolean runs = errors.isEmpty() || arguments.has(IGNORE) && design.isWhole() && errors.stream().allMatch(f -> f.code().isHazard());
-		return runs && design.root().isPresent() ? Optional.of(Subject.of(design)) : Optional.empty();
+		return runs && design.root().isPresent() ? Optional.of(Subject.of(design, asWritten.get())) : Optional.empty();
 	}
 
 	/** What {@code --compare} names: results that were saved, or a design that has yet to be proven. */

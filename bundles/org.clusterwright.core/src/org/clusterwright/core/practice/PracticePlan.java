@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.plan.Planner;
@@ -18,6 +17,7 @@ import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceCall;
+import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Stack;
@@ -35,6 +35,7 @@ public final class PracticePlan {
 			"BMCs, PDUs and switches are simulated, wired according to the design's bmc, psu, nic and via statements.",
 			"A bond is simulated: it fails over at once, and is down when none of its NICs reaches a working switch.",
 			"Storage, guests and applications are stand-ins without data. DRBD replicates nothing and never calls its fence-peer handler.");
+	public static final String NO_REPLICATION = "DRBD is a stand-in, so it does not notice that it has lost its peer. The real one does, which can end in fencing.";
 
 	static final String CIB = "/etc/pacemaker/cib.xml";
 	private static final int DISK_MIB = 512;
@@ -128,6 +129,16 @@ public final class PracticePlan {
 	/** Why a fence call cannot show here what it would do to the real hardware, as a clause; absent if it can. */
 	public Optional<String> unsimulated(EffectiveFenceCall call) {
 		return devices.obstacle(call);
+	}
+
+	/** The network that DRBD would replicate over. */
+	public Optional<EffectiveNetwork> replication() {
+		return cluster.networks().replicationNetwork().filter(n -> !cluster.replication().resources().isEmpty());
+	}
+
+	/** Whether it is that network, or a node's connection to it. Breaking it does less here than on the real cluster. */
+	public boolean isReplication(Part part) {
+		return replication().filter(n -> n.design() == part.design()).isPresent();
 	}
 
 	/** Whether a real corosync-qnetd runs beside the nodes. */

@@ -60,9 +60,8 @@ public record Basis(Kind kind, String why) {
 			case Exercise.Split split -> cluster.nodes().stream().filter(n -> n == split.node() || cluster.nodes().size() == 2).flatMap(n -> obstacle(n, plan).stream()).findFirst()
 					.map(Basis::notProvable).orElse(REAL);
 			case Exercise.Outage outage when outage.parts().stream().anyMatch(p -> carriesBond(p, cluster)) ->
-				new Basis(Kind.SIMULATED, "The bonds are simulated. This checks the cabling in the design, but not the bonding driver or the switches.");
-			case Exercise.Outage outage when outage.parts().stream().anyMatch(p -> carriesReplication(p, cluster)) ->
-				new Basis(Kind.SIMULATED, "DRBD is a stand-in, so it does not notice that it has lost its peer. The real one does, which can end in fencing.");
+				new Basis(Kind.SIMULATED, "The bonds are simulated. This checks the cabling in the design, but not the bonding driver or the switches, which take no time to boot here.");
+			case Exercise.Outage outage when outage.parts().stream().anyMatch(p -> carriesReplication(p, plan)) -> new Basis(Kind.SIMULATED, PracticePlan.NO_REPLICATION);
 			case Exercise.Move move when move.live() -> new Basis(Kind.SIMULATED, "Pacemaker runs the migration, but the guest is a stand-in with no memory to copy.");
 			default -> REAL;
 		};
@@ -73,8 +72,9 @@ public record Basis(Kind kind, String why) {
 				.anyMatch(nic -> nic == part.design() || nic.getSwitch() == part.design());
 	}
 
-	private static boolean carriesReplication(Part part, EffectiveCluster cluster) {
-		return !cluster.replication().resources().isEmpty() && cluster.networks().replicationNetwork().filter(network -> network.design() == part.design()
+	private static boolean carriesReplication(Part part, PracticePlan plan) {
+		EffectiveCluster cluster = plan.cluster();
+		return plan.replication().filter(network -> network.design() == part.design()
 				|| cluster.nodes().stream().flatMap(n -> Wiring.of(cluster).links(n, network).stream()).map(Nic::getSwitch).anyMatch(s -> s == part.design())).isPresent();
 	}
 

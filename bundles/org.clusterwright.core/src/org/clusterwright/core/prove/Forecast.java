@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-
 import org.clusterwright.core.runbook.Exercise;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.failure.Fate;
@@ -17,6 +16,7 @@ import org.clusterwright.model.failure.Fence;
 import org.clusterwright.model.failure.Part;
 import org.clusterwright.model.failure.Parts;
 import org.clusterwright.model.failure.Prediction;
+import org.clusterwright.model.failure.Verdict;
 import org.clusterwright.model.failure.WhatIf;
 
 /**
@@ -25,14 +25,16 @@ import org.clusterwright.model.failure.WhatIf;
  * @param poweredOff the nodes whose power a fence device takes
  * @param fenced     the nodes that are fenced as intended, each with the method
  * @param services   where each runs in the end, by its name: any one of these nodes, or none
+ * @param unreachable the services that keep running where their clients cannot reach them
  */
-public record Forecast(String summary, boolean race, List<String> poweredOff, Map<String, String> fenced, Map<String, List<String>> services, Times times) {
+public record Forecast(String summary, boolean race, List<String> poweredOff, Map<String, String> fenced, Map<String, List<String>> services, Times times,
+		List<String> unreachable) {
 	private static final Set<Fate.Kind> RESTARTED = Set.of(Fate.Kind.STARTED, Fate.Kind.MIGRATED, Fate.Kind.MOVED, Fate.Kind.TWICE);
 
 	/** For the real cluster. */
 	static Optional<Forecast> of(Subject subject, Exercise exercise) {
 		synchronized (subject) {
-			return predict(subject, WhatIf.of(subject.cluster()), exercise).map(Forecast::of);
+			return predict(subject, WhatIf.of(subject.cluster()), exercise).map(p -> of(p, exercise));
 		}
 	}
 
@@ -42,7 +44,7 @@ public record Forecast(String summary, boolean race, List<String> poweredOff, Ma
 		before.services().forEach(r -> before.nodesOf(r.id()).forEach(node -> placed.put(subject.name(r.id()), subject.node(node))));
 		boolean restart = exercise instanceof Exercise.ColdStart || exercise instanceof Exercise.LoneStart;
 		synchronized (subject) {
-			return predict(subject, WhatIf.of(subject.cluster()).withSimulatedStorage().runningOn(restart ? Map.of() : placed), exercise).map(Forecast::of);
+			return predict(subject, WhatIf.of(subject.cluster()).withSimulatedStorage().runningOn(restart ? Map.of() : placed), exercise).map(p -> of(p, exercise));
 		}
 	}
 
@@ -56,7 +58,7 @@ public record Forecast(String summary, boolean race, List<String> poweredOff, Ma
 		};
 	}
 
-	private static Forecast of(Prediction prediction) {
+	private static Forecast of(Prediction prediction, Exercise exercise) {
 		List<EffectiveNode> unplugged = prediction.failed().stream().filter(p -> p.kind() == Part.Kind.POWER).flatMap(p -> p.node().stream()).toList();
 		List<EffectiveNode> hit = prediction.fences().stream().flatMap(f -> f.hit().stream()).filter(n -> !unplugged.contains(n)).distinct().toList();
 		List<Fence> fenced = prediction.fences().stream().filter(f -> f.result() == Fence.Result.FENCED).toList();
@@ -65,13 +67,21 @@ public record Forecast(String summary, boolean race, List<String> poweredOff, Ma
 		boolean race = !prediction.race().isEmpty();
 		Times times = new Times(prediction.lostAt(), fenced.stream().mapToLong(Fence::atMillis).max(),
 				prediction.services().stream().filter(f -> RESTARTED.contains(f.kind())).mapToLong(Fate::atMillis).max());
-		return new Forecast(prediction.summary(), race, Subject.names(hit), fenced.stream().collect(Collectors.toMap(f -> f.victim().name().value(), f -> f.method().orElse(""), (a, b) -> a)),
-				race ? Map.of() : services, race ? new Times(prediction.lostAt(), Times.NONE.fenced(), Times.NONE.recovered()) : times);
+		boolean repaired = exercise instanceof Exercise.Outage outage && outage.undone() && !prediction.verdict().isWorseThan(Verdict.DEGRADED);
+		return new Forecast(repaired ? "Full redundancy returns." : prediction.summary(), race, Subject.names(hit), fenced.stream().collect(Collectors.toMap(f -> f.victim().name().value(), f -> f.method().orElse(""), (a, b) -> a)),
+				race ? Map.of() : services, race ? new Times(prediction.lostAt(), Times.NONE.fenced(), Times.NONE.recovered()) : times,
+				prediction.services().stream().filter(f -> f.kind() == Fate.Kind.UNREACHABLE).map(Fate::name).toList());
 	}
 
 	/** The summary with the time. */
 	public String headline() {
 		return times.total().isEmpty() ? summary : summary.replaceFirst("\\.$", "") + " (" + Times.seconds(times.total().getAsLong()) + ").";
+	}
+
+	/** What a passed test does not show, as a sentence. */
+	public Optional<String> caveat() {
+		return unreachable.isEmpty() ? Optional.empty()
+				: Optional.of("Clients cannot reach " + listed(unreachable) + " during this failure, and the cluster does not react. The test only checks that no node is lost.");
 	}
 
 	/** Where the outcome is not the predicted one, as sentences without a period. Times are not compared. */

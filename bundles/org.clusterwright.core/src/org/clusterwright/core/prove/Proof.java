@@ -7,22 +7,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-
 import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.core.prove.TestResult.Status;
 import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveCluster;
 
 /**
  * The results of a test plan, or of some of its tests.
  *
+ * @param writtenFor the stack that the design names, if it was tested on another
  * @param checksum the SHA-256 of the design
  * @param planned  how many tests the whole plan has
  * @param obstacle why the design cannot run here, as a clause; then there are only predictions
  * @param limits   what was not real, as sentences
  */
-public record Proof(String cluster, long version, String stack, String checksum, List<String> nodes, Instant begun, Duration took, int planned, Optional<String> obstacle, List<String> limits,
-		List<TestResult> results) {
+public record Proof(String cluster, long version, String stack, Optional<StackName> writtenFor, String checksum, List<String> nodes, Instant begun, Duration took, int planned,
+		Optional<String> obstacle, List<String> limits, List<TestResult> results) {
 	/** A measured time that differs from the predicted one by more is pointed out. */
 	public static final int TOLERANCE_PERCENT = 30;
 
@@ -36,8 +37,8 @@ public record Proof(String cluster, long version, String stack, String checksum,
 			}
 			limits.addAll(p.unsimulated());
 		});
-		return new Proof(cluster.name().value(), cluster.version().value(), cluster.stack().name().toString(), subject.checksum(), subject.nodes(), begun, took, subject.tests().size(),
-				subject.obstacle(), limits, results);
+		return new Proof(cluster.name().value(), cluster.version().value(), cluster.stack().name().toString(), subject.writtenFor(), subject.checksum(), subject.nodes(), begun, took,
+				subject.tests().size(), subject.obstacle(), limits, results);
 	}
 
 	public List<TestResult> with(Status status) {

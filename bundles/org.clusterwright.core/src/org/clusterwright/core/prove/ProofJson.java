@@ -1,18 +1,17 @@
 package org.clusterwright.core.prove;
 
+import com.google.gson.Gson;
+import com.google.gson.JsonParseException;
+import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-
+import java.util.stream.Stream;
 import org.clusterwright.core.prove.TestResult.Status;
 import org.clusterwright.core.trial.TestRun.Moment;
-
-import com.google.gson.Gson;
-import com.google.gson.JsonParseException;
-import com.google.gson.stream.JsonWriter;
 
 /** A proof for machines, and for comparing with a later one. */
 public final class ProofJson {
@@ -68,7 +67,7 @@ public final class ProofJson {
 			measured(result.account(), result.recording().get().isSlow());
 		}
 		texts("differences", result.differences());
-		texts("notes", result.notes());
+		texts("notes", Stream.concat(result.caveat().stream(), result.notes().stream()).toList());
 		json.endObject();
 	}
 

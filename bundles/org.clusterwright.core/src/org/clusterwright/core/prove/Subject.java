@@ -3,7 +3,6 @@ package org.clusterwright.core.prove;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-
 import org.clusterwright.core.export.Manuals;
 import org.clusterwright.core.files.Sha256;
 import org.clusterwright.core.plan.Plan;
@@ -16,6 +15,7 @@ import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.TestPlan;
 import org.clusterwright.core.runbook.Timings;
 import org.clusterwright.core.status.PlannedCluster;
+import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -39,16 +39,18 @@ public final class Subject {
 
 	private final EffectiveCluster cluster;
 	private final Optional<PracticePlan> practice;
+	private final StackName written;
 	private final String checksum;
 	private final PlannedCluster planned;
 	private final List<PlannedTest> tests;
 	private final List<Service> services;
 	private final Timings timings;
 
-	private Subject(EffectiveCluster cluster, Optional<PracticePlan> practice, String checksum) {
+	private Subject(EffectiveCluster cluster, Optional<PracticePlan> practice, StackName written, String checksum) {
 		RunbookCluster site = Manuals.site(cluster, (Plan) new Planner().plan(cluster, List.of()));
 		this.cluster = cluster;
 		this.practice = practice;
+		this.written = written;
 		this.checksum = checksum;
 		planned = PlannedCluster.of(cluster);
 		tests = TestPlan.tests(site);
@@ -57,14 +59,24 @@ public final class Subject {
 				.toList();
 	}
 
-	/** For a design whose text is whole; what the rules say about it does not matter. Nobody else may use it meanwhile. */
-	public static Subject of(ParsedDesign design) throws PracticeException {
+	/**
+	 * For a design whose text is whole; what the rules say about it does not matter. Nobody else may use it meanwhile.
+	 *
+	 * @param asWritten a language that does not override the stack
+	 */
+	public static Subject of(ParsedDesign design, ClusterLanguage asWritten) throws PracticeException {
 		EffectiveCluster cluster = Stacks.effective(design.root().orElseThrow());
 		if (cluster.nodes().isEmpty()) {
 			throw new PracticeException("the design has no nodes yet, so there is nothing to test");
 		}
 		Optional<PracticePlan> practice = PracticePlan.obstacle(cluster).isEmpty() ? Optional.of(PracticePlan.of(design)) : Optional.empty();
-		return new Subject(practice.map(PracticePlan::cluster).orElse(cluster), practice, Sha256.of(design.text().getBytes(StandardCharsets.UTF_8)));
+		StackName written = Stacks.of(asWritten.parse(design.text()).root().orElseThrow()).name();
+		return new Subject(practice.map(PracticePlan::cluster).orElse(cluster), practice, written, Sha256.of(design.text().getBytes(StandardCharsets.UTF_8)));
+	}
+
+	/** The stack that the text names, if it is tested on another. */
+	Optional<StackName> writtenFor() {
+		return Optional.of(written).filter(name -> name != cluster.stack().name());
 	}
 
 	/** Absent if the design cannot run here. */

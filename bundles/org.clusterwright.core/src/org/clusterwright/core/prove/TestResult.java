@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.runbook.PlannedTest;
+import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.trial.TestRun;
 
 /**
@@ -50,6 +50,11 @@ public record TestResult(PlannedTest test, Basis basis, Status status, List<Faul
 		return new TestResult(test, basis, status, faults, Account.of(subject, recording), Forecast.of(subject, test.exercise(), recording.before()), attempts.recordings(), attempts.notes());
 	}
 
+	/** What a reader of "passed" should know besides. */
+	public Optional<String> caveat() {
+		return forecast.filter(f -> isDecided() && faults.isEmpty()).flatMap(Forecast::caveat);
+	}
+
 	public Optional<Recording> recording() {
 		return attempts.isEmpty() ? Optional.empty() : Optional.of(attempts.getLast());
 	}
@@ -80,13 +85,14 @@ public record TestResult(PlannedTest test, Basis basis, Status status, List<Faul
 	/** The status, and the reason or the time, in a line. */
 	public String headline() {
 		OptionalLong millis = account.times().total();
-		return status.label() + (!faults.isEmpty() ? ": " + faults.getFirst().text() : millis.isPresent() && isDecided() ? " in " + Times.seconds(millis.getAsLong()) : "");
+		return status.label() + (!faults.isEmpty() ? ": " + faults.getFirst().text() : millis.isPresent() && isDecided() ? " in " + Times.seconds(millis.getAsLong()) : "")
+				+ caveat().map(c -> ", but clients cannot reach " + RunbookCluster.listed(forecast.orElseThrow().unreachable())).orElse("");
 	}
 
 	/** All that is worth saying without the evidence, as a paragraph. */
 	public String explanation() {
 		Stream<String> outcome = faults.isEmpty() ? recording().map(r -> account.summary()).stream() : faults.stream().map(Fault::text);
-		return Stream.of(Stream.concat(outcome, differences().stream()).map(s -> s + "."), notes.stream(), Stream.of("Expected: " + test.aim() + "."),
+		return Stream.of(Stream.concat(outcome, differences().stream()).map(s -> s + "."), caveat().stream(), notes.stream(), Stream.of("Expected: " + test.aim() + "."),
 				forecast.map(f -> "Predicted: " + f.headline()).stream(), Stream.of(basis.why())).flatMap(s -> s).collect(Collectors.joining(" ")).strip();
 	}
 

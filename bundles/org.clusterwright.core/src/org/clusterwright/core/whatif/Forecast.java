@@ -21,8 +21,9 @@ import org.clusterwright.model.stack.Stacks;
  *
  * @param parts the names of the failed parts that the design has
  * @param title what fails, as a clause
+ * @param stack the design's own; its practice cluster may run another
  */
-public record Forecast(List<String> parts, String title, Verdict verdict, String summary, List<Line> timeline, List<String> unknowns, Consequences consequences) {
+public record Forecast(List<String> parts, String title, String stack, Verdict verdict, String summary, List<Line> timeline, List<String> unknowns, Consequences consequences) {
 	/** A step; {@code place} is in the design's text. */
 	public record Line(long atMillis, String text, String source, Optional<Place> place) {
 	}
@@ -39,7 +40,7 @@ public record Forecast(List<String> parts, String title, Verdict verdict, String
 			String title = Phrases.listed(Stream.concat(Stream.of("the cluster starts after a full stop").filter(s -> coldStart), parts.stream().map(Part::failure)));
 			List<Line> lines = prediction.timeline().stream()
 					.map(s -> new Line(s.atMillis(), s.text(), s.source(), s.element().flatMap(e -> ElementsInText.place(e, design.text())))).toList();
-			return Optional.of(new Forecast(parts.stream().map(Part::name).toList(), title, prediction.verdict(), prediction.summary(), lines,
+			return Optional.of(new Forecast(parts.stream().map(Part::name).toList(), title, cluster.stack().name().toString(), prediction.verdict(), prediction.summary(), lines,
 					prediction.unknowns().stream().filter(u -> !u.equals(prediction.summary())).toList(), new Consequences(cluster, prediction)));
 		});
 	}

@@ -112,7 +112,7 @@ final class FailureLayer {
 		}
 		forecast().ifPresent(f -> {
 			String moment = scenario.line().map(l -> Phrases.seconds(l.atMillis()) + ": " + l.text()).orElse(Forecast.label(f.verdict()) + ": " + f.summary());
-			banner.setText(NLS.bind(Messages.whatIf_banner, plain(f.title()), plain(moment)));
+			banner.setText(NLS.bind(Messages.whatIf_banner, new Object[] { plain(f.title()), plain(moment), f.stack() }));
 		});
 		banner.setVisible(forecast().isPresent());
 		((GridData) banner.getLayoutData()).exclude = forecast().isEmpty();

@@ -63,7 +63,7 @@ final class TimelineText {
 
 	void add(Forecast forecast) {
 		styled(NLS.bind(Messages.whatIf_title, forecast.title()), s -> s.fontStyle = SWT.BOLD);
-		draft.append('\n');
+		draft.append(" (").append(forecast.stack()).append(")\n");
 		styled(Forecast.label(forecast.verdict()) + ":", s -> s.fontStyle = SWT.BOLD);
 		paragraph(" " + forecast.summary());
 		for (Forecast.Line line : forecast.timeline()) {

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.diagram.DiagramOptions;
 import org.clusterwright.core.diagram.LiveState;
 import org.clusterwright.core.diagram.Look.Tone;
@@ -18,6 +18,7 @@ import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.StorageScene;
+import org.clusterwright.core.whatif.BrokenParts;
 import org.clusterwright.core.whatif.Consequences;
 import org.clusterwright.core.whatif.Forecast;
 import org.clusterwright.core.whatif.Matrix;
@@ -83,6 +84,13 @@ class MatrixTest {
 
 	private static List<String> nodeSigns(Scene scene, LiveState state) {
 		return scene.boxes().stream().filter(b -> b.kind() == Shape.Kind.NODE).map(b -> state.signs(scene).get(b).getFirst().word()).toList();
+	}
+
+	@Test
+	void whatWasBrokenInPracticeIsMarked() {
+		Set<String> broken = Set.of("switch1", "pdu2", "an-node01/eth0", "an-node02/bmc");
+		List<String> texts = new BrokenParts(scene -> Map.of(), broken).signs(NetworkScene.of(CLUSTER)).values().stream().map(signs -> signs.getFirst().text()).distinct().sorted().toList();
+		assertEquals(broken.stream().map(name -> name + " has failed").sorted().toList(), texts);
 	}
 
 	@Test

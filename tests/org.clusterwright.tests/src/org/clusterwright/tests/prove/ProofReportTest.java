@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -11,14 +12,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.prove.Comparison;
 import org.clusterwright.core.prove.Proof;
 import org.clusterwright.core.prove.ProofJson;
 import org.clusterwright.core.prove.ProofReport;
+import org.clusterwright.core.prove.Subject;
+import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
-
-import com.google.gson.stream.JsonWriter;
 
 /** What is made of judged recordings: the report, JSON, and the comparison of two designs. */
 class ProofReportTest {
@@ -47,6 +48,17 @@ class ProofReportTest {
 		assertTrue(text(proof(Recorded.of("no-delay", "F1"))).contains("passed every test of this selection"));
 		assertFalse(text(proof(Recorded.of("no-delay", "N1a"))).contains("passed every"));
 		assertTrue(text(proof(Recorded.of("one-switch", "N1a").stalled(5_000))).contains("too busy to decide N1a"));
+	}
+
+	@Test
+	void aPassSaysWhatItDoesNotShow() throws IOException {
+		Recorded recorded = Recorded.of("no-delay", "N1a");
+		String text = text(proof(recorded.as("L2")));
+		assertTrue(text.contains("Clients cannot reach vm3 and vm4"), text);
+		assertEquals("Full redundancy returns.", recorded.as("N1b").result().forecast().orElseThrow().summary());
+		assertFalse(text(proof(recorded)).contains("is written for"));
+		Subject moved = Subject.of(Designs.LANGUAGE.on(StackName.EL9).parse(Designs.tutorial()), Designs.LANGUAGE);
+		assertTrue(text(Proof.of(moved, Instant.EPOCH, Duration.ZERO, List.of(recorded.result()))).contains("written for rhcs3, but was tested on el9"));
 	}
 
 	@Test

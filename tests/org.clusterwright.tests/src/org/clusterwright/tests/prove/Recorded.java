@@ -26,7 +26,7 @@ record Recorded(Subject subject, PlannedTest test, Recording recording) {
 
 	static Recorded of(String design, String number) throws PracticeException {
 		if (!SUBJECTS.containsKey(design)) {
-			SUBJECTS.put(design, Subject.of(Designs.LANGUAGE.parse(Designs.read("testdata/prove/" + design + ".cluster"))));
+			SUBJECTS.put(design, Subject.of(Designs.LANGUAGE.parse(Designs.read("testdata/prove/" + design + ".cluster")), Designs.LANGUAGE));
 		}
 		String directory = "testdata/prove/recorded/" + design + "-" + number + "/";
 		Recording read = new Gson().fromJson(Designs.read(directory + "recording.json"), Recording.class);

@@ -9,6 +9,7 @@ public final class Messages extends NLS {
 	public static String about_standIns;
 	public static String bar_break;
 	public static String bar_broken;
+	public static String bar_brokenUnnoticed;
 	public static String bar_cancel;
 	public static String bar_changed;
 	public static String bar_off;

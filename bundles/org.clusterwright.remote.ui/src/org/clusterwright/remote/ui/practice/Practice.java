@@ -42,7 +42,7 @@ public final class Practice {
 		}
 
 		/** {@code planned} is the design as it was booted, perhaps on another stack than it names. */
-		record Running(PracticeCluster cluster, PlannedCluster planned, PracticeState state, Optional<Event> last) implements Phase {
+		record Running(PracticeCluster cluster, PlannedCluster planned, PracticeState state, Optional<Event> last, boolean withoutReplication) implements Phase {
 		}
 	}
 
@@ -238,7 +238,7 @@ public final class Practice {
 	}
 
 	private static Phase look(PracticeCluster cluster, PlannedCluster planned) throws IOException {
-		return new Phase.Running(cluster, planned, cluster.state(), cluster.journal(1).stream().findFirst());
+		return new Phase.Running(cluster, planned, cluster.state(), cluster.journal(1).stream().findFirst(), cluster.failed().stream().anyMatch(cluster.plan()::isReplication));
 	}
 
 	private void enter(Phase next) {

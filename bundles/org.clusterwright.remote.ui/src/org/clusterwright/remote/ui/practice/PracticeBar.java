@@ -97,7 +97,7 @@ public final class PracticeBar extends Composite {
 			return Messages.bar_changed;
 		}
 		String last = running.last().map(Event::line).orElse("");
-		return state.failed().isEmpty() ? last : NLS.bind(Messages.bar_broken, String.join(", ", state.failed()));
+		return state.failed().isEmpty() ? last : NLS.bind(running.withoutReplication() ? Messages.bar_brokenUnnoticed : Messages.bar_broken, String.join(", ", state.failed()));
 	}
 
 	private void say(String said, boolean alarming, String action, boolean enabled) {

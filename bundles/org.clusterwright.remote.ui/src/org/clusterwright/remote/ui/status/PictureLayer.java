@@ -1,9 +1,13 @@
 package org.clusterwright.remote.ui.status;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.clusterwright.core.diagram.LiveState;
 import org.clusterwright.core.status.ClusterWatch;
 import org.clusterwright.core.status.StatusSigns;
+import org.clusterwright.core.whatif.BrokenParts;
+import org.clusterwright.remote.ui.cluster.LiveClusters;
+import org.clusterwright.remote.ui.practice.Practice;
 import org.clusterwright.ui.design.OpenDesign;
 import org.clusterwright.ui.diagram.LiveLayer;
 import org.eclipse.jface.layout.GridDataFactory;
@@ -15,21 +19,48 @@ final class PictureLayer implements LiveLayer {
 	public Runnable follow(OpenDesign design, Composite line, Consumer<LiveState> show) {
 		StatusLine text = new StatusLine(line);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(text);
-		FollowedStatus status = new FollowedStatus(design, watch -> show(watch, text, show));
+		Overlay overlay = new Overlay(text, show);
+		FollowedStatus status = new FollowedStatus(design, overlay::follow);
 		return () -> {
 			status.end();
 			text.dispose();
+			overlay.follow(null);
 		};
 	}
 
-	private static void show(ClusterWatch watch, StatusLine text, Consumer<LiveState> show) {
-		if (text.isDisposed()) {
-			return;
+	private static final class Overlay implements Runnable {
+		private final StatusLine text;
+		private final Consumer<LiveState> show;
+		private ClusterWatch watch;
+		private Optional<Practice> practice = Optional.empty();
+
+		Overlay(StatusLine text, Consumer<LiveState> show) {
+			this.text = text;
+			this.show = show;
 		}
-		boolean known = watch != null && watch.status().isWatched() && !watch.status().nodes().isEmpty();
-		if (known) {
+
+		void follow(ClusterWatch next) {
+			if (next != watch) {
+				practice.ifPresent(p -> p.removeListener(this));
+				watch = next;
+				practice = Optional.ofNullable(next).flatMap(w -> LiveClusters.practice(w.cluster()));
+				practice.ifPresent(p -> p.addListener(this));
+			}
+			run();
+		}
+
+		@Override
+		public void run() {
+			if (text.isDisposed()) {
+				return;
+			}
+			if (watch == null || !watch.status().isWatched() || watch.status().nodes().isEmpty()) {
+				show.accept(null);
+				return;
+			}
 			text.show(watch);
+			LiveState reported = new StatusSigns(watch.status());
+			show.accept(practice.flatMap(Practice::running).<LiveState>map(r -> new BrokenParts(reported, r.state().failed())).orElse(reported));
 		}
-		show.accept(known ? new StatusSigns(watch.status()) : null);
 	}
 }
