@@ -33,6 +33,7 @@ public final class DrbdChapter {
 	public static void begin(RunbookCluster site, DocumentBuilder out) {
 		DrbdChapter chapter = new DrbdChapter(site, out);
 		out.chapter("DRBD");
+		chapter.undeclaredVolumes();
 		chapter.configuration();
 		chapter.metadata();
 	}
@@ -48,6 +49,29 @@ public final class DrbdChapter {
 	/** Whether the resource's data is on the volume, on any node. */
 	static boolean isOn(RunbookCluster site, ReplicatedResource resource, EffectiveVolume volume) {
 		return resource.volume().disks().stream().flatMap(d -> d.disk().stream()).anyMatch(d -> site.cluster().volumes().at(d.value()).filter(volume::equals).isPresent());
+	}
+
+	private void undeclaredVolumes() {
+		List<EffectiveNode> nodes = nodes().stream().filter(n -> !undeclared(n).isEmpty()).toList();
+		if (nodes.isEmpty()) {
+			return;
+		}
+		out.section("Create the backing volumes");
+		out.text("The design does not create these logical volumes. Unless they exist, create them now in an existing volume group, with the same size on every node and no file system. "
+				+ "Replace `SIZE` with a size like `200G`.");
+		site.runEach(out, n -> undeclared(n).stream().map(DrbdChapter::lvcreate).toList());
+		out.check(RunbookCluster.boxes(nodes), "`lvs` lists each volume, with the same size as on the other nodes");
+	}
+
+	private List<String> undeclared(EffectiveNode node) {
+		return on(node).stream().flatMap(r -> r.volumes().stream()).flatMap(v -> v.on(node).stream()).flatMap(d -> d.disk().stream()).map(Effective::value)
+				.filter(site.cluster().volumes()::isUndeclared).toList();
+	}
+
+	/** For /dev/GROUP/VOLUME, of a size that only the administrator knows. */
+	static String lvcreate(String path) {
+		String[] names = path.split("/");
+		return "lvcreate -L SIZE -n " + ShellWords.quote(names[3]) + " " + ShellWords.quote(names[2]);
 	}
 
 	private void configuration() {
@@ -79,7 +103,9 @@ public final class DrbdChapter {
 		}
 		site.runEach(out, n -> on(n).isEmpty() ? List.of() : List.of("drbdadm create-md " + names(on(n))));
 		site.expectEach(out, "**Predicted**, for each resource in turn", this::created);
-		out.text("The offsets may be omitted for a blank disk. If they differ, stop: the disk is not the planned size. " + RunbookCluster.script(Procedure.DRBD_METADATA) + " compares the sizes before it writes.");
+		if (nodes().stream().anyMatch(n -> !created(n).isEmpty())) {
+			out.text("The offsets may be omitted for a blank disk. If they differ, stop: the disk is not the planned size. " + RunbookCluster.script(Procedure.DRBD_METADATA) + " compares the sizes before it writes.");
+		}
 		out.warn("If `drbdadm` refuses because it finds a file system, stop: that disk holds data. This runbook is for empty disks, and the steps that follow destroy what is there. "
 				+ "Back it up and restore it later, or convert the disk as the DRBD User's Guide describes, with room for the metadata and a full initial sync.");
 		out.text("If you no longer need the data, wipe the start of that disk. `dd` does not ask for confirmation, so double-check the name:");

@@ -44,7 +44,14 @@ public final class HardwareSetup {
 		if (switches > 1) {
 			needs.add(switches + (channels(site).isEmpty() ? " switches, not stacked." : " switches that support port channels."));
 		}
-		needs.add("The bundle" + (site.nodes().size() == 1 ? "" : " of each node") + ", the packages of [[" + Software.TITLE + "]]" + (BundleChapter.secretNames(site).isEmpty() ? "." : ", and the passwords of the fence devices."));
+		List<String> volumes = site.cluster().volumes().undeclared().stream().map(RichText::value).toList();
+		if (!volumes.isEmpty()) {
+			needs.add("Room in LVM for " + RunbookCluster.listed(volumes) + ", which the design uses but does not create.");
+		}
+		needs.add((site.nodes().size() == 1 ? "The bundle" : "Each node's bundle") + ", and the packages listed in [[" + Software.TITLE + "]].");
+		if (!BundleChapter.secretNames(site).isEmpty()) {
+			needs.add("The passwords of the fence devices.");
+		}
 		out.items(needs);
 		if (site.nodes().size() > 1) {
 			out.warn("Never run a cluster without working, tested fencing. The first failure would hang it until someone intervenes.");
@@ -86,7 +93,7 @@ public final class HardwareSetup {
 				+ RunbookCluster.code(n.name()) + "."));
 		rules.add("Turn spanning tree (STP) **off** on the ports of the nodes, or make them edge ports (PortFast), and leave it on between switches. An ordinary STP port blocks traffic for half a minute when its switch comes back, and the cluster falls apart.");
 		if (networks > 1) {
-			rules.add("Separate the " + networks + " networks: give each its own VLAN or switches.");
+			rules.add("Separate the " + networks + " networks: give each its own VLAN or switches" + (site.nodes().size() == 2 ? ", or a direct cable between the nodes." : "."));
 			outside(site).ifPresent(n -> rules.add("Only the " + RichText.plain(n.title()) + " may reach the Internet."));
 		}
 		out.items(rules);

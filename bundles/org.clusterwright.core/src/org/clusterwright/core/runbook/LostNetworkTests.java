@@ -64,10 +64,11 @@ final class LostNetworkTests implements TestChapter {
 					steps + " The node loses contact with the others. One side must fence the other and keep running; nothing may run on both.");
 		} else {
 			boolean replicates = lost.stream().anyMatch(this::replicates);
+			boolean serves = !site.cluster().services().isEmpty() && lost.stream().anyMatch(n -> site.cluster().networks().gateway(n).isPresent());
+			String later = (replicates ? withDrbd(parts) : "") + (serves ? forClients(parts) : "");
 			add(what, (replicates ? "without DRBD running, " : "") + "all nodes stay in the cluster", new Exercise.Outage(parts, false),
 					steps + " Every node must remain a member, and none may be fenced."
-					+ (replicates ? withDrbd(parts) : "")
-					+ (lost.stream().anyMatch(n -> site.cluster().networks().gateway(n).isPresent()) ? forClients(parts) : ""));
+					+ (later.isEmpty() ? "" : " That is all for the first round. **Repeat this test in the second round**, with everything running." + later));
 		}
 	}
 
@@ -75,16 +76,16 @@ final class LostNetworkTests implements TestChapter {
 		List<Fate> moved = WhatIf.of(site.cluster()).withSimulatedStorage().failure(parts).services().stream()
 				.filter(f -> f.kind() == Fate.Kind.MOVED || f.kind() == Fate.Kind.MIGRATED).toList();
 		if (moved.isEmpty()) {
-			return " Clients cannot reach what runs there. Services only move if the cluster monitors the link, as with `monitor-link yes` on a service's address.";
+			return " Clients then cannot reach what runs there. Services only move if the cluster monitors the link, as with `monitor-link yes` on a service's address.";
 		}
-		return " " + RunbookCluster.listed(moved.stream().map(f -> code(f.service().name())).toList()) + " must move to another node after about "
+		return " " + RunbookCluster.listed(moved.stream().map(f -> code(f.service().name())).toList()) + " must then move to another node after about "
 				+ (moved.getLast().atMillis() + 500) / 1000 + " s.";
 	}
 
 	private String withDrbd(List<Part> parts) {
 		return WhatIf.of(site.cluster()).failure(parts).fences().stream().findFirst()
-				.map(f -> " This holds only while DRBD is not in use. Once it is, losing the replication link gets a node fenced after about " + (f.atMillis() + 500) / 1000 + " s.")
-				.orElse(" DRBD loses its peer, so expect what the replication test describes.");
+				.map(f -> " Losing the replication link then gets a node fenced after about " + (f.atMillis() + 500) / 1000 + " s.")
+				.orElse(" DRBD then loses its peer, so expect what the replication test describes.");
 	}
 
 	private void unbonded(Switch device) {

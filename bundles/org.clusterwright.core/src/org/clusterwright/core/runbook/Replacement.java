@@ -73,8 +73,9 @@ public final class Replacement {
 		String example = " For " + disk.disk().map(RunbookCluster::code).orElse("the disk") + ", for example:";
 		Optional<EffectiveVolumeGroup> group = group(disk);
 		if (group.isEmpty()) {
-			out.text(lead + "Swap the disk, " + partition + "and let DRBD resync it." + example);
-			out.run(RunbookCluster.on(node), "drbdadm detach " + names + "\ndrbdadm create-md " + names + "\ndrbdadm attach " + names + "\nwatch " + site.commands().drbdStatus());
+			Optional<String> volume = disk.disk().map(Effective::value).filter(site.cluster().volumes()::isUndeclared);
+			out.text(lead + "Swap the disk, " + (volume.isPresent() ? "repair its volume group, create the volume again with the same size as on the peer, " : partition) + "and let DRBD resync it." + example);
+			out.run(RunbookCluster.on(node), "drbdadm detach " + names + volume.map(v -> "\n" + DrbdChapter.lvcreate(v)).orElse("") + "\ndrbdadm create-md " + names + "\ndrbdadm attach " + names + "\nwatch " + site.commands().drbdStatus());
 			return;
 		}
 		out.text(lead + "Its volume group is lost with it. Stop the cluster on that node, swap the disk, reboot without starting the cluster, " + partition
@@ -161,6 +162,10 @@ public final class Replacement {
 			site.cluster().keyFiles().forEach(k -> steps.add("Do not create a new " + RunbookCluster.code(k.path()) + "; copy it from another node with `scp -p`."));
 			steps.addAll(beforeRejoining);
 			steps.add("Start the cluster there, check that it joins, and run its fence tests from the test plan.");
+		}
+		List<String> undeclared = site.cluster().volumes().undeclared().stream().map(RichText::value).toList();
+		if (drbd && !undeclared.isEmpty()) {
+			steps.add("Create " + RunbookCluster.listed(undeclared) + " again, with the same size as before.");
 		}
 		if (drbd || recreates) {
 			String work = !recreates ? "let DRBD resync the disks:" : "create the node's own volumes" + (drbd ? ", then let DRBD resync:" : ":");

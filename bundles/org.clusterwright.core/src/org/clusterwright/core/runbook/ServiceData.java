@@ -116,7 +116,8 @@ public final class ServiceData {
 		exclusive.ifPresent(v -> after.add("lvchange -an " + v));
 		drbd.ifPresent(r -> after.add("drbdadm secondary " + ShellWords.quote(r.name().value())));
 		group.ifPresent(g -> after.addAll(g.giveBack()));
-		out.run("Copy its data to " + RichText.value(point) + ", then:", RunbookCluster.lines(after));
+		boolean database = programs.stream().anyMatch(p -> p.startsWith("postgresql")) || mysqlData(service, programs, point).isPresent();
+		out.run(database ? "The database is empty; restore a dump once the cluster runs it. Now release the file system:" : "Copy the service's files to " + RichText.value(point) + ", then:", RunbookCluster.lines(after));
 	}
 
 	/** A clustered volume that the service activates on one node, as a shell word. It was created active on all nodes, so any of them could mount it meanwhile. */

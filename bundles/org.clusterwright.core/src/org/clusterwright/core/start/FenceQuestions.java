@@ -81,6 +81,12 @@ final class FenceQuestions {
 				ask.comments.put(quorum, "After both nodes have been down, nothing starts until both are back.");
 			}
 		}
+		Statements.section(cluster, "qdevice").ifPresent(device -> {
+			Node survivor = ask.node("survivor", nodes.getFirst(), nodes);
+			if (survivor != nodes.getFirst()) {
+				Parameters.set(device, "tie-breaker", survivor.getNodeId().toString());
+			}
+		});
 		if (Statements.all(cluster, FenceDevice.class).stream().anyMatch(d -> Settings.find(d, agents.words().password()).isPresent())) {
 			Stacks.of(cluster).conventions().passwordNotes().forEach(this::silence);
 		}
@@ -104,6 +110,9 @@ final class FenceQuestions {
 			Parameters.set(device, agents.words().password(), Parameters.secret("bmc"));
 			if (name.equals("fence_ipmilan")) {
 				Parameters.set(device, "lanplus", "yes");
+			}
+			if (agent.parameters().containsKey("privlvl") && ask.choice("bmc-role", "administrator", List.of("administrator", "operator")).equals("operator")) {
+				Parameters.set(device, "privlvl", "operator");
 			}
 			if (agent.parameters().containsKey("cipher")) {
 				// IPMI 2.0 makes suite 3 mandatory. Negotiating one can take ipmitool 10 s on each call, and a reboot is five calls.

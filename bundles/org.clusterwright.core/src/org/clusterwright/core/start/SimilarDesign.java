@@ -146,6 +146,7 @@ public final class SimilarDesign {
 			put("bmc", device.getAgent());
 			copyUser(device, "bmc-user");
 			copy(device, "cipher", "bmc-cipher");
+			Settings.text(device, "privlvl").filter(level -> level.value().equalsIgnoreCase("operator")).ifPresent(level -> put("bmc-role", "operator"));
 		});
 		put("pdus", pdus.size());
 		for (int i = 1; i <= pdus.size(); i++) {

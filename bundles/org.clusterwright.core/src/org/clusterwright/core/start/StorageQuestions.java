@@ -104,7 +104,7 @@ final class StorageQuestions {
 		}
 		disk.setName(ask.required("device", use.equals("data") ? "sdb" : "sda").replaceFirst("^/dev/(?=.)", ""));
 		if (!Names.isSafe(disk, disk.getName())) {
-			ask.reject("device", "Enter a whole disk, like sdb" + (forServices ? "; for a logical volume, change the disk layout" : ""));
+			ask.reject("device", "Enter a whole disk, like sdb" + (forServices ? "; for a logical volume, change the disk layout and enter its path on the next page" : ""));
 		}
 		Size size = diskSize();
 		long sector = Long.parseLong(ask.choice("sector-size", "512", List.of("512", "4096")));

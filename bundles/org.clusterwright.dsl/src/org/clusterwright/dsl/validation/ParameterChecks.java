@@ -6,6 +6,7 @@ import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.Silences;
 import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Configure;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Raw;
@@ -23,6 +24,7 @@ import org.eclipse.xtext.validation.Check;
 
 /** Parameters against the catalogue of their block: known words, values of the right type. */
 public class ParameterChecks extends DslChecks {
+	private static final List<String> CIB_WORDS = List.of("alert", "mail", "ping", "location", "colocation", "order", "primitive", "clone");
 
 	@Check
 	public void sectionIsKnown(Section section) {
@@ -50,6 +52,9 @@ public class ParameterChecks extends DslChecks {
 		if (spec == null) {
 			if (catalog(block).retired(Catalog.blockName(block), setting.getKey()).isEmpty()) {
 				String hint = Wording.didYouMean(setting.getKey().replace('_', '-'), catalog(block).specs(block).stream().map(SettingSpec::key).toList());
+				if (block instanceof Cluster && CIB_WORDS.contains(setting.getKey()) && effective(block).stack().configurable().contains("cib")) {
+					hint = "; alerts, ping resources and constraints go in 'configure cib { ... }'";
+				}
 				report(Code.UNKNOWN_PARAMETER, setting, DesignPackage.Literals.SETTING__KEY, setting.getKey(), Wording.block(block), hint);
 			}
 			return;

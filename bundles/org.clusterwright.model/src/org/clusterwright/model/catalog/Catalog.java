@@ -143,7 +143,7 @@ public final class Catalog {
 	private static Map<String, SettingSpec> parameters(FenceAgent agent) {
 		Map<String, SettingSpec> specs = new LinkedHashMap<>();
 		for (FenceAgent.Parameter p : agent.supportedParameters()) {
-			String doc = p.required() ? "required by the agent" : "agent parameter";
+			String doc = FenceParameterHelp.of(p.name()).orElse("See " + agent.name() + "(8)") + (p.required() ? ". Required" : "");
 			specs.put(p.name(), new SettingSpec(p.name(), p.type(), false, p.defaultText(), doc, agent.name() + "(8), metadata"));
 		}
 		return specs;

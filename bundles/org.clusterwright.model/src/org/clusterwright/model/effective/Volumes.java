@@ -145,6 +145,17 @@ public final class Volumes {
 		return Optional.ofNullable(byPath.get(device));
 	}
 
+	/** Whether a path has the form /dev/GROUP/VOLUME, but the design has no such volume: the administrator creates it. */
+	public boolean isUndeclared(String device) {
+		return device.matches("/dev/(?!(disk|mapper|md|drbd|cciss|zvol|rbd)/)[^/]+/[^/]+") && at(device).isEmpty();
+	}
+
+	/** The undeclared volumes that DRBD or a service's file system lies on. */
+	public List<String> undeclared() {
+		Stream<Effective<String>> backing = cluster.replication().resources().stream().flatMap(r -> r.volumes().stream()).flatMap(v -> v.disks().stream()).flatMap(d -> d.disk().stream());
+		return Stream.concat(backing, ServiceFileSystem.all(cluster).stream().map(ServiceFileSystem::device)).map(Effective::value).filter(this::isUndeclared).distinct().toList();
+	}
+
 	/** The name by which services know the file system on a volume. */
 	public static String fileSystemName(EffectiveVolume volume) {
 		return volume.gfs2().map(g -> g.name().value()).orElse(volume.name().value());

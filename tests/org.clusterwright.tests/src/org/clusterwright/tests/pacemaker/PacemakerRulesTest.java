@@ -43,6 +43,8 @@ class PacemakerRulesTest {
 			corosync-refuses   | services | highest            | "a { b"
 			token-short        | services | token 5s           | token 500ms
 			qdevice-host       | services | host arbiter  tie  | host b tie
+			qdevice-host-unknown | services | host arbiter  tie | host other tie
+			priority-delay-unused | services | stack debian12  | $0 pacemaker { priority-fencing-delay 15s }
 			fence-race         | services | 'qdevice.*| delay 15s' | ''
 			waits-for-all      | services | qdevice.*          | ''
 			two-links-with-dlm | san      | eno2 migration     | eno2 ring1

@@ -89,6 +89,19 @@ class WorkloadsTest {
 		assertFalse(runbook.contains("a file created on one node"));
 	}
 
+	@Test
+	void whatTheDesignOnlyNamesIsSetUpByHand() {
+		Books.Case book = Books.of("own", """
+				cluster c version 1 { stack debian12  network lan 10.0.0.0/24 on nic eth0 cluster replication { addresses "10.0.0.{id}" }
+					host q 10.0.0.9  qdevice { host q }  pacemaker { priority-fencing-delay 15s }
+					fence-device bmc per node agent fence_ipmilan { username u  password_script /usr/local/sbin/pw }
+					node a id 1 { bmc 10.0.0.11  nic eth0  method m { call bmc } }  node b id 2 { bmc 10.0.0.12  nic eth0  method m { call bmc } }
+					drbd { resource r on /dev/vg0/data }  service s { priority 10  start drbd r } }
+				""");
+		assertInOrder(book.runbook().markdown(), "within 27 s", "lvm2", "test -x /usr/local/sbin/pw", "Create the backing volumes\n", "lvcreate -L SIZE -n data vg0");
+		assertFalse(book.runbook().markdown().contains("The offsets"));
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = {"rhcs3", "el9", "debian12"})
 	void ownFilesAreShipped(String stack) {

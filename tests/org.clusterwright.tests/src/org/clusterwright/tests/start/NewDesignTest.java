@@ -130,6 +130,11 @@ class NewDesignTest {
 	}
 
 	@Test
+	void theQuorumDeviceVotesForTheSurvivor() {
+		assertGenerates(clean("template=qnetd survivor=2 bmc-role=operator"), "node1", "tie_breaker: 2", "name=\"privlvl\" value=\"operator\"");
+	}
+
+	@Test
 	void noHardwareIsInvented() {
 		assertTrue(review(Map.of()).text().contains("cipher 3"));
 		NewDesignReview review = review(Map.of("bmc-cipher", "negotiate"));

@@ -6,6 +6,7 @@ import static org.clusterwright.formats.ShellWords.quote;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.runbook.BundleChapter;
@@ -16,6 +17,7 @@ import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.SharedDisks;
 import org.clusterwright.core.runbook.Software;
 import org.clusterwright.formats.Procedure;
+import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Quorum;
 import org.clusterwright.model.stack.pacemaker.CibTree;
@@ -71,7 +73,21 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 		if (site.cluster().fencing().devices().stream().anyMatch(d -> d.agent().value().equals("fence_kdump"))) {
 			kdump();
 		}
+		passwordScripts();
 		alerts();
+	}
+
+	private void passwordScripts() {
+		List<String> scripts = CibTree.view(site.cluster()).fenceDevices().stream()
+				.flatMap(d -> Stream.of("password_script", "passwd_script", "snmp_priv_passwd_script").flatMap(key -> CibView.parameter(d, key).stream()))
+				.map(command -> command.strip().split("\\s+")[0]).distinct().toList();
+		if (!scripts.isEmpty()) {
+			out.section("Password scripts");
+			out.text("The fence agents run these as root to get their passwords, and fencing fails if one is missing. Install them on " + site.all()
+					+ ", owned by root with mode 700. Each must print the password and nothing else.");
+			out.run(site.onAll(), lines(scripts.stream().map(s -> "test -x " + quote(s) + " && echo ok").toList()));
+			out.check(site.boxes(), "every script is `ok`");
+		}
 	}
 
 	private void alerts() {

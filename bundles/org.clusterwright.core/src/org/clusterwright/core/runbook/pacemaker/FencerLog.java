@@ -14,20 +14,27 @@ import org.clusterwright.model.effective.EffectiveNode;
 record FencerLog(RunbookCluster site) implements FenceLog {
 	@Override
 	public Timings timings() {
-		return Timings.of(site.cluster().failover(), site.millis("pacemaker", "priority-fencing-delay").orElse(0L));
+		Timings timings = Timings.of(site.cluster().failover(), site.millis("pacemaker", "priority-fencing-delay").orElse(0L));
+		return site.cluster().quorum().disk().isPresent() ? timings.withVoteAfter(site.cluster().failover().quorumDevice().millis()) : timings;
 	}
 
 	@Override
 	public void explain(DocumentBuilder out) {
 		Timings t = timings();
 		out.section("How long it takes");
-		out.table(List.of("What", "Time", "From"), List.of(
+		List<List<String>> rows = new ArrayList<>(List.of(
 				List.of("the token times out, and the victim is declared lost", Timings.seconds(t.token()), "`token`, plus `token_coefficient` for each node beyond two"),
-				List.of("the others agree on the new membership", Timings.seconds(t.consensus()), t.consensusWritten() ? "`consensus`" : "1.2 x token"),
-				List.of("head start for the busier node", Timings.seconds(t.postFailDelay()), "`priority-fencing-delay`"),
-				List.of("**until fencing starts**", "**" + Timings.seconds(t.untilFencing()) + "**", "the sum")));
-		out.text("Allow a few more seconds if a new controller (DC) has to be elected" + (site.cluster().quorum().disk().isPresent() ? ", and for the quorum device's vote" : "")
-				+ ". Each method is a fencing level. Pacemaker retries a failed device before it moves on to the next level, which can take up to `stonith-timeout`.");
+				List.of("the others agree on the new membership", Timings.seconds(t.consensus()), t.consensusWritten() ? "`consensus`" : "1.2 x token")));
+		if (t.quorumDevice() > 0) {
+			rows.add(List.of("they wait for the quorum device's vote", Timings.seconds(t.quorumDevice()), "the rest of 1.2 x its `timeout`"));
+		}
+		if (t.postFailDelay() > 0) {
+			rows.add(List.of("head start, if the victim runs the resources with the highest priority", Timings.seconds(t.postFailDelay()), "`priority-fencing-delay`"));
+		}
+		rows.add(List.of("**until fencing starts**", "**" + Timings.seconds(t.untilFencing()) + "**", "the sum"));
+		out.table(List.of("What", "Time", "From"), rows);
+		out.text("Allow a few more seconds if a new controller (DC) has to be elected. "
+				+ "Each method is a fencing level. Pacemaker retries a failed device before it moves on to the next level, which can take up to `stonith-timeout`.");
 	}
 
 	@Override

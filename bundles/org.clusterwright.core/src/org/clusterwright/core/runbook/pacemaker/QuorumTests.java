@@ -63,6 +63,10 @@ record QuorumTests(RunbookCluster site, DocumentBuilder out) implements TestChap
 		if (site.cluster().quorum().twoNode().value()) {
 			out.warn("Both nodes keep quorum and try to fence each other. Unless one has a head start (a `delay` on its first fence call), both may go down.");
 		}
+		if (site.nodes().size() == 2 && QuorumDevice.of(site.cluster()).isPresent()) {
+			site.cluster().failover().favoredByDevice(site.nodes().stream().map(List::of).toList()).forEach(side -> out.text("Both nodes still reach the quorum device. Unless a heuristic fails, "
+					+ "its `tie-breaker` favors " + code(side.getFirst()) + ", wherever the services run."));
+		}
 		out.run(RunbookCluster.on(site.nodes().getLast()), block());
 		out.run("After a minute, on a node that is still up:", "pcs status\npcs stonith history");
 		out.run("If it was not the one fenced, remove the block on " + code(site.nodes().getLast()) + ":", PacketFilter.REMOVE);

@@ -107,7 +107,7 @@ record Troubleshooting(RunbookCluster site, DocumentBuilder out, Resources resou
 
 	private void silent() {
 		out.section(Headings.SILENT);
-		out.text("The cluster notices within " + Timings.seconds(Timings.of(site).untilFencing()) + ", fences the node, and then takes over its resources. Check that this worked.");
+		out.text("The cluster starts fencing the node within " + Timings.seconds(Timings.of(site).untilFencing()) + ", and then takes over its resources. Check that this worked.");
 		out.run("On another node:", "pcs status\npcs stonith history");
 		out.items(List.of(
 				"`OFFLINE`: **the worst is over.** Find out why the node died before you let it rejoin: check its console, its BMC's event log, and `journalctl -b -1 -e`. Then "

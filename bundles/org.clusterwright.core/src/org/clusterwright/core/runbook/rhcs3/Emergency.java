@@ -113,7 +113,7 @@ final class Emergency {
 		Timings t = Timings.of(site);
 		boolean services = !site.cluster().services().all().isEmpty();
 		out.section(Headings.SILENT);
-		out.text("The others notice within " + Timings.seconds(t.untilFencing()) + (services ? ", fence it, and then take over its services" : " and fence it") + ". Check that this worked. On another node:");
+		out.text("The others start fencing it within " + Timings.seconds(t.untilFencing()) + (services ? ", and then take over its services" : "") + ". Check that this worked. On another node:");
 		out.run("", "cman_tool nodes\ngrep " + (site.hasHandler() ? "-E 'fence|obliterate-peer'" : "fence") + " /var/log/messages | tail -n 20" + (services ? "\nclustat" : ""));
 		out.items(List.of(
 				"`fence \u2026 success`: **the worst is over.** Find out why the node died before you let it rejoin: check its console, its BMC's event log, and the last lines of its own log. Then [["

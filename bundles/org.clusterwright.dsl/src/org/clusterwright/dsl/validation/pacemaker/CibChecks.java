@@ -39,6 +39,7 @@ import org.eclipse.xtext.validation.Check;
 public class CibChecks extends DslChecks {
 	/** What VirtualDomain advises. */
 	private static final String GUEST_TIMEOUT = "90s";
+	private static final String PRIORITY_DELAY = "priority-fencing-delay";
 
 	@Check
 	public void cibDoesWhatTheDesignSays(Cluster cluster) {
@@ -72,9 +73,16 @@ public class CibChecks extends DslChecks {
 		}
 	}
 
+	@Check
+	public void priorityDelayHasPriorities(Cluster cluster) {
+		EffectiveCluster effective = effective(cluster);
+		effective.daemons().value("pacemaker", PRIORITY_DELAY).filter(delay -> effective.daemons().millis("pacemaker", PRIORITY_DELAY) > 0 && !prioritiesDecide(effective))
+				.ifPresent(delay -> reportOrigin(Code.PRIORITY_DELAY_UNUSED, delay.origin()));
+	}
+
 	private static boolean prioritiesDecide(EffectiveCluster cluster) {
-		return cluster.daemons().millis("pacemaker", "priority-fencing-delay") > 0 && (cluster.daemons().value("resource-defaults", "priority").filter(Effective::isSet).isPresent()
-				|| cluster.services().all().stream().anyMatch(s -> s.parameter("priority").isPresent()));
+		return cluster.daemons().millis("pacemaker", PRIORITY_DELAY) > 0 && CibTree.of(cluster).all()
+				.anyMatch(pair -> pair.value("name").filter("priority"::equals).isPresent() && pair.value("value").filter("0"::equals).isEmpty());
 	}
 
 	@Check

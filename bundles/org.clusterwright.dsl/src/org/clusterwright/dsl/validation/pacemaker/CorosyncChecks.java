@@ -110,6 +110,8 @@ public class CorosyncChecks extends DslChecks {
 		if (cluster.addressOwners().of(name).flatMap(AddressOwners.Owner::node).isPresent() || cluster.guests().all().stream().anyMatch(g -> g.name().value().equals(name))
 				|| AddressOwners.address(name).filter(cluster.services().floatingAddresses()::containsValue).isPresent()) {
 			reportOrigin(Code.QDEVICE_HOST, host.origin(), name + " is part of it");
+		} else if (!name.matches(".*[.:].*") && cluster.addressOwners().of(name).isEmpty()) {
+			reportOrigin(Code.QDEVICE_HOST_UNKNOWN, host.origin(), name);
 		}
 	}
 

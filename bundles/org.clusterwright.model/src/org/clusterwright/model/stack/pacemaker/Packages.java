@@ -88,7 +88,7 @@ final class Packages {
 			add("multipath disks", BASE, "device-mapper-multipath", "multipath-tools");
 		}
 		cluster.replication().design().ifPresent(d -> drbd(Settings.text(d, "version").map(v -> v.value().equals("9")).orElse(distribution == Distribution.EL9)));
-		if (!cluster.volumes().groups().isEmpty()) {
+		if (!cluster.volumes().groups().isEmpty() || !cluster.volumes().undeclared().isEmpty()) {
 			add("volume groups", BASE, "lvm2", "lvm2");
 		}
 		if (Locking.isNeeded(cluster)) {

@@ -37,7 +37,9 @@ record Policy(CibDraft cib, EffectiveService service, boolean racesStorage) {
 		stickiness().ifPresent(s -> meta.put("resource-stickiness", s));
 		Settings.text(at, "priority").ifPresent(p -> {
 			meta.put("priority", p);
-			cib.report(Code.NEAREST_EQUIVALENT, p.origin(), "If not everything can run, the highest priority wins; for a start order, use 'depend'");
+			if (cib.cluster.daemons().millis("pacemaker", "priority-fencing-delay") == 0) {
+				cib.report(Code.NEAREST_EQUIVALENT, p.origin(), "If not everything can run, the highest priority wins; for a start order, use 'depend'");
+			}
 		});
 		recovery(meta);
 		Settings.flag(at, "autostart").filter(a -> !a.value()).ifPresent(off -> {

@@ -100,7 +100,10 @@ final class StatementTree {
 		viewer.remove(parent, gone.toArray());
 		for (Item item : fresh) {
 			viewer.insert(parent, item, now.indexOf(item));
-			viewer.setExpandedState(item, expanded);
+			// Even collapsing an item would create all of its siblings, and the next one would be inserted twice.
+			if (expanded) {
+				viewer.setExpandedState(item, true);
+			}
 		}
 	}
 
