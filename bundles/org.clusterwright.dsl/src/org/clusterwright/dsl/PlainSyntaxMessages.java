@@ -1,7 +1,10 @@
 package org.clusterwright.dsl;
 
 import java.util.Map;
+import java.util.stream.IntStream;
+import org.antlr.runtime.RecognitionException;
 import org.antlr.runtime.Token;
+import org.antlr.runtime.TokenStream;
 import org.clusterwright.model.findings.Code;
 import org.eclipse.xtext.nodemodel.SyntaxErrorMessage;
 import org.eclipse.xtext.parser.antlr.SyntaxErrorMessageProvider;
@@ -23,7 +26,7 @@ public class PlainSyntaxMessages extends SyntaxErrorMessageProvider {
 			return new SyntaxErrorMessage(found + " is not expected after the end of the cluster", org.eclipse.xtext.diagnostics.Diagnostic.SYNTAX_DIAGNOSTIC);
 		}
 		if (found != null) {
-			return new SyntaxErrorMessage(found + " is not expected here", org.eclipse.xtext.diagnostics.Diagnostic.SYNTAX_DIAGNOSTIC);
+			return new SyntaxErrorMessage(found + " is not expected here" + missingValue(e, names), org.eclipse.xtext.diagnostics.Diagnostic.SYNTAX_DIAGNOSTIC);
 		}
 		return super.getSyntaxErrorMessage(context);
 	}
@@ -37,6 +40,15 @@ public class PlainSyntaxMessages extends SyntaxErrorMessageProvider {
 
 	private static String readable(String token) {
 		return TOKENS.getOrDefault(token, token);
+	}
+
+	/** A hint for a block that ends right after the name of a parameter; otherwise empty. */
+	private static String missingValue(RecognitionException e, String[] names) {
+		if (!(e.input instanceof TokenStream tokens) || !"}".equals(e.token.getText())) {
+			return "";
+		}
+		return IntStream.iterate(e.token.getTokenIndex() - 1, i -> i >= 0, i -> i - 1).mapToObj(tokens::get).filter(t -> !t.getText().isBlank()).findFirst()
+				.filter(t -> t.getType() > 0 && names[t.getType()].equals("RULE_WORD")).map(t -> "; a value is missing after '" + shorten(t.getText()) + "'").orElse("");
 	}
 
 	private static String shorten(String text) {

@@ -40,10 +40,14 @@ public final class GuestsChapter {
 				.map(g -> RunbookCluster.code(g.name())).toList();
 		if (!existing.isEmpty()) {
 			out.warn("No operating system is installed in " + RunbookCluster.listed(existing) + " (`install import`). First copy each old disk to its device above, with "
-					+ "`qemu-img convert -n -O raw OLD DEVICE`." + (site.hasDrbd() ? " DRBD must be primary for that, and its device is a little smaller than its backing disk." : ""));
+					+ "`qemu-img convert -n -O raw OLD DEVICE`." + (site.hasDrbd() ? " DRBD must be primary for that. Its metadata makes the device a little smaller than "
+							+ "the backing disk; if the old disk does not fit, grow the backing disk on every node and run `drbdadm resize`." : ""));
+			out.note("To keep a guest's identity, first copy `uuid`, `firmware` and each NIC's `mac` from its old definition into the design, and export again.");
 		}
 		String directories = guests.stream().map(g -> RunbookCluster.code(site.cluster().guests().definitions(g.design()))).distinct().collect(Collectors.joining(" or "));
-		out.text("Each script runs `virt-install`. Watch the installation with a VNC viewer through SSH; `virsh vncdisplay` shows the port. When it finishes, the script shuts the guest down and undefines it in libvirt"
+		boolean installs = guests.stream().anyMatch(g -> !g.settingOrDefault("install").value().equals("import"));
+		out.text("Each script runs `virt-install`. Watch the " + (installs ? "installation" : "guest")
+				+ " with a VNC viewer through SSH; `virsh vncdisplay` shows the port. When it finishes, the script shuts the guest down and undefines it in libvirt"
 				+ (clustered ? ": from then on only " + site.manager() + " starts it, from its definition in " + directories + "." : "."));
 		site.runEach(out, n -> guests.stream().filter(g -> installedOn(site, g) == n).map(g -> "sh " + ShellWords.quote(site.cluster().guests().provision().value() + "/" + g.name().value() + ".sh")).toList());
 		guests.forEach(g -> out.check(List.of(RichText.plain(g.name().value())), "installed, shut off, and gone from `virsh list --all`"));

@@ -197,7 +197,7 @@ final class GuestQuestions {
 		String variant = ask.text(id, "");
 		ask.set(guest, "os-variant", variant, id);
 		if (variant.startsWith("win") && Stacks.catalog(cluster).spec("guest", "disk-bus").isPresent()) {
-			ask.comments.put(guest, "Windows Setup has no virtio drivers. Switch to virtio once you have installed them.");
+			ask.comments.put(guest, "Windows comes without virtio drivers. Switch to virtio once the guest has them.");
 			Parameters.set(guest, "disk-bus", usable("disk-bus", "sata", "ide"));
 			Parameters.set(guest, "nic-model", usable("nic-model", "e1000e", "e1000"));
 			Parameters.set(guest, "clock", "localtime");

@@ -54,6 +54,8 @@ public class ParameterChecks extends DslChecks {
 				String hint = Wording.didYouMean(setting.getKey().replace('_', '-'), catalog(block).specs(block).stream().map(SettingSpec::key).toList());
 				if (block instanceof Cluster && CIB_WORDS.contains(setting.getKey()) && effective(block).stack().configurable().contains("cib")) {
 					hint = "; alerts, ping resources and constraints go in 'configure cib { ... }'";
+				} else if (block instanceof Cluster && setting.getKey().matches("ntp|chrony")) {
+					hint = "; supply the time server's configuration with 'raw PATH at file \"TEXT\"'";
 				}
 				report(Code.UNKNOWN_PARAMETER, setting, DesignPackage.Literals.SETTING__KEY, setting.getKey(), Wording.block(block), hint);
 			}

@@ -40,6 +40,13 @@ public class TimingChecks extends DslChecks {
 	}
 
 	@Check
+	public void aLostReplicationLinkIsSettledQuickly(Cluster design) {
+		EffectiveCluster cluster = effective(design);
+		cluster.networks().replicationNetwork().ifPresent(network -> Hazards.freezesOnOneCable(cluster, network)
+				.ifPresent(resource -> report(Code.PRIMARIES_FREEZE, resource.design(), Literals.NAMED__NAME, network.name().value())));
+	}
+
+	@Check
 	public void fencingFitsItsTimeout(Cluster design) {
 		EffectiveCluster cluster = effective(design);
 		for (EffectiveNode node : cluster.nodes()) {

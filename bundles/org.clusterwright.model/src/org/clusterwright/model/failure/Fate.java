@@ -20,7 +20,7 @@ public record Fate(EffectiveService service, Kind kind, Optional<EffectiveNode> 
 		MIGRATED,
 		/** Its I/O waits until a node has been fenced. */
 		PAUSED,
-		/** Restarted on another node. */
+		/** Restarted: on another node, or in place with a service that it depends on. */
 		MOVED,
 		/** It runs, but its clients cannot reach it. */
 		UNREACHABLE,

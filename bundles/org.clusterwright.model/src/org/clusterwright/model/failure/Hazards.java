@@ -16,6 +16,7 @@ import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Failover;
+import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Span;
 import org.clusterwright.model.values.Duration;
@@ -72,6 +73,17 @@ public final class Hazards {
 
 	private static List<EffectiveFenceCall> firstCalls(EffectiveCluster cluster) {
 		return cluster.nodes().stream().flatMap(n -> cluster.fencing().methods(n).stream().flatMap(m -> m.calls().stream()).limit(1)).toList();
+	}
+
+	/** A dual-primary resource that one failed cable freezes on both sides, while corosync stays connected and so fences neither. */
+	public static Optional<ReplicatedResource> freezesOnOneCable(EffectiveCluster cluster, EffectiveNetwork replication) {
+		Wiring wiring = Wiring.of(cluster);
+		if (cluster.failover().fencesForDrbd() || wiring.bond(replication).isPresent()
+				|| wiring.rings().stream().allMatch(ring -> ring.link().value().equals(replication.link().value()))) {
+			return Optional.empty();
+		}
+		return cluster.replication().resources().stream().filter(r -> cluster.replication().isDualPrimary(r)
+				&& cluster.replication().option(r, "disk", "fencing").filter(policy -> policy.value().equals("resource-and-stonith")).isPresent()).findFirst();
 	}
 
 	/** The timeout that a fence call exceeds, its delay included, even if the device answers. */

@@ -192,22 +192,36 @@ final class Recovery {
 		return mirrors.of(load).stream().map(m -> m.access(node)).max(Comparator.naturalOrder()).orElse(Access.OK);
 	}
 
-	/** A service goes down with the one that it depends on, unless the dependency is soft. */
+	/** A service goes down and restarts with the one that it depends on, unless the dependency is soft. */
 	private List<Fate> withDependencies(List<Fate> fates) {
 		List<Fate> all = new ArrayList<>(fates);
 		for (boolean changed = true; changed;) {
 			changed = false;
 			for (int i = 0; i < all.size(); i++) {
 				Fate fate = all.get(i);
-				Optional<Fate> missing = fate.service().parameter("depend").filter(d -> !fate.on().isEmpty() && !isSoft(fate.service()))
-						.flatMap(d -> all.stream().filter(f -> f.service().id().equals(d.value().value()) && f.on().isEmpty()).findFirst());
-				if (missing.isPresent()) {
-					all.set(i, new Fate(fate.service(), missing.get().kind(), fate.from(), List.of(), missing.get().atMillis(), "it depends on " + missing.get().name()));
+				Optional<Fate> followed = fate.service().parameter("depend").filter(d -> !fate.on().isEmpty() && !isSoft(fate.service()))
+						.flatMap(d -> all.stream().filter(f -> f.service().id().equals(d.value().value())).findFirst()).flatMap(first -> following(fate, first));
+				if (followed.isPresent()) {
+					all.set(i, followed.get());
 					changed = true;
 				}
 			}
 		}
 		return List.copyOf(all);
+	}
+
+	private Optional<Fate> following(Fate fate, Fate first) {
+		String why = "it depends on " + first.name();
+		if (first.on().isEmpty()) {
+			return Optional.of(new Fate(fate.service(), first.kind(), fate.from(), List.of(), first.atMillis(), why));
+		}
+		if (first.kind() != Kind.MOVED || fate.kind().compareTo(Kind.MOVED) >= 0) {
+			return Optional.empty();
+		}
+		Span start = failover.start(fate.service());
+		Fate restarted = new Fate(fate.service(), Kind.MOVED, fate.from(), fate.on(), first.atMillis() + start.millis(), why);
+		spans.put(restarted, List.of(start));
+		return Optional.of(restarted);
 	}
 
 	private static boolean isSoft(EffectiveService service) {

@@ -172,6 +172,19 @@ class WhatIfTest {
 	}
 
 	@Test
+	void aHardDependencyRestartsOnTheHealthyNode() {
+		String design = """
+				cluster c { stack el9  network lan 10.0.0.0/24 on nic eth0 cluster { addresses "10.0.0.{id}" }
+					fence-device bmc per node agent fence_ipmilan { username u  password secret p }
+					node a id 1 { bmc 10.0.0.11  nic eth0  method m { call bmc } }  node b id 2 { bmc 10.0.0.12  nic eth0  method m { call bmc } }
+					failover-domain on_a ordered { member a priority 1  member b priority 2 }  failover-domain on_b ordered { member b priority 1  member a priority 2 }
+					service db in on_a { start systemd db }  service app in on_b { depend service:db  start systemd app } }
+				""";
+		assertEquals("it depends on db", fail(design, "a").services().getLast().why());
+		assertEquals(Fate.Kind.UNAFFECTED, fail(with(design, "depend ", "depend-mode soft  depend "), "a").services().getLast().kind());
+	}
+
+	@Test
 	void aLostBackingDiskDependsOnItsErrorPolicy() {
 		assertEquals(Verdict.DEGRADED, fail(NFS, "node1/sdb").verdict());
 		assertEquals(Verdict.OUTAGE, fail(with(NFS, "version 9", "version 9  disk { on-io-error pass_on }"), "node1/sdb").verdict());

@@ -88,6 +88,17 @@ class PacemakerRulesTest {
 		assertTrue(Designs.codes(design.replace("node c", "")).contains("not-fenced"));
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+			fence-device d agent fence_ipmilan { privlvl } | a value is missing after 'privlvl'
+			alert mail                                     | 'configure cib
+			ntp pool.example.org                           | 'raw PATH at file
+			""")
+	void guessesGetAdvice(String statement, String advice) {
+		List<String> messages = Designs.LANGUAGE.validate("cluster c { stack el9 " + statement + " }").findings().stream().map(Finding::message).toList();
+		assertTrue(messages.stream().anyMatch(m -> m.contains(advice)), messages.toString());
+	}
+
 	@Test
 	void theTutorialHearsWhatChanges() {
 		List<Finding> findings = Designs.LANGUAGE.validate(Cases.design("an-clusterA.cluster")).findings();

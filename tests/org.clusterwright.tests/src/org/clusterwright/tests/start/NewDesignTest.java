@@ -135,6 +135,13 @@ class NewDesignTest {
 	}
 
 	@Test
+	void liveMigrationOverOneCableIsWarnedAbout() {
+		String cable = "networks=2 net.cluster.on=nic second-link=lan";
+		assertTrue(Designs.codes(review(answers(cable)).text()).contains("primaries-freeze"));
+		assertFalse(Designs.codes(review(answers(cable + " live-migration=no")).text()).contains("primaries-freeze"));
+	}
+
+	@Test
 	void noHardwareIsInvented() {
 		assertTrue(review(Map.of()).text().contains("cipher 3"));
 		NewDesignReview review = review(Map.of("bmc-cipher", "negotiate"));

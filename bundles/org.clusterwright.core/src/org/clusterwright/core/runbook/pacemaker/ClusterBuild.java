@@ -96,7 +96,9 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 			out.section("Alert agents");
 			out.text("Pacemaker runs these as `hacluster`, and sends nothing if one is missing. Install them on " + site.all()
 					+ "; samples are in `/usr/share/pacemaker/alerts`. The mail agent needs a working `sendmail`.");
-			out.run(site.onAll(), lines(agents.stream().map(a -> "runuser -u hacluster -- test -x " + quote(a) + " && echo ok").toList()));
+			Stream<String> samples = agents.stream().filter(a -> a.matches("/var/lib/pacemaker/alert_(file|smtp|snmp)\\.sh"))
+					.map(a -> "install -m 755 /usr/share/pacemaker/alerts" + a.substring(a.lastIndexOf('/')) + ".sample " + a);
+			out.run(site.onAll(), lines(Stream.concat(samples, agents.stream().map(a -> "runuser -u hacluster -- test -x " + quote(a) + " && echo ok")).toList()));
 			out.check(site.boxes(), "every agent is `ok`. Look for its messages during the fence tests");
 		}
 	}

@@ -89,6 +89,11 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 		String id = resources.id(service);
 		out.section("Stop, start or work on a service");
 		out.text("Always go through Pacemaker: it treats anything stopped behind its back as a failure. For " + RichText.value(id) + ":");
+		List<String> dependents = site.cluster().services().all().stream().filter(s -> s.parameter("depend").filter(d -> d.value().value().equals(service.id())).isPresent()
+				&& s.parameter("depend-mode").filter(mode -> mode.value().value().equals("soft")).isEmpty()).map(s -> RichText.value(resources.id(s))).toList();
+		if (!dependents.isEmpty()) {
+			out.warn("Stopping it also stops what depends on it: " + RunbookCluster.listed(dependents) + ".");
+		}
 		out.run("To stop it, on any node:", "pcs resource disable " + id + " --wait");
 		out.run("To start it, on any node:", "pcs resource enable " + id + " --wait");
 		out.run("To work on it by hand, with no monitoring or failover, on any node:", resources.meta(service, "maintenance=true"));

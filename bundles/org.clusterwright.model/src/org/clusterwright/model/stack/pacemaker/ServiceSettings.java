@@ -44,8 +44,8 @@ final class ServiceSettings {
 				of("recovery", word("restart", "relocate", "disable", "restart-disable"), "What happens after a failure", source).orElse("restart"),
 				of("max-restarts", SCORE, "Maximum restarts before it moves to another node; 0 means no limit (migration-threshold)", source).orElse("0"),
 				of("restart-expire-time", seconds(0, 366L * 86_400), "Time after which failures are forgotten (failure-timeout)", source).orElse("0s"),
-				of("depend", TEXT, "What must run first: service:NAME or vm:NAME", source),
-				of("depend-mode", word("hard", "soft"), "Whether this service stops when its dependency does", source).orElse("hard"),
+				of("depend", TEXT, "What must run first: service:NAME or vm:NAME. Unless depend-mode is soft, this service also stops and restarts with it", source),
+				of("depend-mode", word("hard", "soft"), "hard: stop and restart whenever the dependency does. soft: only start after it", source).orElse("hard"),
 				of("avoid", TEXT, "Services or guests to keep on another node where possible: service:NAME or vm:NAME", source).many(),
 				of("stickiness", SCORE, "How strongly it prefers to stay where it is; the default is 1000 in a no-failback domain", source),
 				of("priority", SCORE, "If not everything can run, higher priorities win. Also used by priority-fencing-delay", source).orElse("0"));

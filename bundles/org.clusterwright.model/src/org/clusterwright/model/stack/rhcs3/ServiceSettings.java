@@ -52,7 +52,7 @@ final class ServiceSettings {
 				SettingSpec.of("max-restarts", COUNT, "Maximum restarts before the service is relocated", AGENT).orElse("0"),
 				SettingSpec.of("restart-expire-time", seconds(0, YEAR), "Time after which a restart no longer counts", AGENT).orElse("0s"),
 				SettingSpec.of("depend", TEXT, "Service that must run first: service:NAME", AGENT),
-				SettingSpec.of("depend-mode", word("hard", "soft"), "Whether this service stops when its dependency does", AGENT).orElse("hard"));
+				SettingSpec.of("depend-mode", word("hard", "soft"), "hard: stop and restart whenever the dependency does. soft: only start after it", AGENT).orElse("hard"));
 	}
 
 	private static List<SettingSpec> service() {

@@ -353,6 +353,7 @@ public final class FormMessages extends NLS {
 	public static String services_avoid;
 	public static String services_images;
 	public static String services_depend;
+	public static String services_dependMode;
 	public static String services_libvirtAutostart;
 	public static String services_disks;
 	public static String services_domain;

@@ -45,7 +45,7 @@ final class RowsDialog extends AreaDialog {
 
 	@Override
 	protected void fill(Composite area) {
-		setTitle(rows.size() == 1 ? ElementsInText.title(rows.getFirst()) : NLS.bind(Messages.rows_title, rows.size()));
+		setTitle(rows.size() == 1 ? title(rows.getFirst()) : NLS.bind(Messages.rows_title, rows.size()));
 		setMessage(rows.size() == 1 ? Messages.rows_tip : Messages.rows_message);
 		for (ElementColumn column : columns) {
 			new Label(area, SWT.NONE).setText(column.title() + ":");
@@ -54,6 +54,12 @@ final class RowsDialog extends AreaDialog {
 			field.addListener(SWT.Modify, e -> setErrorMessage(null));
 			GridDataFactory.fillDefaults().grab(true, false).applyTo(field);
 		}
+	}
+
+	/** With its block, because a row like a guest's NIC has no name of its own. */
+	private static String title(EObject row) {
+		EObject block = row.eContainer();
+		return (block == null || block.eContainer() == null ? "" : ElementsInText.title(block) + " > ") + ElementsInText.title(row);
 	}
 
 	private Control field(Composite area, ElementColumn column) {

@@ -117,6 +117,7 @@ final class ServiceSections {
 	private static void common(FormSection section, String prefix) {
 		section.choice(prefix + "-autostart", FormMessages.services_autostart, SettingProperty.of("autostart"));
 		section.choice(prefix + "-depend", FormMessages.services_depend, new WordProperty(SettingProperty.of("depend"), ServiceEdits::dependencies));
+		section.choice(prefix + "-depend-mode", FormMessages.services_dependMode, SettingProperty.of("depend-mode"));
 		section.choice(prefix + "-avoid", FormMessages.services_avoid, new WordProperty(SettingProperty.of("avoid"), ServiceEdits::dependencies));
 		section.choice(prefix + "-recovery", FormMessages.services_recovery, SettingProperty.of("recovery"));
 		section.text(prefix + "-max-restarts", FormMessages.services_maxRestarts, SettingProperty.of("max-restarts"));
