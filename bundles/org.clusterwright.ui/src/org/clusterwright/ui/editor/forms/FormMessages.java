@@ -12,7 +12,6 @@ public final class FormMessages extends NLS {
 	public static String drbd_columnHost;
 	public static String drbd_columnHosts;
 	public static String drbd_columnMetaDisk;
-	public static String drbd_columnName;
 	public static String drbd_columnPeerDisk;
 	public static String drbd_columnPort;
 	public static String drbd_columnUsable;
@@ -31,7 +30,6 @@ public final class FormMessages extends NLS {
 	public static String drbd_metaDisk;
 	public static String drbd_metaOffset;
 	public static String drbd_minor;
-	public static String drbd_name;
 	public static String drbd_noResources;
 	public static String drbd_onePrimary;
 	public static String drbd_options;
@@ -67,14 +65,12 @@ public final class FormMessages extends NLS {
 	public static String fencing_columnAt;
 	public static String fencing_columnMethod;
 	public static String fencing_columnMethods;
-	public static String fencing_columnName;
 	public static String fencing_columnNode;
 	public static String fencing_columnParameters;
 	public static String fencing_device;
 	public static String fencing_devices;
 	public static String fencing_eachNode;
 	public static String fencing_methods;
-	public static String fencing_name;
 	public static String fencing_names;
 	public static String fencing_needs;
 	public static String fencing_noDevices;
@@ -104,7 +100,9 @@ public final class FormMessages extends NLS {
 	public static String forms_counts;
 	public static String forms_down;
 	public static String forms_finding;
+	public static String forms_columnName;
 	public static String forms_gone;
+	public static String forms_name;
 	public static String forms_neverRead;
 	public static String forms_optionFilter;
 	public static String forms_optionMore;
@@ -186,7 +184,6 @@ public final class FormMessages extends NLS {
 	public static String network_columnMac;
 	public static String network_columnManaged;
 	public static String network_columnModel;
-	public static String network_columnName;
 	public static String network_columnNode;
 	public static String network_columnOutlet;
 	public static String network_columnOutlets;
@@ -217,7 +214,6 @@ public final class FormMessages extends NLS {
 	public static String network_mode;
 	public static String network_model;
 	public static String network_mtu;
-	public static String network_name;
 	public static String network_network;
 	public static String network_networks;
 	public static String network_nic;
@@ -288,7 +284,6 @@ public final class FormMessages extends NLS {
 	public static String overview_join;
 	public static String overview_keyfile;
 	public static String overview_multicast;
-	public static String overview_name;
 	public static String overview_noFindings;
 	public static String overview_noHeuristics;
 	public static String overview_overrideTime;
@@ -340,7 +335,6 @@ public final class FormMessages extends NLS {
 	public static String services_columnMac;
 	public static String services_columnMembers;
 	public static String services_columnMemory;
-	public static String services_columnName;
 	public static String services_columnNode;
 	public static String services_columnPrefers;
 	public static String services_columnPriority;
@@ -371,7 +365,6 @@ public final class FormMessages extends NLS {
 	public static String services_members;
 	public static String services_memory;
 	public static String services_migrate;
-	public static String services_name;
 	public static String services_nest;
 	public static String services_nics;
 	public static String services_noFailback;
@@ -412,7 +405,6 @@ public final class FormMessages extends NLS {
 	public static String storage_columnAmount;
 	public static String storage_columnDevice;
 	public static String storage_columnEnd;
-	public static String storage_columnName;
 	public static String storage_columnNodes;
 	public static String storage_columnSize;
 	public static String storage_columnStart;
@@ -433,7 +425,6 @@ public final class FormMessages extends NLS {
 	public static String storage_members;
 	public static String storage_model;
 	public static String storage_mount;
-	public static String storage_name;
 	public static String storage_noDisks;
 	public static String storage_noPartitions;
 	public static String storage_note;
@@ -462,7 +453,6 @@ public final class FormMessages extends NLS {
 	public static String volumes_clustered;
 	public static String volumes_columnAmount;
 	public static String volumes_columnDevice;
-	public static String volumes_columnName;
 	public static String volumes_columnSize;
 	public static String volumes_columnUse;
 	public static String volumes_device;
@@ -480,7 +470,6 @@ public final class FormMessages extends NLS {
 	public static String volumes_mount;
 	public static String volumes_mountOptions;
 	public static String volumes_mountedBy;
-	public static String volumes_name;
 	public static String volumes_nodes;
 	public static String volumes_none;
 	public static String volumes_prefers;

@@ -43,7 +43,7 @@ final class CablingSections {
 
 	private static ElementTree switches(FormSection section) {
 		ElementTree switches = ElementTree.table(section, "switches", 3, s -> Statements.all(s.cluster(), Switch.class),
-				ElementColumn.of(FormMessages.network_columnName, 10, FeatureProperty.name()), ElementColumn.of(FormMessages.network_columnAddress, 14, FeatureProperty.of(SWITCH__ADDRESS)),
+				ElementColumn.of(FormMessages.forms_columnName, 10, FeatureProperty.name()), ElementColumn.of(FormMessages.network_columnAddress, 14, FeatureProperty.of(SWITCH__ADDRESS)),
 				ElementColumn.of(FormMessages.network_columnStacked, 11, ReferenceProperty.of(SWITCH__STACKED_WITH)),
 				ElementColumn.of(FormMessages.network_columnPorts, 6, SettingProperty.of("ports")), ElementColumn.of(FormMessages.network_columnStp, 5, SettingProperty.of("stp")),
 				ElementColumn.of(FormMessages.network_columnManaged, 7, SettingProperty.of("managed")),
@@ -63,7 +63,7 @@ final class CablingSections {
 	}
 
 	private static void pdus(FormSection section) {
-		ElementTree pdus = ElementTree.table(section, "pdus", 3, s -> Statements.all(s.cluster(), Pdu.class), ElementColumn.of(FormMessages.network_columnName, 10, FeatureProperty.name()),
+		ElementTree pdus = ElementTree.table(section, "pdus", 3, s -> Statements.all(s.cluster(), Pdu.class), ElementColumn.of(FormMessages.forms_columnName, 10, FeatureProperty.name()),
 				ElementColumn.of(FormMessages.network_columnAddress, 14, FeatureProperty.of(PDU__ADDRESS)),
 				ElementColumn.of(FormMessages.network_columnSwitch, 10, ReferenceProperty.of(PLUGGED__SWITCH)),
 				ElementColumn.of(FormMessages.network_columnPort, 6, FeatureProperty.of(PLUGGED__SWITCH_PORT)),
@@ -73,7 +73,7 @@ final class CablingSections {
 
 	private static void hosts(FormSection section) {
 		section.note(FormMessages.network_hostsNote);
-		ElementTree hosts = ElementTree.table(section, "hosts", 3, s -> Statements.all(s.cluster(), Host.class), ElementColumn.of(FormMessages.network_columnName, 14, FeatureProperty.name()),
+		ElementTree hosts = ElementTree.table(section, "hosts", 3, s -> Statements.all(s.cluster(), Host.class), ElementColumn.of(FormMessages.forms_columnName, 14, FeatureProperty.name()),
 				ElementColumn.of(FormMessages.network_columnAddress, 14, FeatureProperty.required(HOST__ADDRESS)),
 				ElementColumn.of(FormMessages.network_columnAliases, 18, new WordsProperty(HOST__ALIASES)));
 		new ElementActions(hosts).add("add", FormMessages.forms_add, NetworkEdits::addHost).removable().movable();

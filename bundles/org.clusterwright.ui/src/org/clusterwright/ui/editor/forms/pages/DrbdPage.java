@@ -95,7 +95,7 @@ public final class DrbdPage extends DesignFormPage {
 
 	private void resources(FormSection section) {
 		resources = ElementTree.table(section, "resources", 5, s -> Statements.first(s.cluster(), Drbd.class).map(d -> Statements.all(d, DrbdResource.class)).orElse(List.of()),
-				ElementColumn.of(FormMessages.drbd_columnName, 5, FeatureProperty.name()), ElementColumn.of(FormMessages.drbd_columnDisk, 8, FeatureProperty.of(DRBD_RESOURCE__DISK)),
+				ElementColumn.of(FormMessages.forms_columnName, 5, FeatureProperty.name()), ElementColumn.of(FormMessages.drbd_columnDisk, 8, FeatureProperty.of(DRBD_RESOURCE__DISK)),
 				ElementColumn.of(FormMessages.drbd_columnHosts, 20, hosts()),
 				ElementColumn.shown(FormMessages.drbd_columnDevice, 10, e -> replica(e).map(r -> r.volume().device().value()).orElse("")),
 				ElementColumn.of(FormMessages.drbd_columnPort, 5, of("port").derivedBy(DrbdFacts::port)),
@@ -113,7 +113,7 @@ public final class DrbdPage extends DesignFormPage {
 	}
 
 	private static void resource(FormSection section) {
-		section.text("resource-name", FormMessages.drbd_name, FeatureProperty.name());
+		section.text("resource-name", FormMessages.forms_name, FeatureProperty.name());
 		section.text("label", FormMessages.drbd_label, FeatureProperty.of(DRBD_RESOURCE__LABEL).derivedBy(replicated(r -> Optional.of(r.label()))));
 		section.text("disk", FormMessages.drbd_disk, FeatureProperty.of(DRBD_RESOURCE__DISK));
 		section.text("hosts", FormMessages.drbd_between, hosts());

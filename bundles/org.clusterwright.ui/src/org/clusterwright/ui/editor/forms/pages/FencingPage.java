@@ -119,7 +119,7 @@ public final class FencingPage extends DesignFormPage {
 	}
 
 	private void devices(FormSection section) {
-		devices = ElementTree.table(section, "devices", 5, s -> Statements.all(s.cluster(), FenceDevice.class), ElementColumn.of(FormMessages.fencing_columnName, 12, FeatureProperty.name()),
+		devices = ElementTree.table(section, "devices", 5, s -> Statements.all(s.cluster(), FenceDevice.class), ElementColumn.of(FormMessages.forms_columnName, 12, FeatureProperty.name()),
 				ElementColumn.of(FormMessages.fencing_columnAgent, 16, agent()), ElementColumn.shown(FormMessages.fencing_columnAt, 12, FencingPage::at));
 		devices.whenEmpty(FormMessages.fencing_noDevices);
 		new ElementActions(devices).button("add", FormMessages.fencing_addDevice, e -> true, this::addDevice).onInsert(this::addDevice).removable().movable();
@@ -176,7 +176,7 @@ public final class FencingPage extends DesignFormPage {
 	}
 
 	private static void device(FormSection section) {
-		section.text("device-name", FormMessages.fencing_name, FeatureProperty.name());
+		section.text("device-name", FormMessages.forms_name, FeatureProperty.name());
 		section.choice("agent", FormMessages.fencing_agent, agent());
 		section.check("per-node", FormMessages.fencing_perNode, FeatureProperty.of(FENCE_DEVICE__PER_NODE));
 		section.text("pattern", FormMessages.fencing_pattern, FeatureProperty.of(FENCE_DEVICE__PATTERN));

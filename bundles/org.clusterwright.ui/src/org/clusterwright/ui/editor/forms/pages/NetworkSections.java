@@ -63,7 +63,7 @@ final class NetworkSections {
 
 	private static ElementTree networks(FormSection section) {
 		ElementTree networks = ElementTree.table(section, "networks", 4, s -> Statements.all(s.cluster(), Network.class),
-				ElementColumn.of(FormMessages.network_columnName, 8, FeatureProperty.name()), ElementColumn.of(FormMessages.network_columnSubnet, 16, FeatureProperty.of(NETWORK__SUBNET)),
+				ElementColumn.of(FormMessages.forms_columnName, 8, FeatureProperty.name()), ElementColumn.of(FormMessages.network_columnSubnet, 16, FeatureProperty.of(NETWORK__SUBNET)),
 				ElementColumn.of(FormMessages.network_columnBond, 8, ReferenceProperty.of(NETWORK__BOND)),
 				ElementColumn.of(FormMessages.network_columnBridge, 8, new ContainedNameProperty(NETWORK__BRIDGE)));
 		new ElementActions(networks).add("add", FormMessages.forms_add, NetworkEdits::addNetwork).removable().movable();
@@ -75,7 +75,7 @@ final class NetworkSections {
 	}
 
 	private static void network(FormSection section) {
-		section.text("network-name", FormMessages.network_name, FeatureProperty.name());
+		section.text("network-name", FormMessages.forms_name, FeatureProperty.name());
 		section.text("label", FormMessages.network_label, FeatureProperty.of(NETWORK__LABEL).derivedBy((c, o) -> of(c, o).map(EffectiveNetwork::label)));
 		section.text("subnet", FormMessages.network_subnet, FeatureProperty.of(NETWORK__SUBNET));
 		section.text("second-subnet", FormMessages.network_secondSubnet, FeatureProperty.of(NETWORK__SECOND_SUBNET));
@@ -107,7 +107,7 @@ final class NetworkSections {
 
 	private static ElementTree bonds(FormSection section) {
 		ElementTree bonds = ElementTree.table(section, "bonds", 4, s -> Statements.all(s.cluster(), Bonds.class).stream().flatMap(b -> b.getBonds().stream()).toList(),
-				ElementColumn.of(FormMessages.network_columnName, 10, FeatureProperty.name()), ElementColumn.shown(FormMessages.network_columnTogether, 18, NetworkSections::together));
+				ElementColumn.of(FormMessages.forms_columnName, 10, FeatureProperty.name()), ElementColumn.shown(FormMessages.network_columnTogether, 18, NetworkSections::together));
 		new ElementActions(bonds).add("add", FormMessages.forms_add, NetworkEdits::addBond).removable().movable().button("separate", FormMessages.network_separate,
 				e -> e.filter(b -> ((Bonds) b.eContainer()).getBonds().size() > 1).isPresent(),
 				() -> bonds.selected().ifPresent(p -> section.page().edit(p, b -> NetworkEdits.separate((Bond) b), section.page()::told)));

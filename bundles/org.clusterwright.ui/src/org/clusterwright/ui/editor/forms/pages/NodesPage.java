@@ -74,7 +74,7 @@ public final class NodesPage extends DesignFormPage {
 	}
 
 	private void nodes(FormSection section) {
-		nodes = ElementTree.table(section, "nodes", 4, s -> Statements.all(s.cluster(), Node.class), ElementColumn.of(FormMessages.network_columnName, 16, FeatureProperty.name()),
+		nodes = ElementTree.table(section, "nodes", 4, s -> Statements.all(s.cluster(), Node.class), ElementColumn.of(FormMessages.forms_columnName, 16, FeatureProperty.name()),
 				ElementColumn.of(FormMessages.network_columnId, 5, id()), ElementColumn.of(FormMessages.network_columnVotes, 6, votes()),
 				ElementColumn.of(FormMessages.network_columnShort, 10, shortName()));
 		new ElementActions(nodes).add("add", FormMessages.forms_add, NodeEdits::add).removable().movable();
@@ -93,7 +93,7 @@ public final class NodesPage extends DesignFormPage {
 	}
 
 	private void node(FormSection section) {
-		section.text("name", FormMessages.network_name, FeatureProperty.name());
+		section.text("name", FormMessages.forms_name, FeatureProperty.name());
 		section.fact("host", FormMessages.network_hostName, ofNode(EffectiveNode::hostName));
 		section.text("id", FormMessages.network_id, id());
 		section.text("votes", FormMessages.network_votes, votes());
@@ -111,7 +111,7 @@ public final class NodesPage extends DesignFormPage {
 	}
 
 	private ElementTree nics(FormSection section) {
-		ElementTree nics = ElementTree.table(section, "nics", 7, s -> nicsOfSelected(), ElementColumn.of(FormMessages.network_columnName, 8, FeatureProperty.name()),
+		ElementTree nics = ElementTree.table(section, "nics", 7, s -> nicsOfSelected(), ElementColumn.of(FormMessages.forms_columnName, 8, FeatureProperty.name()),
 				ElementColumn.of(FormMessages.network_columnMac, 18, FeatureProperty.of(NIC__MAC)), ElementColumn.of(FormMessages.network_columnBond, 9, ReferenceProperty.of(NIC__BOND)),
 				ElementColumn.of(FormMessages.network_columnLink, 5, FeatureProperty.of(NIC__LINK).derivedBy(NodesPage::link)),
 				ElementColumn.of(FormMessages.network_columnSwitch, 10, ReferenceProperty.of(PLUGGED__SWITCH)),
@@ -135,7 +135,7 @@ public final class NodesPage extends DesignFormPage {
 
 	private void psus(FormSection section) {
 		ElementTree psus = ElementTree.table(section, "psus", 3, s -> nodes.selectedElement().map(n -> Statements.all((Node) n, Psu.class)).orElse(List.of()),
-				ElementColumn.of(FormMessages.network_columnName, 10, FeatureProperty.name()), ElementColumn.of(FormMessages.network_columnPdu, 12, ReferenceProperty.of(PSU__PDU)),
+				ElementColumn.of(FormMessages.forms_columnName, 10, FeatureProperty.name()), ElementColumn.of(FormMessages.network_columnPdu, 12, ReferenceProperty.of(PSU__PDU)),
 				ElementColumn.of(FormMessages.network_columnOutlet, 8, FeatureProperty.of(PSU__OUTLET)));
 		new ElementActions(psus).addIn("add", FormMessages.forms_add, nodes::selected, (node, beside) -> NodeEdits.addPsu((Node) node, beside)).removable().movable();
 	}

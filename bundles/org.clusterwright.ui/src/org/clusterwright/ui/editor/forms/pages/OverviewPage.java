@@ -64,7 +64,7 @@ public final class OverviewPage extends DesignFormPage {
 	}
 
 	private void cluster(FormSection section) {
-		section.text("name", FormMessages.overview_name, FeatureProperty.name());
+		section.text("name", FormMessages.forms_name, FeatureProperty.name());
 		section.text("version", FormMessages.overview_version, version());
 		section.button("raise", FormMessages.overview_raise, () -> edit(ClusterEdits::raiseVersion, this::told));
 		section.text("domain", FormMessages.overview_domain, of("domain"));

@@ -61,7 +61,7 @@ final class ServiceSections {
 				.movable().move("nest", FormMessages.services_nest, e -> e.filter(ServiceResource.class::isInstance).isPresent(), e -> ServiceEdits.nest((ServiceResource) e))
 				.move("unnest", FormMessages.services_unnest, e -> e.filter(o -> o.eContainer() instanceof ServiceResource).isPresent(), e -> ServiceEdits.unnest((ServiceResource) e));
 		service = page.section(column, FormMessages.services_service, only(Service.class));
-		service.text("service-name", FormMessages.services_name, FeatureProperty.name());
+		service.text("service-name", FormMessages.forms_name, FeatureProperty.name());
 		service.choice("service-domain", FormMessages.services_inDomain, ReferenceProperty.of(SERVICE__DOMAIN));
 		service.check("service-per-node", FormMessages.services_perNode, FeatureProperty.of(SERVICE__PER_NODE));
 		service.text("service-pattern", FormMessages.services_pattern, FeatureProperty.of(SERVICE__PATTERN).derivedBy((c, o) -> pattern((Service) o)));
@@ -73,7 +73,7 @@ final class ServiceSections {
 		vm.choice("vm-migrate", FormMessages.services_migrate, SettingProperty.of("migrate"));
 		resource = page.section(column, FormMessages.services_resource, only(ServiceResource.class));
 		resource.choice("resource-type", FormMessages.services_type, type(FeatureProperty.required(SERVICE_RESOURCE__TYPE)));
-		resource.text("resource-name", FormMessages.services_name, FeatureProperty.name());
+		resource.text("resource-name", FormMessages.forms_name, FeatureProperty.name());
 		parameters = page.section(column, FormMessages.services_parameters, tree::selected);
 		new ParameterTable(parameters, "parameters");
 	}
@@ -138,7 +138,7 @@ final class ServiceSections {
 		FormSection section = page.section(column, FormMessages.services_definitions);
 		ElementTree definitions = ElementTree.table(section, "definitions", 3, s -> Statements.all(s.cluster(), ResourceDefinition.class),
 				ElementColumn.of(FormMessages.services_columnType, 12, type(FeatureProperty.required(RESOURCE_DEFINITION__TYPE))),
-				ElementColumn.of(FormMessages.services_columnName, 18, FeatureProperty.name()));
+				ElementColumn.of(FormMessages.forms_columnName, 18, FeatureProperty.name()));
 		new ElementActions(definitions).add("add", FormMessages.forms_add, ServiceEdits::addDefinition).removable().movable();
 		new ParameterTable(page.section(column, FormMessages.services_definitionParameters, definitions::selected), "definition-parameters");
 	}

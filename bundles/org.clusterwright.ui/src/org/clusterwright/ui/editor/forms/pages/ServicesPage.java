@@ -110,7 +110,7 @@ public final class ServicesPage extends DesignFormPage {
 	}
 
 	private void guests(FormSection section) {
-		guests = ElementTree.table(section, "guests", 6, s -> Statements.all(s.cluster(), Guest.class), ElementColumn.of(FormMessages.services_columnName, 12, FeatureProperty.name()),
+		guests = ElementTree.table(section, "guests", 6, s -> Statements.all(s.cluster(), Guest.class), ElementColumn.of(FormMessages.forms_columnName, 12, FeatureProperty.name()),
 				ElementColumn.of(FormMessages.services_columnMemory, 9, SettingProperty.of("memory")), ElementColumn.of(FormMessages.services_columnCpus, 6, SettingProperty.of("cpus")),
 				ElementColumn.of(FormMessages.services_columnPrefers, 14, prefers()));
 		guests.whenEmpty(FormMessages.services_noGuests);
@@ -118,7 +118,7 @@ public final class ServicesPage extends DesignFormPage {
 	}
 
 	private static void guest(FormSection section) {
-		section.text("guest-name", FormMessages.services_name, FeatureProperty.name());
+		section.text("guest-name", FormMessages.forms_name, FeatureProperty.name());
 		section.choice("prefers", FormMessages.services_prefers, prefers());
 		section.text("memory", FormMessages.services_memory, SettingProperty.of("memory"));
 		section.text("cpus", FormMessages.services_cpus, SettingProperty.of("cpus"));
@@ -153,7 +153,7 @@ public final class ServicesPage extends DesignFormPage {
 
 	private void domains(FormSection section) {
 		domains = ElementTree.table(section, "domains", 5, s -> Statements.all(s.cluster(), FailoverDomain.class),
-				ElementColumn.of(FormMessages.services_columnName, 16, FeatureProperty.name()), ElementColumn.shown(FormMessages.services_columnMembers, 26, ServicesPage::members));
+				ElementColumn.of(FormMessages.forms_columnName, 16, FeatureProperty.name()), ElementColumn.shown(FormMessages.services_columnMembers, 26, ServicesPage::members));
 		new ElementActions(domains).add("add", FormMessages.forms_add, ServiceEdits::addDomain).removable().movable();
 	}
 
@@ -162,7 +162,7 @@ public final class ServicesPage extends DesignFormPage {
 	}
 
 	private static void domain(FormSection section) {
-		section.text("domain-name", FormMessages.services_name, FeatureProperty.name());
+		section.text("domain-name", FormMessages.forms_name, FeatureProperty.name());
 		section.check("ordered", FormMessages.services_ordered, FeatureProperty.of(FAILOVER_DOMAIN__ORDERED));
 		section.check("restricted", FormMessages.services_restricted, FeatureProperty.of(FAILOVER_DOMAIN__RESTRICTED));
 		section.check("no-failback", FormMessages.services_noFailback, FeatureProperty.of(FAILOVER_DOMAIN__NO_FAILBACK));

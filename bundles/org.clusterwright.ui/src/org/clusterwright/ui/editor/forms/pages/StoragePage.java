@@ -123,7 +123,7 @@ public final class StoragePage extends DesignFormPage {
 	}
 
 	private void disks(FormSection section) {
-		disks = ElementTree.table(section, "disks", 4, s -> StorageFacts.all(s.cluster()), ElementColumn.of(FormMessages.storage_columnName, 16, FeatureProperty.name()),
+		disks = ElementTree.table(section, "disks", 4, s -> StorageFacts.all(s.cluster()), ElementColumn.of(FormMessages.forms_columnName, 16, FeatureProperty.name()),
 				ElementColumn.shown(FormMessages.storage_columnNodes, 12, StorageFacts::nodes),
 				ElementColumn.shown(FormMessages.storage_columnSize, 10, e -> shown(e, c -> StorageFacts.size(c, e).map(v -> v.value().replaceFirst(",.*", "")))));
 		disks.whenEmpty(FormMessages.storage_noDisks);
@@ -164,7 +164,7 @@ public final class StoragePage extends DesignFormPage {
 	}
 
 	private static void disk(FormSection section) {
-		section.text("disk-name", FormMessages.storage_name, FeatureProperty.name());
+		section.text("disk-name", FormMessages.forms_name, FeatureProperty.name());
 		section.text("size", FormMessages.storage_size, new DiskSizeProperty());
 		section.text("sector-size", FormMessages.storage_sectorSize,
 				FeatureProperty.of(DISK__SECTOR_SIZE).derivedBy((c, o) -> StorageFacts.planned(c, o).map(PlannedDisk::sectorSize)));
@@ -186,7 +186,7 @@ public final class StoragePage extends DesignFormPage {
 	}
 
 	private static void array(FormSection section) {
-		section.text("array-name", FormMessages.storage_name, FeatureProperty.name());
+		section.text("array-name", FormMessages.forms_name, FeatureProperty.name());
 		section.choice("level", FormMessages.storage_level, new WordProperty(FeatureProperty.required(RAID_ARRAY__LEVEL), o -> List.of("0", "1", "4", "5", "6", "10")));
 		section.text("members", FormMessages.storage_members, new WordsProperty(RAID_ARRAY__MEMBERS));
 		section.check("array-swap", FormMessages.storage_swap, FeatureProperty.of(RAID_ARRAY__SWAP));

@@ -105,7 +105,7 @@ public final class VolumesPage extends DesignFormPage {
 		Property name = new ByKindProperty(Map.of(VOLUME_GROUP, FeatureProperty.name(), LOGICAL_VOLUME, FeatureProperty.name(), PHYSICAL_VOLUME, new PhysicalVolumeProperty()));
 		Property amount = new ByKindProperty(Map.of(LOGICAL_VOLUME, amount()));
 		tree = ElementTree.tree(section, "tree", 12, s -> Statements.all(s.cluster(), VolumeGroup.class), VolumesPage::children,
-				ElementColumn.of(FormMessages.volumes_columnName, 18, name), ElementColumn.of(FormMessages.volumes_columnAmount, 12, amount),
+				ElementColumn.of(FormMessages.forms_columnName, 18, name), ElementColumn.of(FormMessages.volumes_columnAmount, 12, amount),
 				ElementColumn.shown(FormMessages.volumes_columnSize, 13, e -> shown(s -> VolumeFacts.size(s.effective(), e))),
 				ElementColumn.shown(FormMessages.volumes_columnDevice, 24, e -> shown(s -> VolumeFacts.device(s.effective(), e))),
 				ElementColumn.shown(FormMessages.volumes_columnUse, 14, e -> shown(s -> VolumeFacts.use(s.effective(), e))));
@@ -124,7 +124,7 @@ public final class VolumesPage extends DesignFormPage {
 	}
 
 	private static void group(FormSection section) {
-		section.text("group-name", FormMessages.volumes_name, FeatureProperty.name());
+		section.text("group-name", FormMessages.forms_name, FeatureProperty.name());
 		section.choice("prefers", FormMessages.volumes_prefers, ReferenceProperty.of(VOLUME_GROUP__PREFERS));
 		section.check("local", FormMessages.volumes_local, FeatureProperty.of(VOLUME_GROUP__LOCAL));
 		section.choice("clustered", FormMessages.volumes_clustered, of("clustered").derivedBy((c, o) -> VolumeFacts.group(c, o).map(g -> g.clustered())));
@@ -142,7 +142,7 @@ public final class VolumesPage extends DesignFormPage {
 	}
 
 	private static void volume(FormSection section) {
-		section.text("volume-name", FormMessages.volumes_name, FeatureProperty.name());
+		section.text("volume-name", FormMessages.forms_name, FeatureProperty.name());
 		section.text("amount", FormMessages.volumes_amount, amount());
 		section.fact("volume-size", FormMessages.volumes_size, VolumeFacts::volumeSize);
 		section.fact("device", FormMessages.volumes_device, (c, o) -> VolumeFacts.volume(c, o).map(v -> v.device()));
