@@ -143,8 +143,11 @@ public final class Judge {
 		return !targets.isEmpty() && !targets.contains(cut.node());
 	}
 
+	/** A node that requested no fencing itself runs the agent for the one that did. */
 	private List<String> targets(String node) {
-		return log.of(Testimony.REQUESTED).stream().filter(l -> l.host().equals(node)).map(Testimony.Line::node).distinct().toList();
+		List<Testimony.Line> requests = log.of(Testimony.REQUESTED);
+		boolean delegate = requests.stream().noneMatch(l -> l.host().equals(node));
+		return requests.stream().filter(l -> delegate ? !l.node().equals(node) : l.host().equals(node)).map(Testimony.Line::node).distinct().toList();
 	}
 
 	private void outage() {

@@ -64,8 +64,12 @@ public final class ProofReport {
 			out.warn("No result: the machine was too busy to decide " + listed(numbers(proof.with(Status.INCONCLUSIVE))) + ". That says nothing about the design; run them again.");
 		} else if (proof.with(Status.PASSED).isEmpty()) {
 			out.note("None of these tests can pass on a practice cluster.");
-		} else {
+		} else if (proof.errors().isEmpty()) {
 			out.verdict(true, "The design passed every test " + (isWhole() ? "" : "of this selection ") + "that can be proven without its hardware.");
+		}
+		if (!proof.errors().isEmpty()) {
+			out.warn("The design has errors, so it cannot be exported, whatever these tests show:");
+			out.items(proof.errors().stream().map(RichText::plain).toList());
 		}
 		out.text("The design was booted as a live cluster of " + proof.nodes().size() + (proof.nodes().size() == 1 ? " node" : " nodes") + " and put through the failures in its test plan. Results for "
 				+ (isWhole() ? "all " : proof.results().size() + " of the ") + proof.planned() + " tests: **" + proof.tally() + "**. " + plain(proof.agreement()));

@@ -22,6 +22,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Failover;
+import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.stack.Stacks;
 
 /** The design under test, in plain words that the threads of a proof can share. */
@@ -41,17 +42,19 @@ public final class Subject {
 	private final Optional<PracticePlan> practice;
 	private final StackName written;
 	private final String checksum;
+	private final List<String> errors;
 	private final PlannedCluster planned;
 	private final List<PlannedTest> tests;
 	private final List<Service> services;
 	private final Timings timings;
 
-	private Subject(EffectiveCluster cluster, Optional<PracticePlan> practice, StackName written, String checksum) {
+	private Subject(EffectiveCluster cluster, Optional<PracticePlan> practice, StackName written, ParsedDesign design) {
 		RunbookCluster site = Manuals.site(cluster, (Plan) new Planner().plan(cluster, List.of()));
 		this.cluster = cluster;
 		this.practice = practice;
 		this.written = written;
-		this.checksum = checksum;
+		checksum = Sha256.of(design.text().getBytes(StandardCharsets.UTF_8));
+		errors = design.findings().stream().filter(Finding::isError).map(f -> "Line " + f.place().line() + ": " + f.message()).toList();
 		planned = PlannedCluster.of(cluster);
 		tests = TestPlan.tests(site);
 		timings = Timings.of(site);
@@ -71,7 +74,12 @@ public final class Subject {
 		}
 		Optional<PracticePlan> practice = PracticePlan.obstacle(cluster).isEmpty() ? Optional.of(PracticePlan.of(design)) : Optional.empty();
 		StackName written = Stacks.of(asWritten.parse(design.text()).root().orElseThrow()).name();
-		return new Subject(practice.map(PracticePlan::cluster).orElse(cluster), practice, written, Sha256.of(design.text().getBytes(StandardCharsets.UTF_8)));
+		return new Subject(practice.map(PracticePlan::cluster).orElse(cluster), practice, written, design);
+	}
+
+	/** What the rules have against the design, if they were asked. */
+	List<String> errors() {
+		return errors;
 	}
 
 	/** The stack that the text names, if it is tested on another. */

@@ -62,6 +62,13 @@ class ProofReportTest {
 	}
 
 	@Test
+	void aDesignWithErrorsDoesNotPass() throws IOException {
+		Subject wrong = Subject.of(Designs.LANGUAGE.validate(Designs.read("testdata/prove/swapped-outlets.cluster")), Designs.LANGUAGE);
+		String text = text(Proof.of(wrong, Instant.EPOCH, Duration.ZERO, List.of(Recorded.of("no-delay", "F1").result())));
+		assertTrue(text.contains("The design has errors") && text.contains("Line ") && !text.contains("passed every"), text);
+	}
+
+	@Test
 	void aNodesLogCannotWriteIntoThePage() throws IOException {
 		String page = ProofReport.of(proof(Recorded.of("no-delay", "F1").logging(l -> l.replace("returned 0", "returned 0 <script>\u001b[2J"))), Optional.empty()).html();
 		assertTrue(page.contains("&lt;script&gt;") && !page.contains("<script") && !page.contains("\u001b"), page);
