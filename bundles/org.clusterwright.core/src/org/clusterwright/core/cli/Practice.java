@@ -87,6 +87,7 @@ final class Practice implements Verb {
 		switch (action) {
 			case "status" -> printer.status(arguments.has("--json"));
 			case "wait" -> {
+				streams.note("waiting up to " + WAIT.toMinutes() + " minutes for quorum, fencing and resource moves");
 				boolean settled = cluster.awaitRecovery(WAIT);
 				printer.status(false);
 				if (!settled) {

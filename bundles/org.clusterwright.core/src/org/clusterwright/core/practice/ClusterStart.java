@@ -6,12 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.practice.PracticeCluster.Result;
 import org.clusterwright.core.practice.PracticeState.Power;
 import org.clusterwright.formats.xml.XmlParser;
 import org.clusterwright.formats.xml.XmlTree.Element;
 import org.clusterwright.model.effective.Failover;
+import org.clusterwright.model.failure.Fate;
+import org.clusterwright.model.failure.Prediction;
+import org.clusterwright.model.failure.WhatIf;
 
 /** Takes freshly booted nodes to a working cluster, as an administrator would: wait for quorum, load the CIB, wait for the resources. */
 final class ClusterStart {
@@ -52,11 +54,13 @@ final class ClusterStart {
 		return troubles;
 	}
 
-	/** A pulled cable changes nothing until corosync misses its token. */
+	/** A pulled cable changes nothing until corosync misses its token, or a link's monitor gives up. */
 	void awaitNotice() throws IOException {
 		Failover failover = cluster.plan().cluster().failover();
 		long broken = cluster.journal().stream().filter(e -> e.kind() == Event.Kind.FAILED).mapToLong(Event::millis).max().orElse(0);
-		long left = broken + failover.token().millis() + failover.consensus().millis() + SLACK_MILLIS - System.currentTimeMillis();
+		Prediction predicted = WhatIf.of(cluster.plan().cluster()).withSimulatedStorage().failure(List.copyOf(cluster.failed()));
+		long monitor = predicted.fences().isEmpty() ? predicted.services().stream().mapToLong(Fate::atMillis).max().orElse(0) * 6 / 5 : 0;
+		long left = broken + Math.max(monitor, failover.token().millis() + failover.consensus().millis()) + SLACK_MILLIS - System.currentTimeMillis();
 		sleep(Math.clamp(left, 0, PATIENCE.toMillis()));
 	}
 

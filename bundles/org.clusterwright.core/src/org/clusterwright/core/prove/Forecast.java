@@ -75,7 +75,7 @@ public record Forecast(String summary, boolean race, List<String> poweredOff, Ma
 
 	/** The summary with the time. */
 	public String headline() {
-		return times.total().isEmpty() ? summary : summary.replaceFirst("\\.$", "") + " (" + Times.seconds(times.total().getAsLong()) + ").";
+		return times.total().isEmpty() ? summary : summary.replaceFirst("\\.$", "") + " (" + Times.seconds(times.total().getAsLong()).replace(' ', '\u00a0') + ").";
 	}
 
 	/** What a passed test does not show, as a sentence. */

@@ -65,7 +65,7 @@ public final class ProofReport {
 		} else if (proof.with(Status.PASSED).isEmpty()) {
 			out.note("None of these tests can pass on a practice cluster.");
 		} else if (proof.errors().isEmpty()) {
-			out.verdict(true, "The design passed every test " + (isWhole() ? "" : "of this selection ") + "that can be proven without its hardware.");
+			out.verdict(true, "The design passed every test " + (isWhole() ? "" : "of this selection ") + "that a practice cluster can prove.");
 		}
 		if (!proof.errors().isEmpty()) {
 			out.warn("The design has errors, so it cannot be exported, whatever these tests show:");

@@ -92,7 +92,7 @@ final class LostNetworkTests implements TestChapter {
 		List<EffectiveNic> nics = site.nodes().stream().flatMap(n -> site.cluster().hardware().nics(n).stream()).filter(n -> n.design().getSwitch() == device).toList();
 		if (nics.stream().noneMatch(n -> n.bond().isPresent())) {
 			String name = RichText.value(device.getName());
-			site.parts().of(Part.Kind.SWITCH, device).ifPresent(part -> add("switch " + name + " off", "all nodes stay in the cluster", new Exercise.Outage(List.of(part), false),
+			site.parts().of(Part.Kind.SWITCH, device).ifPresent(part -> add("turn off " + name, "all nodes stay in the cluster", new Exercise.Outage(List.of(part), false),
 					"Pull the power cord of " + name + ", and wait a minute. Every node must remain a member, and none may be fenced."));
 		}
 	}

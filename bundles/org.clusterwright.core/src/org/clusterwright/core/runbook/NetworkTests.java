@@ -95,11 +95,11 @@ final class NetworkTests implements TestChapter {
 	}
 
 	private static String fail(Outage o) {
-		return o.isSwitch() ? "switch " + o.name() + " off" : "pull the cables of " + o.name();
+		return o.isSwitch() ? "turn off " + o.name() : "pull the cables of " + o.name();
 	}
 
 	private static String restore(Outage o) {
-		return o.isSwitch() ? "switch " + o.name() + " on" : "plug them back in";
+		return o.isSwitch() ? "turn on " + o.name() : "plug them back in";
 	}
 
 	@Override

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-
 import org.clusterwright.core.diagram.DiagramOptions;
 import org.clusterwright.core.diagram.LiveState;
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.core.whatif.BrokenParts;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Place;
@@ -219,9 +219,14 @@ public final class DiagramPanel extends Composite {
 	}
 
 	private void show(LiveState next) {
+		boolean justBroken = live instanceof BrokenParts before && next instanceof BrokenParts now && !before.names().equals(now.names());
 		live = next;
 		if (isDisposed()) {
 			return;
+		}
+		if (justBroken) {
+			// An earlier prediction would hide what happens now.
+			failures.restore();
 		}
 		withLive.setEnabled(next != null);
 		overlay();

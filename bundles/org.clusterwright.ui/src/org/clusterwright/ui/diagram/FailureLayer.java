@@ -59,8 +59,8 @@ final class FailureLayer {
 		canvas.addListener(SWT.KeyDown, e -> {
 			if (e.character == 'x') {
 				selected().stream().findFirst().ifPresent(p -> scenario.toggle(p.name()));
-			} else if (e.character == 'r' && scenario != null) {
-				scenario.restore();
+			} else if (e.character == 'r') {
+				restore();
 			}
 		});
 	}
@@ -73,6 +73,12 @@ final class FailureLayer {
 		scenario = design == null ? null : Scenario.join(design, listener);
 		if (design != null || banner.getVisible()) {
 			changed();
+		}
+	}
+
+	void restore() {
+		if (scenario != null) {
+			scenario.restore();
 		}
 	}
 

@@ -36,7 +36,7 @@ class ProofReportTest {
 		String text = text(proof(Recorded.of("no-delay", "F1"), Recorded.of("no-delay", "N1a"), Recorded.of("no-delay", "Q1")));
 		int from = 0;
 		for (String part : List.of("The design did not pass Q1.", "1 passed, 1 failed, 1 simulated without a fault", "| F1 | hang an-node01 (method ipmi) | real | **\u2713 passed** | 11 s |",
-				"| N1a | switch switch1 off | simulated | no fault found |", "The bonds are simulated.", "| `vm1` | `an-node01` | `an-node02` | `an-node02` |",
+				"| N1a | turn off switch1 | simulated | no fault found |", "The bonds are simulated.", "| `vm1` | `an-node01` | `an-node02` | `an-node02` |",
 				"| 9 s | an-node01 was switched off by its BMC", "targeting an-node01.alteeve.com using ipmi_an01 returned 0")) {
 			from = text.indexOf(part, from);
 			assertTrue(from >= 0, part + "\n" + text);
