@@ -35,6 +35,8 @@ NEEDS = [('set login name', 'login'), ('enter fence address', 'ipaddr'), ('enter
 
 # Agents without validate-all, or whose parameter was another one on EL6; from their man pages.
 BY_MAN_PAGE = {'fence_xvm': ['port'], 'fence_virt': ['port'], 'fence_mpath': ['key']}
+# These check their own parameters after validate-all has returned. Pacemaker passes fence_sbd the node's name as the plug.
+BY_MAN_PAGE |= {'fence_sbd': ['devices'], 'fence_lpar': ['login', 'managed'], 'fence_ovh': ['login', 'email']}
 
 def needs(agent):
     if agent in BY_MAN_PAGE:

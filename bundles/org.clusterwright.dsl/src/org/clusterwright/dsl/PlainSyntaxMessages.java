@@ -19,6 +19,9 @@ public class PlainSyntaxMessages extends SyntaxErrorMessageProvider {
 		var e = context.getRecognitionException();
 		String found = e == null || e.token == null ? null : e.token.getType() == Token.EOF ? "the end of the file" : "'" + shorten(e.token.getText()) + "'";
 		String[] names = context.getTokenNames();
+		if ("'{'".equals(found) && followsCall(e)) {
+			return new SyntaxErrorMessage("A call takes no braces. Write its parameters after the device: call pdu1 port 3", org.eclipse.xtext.diagnostics.Diagnostic.SYNTAX_DIAGNOSTIC);
+		}
 		if (e instanceof org.antlr.runtime.MismatchedTokenException m && found != null && m.expecting > 0 && m.expecting < names.length) {
 			return new SyntaxErrorMessage(found + " is not expected here; expected " + readable(names[m.expecting]), org.eclipse.xtext.diagnostics.Diagnostic.SYNTAX_DIAGNOSTIC);
 		}
@@ -36,6 +39,15 @@ public class PlainSyntaxMessages extends SyntaxErrorMessageProvider {
 		return context.getValueConverterException() instanceof ClusterValueConverters.UnreadableValue
 				? new SyntaxErrorMessage(context.getDefaultMessage(), Code.UNREADABLE_VALUE.id(), new String[] { context.getDefaultMessage() })
 				: super.getSyntaxErrorMessage(context);
+	}
+
+	/** Whether the offending token follows {@code call DEVICE}. */
+	private static boolean followsCall(RecognitionException e) {
+		if (!(e.input instanceof TokenStream tokens)) {
+			return false;
+		}
+		return IntStream.iterate(e.token.getTokenIndex() - 1, i -> i >= 0, i -> i - 1).mapToObj(i -> tokens.get(i).getText()).filter(t -> !t.isBlank())
+				.skip(1).findFirst().filter("call"::equals).isPresent();
 	}
 
 	private static String readable(String token) {

@@ -94,21 +94,21 @@ public final class ServiceEdits {
 	}
 
 	/** Adds a resource that starts after the one it is put into, or with its service. */
-	public static ServiceResource addChild(Optional<EObject> parent) {
+	public static ServiceResource addChild(Optional<EObject> parent, String type) {
 		Block block = parent.filter(Block.class::isInstance).map(Block.class::cast).filter(p -> p instanceof Service || p instanceof ServiceResource)
 				.orElseThrow(() -> new RefusedEdit("Select a service or one of its resources first."));
-		return Insertions.put(block, resource(block));
+		return Insertions.put(block, resource(block, type));
 	}
 
 	/** Adds a resource behind another of the same parent. */
-	public static ServiceResource addSibling(Optional<EObject> beside) {
+	public static ServiceResource addSibling(Optional<EObject> beside, String type) {
 		ServiceResource other = beside.filter(ServiceResource.class::isInstance).map(ServiceResource.class::cast).orElseThrow(() -> new RefusedEdit("Select a resource first."));
-		return Insertions.put((Block) other.eContainer(), Optional.of(other), resource(other));
+		return Insertions.put((Block) other.eContainer(), Optional.of(other), resource(other, type));
 	}
 
-	private static ServiceResource resource(EObject anywhere) {
+	private static ServiceResource resource(EObject anywhere, String type) {
 		ServiceResource resource = MAKE.createServiceResource();
-		resource.setType("script");
+		resource.setType(type);
 		resource.setName(NextFree.first("resource", NextFree.names(anywhere, DesignPackage.Literals.SERVICE_RESOURCE)));
 		return resource;
 	}

@@ -33,6 +33,7 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 public final class StorageEdits {
 	private static final DesignFactory MAKE = DesignFactory.eINSTANCE;
 	private static final int MOST_PRIMARIES = 4;
+	private static final long MSDOS_SECTORS = 1L << 32;
 
 	private StorageEdits() {
 	}
@@ -76,6 +77,9 @@ public final class StorageEdits {
 	public static Partition addPartition(Block disk) {
 		inherited(disk).forEach(p -> disk.getStatements().add(EcoreUtil.copy(p)));
 		List<Partition> there = Statements.all(disk, Partition.class);
+		if (disk instanceof Disk d && there.isEmpty() && label(d) == null && isTooLargeForMsdos(d)) {
+			d.setLabel("gpt");
+		}
 		boolean gpt = disk instanceof Disk d ? "gpt".equals(label(d)) : Settings.text(disk, "label").filter(l -> l.value().equals("gpt")).isPresent();
 		boolean extended = there.stream().anyMatch(p -> p.getKind() == PartitionKind.EXTENDED);
 		Partition made = MAKE.createPartition();
@@ -91,6 +95,10 @@ public final class StorageEdits {
 		}
 		place(disk, made, extended && !gpt);
 		return Insertions.put(disk, made);
+	}
+
+	private static boolean isTooLargeForMsdos(Disk disk) {
+		return StorageFacts.planned(Stacks.effective((Cluster) EcoreUtil.getRootContainer(disk)), disk).flatMap(PlannedDisk::sectors).filter(s -> s.value() > MSDOS_SECTORS).isPresent();
 	}
 
 	/** The partitions that a node's own disk has from the cluster's as long as it has none itself. */

@@ -38,7 +38,7 @@ public final class VolumeEdits {
 		return Optional.empty();
 	}
 
-	/** Adds a group on the first DRBD resource that no group is on, else on the first free partition. */
+	/** Adds a group on the first DRBD resource that no group is on, else on the first free partition or shared disk. */
 	public static VolumeGroup addGroup(Cluster cluster, Optional<EObject> beside) {
 		VolumeGroup group = MAKE.createVolumeGroup();
 		List<VolumeGroup> there = Statements.all(cluster, VolumeGroup.class);
@@ -49,14 +49,14 @@ public final class VolumeEdits {
 	}
 
 	private static PhysicalVolume unused(Cluster cluster) {
-		return free(cluster).orElseThrow(() -> new RefusedEdit("Every DRBD resource and partition is in use. Add one on the Storage or DRBD page first."));
+		return free(cluster).orElseThrow(() -> new RefusedEdit("No DRBD resource, partition or shared disk is free. Add one on the Storage or DRBD page first."));
 	}
 
 	private static Optional<PhysicalVolume> free(Cluster cluster) {
 		Set<DrbdResource> used = Statements.all(cluster, VolumeGroup.class).stream().flatMap(g -> g.getPhysicalVolumes().stream()).map(PhysicalVolume::getResource)
 				.filter(r -> r != null).collect(Collectors.toSet());
 		Optional<String> name = ReferenceCandidates.all(cluster, Literals.DRBD_RESOURCE).stream().filter(r -> !used.contains(r)).map(ReferenceCandidates::name).findFirst()
-				.or(() -> new NextFree(cluster).partitions().stream().findFirst());
+				.or(() -> new NextFree(cluster).partitions().stream().findFirst()).or(() -> new NextFree(cluster).luns().stream().findFirst());
 		return name.map(n -> {
 			PhysicalVolume volume = MAKE.createPhysicalVolume();
 			layOn(volume, cluster, n);
@@ -64,7 +64,7 @@ public final class VolumeEdits {
 		});
 	}
 
-	/** Adds a physical volume to the selected group: a DRBD resource or a partition that none uses yet. */
+	/** Adds a physical volume to the selected group: a DRBD resource, partition or shared disk that none uses yet. */
 	public static PhysicalVolume addPhysicalVolume(Cluster cluster, Optional<EObject> selected) {
 		VolumeGroup group = groupOf(selected).orElseThrow(() -> new RefusedEdit("Select the volume group first."));
 		PhysicalVolume volume = unused(cluster);

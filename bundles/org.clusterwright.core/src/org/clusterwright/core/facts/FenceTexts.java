@@ -16,6 +16,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceCall;
 import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.FenceTargets;
 import org.clusterwright.model.effective.Secrets;
 
 /**
@@ -84,9 +85,14 @@ public final class FenceTexts {
 		lines.add("# Test 1, method " + methods.get(0).name().value() + ": hang " + node.name().value() + ". On " + node.name().value() + " itself:");
 		lines.add("echo c > /proc/sysrq-trigger");
 		for (EffectiveFenceMethod method : methods.subList(1, methods.size())) {
+			String title = "# Test " + (methods.indexOf(method) + 1) + ", method " + method.name().value() + ": ";
 			lines.add("");
-			lines.add("# Test " + (methods.indexOf(method) + 1) + ", method " + method.name().value() + ": cut the power to " + node.name().value() + ". On another node:");
-			lines.addAll(commands(cluster, method, "off", false));
+			if (method.calls().stream().allMatch(FenceTargets::switchesOutlet)) {
+				lines.add(title + "cut the power to " + node.name().value() + ". On another node:");
+				lines.addAll(commands(cluster, method, "off", false));
+			} else {
+				lines.add(title + "unplug the devices of the earlier methods from the network, then repeat test 1.");
+			}
 		}
 		lines.add("");
 		lines.add("# After each test, wait for " + node.name().value() + " to come back and start " + cluster.stack().programs().membership() + " on it.");

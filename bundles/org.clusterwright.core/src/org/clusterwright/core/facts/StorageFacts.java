@@ -121,9 +121,12 @@ public final class StorageFacts {
 		}
 		Stream<String> written = own.isSwap() ? Stream.of("swap") : Stream.ofNullable(own.getMountPoint());
 		Stream<String> users = partition(cluster, design).stream().flatMap(p -> users(cluster, p.device()));
-		Stream<String> mounts = partition(cluster, design).stream()
-				.flatMap(p -> ServiceFileSystem.all(cluster).stream().filter(f -> f.device().value().equals(p.device()))).map(f -> f.mountPoint().value());
-		return Stream.of(written, users, mounts).flatMap(s -> s).distinct().collect(Collectors.joining(", "));
+		return Stream.concat(written, users).distinct().collect(Collectors.joining(", "));
+	}
+
+	/** What uses a disk without partitions as a whole; empty if nothing does. */
+	public static String wholeUse(EffectiveCluster cluster, PlannedDisk disk) {
+		return disk.partitions().isEmpty() ? users(cluster, disk.device()).distinct().collect(Collectors.joining(", ")) : "";
 	}
 
 	private static Stream<String> users(EffectiveCluster cluster, String device) {
@@ -133,7 +136,10 @@ public final class StorageFacts {
 		Stream<String> groups = cluster.volumes().groups().stream().filter(g -> g.physicalVolumes().stream().anyMatch(p -> p.device().value().equals(device)))
 				.map(g -> "group " + g.name().value());
 		Stream<String> arrays = layouts(cluster).flatMap(l -> l.arrays().stream()).filter(a -> a.members().stream().anyMatch(m -> m.value().equals(device))).map(a -> "array " + a.name());
-		return Stream.of(drbd, groups, arrays).flatMap(s -> s);
+		Stream<String> mounts = ServiceFileSystem.all(cluster).stream().filter(f -> f.device().value().equals(device)).map(f -> f.mountPoint().value());
+		Stream<String> fencing = cluster.fencing().devices().stream()
+				.filter(d -> d.parameters().stream().anyMatch(p -> d.agent().value().equals("fence_sbd") && List.of(p.value().value().split(" *, *")).contains(device))).map(d -> "SBD");
+		return Stream.of(drbd, groups, arrays, mounts, fencing).flatMap(s -> s);
 	}
 
 	/** The sums behind a partition's place, a step on each line. */

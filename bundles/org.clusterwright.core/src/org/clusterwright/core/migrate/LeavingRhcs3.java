@@ -93,7 +93,9 @@ final class LeavingRhcs3 implements Departure {
 				"obliterate-peer.sh fenced a lost peer at once. DRBD's own handler replaces it, and adds a constraint that keeps the peer from being promoted."));
 		for (EffectiveVolumeGroup group : before.volumes().groups()) {
 			String topic = "volume-group " + group.name().value();
-			if (group.clustered().value()) {
+			if (group.clustered().value() && after.volumes().groups().stream().anyMatch(g -> g.name().value().equals(group.name().value()) && !g.clustered().value())) {
+				notes.add(Kind.CHANGE, group.design(), topic, "A system ID replaces clvmd, because only one service uses the group. To use lvmlockd instead, set 'clustered yes'.");
+			} else if (group.clustered().value()) {
 				notes.add(Kind.CHANGE, group.design(), topic, "lvmlockd replaces clvmd. The group is created with 'vgcreate --shared'.");
 			} else if (before.lvmConfiguration().failsOver(group)) {
 				notes.add(Kind.GAIN, group.design(), topic, "A system ID replaces tags and volume_list, so the initramfs no longer has to match lvm.conf.");

@@ -68,7 +68,9 @@ public record PhysicalVolumeProperty() implements Property {
 	@Override
 	public List<String> choices(EObject owner) {
 		List<String> choices = new ArrayList<>(ReferenceCandidates.names(owner, Literals.DRBD_RESOURCE));
-		choices.addAll(new NextFree((Cluster) EcoreUtil.getRootContainer(owner)).partitions());
+		NextFree free = new NextFree((Cluster) EcoreUtil.getRootContainer(owner));
+		choices.addAll(free.partitions());
+		choices.addAll(free.luns());
 		return choices;
 	}
 

@@ -13,6 +13,7 @@ import org.clusterwright.core.facts.FenceTexts;
 import org.clusterwright.model.effective.EffectiveFenceCall;
 import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.FenceTargets;
 import org.clusterwright.model.effective.Span;
 import org.clusterwright.model.failure.Part;
 
@@ -59,10 +60,10 @@ final class FenceTests implements TestChapter {
 		if (test.method() == 0) {
 			return Way.HANG;
 		}
-		boolean plugs = test.tested().calls().stream().allMatch(c -> c.plug().isPresent());
+		boolean outlets = test.tested().calls().stream().allMatch(FenceTargets::switchesOutlet);
 		boolean own = test.before().stream().flatMap(m -> m.calls().stream()).allMatch(c -> c.device().map(d -> d.node().isPresent()).orElse(false)
 				&& c.plug().isEmpty());
-		return plugs && own ? Way.CUT_POWER : Way.UNPLUG;
+		return outlets && own ? Way.CUT_POWER : Way.UNPLUG;
 	}
 
 	@Override
@@ -94,7 +95,7 @@ final class FenceTests implements TestChapter {
 	/** The network cable of the PDU or BMC that a call is meant for. */
 	private Optional<Part> cable(EffectiveFenceCall call) {
 		Optional<Part> pdu = call.device().map(d -> d.design().getPdu()).flatMap(p -> site.parts().of(Part.Kind.CABLE, p));
-		return pdu.or(() -> site.cluster().hardware().bmc(call.victim()).filter(b -> call.plug().isEmpty()).flatMap(b -> site.parts().of(Part.Kind.CABLE, b)));
+		return pdu.or(() -> site.cluster().hardware().bmc(call.victim()).filter(b -> call.plug().isEmpty() && !call.isForSbd()).flatMap(b -> site.parts().of(Part.Kind.CABLE, b)));
 	}
 
 	private static String before(Test test) {
@@ -149,12 +150,13 @@ final class FenceTests implements TestChapter {
 			mustNot.add(RichText.value(log.failure()) + ": the first method must succeed at once.");
 			List<String> later = test.methods().subList(1, test.methods().size()).stream().map(m -> RunbookCluster.code(m.name())).toList();
 			if (!later.isEmpty()) {
-				mustNot.add(RunbookCluster.listed(later) + (later.size() == 1 ? " is" : " are") + " used" + (usesPlug(test) ? ". Check the PDU: the outlet must stay on." : "."));
+				mustNot.add(RunbookCluster.listed(later) + (later.size() == 1 ? " is" : " are") + " used" + (usesOutlet(test) ? ". Check the PDU: the outlet must stay on." : "."));
 			}
 		} else {
 			mustNot.add(RichText.value(log.failure()) + " for " + RunbookCluster.code(test.tested().name()) + " itself, or fencing starting over with the first method.");
 		}
-		mustNot.add("The log reports success, but the machine never lost power. Watch the machine itself.");
+		boolean watchdog = test.tested().calls().stream().allMatch(EffectiveFenceCall::isForSbd);
+		mustNot.add("The log reports success, but " + (watchdog ? "the watchdog never reset the machine" : "the machine never lost power") + ". Watch the machine itself.");
 		out.text("**Must not happen:**");
 		out.items(mustNot);
 		out.text("When " + RunbookCluster.code(victim) + " is back, start the cluster there. Wait for it to join before the next test.");
@@ -163,8 +165,8 @@ final class FenceTests implements TestChapter {
 		out.fields("Seconds until success", "Result", "Date", "Who");
 	}
 
-	private static boolean usesPlug(Test test) {
-		return test.methods().subList(1, test.methods().size()).stream().flatMap(m -> m.calls().stream()).anyMatch(c -> c.plug().isPresent());
+	private static boolean usesOutlet(Test test) {
+		return test.methods().subList(1, test.methods().size()).stream().flatMap(m -> m.calls().stream()).anyMatch(FenceTargets::switchesOutlet);
 	}
 
 	private static String agent(EffectiveFenceCall call) {

@@ -15,6 +15,8 @@ import org.clusterwright.model.effective.EffectiveVolume;
 
 /** Adding a node or a LUN to a cluster that is in service. */
 public record Growth(RunbookCluster site, DocumentBuilder out) {
+	static final String ADD_NODE = "Add a node";
+
 	/**
 	 * @param outage  why the whole cluster must be restarted for one more node; empty if it need not be
 	 * @param prepare what else the stack needs on the new node
@@ -31,7 +33,7 @@ public record Growth(RunbookCluster site, DocumentBuilder out) {
 	}
 
 	private void node(Optional<String> outage, List<String> prepare, List<String> join) {
-		out.section("Add a node");
+		out.section(ADD_NODE);
 		out.text("Keep a node out of the design until it is in the rack: the cluster counts the votes of an absent node and tries to fence it at startup.");
 		outage.ifPresentOrElse(why -> out.warn("Plan an outage: " + why + "."),
 				() -> out.text("This cluster can grow while it runs. Add one node at a time, so that the running nodes keep quorum until it has joined."));

@@ -15,6 +15,7 @@ import org.clusterwright.model.effective.EffectiveBond;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.FenceTargets;
 import org.clusterwright.model.effective.Statements;
 
 /** What must be there before the first command: machines, switches, cables, power, and which socket is which interface. */
@@ -53,6 +54,10 @@ public final class HardwareSetup {
 			needs.add("The passwords of the fence devices.");
 		}
 		out.items(needs);
+		if (site.nodes().size() > 2) {
+			out.note("Build the cluster from the machines that you have. If one has not arrived, remove it from the design and export again: "
+					+ "the cluster would count its vote and try to fence it at startup. See [[" + Growth.ADD_NODE + "]] for later.");
+		}
 		if (site.nodes().size() > 1) {
 			out.warn("Never run a cluster without working, tested fencing. The first failure would hang it until someone intervenes.");
 		}
@@ -60,7 +65,7 @@ public final class HardwareSetup {
 
 	private static void firmware(RunbookCluster site, DocumentBuilder out) {
 		List<String> settings = new ArrayList<>();
-		boolean outlets = site.nodes().stream().flatMap(n -> site.cluster().fencing().methods(n).stream()).flatMap(m -> m.calls().stream()).anyMatch(c -> c.plug().isPresent());
+		boolean outlets = site.nodes().stream().flatMap(n -> site.cluster().fencing().methods(n).stream()).flatMap(m -> m.calls().stream()).anyMatch(FenceTargets::switchesOutlet);
 		settings.add("**Power on after power loss:** on (often called \u201cAC recovery\u201d)." + (outlets ? " Otherwise a machine that was fenced through its outlet stays off." : " Otherwise a machine stays off after an outage."));
 		if (!site.cluster().guests().all().isEmpty()) {
 			settings.add("**Virtualization (VT-x or AMD-V):** on. KVM needs it.");
@@ -155,13 +160,18 @@ public final class HardwareSetup {
 				+ RichText.plain(plugged.getSwitchPort()));
 	}
 
+	private static String withoutMacs(RunbookCluster site) {
+		List<EffectiveNode> nodes = site.nodes().stream().filter(n -> site.cluster().hardware().nics(n).stream().anyMatch(nic -> nic.mac().isEmpty())).toList();
+		return nodes.isEmpty() ? "" : " On " + RunbookCluster.names(nodes) + ", a NIC without a MAC address must already have the name that the design gives it.";
+	}
+
 	private static void interfaces(RunbookCluster site, DocumentBuilder out) {
 		if (site.nodes().stream().allMatch(n -> site.cluster().hardware().nics(n).isEmpty())) {
 			return;
 		}
 		boolean bonds = !site.cluster().bonding().all().isEmpty();
 		out.section("Which port is which interface");
-		out.text((site.hasMacs() ? site.system().nicNames() : "The design has no MAC addresses, so each NIC must already have the name that the design gives it.") + (bonds
+		out.text((site.hasMacs() ? site.system().nicNames() + withoutMacs(site) : "The design has no MAC addresses, so each NIC must already have the name that the design gives it.") + (bonds
 				? " If possible, pair an onboard port with a port on an add-in card in each bond." : ""));
 		out.run(site.onAll(), "ip link");
 		String what = site.hasMacs() ? "addresses" : "names";

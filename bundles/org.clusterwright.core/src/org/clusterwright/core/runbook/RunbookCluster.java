@@ -157,6 +157,11 @@ public record RunbookCluster(EffectiveCluster cluster, Plan plan, BundleFormat f
 		return tree(node).flatMap(t -> t.file(path));
 	}
 
+	/** Whether every node's bundle has the file. */
+	public boolean allHave(String path) {
+		return nodes().stream().allMatch(n -> file(n, path).isPresent());
+	}
+
 	public Optional<NativeFile> step(EffectiveNode node, String name) {
 		return file(node, NativeFile.Step.DIRECTORY + "/" + name);
 	}

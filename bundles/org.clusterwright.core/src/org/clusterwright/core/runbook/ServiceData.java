@@ -5,12 +5,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.lvm.SoleUse;
+import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveResource;
@@ -18,9 +21,13 @@ import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.ServiceFileSystem;
+import org.clusterwright.model.effective.Statements;
 
 /** The file systems that services bring along are empty at first, and a database does not start on an empty directory: they are filled once, by hand. */
 public final class ServiceData {
+	private static final String SMB_CONF = "/etc/samba/smb.conf";
+	private static final Pattern SAMBA_DIRECTORY = Pattern.compile("(?im)^[ \\t]*(?:path|private dir|(?:state|lock|cache) directory)[ \\t]*=(.*)$");
+
 	private final RunbookCluster site;
 	private final DocumentBuilder out;
 	private final List<ServiceFileSystem> direct;
@@ -105,6 +112,9 @@ public final class ServiceData {
 		}
 		service.all().stream().filter(r -> r.type().equals("exportfs")).flatMap(r -> text(site.cluster().services().definition(r), "directory").stream())
 				.filter(d -> d.startsWith(point + "/")).distinct().forEach(d -> lines.add("mkdir -p " + ShellWords.quote(d)));
+		if (programs.stream().anyMatch(p -> p.matches("smbd?"))) {
+			sambaDirectories().filter(d -> d.startsWith(point + "/")).distinct().forEach(d -> lines.add("mkdir -p " + ShellWords.quote(d)));
+		}
 		mysqlData(service, programs, point).ifPresent(data -> lines.add("mysql_install_db --user=mysql --datadir=" + ShellWords.quote(data)));
 		// A group with a system ID belongs to the node that created it until the service takes it over.
 		EffectiveNode node = site.cluster().volumes().at(device).flatMap(site.cluster().volumes()::groupOf)
@@ -118,6 +128,12 @@ public final class ServiceData {
 		group.ifPresent(g -> after.addAll(g.giveBack()));
 		boolean database = programs.stream().anyMatch(p -> p.startsWith("postgresql")) || mysqlData(service, programs, point).isPresent();
 		out.run(database ? "The database is empty; restore a dump once the cluster runs it. Now release the file system:" : "Copy the service's files to " + RichText.value(point) + ", then:", RunbookCluster.lines(after));
+	}
+
+	/** The shares and state directories of the design's own smb.conf, except those with Samba's % variables. */
+	private Stream<String> sambaDirectories() {
+		return Statements.all(site.cluster().design(), Raw.class).stream().filter(r -> SMB_CONF.equals(r.getPath()) && r.getText() != null)
+				.flatMap(r -> SAMBA_DIRECTORY.matcher(r.getText()).results()).map(m -> m.group(1).strip()).filter(d -> !d.contains("%"));
 	}
 
 	/** A clustered volume that the service activates on one node, as a shell word. It was created active on all nodes, so any of them could mount it meanwhile. */
@@ -152,9 +168,9 @@ public final class ServiceData {
 		files.removeIf(f -> direct.stream().anyMatch(d -> f.startsWith(d.mountPoint().value() + "/")));
 		boolean samba = site.cluster().servicePrograms().all().stream().anyMatch(u -> u.program().script().matches("smbd?"));
 		if (samba && files.stream().noneMatch(f -> f.contains("smb"))) {
-			files.add("/etc/samba/smb.conf");
+			files.add(SMB_CONF);
 		}
-		files.removeIf(f -> site.nodes().stream().allMatch(n -> site.file(n, f).isPresent()));
+		files.removeIf(site::allHave);
 		if (!files.isEmpty() && site.nodes().size() > 1) {
 			out.text("Configuration files are not shared. Keep " + RunbookCluster.listed(files.stream().map(RichText::value).toList()) + " the same on " + site.all()
 					+ ". A file under `/etc` can be part of the design: `raw PATH at file`.");

@@ -124,8 +124,8 @@ final class ServiceQuestions {
 			ServiceResource export = Elements.start(fs, "nfsexport", name + "_export");
 			for (int i = 0; i < clients.size(); i++) {
 				ServiceResource client = Elements.start(export, "nfsclient", numbered(name + "_clients", i));
-				ask.set(client, "target", clients.get(i), id("clients"));
-				Parameters.set(client, "options", "rw,sync");
+				ask.set(client, "target", host(clients.get(i)), id("clients"));
+				Parameters.set(client, "options", access(clients.get(i)));
 			}
 			floating(fs, address);
 			return;
@@ -141,12 +141,21 @@ final class ServiceQuestions {
 		for (int i = 0; i < clients.size(); i++) {
 			ServiceResource export = Elements.start(server, "exportfs", numbered(name + "_export", i));
 			ask.set(export, "directory", exported, id("export"));
-			ask.set(export, "clientspec", clients.get(i), id("clients"));
+			ask.set(export, "clientspec", host(clients.get(i)), id("clients"));
 			Parameters.set(export, "fsid", "1");
-			Parameters.set(export, "options", "rw,sync");
+			Parameters.set(export, "options", access(clients.get(i)));
 		}
 		// NFSv3 clients reclaim their locks only if the notification comes from the address that they mounted.
 		Parameters.set(Elements.start(floating(server, address), "nfsnotify", name + "_notify"), "source-host", address.substring(0, address.indexOf('/')));
+	}
+
+	/** A client may end in (ro) or (rw), as in /etc/exports. */
+	private static String host(String client) {
+		return client.replaceFirst("(?<=.)\\(r[ow]\\)$", "");
+	}
+
+	private static String access(String client) {
+		return client.endsWith("(ro)") ? "ro" : "rw,sync";
 	}
 
 	private static String numbered(String name, int index) {

@@ -166,9 +166,16 @@ public class FenceDeviceChecks extends DslChecks {
 				FenceAgent agent = call.metadata().filter(FenceAgent::supported).orElse(null);
 				if (agent != null) {
 					missing(agent, call).forEach(m -> reportMissing(call, m, agent, reported));
+					slotIsTheNodes(call);
 				}
 			}
 		}
+	}
+
+	private void slotIsTheNodes(EffectiveFenceCall call) {
+		String name = call.victim().uname().value();
+		call.plug().filter(p -> call.isForSbd() && !p.value().value().equals(name)).ifPresent(p -> report(Code.FENCE_VALUE, call.design(), DesignPackage.Literals.FENCE_CALL__DEVICE, p.key(),
+				"the SBD slot of this node is '" + name + "', not '" + p.value().value() + "'. Remove '" + p.key() + "'; fence_sbd gets the node's name from the cluster"));
 	}
 
 	/** A need that the stack's agent has no word for is one of newer agents. */

@@ -26,7 +26,7 @@ import org.clusterwright.model.effective.Origin;
 /** The steps for LVM 2.03, with lvmlockd, system IDs and the devices file. */
 public final class LockdSteps implements EditableFormat {
 	private static final String DEVICES_FILE = """
-			# Without a devices file LVM scans everything, including the disks below DRBD. A new one must list what the system uses.
+			# Without a devices file LVM scans everything, including disks that it must leave alone. A new one must list what the system uses.
 			if [ ! -e /etc/lvm/devices/system.devices ]; then
 				mkdir -p /etc/lvm/devices
 				if [ -n "$(vgs --nolocking --noheadings -o vg_name)" ]; then
@@ -86,7 +86,7 @@ public final class LockdSteps implements EditableFormat {
 
 	private static NativeFile check(EffectiveCluster cluster, EffectiveNode node, Origin fixed) {
 		StepScript script = new StepScript(node, fixed, List.of("Checks that LVM has this design's settings and still finds what the system uses.",
-				"Run it on every node before any volume group is created on DRBD."), "");
+				"Run it on every node before any volume group is created."), "");
 		for (LvmConfiguration.Parameter parameter : cluster.lvmConfiguration().parameters().stream().filter(p -> !p.values().isSet()).toList()) {
 			String line = parameter.path().replaceFirst(".*/", "") + " = " + LvmConf.value(parameter);
 			script.line(parameter.values().origin(), "sed '/^[[:space:]]*#/d' /etc/lvm/lvm.conf | grep -Fq -e " + ShellWords.quote(line)

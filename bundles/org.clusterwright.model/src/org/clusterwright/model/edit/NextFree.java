@@ -27,6 +27,7 @@ import org.clusterwright.model.design.Plugged;
 import org.clusterwright.model.design.Psu;
 import org.clusterwright.model.design.Switch;
 import org.clusterwright.model.design.SwitchPort;
+import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
@@ -266,13 +267,26 @@ public final class NextFree {
 
 	/** The device paths of partitions that nothing lies on yet, without those of the operating system. */
 	public List<String> partitions() {
+		Set<String> used = usedDevices();
+		return effective.partitions().common().partitioned().flatMap(d -> d.partitions().stream())
+				.filter(p -> p.kind() != org.clusterwright.model.design.PartitionKind.EXTENDED && p.design().getMountPoint() == null && !p.design().isSwap() && !p.design().isBoot())
+				.map(p -> p.device()).filter(d -> !used.contains(d)).toList();
+	}
+
+	/** The shared disks without partitions that nothing uses, as devices. */
+	public List<String> luns() {
+		Set<String> used = usedDevices();
+		// File systems of services, quorum disks and SBD name theirs in a parameter.
+		all(TextValue.class).map(TextValue::getText).filter(Objects::nonNull).flatMap(t -> Stream.of(t.split("[,; ]"))).forEach(used::add);
+		return effective.partitions().common().disks().stream().filter(d -> d.shared().value() && d.partitions().isEmpty()).map(d -> d.device()).filter(d -> !used.contains(d)).toList();
+	}
+
+	private Set<String> usedDevices() {
 		Set<String> used = new HashSet<>();
 		effective.replication().resources().forEach(r -> r.volumes().forEach(v -> v.disks().forEach(d -> d.disk().ifPresent(p -> used.add(p.value())))));
 		effective.volumes().groups().forEach(g -> g.physicalVolumes().forEach(p -> used.add(p.device().value())));
 		effective.partitions().common().arrays().forEach(a -> a.members().forEach(m -> used.add(m.value())));
-		return effective.partitions().common().partitioned().flatMap(d -> d.partitions().stream())
-				.filter(p -> p.kind() != org.clusterwright.model.design.PartitionKind.EXTENDED && p.design().getMountPoint() == null && !p.design().isSwap() && !p.design().isBoot())
-				.map(p -> p.device()).filter(d -> !used.contains(d)).toList();
+		return used;
 	}
 
 	/** The address that follows those of the BMCs, else any of the cluster's network. */

@@ -33,6 +33,11 @@ public record EffectiveFenceCall(FenceCall design, EffectiveNode victim, Optiona
 		return metadata().filter(FenceAgent::isOfOneMachine).isPresent();
 	}
 
+	/** Whether the call writes to the node's slot on an SBD disk. The slot has the node's name, so the call needs no plug. */
+	public boolean isForSbd() {
+		return device.filter(d -> d.agent().value().equals("fence_sbd")).isPresent();
+	}
+
 	/** The action: set, or the agent's own, which is reboot for nearly all. */
 	public String action() {
 		return parameter("action").or(() -> parameter("option")).map(p -> p.value().value())

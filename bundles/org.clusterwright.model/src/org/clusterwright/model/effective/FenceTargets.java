@@ -32,6 +32,11 @@ public final class FenceTargets {
 		return OF_PDUS.contains(agent.name());
 	}
 
+	/** Whether the call switches an outlet of a PDU. Other plugs are VMs, blades or switch ports. */
+	public static boolean switchesOutlet(EffectiveFenceCall call) {
+		return call.plug().isPresent() && (call.metadata().map(FenceTargets::isOfPdus).orElse(true) || call.device().filter(d -> d.design().getPdu() != null).isPresent());
+	}
+
 	public FenceTarget of(EffectiveFenceCall call) {
 		Optional<FenceAgent> agent = call.metadata();
 		Optional<String> nodeName = text(call, "nodename");

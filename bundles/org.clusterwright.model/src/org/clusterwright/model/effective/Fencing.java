@@ -92,6 +92,9 @@ public final class Fencing {
 	public Map<String, Effective<String>> input(EffectiveFenceCall call) {
 		Map<String, Effective<String>> input = new LinkedHashMap<>();
 		call.parameters().forEach(p -> input.put(p.key(), nativeValue(p)));
+		if (call.isForSbd() && call.plug().isEmpty()) {
+			input.put(words.plug(), call.victim().uname());
+		}
 		input.put("nodename", call.victim().hostName());
 		call.device().ifPresent(d -> {
 			input.put("agent", d.agent());

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -22,6 +23,7 @@ import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.PercentAmount;
 import org.clusterwright.model.design.PercentBase;
 import org.clusterwright.model.design.PhysicalVolume;
+import org.clusterwright.model.design.ResourceDefinition;
 import org.clusterwright.model.design.SectorAmount;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
@@ -182,9 +184,34 @@ public final class Volumes {
 	}
 
 	private Effective<Boolean> shared(List<EffectivePhysicalVolume> physical, List<EffectiveNode> nodes, VolumeGroup group) {
+		if (nodes.size() > 1 && cluster.stack().storageTools().systemIds() && physical.stream().allMatch(p -> p.resource().isEmpty()) && belongsToOneService(group)) {
+			return Effective.derived(false, group, "a service activates the group on one node at a time");
+		}
 		boolean moves = physical.stream().flatMap(p -> p.resource().stream()).anyMatch(this::moves);
 		return Effective.derived(nodes.size() > 1 && !moves, group,
 				nodes.size() < 2 ? "only one node has access to the group" : moves ? "a service promotes DRBD on one node at a time" : "several nodes have access to the group");
+	}
+
+	/** Whether one resource of one service activates the whole group, and nothing else has a use for it. */
+	private boolean belongsToOneService(VolumeGroup group) {
+		List<LogicalVolume> inside = Statements.all(group, LogicalVolume.class);
+		if (inside.stream().anyMatch(v -> v.getGfs2() != null || guestDisks.contains(v))) {
+			return false;
+		}
+		List<Service> services = Statements.all(cluster.design(), Service.class);
+		List<Block> activations = services.stream().flatMap(s -> activations(s, group)).toList();
+		return activations.size() == 1 && (inside.size() < 2 || Settings.find(activations.getFirst(), "lv-name").isEmpty())
+				&& services.stream().filter(Service::isPerNode).flatMap(s -> activations(s, group)).findAny().isEmpty();
+	}
+
+	/** The definitions of the resources in a block that activate a group. From the design, because the effective services depend on the volumes. */
+	private Stream<Block> activations(Block block, VolumeGroup group) {
+		return Statements.all(block, ServiceResource.class).stream().flatMap(r -> {
+			Stream<Block> shared = Statements.all(cluster.design(), ResourceDefinition.class).stream()
+					.filter(d -> "lvm".equals(d.getType()) && Objects.equals(d.getName(), r.getName())).map(Block.class::cast);
+			Stream<Block> own = "lvm".equals(r.getType()) ? Stream.concat(Stream.of(r), shared) : Stream.empty();
+			return Stream.concat(own.filter(b -> Settings.text(b, "vg-name").filter(n -> n.value().equals(group.getName())).isPresent()).limit(1), activations(r, group));
+		});
 	}
 
 	/** Whether a DRBD resource has one Primary, which a service of rgmanager makes it. */

@@ -144,8 +144,8 @@ class FormEditsTest {
 			Removal.remove(find(c, FailoverDomain.class, "any"));
 		});
 		edits.put("add-domain", c -> ServiceEdits.addDomain(c, Optional.empty()));
-		edits.put("add-resource-child", c -> ServiceEdits.addChild(Optional.of(resource(c, "drbd"))));
-		edits.put("add-resource-sibling", c -> ServiceEdits.addSibling(Optional.of(resource(c, "clvmd"))));
+		edits.put("add-resource-child", c -> ServiceEdits.addChild(Optional.of(resource(c, "drbd")), "script"));
+		edits.put("add-resource-sibling", c -> ServiceEdits.addSibling(Optional.of(resource(c, "clvmd")), "script"));
 		edits.put("nest-resource", c -> ServiceEdits.nest(resource(c, "watch")));
 		edits.put("nest-resource-with-children", c -> {
 			Reordering.step(resource(c, "watch"), -1);

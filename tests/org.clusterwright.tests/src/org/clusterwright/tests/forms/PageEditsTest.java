@@ -249,7 +249,7 @@ class PageEditsTest {
 		});
 		assertRefused("Every partition is in use", c -> DrbdEdits.addResource(c, Optional.empty()));
 		assertRefused("Volume lv1 takes the rest of vg0", c -> VolumeEdits.addVolume(c, Optional.of(at(c, VolumeGroup.class, 0))));
-		assertRefused("Every DRBD resource and partition is in use", c -> {
+		assertRefused("No DRBD resource, partition or shared disk is free", c -> {
 			VolumeEdits.addGroup(c, Optional.empty());
 			VolumeEdits.addGroup(c, Optional.empty());
 		});

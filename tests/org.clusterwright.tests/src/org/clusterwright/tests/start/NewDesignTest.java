@@ -67,6 +67,12 @@ class NewDesignTest {
 		return (Plan) new Planner().plan(Stacks.effective(review.design().root().orElseThrow()), List.of());
 	}
 
+	@Test
+	void anNfsClientCanBeReadOnly() {
+		String text = review(answers("template=nfs clients=10.1.0.0/16,10.2.0.0/16(ro)")).design().text().replaceAll("\\s+", " ").replace("\"", "");
+		assertTrue(text.contains("10.1.0.0/16 fsid 1 options rw,sync") && text.contains("10.2.0.0/16 fsid 1 options ro"), text);
+	}
+
 	private static void assertGenerates(Plan plan, String node, String... facts) {
 		String all = plan.tree(node).orElseThrow().files().stream().map(f -> f.content().text()).collect(Collectors.joining());
 		assertEquals(List.of(), Stream.of(facts).filter(f -> !all.contains(f)).toList());

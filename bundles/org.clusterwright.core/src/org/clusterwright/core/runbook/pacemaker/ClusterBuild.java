@@ -109,7 +109,7 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 		out.text("With SBD, a node resets itself through its watchdog. Use a hardware watchdog: `softdog` does not fire when the kernel hangs.");
 		out.run(site.onAll(), "pcs stonith sbd watchdog list");
 		if (!devices.isEmpty()) {
-			out.warn("This overwrites the start of the SBD disks.");
+			out.warn("This overwrites the start of the SBD disks. Never run it for a node that joins or rejoins a running cluster.");
 			out.run("Once, on " + code(site.first()) + ":", "pcs stonith sbd device setup" + devices);
 		}
 		out.run("Before the cluster starts, once on " + code(site.first()) + ":", "pcs stonith sbd enable watchdog=/dev/watchdog" + devices + "\npcs stonith sbd status");

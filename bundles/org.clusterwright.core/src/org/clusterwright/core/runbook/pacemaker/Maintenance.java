@@ -21,6 +21,7 @@ import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
+import org.clusterwright.model.stack.pacemaker.Sbd;
 
 /** Planned work: a node out and back, moves, updates, changes, and stopping the cluster. */
 record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources, SystemdLinux system) {
@@ -120,6 +121,10 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 		QuorumDevice.of(site.cluster()).ifPresent(d -> prepare.add("Do not create new qnetd certificates; copy `/etc/corosync/qdevice/net/nssdb` from another node."));
 		if (!SharedDisks.devices(site).isEmpty()) {
 			prepare.add("Check that it sees every LUN. If the other nodes have `/etc/lvm/devices/system.devices`, copy its lines for the cluster's physical volumes into the new node's file.");
+		}
+		if (Sbd.isUsed(site.cluster())) {
+			prepare.add("Skip the `pcs stonith sbd` commands that set up and enable SBD. Instead, copy `/etc/sysconfig/sbd` (on Debian, `/etc/default/sbd`) from another node, "
+					+ "put the new node's name after `-n` in `SBD_OPTS`, and run `systemctl enable sbd`. SBD starts with the cluster.");
 		}
 		String load = RichText.value("sh steps/" + Procedure.LOAD_CIB + " --replace");
 		outage.ifPresent(o -> prepare.add("The new node has no fence device until you load the new CIB. Run " + load + " as soon as the cluster is back, before you enable any service."));

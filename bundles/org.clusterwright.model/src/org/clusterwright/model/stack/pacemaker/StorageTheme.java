@@ -53,7 +53,7 @@ final class StorageTheme {
 								"How a node identifies itself as the owner of a volume group. Default: uname if a group fails over", "lvmsystemid(7)"),
 						of("locking-dir", ValueType.PATH, "The directory of the local lock files", "lvm.conf(5)")),
 				"volumegroup", List.of(
-						of("clustered", FLAG, "Whether nodes share the group through lvmlockd. Default: yes if several use it at once", "vgcreate(8) --shared")),
+						of("clustered", FLAG, "Whether nodes share the group through lvmlockd. Default: yes if several nodes reach it, unless a single service activates all of it with 'start lvm'", "vgcreate(8) --shared")),
 				"logicalvolume", List.of(
 						of("mounted-by", word("pacemaker", "init", "rgmanager"), "What mounts the file system: the cluster, or init from /etc/fstab. "
 								+ "Default: the cluster for GFS2, otherwise init", "gfs2(5)")));
@@ -91,6 +91,6 @@ final class StorageTheme {
 		return new StorageTools("pgrep -x dlm_controld >/dev/null || die \"dlm is not running: start the cluster and load its fencing configuration first\"",
 				"drbdadm up all", "pcs resource disable SERVICE", "pcs cluster stop", "sfdisk --part-type",
 				distribution.choose("/etc/mdadm.conf", "/etc/mdadm/mdadm.conf"), RaidDialect.MDADM_4, distribution.choose(MapInfix.LIKE_THE_KERNEL, MapInfix.PART),
-				"/var/lib/libvirt/cluster", 30, LibvirtDialect.V9, true);
+				"/var/lib/libvirt/cluster", 30, LibvirtDialect.V9, true, true);
 	}
 }

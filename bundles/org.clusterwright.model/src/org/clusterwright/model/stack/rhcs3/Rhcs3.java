@@ -37,7 +37,7 @@ public final class Rhcs3 implements Stack {
 	private static final NetworkDialect NETWORK = new NetworkDialect("the network scripts", NetworkDialect.Naming.UDEV_RULES, false, Pattern.compile("(?s).*"));
 	private static final StorageTools STORAGE_TOOLS = new StorageTools("service cman status >/dev/null || die \"start cman on all nodes first: service cman start\"",
 			"service drbd start", "clusvcadm -d SERVICE", "service rgmanager stop; service cman stop", "sfdisk --change-id", "/etc/mdadm.conf", RaidDialect.MDADM_3,
-			MapInfix.P, "/shared", 16, LibvirtDialect.V0_9, false);
+			MapInfix.P, "/shared", 16, LibvirtDialect.V0_9, false, false);
 	private static final ClusterFile CONFIGURATION = new ClusterFile("/etc/cluster/cluster.conf", Pattern.compile(" config_version=\"([0-9]{1,18})\""), Pattern.compile("(?s)<!--.*?-->"));
 	private static final Programs PROGRAMS = new Programs("EL6", "cman", "rgmanager", "clvmd", List.of("/etc/init.d/", "/etc/rc.d/init.d/"));
 

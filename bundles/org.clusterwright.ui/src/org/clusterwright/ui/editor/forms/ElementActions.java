@@ -100,6 +100,11 @@ public final class ElementActions {
 		return this;
 	}
 
+	/** Adds an element after a question; {@code ask} returns how to add it, or nothing if the user cancels. */
+	public ElementActions addAsking(String id, String title, Predicate<Optional<EObject>> enabled, Supplier<Optional<BiFunction<Cluster, Optional<EObject>, EObject>>> ask) {
+		return button(id, title, enabled, () -> ask.get().ifPresent(add -> insert(title.replace("\u2026", ""), add)));
+	}
+
 	/** A button of the page's own. */
 	public ElementActions button(String id, String title, Predicate<Optional<EObject>> enabled, Runnable run) {
 		Button button = tree.section().toolkit().createButton(buttons, title, SWT.PUSH);

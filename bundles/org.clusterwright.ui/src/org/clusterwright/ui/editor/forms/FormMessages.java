@@ -323,9 +323,11 @@ public final class FormMessages extends NLS {
 	public static String refused_saved;
 	public static String refused_show;
 	public static String refused_title;
+	public static String services_addAsk;
 	public static String services_addChild;
 	public static String services_addService;
 	public static String services_addSibling;
+	public static String services_addTitle;
 	public static String services_addVm;
 	public static String services_autostart;
 	public static String services_columnBridge;
@@ -399,6 +401,7 @@ public final class FormMessages extends NLS {
 	public static String storage_barNone;
 	public static String storage_barTip;
 	public static String storage_barUnknown;
+	public static String storage_barWhole;
 	public static String storage_boot;
 	public static String storage_bytes;
 	public static String storage_columnAlignment;

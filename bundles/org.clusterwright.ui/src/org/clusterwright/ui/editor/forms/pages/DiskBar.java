@@ -39,6 +39,7 @@ final class DiskBar {
 	private final Canvas canvas;
 	private final Consumer<Partition> select;
 	private PlannedDisk disk;
+	private String wholeUse = "";
 	private Partition selected;
 	private boolean writable = true;
 
@@ -104,8 +105,9 @@ final class DiskBar {
 		}
 	}
 
-	/** Shows a disk, or nothing; {@code chosen} is the partition that is selected elsewhere on the page. */
-	void show(Optional<PlannedDisk> next, Optional<Partition> chosen, boolean isWritable) {
+	/** Shows a disk, or nothing; {@code use} is what uses it as a whole, and {@code chosen} the partition that is selected elsewhere on the page. */
+	void show(Optional<PlannedDisk> next, String use, Optional<Partition> chosen, boolean isWritable) {
+		wholeUse = use;
 		disk = next.orElse(null);
 		selected = chosen.orElse(null);
 		writable = isWritable;
@@ -114,7 +116,7 @@ final class DiskBar {
 
 	private DiskBarLayout layout() {
 		int width = canvas.getClientArea().width - 1;
-		return disk == null ? DiskBarLayout.empty() : DiskBarLayout.of(disk, width, FormSection.characters(canvas, 3) + 2 * PAD);
+		return disk == null || !wholeUse.isEmpty() ? DiskBarLayout.empty() : DiskBarLayout.of(disk, width, FormSection.characters(canvas, 3) + 2 * PAD);
 	}
 
 	private void key(Event e) {
@@ -151,7 +153,7 @@ final class DiskBar {
 		List<Part> parts = layout().parts();
 		if (parts.isEmpty()) {
 			gc.setForeground(mix(canvas.getForeground().getRGB(), 0.6));
-			String text = disk == null ? FormMessages.storage_barNone : FormMessages.storage_barUnknown;
+			String text = disk == null ? FormMessages.storage_barNone : wholeUse.isEmpty() ? FormMessages.storage_barUnknown : NLS.bind(FormMessages.storage_barWhole, wholeUse);
 			Point extent = gc.textExtent(text);
 			gc.drawText(text, area.x + PAD, area.y + (area.height - extent.y) / 2, true);
 			gc.drawRectangle(0, 0, area.width - 1, area.height - 1);

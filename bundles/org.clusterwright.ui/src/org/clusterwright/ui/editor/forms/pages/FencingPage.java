@@ -187,7 +187,7 @@ public final class FencingPage extends DesignFormPage {
 	}
 
 	private void nodes(FormSection section) {
-		nodes = ElementTree.table(section, "nodes", 3, s -> Statements.all(s.cluster(), Node.class),
+		nodes = ElementTree.table(section, "nodes", 4, s -> Statements.all(s.cluster(), Node.class),
 				ElementColumn.shown(FormMessages.fencing_columnNode, 16, n -> String.valueOf(((Node) n).getName())), ElementColumn.shown(FormMessages.fencing_columnMethods, 24, FenceFacts::order));
 		nodes.whenEmpty(FormMessages.fencing_noNodes);
 	}

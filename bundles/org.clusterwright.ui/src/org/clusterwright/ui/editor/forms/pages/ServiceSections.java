@@ -10,6 +10,7 @@ import static org.clusterwright.model.design.DesignPackage.Literals.VM_SERVICE__
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 import org.clusterwright.core.edits.ServiceEdits;
@@ -39,7 +40,10 @@ import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.editor.forms.FormSection;
 import org.clusterwright.ui.editor.forms.ParameterTable;
 import org.eclipse.emf.ecore.EObject;
+import org.eclipse.jface.viewers.LabelProvider;
+import org.eclipse.jface.window.Window;
 import org.eclipse.swt.widgets.Composite;
+import org.eclipse.ui.dialogs.ElementListSelectionDialog;
 
 /** Services as trees of what starts after what, guests under rgmanager, and resources that several services share. */
 final class ServiceSections {
@@ -56,8 +60,10 @@ final class ServiceSections {
 		tree = ElementTree.tree(all, "services", 12, s -> roots(s.cluster()), e -> Statements.all((Block) e, ServiceResource.class),
 				ElementColumn.shown(FormMessages.services_columnService, 24, ServiceSections::title), ElementColumn.shown(FormMessages.services_columnDomain, 14, ServiceSections::domain));
 		new ElementActions(tree).add("add", FormMessages.services_addService, ServiceEdits::addService).add("add-vm", FormMessages.services_addVm, ServiceEdits::addVm)
-				.add("add-child", FormMessages.services_addChild, e -> e.filter(o -> !(o instanceof VmService)).isPresent(), (c, parent) -> ServiceEdits.addChild(parent))
-				.add("add-sibling", FormMessages.services_addSibling, e -> e.filter(ServiceResource.class::isInstance).isPresent(), (c, beside) -> ServiceEdits.addSibling(beside)).removable()
+				.addAsking("add-child", FormMessages.services_addChild, e -> e.filter(o -> !(o instanceof VmService)).isPresent(),
+						() -> askForType().map(type -> (c, parent) -> ServiceEdits.addChild(parent, type)))
+				.addAsking("add-sibling", FormMessages.services_addSibling, e -> e.filter(ServiceResource.class::isInstance).isPresent(),
+						() -> askForType().map(type -> (c, beside) -> ServiceEdits.addSibling(beside, type))).removable()
 				.movable().move("nest", FormMessages.services_nest, e -> e.filter(ServiceResource.class::isInstance).isPresent(), e -> ServiceEdits.nest((ServiceResource) e))
 				.move("unnest", FormMessages.services_unnest, e -> e.filter(o -> o.eContainer() instanceof ServiceResource).isPresent(), e -> ServiceEdits.unnest((ServiceResource) e));
 		service = page.section(column, FormMessages.services_service, only(Service.class));
@@ -76,6 +82,15 @@ final class ServiceSections {
 		resource.text("resource-name", FormMessages.forms_name, FeatureProperty.name());
 		parameters = page.section(column, FormMessages.services_parameters, tree::selected);
 		new ParameterTable(parameters, "parameters");
+	}
+
+	private Optional<String> askForType() {
+		ElementListSelectionDialog list = new ElementListSelectionDialog(tree.control().getShell(), new LabelProvider());
+		list.setTitle(FormMessages.services_addTitle);
+		list.setMessage(FormMessages.services_addAsk);
+		list.setElements(page.state().map(s -> s.effective().catalog().resourceAgents().types()).orElse(Set.of()).toArray());
+		list.setMultipleSelection(false);
+		return list.open() == Window.OK && list.getFirstResult() instanceof String type ? Optional.of(type) : Optional.empty();
 	}
 
 	private static List<Statement> roots(Cluster cluster) {

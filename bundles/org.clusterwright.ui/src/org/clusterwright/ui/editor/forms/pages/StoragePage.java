@@ -106,7 +106,8 @@ public final class StoragePage extends DesignFormPage {
 	@Override
 	protected void refreshed(FormState state) {
 		Optional<PlannedDisk> planned = disks.selectedElement().flatMap(d -> StorageFacts.planned(state.effective(), d));
-		bar.show(planned, partitions.selectedElement().filter(Partition.class::isInstance).map(Partition.class::cast), state.isWritable());
+		bar.show(planned, planned.map(d -> StorageFacts.wholeUse(state.effective(), d)).orElse(""),
+				partitions.selectedElement().filter(Partition.class::isInstance).map(Partition.class::cast), state.isWritable());
 		sums.show(partitions.selectedElement().map(p -> StorageFacts.arithmetic(state.effective(), p)).orElse(""));
 		boolean isArray = selected(RaidArray.class).isPresent();
 		if (disk.setShown(!isArray) | array.setShown(isArray) | arrayMore.setShown(isArray)) {
