@@ -29,6 +29,7 @@ import org.clusterwright.model.design.SizeAmount;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.edit.Insertions;
+import org.clusterwright.model.edit.Names;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
@@ -61,7 +62,10 @@ final class GuestQuestions {
 
 	/** Each guest has a DRBD resource on a local logical volume; on a single node, just the volume. */
 	void onOwnResources() {
-		VolumeGroup group = group("vg_guests", "size", pv -> pv.setDevice("/dev/" + storage.allocate(MAKE.createRestAmount(), "size")));
+		VolumeGroup group = group(ask.required("volume-group", "vg_guests"), "size", pv -> pv.setDevice("/dev/" + storage.allocate(MAKE.createRestAmount(), "size")));
+		if (!Names.isSafe(group, group.getName())) {
+			ask.reject("volume-group", "Use only letters, digits, '_', '-' and '.'");
+		}
 		group.setLocal(true);
 		List<DrbdResource> resources = new ArrayList<>();
 		guests(1, "/var/lib/libvirt/images", row -> {

@@ -75,7 +75,8 @@ final class NetworkQuestions {
 			storage.getRoles().add(NetworkRole.REPLICATION);
 		}
 		if (workload.hasGuests()) {
-			lan.setBridge(named(MAKE.createBridge(), "vbr0"));
+			lan.setBridge(named(MAKE.createBridge(), ask.required("bridge", "vbr0")));
+			ask.sources.put(lan.getBridge(), List.of("bridge"));
 		}
 		routing(lan);
 		bonding();

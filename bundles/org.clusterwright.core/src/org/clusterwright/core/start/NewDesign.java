@@ -141,8 +141,9 @@ public final class NewDesign {
 			ask.relabel("qnetd", QuestionTexts.text("qnetd.optional"));
 		}
 		address.ifPresent(at -> {
-			ask.put(cluster, named(MAKE.createHost(), "qnetd"), "qnetd").setAddress(at);
-			Parameters.set(ask.put(cluster, named(MAKE.createSection(), "qdevice"), "qnetd"), "host", "qnetd");
+			String name = ask.required("qnetd-name", "qnetd");
+			ask.put(cluster, named(MAKE.createHost(), name), "qnetd", "qnetd-name").setAddress(at);
+			Parameters.set(ask.put(cluster, named(MAKE.createSection(), "qdevice"), "qnetd", "qnetd-name"), "host", name);
 		});
 		return address.isPresent();
 	}

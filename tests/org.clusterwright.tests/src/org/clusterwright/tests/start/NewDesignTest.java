@@ -141,6 +141,11 @@ class NewDesignTest {
 	}
 
 	@Test
+	void namesAreTheUsersOwn() {
+		assertGenerates(clean("bridge=br7 volume-group=vg_vm qnetd=192.168.10.5 qnetd-name=backup1"), "node1", "br7", "/dev/vg_vm/vm1", "backup1", "host: 192.168.10.5");
+	}
+
+	@Test
 	void liveMigrationOverOneCableIsWarnedAbout() {
 		String cable = "networks=2 net.cluster.on=nic second-link=lan";
 		assertTrue(Designs.codes(review(answers(cable)).text()).contains("primaries-freeze"));
@@ -160,7 +165,7 @@ class NewDesignTest {
 	@ValueSource(strings = { "name=", "name=a-name-that-is-too-long stack=rhcs3", "net.lan.subnet=10.20.0.1/16", "net.lan.first=10.9.9.9", "net.lan.first=192.168.10.5,192.168.10.6 nodes=3", "net.lan.mtu=big", "net.lan.vlan=5000",
 			"gateway=192.168.10.12", "gateway=10.9.9.9", "dns=x", "size=many", "device=/dev/vg0/home", "export=/srv/nfs template=nfs", "rate=fast", "nic.lan2.2.mac=zz", "node.1.name=$(id)", "node.2.bmc=10.20.0.111", "bmc=none pdus=0",
 			"node.2.1.outlet=1", "label=msdos size=4TB", "size=1TB guest.2.disk=5TB", "guest.1.peers=nobody nodes=3", "address=192.168.10.11 template=nfs", "template=qnetd stack=rhcs3",
-			"node.2.name=node1", "guest.2.name=vm1" })
+			"node.2.name=node1", "guest.2.name=vm1", "bridge=a/b", "volume-group=a/b", "qnetd-name=a/b qnetd=192.168.10.5" })
 	void aWrongAnswerIsReportedAtItsQuestion(String words) {
 		List<NewDesignReview.Remark> remarks = review(answers(words)).remarks();
 		assertTrue(remarks.stream().anyMatch(r -> r.severity() == Severity.ERROR && r.question().filter(q -> words.startsWith(q.id() + "=")).isPresent()), remarks::toString);

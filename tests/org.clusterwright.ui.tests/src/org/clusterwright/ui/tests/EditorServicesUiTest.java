@@ -270,9 +270,12 @@ class EditorServicesUiTest {
 		assertTrue(Workbench.until(() -> tree.getItemCount() == 1 && tree.getItem(0).getItemCount() > 10), "no outline");
 		TreeItem node = item(tree, "node an-node02");
 		Object plain = node.getImage();
+		page.document().replace(page.document().get().indexOf('{', page.document().get().indexOf("guest vm3")) + 1, 0, " option one 1  option two 2 ");
 		page.document().replace(page.document().get().lastIndexOf("bond2 link 2"), 5, "bond9");
 		assertTrue(Workbench.until(() -> item(tree, "node an-node02").getImage() != plain), "no mark of the error");
 		assertTrue(node == item(tree, "node an-node02"), "the tree was built anew");
+		List<String> added = Arrays.stream(item(tree, "guest vm3").getItems()).map(TreeItem::getText).toList();
+		assertEquals(added.stream().distinct().toList(), added, "two new statements in a collapsed block");
 		Text filter = Workbench.find(Text.class, "outline.filter");
 		filter.setText("vg0");
 		assertTrue(Workbench.until(() -> item(tree, "volume-group an1-vg0") != null && item(tree, "node an-node02") == null), "not filtered");

@@ -22,7 +22,7 @@ final class ServiceSettings {
 
 	/** What every resource and guest takes. */
 	static final List<SettingSpec> OPERATIONS = operations();
-	static final Map<String, List<SettingSpec>> BLOCKS = Map.of("service", service(), "vmservice", Stream.of(service(), guest(), OPERATIONS).flatMap(List::stream).toList());
+	static final Map<String, List<SettingSpec>> BLOCKS = Map.of("service", service(), "vmservice", Stream.of(service(), guest(), guestOperations()).flatMap(List::stream).toList());
 
 	private ServiceSettings() {
 	}
@@ -34,6 +34,10 @@ final class ServiceSettings {
 				of("stop-timeout", TIME, "Time allowed to stop; after that the node is fenced", source),
 				of("monitor-interval", TIME, "Time between health checks", source),
 				of("monitor-timeout", TIME, "Time allowed for a health check", source));
+	}
+
+	private static List<SettingSpec> guestOperations() {
+		return OPERATIONS.stream().map(spec -> spec.key().equals("stop-timeout") ? spec.orElse(GuestResource.TIMING.stop()) : spec).toList();
 	}
 
 	private static List<SettingSpec> service() {

@@ -381,6 +381,7 @@ public final class FormMessages extends NLS {
 	public static String services_restricted;
 	public static String services_service;
 	public static String services_services;
+	public static String services_stopTimeout;
 	public static String services_title;
 	public static String services_titleShort;
 	public static String services_type;

@@ -30,12 +30,14 @@ public final class FormSection {
 
 	private final DesignFormPage page;
 	private final Supplier<Optional<ElementPath>> target;
+	private final String title;
 	private final Section section;
 	private final Composite grid;
 
 	FormSection(DesignFormPage page, Composite column, String title, Supplier<Optional<ElementPath>> target) {
 		this.page = page;
 		this.target = target;
+		this.title = title;
 		section = toolkit().createSection(column, ExpandableComposite.TITLE_BAR | ExpandableComposite.TWISTIE | ExpandableComposite.EXPANDED);
 		section.setText(title);
 		FlatTitleBar.install(section);
@@ -57,7 +59,16 @@ public final class FormSection {
 	}
 
 	String title() {
-		return section.getText();
+		return title;
+	}
+
+	/** Says in the title whose details these are, because the list that selects them may be scrolled out of sight. */
+	public void setSubject(Optional<String> subject) {
+		String text = title + subject.map(name -> ": " + name.replace("&", "&&")).orElse("");
+		if (!text.equals(section.getText())) {
+			section.setText(text);
+			section.layout();
+		}
 	}
 
 	boolean isShown() {

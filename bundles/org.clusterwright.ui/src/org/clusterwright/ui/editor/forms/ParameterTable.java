@@ -49,6 +49,7 @@ public final class ParameterTable {
 		ElementListSelectionDialog list = new ElementListSelectionDialog(table.control().getShell(), LabelProvider.createTextProvider(o -> line((SettingSpec) o)));
 		list.setTitle(FormMessages.forms_addParameterTitle);
 		list.setMessage(FormMessages.forms_addParameterAsk);
+		list.setSize(120, 18);
 		list.setElements(missing().toArray());
 		if (list.open() != Window.OK || !(list.getFirstResult() instanceof SettingSpec spec)) {
 			return;

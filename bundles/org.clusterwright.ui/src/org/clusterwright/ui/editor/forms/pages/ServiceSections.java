@@ -77,6 +77,7 @@ final class ServiceSections {
 		vm.choice("vm-domain", FormMessages.services_inDomain, ReferenceProperty.of(VM_SERVICE__DOMAIN));
 		common(vm, "vm");
 		vm.choice("vm-migrate", FormMessages.services_migrate, SettingProperty.of("migrate"));
+		vm.text("vm-stop-timeout", FormMessages.services_stopTimeout, SettingProperty.of("stop-timeout"));
 		resource = page.section(column, FormMessages.services_resource, only(ServiceResource.class));
 		resource.choice("resource-type", FormMessages.services_type, type(FeatureProperty.required(SERVICE_RESOURCE__TYPE)));
 		resource.text("resource-name", FormMessages.forms_name, FeatureProperty.name());
@@ -142,6 +143,7 @@ final class ServiceSections {
 
 	/** Shows the sections of the selected kind only. */
 	void showSections() {
+		parameters.setSubject(tree.selectedElement().map(ServiceSections::title));
 		boolean changed = service.setShown(service.target().get().isPresent()) | vm.setShown(vm.target().get().isPresent()) | resource.setShown(resource.target().get().isPresent())
 				| parameters.setShown(tree.selected().isPresent());
 		if (changed) {

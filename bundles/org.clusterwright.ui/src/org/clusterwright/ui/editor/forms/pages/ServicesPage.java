@@ -94,6 +94,7 @@ public final class ServicesPage extends DesignFormPage {
 	@Override
 	protected void refreshed(FormState state) {
 		services.showSections();
+		guestSections.forEach(section -> section.setSubject(guests.selectedElement().map(guest -> ((Guest) guest).getName())));
 		if (guestSections.stream().map(section -> section.setShown(hasGuests(state))).toList().contains(true)) {
 			getManagedForm().reflow(true);
 		}
