@@ -3,7 +3,7 @@ package org.clusterwright.core.cli;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-
+import java.util.stream.Stream;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.prove.Basis;
 import org.clusterwright.core.prove.Comparison;
@@ -52,6 +52,7 @@ record ProofPrinter(Output out) {
 			line(columns.formatted(result.test().number(), result.test().what(), result.basis().kind().label(), status, seconds(result.account().times().total()), predicted(result)));
 			result.faults().forEach(fault -> detail(fault.text() + "."));
 			result.differences().forEach(difference -> detail(difference + "."));
+			result.caveat().ifPresent(this::detail);
 			result.notes().forEach(this::detail);
 			if (result.status() == TestResult.Status.NOT_RUN) {
 				detail(result.basis().why());
@@ -59,7 +60,7 @@ record ProofPrinter(Output out) {
 		}
 		line("");
 		line(proof.tally() + ".");
-		Paragraph.lines(proof.agreement(), " ").stream().filter(l -> !l.isBlank()).forEach(l -> line(l.strip()));
+		Stream.concat(Stream.of(proof.agreement()), proof.warnings().stream()).flatMap(text -> Paragraph.lines(text, " ").stream()).filter(l -> !l.isBlank()).forEach(l -> line(l.strip()));
 	}
 
 	private static int width(List<PlannedTest> tests) {

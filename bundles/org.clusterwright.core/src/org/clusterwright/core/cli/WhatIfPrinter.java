@@ -1,12 +1,16 @@
 package org.clusterwright.core.cli;
 
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-
+import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.whatif.Cells;
 import org.clusterwright.core.whatif.Matrix;
 import org.clusterwright.core.whatif.PredictionJson;
@@ -18,11 +22,6 @@ import org.clusterwright.model.failure.Prediction;
 import org.clusterwright.model.failure.Step;
 import org.clusterwright.model.failure.WhatIf;
 import org.clusterwright.model.failure.Wiring;
-
-import com.google.gson.GsonBuilder;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 
 /** Prints predictions, within 100 columns or as JSON. */
 record WhatIfPrinter(Output out, boolean json) {
@@ -39,7 +38,7 @@ record WhatIfPrinter(Output out, boolean json) {
 			return;
 		}
 		int width = parts.stream().mapToInt(p -> p.name().length()).max().orElse(1);
-		parts.forEach(p -> out.line(pad(p.name(), width) + GAP + p.failure()));
+		parts.forEach(p -> line(pad(p.name(), width) + GAP + p.failure()));
 	}
 
 	void matrix(EffectiveCluster cluster, boolean pairs) {
@@ -55,10 +54,10 @@ record WhatIfPrinter(Output out, boolean json) {
 		}
 		Matrix matrix = pairs ? Matrix.pairs(cluster, () -> false) : Matrix.singles(cluster, () -> false);
 		if (matrix.rows().isEmpty()) {
-			out.line("No pair of failures is worse than either failure alone.");
+			line("No pair of failures is worse than either failure alone.");
 		} else {
 			table(matrix.rows());
-			out.line("");
+			line("");
 			String example = matrix.rows().getFirst().cases().getFirst().stream().map(p -> ShellWords.quote(p.name())).collect(Collectors.joining(" "));
 			String legend = pairs ? "These pairs are worse than either failure alone."
 					: "A node name by itself means that the node hangs; * is any node. Time is the time to recover; + means at least.";
@@ -78,10 +77,10 @@ record WhatIfPrinter(Output out, boolean json) {
 			if (!step.source().isEmpty()) {
 				lines.addAll(wrap("(" + step.source() + ")", WIDTH - indent));
 			}
-			out.line(STEP.formatted(Phrases.seconds(step.atMillis()), step.topic().name().toLowerCase(Locale.ROOT), lines.removeFirst()));
-			lines.forEach(l -> out.line(" ".repeat(indent) + l));
+			line(STEP.formatted(Phrases.seconds(step.atMillis()), step.topic().name().toLowerCase(Locale.ROOT), lines.removeFirst()));
+			lines.forEach(l -> line(" ".repeat(indent) + l));
 		}
-		out.line("");
+		line("");
 		paragraph("Outcome: ", prediction.verdict().label() + ". " + prediction.summary());
 		notes("Unknown:", prediction.unknowns().stream().filter(u -> !u.equals(prediction.summary())).toList());
 	}
@@ -91,16 +90,16 @@ record WhatIfPrinter(Output out, boolean json) {
 				.mapToObj(i -> Math.max(Cells.TITLES.get(i).length(), rows.stream().mapToInt(r -> r.cells().texts().get(i).length()).max().orElse(0))).toList();
 		int room = Math.max(LEAST_LABEL, WIDTH - widths.stream().mapToInt(w -> w + GAP.length()).sum());
 		int label = Math.min(room, Math.max(LEAST_LABEL, rows.stream().mapToInt(r -> r.label().length()).max().orElse(0)));
-		out.line(pad("FAILURE", label) + cells(Cells.TITLES.stream().map(t -> t.toUpperCase(Locale.ROOT)).toList(), widths));
+		line(pad("FAILURE", label) + cells(Cells.TITLES.stream().map(t -> t.toUpperCase(Locale.ROOT)).toList(), widths));
 		for (Matrix.Row row : rows) {
 			List<String> lines = wrap(row.label(), label);
 			// A name that is too long for its column gets a line of its own.
 			String first = lines.removeFirst();
 			if (first.length() > label) {
-				out.line(first);
+				line(first);
 			}
-			out.line(pad(first.length() > label ? "" : first, label) + cells(row.cells().texts(), widths));
-			wrap(String.join(" ", lines), label - GAP.length()).stream().filter(l -> !l.isEmpty()).forEach(l -> out.line(GAP + l));
+			line(pad(first.length() > label ? "" : first, label) + cells(row.cells().texts(), widths));
+			wrap(String.join(" ", lines), label - GAP.length()).stream().filter(l -> !l.isEmpty()).forEach(l -> line(GAP + l));
 		}
 	}
 
@@ -112,16 +111,21 @@ record WhatIfPrinter(Output out, boolean json) {
 
 	private void notes(String title, List<String> notes) {
 		if (!notes.isEmpty()) {
-			out.line("");
-			out.line(title);
+			line("");
+			line(title);
 			notes.forEach(n -> paragraph("  - ", n));
 		}
 	}
 
 	private void paragraph(String head, String text) {
 		List<String> lines = wrap(text, WIDTH - head.length());
-		out.line(head + lines.removeFirst());
-		lines.forEach(l -> out.line(" ".repeat(head.length()) + l));
+		line(head + lines.removeFirst());
+		lines.forEach(l -> line(" ".repeat(head.length()) + l));
+	}
+
+	/** Names come from the design, and must not control the terminal. */
+	private void line(String text) {
+		out.line(VisibleText.of(text));
 	}
 
 	private void print(EffectiveCluster cluster, List<Prediction> predictions) {

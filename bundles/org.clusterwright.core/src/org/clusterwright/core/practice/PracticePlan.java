@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.plan.Planner;
@@ -169,7 +170,7 @@ public final class PracticePlan {
 		for (EffectiveNode node : cluster.nodes()) {
 			for (String name : List.of(node.name().value(), node.uname().value())) {
 				if (!NAME.matcher(name).matches()) {
-					throw new PracticeException("\"" + name + "\" is not a valid host name");
+					throw new PracticeException("\"" + VisibleText.of(name) + "\" is not a valid host name");
 				}
 			}
 			if (!seen.add(node.name().value())) {

@@ -1,15 +1,15 @@
 package org.clusterwright.core.prove;
 
+import com.google.gson.Gson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-
+import java.util.stream.Collectors;
 import org.clusterwright.core.files.FileReplacement;
-
-import com.google.gson.Gson;
+import org.clusterwright.core.logs.VisibleText;
 
 /** Keeps all that was recorded: for each test a directory with the whole log of each node, and {@code recording.json}. */
 public final class Evidence {
@@ -28,7 +28,7 @@ public final class Evidence {
 	/** The names of the nodes are safe: a practice cluster does not start otherwise. */
 	private static void save(Recording recording, Path directory) throws IOException {
 		for (Map.Entry<String, List<String>> log : recording.logs().entrySet()) {
-			FileReplacement.put(directory.resolve(log.getKey() + ".log"), (String.join("\n", log.getValue()) + "\n").getBytes(StandardCharsets.UTF_8));
+			FileReplacement.put(directory.resolve(log.getKey() + ".log"), log.getValue().stream().map(l -> VisibleText.of(l) + "\n").collect(Collectors.joining()).getBytes(StandardCharsets.UTF_8));
 		}
 		Recording rest = new Recording(recording.begun(), recording.ended(), recording.before(), recording.after(), recording.journal(), Map.of(), recording.stall(), recording.answer());
 		FileReplacement.put(directory.resolve("recording.json"), (new Gson().toJson(rest) + "\n").getBytes(StandardCharsets.UTF_8));

@@ -10,20 +10,19 @@ import java.util.stream.Collectors;
 import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.core.prove.TestResult.Status;
 import org.clusterwright.core.runbook.RunbookCluster;
-import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveCluster;
 
 /**
  * The results of a test plan, or of some of its tests.
  *
- * @param writtenFor the stack that the design names, if it was tested on another
+ * @param warnings about all results, as sentences
  * @param checksum the SHA-256 of the design
  * @param planned  how many tests the whole plan has
  * @param obstacle why the design cannot run here, as a clause; then there are only predictions
  * @param errors   of the design, which was tested in spite of them
  * @param limits   what was not real, as sentences
  */
-public record Proof(String cluster, long version, String stack, Optional<StackName> writtenFor, String checksum, List<String> nodes, Instant begun, Duration took, int planned,
+public record Proof(String cluster, long version, String stack, List<String> warnings, String checksum, List<String> nodes, Instant begun, Duration took, int planned,
 		Optional<String> obstacle, List<String> errors, List<String> limits, List<TestResult> results) {
 	/** A measured time that differs from the predicted one by more is pointed out. */
 	public static final int TOLERANCE_PERCENT = 30;
@@ -38,7 +37,7 @@ public record Proof(String cluster, long version, String stack, Optional<StackNa
 			}
 			limits.addAll(p.unsimulated());
 		});
-		return new Proof(cluster.name().value(), cluster.version().value(), cluster.stack().name().toString(), subject.writtenFor(), subject.checksum(), subject.nodes(), begun, took,
+		return new Proof(cluster.name().value(), cluster.version().value(), cluster.stack().name().toString(), subject.warnings(), subject.checksum(), subject.nodes(), begun, took,
 				subject.tests().size(), subject.obstacle(), subject.errors(), limits, results);
 	}
 

@@ -39,7 +39,7 @@ public final class ProofJson {
 		json.name("cluster").value(proof.cluster()).name("stack").value(proof.stack()).name("sha256").value(proof.checksum());
 		json.name("begun").value(proof.begun().toString()).name("seconds").value(proof.took().toSeconds());
 		json.name("passed").value(proof.with(Status.PASSED).size()).name("failed").value(proof.with(Status.FAILED).size());
-		out.texts("limits", proof.limits());
+		out.texts("limits", Stream.concat(proof.warnings().stream(), proof.limits().stream()).toList());
 		json.name("tests").beginArray();
 		for (TestResult result : proof.results()) {
 			out.test(result);

@@ -73,8 +73,7 @@ public final class ProofReport {
 		}
 		out.text("The design was booted as a live cluster of " + proof.nodes().size() + (proof.nodes().size() == 1 ? " node" : " nodes") + " and put through the failures in its test plan. Results for "
 				+ (isWhole() ? "all " : proof.results().size() + " of the ") + proof.planned() + " tests: **" + proof.tally() + "**. " + plain(proof.agreement()));
-		proof.writtenFor().ifPresent(stack -> out.warn("The design is written for " + stack + ", but was tested on " + proof.stack() + ". The results apply to its cabling and fence methods, not to its "
-				+ stack + " files or timing."));
+		proof.warnings().forEach(warning -> out.warn(plain(warning)));
 		proof.results().forEach(r -> r.caveat().ifPresent(caveat -> out.warn("**" + plain(r.test().number()) + "** (" + plain(r.test().what()) + "): " + plain(caveat))));
 	}
 

@@ -1,6 +1,7 @@
 package org.clusterwright.core.prove;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.clusterwright.core.export.Manuals;
@@ -22,6 +23,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Failover;
+import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.stack.Stacks;
 
@@ -40,7 +42,7 @@ public final class Subject {
 
 	private final EffectiveCluster cluster;
 	private final Optional<PracticePlan> practice;
-	private final StackName written;
+	private final List<String> warnings = new ArrayList<>();
 	private final String checksum;
 	private final List<String> errors;
 	private final PlannedCluster planned;
@@ -52,7 +54,13 @@ public final class Subject {
 		RunbookCluster site = Manuals.site(cluster, (Plan) new Planner().plan(cluster, List.of()));
 		this.cluster = cluster;
 		this.practice = practice;
-		this.written = written;
+		StackName tested = cluster.stack().name();
+		if (written != tested) {
+			warnings.add("The design is written for " + written + ", but was tested on " + tested + ". The results apply to its cabling and fence methods, not to its " + written + " files or timing.");
+		}
+		if (design.findings().stream().anyMatch(f -> f.code() == Code.RAW_RUN_BY_ROOT || f.code() == Code.RUN_BY_ROOT)) {
+			warnings.add("The design runs its own code as root. The nodes themselves report where services run, so these results are only as trustworthy as that code; 'validate' lists it.");
+		}
 		checksum = Sha256.of(design.text().getBytes(StandardCharsets.UTF_8));
 		errors = design.findings().stream().filter(Finding::isError).map(f -> "Line " + f.place().line() + ": " + f.message()).toList();
 		planned = PlannedCluster.of(cluster);
@@ -82,9 +90,9 @@ public final class Subject {
 		return errors;
 	}
 
-	/** The stack that the text names, if it is tested on another. */
-	Optional<StackName> writtenFor() {
-		return Optional.of(written).filter(name -> name != cluster.stack().name());
+	/** What limits the worth of all its results, as sentences. */
+	List<String> warnings() {
+		return List.copyOf(warnings);
 	}
 
 	/** Absent if the design cannot run here. */

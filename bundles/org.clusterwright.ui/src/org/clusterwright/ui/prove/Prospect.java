@@ -25,7 +25,7 @@ record Prospect(String text, Subject subject, List<TestResult> rows, boolean nee
 		Optional<Prospect> prospect = Waiting.<Optional<Prospect>>on(Messages.title, cancelled -> {
 			ClusterLanguage language = stack.map(DesignServices.language()::on).orElseGet(DesignServices::language);
 			try {
-				Subject subject = Subject.of(language.parse(text), DesignServices.language());
+				Subject subject = Subject.of(language.validate(text), DesignServices.language());
 				return Optional.of(new Prospect(text, subject, subject.tests().stream().map(t -> TestResult.notRun(subject, t)).toList(), PracticeHost.needsImage()));
 			} catch (IOException e) {
 				failure.set(e);

@@ -69,6 +69,14 @@ class ProofReportTest {
 	}
 
 	@Test
+	void aDesignThatCouldForgeItsResultsIsFlagged() throws IOException {
+		String design = Designs.read("examples/apache.cluster").replace("    domain ", "    raw /usr/sbin/crm_mon at file \"#!/bin/sh\"\n    domain ");
+		Subject forging = Subject.of(Designs.LANGUAGE.validate(design), Designs.LANGUAGE);
+		assertTrue(text(Proof.of(forging, Instant.EPOCH, Duration.ZERO, List.of(Recorded.of("no-delay", "F1").result()))).contains("runs its own code as root"));
+		assertEquals(List.of(), proof(Recorded.of("no-delay", "F1")).warnings());
+	}
+
+	@Test
 	void aNodesLogCannotWriteIntoThePage() throws IOException {
 		String page = ProofReport.of(proof(Recorded.of("no-delay", "F1").logging(l -> l.replace("returned 0", "returned 0 <script>\u001b[2J"))), Optional.empty()).html();
 		assertTrue(page.contains("&lt;script&gt;") && !page.contains("<script") && !page.contains("\u001b"), page);
