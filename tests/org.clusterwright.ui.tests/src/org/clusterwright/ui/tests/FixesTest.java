@@ -106,6 +106,14 @@ class FixesTest {
 	}
 
 	@Test
+	void silencingPutsTheCursorWhereTheReasonGoes() throws Exception {
+		DesignEditor editor = open("silence", WRONG);
+		choose(popup(editor, WRONG.indexOf("passwd one") + 8, ISourceViewer.QUICK_ASSIST, "Silence"), "Silence");
+		IDocument document = editor.source().document();
+		assertTrue(Workbench.until(() -> document.get().startsWith("\"\"", editor.source().viewer().getSelectedRange().x - 1)), document::get);
+	}
+
+	@Test
 	void quickFixIsOnTheKey() {
 		assertTrue(Arrays.stream(Workbench.window().getService(org.eclipse.ui.keys.IBindingService.class).getActiveBindingsFor("org.eclipse.jdt.ui.edit.text.java.correction.assist.proposals"))
 				.anyMatch(k -> k.format().equals("Ctrl+1")));

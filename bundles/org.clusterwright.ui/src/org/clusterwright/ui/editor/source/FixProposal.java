@@ -1,7 +1,9 @@
 package org.clusterwright.ui.editor.source;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.Replacement;
@@ -29,24 +31,26 @@ final class FixProposal implements ICompletionProposal, ICompletionProposalExten
 	private final Function<String, EditResult> edit;
 	private final ClusterSession session;
 	private final LocalResourceManager images;
+	private final IntConsumer cursor;
 
-	private FixProposal(String title, QuickFix fix, String text, Function<String, EditResult> edit, ClusterSession session, LocalResourceManager images) {
+	private FixProposal(String title, QuickFix fix, String text, Function<String, EditResult> edit, ClusterSession session, LocalResourceManager images, IntConsumer cursor) {
 		this.title = title;
 		this.fix = fix;
 		this.text = text;
 		this.edit = edit;
 		this.session = session;
 		this.images = images;
+		this.cursor = cursor;
 	}
 
 	/** @param text the text that the fix was found for */
-	static FixProposal one(QuickFix fix, String text, ClusterSession session, LocalResourceManager images) {
-		return new FixProposal(fix.title(), fix, text, t -> DesignServices.fixes().edit(t, fix), session, images);
+	static FixProposal one(QuickFix fix, String text, ClusterSession session, LocalResourceManager images, IntConsumer cursor) {
+		return new FixProposal(fix.title(), fix, text, t -> DesignServices.fixes().edit(t, fix), session, images, cursor);
 	}
 
-	static FixProposal all(QuickFix fix, long count, String text, ClusterSession session, LocalResourceManager images) {
+	static FixProposal all(QuickFix fix, long count, String text, ClusterSession session, LocalResourceManager images, IntConsumer cursor) {
 		return new FixProposal(NLS.bind(Messages.fix_all, count, fix.finding().code().id()), fix, text,
-				t -> DesignServices.fixes().editAll(t, fix, () -> false).orElseThrow(), session, images);
+				t -> DesignServices.fixes().editAll(t, fix, () -> false).orElseThrow(), session, images, cursor);
 	}
 
 	@Override
@@ -54,8 +58,23 @@ final class FixProposal implements ICompletionProposal, ICompletionProposalExten
 		session.rewrite(t -> t.equals(text) ? edit.apply(t) : new EditResult.Rejected(List.of(), Messages.fix_stale), result -> {
 			if (result instanceof EditResult.Rejected rejected) {
 				MessageDialog.openInformation(PlatformUI.getWorkbench().getActiveWorkbenchWindow().getShell(), title, rejected.reason());
+			} else if (result instanceof EditResult.Edited edited) {
+				goToBlank(edited.replacements());
 			}
 		});
+	}
+
+	/** A fix that leaves an empty string for the user to fill in puts the cursor there. */
+	private void goToBlank(List<Replacement> replacements) {
+		int shift = 0;
+		for (Replacement replacement : replacements.stream().sorted(Comparator.comparingInt(Replacement::offset)).toList()) {
+			int blank = replacement.text().indexOf(" \"\"");
+			if (blank >= 0) {
+				cursor.accept(replacement.offset() + shift + blank + 2);
+				return;
+			}
+			shift += replacement.text().length() - replacement.length();
+		}
 	}
 
 	@Override

@@ -3,6 +3,7 @@ package org.clusterwright.ui.editor.source;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.ClusterSnapshot;
@@ -21,10 +22,13 @@ import org.eclipse.jface.text.source.Annotation;
 final class QuickAssist implements IQuickAssistProcessor {
 	private final Supplier<Optional<ClusterSession>> session;
 	private final LocalResourceManager images;
+	private final IntConsumer cursor;
 
-	QuickAssist(Supplier<Optional<ClusterSession>> session, LocalResourceManager images) {
+	/** @param cursor moves the cursor to an offset */
+	QuickAssist(Supplier<Optional<ClusterSession>> session, LocalResourceManager images, IntConsumer cursor) {
 		this.session = session;
 		this.images = images;
+		this.cursor = cursor;
 	}
 
 	/** For the findings at a place, best first; one more for all of a kind where there are several. */
@@ -37,13 +41,13 @@ final class QuickAssist implements IQuickAssistProcessor {
 	private List<FixProposal> proposals(ParsedDesign design, List<QuickFix> fixes, ClusterSession open) {
 		List<FixProposal> found = new ArrayList<>();
 		List<String> rules = new ArrayList<>();
-		fixes.forEach(f -> found.add(FixProposal.one(f, design.text(), open, images)));
+		fixes.forEach(f -> found.add(FixProposal.one(f, design.text(), open, images, cursor)));
 		for (QuickFix fix : fixes) {
 			if (!rules.contains(fix.rule())) {
 				rules.add(fix.rule());
 				long count = QuickFixes.count(design, fix);
 				if (count > 1) {
-					found.add(FixProposal.all(fix, count, design.text(), open, images));
+					found.add(FixProposal.all(fix, count, design.text(), open, images, cursor));
 				}
 			}
 		}

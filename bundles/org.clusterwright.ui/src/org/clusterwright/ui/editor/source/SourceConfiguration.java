@@ -1,6 +1,7 @@
 package org.clusterwright.ui.editor.source;
 
 import java.util.Optional;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.clusterwright.dsl.ide.Highlighting.Kind;
@@ -34,12 +35,13 @@ final class SourceConfiguration extends TextSourceViewerConfiguration {
 	private final IHyperlinkDetector links;
 	private final QuickAssist fixes;
 
-	SourceConfiguration(IPreferenceStore preferences, Supplier<ClusterSnapshot> latest, LocalResourceManager images, IHyperlinkDetector links, Supplier<Optional<ClusterSession>> session) {
+	SourceConfiguration(IPreferenceStore preferences, Supplier<ClusterSnapshot> latest, LocalResourceManager images, IHyperlinkDetector links, Supplier<Optional<ClusterSession>> session,
+			IntConsumer cursor) {
 		super(preferences);
 		this.latest = latest;
 		this.images = images;
 		this.links = links;
-		this.fixes = new QuickAssist(session, images);
+		this.fixes = new QuickAssist(session, images, cursor);
 	}
 
 	@Override

@@ -106,7 +106,7 @@ public final class SourcePage extends TextEditor {
 	public SourcePage() {
 		IPreferenceStore preferences = new ChainedPreferenceStore(new IPreferenceStore[] { bracketPreferences(), EditorsUI.getPreferenceStore() });
 		setPreferenceStore(preferences);
-		setSourceViewerConfiguration(new SourceConfiguration(preferences, () -> latest, images, links, this::session));
+		setSourceViewerConfiguration(new SourceConfiguration(preferences, () -> latest, images, links, this::session, offset -> selectAndReveal(offset, 0)));
 	}
 
 	private static PreferenceStore bracketPreferences() {
