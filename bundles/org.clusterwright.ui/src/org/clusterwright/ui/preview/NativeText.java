@@ -203,6 +203,8 @@ final class NativeText {
 	void setOld(boolean next) {
 		if (old != next) {
 			old = next;
+			// A presentation only replaces the styles from its first colored word to its last.
+			widget().setStyleRange(null);
 			colour();
 		}
 	}
