@@ -115,7 +115,7 @@ class TerminalsTest {
 		Terminals.shows("$");
 		Keys.type("seq 500");
 		Keys.press(SWT.CR);
-		Terminals.shows("\n500");
+		Terminals.shows("\n500\n$");
 		ScrollBar bar = Terminals.shown().get(0).getVerticalBar();
 		int last = bar.getSelection();
 		Keys.press(SWT.SHIFT, SWT.PAGE_UP);
