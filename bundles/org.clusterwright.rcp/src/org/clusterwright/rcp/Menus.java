@@ -80,6 +80,7 @@ final class Menus extends ActionBarAdvisor {
 		menu.add(new GroupMarker(IWorkbenchActionConstants.MB_ADDITIONS));
 		menu.add(new GroupMarker(IWorkbenchActionConstants.MRU));
 		menu.add(new Separator());
+		menu.add(command("org.eclipse.ui.file.restartWorkbench"));
 		menu.add(command("org.eclipse.ui.file.exit"));
 		menu.add(new GroupMarker(IWorkbenchActionConstants.FILE_END));
 		return menu;

@@ -3,7 +3,10 @@ package org.clusterwright.rcp;
 import org.clusterwright.ui.imports.FileDrop;
 import org.eclipse.jface.action.IMenuManager;
 import org.eclipse.swt.dnd.FileTransfer;
+import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.graphics.Point;
+import org.eclipse.swt.graphics.Rectangle;
+import org.eclipse.swt.widgets.Display;
 import org.eclipse.ui.IPerspectiveDescriptor;
 import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.IWorkbenchWindow;
@@ -16,6 +19,8 @@ import org.eclipse.ui.application.WorkbenchWindowAdvisor;
 /** The window: its size, its bars, its title. */
 class WindowAdvisor extends WorkbenchWindowAdvisor {
 	private static final Point SIZE = new Point(1280, 800);
+	/** The height in pixels of a line of the largest font that SIZE suits. */
+	private static final double LINE_HEIGHT = 19;
 
 	private final boolean welcome;
 
@@ -43,7 +48,7 @@ class WindowAdvisor extends WorkbenchWindowAdvisor {
 	@Override
 	public void preWindowOpen() {
 		IWorkbenchWindowConfigurer window = getWindowConfigurer();
-		window.setInitialSize(SIZE);
+		window.setInitialSize(initialSize(Display.getCurrent()));
 		window.setShowCoolBar(true);
 		window.setShowStatusLine(true);
 		window.setShowProgressIndicator(true);
@@ -51,6 +56,15 @@ class WindowAdvisor extends WorkbenchWindowAdvisor {
 		window.setTitle(Application.NAME);
 		window.addEditorAreaTransfer(FileTransfer.getInstance());
 		window.configureEditorAreaDropListener(FileDrop.into(window.getWindow()));
+	}
+
+	/** Grows with the font, as far as the monitor allows. */
+	private static Point initialSize(Display display) {
+		GC gc = new GC(display);
+		double scale = Math.max(1, gc.getFontMetrics().getHeight() / LINE_HEIGHT);
+		gc.dispose();
+		Rectangle monitor = display.getPrimaryMonitor().getClientArea();
+		return new Point(Math.min(monitor.width, (int) (SIZE.x * scale)), Math.min(monitor.height, (int) (SIZE.y * scale)));
 	}
 
 	/** Resetting a perspective brings the platform's action sets back. */
