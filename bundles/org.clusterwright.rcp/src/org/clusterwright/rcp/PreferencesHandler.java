@@ -32,6 +32,7 @@ public final class PreferencesHandler extends AbstractHandler {
 		}
 		shell.layout(true, true);
 		shell.setSize(Math.max(shell.getSize().x, shell.computeSize(SWT.DEFAULT, SWT.DEFAULT).x), shell.getSize().y);
+		ThemeLeftovers.clearWhileOpen(shell);
 		dialog.open();
 		return null;
 	}

@@ -10,6 +10,8 @@ import org.eclipse.ui.forms.widgets.Section;
 
 /** Paints a section's title bar directly. The toolkit renders the whole section into an image on every paint, even for a blinking caret, which makes forms stutter. */
 final class FlatTitleBar {
+	private static final float LIGHT = 0.75f;
+
 	private FlatTitleBar() {
 	}
 
@@ -31,9 +33,18 @@ final class FlatTitleBar {
 				if (!part.getBackground().equals(colour)) {
 					part.setBackground(colour);
 				}
+				// Leaving the dark theme keeps its white titles.
+				if (isLight(colour) && isLight(part.getForeground())) {
+					section.setTitleBarForeground(section.getDisplay().getSystemColor(SWT.COLOR_BLACK));
+					part.setForeground(section.getTitleBarForeground());
+				}
 			}
 		}
 		gc.setBackground(colour);
 		gc.fillRectangle(0, 0, section.getSize().x, height);
+	}
+
+	private static boolean isLight(Color colour) {
+		return colour.getRGB().getHSB()[2] > LIGHT;
 	}
 }
