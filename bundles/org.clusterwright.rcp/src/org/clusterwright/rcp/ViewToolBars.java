@@ -13,8 +13,8 @@ import org.eclipse.swt.widgets.Shell;
  * drops the tool bar below the tabs until it is next resized (SWT issue 3608).
  */
 final class ViewToolBars {
-	/** GTK allocates sizes with its next frame. */
-	private static final int SETTLE_MILLIS = 50;
+	/** GTK allocates sizes with its next frame, which is late on a busy machine. */
+	private static final int[] SETTLE_MILLIS = { 50, 300, 1500 };
 
 	private ViewToolBars() {
 	}
@@ -24,7 +24,9 @@ final class ViewToolBars {
 		Listener moved = e -> {
 			if (e.widget instanceof Composite tools && tools.getParent() instanceof CTabFolder folder && folder.getTopRight() == tools
 					&& tools.getLocation().y >= folder.getTabHeight()) {
-				display.timerExec(SETTLE_MILLIS, () -> layOut(folder));
+				for (int millis : SETTLE_MILLIS) {
+					display.timerExec(millis, () -> layOut(folder));
+				}
 			}
 		};
 		display.addFilter(SWT.Move, moved);

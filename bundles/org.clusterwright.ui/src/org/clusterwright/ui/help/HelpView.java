@@ -21,6 +21,7 @@ import org.eclipse.jface.action.Action;
 import org.eclipse.jface.action.IToolBarManager;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
+import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.SashForm;
 import org.eclipse.swt.graphics.Point;
@@ -39,7 +40,7 @@ public final class HelpView extends ViewPart {
 	public static final String ID = "org.clusterwright.ui.help";
 	/** The address of a page that is not one of the help's own: what F1 showed. */
 	private static final String SHOWN = "shown";
-	private static final int WIDE = 640;
+	private static final int WIDE_CHARACTERS = 120;
 
 	/** A page one can go back to; {@code made} is there when no address leads to it. */
 	private record Visit(String address, HelpPage made) {
@@ -171,7 +172,7 @@ public final class HelpView extends ViewPart {
 	/** The table of contents is beside the text where there is room, else above it. */
 	private void arrange() {
 		Point size = sash.getSize();
-		int orientation = size.x >= WIDE ? SWT.HORIZONTAL : SWT.VERTICAL;
+		int orientation = size.x >= new PixelConverter(sash).convertWidthInCharsToPixels(WIDE_CHARACTERS) ? SWT.HORIZONTAL : SWT.VERTICAL;
 		if (size.x > 0 && sash.getOrientation() != orientation) {
 			sash.setOrientation(orientation);
 			sash.setWeights(orientation == SWT.HORIZONTAL ? new int[] {30, 70} : new int[] {22, 78});

@@ -252,7 +252,7 @@ public final class WelcomePart extends IntroPart {
 		GridDataFactory.swtDefaults().align(SWT.CENTER, SWT.CENTER).indent(4, 8).applyTo(image);
 		Link link = new Link(column, SWT.NONE);
 		link.setText("<a>" + label.replace("&", "&&") + "</a>");
-		link.setToolTipText(text.isEmpty() ? label : text);
+		link.setToolTipText(text.isEmpty() ? null : text);
 		link.setData("org.clusterwright.id", "welcome." + id);
 		link.addListener(SWT.Selection, e -> run.run());
 		GridDataFactory.fillDefaults().grab(true, false).indent(0, 8).applyTo(link);

@@ -32,7 +32,7 @@ import org.eclipse.swt.widgets.Composite;
 final class LogsPanel extends Composite {
 	private static final int[] SHARES = { 62, 38 };
 	/** Of the height, for what happened. */
-	private static final double MOST_ABOVE = 0.45;
+	private static final double MOST_ABOVE = 0.6;
 
 	private final LogWays ways;
 	private final Herald herald;

@@ -39,6 +39,7 @@ final class TimelinePainter {
 	private int text;
 	private int labels;
 	private Object measured;
+	private int measuredWidth;
 
 	TimelinePainter(Scrollable on) {
 		this.on = on;
@@ -85,15 +86,16 @@ final class TimelinePainter {
 	}
 
 	private void measure(History history) {
-		if (measured != history.lanes()) {
+		if (measured != history.lanes() || measuredWidth != on.getSize().x) {
 			measured = history.lanes();
+			measuredWidth = on.getSize().x;
 			GC gc = new GC(on);
 			int widest = gc.stringExtent("an-node00").x;
 			for (Lane lane : history.lanes()) {
 				widest = Math.max(widest, gc.stringExtent(label(lane)).x);
 			}
 			gc.dispose();
-			labels = Math.min(widest, on.getSize().x / 3) + text() + 3 * GAP + 2 * size();
+			labels = Math.min(widest, on.getSize().x / 2) + text() + 3 * GAP + 2 * size();
 		}
 	}
 

@@ -30,6 +30,7 @@ import org.eclipse.ui.part.ViewPart;
 public final class RunbookView extends ViewPart {
 	public static final String ID = "org.clusterwright.remote.ui.runbook";
 	private static final int ONE_LINE_CHARACTERS = 80;
+	private static final int TWO_LINES_CHARACTERS = 45;
 
 	private PlaceBadge badge;
 	private Combo chapters;
@@ -53,19 +54,22 @@ public final class RunbookView extends ViewPart {
 		badge = new PlaceBadge(head);
 		chapters = combo(head, "runbook.chapter", this::showChapter);
 		titles = combo(head, "runbook.section", this::showSection);
-		head.addListener(SWT.Resize, e -> {
-			// In a narrow view or with a large font, each list needs a line of its own.
-			boolean narrow = head.getSize().x < new PixelConverter(head).convertWidthInCharsToPixels(ONE_LINE_CHARACTERS);
-			((GridLayout) head.getLayout()).numColumns = narrow ? 2 : 3;
-			((GridData) titles.getLayoutData()).horizontalSpan = narrow ? 2 : 1;
-			titles.requestLayout();
-		});
+		head.addListener(SWT.Resize, e -> arrange(head));
 		text = new SectionText(parent, () -> bar.show(cluster, text.selection()));
 		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(text.control());
 		bar = new SendBar(parent, getSite().getPage(), text::markSent);
 		GridDataFactory.fillDefaults().grab(true, false).hint(1, SWT.DEFAULT).applyTo(bar);
 		showSection();
 		leave = LiveClusters.follow(getSite().getPage(), this::turnTo, this::build);
+	}
+
+	/** In a narrow view or with a large font, each list needs a line of its own. */
+	private void arrange(Composite head) {
+		int characters = head.getSize().x / new PixelConverter(head).convertWidthInCharsToPixels(1);
+		int columns = characters >= ONE_LINE_CHARACTERS ? 3 : characters >= TWO_LINES_CHARACTERS ? 2 : 1;
+		((GridLayout) head.getLayout()).numColumns = columns;
+		((GridData) titles.getLayoutData()).horizontalSpan = columns == 2 ? 2 : 1;
+		titles.requestLayout();
 	}
 
 	private static Combo combo(Composite parent, String id, Runnable chosen) {

@@ -30,7 +30,11 @@ final class SendBar extends Composite {
 		this.sent = sent;
 		setData("org.clusterwright.id", "runbook.send");
 		RowLayoutFactory.fillDefaults().margins(6, 4).spacing(6).center(true).wrap(true).applyTo(this);
-		new Label(this, SWT.NONE).setText(Messages.send_hint);
+		addLabel(Messages.send_hint);
+	}
+
+	private void addLabel(String text) {
+		new Label(this, SWT.WRAP).setText(text);
 	}
 
 	void show(Optional<LiveCluster> cluster, Optional<CommandLine> command) {
@@ -39,7 +43,7 @@ final class SendBar extends Composite {
 		}
 		shown = command;
 		Arrays.stream(getChildren()).forEach(Control::dispose);
-		new Label(this, SWT.NONE).setText(command.isPresent() ? Messages.send_on : Messages.send_hint);
+		addLabel(command.isPresent() ? Messages.send_on : Messages.send_hint);
 		cluster.ifPresent(on -> command.ifPresent(line -> line.targets().forEach(nodes -> addButton(on, line, nodes))));
 		getParent().layout(true, true);
 	}
