@@ -14,7 +14,6 @@ import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Text;
 import org.eclipse.ui.forms.widgets.FormToolkit;
-import org.eclipse.ui.forms.widgets.ScrolledForm;
 
 /**
  * Makes the widgets of form pages. A page scrolls to the control that gets the focus. The platform's toolkit does that when the mouse button goes down, and farther than it
@@ -26,14 +25,6 @@ public final class FormWidgets extends FormToolkit {
 
 	public FormWidgets(Display display) {
 		super(display);
-	}
-
-	/** The theme may have changed since the editor was opened. */
-	@Override
-	public ScrolledForm createScrolledForm(Composite parent) {
-		getColors().setBackground(parent.getDisplay().getSystemColor(SWT.COLOR_LIST_BACKGROUND));
-		getColors().setForeground(parent.getDisplay().getSystemColor(SWT.COLOR_LIST_FOREGROUND));
-		return super.createScrolledForm(parent);
 	}
 
 	@Override
