@@ -97,8 +97,17 @@ public abstract class DesignFormPage extends FormPage {
 		fill(form.getBody());
 		Control[] columns = form.getBody().getChildren();
 		new NativeSection(this, (Composite) columns[columns.length - 1]);
+		restyle(form);
 		filled = true;
 		refresh();
+	}
+
+	/** The theme may have styled the empty form already, and the toolkit has since put the desktop's colors over it: light ones in a dark theme. */
+	private static void restyle(ScrolledForm form) {
+		form.reskin(SWT.NONE);
+		form.getForm().reskin(SWT.NONE);
+		form.getForm().getHead().reskin(SWT.ALL);
+		form.getBody().reskin(SWT.NONE);
 	}
 
 	/** A column of the page; {@code weight} says how much of spare width it takes. */
