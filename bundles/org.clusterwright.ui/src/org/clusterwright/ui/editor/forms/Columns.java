@@ -1,6 +1,5 @@
 package org.clusterwright.ui.editor.forms;
 
-import java.util.stream.Stream;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.graphics.Rectangle;
@@ -17,8 +16,6 @@ final class Columns extends Layout implements ILayoutExtension {
 	private static final int MARGIN = 10;
 	private static final int GAP = 16;
 	private static final int LEAST_PERCENT = 76;
-	/** A column of this weight holds a table with many columns, which is cut unless it gets more than it prefers. */
-	private static final int WIDE = 4;
 
 	@Override
 	protected Point computeSize(Composite composite, int widthHint, int heightHint, boolean flush) {
@@ -62,8 +59,7 @@ final class Columns extends Layout implements ILayoutExtension {
 	}
 
 	private static boolean fits(Control[] children, int inner, boolean flush) {
-		int extra = Stream.of(children).filter(child -> weight(child) >= WIDE).mapToInt(child -> child.computeSize(SWT.DEFAULT, SWT.DEFAULT, false).x / 2).sum();
-		return preferred(children, flush) + extra <= inner;
+		return preferred(children, flush) <= inner;
 	}
 
 	private static int preferred(Control[] children, boolean flush) {

@@ -66,7 +66,7 @@ public final class VolumesPage extends DesignFormPage {
 
 	@Override
 	protected void fill(Composite body) {
-		Composite left = column(body, 4);
+		Composite left = column(body, 3);
 		tree(section(left, FormMessages.volumes_tree));
 		volume = section(left, FormMessages.volumes_volume, this::selectedVolume);
 		volume(volume);
