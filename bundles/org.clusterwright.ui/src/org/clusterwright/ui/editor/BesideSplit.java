@@ -7,7 +7,6 @@ import org.eclipse.core.runtime.preferences.IEclipsePreferences;
 import org.eclipse.core.runtime.preferences.InstanceScope;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
-import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.SashForm;
 import org.eclipse.swt.layout.FillLayout;
@@ -26,10 +25,6 @@ final class BesideSplit {
 	private static final int DEFAULT_SHARE = 395;
 	private static final int LEAST_SHARE = 100;
 	private static final int SASH = 4;
-	/** A narrower editor is cramped with two sides. */
-	private static final int ROOMY_CHARACTERS = 120;
-	/** A view that opens leaves less than this of the editor's width; one step of dragging a sash leaves more. */
-	private static final double SQUEEZED = 0.75;
 
 	private final DesignEditor editor;
 	private final SashForm split;
@@ -61,12 +56,8 @@ final class BesideSplit {
 	private GeneratedPane pane;
 	/** Before that the state is not the user's. */
 	private boolean restored;
-	/** Closed to make room for a second editor or a view, which is not a choice to remember. */
+	/** Closed to make room for a second editor, which is not a choice to remember. */
 	private boolean suspended;
-	/** The editor's width in pixels. */
-	private int width;
-	/** The width at which a suspended right side comes back. */
-	private int widthToResume;
 	/** The right side's share in thousandths. */
 	private int share = DEFAULT_SHARE;
 
@@ -82,7 +73,6 @@ final class BesideSplit {
 		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(pages);
 		pages.setLayout(new FillLayout());
 		editor.getSite().getPage().addPartListener(activation);
-		split.addListener(SWT.Resize, e -> split.getDisplay().asyncExec(this::resized));
 		split.addDisposeListener(e -> {
 			editor.getSite().getPage().removePartListener(activation);
 			remember();
@@ -120,25 +110,8 @@ final class BesideSplit {
 		}
 	}
 
-	/** The right side gives way to a view that squeezes the editor, unless the user is working in it. */
-	private void resized() {
-		if (split.isDisposed() || split.getSize().x == 0) {
-			return;
-		}
-		int before = width;
-		width = split.getSize().x;
-		int roomy = new PixelConverter(split).convertWidthInCharsToPixels(ROOMY_CHARACTERS);
-		if (pane != null && width < Math.min(roomy, before * SQUEEZED) && !isIn(split.getDisplay().getFocusControl())) {
-			widthToResume = Math.min(roomy, (width + before) / 2);
-			suspend();
-		} else {
-			resume();
-		}
-	}
-
 	private void resume() {
-		if (suspended && !split.isDisposed() && width >= widthToResume
-				&& editor.getSite().getPage().findEditors(editor.getEditorInput(), null, IWorkbenchPage.MATCH_INPUT).length == 1) {
+		if (suspended && !split.isDisposed() && editor.getSite().getPage().findEditors(editor.getEditorInput(), null, IWorkbenchPage.MATCH_INPUT).length == 1) {
 			setOpen(true);
 		}
 	}

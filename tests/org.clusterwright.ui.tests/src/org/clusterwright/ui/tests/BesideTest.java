@@ -13,7 +13,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.clusterwright.core.help.HelpChapters;
 import org.clusterwright.core.plan.FileRef;
 import org.clusterwright.dsl.ide.Highlighting.Kind;
 import org.clusterwright.model.findings.Code;
@@ -23,7 +22,6 @@ import org.clusterwright.ui.compare.NativeCompareInput;
 import org.clusterwright.ui.compare.TextSide;
 import org.clusterwright.ui.design.LastWritten;
 import org.clusterwright.ui.editor.DesignEditor;
-import org.clusterwright.ui.help.HelpView;
 import org.clusterwright.ui.preview.GeneratedPane;
 import org.eclipse.compare.ITypedElement;
 import org.eclipse.core.resources.IFile;
@@ -493,14 +491,5 @@ class BesideTest {
 		until(() -> grey.equals(tree().getForeground()), "not grey");
 		document.replace(document.get().indexOf("nowhere"), 7, "bond0");
 		until(() -> text().getStyleRangeAtOffset(text().getText().stripTrailing().length() - 1) == null, "the last host name is still grey");
-	}
-
-	@Test
-	void theFilesGiveWayToAViewThatSqueezesTheEditor() throws Exception {
-		open("squeezed");
-		HelpView help = HelpView.open(HelpChapters.FIRST).orElseThrow();
-		until(() -> !editor.isBesideOpen(), "the files stay");
-		Workbench.page().hideView(help);
-		until(editor::isBesideOpen, "the files do not come back");
 	}
 }
