@@ -70,9 +70,9 @@ class ProofReportTest {
 
 	@Test
 	void aDesignThatCouldForgeItsResultsIsFlagged() throws IOException {
-		String design = Designs.read("examples/apache.cluster").replace("    domain ", "    raw /usr/sbin/crm_mon at file \"#!/bin/sh\"\n    domain ");
+		String design = Designs.read("examples/apache.cluster").replace("    domain ", "    raw /etc/systemd/system/corosync.service.d/x.conf at file \"[Service]\"\n    domain ");
 		Subject forging = Subject.of(Designs.LANGUAGE.validate(design), Designs.LANGUAGE);
-		assertTrue(text(Proof.of(forging, Instant.EPOCH, Duration.ZERO, List.of(Recorded.of("no-delay", "F1").result()))).contains("runs its own code as root"));
+		assertTrue(text(Proof.of(forging, Instant.EPOCH, Duration.ZERO, List.of(Recorded.of("no-delay", "F1").result()))).contains("The design runs its own code"));
 		assertEquals(List.of(), proof(Recorded.of("no-delay", "F1")).warnings());
 	}
 
