@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
-
 import org.clusterwright.core.diagram.NetworkScene;
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape.Box;
@@ -239,16 +239,18 @@ class PictureTest {
 	void theLegendComesAndGoes() throws Exception {
 		open();
 		Canvas legend = Workbench.all(Canvas.class, canvas().getParent().getParent()).stream().filter(c -> "diagram.legend".equals(c.getData("org.clusterwright.id"))).findFirst().orElseThrow();
-		int without = canvas().getBounds().height;
+		// Relative to the panel, since the tabs above it may still settle by a few pixels.
+		IntSupplier besides = () -> canvas().getParent().getParent().getBounds().height - canvas().getBounds().height;
+		int without = besides.getAsInt();
 		assertFalse(legend.isVisible());
 		Pictures.check("legend", true);
 		assertTrue(legend.isVisible() && legend.getBounds().height >= 24, legend.getBounds().toString());
-		assertEquals(without, canvas().getBounds().height + legend.getBounds().height, 4);
+		assertEquals(without + legend.getBounds().height, besides.getAsInt(), 4);
 		assertTrue(String.valueOf(legend.getData("org.clusterwright.text")).contains("DRBD device"));
 		Pictures.choose("NETWORK");
 		assertTrue(String.valueOf(legend.getData("org.clusterwright.text")).contains("Single point of failure"));
 		Pictures.check("legend", false);
-		assertEquals(without, canvas().getBounds().height);
+		assertEquals(without, besides.getAsInt());
 	}
 
 	@Test
