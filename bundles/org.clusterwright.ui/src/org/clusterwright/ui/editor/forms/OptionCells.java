@@ -17,12 +17,10 @@ import org.eclipse.emf.ecore.EObject;
 import org.eclipse.jface.preference.JFacePreferences;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.jface.viewers.CellEditor;
-import org.eclipse.jface.viewers.ComboBoxCellEditor;
 import org.eclipse.jface.viewers.EditingSupport;
 import org.eclipse.jface.viewers.StyledCellLabelProvider;
 import org.eclipse.jface.viewers.TableViewer;
 import org.eclipse.jface.viewers.ViewerCell;
-import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyleRange;
 
 /** What the cells of an {@link OptionTable} show and how its values are edited. What is not written is grey. */
@@ -132,9 +130,7 @@ final class OptionCells extends StyledCellLabelProvider {
 			if (!choices.contains(written(row))) {
 				choices.add(written(row));
 			}
-			ComboBoxCellEditor editor = new ComboBoxCellEditor(viewer.getTable(), choices.toArray(String[]::new), SWT.READ_ONLY);
-			editor.setActivationStyle(ComboBoxCellEditor.DROP_DOWN_ON_KEY_ACTIVATION | ComboBoxCellEditor.DROP_DOWN_ON_MOUSE_ACTIVATION);
-			return editor;
+			return new ChoiceCell(viewer.getTable(), choices);
 		}
 
 		@Override
