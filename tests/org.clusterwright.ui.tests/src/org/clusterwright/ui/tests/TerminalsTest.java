@@ -117,6 +117,9 @@ class TerminalsTest {
 		Keys.press(SWT.CR);
 		Terminals.shows("\n500\n$");
 		ScrollBar bar = Terminals.shown().get(0).getVerticalBar();
+		// The scroll bar follows the text with the next frame.
+		assertTrue(Workbench.until(() -> bar.getMaximum() > 501));
+		Workbench.rest(100);
 		int last = bar.getSelection();
 		Keys.press(SWT.SHIFT, SWT.PAGE_UP);
 		assertEquals(last - bar.getThumb() + 1, bar.getSelection());
