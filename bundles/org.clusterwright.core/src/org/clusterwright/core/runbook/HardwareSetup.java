@@ -96,6 +96,12 @@ public final class HardwareSetup {
 		}
 		jumbo.forEach(n -> rules.add("Allow an MTU of at least " + site.cluster().networks().mtu(n).orElseThrow().value() + " on every switch port that carries "
 				+ RunbookCluster.code(n.name()) + "."));
+		for (EffectiveNetwork network : site.cluster().networks().all()) {
+			if (network.design().getVlan() != null) {
+				rules.add("Carry " + RunbookCluster.code(network.name()) + " as **tagged** VLAN " + network.design().getVlan() + " on the ports of " + RunbookCluster.code(network.link())
+						+ ", and between the switches.");
+			}
+		}
 		rules.add("Turn spanning tree (STP) **off** on the ports of the nodes, or make them edge ports (PortFast), and leave it on between switches. An ordinary STP port blocks traffic for half a minute when its switch comes back, and the cluster falls apart.");
 		if (networks > 1) {
 			rules.add("Separate the " + networks + " networks: give each its own VLAN or switches" + (site.nodes().size() == 2 ? ", or a direct cable between the nodes." : "."));

@@ -113,7 +113,7 @@ public final class ServiceData {
 		service.all().stream().filter(r -> r.type().equals("exportfs")).flatMap(r -> text(site.cluster().services().definition(r), "directory").stream())
 				.filter(d -> d.startsWith(point + "/")).distinct().forEach(d -> lines.add("mkdir -p " + ShellWords.quote(d)));
 		if (programs.stream().anyMatch(p -> p.matches("smbd?"))) {
-			sambaDirectories().filter(d -> d.startsWith(point + "/")).distinct().forEach(d -> lines.add("mkdir -p " + ShellWords.quote(d)));
+			sambaDirectories().filter(d -> d.startsWith(point + "/")).map(d -> "mkdir -p " + ShellWords.quote(d)).filter(line -> !lines.contains(line)).forEach(lines::add);
 		}
 		mysqlData(service, programs, point).ifPresent(data -> lines.add("mysql_install_db --user=mysql --datadir=" + ShellWords.quote(data)));
 		// A group with a system ID belongs to the node that created it until the service takes it over.

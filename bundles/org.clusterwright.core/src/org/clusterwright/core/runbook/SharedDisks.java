@@ -3,12 +3,12 @@ package org.clusterwright.core.runbook;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.PlannedDisk;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.StorageLayout;
 
 /** Disks of a SAN, which several nodes reach. How they are connected is up to the site. */
@@ -83,7 +83,8 @@ public final class SharedDisks {
 	private static void pullOnePath(RunbookCluster site, DocumentBuilder out, String device) {
 		out.run("Test the paths now, before there is any data. On each node in turn:", "watch -n 1 " + ShellWords.quote("dd if=" + ShellWords.quote(device) + " bs=4k count=1 iflag=direct | cksum"));
 		out.text("Pull one storage cable. The clock in `watch` may pause, but must then continue without an error. Plug the cable back in, wait until `multipath -ll` shows every path `active ready`, and repeat with the next."
-				+ (site.cluster().quorum().disk().isPresent() ? " The pause must be shorter than the quorum disk's interval times tko, or losing one path gets the node fenced." : ""));
+				+ (site.cluster().quorum().disk().filter(d -> Settings.find(d, "host").isEmpty()).isPresent()
+						? " The pause must be shorter than the quorum disk's interval times tko, or losing one path gets the node fenced." : ""));
 		out.check(site.boxes(), "keeps reading with any one path down");
 	}
 

@@ -43,6 +43,12 @@ class WorkloadsTest {
 	}
 
 	@Test
+	void theSwitchesAreToldOfTaggedVlans() {
+		String design = Designs.read("examples/guests.cluster").replace("    bond ", "    network public unnumbered vlan 30 on bond0 bridge br30\n    bond ");
+		assertTrue(Books.of("vlan", design).runbook().markdown().replaceAll("\\s+", " ").contains("Carry `public` as **tagged** VLAN 30 on the ports of `bond0`"));
+	}
+
+	@Test
 	void imagesAreCreatedDefinedAndWaitedFor() {
 		assertInOrder(file(VIRT, "/store/provision/dc1.sh"), "mountpoint -q /store", "[ ! -e /store/images/dc1-disk2.qcow2 ]",
 				"qemu-img create -f qcow2 /store/images/dc1-disk1.qcow2 81920M", "path=/store/images/dc1-disk1.qcow2,bus=virtio,cache=none,format=qcow2");

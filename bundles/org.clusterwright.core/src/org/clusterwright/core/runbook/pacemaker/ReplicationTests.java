@@ -42,11 +42,15 @@ record ReplicationTests(RunbookCluster site, DocumentBuilder out) implements Tes
 		out.section("D1: replication is interrupted");
 		out.run(site.on(nodes), status);
 		out.text("Every disk must be `UpToDate`. Keep something writing to the resource during the test.");
+		boolean twoPrimaries = site.cluster().replication().isDualPrimary(resource);
+		if (twoPrimaries) {
+			out.warn("With two primaries, I/O can freeze for several minutes, until a stop times out and one node is fenced.");
+		}
 		out.run(RunbookCluster.on(nodes.getLast()), PacketFilter.drop("tcp dport " + ports, "tcp sport " + ports));
-		out.run("After a minute. " + site.on(nodes), status + "\n" + DrbdRecovery.CONSTRAINTS);
+		out.run((twoPrimaries ? "Wait until I/O resumes, for up to ten minutes. " : "Wait a minute. ") + site.on(nodes), status + "\n" + DrbdRecovery.CONSTRAINTS);
 		out.text("Writes must have resumed on one side. The other must be locked out"
 				+ (site.hasDrbdQuorum() ? ", either by a `drbd-fence-by-handler` constraint or by DRBD's own quorum (`quorum:no`)." : " by a `drbd-fence-by-handler` constraint.")
-				+ (site.cluster().replication().isDualPrimary(resource) ? " If it was primary too, Pacemaker demotes it, and fences it if that fails." : ""));
+				+ (twoPrimaries ? " If it was primary too, Pacemaker demotes it, and fences it if that fails." : ""));
 		out.run("Unless it was fenced, remove the block on " + code(nodes.getLast()) + ":", PacketFilter.REMOVE + "\nwatch " + status);
 		out.text("**Must not happen:**");
 		out.items(List.of("I/O stays suspended on every node.", "`Split-Brain detected` when the nodes reconnect.", "The constraint is still there after the resync."));
