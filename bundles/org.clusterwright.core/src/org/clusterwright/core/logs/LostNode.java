@@ -106,8 +106,6 @@ final class LostNode implements Trouble {
 		}
 		isFenced = true;
 		lastFenced = event.time();
-		// Services wait for the fencing. What started well before it is a fence device.
-		steps.removeIf(s -> s.event().rule().id().equals("service-started") && event.time() - s.event().time() > 2000);
 		String end = seconds(event.time()) == 0 || fencing != null && fencing.time() == begin ? "" : ", " + Trouble.duration(seconds) + " after the loss";
 		step(event, fencing == null ? "fenced " + Trouble.after(seconds) : "fencing took " + Trouble.duration(Math.round((event.time() - fencing.time()) / 1000.0)) + end);
 	}
