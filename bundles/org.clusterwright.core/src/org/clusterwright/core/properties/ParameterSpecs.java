@@ -43,6 +43,7 @@ final class ParameterSpecs {
 			case ValueType.Speed t -> List.<String> of();
 			case ValueType.Ip t -> List.<String> of();
 			case ValueType.Subnet t -> List.<String> of();
+			case ValueType.Form t -> List.<String> of();
 			case ValueType.Hardware t -> List.<String> of();
 			case ValueType.Path t -> List.<String> of();
 			case ValueType.Written t -> List.<String> of();

@@ -80,11 +80,12 @@ public final class HardwareSetup {
 
 	private static void switches(RunbookCluster site, DocumentBuilder out) {
 		List<Switch> switches = Statements.all(site.cluster().design(), Switch.class);
-		List<EffectiveNetwork> jumbo = NetworkChapter.jumbo(site);
-		if (switches.isEmpty() && site.cluster().bonding().all().isEmpty() && jumbo.isEmpty()) {
+		List<EffectiveNetwork> switched = site.cluster().networks().all().stream().filter(n -> !site.cluster().networks().isDirect(n)).toList();
+		List<EffectiveNetwork> jumbo = NetworkChapter.jumbo(site).stream().filter(switched::contains).toList();
+		if (switches.isEmpty() && site.cluster().bonding().all().isEmpty() && jumbo.isEmpty() && switched.stream().allMatch(n -> n.design().getVlan() == null)) {
 			return;
 		}
-		int networks = site.cluster().networks().all().size();
+		int networks = switched.size();
 		out.section("Switches");
 		List<String> rules = new ArrayList<>();
 		for (EffectiveBond bond : channels(site)) {
@@ -96,7 +97,7 @@ public final class HardwareSetup {
 		}
 		jumbo.forEach(n -> rules.add("Allow an MTU of at least " + site.cluster().networks().mtu(n).orElseThrow().value() + " on every switch port that carries "
 				+ RunbookCluster.code(n.name()) + "."));
-		for (EffectiveNetwork network : site.cluster().networks().all()) {
+		for (EffectiveNetwork network : switched) {
 			if (network.design().getVlan() != null) {
 				rules.add("Carry " + RunbookCluster.code(network.name()) + " as **tagged** VLAN " + network.design().getVlan() + " on the ports of " + RunbookCluster.code(network.link())
 						+ ", and between the switches.");
@@ -114,7 +115,7 @@ public final class HardwareSetup {
 	}
 
 	private static List<EffectiveBond> channels(RunbookCluster site) {
-		return site.cluster().bonding().all().stream().filter(EffectiveBond::needsPortChannel).toList();
+		return site.cluster().bonding().all().stream().filter(b -> b.needsPortChannel() && b.networks().stream().noneMatch(site.cluster().networks()::isDirect)).toList();
 	}
 
 	/** The network with the way out. */
@@ -129,7 +130,7 @@ public final class HardwareSetup {
 			for (EffectiveNic nic : site.cluster().hardware().nics(node)) {
 				rows.add(List.of(RunbookCluster.code(node), RunbookCluster.code(site.device(nic)), nic.mac().map(m -> RichText.value(m.value())).orElse(RunbookCluster.NOTHING),
 						nic.bond().map(b -> RunbookCluster.code(b.name()) + nic.link().map(l -> " link " + l.value()).orElse("")).orElse(RunbookCluster.NOTHING), networks(nic.networks()),
-								plug(nic.design())));
+						nic.networks().stream().anyMatch(site.cluster().networks()::isDirect) ? "the same NIC of the other node" : plug(nic.design())));
 			}
 		}
 		out.table(List.of("Node", "NIC", "MAC address", "Bond", "Carries", "Plugged into"), rows);

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-
+import java.util.stream.Stream;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.ShellWords;
@@ -13,6 +13,7 @@ import org.clusterwright.model.effective.EffectiveMount;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.PostgresAccess;
 import org.eclipse.emf.ecore.EObject;
 
 /** PostgreSQL with a data directory on each node, kept in step by streaming replication or mounted over the one that the package created. */
@@ -26,6 +27,18 @@ record PostgresData(RunbookCluster site, DocumentBuilder out, EffectiveResource 
 					.computeIfAbsent(r.design(), d -> new PostgresData(site, out, r, new ArrayList<>())).nodes.addAll(Placement.nodes(site, service)));
 		}
 		found.values().stream().filter(p -> !p.nodes.isEmpty()).forEach(PostgresData::write);
+	}
+
+	/** The commands that let a service's clients in, where the configuration is in the data directory. {@code data} is a shell word. */
+	static List<String> admitClients(RunbookCluster site, EffectiveService service, String data) {
+		return PostgresAccess.of(site.cluster(), service).filter(access -> access.directory().isEmpty()).stream().flatMap(access -> Stream.concat(
+				Stream.of("echo \"" + PostgresAccess.LISTEN + "\" >> " + data + "/postgresql.conf"),
+				access.rules().stream().map(rule -> "echo " + ShellWords.quote(rule.value()) + " >> " + data + "/pg_hba.conf"))).toList();
+	}
+
+	private Optional<EffectiveService> withClients() {
+		return site.cluster().services().all().stream().filter(s -> PostgresAccess.of(site.cluster(), s).flatMap(PostgresAccess::agent).filter(a -> a.design() == defined.design()).isPresent())
+				.findFirst();
 	}
 
 	private String value(String key, String otherwise) {
@@ -62,6 +75,7 @@ record PostgresData(RunbookCluster site, DocumentBuilder out, EffectiveResource 
 		List<String> lines = new ArrayList<>(List.of("install -d -o postgres -g postgres -m 700 " + data));
 		lines.addAll(site.system().initPostgres(data, mount().map(m -> ShellWords.quote(m.point().value())).orElse(data)));
 		lines.add("test -f " + data + "/PG_VERSION || " + lines.removeLast());
+		withClients().ifPresent(service -> lines.addAll(admitClients(site, service, data)));
 		return lines;
 	}
 
@@ -71,10 +85,11 @@ record PostgresData(RunbookCluster site, DocumentBuilder out, EffectiveResource 
 		String user = value("repuser", "postgres");
 		String config = value("config-file", data() + "/postgresql.conf");
 		String control = AS_POSTGRES + ShellWords.quote(value("pgctl", "/usr/bin/pg_ctl")) + " -D " + data;
-		out.text("Allow the standbys to connect. Edit these files on every node that has them:");
-		out.items(List.of(RichText.value(config) + ": set `listen_addresses = '*'`.",
+		out.text("Allow the standbys to connect" + (withClients().isPresent() ? ":" : ". Edit these files on every node that has them:"));
+		List<String> edits = List.of(RichText.value(config) + ": set `listen_addresses = '*'`.",
 				"`pg_hba.conf`: add " + RichText.value("host replication " + user + " samenet scram-sha-256") + ".",
-				"`~postgres/.pgpass`, which you create on every node with owner `postgres` and mode 600: add " + RichText.value("*:*:replication:" + user + ":PASSWORD") + "."));
+				"`~postgres/.pgpass`, which you create on every node with owner `postgres` and mode 600: add " + RichText.value("*:*:replication:" + user + ":PASSWORD") + ".");
+		out.items(withClients().isPresent() ? List.of(edits.getLast()) : edits);
 		out.run("Start the database by hand and set that password. " + RunbookCluster.on(first), RunbookCluster.lines(List.of(
 				control + " -o " + ShellWords.quote("-c config_file=" + config) + " -w start",
 				AS_POSTGRES + (user.equals("postgres") ? "psql -c '\\password'" : "createuser --replication --pwprompt " + ShellWords.quote(user)))));

@@ -108,6 +108,7 @@ public final class ServiceData {
 			postgresData(service, point).ifPresent(data -> {
 				lines.add("install -d -o postgres -g postgres -m 700 " + data);
 				lines.addAll(site.system().initPostgres(data, ShellWords.quote(point)));
+				lines.addAll(PostgresData.admitClients(site, service, data));
 			});
 		}
 		service.all().stream().filter(r -> r.type().equals("exportfs")).flatMap(r -> text(site.cluster().services().definition(r), "directory").stream())
@@ -176,18 +177,22 @@ public final class ServiceData {
 					+ ". A file under `/etc` can be part of the design: `raw PATH at file`.");
 		}
 		List<String> programs = site.cluster().servicePrograms().all().stream().map(u -> u.program().script()).toList();
-		if (programs.stream().anyMatch(p -> p.startsWith("postgresql"))) {
-			out.note("PostgreSQL starts out listening on localhost only. Clients need `listen_addresses = '*'` in `postgresql.conf`, and a line in `pg_hba.conf`.");
-		}
+		site.cluster().servicePrograms().all().stream().filter(u -> u.program().script().startsWith("postgresql")).map(u -> u.clients().isEmpty()).distinct()
+				.forEach(closed -> out.note(closed ? "PostgreSQL starts out listening on localhost only. Clients need `listen_addresses = '*'` in `postgresql.conf`, and a line in `pg_hba.conf`." + clientsHint()
+						: "The service's clients log in to PostgreSQL with a password. Once the cluster runs it, create their accounts on the active node: `runuser -u postgres -- createuser --pwprompt NAME`."));
 		if (programs.contains("nfs-server")) {
 			out.note("After a failover, NFS clients wait up to 90 seconds for new opens and locks. That is the server's grace period.");
 		}
-		if (programs.contains("mariadb")) {
-			out.note("Check that MariaDB's `bind-address` does not limit it to localhost.");
-		}
+		site.cluster().servicePrograms().all().stream().filter(u -> u.program().script().equals("mariadb")).findFirst()
+				.ifPresent(u -> out.note(u.clients().isEmpty() ? "Check that MariaDB's `bind-address` does not limit it to localhost." + clientsHint()
+						: "MariaDB has no accounts for other hosts yet. Once the cluster runs it, create them on the active node with `CREATE USER` and `GRANT`."));
 		if (samba && site.nodes().size() > 1) {
 			out.note("Samba keeps accounts and its identity on each node. To make them fail over, set `netbios name` in `smb.conf`, "
 					+ "and point `private dir` and `state directory` to the service's file system.");
 		}
+	}
+
+	private String clientsHint() {
+		return site.cluster().catalog().spec("service", "clients").isPresent() ? " List `clients` in the design's service to have this done for you." : "";
 	}
 }

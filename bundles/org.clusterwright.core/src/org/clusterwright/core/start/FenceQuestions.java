@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-
 import org.clusterwright.model.catalog.FenceAgents;
 import org.clusterwright.model.catalog.Silences;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.FenceMethod;
@@ -29,6 +29,7 @@ import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Counts;
+import org.clusterwright.model.values.Size;
 
 /** BMCs, PDUs and each node's fence methods. */
 final class FenceQuestions {
@@ -53,7 +54,7 @@ final class FenceQuestions {
 	}
 
 	/** {@code race}: whether both halves of a split cluster keep quorum and try to fence each other. */
-	void build(boolean race) {
+	void build(boolean race, boolean san) {
 		ask.topic(Question.Topic.FENCING);
 		List<Node> nodes = Statements.all(cluster, Node.class);
 		Optional<FenceDevice> bmc = bmcDevice(nodes.size() == 1 ? NONE : BMC_AGENTS.getFirst());
@@ -62,7 +63,10 @@ final class FenceQuestions {
 			ask.reject("bmc", "A cluster cannot fail over safely without fencing; choose a BMC type or add a PDU");
 			return;
 		}
-		if (nodes.size() > 1 && pdus.isEmpty() && ask.choice("bmc-only", "warn", List.of("warn", "accept")).equals("accept")) {
+		boolean sbdFits = san && Stacks.catalog(cluster).spec("pacemaker", "stonith-enabled").isPresent();
+		String backup = nodes.size() > 1 && pdus.isEmpty() ? ask.choice("bmc-only", "warn", sbdFits ? List.of("warn", "sbd", "accept") : List.of("warn", "accept")) : NONE;
+		Optional<FenceDevice> sbd = backup.equals("sbd") ? Optional.of(sbd()) : Optional.empty();
+		if (backup.equals("accept")) {
 			silence(Code.FENCED_BY_BMC_ALONE, "There are no switched PDUs. If a node loses all power, confirm its fencing by hand.");
 		}
 		for (Node node : nodes) {
@@ -71,6 +75,7 @@ final class FenceQuestions {
 			if (!pdus.isEmpty()) {
 				byPdus(node, pdus);
 			}
+			sbd.ifPresent(device -> call(ask.put(node, named(MAKE.createFenceMethod(), "sbd"), "bmc-only"), device, "bmc-only"));
 		}
 		if (race) {
 			FenceMethod first = Statements.first(ask.node("survivor", nodes.getFirst(), nodes), FenceMethod.class).orElseThrow();
@@ -87,9 +92,21 @@ final class FenceQuestions {
 				Parameters.set(device, "tie-breaker", survivor.getNodeId().toString());
 			}
 		});
-		if (Statements.all(cluster, FenceDevice.class).stream().anyMatch(d -> Settings.find(d, agents.words().password()).isPresent())) {
-			Stacks.of(cluster).conventions().passwordNotes().forEach(this::silence);
+		Map<Code, String> notes = Stacks.of(cluster).conventions().passwordNotes();
+		if (!notes.isEmpty() && Statements.all(cluster, FenceDevice.class).stream().anyMatch(d -> Settings.find(d, agents.words().password()).isPresent())
+				&& ask.choice("passwords", "accept", List.of("accept", "warn")).equals("accept")) {
+			notes.forEach(this::silence);
 		}
+	}
+
+	private FenceDevice sbd() {
+		Disk lun = ask.put(cluster, named(MAKE.createDisk(), "mapper/" + ask.required("sbd-lun", "sbd")), "sbd-lun");
+		lun.setSize(Size.parse("10MiB"));
+		ask.set(lun, "wwid", ask.text("sbd-wwid", ""), "sbd-wwid");
+		FenceDevice device = ask.put(cluster, named(MAKE.createFenceDevice(), "sbd"), "bmc-only");
+		device.setAgent("fence_sbd");
+		ask.set(device, "devices", "/dev/" + lun.getName(), "sbd-lun");
+		return device;
 	}
 
 	private void silence(Code code, String why) {

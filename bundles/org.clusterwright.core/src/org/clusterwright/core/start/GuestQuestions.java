@@ -7,13 +7,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Amount;
 import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.Bridge;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.DrbdPeer;
@@ -33,6 +35,7 @@ import org.clusterwright.model.edit.Names;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.values.Counts;
 
 /** Guests and the storage under them. */
 final class GuestQuestions {
@@ -188,13 +191,33 @@ final class GuestQuestions {
 			ask.set(guest, "memory", ask.size(id + ".memory", "4GiB").text(), id + ".memory");
 			ask.set(guest, "cpus", ask.required(id + ".cpus", "2"), id + ".cpus");
 			system(guest, id + ".os");
-			Insertions.put(guest, MAKE.createGuestNic()).setBridge(lan.getBridge());
+			Insertions.put(guest, MAKE.createGuestNic()).setBridge(bridge(id + ".vlan"));
 			place.accept(new Row(id, guest, volume, ask.node(id + ".node", nodes.get((i - 1) % nodes.size()), nodes)));
 		}
 		if (count > 0) {
 			String source = ask.required("install", images + "/install.iso");
 			Statements.all(cluster, Guest.class).forEach(g -> ask.set(g, "install", source, "install"));
 		}
+	}
+
+	/** A VLAN other than the LAN's gets a bridge of its own on the LAN's NICs, where the nodes have no address. */
+	private Bridge bridge(String id) {
+		Optional<Long> vlan = ask.optional(id, "", Counts::parse).filter(v -> !v.equals(lan.getVlan()));
+		if (vlan.isEmpty()) {
+			return lan.getBridge();
+		}
+		Network network = Statements.all(cluster, Network.class).stream()
+				.filter(n -> vlan.get().equals(n.getVlan()) && n.getBond() == lan.getBond() && Objects.equals(n.getNic(), lan.getNic())).findFirst().orElseGet(() -> {
+					Network added = ask.put(cluster, named(MAKE.createNetwork(), "vlan" + vlan.get()), id);
+					added.setVlan(vlan.get());
+					added.setBond(lan.getBond());
+					added.setNic(lan.getNic());
+					return added;
+				});
+		if (network.getBridge() == null) {
+			network.setBridge(named(MAKE.createBridge(), "br" + vlan.get()));
+		}
+		return network.getBridge();
 	}
 
 	private void system(Guest guest, String id) {

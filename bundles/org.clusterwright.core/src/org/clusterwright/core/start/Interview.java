@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.edit.TypedText;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Size;
 import org.eclipse.emf.ecore.EObject;
@@ -145,6 +145,13 @@ final class Interview {
 	void set(Block block, String key, String value, String id) {
 		if (!value.isEmpty()) {
 			put(block, Parameters.setting(key, List.of(Parameters.text(value))), id);
+		}
+	}
+
+	/** Sets a parameter from an answer that is a list, unless that is empty. */
+	void setAll(Block block, String key, List<String> values, String id) {
+		if (!values.isEmpty()) {
+			put(block, Parameters.setting(key, TypedText.values(values)), id);
 		}
 	}
 

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.start.Template;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
@@ -28,7 +27,6 @@ import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.NodeAddress;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
-import org.clusterwright.model.edit.TypedText;
 import org.clusterwright.model.effective.Bonding;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
@@ -44,6 +42,8 @@ final class NetworkQuestions {
 	static final String MANAGEMENT = "mgmt";
 	static final String BOND = "bond";
 	static final String NIC = "nic";
+	private static final String NONE = "none";
+	private static final String BOTH = "both";
 	private static final int FIRST_NODE = 11;
 
 	private final Interview ask;
@@ -66,11 +66,14 @@ final class NetworkQuestions {
 	void build(Template workload, boolean replicated) {
 		ask.topic(Question.Topic.NETWORKS);
 		int count = ask.count("networks", replicated ? 3 : Math.min(nodes.size(), 2), 1, 3);
-		String bmcs = ask.choice("management", CLUSTER, List.of(CLUSTER, LAN, MANAGEMENT));
+		String cables = nodes.size() != 2 || count == 1 ? NONE : ask.choice("direct", NONE, count == 2 ? List.of(NONE, CLUSTER) : List.of(NONE, CLUSTER, STORAGE, BOTH));
+		List<String> direct = cables.equals(BOTH) ? List.of(CLUSTER, STORAGE) : List.of(cables);
+		String bmcs = ask.choice("management", CLUSTER, direct.contains(CLUSTER) ? List.of(LAN, MANAGEMENT) : List.of(CLUSTER, LAN, MANAGEMENT));
 		Network lan = network(LAN, "192.168.10.0/24");
 		Network inner = count > 1 ? network(CLUSTER, "10.20.0.0/24") : lan;
 		Network storage = count > 2 ? network(STORAGE, "10.10.0.0/24") : inner;
 		management = bmcs.equals(MANAGEMENT) ? network(MANAGEMENT, "10.30.0.0/24") : networks.getOrDefault(bmcs, lan);
+		direct.stream().filter(networks::containsKey).forEach(name -> ask.set(networks.get(name), "direct", "yes", "direct"));
 		if (replicated) {
 			storage.getRoles().add(NetworkRole.REPLICATION);
 		}
@@ -100,8 +103,16 @@ final class NetworkQuestions {
 	private void roles(Template workload) {
 		Network firstLink = networks.containsKey(CLUSTER) ? networks.get(ask.choice("first-link", CLUSTER, List.of(CLUSTER, LAN))) : lan();
 		firstLink.getRoles().addFirst(NetworkRole.CLUSTER);
-		List<String> others = Stream.concat(Stream.of("none"), networks.keySet().stream().filter(n -> networks.get(n) != firstLink)).toList();
-		Optional.ofNullable(networks.get(ask.choice("second-link", "none", others))).ifPresent(n -> n.getRoles().add(NetworkRole.RING1));
+		Network secondLink = networks.get(ask.choice("second-link", NONE, Stream.concat(Stream.of(NONE), networks.keySet().stream().filter(n -> networks.size() > 1)).toList()));
+		if (secondLink == firstLink) {
+			ask.reject("second-link", "The first link already uses this network; choose another one");
+		} else if (secondLink != null) {
+			secondLink.getRoles().add(NetworkRole.RING1);
+		}
+		if (lan().getBridge() != null && (firstLink == lan() || secondLink == lan()) && Stacks.catalog(cluster).spec("cman", "multicast").isPresent()) {
+			// Without a querier, the bridge stops forwarding corosync's multicast after a few minutes.
+			Parameters.set(Parameters.section(lan(), "bridge"), "multicast-snooping", "no");
+		}
 		if (workload.hasGuests() && nodes.size() > 1 && networks.size() > 1) {
 			Optional.of(networks.get(ask.choice("migration", firstLink.getName(), List.copyOf(networks.keySet())))).filter(n -> n != firstLink)
 					.ifPresent(n -> n.getRoles().add(NetworkRole.MIGRATION));
@@ -197,10 +208,8 @@ final class NetworkQuestions {
 			}
 			ask.set(lan, "gateway", gateway.toString(), "gateway");
 		});
-		List<String> servers = Interview.words(ask.text("dns", ""));
-		if (!servers.isEmpty()) {
-			ask.put(lan, Parameters.setting("dns", TypedText.values(servers)), "dns");
-		}
+		ask.setAll(lan, "dns", Interview.words(ask.text("dns", "")), "dns");
+		ask.setAll(cluster, "ntp", Interview.words(ask.text("ntp", "")), "ntp");
 	}
 
 	private void nics() {

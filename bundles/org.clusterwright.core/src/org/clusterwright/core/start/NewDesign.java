@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-
 import org.clusterwright.model.catalog.Silences;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.Section;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Settings;
@@ -52,13 +52,14 @@ public final class NewDesign {
 		NetworkQuestions networks = new NetworkQuestions(ask, cluster);
 		networks.build(workload, kind == StorageQuestions.Kind.DRBD);
 		boolean arbitrated = nodes == 2 && Template.QNETD.isAvailable(Stacks.catalog(cluster)) && arbiter(networks, template == Template.QNETD);
-		new FenceQuestions(ask, cluster, networks).build(nodes == 2 && !arbitrated);
+		new FenceQuestions(ask, cluster, networks).build(nodes == 2 && !arbitrated, kind == StorageQuestions.Kind.SAN);
 		StorageQuestions storage = new StorageQuestions(ask, cluster, kind, template == Template.DRBD_QUORUM, !workload.hasGuests());
 		switch (workload) {
 			case GUESTS -> new GuestQuestions(ask, cluster, networks.lan(), storage).onOwnResources();
 			case GFS2 -> new GuestQuestions(ask, cluster, networks.lan(), storage).onClusteredVolumes();
 			default -> new ServiceQuestions(ask, cluster, networks, storage).build(workload);
 		}
+		alerts();
 		Statements.section(cluster, Silences.SECTION).ifPresent(s -> cluster.getStatements().move(cluster.getStatements().size() - 1, s));
 		ask.comments.put(cluster, template.label() + ".\nAnything not set here is derived; hover over a word to see its value.");
 	}
@@ -131,6 +132,15 @@ public final class NewDesign {
 		}
 		boolean replicated = workload == Template.GUESTS || template == Template.DRBD_QUORUM || ask.choice("storage", "drbd", List.of("drbd", "san")).equals("drbd");
 		return replicated ? StorageQuestions.Kind.DRBD : StorageQuestions.Kind.SAN;
+	}
+
+	private void alerts() {
+		List<String> recipients = Stacks.catalog(cluster).sections("").contains("alerts") ? Interview.words(ask.text("mail", "")) : List.of();
+		if (!recipients.isEmpty()) {
+			Section alerts = ask.put(cluster, named(MAKE.createSection(), "alerts"), "mail");
+			ask.setAll(alerts, "mail", recipients, "mail");
+			ask.set(alerts, "relay", ask.text("relay", ""), "relay");
+		}
 	}
 
 	/** Returns whether the cluster has a qnetd host. */

@@ -34,7 +34,8 @@ public record NewDesignReview(ParsedDesign design, List<Remark> remarks) {
 	/** Problems whose cure is another answer than the one at their place. */
 	private static final Map<Code, String> CURES = Map.of(Code.FENCED_BY_BMC_ALONE, "pdus", Code.REPLICATION_ON_USERS_NETWORK, "networks",
 			Code.GATEWAY_ON_INNER_NETWORK, "first-link", Code.RINGS_ON_ONE_LINK, "second-link", Code.TWO_LINKS_WITH_DLM, "second-link",
-			Code.CLUSTER_BOND_MODE, "bond-mode", Code.BMC_OFF_CLUSTER_NETWORK, "management", Code.PDU_BEHIND_ROUTER, "management");
+			Code.CLUSTER_BOND_MODE, "bond-mode", Code.BMC_OFF_CLUSTER_NETWORK, "management", Code.PDU_BEHIND_ROUTER, "management", Code.PRIMARIES_FREEZE, "live-migration",
+			Code.NOT_A_DIRECT_CABLE, "direct");
 	/** One answer causes these for every device, at addresses that may not have been asked for yet. */
 	private static final Set<Code> FOR_EACH_DEVICE = Set.of(Code.BMC_OFF_CLUSTER_NETWORK, Code.PDU_BEHIND_ROUTER);
 
@@ -70,7 +71,7 @@ public record NewDesignReview(ParsedDesign design, List<Remark> remarks) {
 	}
 
 	private static Optional<Question> source(Finding finding, ParsedDesign design, NewDesign draft, Map<String, List<String>> sources) {
-		if (CURES.containsKey(finding.code())) {
+		if (CURES.containsKey(finding.code()) && draft.question(CURES.get(finding.code())).isPresent()) {
 			return draft.question(CURES.get(finding.code()));
 		}
 		int offset = finding.place().offset();

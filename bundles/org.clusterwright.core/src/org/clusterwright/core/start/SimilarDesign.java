@@ -75,6 +75,11 @@ public final class SimilarDesign {
 		put("name", NextFree.name(design.getName(), Set.of()));
 		put("stack", cluster.stack().name());
 		put("domain", cluster.domain().map(Effective::value).orElse(""));
+		copyAll(design, "ntp", "ntp");
+		Statements.section(design, "alerts").ifPresent(alerts -> {
+			copyAll(alerts, "mail", "mail");
+			copy(alerts, "relay", "relay");
+		});
 		put("nodes", count);
 		Set<String> names = cluster.nodes().stream().map(n -> n.name().value()).collect(Collectors.toSet());
 		put("node.1.name", NextFree.hostName(cluster.nodes().getLast().name().value(), names));
@@ -95,6 +100,10 @@ public final class SimilarDesign {
 		Settings.text(block, key).ifPresent(v -> put(id, v.value()));
 	}
 
+	private void copyAll(Block block, String key, String id) {
+		put(id, Settings.list(block, key).stream().map(Effective::value).collect(Collectors.joining(", ")));
+	}
+
 	private <T> List<T> all(Class<T> type) {
 		List<T> found = new ArrayList<>();
 		design.eAllContents().forEachRemaining(e -> Optional.of(e).filter(type::isInstance).map(type::cast).ifPresent(found::add));
@@ -108,11 +117,12 @@ public final class SimilarDesign {
 		numbered.stream().min(Comparator.comparing((EffectiveNetwork n) -> networks.gateway(n).isEmpty()).thenComparing(n -> n.design().getRoles().size())).ifPresent(lan -> {
 			names.put(lan, NetworkQuestions.LAN);
 			put("gateway", networks.gateway(lan).map(g -> g.value().toString()).orElse(""));
-			put("dns", networks.dns(lan).stream().map(Effective::value).collect(Collectors.joining(", ")));
+			copyAll(lan.design(), "dns", "dns");
 		});
 		Stream.of(networks.clusterNetwork(), networks.replicationNetwork()).flatMap(Optional::stream).filter(numbered::contains)
 				.forEach(n -> names.putIfAbsent(n, names.size() == 1 ? NetworkQuestions.CLUSTER : NetworkQuestions.STORAGE));
 		put("networks", Math.max(1, names.size()));
+		names.keySet().stream().skip(1).filter(networks::isDirect).map(names::get).reduce((a, b) -> "both").ifPresent(direct -> put("direct", direct));
 		numbered.stream().filter(n -> all(Bmc.class).stream().anyMatch(b -> n.subnet().orElseThrow().value().contains(b.getAddress()))).findFirst()
 				.map(n -> names.computeIfAbsent(n, k -> NetworkQuestions.MANAGEMENT)).filter(n -> !n.equals(NetworkQuestions.STORAGE)).ifPresent(n -> put("management", n));
 		networks.clusterNetwork().ifPresent(n -> put("first-link", names.get(n)));

@@ -4,10 +4,10 @@ import static org.clusterwright.core.start.Elements.MAKE;
 import static org.clusterwright.core.start.Elements.named;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.design.Amount;
 import org.clusterwright.model.design.Cluster;
@@ -42,6 +42,8 @@ final class StorageQuestions {
 	private static final int QUORUM_COPIES = 3;
 	private static final long EXTENDED = 4;
 	private static final String GIGABIT = "1000";
+	/** A third of the link. On faster ones the disk is the limit. */
+	private static final Map<String, String> RATES = Map.of(GIGABIT, "30MiB/s", "2500", "80MiB/s");
 
 	private final Interview ask;
 	private final Cluster cluster;
@@ -51,6 +53,7 @@ final class StorageQuestions {
 	private final Kind kind;
 	private final boolean quorum;
 	private boolean mesh;
+	private boolean haLvm;
 	private long used;
 
 	/** With {@code quorum}, every resource must have DRBD's own. */
@@ -66,6 +69,7 @@ final class StorageQuestions {
 			disk.setName("mapper/" + ask.required("lun", "data"));
 			ask.set(disk, "wwid", ask.text("wwid", ""), "wwid");
 			disk.setSize(diskSize());
+			haLvm = forServices && Stacks.of(cluster).conventions().storageScripts().isEmpty() && ask.choice("lun-use", "fs", List.of("fs", "lvm")).equals("lvm");
 		} else {
 			localDisk(forServices);
 		}
@@ -80,6 +84,11 @@ final class StorageQuestions {
 
 	boolean isShared() {
 		return kind == Kind.SAN;
+	}
+
+	/** Whether a service's file system is on a volume group that fails over with it. */
+	boolean usesHaLvm() {
+		return haLvm;
 	}
 
 	String lun() {
@@ -144,7 +153,7 @@ final class StorageQuestions {
 			ask.set(drbd, "version", version, "drbd-version");
 			mesh = version.equals("9");
 		});
-		ask.set(drbd, "rate", ask.required("rate", linkSpeed().equals(GIGABIT) ? "30MiB/s" : "100MiB/s"), "rate");
+		ask.set(drbd, "rate", ask.required("rate", RATES.getOrDefault(linkSpeed(), "300MiB/s")), "rate");
 		// By default DRBD reports each node to LINBIT.
 		Parameters.set(drbd, "usage-count", "no");
 		if (Stacks.of(cluster).conventions().storageScripts().contains("drbd")) {

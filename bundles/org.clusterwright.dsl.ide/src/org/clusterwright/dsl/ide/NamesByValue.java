@@ -110,7 +110,7 @@ final class NamesByValue {
 			case Guest g -> Set.of("depend", "avoid");
 			case DrbdResource r -> Set.of("after", "resource");
 			case Node n -> Set.of("become-primary-on");
-			case Host h -> Set.of("host", "ip", "ipaddr", "target", "clientspec");
+			case Host h -> Set.of("host", "ip", "ipaddr", "target", "clientspec", "ntp", "relay");
 			default -> Set.of();
 		};
 		String prefix = element instanceof Service ? "service:" : element instanceof Guest ? "vm:" : "";

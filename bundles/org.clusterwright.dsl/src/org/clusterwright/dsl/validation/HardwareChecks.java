@@ -9,11 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-
+import java.util.stream.Stream;
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Named;
+import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Pdu;
@@ -161,6 +162,21 @@ public class HardwareChecks extends DslChecks {
 		}
 	}
 
+	@Check
+	public void aDirectCableHasTwoEnds(Network design) {
+		EffectiveCluster cluster = effective(design);
+		cluster.networks().of(design).filter(cluster.networks()::isDirect).ifPresent(network -> {
+			Stream<String> nodes = Stream.of("the cluster has " + cluster.nodes().size()).filter(n -> cluster.nodes().size() != 2);
+			Stream<String> gateways = cluster.networks().gateways(network).stream().map(g -> "it has a gateway");
+			Stream<String> devices = cluster.addressOwners().all().stream().filter(o -> o.kind() == AddressOwners.Kind.BMC || o.kind() == AddressOwners.Kind.PDU)
+					.filter(o -> network.subnets().stream().anyMatch(s -> s.value().contains(o.address()))).map(o -> o + " is in its subnet");
+			Stream<String> switches = cluster.nodes().stream().flatMap(n -> cluster.hardware().nics(n).stream())
+					.filter(nic -> nic.networks().contains(network) && nic.design().getSwitch() != null).map(nic -> "'" + nic.design().getName() + "' is plugged into a switch");
+			Stream.of(nodes, gateways, devices, switches).flatMap(s -> s).findFirst()
+					.ifPresent(why -> report(Code.NOT_A_DIRECT_CABLE, design, DesignPackage.Literals.NAMED__NAME, network.name().value(), why));
+		});
+	}
+
 	/** A BMC and a PDU are of use only when the nodes reach them, best without a router. */
 	@Check
 	public void fenceDevicesAreReached(Cluster cluster) {
@@ -188,7 +204,8 @@ public class HardwareChecks extends DslChecks {
 				report(Code.FENCE_DEVICE_UNREACHED, device.element(), feature, device, device.address());
 			} else if (device.kind() == AddressOwners.Kind.PDU && far.contains(device)) {
 				report(Code.PDU_BEHIND_ROUTER, device.element(), feature, device.name(), device.address());
-			} else if (device.kind() == AddressOwners.Kind.BMC && !own.get().contains(device.address()) && !isOnManagementNetwork(networks, device.address())) {
+			} else if (device.kind() == AddressOwners.Kind.BMC && !own.get().contains(device.address()) && !isOnManagementNetwork(networks, device.address())
+					&& networks.clusterNetwork().filter(networks::isDirect).isEmpty()) {
 				report(Code.BMC_OFF_CLUSTER_NETWORK, device.element(), feature, device.name(), device.address(), own.get(),
 						far.contains(device) ? "a router" : "a network that other traffic shares");
 			} else if (own.get().contains(device.address()) && !own.get().isHost(device.address())) {

@@ -24,7 +24,7 @@ import org.eclipse.xtext.validation.Check;
 
 /** Parameters against the catalogue of their block: known words, values of the right type. */
 public class ParameterChecks extends DslChecks {
-	private static final List<String> CIB_WORDS = List.of("alert", "mail", "ping", "location", "colocation", "order", "primitive", "clone");
+	private static final List<String> CIB_WORDS = List.of("ping", "location", "colocation", "order", "primitive", "clone");
 
 	@Check
 	public void sectionIsKnown(Section section) {
@@ -53,9 +53,11 @@ public class ParameterChecks extends DslChecks {
 			if (catalog(block).retired(Catalog.blockName(block), setting.getKey()).isEmpty()) {
 				String hint = Wording.didYouMean(setting.getKey().replace('_', '-'), catalog(block).specs(block).stream().map(SettingSpec::key).toList());
 				if (block instanceof Cluster && CIB_WORDS.contains(setting.getKey()) && effective(block).stack().configurable().contains("cib")) {
-					hint = "; alerts, ping resources and constraints go in 'configure cib { ... }'";
-				} else if (block instanceof Cluster && setting.getKey().matches("ntp|chrony")) {
-					hint = "; supply the time server's configuration with 'raw PATH at file \"TEXT\"'";
+					hint = "; ping resources and constraints go in 'configure cib { ... }'";
+				} else if (block instanceof Cluster && setting.getKey().matches("alerts?|mail") && catalog(block).sections("").contains("alerts")) {
+					hint = "; write 'alerts { mail ADDRESS }'";
+				} else if (block instanceof Cluster && setting.getKey().matches("chrony|time-servers?")) {
+					hint = "; list the time servers after 'ntp'";
 				}
 				report(Code.UNKNOWN_PARAMETER, setting, DesignPackage.Literals.SETTING__KEY, setting.getKey(), Wording.block(block), hint);
 			}

@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-
 import org.clusterwright.formats.EditableFormat;
 import org.clusterwright.formats.NativeChange;
 import org.clusterwright.formats.NativeDiff;
@@ -44,6 +43,8 @@ public final class NftablesConf implements EditableFormat, ImportableFormat {
 					type filter hook input priority filter; policy drop;
 					ct state established,related accept
 					iif lo accept
+			""";
+	private static final String FOR_ANYONE = """
 					meta l4proto { icmp, ipv6-icmp } accept
 					tcp dport 22 accept comment "ssh"
 			""";
@@ -67,13 +68,24 @@ public final class NftablesConf implements EditableFormat, ImportableFormat {
 		Origin fixed = new Origin.Default(cluster.design(), "nft(8)");
 		List<NativeFile> files = new ArrayList<>();
 		for (EffectiveNode node : cluster.nodes()) {
-			TracedWriter out = new TracedWriter().put(fixed, HEAD);
+			TracedWriter out = head(cluster);
 			cluster.firewall().dualStackOpenings(node).stream().filter(o -> !o.purpose().equals("ssh"))
 					.collect(Collectors.groupingBy(NftablesConf::ruleKey, LinkedHashMap::new, Collectors.toList())).values().forEach(same -> rule(same, out));
 			raw.of(PATH, Optional.of(node)).forEach(r -> RawFragments.lines(r, out));
 			files.add(new NativeFile.Whole(PATH, 0644, NativeSyntax.PLAIN, out.put(fixed, TAIL).finish(), Optional.of(node)));
 		}
 		return files;
+	}
+
+	/** Even without an address of its own, a bridge would let its guests reach sshd, by link-local IPv6 or the node's other addresses. */
+	private static TracedWriter head(EffectiveCluster cluster) {
+		Origin fixed = new Origin.Default(cluster.design(), "nft(8)");
+		TracedWriter out = new TracedWriter().put(fixed, HEAD);
+		for (Effective<String> bridge : cluster.firewall().guestBridges()) {
+			Origin origin = Origin.derived(bridge.origin().element(), "the network is unnumbered, so only guests use it");
+			out.put(origin, "\t\tiifname \"").put(bridge.map(name -> name.replaceAll("[^\\w.-]", "_"))).line(origin, "\" drop comment \"guests only\"");
+		}
+		return out.put(fixed, FOR_ANYONE);
 	}
 
 	/** Ports for the same addresses share a rule. Those open to all get one each, which keeps them easy to add and remove. */
@@ -138,7 +150,8 @@ public final class NftablesConf implements EditableFormat, ImportableFormat {
 	@Override
 	public void finish(List<FoundFile> files, DesignDraft draft) {
 		RuleImport rules = new RuleImport(this, draft);
-		if (files.stream().allMatch(f -> hasOurShape(f.text())) && !generate(draft.effective()).isEmpty()) {
+		String head = head(draft.effective()).finish().text();
+		if (files.stream().allMatch(f -> hasOurShape(f.text(), head)) && !generate(draft.effective()).isEmpty()) {
 			rules.read(PATH, files, rule -> ListedPorts.in(rule, LISTED));
 		} else {
 			rules.leaveUnmanaged();
@@ -146,8 +159,8 @@ public final class NftablesConf implements EditableFormat, ImportableFormat {
 	}
 
 	/** One chain with one rule on each line. The design's rules come first, which only keeps the meaning if no rule before them drops anything. */
-	private static boolean hasOurShape(String text) {
-		return text.startsWith(HEAD) && text.endsWith(TAIL) && NativeLine.split(text.substring(HEAD.length(), text.length() - TAIL.length())).stream().map(NativeLine::key)
+	private static boolean hasOurShape(String text, String head) {
+		return text.startsWith(head) && text.endsWith(TAIL) && NativeLine.split(text.substring(head.length(), text.length() - TAIL.length())).stream().map(NativeLine::key)
 				.dropWhile(l -> l.isEmpty() || l.contains(" accept")).noneMatch(l -> l.contains(" accept") || l.endsWith("{") || l.startsWith("}"));
 	}
 

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.formats.NativeSyntax;
@@ -59,7 +59,8 @@ final class ZonePrinter {
 
 	List<NativeFile> files() {
 		Networks networks = cluster.networks();
-		policy(take(o -> o.source().isEmpty() || !hasZone(o)));
+		Set<Opening> offered = Stream.of(IpVersion.values()).flatMap(v -> cluster.firewall().forClients(v).stream()).collect(Collectors.toSet());
+		policy(take(o -> o.source().isEmpty() || offered.contains(o) || !hasZone(o)));
 		networks.clusterNetwork().ifPresent(n -> subnetZone("Cluster", n, "speak with each other"));
 		networks.withRole(NetworkRole.RING1).ifPresent(n -> subnetZone("Ring1", n, "run their second corosync link"));
 		networks.migrationNetwork().ifPresent(n -> subnetZone("Migration", n, "migrate guests"));
@@ -92,11 +93,15 @@ final class ZonePrinter {
 	private void subnetZone(String title, EffectiveNetwork network, String purpose) {
 		network.subnet().ifPresent(subnet -> {
 			List<Opening> openings = new ArrayList<>(take(o -> comesFrom(o, subnet.value())));
+			Effective<String> whole = subnet.map(String::valueOf);
+			boolean onlyNodes = openings.stream().noneMatch(o -> o.source().orElseThrow().value().equals(whole.value())) && cluster.networks().gateway(network).isPresent();
+			List<Effective<String>> sources = onlyNodes ? Firewall.nodeAddresses(cluster, network) : List.of(whole);
 			if (!openings.isEmpty()) {
-				// The zone takes the whole subnet out of the default zone, where SSH was open.
-				Firewall.opening(cluster, "ssh", Protocol.TCP, new PortRange(22, 22), network).ifPresent(openings::addFirst);
+				// The zone takes its sources out of the default zone, where SSH was open.
+				Firewall.opening(cluster, "ssh", Protocol.TCP, new PortRange(22, 22), network).ifPresent(ssh -> sources
+						.forEach(s -> openings.addFirst(new Opening(ssh.purpose(), ssh.protocol(), ssh.ports(), Optional.of(s), ssh.origin()))));
 			}
-			zone(title, label(network).map(l -> "The " + l + ", where the nodes of " + cluster.name().value() + " " + purpose + "."), List.of(subnet.map(String::valueOf)), openings);
+			zone(title, label(network).map(l -> "The " + l + ", where the nodes of " + cluster.name().value() + " " + purpose + "."), sources, openings);
 		});
 	}
 
@@ -113,7 +118,7 @@ final class ZonePrinter {
 			List<String> allowed = openings.stream().filter(o -> ports(o).equals(ports(opening))).map(o -> o.source().orElseThrow().value()).toList();
 			Optional<String> service = service(opening);
 			if (!sources.stream().map(Effective::value).allMatch(allowed::contains)) {
-				rule("source", opening.source().orElseThrow(), opening, out);
+				rule(opening, out);
 			} else if (written.add(service.orElse(ports(opening)))) {
 				service.ifPresentOrElse(s -> out.line(opening.origin(), "  <service name=\"" + s + "\"/>"), () -> portLine(opening, out));
 			}
@@ -132,8 +137,7 @@ final class ZonePrinter {
 				  <egress-zone name="HOST"/>
 				""");
 		for (Opening opening : openings) {
-			opening.source().or(opening::destination)
-					.ifPresentOrElse(a -> rule(opening.source().isPresent() ? "source" : "destination", a, opening, out), () -> portLine(opening, out));
+			opening.source().or(opening::destination).ifPresentOrElse(a -> rule(opening, out), () -> portLine(opening, out));
 		}
 		finish(POLICY, "</policy>", out);
 	}
@@ -143,9 +147,13 @@ final class ZonePrinter {
 		files.add(new NativeFile.Whole(path, 0644, NativeSyntax.XML, out.line(fixed, endTag).finish(), Optional.of(node)));
 	}
 
-	private static void rule(String side, Effective<String> address, Opening opening, TracedWriter out) {
-		out.put(opening.origin(), "  <rule family=\"" + IpVersion.of(address.value()).toString().toLowerCase(Locale.ROOT) + "\"><" + side + " address=\"");
-		out.put(address.map(ZonePrinter::escape)).put(opening.origin(), "\"/>").put(port(opening)).line(opening.origin(), "<accept/></rule>");
+	private static void rule(Opening opening, TracedWriter out) {
+		Origin origin = opening.origin();
+		IpVersion version = IpVersion.of(opening.source().or(opening::destination).orElseThrow().value());
+		out.put(origin, "  <rule family=\"" + version.toString().toLowerCase(Locale.ROOT) + "\">");
+		opening.source().ifPresent(a -> out.put(origin, "<source address=\"").put(a.map(ZonePrinter::escape)).put(origin, "\"/>"));
+		opening.destination().ifPresent(a -> out.put(origin, "<destination address=\"").put(a.map(ZonePrinter::escape)).put(origin, "\"/>"));
+		out.put(port(opening)).line(origin, "<accept/></rule>");
 	}
 
 	private static void portLine(Opening opening, TracedWriter out) {

@@ -3,7 +3,6 @@ package org.clusterwright.formats.stacks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.cib.Cib;
 import org.clusterwright.formats.clusterconf.ClusterConf;
@@ -45,10 +44,12 @@ import org.clusterwright.formats.partitions.MultipathDisks;
 import org.clusterwright.formats.partitions.PartitionSteps;
 import org.clusterwright.formats.partitions.PartitionTables;
 import org.clusterwright.formats.partitions.RaidArrays;
+import org.clusterwright.formats.services.DatabaseClients;
 import org.clusterwright.formats.services.KeySteps;
 import org.clusterwright.formats.services.NfsConf;
 import org.clusterwright.formats.services.NfsPorts;
 import org.clusterwright.formats.services.ServiceSteps;
+import org.clusterwright.formats.services.TimeServers;
 import org.clusterwright.formats.sysctl.RawSysctl;
 import org.clusterwright.formats.sysctl.SysctlPatch;
 import org.clusterwright.formats.systemd.HostnameFile;
@@ -67,7 +68,7 @@ public final class NativeFormats {
 			// storage
 			new MultipathAliases(), new PartitionSteps(), new DrbdConf(), new FencePeer(), new DrbdSteps(), new LvmConf(), new LvmSteps(), new FileSystemSteps(),
 			// guests and services
-			new LibvirtDomains(), new ProvisionScripts(RunningGuestCheck.CLUSTAT), new ServiceFileSystemStep(), new ServiceSteps(), new NfsPorts());
+			new LibvirtDomains(), new ProvisionScripts(RunningGuestCheck.CLUSTAT), new ServiceFileSystemStep(), new ServiceSteps(), new NfsPorts(), TimeServers.EL6);
 
 	private NativeFormats() {
 	}
@@ -104,8 +105,8 @@ public final class NativeFormats {
 	public static List<NativeFormat> of(Stack stack) {
 		return switch (stack.name()) {
 			case RHCS3 -> RHCS3;
-			case EL9 -> pacemaker(List.of(new Keyfiles(), new FirewalldZones()));
-			case DEBIAN12 -> pacemaker(List.of(new InterfacesFile(), new NftablesConf()));
+			case EL9 -> pacemaker(List.of(new Keyfiles(), new FirewalldZones(), TimeServers.EL));
+			case DEBIAN12 -> pacemaker(List.of(new InterfacesFile(), new NftablesConf(), TimeServers.DEBIAN, new DatabaseClients()));
 		};
 	}
 

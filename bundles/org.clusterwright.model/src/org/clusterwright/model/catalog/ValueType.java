@@ -45,6 +45,7 @@ public sealed interface ValueType {
 				case Number x -> text;
 				case Ip x -> text;
 				case Subnet x -> text;
+				case Form x -> text;
 				case Hardware x -> text;
 				case Path x -> text;
 				case Written x -> text;
@@ -207,12 +208,31 @@ public sealed interface ValueType {
 	record Subnet() implements ValueType {
 		@Override
 		public void check(String text) {
-			Cidr.parse(text);
+			read(text);
+		}
+
+		/** An address is a subnet of its own. Throws like {@link #check}. */
+		public static Cidr read(String text) {
+			if (text.contains("/")) {
+				return Cidr.parseAny(text);
+			}
+			Address address = Address.parseAny(text);
+			return Cidr.around(address, address.version().width());
 		}
 
 		@Override
 		public String describe() {
-			return "a subnet in CIDR notation";
+			return "an IP address, or a subnet in CIDR notation";
+		}
+	}
+
+	/** Text of a fixed form, such as a host name. */
+	record Form(String regex, String describe) implements ValueType {
+		@Override
+		public void check(String text) {
+			if (!text.matches(regex)) {
+				throw new IllegalArgumentException("'" + text + "' is not " + describe);
+			}
 		}
 	}
 
@@ -278,6 +298,9 @@ public sealed interface ValueType {
 	ValueType FLAG = new Flag();
 	ValueType IP = new Ip(false);
 	ValueType ANY_IP = new Ip(true);
+	ValueType SUBNET = new Subnet();
+	ValueType HOST = new Form("[A-Za-z0-9][A-Za-z0-9.:_-]{0,252}", "a host name or an IP address");
+	ValueType MAIL = new Form("\\w[\\w.+-]{0,63}@[A-Za-z0-9][A-Za-z0-9.-]{0,252}", "an email address");
 	ValueType PATH = new Path();
 	ValueType WRITTEN = new Written();
 	ValueType PORTS = new Ports();

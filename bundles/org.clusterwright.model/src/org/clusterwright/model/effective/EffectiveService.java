@@ -2,6 +2,7 @@ package org.clusterwright.model.effective;
 
 import java.util.List;
 import java.util.Optional;
+import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Block;
 
 /**
@@ -32,5 +33,10 @@ public record EffectiveService(Block design, boolean isVm, Effective<String> nam
 	/** All resources of the service, as they stand in the design. */
 	public List<EffectiveResource> all() {
 		return resources.stream().flatMap(EffectiveResource::tree).toList();
+	}
+
+	/** The addresses and subnets that may connect; empty for anyone. */
+	public List<Effective<String>> clients() {
+		return Settings.list(design, "clients").stream().filter(c -> ValueType.SUBNET.accepts(c.value())).toList();
 	}
 }

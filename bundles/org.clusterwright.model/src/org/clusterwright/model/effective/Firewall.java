@@ -2,6 +2,7 @@ package org.clusterwright.model.effective;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,9 +12,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.Option;
+import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.values.IpVersion;
 import org.clusterwright.model.values.PortRange;
@@ -92,14 +94,14 @@ public final class Firewall {
 
 	/** For a firewall that has one set of rules for both IP versions. */
 	public List<Opening> dualStackOpenings(EffectiveNode node) {
-		return Stream.concat(openings(node).stream(), ipv6Openings().stream().filter(o -> o.destination().isPresent())).toList();
+		return Stream.concat(openings(node).stream(), ipv6Openings().stream().filter(o -> o.destination().isPresent() || o.source().isPresent())).toList();
 	}
 
 	/** The ports of services, and those that the design lists. */
 	public List<Opening> forClients(IpVersion version) {
 		List<Opening> found = new ArrayList<>();
 		services(found);
-		found.removeIf(o -> o.destination().filter(d -> IpVersion.of(d.value()) != version).isPresent());
+		found.removeIf(o -> Stream.of(o.source(), o.destination()).flatMap(Optional::stream).anyMatch(a -> IpVersion.of(a.value()) != version));
 		section.ifPresent(s -> {
 			written(s, "allow-tcp", Protocol.TCP, found);
 			written(s, "allow-udp", Protocol.UDP, found);
@@ -135,18 +137,44 @@ public final class Firewall {
 		});
 	}
 
-	/** What services offer, to anybody but only on their floating addresses; on all addresses of the node where a service has none. */
+	/** What services offer to their clients, but only on their floating addresses; on all addresses of the node where a service has none. */
 	private void services(List<Opening> found) {
-		Set<String> open = new LinkedHashSet<>();
+		Set<List<Object>> open = new HashSet<>();
 		for (ServicePrograms.Used used : cluster.servicePrograms().all()) {
-			List<Optional<Effective<String>>> addresses = used.addresses().isEmpty() ? List.of(Optional.empty()) : used.addresses().stream().map(Optional::of).toList();
-			for (Optional<Effective<String>> address : addresses) {
-				if (open.add(used.program() + " " + address.map(Effective::value).orElse(""))) {
-					used.program().tcp().forEach(p -> found.add(offered(used, Protocol.TCP, p, address)));
-					used.program().udp().forEach(p -> found.add(offered(used, Protocol.UDP, p, address)));
+			for (Optional<Effective<String>> address : orAny(used.addresses())) {
+				for (Optional<Effective<String>> client : orAny(sources(used))) {
+					if (open.add(List.of(used.program(), address.map(Effective::value), client.map(Effective::value)))) {
+						used.program().tcp().forEach(p -> found.add(offered(used, Protocol.TCP, p, client, address)));
+						used.program().udp().forEach(p -> found.add(offered(used, Protocol.UDP, p, client, address)));
+					}
 				}
 			}
 		}
+	}
+
+	private static List<Optional<Effective<String>>> orAny(List<Effective<String>> addresses) {
+		return addresses.isEmpty() ? List.of(Optional.empty()) : addresses.stream().map(Optional::of).toList();
+	}
+
+	/** The instances of a server without a floating address may replicate to each other. */
+	private List<Effective<String>> sources(ServicePrograms.Used used) {
+		return used.clients().isEmpty() || !used.addresses().isEmpty() ? used.clients()
+				: Stream.concat(used.clients().stream(), cluster.networks().all().stream().flatMap(n -> nodeAddresses(cluster, n).stream())).toList();
+	}
+
+	/** The nodes' IPv4 addresses on a network. */
+	public static List<Effective<String>> nodeAddresses(EffectiveCluster cluster, EffectiveNetwork network) {
+		return cluster.nodes().stream().flatMap(n -> cluster.networks().address(n, network).stream()).map(a -> a.<String>map(String::valueOf)).toList();
+	}
+
+	/** The bridges that only carry guests' traffic. An option or raw text could give the node an address there, by DHCP for example. */
+	public List<Effective<String>> guestBridges() {
+		return cluster.networks().bridged().stream().filter(n -> n.subnets().isEmpty())
+				.filter(n -> Stream.concat(Stream.of(n.design()), Statements.section(n.design(), "bridge").stream()).flatMap(b -> b.getStatements().stream())
+						.noneMatch(s -> s instanceof Option || s instanceof Raw))
+				.filter(n -> Stream.concat(Stream.of(cluster.design()), cluster.nodes().stream().map(EffectiveNode::design)).flatMap(b -> Statements.all(b, Raw.class).stream())
+						.noneMatch(r -> String.valueOf(r.getPath()).startsWith("/etc/network/")))
+				.map(EffectiveNetwork::device).toList();
 	}
 
 	/** One of {@link #NFS_PORTS}, if the design sets it. */
@@ -159,8 +187,8 @@ public final class Firewall {
 				.findFirst().flatMap(this::nfsPort).orElseGet(() -> new Effective<>(usual, used.origin()));
 	}
 
-	private Opening offered(ServicePrograms.Used used, Protocol protocol, PortRange ports, Optional<Effective<String>> address) {
-		return new Opening(used.program().script(), protocol, Optional.of(configured(used, ports)), Optional.empty(), address, used.origin());
+	private Opening offered(ServicePrograms.Used used, Protocol protocol, PortRange ports, Optional<Effective<String>> client, Optional<Effective<String>> address) {
+		return new Opening(used.program().script(), protocol, Optional.of(configured(used, ports)), client, address, used.origin());
 	}
 
 	/** Each host of a resource listens on its own port for the other hosts. */

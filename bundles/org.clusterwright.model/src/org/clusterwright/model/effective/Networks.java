@@ -149,6 +149,12 @@ public final class Networks {
 		return Settings.list(network.design(), "dns");
 	}
 
+	/** Whether its cables run from node to node. So do those of any network on the same NICs. */
+	public boolean isDirect(EffectiveNetwork network) {
+		return all().stream().filter(n -> n == network || !n.link().value().isEmpty() && n.link().value().equals(network.link().value()))
+				.anyMatch(n -> Settings.flag(n.design(), "direct").filter(Effective::value).isPresent());
+	}
+
 	/** Largest packet in bytes; absent where the driver's holds. */
 	public Optional<Effective<Long>> mtu(EffectiveNetwork network) {
 		return Settings.parsed(network.design(), "mtu", Counts::parse);

@@ -13,11 +13,12 @@ import org.clusterwright.model.values.PortRange;
 public final class ServicePrograms {
 	/**
 	 * A daemon of a service. {@code mustRun} says that the service needs it running already; otherwise the service starts it. {@code addresses} are the service's floating
-	 * addresses.
+	 * addresses, and {@code clients} the subnets that may connect; none means anyone.
 	 */
-	public record Used(ServiceProgram program, boolean mustRun, Origin origin, List<Effective<String>> addresses) {
+	public record Used(ServiceProgram program, boolean mustRun, Origin origin, List<Effective<String>> addresses, List<Effective<String>> clients) {
 		public Used {
 			addresses = List.copyOf(addresses);
+			clients = List.copyOf(clients);
 		}
 	}
 
@@ -37,13 +38,14 @@ public final class ServicePrograms {
 		List<String> storage = cluster.stack().programs().storage();
 		List<EffectiveResource> tree = service.inStartOrder();
 		List<Effective<String>> addresses = tree.stream().filter(r -> r.type().equals("ip")).map(r -> r.name().map(n -> n.replaceFirst("/.*", ""))).toList();
+		List<Effective<String>> clients = service.clients();
 		for (EffectiveResource resource : tree) {
 			Optional<String> script = script(cluster.services().definition(resource));
 			Optional<ServiceProgram> program = script.isPresent() ? script.filter(s -> !storage.contains(s)).map(agents::program) : agents.programOf(resource.type());
 			Optional<PortRange> port = cluster.services().definition(resource).parameter("pgport").map(p -> p.value().value()).filter(ValueType.PORTS::accepts).map(PortRange::parse);
-			program.map(p -> port.map(p::on).orElse(p)).ifPresent(p -> found.add(new Used(p, p.neededBy().contains(resource.type()), resource.name().origin(), addresses)));
+			program.map(p -> port.map(p::on).orElse(p)).ifPresent(p -> found.add(new Used(p, p.neededBy().contains(resource.type()), resource.name().origin(), addresses, clients)));
 		}
-		Settings.flag(service.design(), "nfslock").filter(Effective::value).ifPresent(f -> found.add(new Used(agents.program("nfslock"), true, f.origin(), addresses)));
+		Settings.flag(service.design(), "nfslock").filter(Effective::value).ifPresent(f -> found.add(new Used(agents.program("nfslock"), true, f.origin(), addresses, clients)));
 		return found;
 	}
 

@@ -99,6 +99,9 @@ class NewDesignTest {
 			"stack=debian12 bond-mode=802.3ad net.lan.vlan=10", "networks=1", "speed=10000 rate=300MiB/s",
 			"net.cluster.subnet=172.16.0.16/29 net.storage.subnet=10.0.0.0/30", "stack=rhcs3 disk=uefi size=4TB pdu.1.agent=fence_apc_snmp",
 			"stack=rhcs3 bond-mode=802.3ad second-link=storage", "nodes=4 guest.1.peers=node4 live-migration=no",
+			"direct=both ntp=192.168.10.2,ntp.example.com mail=ops@example.com relay=mx.example.com", "networks=2 direct=cluster second-link=lan stack=rhcs3 ntp=192.168.10.2",
+			"guests=3 guest.2.vlan=30 guest.3.vlan=30", "guest.1.vlan=30 net.lan.on=nic live-migration=no stack=debian12", "template=nfs protocols=smb", "template=nfs protocols=both stack=rhcs3",
+			"template=nfs protocols=both storage=san lun-use=lvm pdus=0 bmc-only=sbd nodes=3", "template=gfs2 storage=san pdus=0 bmc-only=sbd", "template=mariadb storage=san lun-use=lvm stack=debian12",
 			"pdus=0 bmc-only=accept", "template=mariadb disk=volume also=nfs volume2=vg0/home export2=/srv/nfs/home", "template=gfs2 storage=san qnetd=192.168.10.5 migration=lan guest.1.os=win2k22 guest-disks=images", "nodes=1 pdus=0", "nodes=1 pdus=0 template=postgresql stack=debian12", "nodes=1 pdus=0 stack=rhcs3 template=nfs disk=bios",
 			"template=postgresql also=nfs stack=debian12 nodes=3 clients2=10.1.0.0/16,10.2.0.0/16", "template=nfs also=mariadb stack=rhcs3 clients=10.1.0.0/16,10.2.0.0/16" })
 	void otherHardwareIsCleanToo(String words) {
@@ -141,6 +144,20 @@ class NewDesignTest {
 	}
 
 	@Test
+	void aDatabaseAcceptsItsClientsAndNobodyElse() {
+		String clients = " allowed=10.1.0.0/16,10.2.0.7";
+		assertGenerates(clean("template=postgresql stack=debian12" + clients), "node2", "listen_addresses = '*'", "host all all 10.2.0.7/32 scram-sha-256",
+				"ip saddr 10.1.0.0/16 ip daddr 192.168.10.50 tcp dport 5432 accept");
+		assertGenerates(clean("template=mariadb stack=debian12" + clients), "node2", "bind-address = *");
+		assertGenerates(clean("template=mariadb" + clients), "node2", "<source address=\"10.2.0.7\"/><destination address=\"192.168.10.50\"/><port port=\"3306\"");
+	}
+
+	@Test
+	void guestsOnAVlanCannotReachTheNode() {
+		assertGenerates(clean("stack=debian12 guest.2.vlan=30"), "node1", "iifname \"br30\" drop", "bridge_ports bond0.30");
+	}
+
+	@Test
 	void namesAreTheUsersOwn() {
 		assertGenerates(clean("bridge=br7 volume-group=vg_vm qnetd=192.168.10.5 qnetd-name=backup1"), "node1", "br7", "/dev/vg_vm/vm1", "backup1", "host: 192.168.10.5");
 	}
@@ -165,16 +182,17 @@ class NewDesignTest {
 	@ValueSource(strings = { "name=", "name=a-name-that-is-too-long stack=rhcs3", "net.lan.subnet=10.20.0.1/16", "net.lan.first=10.9.9.9", "net.lan.first=192.168.10.5,192.168.10.6 nodes=3", "net.lan.mtu=big", "net.lan.vlan=5000",
 			"gateway=192.168.10.12", "gateway=10.9.9.9", "dns=x", "size=many", "device=/dev/vg0/home", "export=/srv/nfs template=nfs", "rate=fast", "nic.lan2.2.mac=zz", "node.1.name=$(id)", "node.2.bmc=10.20.0.111", "bmc=none pdus=0",
 			"node.2.1.outlet=1", "label=msdos size=4TB", "size=1TB guest.2.disk=5TB", "guest.1.peers=nobody nodes=3", "address=192.168.10.11 template=nfs", "template=qnetd stack=rhcs3",
-			"node.2.name=node1", "guest.2.name=vm1", "bridge=a/b", "volume-group=a/b", "qnetd-name=a/b qnetd=192.168.10.5" })
+			"ntp=a/b", "mail=ops", "relay=a/b mail=a@b", "allowed=lan template=postgresql", "second-link=cluster", "guest.1.vlan=5000", "share=global template=nfs protocols=smb",
+			"direct=storage node.1.bmc=10.10.0.99", "service-group=a/b template=nfs storage=san lun-use=lvm", "node.2.name=node1", "guest.2.name=vm1", "bridge=a/b", "volume-group=a/b", "qnetd-name=a/b qnetd=192.168.10.5" })
 	void aWrongAnswerIsReportedAtItsQuestion(String words) {
 		List<NewDesignReview.Remark> remarks = review(answers(words)).remarks();
 		assertTrue(remarks.stream().anyMatch(r -> r.severity() == Severity.ERROR && r.question().filter(q -> words.startsWith(q.id() + "=")).isPresent()), remarks::toString);
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "template=guests", "template=gfs2", "template=nfs", "template=nfs storage=san" })
+	@ValueSource(strings = { "template=guests", "template=gfs2", "template=nfs", "template=nfs storage=san", "template=nfs storage=san protocols=both lun-use=lvm pdus=0 bmc-only=sbd mail=a@b" })
 	void hostileAnswersStayInsideTheirWords(String words) {
-		for (String evil : List.of("x\" } // */ {", "a\nb", "", "0", "255.255.255.255/32")) {
+		for (String evil : List.of("x\" } // */ {", "''' }", "a\nb", "", "0", "255.255.255.255/32")) {
 			Map<String, String> answers = answers(words);
 			new NewDesign(answers).questions().stream().filter(q -> q.choices().isEmpty()).forEach(q -> answers.put(q.id(), evil));
 			NewDesignReview review = review(answers);

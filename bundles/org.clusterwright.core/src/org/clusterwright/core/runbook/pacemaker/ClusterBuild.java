@@ -4,10 +4,10 @@ import static org.clusterwright.core.runbook.RunbookCluster.code;
 import static org.clusterwright.core.runbook.RunbookCluster.lines;
 import static org.clusterwright.formats.ShellWords.quote;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.runbook.BundleChapter;
 import org.clusterwright.core.runbook.Headings;
@@ -22,6 +22,7 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Quorum;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Locking;
+import org.clusterwright.model.stack.pacemaker.MailAlerts;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 import org.clusterwright.model.stack.pacemaker.Sbd;
 
@@ -90,12 +91,25 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 		}
 	}
 
+	private void mail(MailAlerts alerts) {
+		out.section("Email");
+		out.text("The nodes hand Pacemaker's alerts to a local Postfix, which accepts mail only from the node itself.");
+		List<String> commands = new ArrayList<>(List.of("postconf -e inet_interfaces=loopback-only mydestination="));
+		alerts.relay().ifPresent(relay -> commands.add("postconf -e " + quote("relayhost=[" + relay.value() + "]")));
+		commands.add("systemctl restart postfix");
+		commands.add("echo \"Subject: Test from $(hostname)\" | sendmail " + alerts.sender().map(s -> "-r " + quote(s.value()) + " ").orElse("")
+				+ alerts.recipients().stream().map(r -> quote(r.value())).collect(Collectors.joining(" ")));
+		out.run(site.onAll(), lines(commands));
+		out.check(site.boxes(), "the test message arrives. If not, `mailq` shows why");
+	}
+
 	private void alerts() {
+		MailAlerts.of(site.cluster()).ifPresent(this::mail);
 		List<String> agents = CibTree.view(site.cluster()).section("alerts").stream().flatMap(a -> a.value("path").stream()).distinct().toList();
 		if (!agents.isEmpty()) {
 			out.section("Alert agents");
 			out.text("Pacemaker runs these as `hacluster`, and sends nothing if one is missing. Install them on " + site.all()
-					+ "; samples are in `/usr/share/pacemaker/alerts`. The mail agent needs a working `sendmail`.");
+					+ "; samples are in `/usr/share/pacemaker/alerts`." + (MailAlerts.of(site.cluster()).isPresent() ? "" : " The mail agent needs a working `sendmail`."));
 			Stream<String> samples = agents.stream().filter(a -> a.matches("/var/lib/pacemaker/alert_(file|smtp|snmp)\\.sh"))
 					.map(a -> "install -m 755 /usr/share/pacemaker/alerts" + a.substring(a.lastIndexOf('/')) + ".sample " + a);
 			out.run(site.onAll(), lines(Stream.concat(samples, agents.stream().map(a -> "runuser -u hacluster -- test -x " + quote(a) + " && echo ok")).toList()));

@@ -48,7 +48,7 @@ interface SystemdLinux extends OperatingSystem {
 	static void clocks(RunbookCluster site, DocumentBuilder out, String file, String unit) {
 		out.section("Clocks");
 		out.text("You can only compare logs after a failure if the clocks agree. "
-				+ (site.allHave(file) ? "The bundle has installed your `" + file + "`. Apply it:" : "Add your time servers to `" + file + "`, then:"));
+				+ (site.allHave(file) ? "The bundle has installed `" + file + "`. Apply it:" : "Add your time servers to `" + file + "`, or to the design with `ntp`. Then:"));
 		out.run(site.onAll(), "systemctl restart " + unit + "\nchronyc sources");
 		out.check(site.boxes(), "after a minute `chronyc sources` marks a server with `^*`");
 	}

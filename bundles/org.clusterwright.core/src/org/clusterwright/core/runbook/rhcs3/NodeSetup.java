@@ -36,7 +36,7 @@ final class NodeSetup {
 	private void clocks() {
 		out.section("Clocks");
 		out.text((site.nodes().size() == 1 ? "" : "You can only compare the nodes' logs after a failure if their clocks agree. ")
-				+ (site.allHave("/etc/ntp.conf") ? "The bundle has installed your `/etc/ntp.conf`. Set" : "Add your time servers to `/etc/ntp.conf`, then set") + " the clock and start NTP:");
+				+ (site.allHave("/etc/ntp.conf") ? "The bundle has installed `/etc/ntp.conf`. Set" : "Add your time servers to `/etc/ntp.conf`, then set") + " the clock and start NTP:");
 		out.run(site.onAll(), "/etc/init.d/ntpd stop\nntpd -gq\nhwclock --systohc\nchkconfig ntpd on\n/etc/init.d/ntpd start\nntpq -p");
 		out.check(site.boxes(), "after a few minutes `ntpq -p` marks a server with `*`");
 	}

@@ -44,6 +44,7 @@ final class ValueRepair {
 			case ValueType.Text other -> List.of(text.replaceAll("[\\x00-\\x1f]+", " "));
 			case ValueType.Ip other -> List.of();
 			case ValueType.Subnet other -> List.of();
+			case ValueType.Form other -> List.of();
 			case ValueType.Hardware other -> List.of(text.replace('-', ':'));
 			case ValueType.Ports other -> List.of();
 		};

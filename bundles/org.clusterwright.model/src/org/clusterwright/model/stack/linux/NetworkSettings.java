@@ -18,15 +18,16 @@ public final class NetworkSettings {
 			"Variables to omit from the ifcfg file, usually because the imported file did not have them. In a network it applies to the VLAN device.", INITSCRIPTS).many();
 	private static final SettingSpec FILE_SUFFIX = SettingSpec.of("file-suffix", ValueType.TEXT,
 			"What follows ifcfg- in the file name, if not the device name. In a network it applies to the VLAN device.", INITSCRIPTS);
-	public static final Map<String, List<SettingSpec>> BLOCKS = Map.of("cluster", loopback(), "network", network(), "network.bridge", bridge(),
+	public static final Map<String, List<SettingSpec>> BLOCKS = Map.of("cluster", cluster(), "network", network(), "network.bridge", bridge(),
 			"bonds", bonds(), "nic", nic(), "switch", networkSwitch(),
 			"switchport", switchPort(), "pdu", pdu(), "node", node(), "firewall", firewall());
 
 	private NetworkSettings() {
 	}
 
-	private static List<SettingSpec> loopback() {
+	private static List<SettingSpec> cluster() {
 		return List.of(
+				SettingSpec.of("ntp", ValueType.HOST, "The time servers, in place of the distribution's public pool.", "chrony.conf(5), ntp.conf(5)").many(),
 				SettingSpec.of("localhost-names", ValueType.TEXT, "The names of 127.0.0.1 in /etc/hosts, if not those of EL6; none omits the line.", "hosts(5)").many(),
 				SettingSpec.of("localhost6-names", ValueType.TEXT, "The names of ::1 in /etc/hosts, if not those of EL6; none omits the line.", "hosts(5)").many());
 	}
@@ -40,6 +41,7 @@ public final class NetworkSettings {
 						"ifcfg DEFROUTE; " + INITSCRIPTS),
 				SettingSpec.of("mtu", ValueType.number(68, 65_535), "The MTU in bytes for every interface on the network. The default is the driver's, usually 1500.",
 						"ifcfg MTU; " + INITSCRIPTS),
+				SettingSpec.of("direct", ValueType.FLAG, "Whether the two nodes are cabled to each other, without a switch.", CABLING).orElse("no"),
 				SettingSpec.of("addresses", ValueType.TEXT, "The pattern for node addresses, one per IP version, where {id} is the node ID: \"10.20.0.{id}\". The default is "
 						+ "the subnet address plus the ID, counted from ::100 for IPv6.", "Clusterwright").many(),
 				SettingSpec.of("suffix", ValueType.TEXT, "The suffix of node names on this network, as in an-node01.sn. The default is the network name.",

@@ -19,7 +19,7 @@ public final class OwnFiles {
 			.split(" ")).map(name -> "/etc/" + name).toList();
 	/** Files that only run something through one of {@link #ACTIVE}. */
 	private static final Pattern KNOWN = Pattern.compile("/etc/(?:samba/smb\\.conf|(?:chrony/)?chrony\\.conf|ntp\\.conf|exports|motd|issue|resolv\\.conf"
-			+ "|postgresql/\\d+/\\w+/(?:pg_hba|pg_ident|postgresql)\\.conf)");
+			+ "|chrony/sources\\.d/[\\w.-]+\\.sources|postgresql/\\d+/\\w+/(?:pg_hba|pg_ident|postgresql|conf\\.d/[\\w.-]+)\\.conf)");
 	/** Matched without blanks, which Samba ignores in a parameter's name. */
 	private static final Pattern ACTIVE = Pattern.compile("exec|script|command|program|action|include|confdir|configfile|configbackend|preload|librar|module|hook|winbinddprivileged"
 			+ "|adminusers|no_root_squash|forceuser=root|vfsobjects?=.*/|\\\\$");

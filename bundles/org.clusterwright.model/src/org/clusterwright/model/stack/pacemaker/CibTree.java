@@ -47,6 +47,7 @@ public final class CibTree {
 		}
 		defaults(configuration, "rsc_defaults", "resource-defaults");
 		defaults(configuration, "op_defaults", "op-defaults");
+		MailAlerts.of(cluster).ifPresent(alerts -> alerts.write(cib, configuration));
 	}
 
 	/** A fresh tree, from {@code <cib>} down. */

@@ -10,16 +10,16 @@ import static org.clusterwright.model.catalog.ValueType.number;
 import static org.clusterwright.model.catalog.ValueType.seconds;
 import static org.clusterwright.model.catalog.ValueType.word;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.catalog.ValueType;
 
 /** Parameters of corosync, dlm and Pacemaker as a whole. A key is the native name, with hyphens. */
 final class ClusterSettings {
-	static final List<String> SECTIONS = List.of("totem", "votequorum", "qdevice", "pacemaker", "resource-defaults", "op-defaults", "logging", "dlm");
+	static final List<String> SECTIONS = List.of("totem", "votequorum", "qdevice", "pacemaker", "resource-defaults", "op-defaults", "logging", "dlm", "alerts");
 
 	private static final ValueType MILLIS = millis(1, 86_400_000);
 	private static final ValueType SECONDS = seconds(0, 86_400);
@@ -35,8 +35,18 @@ final class ClusterSettings {
 			case EL9 -> "/var/log/cluster/corosync.log";
 			case DEBIAN12 -> "/var/log/corosync/corosync.log";
 		};
-		return Map.of("cluster", cluster(), "totem", totem(), "votequorum", votequorum(), "qdevice", qdevice(), "heuristic", List.of(), "pacemaker", properties(),
-				"resource-defaults", resourceDefaults(), "op-defaults", operationDefaults(), "logging", logging(logFile), "dlm", dlm());
+		Map<String, List<SettingSpec>> blocks = new HashMap<>(Map.of("cluster", cluster(), "totem", totem(), "votequorum", votequorum(), "qdevice", qdevice(), "heuristic", List.of(),
+				"pacemaker", properties(), "resource-defaults", resourceDefaults(), "op-defaults", operationDefaults(), "logging", logging(logFile), "dlm", dlm()));
+		blocks.put("alerts", alerts());
+		return blocks;
+	}
+
+	private static List<SettingSpec> alerts() {
+		String source = "Pacemaker Explained: alerts";
+		return List.of(
+				of("mail", ValueType.MAIL, "Who gets an email when a node joins, leaves or is fenced, and when a resource starts, stops or fails", source).many(),
+				of("sender", ValueType.MAIL, "The From address. The default is hacluster at the node's host name", source),
+				of("relay", ValueType.HOST, "The mail server that the nodes send through. By default they deliver directly", "postconf(5) relayhost"));
 	}
 
 	private static List<SettingSpec> cluster() {

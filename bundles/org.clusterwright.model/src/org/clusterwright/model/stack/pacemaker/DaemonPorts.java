@@ -31,7 +31,11 @@ final class DaemonPorts {
 		List<Opening> found = new ArrayList<>();
 		for (int link = 0; link < links.size(); link++) {
 			Effective<PortRange> ports = corosync(cluster, link);
-			links.get(link).subnet().ifPresent(s -> found.add(new Opening("corosync", Protocol.UDP, Optional.of(ports), Optional.of(s.map(String::valueOf)), ports.origin())));
+			EffectiveNetwork network = links.get(link);
+			// A backup link over the LAN shares its subnet with every workstation.
+			List<Effective<String>> sources = link > 0 && cluster.networks().gateway(network).isPresent() ? Firewall.nodeAddresses(cluster, network)
+					: network.subnet().stream().map(s -> s.<String>map(String::valueOf)).toList();
+			sources.forEach(s -> found.add(new Opening("corosync", Protocol.UDP, Optional.of(ports), Optional.of(s), ports.origin())));
 		}
 		// pcs connects to the node names.
 		open(cluster, "pcsd", Protocol.TCP, PCSD, Stream.concat(links.stream().limit(1), cluster.hostNames().hostNetworks().stream()).distinct(), found);

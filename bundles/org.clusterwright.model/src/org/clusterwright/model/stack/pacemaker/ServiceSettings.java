@@ -22,7 +22,8 @@ final class ServiceSettings {
 
 	/** What every resource and guest takes. */
 	static final List<SettingSpec> OPERATIONS = operations();
-	static final Map<String, List<SettingSpec>> BLOCKS = Map.of("service", service(), "vmservice", Stream.of(service(), guest(), guestOperations()).flatMap(List::stream).toList());
+	static final Map<String, List<SettingSpec>> BLOCKS = Map.of("service", Stream.concat(service().stream(), Stream.of(clients())).toList(),
+			"vmservice", Stream.of(service(), guest(), guestOperations()).flatMap(List::stream).toList());
 
 	private ServiceSettings() {
 	}
@@ -53,6 +54,10 @@ final class ServiceSettings {
 				of("avoid", TEXT, "Services or guests to keep on another node where possible: service:NAME or vm:NAME", source).many(),
 				of("stickiness", SCORE, "How strongly it prefers to stay where it is; the default is 1000 in a no-failback domain", source),
 				of("priority", SCORE, "If not everything can run, higher priorities win. Also used by priority-fencing-delay", source).orElse("0"));
+	}
+
+	private static SettingSpec clients() {
+		return of("clients", ValueType.SUBNET, "Who may connect. The firewall opens the service's ports only to them, and a database is set up to accept them", "Clusterwright").many();
 	}
 
 	private static List<SettingSpec> guest() {

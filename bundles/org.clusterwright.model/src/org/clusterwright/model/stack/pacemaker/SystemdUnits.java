@@ -31,6 +31,7 @@ final class SystemdUnits implements BootServices {
 		storage();
 		membership();
 		programs();
+		MailAlerts.of(cluster).ifPresent(a -> add("postfix", usual(true), "It sends Pacemaker's alerts.", true));
 	}
 
 	@Override

@@ -214,6 +214,7 @@ public final class FormMessages extends NLS {
 	public static String network_mode;
 	public static String network_model;
 	public static String network_mtu;
+	public static String network_direct;
 	public static String network_network;
 	public static String network_networks;
 	public static String network_nic;
@@ -259,6 +260,10 @@ public final class FormMessages extends NLS {
 	public static String overview_pacemaker;
 	public static String overview_priorityDelay;
 	public static String overview_qdevice;
+	public static String overview_alerts;
+	public static String overview_alertMail;
+	public static String overview_alertSender;
+	public static String overview_alertRelay;
 	public static String overview_qnetdHost;
 	public static String overview_stickiness;
 	public static String overview_stonithAction;
@@ -274,6 +279,7 @@ public final class FormMessages extends NLS {
 	public static String overview_consensus;
 	public static String overview_counts;
 	public static String overview_domain;
+	public static String overview_ntp;
 	public static String overview_expectedVotes;
 	public static String overview_fencing;
 	public static String overview_findingLine;
@@ -347,6 +353,7 @@ public final class FormMessages extends NLS {
 	public static String services_definitionParameters;
 	public static String services_definitions;
 	public static String services_avoid;
+	public static String services_clients;
 	public static String services_images;
 	public static String services_depend;
 	public static String services_dependMode;

@@ -91,6 +91,7 @@ final class NetworkSections {
 		section.text("dns", FormMessages.network_dns, SettingProperty.of("dns"));
 		section.choice("default-route", FormMessages.network_defaultRoute, SettingProperty.of("default-route").derivedBy((c, o) -> of(c, o).flatMap(c.networks()::defaultRoute)));
 		section.text("mtu", FormMessages.network_mtu, SettingProperty.of("mtu"));
+		section.choice("direct", FormMessages.network_direct, SettingProperty.of("direct"));
 		section.text("address-rule", FormMessages.network_addressRule, SettingProperty.of("addresses"));
 		section.text("suffix", FormMessages.network_suffix, SettingProperty.of("suffix").derivedBy((c, o) -> of(c, o).map(c.networks()::suffix)));
 		section.choice("stp", FormMessages.network_bridgeStp, SettingProperty.in("bridge", "stp"));

@@ -38,7 +38,8 @@ public final class OverviewPage extends DesignFormPage {
 			"fencing.override-time", "fencing.clean-start", "fencing.skip-undefined", "quorumd.label", "quorumd.device", "quorumd.votes", "quorumd.interval", "quorumd.tko", "quorumd.min-score",
 			"quorumd.master-wins",
 			"totem.transport", "totem.port", "totem.crypto-cipher", "totem.crypto-hash", "votequorum.wait-for-all", "votequorum.auto-tie-breaker", "qdevice.host", "qdevice.algorithm",
-			"pacemaker.no-quorum-policy", "pacemaker.stonith-action", "pacemaker.stonith-timeout", "pacemaker.priority-fencing-delay", "resource-defaults.resource-stickiness");
+			"pacemaker.no-quorum-policy", "pacemaker.stonith-action", "pacemaker.stonith-timeout", "pacemaker.priority-fencing-delay", "resource-defaults.resource-stickiness",
+			"alerts.mail", "alerts.sender", "alerts.relay");
 
 	private FindingsTable findings;
 
@@ -58,6 +59,7 @@ public final class OverviewPage extends DesignFormPage {
 		fencing(section(right, FormMessages.overview_fencing));
 		quorumDisk(section(left, FormMessages.overview_quorumDisk));
 		pacemaker(section(right, FormMessages.overview_pacemaker));
+		alerts(section(right, FormMessages.overview_alerts));
 		quorumDevice(section(left, FormMessages.overview_qdevice));
 		heuristics(section(left, FormMessages.overview_heuristics));
 		new OptionTable(section(right, FormMessages.overview_parameters), "parameters", 8, false, o -> ParameterRow.cluster(o, FIELDS));
@@ -68,6 +70,7 @@ public final class OverviewPage extends DesignFormPage {
 		section.text("version", FormMessages.overview_version, version());
 		section.button("raise", FormMessages.overview_raise, () -> edit(ClusterEdits::raiseVersion, this::told));
 		section.text("domain", FormMessages.overview_domain, of("domain"));
+		section.text("ntp", FormMessages.overview_ntp, of("ntp"));
 		section.choice("stack", FormMessages.overview_stack, of("stack"));
 		section.button("migrate", FormMessages.overview_migrate, () -> MigrateHandler.open(getSite().getShell(), getEditor()));
 		section.fact("counts", FormMessages.overview_counts, (c, o) -> Optional.of(ClusterEdits.counts(c)));
@@ -106,6 +109,12 @@ public final class OverviewPage extends DesignFormPage {
 		section.text("stonith-timeout", FormMessages.overview_stonithTimeout, in("pacemaker", "stonith-timeout"));
 		section.text("priority-fencing-delay", FormMessages.overview_priorityDelay, in("pacemaker", "priority-fencing-delay"));
 		section.text("resource-stickiness", FormMessages.overview_stickiness, in("resource-defaults", "resource-stickiness"));
+	}
+
+	private void alerts(FormSection section) {
+		section.text("alerts-mail", FormMessages.overview_alertMail, in("alerts", "mail"));
+		section.text("alerts-sender", FormMessages.overview_alertSender, in("alerts", "sender"));
+		section.text("alerts-relay", FormMessages.overview_alertRelay, in("alerts", "relay"));
 	}
 
 	private void quorumDevice(FormSection section) {

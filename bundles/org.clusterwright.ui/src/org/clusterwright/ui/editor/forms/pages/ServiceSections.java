@@ -71,6 +71,7 @@ final class ServiceSections {
 		service.choice("service-domain", FormMessages.services_inDomain, ReferenceProperty.of(SERVICE__DOMAIN));
 		service.check("service-per-node", FormMessages.services_perNode, FeatureProperty.of(SERVICE__PER_NODE));
 		service.text("service-pattern", FormMessages.services_pattern, FeatureProperty.of(SERVICE__PATTERN).derivedBy((c, o) -> pattern((Service) o)));
+		service.text("service-clients", FormMessages.services_clients, SettingProperty.of("clients"));
 		common(service, "service");
 		vm = page.section(column, FormMessages.services_vm, only(VmService.class));
 		vm.choice("vm-guest", FormMessages.services_vmGuest, ReferenceProperty.required(VM_SERVICE__GUEST));

@@ -1,0 +1,56 @@
+package org.clusterwright.dsl.validation;
+
+import java.util.List;
+import java.util.Optional;
+
+import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.Section;
+import org.clusterwright.model.design.Service;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.Parameter;
+import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.values.Cidr;
+import org.eclipse.xtext.validation.Check;
+
+/** The cluster's contacts with the outside: who may use a service, and who hears of failures. */
+public class ClientChecks extends DslChecks {
+	@Check
+	public void clientsGetIn(Service design) {
+		EffectiveCluster cluster = effective(design);
+		cluster.services().instances(design).stream().findFirst().filter(s -> !s.clients().isEmpty() && catalog(design).spec(design, "clients").isPresent()).ifPresent(service -> {
+			if (!cluster.firewall().managed().value()) {
+				reportOrigin(Code.CLIENTS_NOT_LIMITED, service.clients().getFirst().origin(), design.getName(), "the design does not manage the firewall");
+			} else if (cluster.servicePrograms().of(service).stream().allMatch(u -> u.program().tcp().isEmpty() && u.program().udp().isEmpty())) {
+				reportOrigin(Code.CLIENTS_NOT_LIMITED, service.clients().getFirst().origin(), design.getName(), "its ports are not known");
+			} else {
+				exports(cluster, service);
+			}
+			for (Effective<String> client : service.clients()) {
+				Cidr subnet = ValueType.Subnet.read(client.value());
+				if (!cluster.networks().isReached(subnet.network()) && cluster.networks().all().stream().flatMap(n -> n.subnets().stream()).noneMatch(s -> s.value().overlaps(subnet))) {
+					reportOrigin(Code.CLIENT_SHUT_OUT, client.origin(), client.value(), design.getName(), "the nodes have no gateway or route to it");
+				}
+			}
+		});
+	}
+
+	private void exports(EffectiveCluster cluster, EffectiveService service) {
+		List<Cidr> admitted = service.clients().stream().map(c -> ValueType.Subnet.read(c.value())).toList();
+		service.all().stream().map(cluster.services()::definition).filter(r -> r.type().equals("exportfs") || r.type().equals("nfsclient"))
+				.flatMap(r -> r.parameter("clientspec").or(() -> r.parameter("target")).stream()).map(Parameter::value)
+				.forEach(client -> Optional.of(client.value()).filter(ValueType.SUBNET::accepts).map(ValueType.Subnet::read)
+						.filter(c -> admitted.stream().noneMatch(a -> a.prefix() <= c.prefix() && a.contains(c.network())))
+						.ifPresent(c -> reportOrigin(Code.CLIENT_SHUT_OUT, client.origin(), client.value(), service.name().value(), "it is not among the service's clients")));
+	}
+
+	@Check
+	public void alertsReachSomeone(Section section) {
+		if ("alerts".equals(section.getName()) && catalog(section).knows(section) && Settings.find(section, "mail").isEmpty()) {
+			report(Code.ALERTS_WITHOUT_RECIPIENT, section, Literals.NAMED__NAME);
+		}
+	}
+}

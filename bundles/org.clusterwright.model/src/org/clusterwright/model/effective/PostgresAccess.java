@@ -1,0 +1,40 @@
+package org.clusterwright.model.effective;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import org.clusterwright.model.catalog.ValueType;
+
+/** What PostgreSQL needs before the {@code clients} of its service can connect: it listens only on localhost, and trusts no other host. */
+public record PostgresAccess(EffectiveService service, Optional<EffectiveResource> agent) {
+	public static final String LISTEN = "listen_addresses = '*'";
+
+	/** Absent unless the service runs PostgreSQL and has clients. */
+	public static Optional<PostgresAccess> of(EffectiveCluster cluster, EffectiveService service) {
+		if (service.clients().isEmpty() || cluster.servicePrograms().of(service).stream().noneMatch(u -> u.program().script().equals("postgresql"))) {
+			return Optional.empty();
+		}
+		return Optional.of(new PostgresAccess(service, service.all().stream().map(cluster.services()::definition).filter(r -> r.type().equals("pgsql")).findFirst()));
+	}
+
+	/** The directory of its configuration, if that is Debian's under /etc rather than the data directory. */
+	public Optional<String> directory() {
+		return value("config-file").filter(f -> f.matches("/etc/postgresql/[0-9]+/\\w+/postgresql\\.conf")).map(f -> f.substring(0, f.lastIndexOf('/')));
+	}
+
+	/** The lines for pg_hba.conf. */
+	public List<Effective<String>> rules() {
+		List<Effective<String>> rules = new ArrayList<>();
+		service.clients().forEach(client -> rules.add(client.map(c -> "host all all " + ValueType.Subnet.read(c) + " scram-sha-256")));
+		if (value("rep-mode").filter(m -> m.matches("a?sync")).isPresent()) {
+			String user = value("repuser").orElse("postgres").replaceAll("[^\\w.-]", "_");
+			rules.add(Effective.derived("host replication " + user + " samenet scram-sha-256", agent.orElseThrow().design(), "the standbys stream from the primary"));
+		}
+		return rules;
+	}
+
+	private Optional<String> value(String key) {
+		return agent.flatMap(a -> a.parameter(key)).map(p -> p.value().value());
+	}
+}
