@@ -28,6 +28,7 @@ import org.clusterwright.model.design.NodeAddress;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Bonding;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Address;
@@ -109,7 +110,7 @@ final class NetworkQuestions {
 		} else if (secondLink != null) {
 			secondLink.getRoles().add(NetworkRole.RING1);
 		}
-		if (lan().getBridge() != null && (firstLink == lan() || secondLink == lan()) && Stacks.catalog(cluster).spec("cman", "multicast").isPresent()) {
+		if (lan().getBridge() != null && (firstLink == lan() || secondLink == lan()) && new EffectiveCluster(cluster, Stacks.of(cluster)).quorum().multicast().isPresent()) {
 			// Without a querier, the bridge stops forwarding corosync's multicast after a few minutes.
 			Parameters.set(Parameters.section(lan(), "bridge"), "multicast-snooping", "no");
 		}

@@ -235,8 +235,10 @@ public final class TracedEdits {
 		if (trials > MOST_TRIALS) {
 			return "There are too many changes to trace at once. Apply a few at a time.";
 		}
-		String what = word.before().isEmpty() ? word.after() + "\u201d cannot be added. "
-				: word.before() + (word.after().isEmpty() ? "\u201d cannot be removed. " : "\u201d cannot become \u201c" + word.after() + "\u201d. ");
+		if (word.before().isEmpty()) {
+			return "No setting of the design adds \u201c" + word.after() + "\u201d to this line, which comes from " + DesignWords.title(origin.element()) + ".";
+		}
+		String what = word.before() + (word.after().isEmpty() ? "\u201d cannot be removed. " : "\u201d cannot become \u201c" + word.after() + "\u201d. ");
 		return "\u201c" + what + source(origin);
 	}
 

@@ -28,6 +28,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 /** firewalld zones for the cluster's networks and a policy for its services. The node's own zones are left alone. */
 public final class FirewalldZones implements EditableFormat, ImportableFormat {
 	private static final Pattern LISTED = Pattern.compile("<port port=\"(?<range>[0-9-]+)\" protocol=\"(?<protocol>tcp|udp)\"/>");
+	private static final Pattern CLIENT = Pattern.compile("<rule [^>]*><source address=\"(?<client>[^\"]+)\"/><destination address=\"(?<address>[^\"]+)\"/><port [^>]*><accept/></rule>");
 	/** Elements that open nothing, or that every generated policy has. */
 	private static final Pattern FRAME = Pattern.compile("(?:short|description)\\b.*|ingress-zone name=ANY|egress-zone name=HOST");
 
@@ -117,6 +118,7 @@ public final class FirewalldZones implements EditableFormat, ImportableFormat {
 			return List.of(NativeChange.of(errors.getFirst().place(), List.of(), "The XML is not well-formed: " + errors.getFirst().message(), Optional.empty()));
 		}
 		return new TracedEdits(this, cluster, node, file, edited).changes(d -> d.newLine().filter(l -> d instanceof NativeDiff.Added)
-				.flatMap(l -> listed(file.path(), l.key())).map(p -> p.addition(cluster.design())).orElseGet(() -> TracedEdits.keepRaw(d, node.design(), file.path())));
+				.flatMap(l -> listed(file.path(), l.key())).map(p -> p.addition(cluster.design())).or(() -> NewClient.in(d, CLIENT, cluster))
+				.orElseGet(() -> TracedEdits.keepRaw(d, node.design(), file.path())));
 	}
 }

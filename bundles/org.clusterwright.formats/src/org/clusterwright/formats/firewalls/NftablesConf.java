@@ -51,6 +51,7 @@ public final class NftablesConf implements EditableFormat, ImportableFormat {
 	private static final String TAIL = "\t}\n}\n";
 	/** nft rejects longer ones. */
 	private static final int LONGEST_COMMENT = 128;
+	private static final Pattern CLIENT = Pattern.compile("ip6? saddr (?<client>\\S+) ip6? daddr (?<address>\\S+) .* accept\\b.*");
 	private static final Pattern LISTED = Pattern.compile("(?<protocol>tcp|udp) dport (?<range>[0-9-]+) accept");
 
 	@Override
@@ -167,6 +168,7 @@ public final class NftablesConf implements EditableFormat, ImportableFormat {
 	@Override
 	public List<NativeChange> changes(EffectiveCluster cluster, EffectiveNode node, NativeFile file, String edited) {
 		return new TracedEdits(this, cluster, node, file, edited).changes(d -> d.newLine().filter(l -> d instanceof NativeDiff.Added)
-				.flatMap(l -> ListedPorts.in(l.key(), LISTED)).map(p -> p.addition(cluster.design())).orElseGet(() -> TracedEdits.keepRaw(d, node.design(), PATH)));
+				.flatMap(l -> ListedPorts.in(l.key(), LISTED)).map(p -> p.addition(cluster.design())).or(() -> NewClient.in(d, CLIENT, cluster))
+				.orElseGet(() -> TracedEdits.keepRaw(d, node.design(), PATH)));
 	}
 }

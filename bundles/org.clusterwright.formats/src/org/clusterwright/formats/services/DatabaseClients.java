@@ -18,7 +18,7 @@ import org.clusterwright.model.effective.PostgresAccess;
 
 /** Opens Debian's database servers to a service's clients. Their configuration is under /etc, so every node needs the same. */
 public final class DatabaseClients implements NativeFormat {
-	public static final String MARIADB = "/etc/mysql/mariadb.conf.d/90-cluster.cnf";
+	private static final String MARIADB = "/etc/mysql/mariadb.conf.d/90-clients.cnf";
 	private static final String LOCAL_RULES = """
 			local all all peer
 			host all all 127.0.0.1/32 scram-sha-256
@@ -39,7 +39,7 @@ public final class DatabaseClients implements NativeFormat {
 		Map<String, PostgresAccess> instances = new LinkedHashMap<>();
 		cluster.services().all().forEach(s -> PostgresAccess.of(cluster, s).ifPresent(access -> access.directory().ifPresent(d -> instances.putIfAbsent(d, access))));
 		instances.forEach((directory, access) -> {
-			files.add(file(directory + "/conf.d/cluster.conf", new TracedWriter().line(reason(access.service().clients()), PostgresAccess.LISTEN)));
+			files.add(file(directory + "/conf.d/clients.conf", new TracedWriter().line(reason(access.service().clients()), PostgresAccess.LISTEN)));
 			TracedWriter out = new TracedWriter().put(new Origin.Default(cluster.design(), "Debian's own pg_hba.conf"), LOCAL_RULES);
 			access.rules().forEach(rule -> out.line(rule.origin(), rule.value()));
 			files.add(file(directory + "/pg_hba.conf", out));

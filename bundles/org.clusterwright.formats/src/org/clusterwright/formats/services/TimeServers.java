@@ -15,7 +15,7 @@ import org.clusterwright.model.effective.Settings;
 
 /** The time daemon's configuration, for a design that names its servers. {@code rest} is what the distribution's own file needs besides its pool. */
 public record TimeServers(NativePath path, String rest) implements NativeFormat {
-	public static final TimeServers EL6 = new TimeServers(new NativePath("/etc/ntp.conf"), """
+	public static final TimeServers NTPD = new TimeServers(new NativePath("/etc/ntp.conf"), """
 			driftfile /var/lib/ntp/drift
 			restrict default kod nomodify notrap nopeer noquery
 			restrict -6 default kod nomodify notrap nopeer noquery

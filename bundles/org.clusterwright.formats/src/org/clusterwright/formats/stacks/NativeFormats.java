@@ -68,7 +68,7 @@ public final class NativeFormats {
 			// storage
 			new MultipathAliases(), new PartitionSteps(), new DrbdConf(), new FencePeer(), new DrbdSteps(), new LvmConf(), new LvmSteps(), new FileSystemSteps(),
 			// guests and services
-			new LibvirtDomains(), new ProvisionScripts(RunningGuestCheck.CLUSTAT), new ServiceFileSystemStep(), new ServiceSteps(), new NfsPorts(), TimeServers.EL6);
+			new LibvirtDomains(), new ProvisionScripts(RunningGuestCheck.CLUSTAT), new ServiceFileSystemStep(), new ServiceSteps(), new NfsPorts(), TimeServers.NTPD);
 
 	private NativeFormats() {
 	}

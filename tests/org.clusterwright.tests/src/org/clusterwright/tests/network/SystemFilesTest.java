@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.nativeedit.EditableDesign;
 import org.clusterwright.core.nativeedit.NativeEdit;
 import org.clusterwright.core.plan.NodeTree;
@@ -126,6 +125,37 @@ class SystemFilesTest {
 		Files.copy(Path.of(unpacked("etc/firewalld/firewalld.conf")), directory.resolve("a/etc/firewalld/firewalld.conf"));
 		assertEquals("", inOwnNetwork("env", "PYTHONPATH=" + unpacked("usr/lib/python3/dist-packages"), unpacked("usr/bin/firewall-offline-cmd"),
 				"--system-config", "a/etc/firewalld", "--default-config", unpacked("usr/lib/firewalld"), "--check-config"));
+	}
+
+	@Test
+	void theFirewallsAcceptRulesForClients() throws IOException {
+		write(ours(Designs.read("examples/nfs.cluster").replace("clients 192.168.10.0/24", "clients 192.168.10.0/24, 10.20.0.7")));
+		Files.copy(Path.of(unpacked("etc/firewalld/firewalld.conf")), directory.resolve("node1/etc/firewalld/firewalld.conf"));
+		assertEquals("", inOwnNetwork("env", "PYTHONPATH=" + unpacked("usr/lib/python3/dist-packages"), unpacked("usr/bin/firewall-offline-cmd"),
+				"--system-config", "node1/etc/firewalld", "--default-config", unpacked("usr/lib/firewalld"), "--check-config"));
+		assertFalse(Files.readString(directory.resolve("node1/etc/firewalld/zones/cluster.xml")).contains("10.20.0.7"));
+		write(ours(Designs.read("examples/qnetd.cluster")));
+		inOwnNetwork(unpacked("usr/sbin/nft"), "-c", "-f", "node1/etc/nftables.conf");
+	}
+
+	@Test
+	void aSecondLinkOverTheLanIsOnlyOpenToTheNodes() {
+		String zone = ours(on("el9", Designs.read("examples/apache.cluster"))).get("node1/etc/firewalld/zones/ring1.xml");
+		assertEquals(List.of("<source address=\"192.168.10.11\"/>", "<source address=\"192.168.10.12\"/>"), zone.lines().map(String::strip).filter(l -> l.contains("source")).toList());
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', value = { "apache|debian12|nftables|ip daddr 192.168.10.50|ip saddr 10.1.0.0/16 ip daddr 192.168.10.50|clients 10.1.0.0/16",
+			"mariadb|el9|policies|</policy>|  <rule family=\"ipv4\"><source address=\"10.1.0.7\"/><destination address=\"192.168.10.50\"/><port port=\"3306\" protocol=\"tcp\"/><accept/></rule>~</policy>"
+					+ "|clients 192.168.10.0/24, 10.1.0.7",
+			"postgresql|debian12|nftables|saddr 192.168.10.0/24|saddr 10.1.0.0/16|clients 10.1.0.0/16" })
+	void aSourceInAServicesRuleIsOneOfItsClients(String example, String stack, String name, String old, String instead, String expected) {
+		String design = on(stack, Designs.read("examples/" + example + ".cluster"));
+		Map.Entry<String, String> file = files(design).entrySet().stream().filter(f -> f.getKey().contains(name)).findFirst().orElseThrow();
+		NativeEdit edit = new EditableDesign(Designs.LANGUAGE, design).propose("node1", new NativePath(file.getKey().substring("node1".length())),
+				file.getValue().replace(old, instead.replace('~', '\n')));
+		String after = (edit instanceof NativeEdit.Refused refused ? refused.offers().getFirst().proposal() : (NativeEdit.Proposal) edit).design();
+		assertTrue(after.contains(expected + "\n"), after);
 	}
 
 	@Test

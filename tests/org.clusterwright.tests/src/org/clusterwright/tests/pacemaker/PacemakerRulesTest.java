@@ -91,8 +91,8 @@ class PacemakerRulesTest {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
 			fence-device d agent fence_ipmilan { privlvl } | a value is missing after 'privlvl'
-			alert mail                                     | 'configure cib
-			ntp pool.example.org                           | 'raw PATH at file
+			alert mail                                     | 'alerts { mail
+			chrony pool.example.org                        | after 'ntp'
 			""")
 	void guessesGetAdvice(String statement, String advice) {
 		List<String> messages = Designs.LANGUAGE.validate("cluster c { stack el9 " + statement + " }").findings().stream().map(Finding::message).toList();

@@ -78,7 +78,7 @@ class FileServerTest {
 	@Test
 	void theRunbookFollowsTheDesign() {
 		String text = BOOK.runbook().markdown().replaceAll("\\s+(> )?", " ");
-		for (String phrase : List.of("mkdir -p /srv/proj/share", "mkdir -p /srv/proj/samba/private", "installed your `/etc/chrony.conf`", "On `c`, a NIC without a MAC address",
+		for (String phrase : List.of("mkdir -p /srv/proj/share", "mkdir -p /srv/proj/samba/private", "installed `/etc/chrony.conf`", "On `c`, a NIC without a MAC address",
 				"If one has not arrived", "`SBD_OPTS`", "SBD cannot fence while")) {
 			assertTrue(text.contains(phrase), phrase);
 		}
