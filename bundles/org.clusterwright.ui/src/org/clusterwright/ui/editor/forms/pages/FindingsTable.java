@@ -4,7 +4,6 @@ import java.util.List;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.CellText;
 import org.clusterwright.ui.Icons;
-import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.editor.forms.FormSection;
 import org.clusterwright.ui.editor.forms.FormState;
 import org.eclipse.osgi.util.NLS;
@@ -33,7 +32,7 @@ final class FindingsTable {
 		summary.setData("org.clusterwright.id", section.page().key() + ".findingsSummary");
 		table = section.toolkit().createTable(section.grid(), SWT.SINGLE | SWT.FULL_SELECTION | SWT.V_SCROLL | SWT.BORDER);
 		table.setData("org.clusterwright.id", section.page().key() + ".findings");
-		table.setToolTipText(FormMessages.overview_findingsTip);
+		table.setToolTipText(OverviewMessages.overview_findingsTip);
 		FormSection.wide(table);
 		GridData data = (GridData) table.getLayoutData();
 		data.heightHint = LINES * table.getItemHeight();
@@ -50,7 +49,7 @@ final class FindingsTable {
 		GC gc = new GC(table);
 		for (int i = 0; i < table.getItemCount(); i++) {
 			Finding finding = shown.get(i);
-			String line = NLS.bind(FormMessages.overview_findingLine, finding.place().line(), finding.message());
+			String line = NLS.bind(OverviewMessages.overview_findingLine, finding.place().line(), finding.message());
 			table.getItem(i).setImage(Icons.of(finding.severity()));
 			table.getItem(i).setText(CellText.wrapped(gc, line, table.getClientArea().width - ICON));
 		}
@@ -63,7 +62,7 @@ final class FindingsTable {
 			return;
 		}
 		shown = next;
-		summary.setText(next.isEmpty() ? FormMessages.overview_noFindings : NLS.bind(FormMessages.overview_someFindings, next.size()));
+		summary.setText(next.isEmpty() ? OverviewMessages.overview_noFindings : NLS.bind(OverviewMessages.overview_someFindings, next.size()));
 		// The first text comes before the page has its width.
 		summary.getDisplay().asyncExec(() -> {
 			if (!summary.isDisposed() && summary.computeSize(summary.getSize().x, SWT.DEFAULT).y != summary.getSize().y) {
