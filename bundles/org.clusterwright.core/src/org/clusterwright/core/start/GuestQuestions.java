@@ -51,14 +51,16 @@ final class GuestQuestions {
 
 	private final Interview ask;
 	private final Cluster cluster;
+	private final NetworkQuestions networks;
 	private final Network lan;
 	private final StorageQuestions storage;
 	private final List<Node> nodes;
 
-	GuestQuestions(Interview ask, Cluster cluster, Network lan, StorageQuestions storage) {
+	GuestQuestions(Interview ask, Cluster cluster, NetworkQuestions networks, StorageQuestions storage) {
 		this.ask = ask;
 		this.cluster = cluster;
-		this.lan = lan;
+		this.networks = networks;
+		this.lan = networks.lan();
 		this.storage = storage;
 		nodes = Statements.all(cluster, Node.class);
 	}
@@ -86,6 +88,7 @@ final class GuestQuestions {
 		});
 		if (storage.isReplicated() && ask.flag("live-migration", true)) {
 			resources.forEach(r -> ask.put(r, MAKE.createDualPrimary(), "live-migration"));
+			networks.migration();
 		}
 	}
 
@@ -110,6 +113,7 @@ final class GuestQuestions {
 				Parameters.set(vm, "autostart", "no");
 			}
 		});
+		networks.migration();
 		Statements.first(cluster, VmService.class).filter(vm -> !scripts.isEmpty())
 				.ifPresent(vm -> ask.comments.put(vm, "After a cold start, enable the guests once the storage service is up."));
 	}
@@ -181,7 +185,7 @@ final class GuestQuestions {
 	}
 
 	private void guests(int least, String images, Consumer<Row> place) {
-		ask.topic(Question.Topic.WORKLOAD);
+		networks.bridge();
 		int count = ask.count("guests", 2, least, MOST_GUESTS);
 		for (int i = 1; i <= count; i++) {
 			String id = "guest." + i;
@@ -197,6 +201,9 @@ final class GuestQuestions {
 		if (count > 0) {
 			String source = ask.required("install", images + "/install.iso");
 			Statements.all(cluster, Guest.class).forEach(g -> ask.set(g, "install", source, "install"));
+			if (Stacks.catalog(cluster).spec("guest", "firmware").isPresent() && ask.choice("firmware", "bios", List.of("bios", "uefi")).equals("uefi")) {
+				Statements.all(cluster, Guest.class).forEach(g -> ask.set(g, "firmware", "uefi", "firmware"));
+			}
 		}
 	}
 

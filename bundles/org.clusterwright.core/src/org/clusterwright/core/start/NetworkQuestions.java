@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.clusterwright.core.start.Template;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Bonds;
@@ -28,7 +27,6 @@ import org.clusterwright.model.design.NodeAddress;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Bonding;
-import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Address;
@@ -64,7 +62,7 @@ final class NetworkQuestions {
 		this.nodes = Statements.all(cluster, Node.class);
 	}
 
-	void build(Template workload, boolean replicated) {
+	void build(boolean replicated) {
 		ask.topic(Question.Topic.NETWORKS);
 		int count = ask.count("networks", replicated ? 3 : Math.min(nodes.size(), 2), 1, 3);
 		String cables = nodes.size() != 2 || count == 1 ? NONE : ask.choice("direct", NONE, count == 2 ? List.of(NONE, CLUSTER) : List.of(NONE, CLUSTER, STORAGE, BOTH));
@@ -78,14 +76,30 @@ final class NetworkQuestions {
 		if (replicated) {
 			storage.getRoles().add(NetworkRole.REPLICATION);
 		}
-		if (workload.hasGuests()) {
-			lan.setBridge(named(MAKE.createBridge(), ask.required("bridge", "vbr0")));
-			ask.sources.put(lan.getBridge(), List.of("bridge"));
-		}
 		routing(lan);
 		bonding();
-		roles(workload);
+		corosyncLinks();
 		nics();
+	}
+
+	/** Gives the LAN a bridge for guests. */
+	void bridge() {
+		ask.topic(Question.Topic.WORKLOAD);
+		lan().setBridge(named(MAKE.createBridge(), ask.required("bridge", "vbr0")));
+		ask.sources.put(lan().getBridge(), List.of("bridge"));
+		boolean corosync = lan().getRoles().contains(NetworkRole.CLUSTER) || lan().getRoles().contains(NetworkRole.RING1);
+		if (corosync && Stacks.effective(cluster).quorum().multicast().isPresent()) {
+			// Without a querier, the bridge stops forwarding corosync's multicast after a few minutes.
+			Parameters.set(Parameters.section(lan(), "bridge"), "multicast-snooping", "no");
+		}
+	}
+
+	void migration() {
+		if (nodes.size() > 1 && networks.size() > 1) {
+			Network usual = networks.values().stream().filter(n -> n.getRoles().contains(NetworkRole.CLUSTER)).findFirst().orElseThrow();
+			Optional.of(networks.get(ask.choice("migration", usual.getName(), List.copyOf(networks.keySet())))).filter(n -> n != usual)
+					.ifPresent(n -> n.getRoles().add(NetworkRole.MIGRATION));
+		}
 	}
 
 	private void bonding() {
@@ -101,7 +115,7 @@ final class NetworkQuestions {
 		}
 	}
 
-	private void roles(Template workload) {
+	private void corosyncLinks() {
 		Network firstLink = networks.containsKey(CLUSTER) ? networks.get(ask.choice("first-link", CLUSTER, List.of(CLUSTER, LAN))) : lan();
 		firstLink.getRoles().addFirst(NetworkRole.CLUSTER);
 		Network secondLink = networks.get(ask.choice("second-link", NONE, Stream.concat(Stream.of(NONE), networks.keySet().stream().filter(n -> networks.size() > 1)).toList()));
@@ -109,14 +123,6 @@ final class NetworkQuestions {
 			ask.reject("second-link", "The first link already uses this network; choose another one");
 		} else if (secondLink != null) {
 			secondLink.getRoles().add(NetworkRole.RING1);
-		}
-		if (lan().getBridge() != null && (firstLink == lan() || secondLink == lan()) && new EffectiveCluster(cluster, Stacks.of(cluster)).quorum().multicast().isPresent()) {
-			// Without a querier, the bridge stops forwarding corosync's multicast after a few minutes.
-			Parameters.set(Parameters.section(lan(), "bridge"), "multicast-snooping", "no");
-		}
-		if (workload.hasGuests() && nodes.size() > 1 && networks.size() > 1) {
-			Optional.of(networks.get(ask.choice("migration", firstLink.getName(), List.copyOf(networks.keySet())))).filter(n -> n != firstLink)
-					.ifPresent(n -> n.getRoles().add(NetworkRole.MIGRATION));
 		}
 	}
 

@@ -44,19 +44,20 @@ public final class NewDesign {
 		Template template = template("template", t -> true);
 		Template workload = template.isWorkload() ? template : template("workload", t -> t.isWorkload() && (t != Template.GFS2 || template == Template.QNETD));
 		ask.set(cluster, "domain", ask.text("domain", "example.com"), "domain");
-		int nodes = nodes(template);
+		int nodes = nodeCount(template);
 		StorageQuestions.Kind kind = storageKind(template, workload, nodes);
+		nodes(nodes);
 		if (Stacks.catalog(cluster).spec("fencing", "post-join-delay").isPresent()) {
 			Parameters.set(Parameters.section(cluster, "fencing"), "post-join-delay", "60s");
 		}
 		NetworkQuestions networks = new NetworkQuestions(ask, cluster);
-		networks.build(workload, kind == StorageQuestions.Kind.DRBD);
+		networks.build(kind == StorageQuestions.Kind.DRBD);
 		boolean arbitrated = nodes == 2 && Template.QNETD.isAvailable(Stacks.catalog(cluster)) && arbiter(networks, template == Template.QNETD);
 		new FenceQuestions(ask, cluster, networks).build(nodes == 2 && !arbitrated, kind == StorageQuestions.Kind.SAN);
 		StorageQuestions storage = new StorageQuestions(ask, cluster, kind, template == Template.DRBD_QUORUM, !workload.hasGuests());
 		switch (workload) {
-			case GUESTS -> new GuestQuestions(ask, cluster, networks.lan(), storage).onOwnResources();
-			case GFS2 -> new GuestQuestions(ask, cluster, networks.lan(), storage).onClusteredVolumes();
+			case GUESTS -> new GuestQuestions(ask, cluster, networks, storage).onOwnResources();
+			case GFS2 -> new GuestQuestions(ask, cluster, networks, storage).onClusteredVolumes();
 			default -> new ServiceQuestions(ask, cluster, networks, storage).build(workload);
 		}
 		alerts();
@@ -109,9 +110,12 @@ public final class NewDesign {
 		return offered.get(ids.indexOf(ask.choice(id, ids.getFirst(), ids)));
 	}
 
-	private int nodes(Template template) {
+	private int nodeCount(Template template) {
 		int least = template == Template.DRBD_QUORUM ? 3 : template == Template.GFS2 ? 2 : 1;
-		int count = template == Template.QNETD ? 2 : ask.count("nodes", Math.max(2, least), least, MOST_NODES);
+		return template == Template.QNETD ? 2 : ask.count("nodes", Math.max(2, least), least, MOST_NODES);
+	}
+
+	private void nodes(int count) {
 		String name = "node0";
 		for (long number = 1; number <= count; number++) {
 			String id = "node." + number + ".name";
@@ -123,7 +127,6 @@ public final class NewDesign {
 				ask.reject(id, "Enter the host name without the domain");
 			}
 		}
-		return count;
 	}
 
 	private StorageQuestions.Kind storageKind(Template template, Template workload, int nodes) {

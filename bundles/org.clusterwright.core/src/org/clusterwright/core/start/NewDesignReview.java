@@ -60,7 +60,7 @@ public record NewDesignReview(ParsedDesign design, List<Remark> remarks) {
 			}
 			String message = FOR_EACH_DEVICE.contains(finding.code()) ? "Fencing will depend on a network that other traffic shares, or on a router"
 					: !macs.contains(finding) ? finding.message()
-					: macs.size() + (macs.size() == 1 ? " MAC address is" : " MAC addresses are") + " missing. You can continue, but export needs them, or NIC names like eno1";
+					: macs.size() + (macs.size() == 1 ? " MAC address is" : " MAC addresses are") + " missing. You can continue, but to export you need either these or NIC names like eno1";
 			remarks.add(new Remark(finding.severity(), message, question, Optional.of(finding)));
 		}
 		// One answer can go into every node.

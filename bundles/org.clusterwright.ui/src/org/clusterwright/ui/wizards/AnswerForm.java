@@ -43,7 +43,7 @@ final class AnswerForm {
 		scroll = new ScrolledComposite(parent, SWT.V_SCROLL | SWT.H_SCROLL);
 		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(scroll);
 		body = new Composite(scroll, SWT.NONE);
-		GridLayoutFactory.swtDefaults().numColumns(2).spacing(GAP, GAP / 2).applyTo(body);
+		GridLayoutFactory.swtDefaults().numColumns(2).spacing(GAP, GAP / 2).extendedMargins(0, GAP, 0, 0).applyTo(body);
 		// Overlay scroll bars would hide that there are more questions.
 		scroll.setScrollbarsMode(SWT.NONE);
 		scroll.setContent(body);

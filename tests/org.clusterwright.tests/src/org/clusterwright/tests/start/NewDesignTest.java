@@ -100,7 +100,7 @@ class NewDesignTest {
 			"net.cluster.subnet=172.16.0.16/29 net.storage.subnet=10.0.0.0/30", "stack=rhcs3 disk=uefi size=4TB pdu.1.agent=fence_apc_snmp",
 			"stack=rhcs3 bond-mode=802.3ad second-link=storage", "nodes=4 guest.1.peers=node4 live-migration=no",
 			"direct=both ntp=192.168.10.2,ntp.example.com mail=ops@example.com relay=mx.example.com", "networks=2 direct=cluster second-link=lan stack=rhcs3 ntp=192.168.10.2",
-			"guests=3 guest.2.vlan=30 guest.3.vlan=30", "guest.1.vlan=30 net.lan.on=nic live-migration=no stack=debian12", "template=nfs protocols=smb", "template=nfs protocols=both stack=rhcs3",
+			"guests=3 guest.2.vlan=30 guest.3.vlan=30 firmware=uefi", "guest.1.vlan=30 net.lan.on=nic live-migration=no stack=debian12", "template=nfs protocols=smb", "template=nfs protocols=both stack=rhcs3",
 			"template=nfs protocols=both storage=san lun-use=lvm pdus=0 bmc-only=sbd nodes=3", "template=gfs2 storage=san pdus=0 bmc-only=sbd", "template=mariadb storage=san lun-use=lvm stack=debian12",
 			"pdus=0 bmc-only=accept", "template=mariadb disk=volume also=nfs volume2=vg0/home export2=/srv/nfs/home", "template=gfs2 storage=san qnetd=192.168.10.5 migration=lan guest.1.os=win2k22 guest-disks=images", "nodes=1 pdus=0", "nodes=1 pdus=0 template=postgresql stack=debian12", "nodes=1 pdus=0 stack=rhcs3 template=nfs disk=bios",
 			"template=postgresql also=nfs stack=debian12 nodes=3 clients2=10.1.0.0/16,10.2.0.0/16", "template=nfs also=mariadb stack=rhcs3 clients=10.1.0.0/16,10.2.0.0/16" })
