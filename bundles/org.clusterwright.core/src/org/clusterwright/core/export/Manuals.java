@@ -42,7 +42,7 @@ public final class Manuals {
 		return new RunbookCluster(cluster, plan, format.orElse(BundleFormat.TAR_GZ), switch (cluster.stack().name()) {
 			case RHCS3 -> new Rhcs3Manual();
 			case EL9 -> PacemakerManual.el9();
-			case DEBIAN12 -> PacemakerManual.debian12();
+			case DEBIAN12, DEBIAN13 -> PacemakerManual.debian(cluster.stack().name());
 		});
 	}
 }

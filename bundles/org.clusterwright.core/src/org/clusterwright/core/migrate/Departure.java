@@ -10,7 +10,7 @@ interface Departure {
 	static Departure from(StackName stack) {
 		return switch (stack) {
 			case RHCS3 -> new LeavingRhcs3();
-			case EL9, DEBIAN12 -> new LeavingPacemaker();
+			case EL9, DEBIAN12, DEBIAN13 -> new LeavingPacemaker();
 		};
 	}
 

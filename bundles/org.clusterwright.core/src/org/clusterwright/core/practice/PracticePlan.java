@@ -92,7 +92,7 @@ public final class PracticePlan {
 		}
 		return runs(cluster.stack()) ? Optional.empty()
 				: Optional.of("the daemons of " + cluster.stack().name() + " cannot run on a current kernel; practice the design on "
-						+ stacks().stream().map(StackName::toString).collect(Collectors.joining(" or ")) + " instead");
+						+ stacks().stream().map(StackName::toString).collect(Collectors.joining(", ")).replaceFirst(", (?=\\w+$)", " or ") + " instead");
 	}
 
 	/** Whether the image has the programs that read this stack's files. */

@@ -4,6 +4,7 @@ import org.clusterwright.dsl.validation.ClusterDslValidator;
 import org.clusterwright.dsl.validation.pacemaker.CibChecks;
 import org.clusterwright.dsl.validation.pacemaker.ConfigureChecks;
 import org.clusterwright.dsl.validation.pacemaker.CorosyncChecks;
+import org.clusterwright.dsl.validation.pacemaker.DebianChecks;
 import org.clusterwright.dsl.validation.pacemaker.DeviceFileChecks;
 import org.clusterwright.dsl.validation.pacemaker.DrbdVersionChecks;
 import org.clusterwright.dsl.validation.pacemaker.El9AgentChecks;
@@ -31,7 +32,7 @@ import org.eclipse.xtext.validation.ComposedChecks;
 		ResourceSafetyChecks.class,
 
 		// the system
-		BootChecks.class, NetworkScriptChecks.class, DeviceFileChecks.class,
+		BootChecks.class, NetworkScriptChecks.class, DeviceFileChecks.class, DebianChecks.class,
 
 		// storage and guests
 		DrbdHandlerChecks.class, VirtInstallChecks.class, DrbdVersionChecks.class, StorageToolChecks.class })

@@ -90,7 +90,7 @@ public final class NativeFormats {
 					new PersistentNetRules(), new BondingStatus(), new BondingAliases(), new SysctlPatch(), new NfsPorts(),
 					new DrbdConf(), new RaidArrays(), new MultipathDisks(), new PartitionTables(), new VolumeGroups(), new Fstab(), new LvmConf(), new SystemRelease());
 			case EL9 -> pacemakerReaders(new Keyfiles(), new FirewalldZones());
-			case DEBIAN12 -> pacemakerReaders(new InterfacesFile(), new NftablesConf());
+			case DEBIAN12, DEBIAN13 -> pacemakerReaders(new InterfacesFile(), new NftablesConf());
 		};
 	}
 
@@ -106,7 +106,7 @@ public final class NativeFormats {
 		return switch (stack.name()) {
 			case RHCS3 -> RHCS3;
 			case EL9 -> pacemaker(List.of(new Keyfiles(), new FirewalldZones(), TimeServers.EL));
-			case DEBIAN12 -> pacemaker(List.of(new InterfacesFile(), new NftablesConf(), TimeServers.DEBIAN, new DatabaseClients()));
+			case DEBIAN12, DEBIAN13 -> pacemaker(List.of(new InterfacesFile(), new NftablesConf(), TimeServers.DEBIAN, new DatabaseClients()));
 		};
 	}
 

@@ -19,6 +19,8 @@ import org.clusterwright.model.stack.Stacks;
 public final class StackDetection {
 	private static final Set<String> RELEASE_FILES = Set.of("/etc/os-release", "/etc/debian_version", "/etc/sysinfo.txt");
 	private static final Pattern DEBIAN = Pattern.compile("(?im)^(?:ID=|ID_LIKE=|Distribution:).{0,80}(?:debian|ubuntu)");
+	/** Not the code name in debian_version: Ubuntu 24.04 has "trixie/sid" there. */
+	private static final Pattern TRIXIE = Pattern.compile("(?im)\\A13\\.|^VERSION_ID=\"?13\\b|^Distribution:.{0,80}(?:trixie|debian\\D{0,20}13\\b)");
 	private static final Pattern RED_HAT = Pattern.compile("(?im)^(?:ID=|ID_LIKE=|Distribution:).{0,80}(?:rhel|red ?hat|fedora|centos|alma|rocky)");
 
 	private StackDetection() {
@@ -43,8 +45,13 @@ public final class StackDetection {
 		return switch (stack) {
 			case RHCS3 -> false;
 			case EL9 -> RED_HAT.matcher(release.text()).find();
-			case DEBIAN12 -> release.fileName().equals("debian_version") || DEBIAN.matcher(release.text()).find();
+			case DEBIAN12 -> isDebian(release) && !TRIXIE.matcher(release.text()).find();
+			case DEBIAN13 -> isDebian(release) && TRIXIE.matcher(release.text()).find();
 		};
+	}
+
+	private static boolean isDebian(FoundFile release) {
+		return release.fileName().equals("debian_version") || DEBIAN.matcher(release.text()).find();
 	}
 
 	private static long read(StackName stack, List<FoundFile> files, Predicate<ImportableFormat> which) {

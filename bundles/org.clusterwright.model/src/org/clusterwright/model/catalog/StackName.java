@@ -11,7 +11,9 @@ public enum StackName {
 	/** RHEL 9 and its rebuilds, with corosync 3 and Pacemaker. */
 	EL9,
 	/** Debian 12 with corosync 3 and Pacemaker. */
-	DEBIAN12;
+	DEBIAN12,
+	/** Debian 13 with corosync 3 and Pacemaker 3. */
+	DEBIAN13;
 
 	/** As a design writes it. */
 	@Override

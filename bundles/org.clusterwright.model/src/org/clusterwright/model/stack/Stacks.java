@@ -31,6 +31,7 @@ public final class Stacks {
 			case RHCS3 -> RHCS3;
 			case EL9 -> PacemakerStack.EL9;
 			case DEBIAN12 -> PacemakerStack.DEBIAN12;
+			case DEBIAN13 -> PacemakerStack.DEBIAN13;
 		};
 	}
 

@@ -204,6 +204,7 @@
         <primitive id="db-pgsql" class="ocf" provider="heartbeat" type="pgsql">
           <instance_attributes id="db-pgsql-instance_attributes">
             <nvpair id="db-pgsql-instance_attributes-pgctl" name="pgctl" value="/usr/lib/postgresql/15/bin/pg_ctl"/>
+            <nvpair id="db-pgsql-instance_attributes-socketdir" name="socketdir" value="/var/run/postgresql"/>
             <nvpair id="db-pgsql-instance_attributes-pgdata" name="pgdata" value="/srv/db/main"/>
           </instance_attributes>
           <operations>

@@ -23,7 +23,7 @@ class StackOptionTest {
 	void aStackThatIsNotThereIsAnErrorThatNamesThoseThatAre() throws IOException {
 		CommandLine run = CommandLine.run("validate", design("stack el5"));
 		assertEquals(1, run.exit());
-		assertTrue(run.out().contains("'el5' is not one of rhcs3, el9, debian12"), run.out());
+		assertTrue(run.out().contains("'el5' is not one of rhcs3, el9, debian12, debian13"), run.out());
 		CommandLine chosen = CommandLine.run("validate", "--stack", "el5", design("stack rhcs3"));
 		assertEquals(2, chosen.exit());
 		assertTrue(chosen.err().contains("unknown stack el5; the stacks are rhcs3"), chosen.err());

@@ -124,7 +124,7 @@ class InstallOnNodeTest {
 
 	@Test
 	void installsOnTheRightNodeAndSaysWhatToDoNext() throws IOException {
-		program("drbdadm", "[ \"$1\" = dump ] && echo dumped >> /called");
+		program("drbdadm", "[ \"$*\" = '-d dump' ] && echo dumped >> /called");
 		program("ccs_config_validate", "echo validated >> /called; echo 'Configuration validates'");
 		program("rpm", "[ \"$2\" != rgmanager ]");
 		program("restorecon", "echo restorecon $# >> /called");
@@ -262,7 +262,7 @@ class InstallOnNodeTest {
 		fact("etc/hosts", "old\n");
 		fact("proc/77/stat", "77 (clvmd) S 1 77 0\n");
 		fact("proc/drbd", "version: 8.3.11\n 0: cs:Connected ro:Primary/Primary ds:UpToDate/UpToDate C r-----\n 1: cs:Unconfigured\n");
-		program("drbdadm", "case \"$*\" in 'sh-minor r0') echo 0 ;; 'sh-minor r1') echo 1 ;; dump) exit 0 ;; *) exit 1 ;; esac");
+		program("drbdadm", "case \"$*\" in 'sh-minor r0') echo 0 ;; 'sh-minor r1') echo 1 ;; '-d dump') exit 0 ;; *) exit 1 ;; esac");
 		Map<String, String> before = etc();
 		Tool.Result result = install();
 		refuses("/etc/lvm/lvm.conf: clvmd is running; stop it first", result);
@@ -355,9 +355,10 @@ class InstallOnNodeTest {
 
 	@Test
 	void debiansSampleClusterIsReplacedButARealOneIsNot() throws IOException {
-		useStack("debian12");
-		refuses("this bundle is for Debian 12", install());
+		useStack("debian13");
 		fact("etc/os-release", "ID=debian\nVERSION_ID=\"12\"\n");
+		refuses("this bundle is for Debian 13", install());
+		useStack("debian12");
 		fact("etc/network/interfaces", "iface lo inet loopback\niface eno1 inet dhcp\n");
 		String sample = "totem {\n\tcluster_name: debian\n}\nnodelist {\n\tnode {\n\t\tring0_addr: 127.0.0.1\n\t}\n}\n";
 		fact("etc/corosync/corosync.conf", sample.replace("127.", "10."));

@@ -129,6 +129,20 @@ class PacemakerImportTest {
 		assertTrue(design.contains("stack debian12") && design.contains("service web"), design);
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			os-release     | ID=debian~VERSION_ID="13" | debian13
+			os-release     | ID=debian~VERSION_ID="12" | debian12
+			debian_version | 13.1                      | debian13
+			debian_version | trixie/sid                | debian12
+			""")
+	void theReleaseOfDebianIsRecognized(String file, String text, String stack) throws IOException {
+		write("var/lib/pacemaker/cib/cib.xml", CIB);
+		write("etc/" + file, text.replace('~', '\n') + "\n");
+		String design = DesignImportTest.read(directory).text();
+		assertTrue(design.contains("stack " + stack), design);
+	}
+
 	@Test
 	void namesThatCollideWithTheLanguageSurvive() throws IOException {
 		String pairs = Stream.of("without", "rule", "set-id", "@x", "secret", "a&#10;b", "rack", "")

@@ -21,6 +21,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.StorageLayout;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Golden;
 import org.clusterwright.tests.Tool;
@@ -195,5 +196,14 @@ class PacemakerFilesTest {
 	void editsKeepToTheSpellingOfTheDesign() {
 		assertEquals("port", Stacks.fenceWords(Designs.effective(Cases.design("three-nodes.cluster")).design()).plug());
 		assertEquals("plug", Stacks.fenceWords(Designs.effective(Cases.design("san")).design()).plug());
+	}
+
+	@ParameterizedTest
+	@CsvSource({"debian12, 15, fence-agents", "debian13, 17, fence-agents-ipmilan"})
+	void eachDebianHasItsOwnPostgresqlAndFencePackages(String stack, int postgresql, String fencing) {
+		EffectiveCluster cluster = Designs.effective(Cases.design("services").replace("debian12", stack));
+		List<String> values = CibTree.of(cluster).all().flatMap(e -> e.value("value").stream()).toList();
+		assertTrue(values.containsAll(List.of("/usr/lib/postgresql/" + postgresql + "/bin/pg_ctl", "/var/run/postgresql")), values.toString());
+		assertTrue(cluster.packages().stream().anyMatch(p -> p.name().equals(fencing)), cluster.packages().toString());
 	}
 }

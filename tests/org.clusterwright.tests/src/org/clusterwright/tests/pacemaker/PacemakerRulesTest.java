@@ -45,6 +45,8 @@ class PacemakerRulesTest {
 			qdevice-host       | services | host arbiter  tie  | host b tie
 			qdevice-host-unknown | services | host arbiter  tie | host other tie
 			priority-delay-unused | services | stack debian12  | $0 pacemaker { priority-fencing-delay 15s }
+			postgresql-version | services | pgdata /srv/db/main | $0 pgctl /usr/lib/postgresql/17/bin/pg_ctl
+			no-equivalent      | services | stack debian12     | stack debian13  raw /etc/sysctl.conf "vm.swappiness = 10"
 			fence-race         | services | 'qdevice.*| delay 15s' | ''
 			waits-for-all      | services | qdevice.*          | ''
 			two-links-with-dlm | san      | eno2 migration     | eno2 ring1

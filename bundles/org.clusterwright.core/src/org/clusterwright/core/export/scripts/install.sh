@@ -375,7 +375,8 @@ validate() {
 	bad=
 	check_installed
 	if [ -f ./etc/drbd.conf ] && command -v drbdadm >/dev/null; then
-		drbdadm dump > /dev/null || bad="$bad 'drbdadm dump'"
+		# Without -d, drbdadm insists on the replication address, which a new node only has after its reboot.
+		drbdadm -d dump > /dev/null || bad="$bad 'drbdadm dump'"
 	fi
 	[ -n "$bad" ] || return 0
 	warn "the files are installed, but they fail validation:$bad (see above)"

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.model.config.ConfigElement;
 
-/** crmsh 4.4. */
+/** crmsh 4.4 and 5. */
 final class CrmSyntax implements CibSyntax {
 	/** On each line rather than exported, so that later commands in the same shell still reach the cluster. */
 	private static final String CRM = "CIB_file=" + CibCommands.FILE + " crm configure ";
@@ -37,7 +37,8 @@ final class CrmSyntax implements CibSyntax {
 
 	@Override
 	public String options(String section, String pairs) {
-		return CRM + (section.equals("crm_config") ? "property" : section) + pairs;
+		// crmsh 5 refuses any other change to a CIB that has no fence device yet.
+		return section.equals("crm_config") ? CRM.replace(" crm ", " crm --force ") + "property" + pairs : CRM + section + pairs;
 	}
 
 	@Override

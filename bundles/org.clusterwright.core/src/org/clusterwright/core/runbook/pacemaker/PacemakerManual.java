@@ -24,9 +24,11 @@ import org.clusterwright.core.runbook.Replacement;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.TestChapter;
 import org.clusterwright.formats.ShellWords;
+import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 import org.clusterwright.model.stack.pacemaker.Totem;
@@ -43,8 +45,8 @@ public final class PacemakerManual implements Manual {
 		return new PacemakerManual(new El9());
 	}
 
-	public static Manual debian12() {
-		return new PacemakerManual(new Debian12());
+	public static Manual debian(StackName stack) {
+		return new PacemakerManual(new Debian(Distribution.of(stack)));
 	}
 
 	@Override

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.config.ConfigElement;
 
-/** pcs 0.11. */
+/** pcs 0.11 and 0.12. */
 final class PcsSyntax implements CibSyntax {
 	private static final String PCS = "pcs -f " + CibCommands.FILE + " ";
 

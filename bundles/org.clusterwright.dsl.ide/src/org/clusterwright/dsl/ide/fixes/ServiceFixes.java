@@ -6,15 +6,18 @@ import static org.clusterwright.dsl.ide.fixes.FixRule.removing;
 import static org.clusterwright.dsl.ide.fixes.FixRule.value;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.DomainMember;
 import org.clusterwright.model.design.FailoverDomain;
 import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.ResourceDefinition;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Statements;
@@ -28,6 +31,7 @@ final class ServiceFixes {
 	private static final long MAX_PRIORITY = 100;
 
 	static final List<FixRule> RULES = List.of(
+			of(Code.POSTGRESQL_VERSION, ServiceFixes::installedPostgresql),
 			of(Code.DOMAIN_EMPTY, ServiceFixes::allNodes),
 			of(Code.DOMAIN_RESTRICTED_EMPTY, ServiceFixes::allNodes),
 			of(Code.DOMAIN_MEMBER_TWICE, p -> p.change(DomainMember.class, "Remove this duplicate", EcoreUtil::remove)),
@@ -48,6 +52,15 @@ final class ServiceFixes {
 			of(Code.UNKNOWN_DEPENDENCY, ServiceFixes::dependency));
 
 	private ServiceFixes() {
+	}
+
+	/** All paths at once: programs, configuration and data must be of one version. */
+	private static Stream<Cure> installedPostgresql(Problem problem) {
+		UnaryOperator<String> moved = path -> path.replace("/postgresql/" + problem.arg("written") + "/", "/postgresql/" + problem.arg("installed") + "/");
+		return Stream.of(new Cure.OfModel("Change all paths to PostgreSQL " + problem.arg("installed") + " (for a new database)", design -> {
+			EObjects.all(design, TextValue.class).filter(v -> v.getText() != null).forEach(v -> v.setText(moved.apply(v.getText())));
+			EObjects.all(design, Raw.class).filter(r -> r.getPath() != null).forEach(r -> r.setPath(moved.apply(r.getPath())));
+		}));
 	}
 
 	private static Stream<Cure> allNodes(Problem problem) {

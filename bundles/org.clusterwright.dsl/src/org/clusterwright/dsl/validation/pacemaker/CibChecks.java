@@ -35,7 +35,7 @@ import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
 
 /** What the CIB cannot express, and what makes it unsafe. */
-@ForStack({StackName.EL9, StackName.DEBIAN12})
+@ForStack({StackName.EL9, StackName.DEBIAN12, StackName.DEBIAN13})
 public class CibChecks extends DslChecks {
 	/** What VirtualDomain advises. */
 	private static final String GUEST_TIMEOUT = "90s";

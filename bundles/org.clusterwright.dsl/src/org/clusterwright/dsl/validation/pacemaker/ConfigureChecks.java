@@ -33,7 +33,7 @@ import org.clusterwright.model.stack.pacemaker.CorosyncTree;
 import org.eclipse.xtext.validation.Check;
 
 /** Whether Pacemaker and corosync accept their files once the {@code configure} blocks are applied. */
-@ForStack({ StackName.EL9, StackName.DEBIAN12 })
+@ForStack({ StackName.EL9, StackName.DEBIAN12, StackName.DEBIAN13 })
 public class ConfigureChecks extends DslChecks {
 	private static final Pattern XML_NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_.:-]*");
 	private static final Pattern COROSYNC_KEY = Pattern.compile("[\\w./-]+(?::[0-9]+)?");

@@ -40,7 +40,7 @@ import org.eclipse.xtext.EcoreUtil2;
 import org.eclipse.xtext.validation.Check;
 
 /** What NetworkManager and ifupdown reject, and what of a design their files have no place for. */
-@ForStack({ StackName.EL9, StackName.DEBIAN12 })
+@ForStack({ StackName.EL9, StackName.DEBIAN12, StackName.DEBIAN13 })
 public class DeviceFileChecks extends DslChecks {
 	private static final String INTERFACES = "/etc/network/interfaces";
 	/** The modes, by number, that an option is limited to. */

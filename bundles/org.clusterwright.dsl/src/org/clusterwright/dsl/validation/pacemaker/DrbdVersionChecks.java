@@ -30,7 +30,7 @@ import org.eclipse.xtext.EcoreUtil2;
 import org.eclipse.xtext.validation.Check;
 
 /** What DRBD 8.4 and 9 add: volumes, more than two hosts, quorum, and handlers that talk to Pacemaker. */
-@ForStack({ StackName.EL9, StackName.DEBIAN12 })
+@ForStack({ StackName.EL9, StackName.DEBIAN12, StackName.DEBIAN13 })
 public class DrbdVersionChecks extends DslChecks {
 	private static final Pattern SCRIPT = Pattern.compile("crm-(?:un)?fence-peer(?:\\.9)?\\.sh|obliterate[\\w.-]*|rhcs_fence");
 

@@ -42,7 +42,7 @@ import org.eclipse.xtext.validation.Check;
  * The fencing and quorum rules judge the design's own statements. These make sure that a {@code configure} block does not undo what those rules have checked,
  * and that the fence devices it adds hit the right node.
  */
-@ForStack({ StackName.EL9, StackName.DEBIAN12 })
+@ForStack({ StackName.EL9, StackName.DEBIAN12, StackName.DEBIAN13 })
 public class OverrideSafetyChecks extends DslChecks {
 	private static final String FALSE = "(?i)false|no?|off|0";
 	private static final Map<String, String> UNSAFE_PROPERTIES = Map.of("stonith-enabled", FALSE, "startup-fencing", FALSE, "no-quorum-policy", "ignore");

@@ -27,7 +27,7 @@ import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.eclipse.xtext.validation.Check;
 
 /** Resources that would lose or corrupt data. Most rules read the finished CIB, so it does not matter whether a statement, an option or an override is to blame. */
-@ForStack({StackName.EL9, StackName.DEBIAN12})
+@ForStack({StackName.EL9, StackName.DEBIAN12, StackName.DEBIAN13})
 public class ResourceSafetyChecks extends DslChecks {
 	private static final String TRUE = "(?i)true|y(es)?|on|1";
 	private static final String FALSE = "(?i)false|no?|off|0";

@@ -21,7 +21,7 @@ import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
 
 /** What an EL6 design says and no file of this stack can. */
-@ForStack({StackName.EL9, StackName.DEBIAN12})
+@ForStack({StackName.EL9, StackName.DEBIAN12, StackName.DEBIAN13})
 public class RetiredChecks extends DslChecks {
 	@Check
 	public void parameterHasAnEquivalent(Setting setting) {

@@ -21,7 +21,7 @@ import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
 
 /** Limits of current LVM, mkfs and QEMU. */
-@ForStack({ StackName.EL9, StackName.DEBIAN12 })
+@ForStack({ StackName.EL9, StackName.DEBIAN12, StackName.DEBIAN13 })
 public class StorageToolChecks extends DslChecks {
 	@Check
 	public void sharedGroupsAreProtected(Cluster design) {

@@ -30,7 +30,7 @@ import org.clusterwright.model.stack.linux.RootCommands;
 import org.clusterwright.model.stack.linux.StorageGuards;
 import org.eclipse.emf.ecore.EObject;
 
-/** The files of an EL9 or Debian 12 node. */
+/** The files of an EL9 or Debian node. */
 final class Files implements NodeFiles {
 	private static final String PROFILES = "/etc/NetworkManager/system-connections/";
 	private static final String INTERFACES = "/etc/network/interfaces";
@@ -132,7 +132,7 @@ final class Files implements NodeFiles {
 	public boolean isInterfaceVariable(String name, String value) {
 		return value.chars().noneMatch(Character::isISOControl) && switch (distribution) {
 			case EL9 -> PROFILE_KEY.matcher(name).matches();
-			case DEBIAN12 -> STANZA_KEY.matcher(name).matches() && isPlain(name + " " + value) && !value.isEmpty();
+			case DEBIAN12, DEBIAN13 -> STANZA_KEY.matcher(name).matches() && isPlain(name + " " + value) && !value.isEmpty();
 		};
 	}
 

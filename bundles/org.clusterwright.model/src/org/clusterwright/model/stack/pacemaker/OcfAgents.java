@@ -29,9 +29,6 @@ public final class OcfAgents implements ResourceAgents {
 	private static final Set<String> SINGLE = Set.of("fs", "ip", "lvm", "drbd", "nfsserver");
 	private static final Map<String, List<String>> UNIQUE = Map.of("fs", List.of("device", "mountpoint"), "clusterfs", List.of("device", "mountpoint"),
 			"netfs", List.of("mountpoint"), "script", List.of("file"), "drbd", List.of("resource"));
-	private static final Map<String, Map<String, String>> DEFAULTS = Map.of(
-			"debian12 ocf:heartbeat:pgsql", Map.of("pgctl", "/usr/lib/postgresql/15/bin/pg_ctl"),
-			"debian12 ocf:heartbeat:mysql", Map.of("config", "/etc/mysql/my.cnf", "socket", "/run/mysqld/mysqld.sock"));
 	private static final SettingSpec ID = SettingSpec.of("id", ValueType.TEXT, "Its ID in the CIB; by default its name and type", "Clusterwright");
 	private static final SettingSpec IN_PLACE = SettingSpec.of(INLINE, ValueType.FLAG, "Defined where the service starts it", "Clusterwright").orElse("no");
 
@@ -39,9 +36,10 @@ public final class OcfAgents implements ResourceAgents {
 	private final Map<String, ServiceProgram> programs = new LinkedHashMap<>();
 
 	private OcfAgents(StackName stack) {
+		Distribution distribution = Distribution.of(stack);
 		for (String line : DataLines.of(OcfAgents.class, "service-programs.txt")) {
 			String[] fields = line.split(" ", 3);
-			if (fields[0].equals("*") || fields[0].equals(stack.toString())) {
+			if (fields[0].equals("*") || fields[0].equals(distribution.choose("el9", "debian"))) {
 				ServiceProgram program = ServiceProgram.read(fields[2]);
 				programs.put(program.script(), program);
 				Stream.of(fields[1].split(",")).filter(n -> !n.equals("-")).forEach(n -> programs.put(n, program));
@@ -49,7 +47,7 @@ public final class OcfAgents implements ResourceAgents {
 		}
 		Map<String, List<String>> metadata = new HashMap<>();
 		words("ocf-agents.txt").forEach(w -> metadata.put(w.get(0), w));
-		words("resource-types.txt").forEach(w -> types.put(w.get(0), read(stack, w, metadata.getOrDefault(w.get(1), List.of()))));
+		words("resource-types.txt").forEach(w -> types.put(w.get(0), read(distribution, w, metadata.getOrDefault(w.get(1), List.of()))));
 	}
 
 	static synchronized OcfAgents on(StackName stack) {
@@ -116,7 +114,7 @@ public final class OcfAgents implements ResourceAgents {
 		return DataLines.of(OcfAgents.class, file).stream().map(l -> List.of(l.split(" ")));
 	}
 
-	private ResourceType read(StackName stack, List<String> line, List<String> metadata) {
+	private ResourceType read(Distribution distribution, List<String> line, List<String> metadata) {
 		String type = line.get(0);
 		Optional<String> agent = line.get(1).equals("systemd") ? programOf(type).map(p -> "systemd:" + p.script()) : metadata.stream().findFirst();
 		List<String> own = line.subList(2, line.size());
@@ -140,8 +138,17 @@ public final class OcfAgents implements ResourceAgents {
 		specs.put(INLINE, IN_PLACE);
 		specs.putIfAbsent(ID.key(), ID);
 		ResourceType.Timing timing = metadata.isEmpty() ? ResourceType.Timing.UNIT : new ResourceType.Timing(metadata.get(1), metadata.get(2), metadata.get(3), metadata.get(4));
-		return new ResourceType(agent, timing, nativeNames, DEFAULTS.getOrDefault(stack + " " + line.get(1), Map.of()),
+		return new ResourceType(agent, timing, nativeNames, distribution.choose(Map.of(), debianDefaults(distribution, line.get(1))),
 				new ResourceAgent(type, type.equals("ip") ? "address" : "name", List.copyOf(required), Collections.unmodifiableMap(specs)));
+	}
+
+	/** Where Debian's paths are not those that an agent assumes. pgsql refuses to start without socketdir, because Debian's postgresql.conf sets unix_socket_directories. */
+	private static Map<String, String> debianDefaults(Distribution debian, String agent) {
+		return switch (agent) {
+			case "ocf:heartbeat:pgsql" -> Map.of("pgctl", debian.postgresPrograms() + "/pg_ctl", "socketdir", "/var/run/postgresql");
+			case "ocf:heartbeat:mysql" -> Map.of("config", "/etc/mysql/my.cnf", "socket", "/run/mysqld/mysqld.sock");
+			default -> Map.of();
+		};
 	}
 
 	private static String bare(String marked) {

@@ -33,10 +33,11 @@ import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.effective.StorageTools;
 import org.eclipse.emf.ecore.EObject;
 
-/** Corosync 3 and Pacemaker 2 on one distribution. Each theme has a class of its own. */
+/** Corosync 3 and Pacemaker on one distribution. Each theme has a class of its own. */
 public final class PacemakerStack implements Stack {
 	public static final Stack EL9 = new PacemakerStack(Distribution.EL9);
 	public static final Stack DEBIAN12 = new PacemakerStack(Distribution.DEBIAN12);
+	public static final Stack DEBIAN13 = new PacemakerStack(Distribution.DEBIAN13);
 
 	/** mkfs.gfs2(8) takes a cluster name of 32 characters; Red Hat supports 32 nodes. */
 	private static final Limits LIMITS = new Limits(32, 32);
@@ -113,7 +114,7 @@ public final class PacemakerStack implements Stack {
 
 	@Override
 	public Packaging packaging() {
-		return distribution.choose(new Packaging(Packaging.Format.RPM, "9"), new Packaging(Packaging.Format.DEB, "12"));
+		return new Packaging(distribution.choose(Packaging.Format.RPM, Packaging.Format.DEB), String.valueOf(distribution.release()));
 	}
 
 	@Override

@@ -20,6 +20,9 @@ final class Packages {
 	/** EL9 has a package for each fence agent, named after it except for these. */
 	private static final Map<String, String> FENCE_PACKAGES = Map.of("idrac|ilo[345]|imm|ipmilanplus", "fence-agents-ipmilan", "ilo", "fence-agents-ilo2",
 			"ilo[345]-ssh", "fence-agents-ilo-ssh", "tripplite-snmp", "fence-agents-apc-snmp", "xvm|virt", "fence-virt", "watchdog", "sbd");
+	/** Where Debian 13 differs from that. fence_legacy comes with Pacemaker. */
+	private static final Map<String, String> DEBIAN_FENCE_PACKAGES = Map.of("fence-agents-epsr2", "fence-agents-eps", "fence-agents-evacuate", "fence-agents-compute",
+			"fence-agents-lindypdu", "fence-agents-lindy-pdu", "fence-agents-zvmip", "fence-agents-zvm", "fence-agents-legacy", "");
 
 	private final EffectiveCluster cluster;
 	private final Distribution distribution;
@@ -46,7 +49,7 @@ final class Packages {
 		for (EffectiveFenceDevice device : cluster.fencing().devices()) {
 			String agent = device.agent().value().replaceFirst("^fence_", "").replaceAll("[^A-Za-z0-9]", "-");
 			String el9 = FENCE_PACKAGES.keySet().stream().filter(agent::matches).findFirst().map(FENCE_PACKAGES::get).orElse("fence-agents-" + agent);
-			add("fence devices", HIGH_AVAILABILITY, el9, el9.startsWith("fence-agents-") ? "fence-agents" : el9);
+			add("fence devices", HIGH_AVAILABILITY, el9, onDebian(el9));
 			// What the agents run, but do not depend on.
 			String tool = el9.endsWith("ipmilan") ? "ipmitool" : agent.matches("apc|wti") ? "telnet" : "";
 			if (agent.equals("kdump")) {
@@ -58,6 +61,14 @@ final class Packages {
 			add("fencing by watchdog", HIGH_AVAILABILITY, "sbd", "sbd");
 		}
 		QuorumDevice.of(cluster).ifPresent(d -> add("the quorum device", HIGH_AVAILABILITY, "corosync-qdevice", "corosync-qdevice"));
+	}
+
+	/** Debian 12 has all agents in one package. Debian 13 splits them much like EL9, and its fence-agents would pull in hundreds of packages for the cloud agents. */
+	private String onDebian(String el9) {
+		if (!el9.startsWith("fence-agents-")) {
+			return el9;
+		}
+		return distribution == Distribution.DEBIAN12 ? "fence-agents" : DEBIAN_FENCE_PACKAGES.getOrDefault(el9, el9);
 	}
 
 	private void system() {
@@ -112,7 +123,7 @@ final class Packages {
 
 	private void drbd(boolean version9) {
 		add("DRBD", "ELRepo", version9 ? "kmod-drbd9x drbd9x-utils" : "kmod-drbd84 drbd84-utils", "drbd-utils");
-		if (version9 && distribution == Distribution.DEBIAN12) {
+		if (version9 && distribution != Distribution.EL9) {
 			add("building the DRBD 9 module", BASE, "", "linux-headers-amd64");
 			needed.put("drbd-dkms", new RequiredPackage("drbd-dkms", "LINBIT", "DRBD 9; Debian's kernel has 8.4"));
 		}

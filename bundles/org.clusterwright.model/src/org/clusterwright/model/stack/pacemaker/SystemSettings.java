@@ -38,7 +38,7 @@ final class SystemSettings {
 		return switch (distribution) {
 			case EL9 -> new NetworkDialect("NetworkManager", NetworkDialect.Naming.LINK_FILES_WHERE_NEEDED, true,
 					Pattern.compile("(?:(?:speed [0-9]+ duplex (?:half|full)|duplex (?:half|full) speed [0-9]+|autoneg (?:on|off))(?: |$))++"));
-			case DEBIAN12 -> new NetworkDialect("ifupdown", NetworkDialect.Naming.LINK_FILES, true, Pattern.compile("[a-z][\\w :-]*"));
+			case DEBIAN12, DEBIAN13 -> new NetworkDialect("ifupdown", NetworkDialect.Naming.LINK_FILES, true, Pattern.compile("[a-z][\\w :-]*"));
 		};
 	}
 

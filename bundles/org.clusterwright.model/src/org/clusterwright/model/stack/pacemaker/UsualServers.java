@@ -10,9 +10,6 @@ import org.clusterwright.model.findings.Code;
 /** Units and data directories as the distributions package them. */
 final class UsualServers {
 	private static final Server MARIADB = new Server("systemd", "mariadb", "/var/lib/mysql");
-	/** Debian's postgresql.service only groups the instances and stays active when one dies, so the OCF agent runs the server. */
-	private static final Server DEBIAN_POSTGRESQL = new Server("pgsql", "postgresql", "/var/lib/postgresql",
-			Map.of("pgctl", "/usr/lib/postgresql/15/bin/pg_ctl", "pgdata", "/var/lib/postgresql/15/main", "config-file", "/etc/postgresql/15/main/postgresql.conf"));
 	private static final Map<Code, String> PASSWORD_NOTES = Map.of(Code.CIB_PASSWORDS, "Pacemaker keeps them in clear text; use accounts that can only control power.");
 
 	private UsualServers() {
@@ -22,8 +19,14 @@ final class UsualServers {
 		return switch (distribution) {
 			case EL9 -> new Conventions("xfs", new Server("systemd", "postgresql", "/var/lib/pgsql"), MARIADB, new Server("systemd", "httpd", "/var/www"),
 					List.of(), PASSWORD_NOTES);
-			case DEBIAN12 -> new Conventions("ext4", DEBIAN_POSTGRESQL, MARIADB, new Server("systemd", "apache2", "/var/www"),
+			case DEBIAN12, DEBIAN13 -> new Conventions("ext4", debianPostgresql(distribution), MARIADB, new Server("systemd", "apache2", "/var/www"),
 					List.of(), PASSWORD_NOTES);
 		};
+	}
+
+	/** Debian's postgresql.service only groups the instances and stays active when one dies, so the OCF agent runs the server. */
+	private static Server debianPostgresql(Distribution debian) {
+		return new Server("pgsql", "postgresql", "/var/lib/postgresql", Map.of("pgctl", debian.postgresPrograms() + "/pg_ctl", "pgdata", debian.postgresData(),
+				"config-file", debian.postgresConfiguration() + "/postgresql.conf"));
 	}
 }

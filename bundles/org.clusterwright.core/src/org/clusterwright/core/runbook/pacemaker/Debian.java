@@ -7,13 +7,20 @@ import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.runbook.BundleChapter;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.formats.Procedure;
+import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.values.IpVersion;
 
-/** Debian 12: apt, ifupdown, nftables, and packages that start their services when they are installed. */
-final class Debian12 implements SystemdLinux {
+/** Debian: apt, ifupdown, nftables, and packages that start their services when they are installed. */
+final class Debian implements SystemdLinux {
+	private final Distribution release;
+
+	Debian(Distribution release) {
+		this.release = release;
+	}
+
 	@Override
 	public String title() {
-		return "Debian 12";
+		return release.title();
 	}
 
 	@Override
@@ -75,12 +82,12 @@ final class Debian12 implements SystemdLinux {
 
 	@Override
 	public String postgresData() {
-		return "/var/lib/postgresql/15/main";
+		return release.postgresData();
 	}
 
 	@Override
 	public List<String> initPostgres(String data, String mountPoint) {
-		return List.of("runuser -u postgres -- /usr/lib/postgresql/15/bin/initdb --auth-local=peer --auth-host=scram-sha-256 -D " + data);
+		return List.of("runuser -u postgres -- " + release.postgresPrograms() + "/initdb --auth-local=peer --auth-host=scram-sha-256 -D " + data);
 	}
 
 	@Override

@@ -1,0 +1,4 @@
+# include pacemaker
+
+debian_release=13
+# include debian
