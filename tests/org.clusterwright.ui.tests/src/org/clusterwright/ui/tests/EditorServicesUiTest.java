@@ -10,6 +10,8 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import org.clusterwright.dsl.ide.Outline;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.editor.source.SourcePage;
 import org.eclipse.jface.text.Position;
@@ -284,6 +286,34 @@ class EditorServicesUiTest {
 		tree.setSelection(item(tree, "guest vm3"));
 		tree.notifyListeners(SWT.Selection, new org.eclipse.swt.widgets.Event());
 		assertEquals(page.document().get().indexOf("guest vm3"), page.viewer().getSelectedRange().x);
+	}
+
+	@Test
+	void outlineEqualsTheDesignAfterEveryEdit() throws Exception {
+		Workbench.page().showView("org.eclipse.ui.views.ContentOutline");
+		String design = "cluster c version 1 {\n    node a { %s }\n    service s { %s }\n}\n";
+		DesignEditor editor = Workbench.open(Workbench.design("outline3", design.formatted("", "")));
+		SourcePage page = focused(editor);
+		Tree tree = Workbench.find(Tree.class, "outline.tree");
+		// A first child; the only child, selected, replaced; the same one level down; a parent and its child at once.
+		List<String> states = List.of("nic e1|", "nic e12|start fs f { fstype xfs }", "nic e12|start lvm l { start fs f { fstype xfs } }",
+				"nic e1|start lvm l { start fs f { fstype ext4 } }", "|start lvm l { vg-name v  start fs f { device d  fstype xfs } }", "nic e2|start lvm l { start ip i }");
+		for (String state : states) {
+			String text = design.formatted((Object[]) state.split("\\|", -1));
+			page.document().set(text);
+			page.selectAndReveal(text.lastIndexOf('}', text.length() - 4) - 5, 0);
+			assertTrue(Workbench.until(() -> upToDate(editor)));
+			List<Outline.Item> model = Outline.of(editor.session().orElseThrow().current().orElseThrow().design());
+			assertTrue(Workbench.until(() -> shows(tree.getItems(), model)), state);
+		}
+	}
+
+	/** A row that was never expanded has one child without data. */
+	private static boolean shows(TreeItem[] rows, List<Outline.Item> model) {
+		if (rows.length == 1 && rows[0].getData() == null) {
+			return !model.isEmpty();
+		}
+		return Arrays.stream(rows).map(TreeItem::getData).toList().equals(model) && IntStream.range(0, rows.length).allMatch(i -> shows(rows[i].getItems(), model.get(i).children()));
 	}
 
 	private static TreeItem item(Tree tree, String label) {

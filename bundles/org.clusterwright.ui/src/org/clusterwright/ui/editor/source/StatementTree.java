@@ -92,18 +92,17 @@ final class StatementTree {
 		Set<Item> fresh = new LinkedHashSet<>(now);
 		before.forEach(fresh::remove);
 		List<Item> stay = before.stream().filter(i -> !gone.contains(i)).toList();
-		if (viewer.getFilters().length > 0 || gone.size() + fresh.size() > FEW || !stay.equals(now.stream().filter(i -> !fresh.contains(i)).toList())) {
-			viewer.refresh(parent, false);
-			return;
-		}
 		boolean expanded = gone.size() == 1 && fresh.size() == 1 && viewer.getExpandedState(gone.iterator().next());
-		viewer.remove(parent, gone.toArray());
-		for (Item item : fresh) {
-			viewer.insert(parent, item, now.indexOf(item));
-			// Even collapsing an item would create all of its siblings, and the next one would be inserted twice.
-			if (expanded) {
-				viewer.setExpandedState(item, true);
-			}
+		// Inserting does not give a parent its first child.
+		if (stay.isEmpty() || viewer.getFilters().length > 0 || gone.size() + fresh.size() > FEW || !stay.equals(now.stream().filter(i -> !fresh.contains(i)).toList())) {
+			viewer.refresh(parent, false);
+		} else {
+			viewer.remove(parent, gone.toArray());
+			// Restoring the selection creates rows from the new statements, so some may be there already.
+			fresh.stream().filter(item -> viewer.testFindItem(item) == null).toList().forEach(item -> viewer.insert(parent, item, now.indexOf(item)));
+		}
+		if (expanded) {
+			viewer.setExpandedState(fresh.iterator().next(), true);
 		}
 	}
 
