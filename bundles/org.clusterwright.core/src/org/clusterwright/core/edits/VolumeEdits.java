@@ -4,8 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.clusterwright.model.edit.Insertions;
-import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
@@ -14,12 +12,18 @@ import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.PhysicalVolume;
 import org.clusterwright.model.design.RestAmount;
+import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.VolumeGroup;
+import org.clusterwright.model.edit.Insertions;
+import org.clusterwright.model.edit.NextFree;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.GroupSpace;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
+import org.eclipse.xtext.EcoreUtil2;
 
 /** New volume groups, physical and logical volumes. */
 public final class VolumeEdits {
@@ -49,7 +53,17 @@ public final class VolumeEdits {
 	}
 
 	private static PhysicalVolume unused(Cluster cluster) {
-		return free(cluster).orElseThrow(() -> new RefusedEdit("No DRBD resource, partition or shared disk is free. Add one on the Storage or DRBD page first."));
+		return free(cluster).orElseThrow(() -> new RefusedEdit(heldByService(cluster)
+				.orElse("No DRBD resource, partition or shared disk is free. Add one on the Storage or DRBD page first.")));
+	}
+
+	/** The way out when a service mounts a shared disk directly. */
+	private static Optional<String> heldByService(Cluster cluster) {
+		List<String> luns = Stacks.effective(cluster).partitions().common().disks().stream().filter(d -> d.shared().value()).map(d -> d.device()).toList();
+		return EcoreUtil2.getAllContentsOfType(cluster, ServiceResource.class).stream().flatMap(r -> Settings.text(r, "device").map(Effective::value).filter(luns::contains).stream()
+				.map(lun -> lun + " holds the file system " + r.getName() + ", and no other disk is free. To put a volume group under it:\n\n"
+						+ "1. On the Services page, remove the device parameter of " + r.getName() + ".\n2. Add the group and a volume here.\n"
+						+ "3. Set the device to that volume, and start " + r.getName() + " as a child of an lvm resource.")).findFirst();
 	}
 
 	private static Optional<PhysicalVolume> free(Cluster cluster) {
