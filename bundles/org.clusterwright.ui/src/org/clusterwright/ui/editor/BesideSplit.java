@@ -7,6 +7,7 @@ import org.eclipse.core.runtime.preferences.IEclipsePreferences;
 import org.eclipse.core.runtime.preferences.InstanceScope;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
+import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.SashForm;
 import org.eclipse.swt.layout.FillLayout;
@@ -25,6 +26,10 @@ final class BesideSplit {
 	private static final int DEFAULT_SHARE = 395;
 	private static final int LEAST_SHARE = 100;
 	private static final int SASH = 4;
+	/** In a narrower editor, neither side is usable. */
+	private static final int ROOMY_CHARACTERS = 100;
+	/** A diagram is shrunk to fit, so it needs more for its labels to be readable. */
+	private static final int ROOMY_FOR_DIAGRAM = 180;
 
 	private final DesignEditor editor;
 	private final SashForm split;
@@ -58,6 +63,9 @@ final class BesideSplit {
 	private boolean restored;
 	/** Closed to make room for a second editor, which is not a choice to remember. */
 	private boolean suspended;
+	/** The user asked for the right side although the editor is narrow. */
+	private boolean insisted;
+	private boolean diagram;
 	/** The right side's share in thousandths. */
 	private int share = DEFAULT_SHARE;
 
@@ -73,6 +81,7 @@ final class BesideSplit {
 		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(pages);
 		pages.setLayout(new FillLayout());
 		editor.getSite().getPage().addPartListener(activation);
+		parent.addListener(SWT.Resize, e -> arrange());
 		split.addDisposeListener(e -> {
 			editor.getSite().getPage().removePartListener(activation);
 			remember();
@@ -87,6 +96,37 @@ final class BesideSplit {
 	/** The right side; null while it is closed. */
 	GeneratedPane pane() {
 		return pane;
+	}
+
+	boolean isShown() {
+		return pane != null && split.getMaximizedControl() == null;
+	}
+
+	void pageShown(boolean isDiagram) {
+		diagram = isDiagram;
+		arrange();
+	}
+
+	private boolean isNarrow() {
+		int width = split.getParent().getSize().x;
+		return width > 0 && width < new PixelConverter(split).convertWidthInCharsToPixels(diagram ? ROOMY_FOR_DIAGRAM : ROOMY_CHARACTERS);
+	}
+
+	/** Hides the right side while the editor is narrow, as it is beside the help or with a large font. It keeps its state and comes back by itself. */
+	private void arrange() {
+		Control alone = pane != null && isNarrow() && !insisted ? pages.getParent() : null;
+		if (alone != split.getMaximizedControl()) {
+			boolean hadFocus = alone != null && isIn(split.getDisplay().getFocusControl());
+			split.setMaximizedControl(alone);
+			// SashForm only moves the other side out of sight, where Tab would still reach it.
+			if (pane != null) {
+				pane.control().setVisible(alone == null);
+			}
+			if (hadFocus) {
+				pages.setFocus();
+			}
+			ToggleBesideHandler.refresh();
+		}
 	}
 
 	/** Opens the right side if it was open when the design was last edited; done once. */
@@ -132,16 +172,19 @@ final class BesideSplit {
 			pane.control().dispose();
 			pane = null;
 		}
+		arrange();
 		split.layout();
 		ToggleBesideHandler.refresh();
 	}
 
 	/** Opens or closes it because the user said so. */
 	void toggle() {
-		boolean open = pane == null;
+		boolean open = !isShown();
 		restore();
 		boolean hadFocus = pane != null && isIn(split.getDisplay().getFocusControl());
+		insisted = open && isNarrow();
 		setOpen(open);
+		arrange();
 		remember();
 		if (hadFocus) {
 			editor.setFocus();

@@ -2,7 +2,6 @@ package org.clusterwright.ui.editor;
 
 import java.util.Optional;
 import java.util.function.Consumer;
-
 import org.clusterwright.core.properties.FormArea;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.TypedValues;
@@ -13,6 +12,7 @@ import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.LastWritten;
 import org.clusterwright.ui.design.NativeDrafts;
 import org.clusterwright.ui.design.SelectedRegion;
+import org.clusterwright.ui.diagram.PicturePage;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.FormFollower;
 import org.clusterwright.ui.editor.forms.FormHost;
@@ -179,6 +179,7 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 
 	@Override
 	protected void pageChange(int index) {
+		beside.pageShown(pages.get(index) instanceof PicturePage);
 		super.pageChange(index);
 		IContextService contexts = getSite().getService(IContextService.class);
 		boolean form = formPage().isPresent();
@@ -363,7 +364,7 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 
 	@Override
 	public boolean isBesideOpen() {
-		return beside != null && beside.pane() != null;
+		return beside != null && beside.isShown();
 	}
 
 	/** While a form page is in front: selects an element there, on the page that it belongs to. */

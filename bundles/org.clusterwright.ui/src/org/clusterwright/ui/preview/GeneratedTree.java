@@ -153,7 +153,7 @@ final class GeneratedTree extends LabelProvider implements ITreeContentProvider,
 		for (ExportState state : List.of(ExportState.NEW, ExportState.CHANGED, ExportState.ERROR)) {
 			long count = own.stream().filter(f -> marks.state(f.ref()).filter(s -> s == state).isPresent()).count();
 			if (count > 0) {
-				label.append("  " + count + " " + text(state), StyledString.DECORATIONS_STYLER);
+				label.append(gap(lines) + count + " " + text(state), StyledString.DECORATIONS_STYLER);
 			}
 		}
 		return label;
@@ -183,13 +183,18 @@ final class GeneratedTree extends LabelProvider implements ITreeContentProvider,
 		if (marks.nodes().of(ref) > 0) {
 			label.append("  " + NLS.bind(Messages.generated_unexpected, marks.nodes().of(ref)), StyledString.COUNTER_STYLER);
 		}
-		marks.state(ref).ifPresent(s -> label.append("  " + text(s), StyledString.DECORATIONS_STYLER));
+		marks.state(ref).ifPresent(s -> label.append(gap(lines) + text(s), StyledString.DECORATIONS_STYLER));
 		String detail = switch (file.get()) {
 			case NativeFile.Whole whole -> "  " + path.substring(0, Math.max(1, slash));
 			case NativeFile.Patch patch -> "  " + path.substring(0, Math.max(1, slash)) + Messages.generated_patch;
 			case NativeFile.Step step -> Messages.generated_step;
 		};
 		return label.append(detail, StyledString.QUALIFIER_STYLER);
+	}
+
+	/** Keeps "1 line" and "unchanged" from reading as one phrase. */
+	private static String gap(int lines) {
+		return lines > 0 ? "  ·  " : "  ";
 	}
 
 	/** As in the tab of an editor that is not saved. */
