@@ -45,7 +45,7 @@ public final class HelpValues {
 	public static HelpValues of(EffectiveCluster cluster, boolean open) {
 		HelpValues found = new HelpValues(cluster);
 		String name = cluster.name().value();
-		found.put("source", open ? "the open design, " + name : "the example cluster (no design is open)");
+		found.put("source", open ? "the open design, " + name : "the example cluster (no design is open, or it has syntax errors)");
 		found.put("Source", open ? "The open design" : "The example cluster");
 		found.identity();
 		found.networks();
