@@ -9,10 +9,12 @@ import org.eclipse.jface.bindings.Binding;
 import org.eclipse.jface.bindings.keys.KeySequence;
 import org.eclipse.jface.bindings.keys.KeyStroke;
 import org.eclipse.jface.bindings.keys.SWTKeySupport;
+import org.eclipse.jface.util.Util;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Menu;
 import org.eclipse.swt.widgets.MenuItem;
+import org.eclipse.ui.IWorkbenchCommandConstants;
 import org.eclipse.ui.IWorkbenchPartSite;
 import org.eclipse.ui.contexts.IContextActivation;
 import org.eclipse.ui.contexts.IContextService;
@@ -21,7 +23,7 @@ import org.eclipse.ui.keys.IBindingService;
 
 /**
  * Keeps the workbench's keys away from a terminal that has the keyboard: Ctrl+W, F5 or Alt+F belong to the shell. What stays the workbench's are keys that no terminal can send, Ctrl+Shift with
- * another key, the terminals' own ones, and Ctrl+F6 to Ctrl+F8, with which one leaves.
+ * another key, the terminals' own ones, and Ctrl+F6 to Ctrl+F8 and the perspectives' keys, with which one leaves.
  */
 final class WorkbenchKeys {
 	private static final String CONTEXT = "org.clusterwright.remote.ui.terminalFocus";
@@ -91,6 +93,8 @@ final class WorkbenchKeys {
 
 	private static boolean isOurs(Event event, Binding binding) {
 		boolean control = (event.stateMask & SWT.MOD1) != 0;
-		return control && ((event.stateMask & SWT.SHIFT) != 0 || LEAVING.contains(event.keyCode)) || binding.getContextId().equals(CONTEXT);
+		// On Windows, Ctrl+Alt is also AltGr, which types characters.
+		boolean perspective = binding.getParameterizedCommand().getId().equals(IWorkbenchCommandConstants.PERSPECTIVES_SHOW_PERSPECTIVE) && !Util.isWindows();
+		return control && ((event.stateMask & SWT.SHIFT) != 0 || LEAVING.contains(event.keyCode) || perspective) || binding.getContextId().equals(CONTEXT);
 	}
 }
