@@ -190,6 +190,16 @@ class DeskTest {
 		editor.undo();
 		assertEquals(guests, editor.document().get());
 		awaitCheck();
+		// A single row also shows its first column, and a cleared field removes the value.
+		table.setSelection(table.getItem(0));
+		table.notifyListeners(SWT.Selection, new Event());
+		Clicks.dialogs(shells -> {
+			Workbench.look(Text.class, "rows." + FormMessages.services_columnCpus).ifPresent(field -> field.setText(""));
+			return Workbench.look(Text.class, "rows." + FormMessages.forms_columnName).isPresent();
+		}, Clicks.button("OK"));
+		Clicks.press("services.guests.edit-rows");
+		assertTrue(Workbench.until(() -> !editor.document().get().contains("cpus 1")), editor.document().get());
+		awaitCheck();
 		Clicks.enter("services.memory", "plenty");
 		assertTrue(Workbench.until(() -> Workbench.look(Label.class, "refusal.reason").filter(l -> l.getText().contains("plenty")).isPresent()));
 	}

@@ -3,6 +3,7 @@ package org.clusterwright.ui.editor.forms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -384,6 +385,12 @@ public abstract class DesignFormPage extends FormPage {
 		if (filled && !FormWidgets.lastFocus(getManagedForm().getForm()).map(Control::setFocus).orElse(false)) {
 			fields.stream().filter(f -> !(f instanceof FactLine) && f.control().isEnabled()).findFirst().ifPresentOrElse(f -> f.control().setFocus(), problem::setFocus);
 		}
+	}
+
+	/** A table comes before the buttons above it. */
+	final void focusFirstIn(Composite parent) {
+		fields.stream().filter(f -> !(f instanceof FactLine) && f.control().isEnabled() && f.control().isVisible()).map(Field::control)
+				.filter(c -> Stream.iterate(c.getParent(), Objects::nonNull, Control::getParent).anyMatch(parent::equals)).findFirst().orElse(parent).setFocus();
 	}
 
 	/** The keys of "reset to default", as the user has them. */

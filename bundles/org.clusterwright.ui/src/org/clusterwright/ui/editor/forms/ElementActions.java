@@ -20,7 +20,8 @@ import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.Messages;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.jface.dialogs.MessageDialog;
-import org.eclipse.jface.layout.GridLayoutFactory;
+import org.eclipse.jface.layout.GridDataFactory;
+import org.eclipse.jface.layout.RowLayoutFactory;
 import org.eclipse.jface.util.LocalSelectionTransfer;
 import org.eclipse.jface.viewers.StructuredSelection;
 import org.eclipse.jface.viewers.ViewerDropAdapter;
@@ -31,12 +32,11 @@ import org.eclipse.swt.dnd.DragSourceAdapter;
 import org.eclipse.swt.dnd.DragSourceEvent;
 import org.eclipse.swt.dnd.Transfer;
 import org.eclipse.swt.dnd.TransferData;
-import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 
-/** The buttons beside an {@link ElementTree} with their keys: add (Insert), remove (Delete), up and down (Alt with the arrows, or by dragging). */
+/** The buttons above an {@link ElementTree} with their keys: add (Insert), remove (Delete), up and down (Alt with the arrows, or by dragging). */
 public final class ElementActions {
 	/** A button, and when it can be pressed. */
 	private record Action(Button button, Predicate<Optional<EObject>> enabled) {
@@ -53,8 +53,10 @@ public final class ElementActions {
 	public ElementActions(ElementTree tree) {
 		this.tree = tree;
 		buttons = tree.section().toolkit().createComposite(tree.area());
-		buttons.setLayoutData(new GridData(SWT.BEGINNING, SWT.BEGINNING, false, false));
-		GridLayoutFactory.fillDefaults().spacing(0, 4).applyTo(buttons);
+		// Above the tree they leave it the whole width, and stay under the pointer when it grows.
+		buttons.moveAbove(null);
+		GridDataFactory.fillDefaults().grab(true, false).hint(1, SWT.DEFAULT).applyTo(buttons);
+		RowLayoutFactory.fillDefaults().spacing(4).applyTo(buttons);
 		tree.addRefreshListener(this::update);
 		tree.viewer().addPostSelectionChangedListener(e -> update());
 		tree.control().addListener(SWT.KeyDown, e -> {
@@ -109,7 +111,6 @@ public final class ElementActions {
 	public ElementActions button(String id, String title, Predicate<Optional<EObject>> enabled, Runnable run) {
 		Button button = tree.section().toolkit().createButton(buttons, title, SWT.PUSH);
 		button.setData("org.clusterwright.id", tree.id() + "." + id);
-		button.setLayoutData(new GridData(SWT.FILL, SWT.CENTER, true, false));
 		button.addListener(SWT.Selection, e -> run.run());
 		actions.add(new Action(button, enabled));
 		return this;
@@ -121,7 +122,6 @@ public final class ElementActions {
 		if (!RowsDialog.sharedColumns(tree).isEmpty()) {
 			button("edit-rows", Messages.rows_button, e -> e.isPresent() && !RowsDialog.sharedColumns(tree).isEmpty(), this::editRows);
 			editRows = actions.getLast().button();
-			editRows.setToolTipText(Messages.rows_tip);
 		}
 		return button("remove", FormMessages.forms_remove, Optional::isPresent, this::remove);
 	}

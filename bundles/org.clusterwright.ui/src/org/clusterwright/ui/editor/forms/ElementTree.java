@@ -55,6 +55,7 @@ public final class ElementTree implements Field {
 	private final List<Runnable> refreshListeners = new ArrayList<>();
 	private final String id;
 	private final CellTyping typing;
+	private final TreeHeight height;
 	private List<ElementColumn> columns = List.of();
 	private Map<ElementPath, EObject> elements = Map.of();
 	private List<ElementRow> rows = List.of();
@@ -67,7 +68,7 @@ public final class ElementTree implements Field {
 	private int selectedIndex;
 	private boolean refreshing;
 
-	/** A table. */
+	/** A table that grows with its rows up to {@code lines}, and scrolls from then on. */
 	public static ElementTree table(FormSection section, String id, int lines, Function<FormState, List<? extends EObject>> roots, ElementColumn... columns) {
 		return new ElementTree(section, id, lines, roots, e -> List.of(), List.of(columns));
 	}
@@ -86,7 +87,7 @@ public final class ElementTree implements Field {
 		typing = new CellTyping(section.page(), this.id, this::repaint);
 		area = section.toolkit().createComposite(section.grid());
 		FormSection.wide(area);
-		GridLayoutFactory.fillDefaults().numColumns(2).applyTo(area);
+		GridLayoutFactory.fillDefaults().spacing(0, 4).applyTo(area);
 		frame = section.toolkit().createComposite(area);
 		Tree tree = new Tree(frame, SWT.MULTI | SWT.FULL_SELECTION | SWT.BORDER | SWT.V_SCROLL | SWT.H_SCROLL);
 		section.toolkit().adapt(tree, true, false);
@@ -94,10 +95,9 @@ public final class ElementTree implements Field {
 		tree.setData("org.clusterwright.id", this.id);
 		PlatformUI.getWorkbench().getHelpSystem().setHelp(tree, "org.clusterwright.ui." + this.id.replace('.', '_'));
 		tree.setData(HELP, (Supplier<String>) this::help);
-		GridData data = new GridData(SWT.FILL, SWT.FILL, true, true);
-		data.heightHint = (lines + (tree.getHeaderVisible() ? 1 : 0)) * tree.getItemHeight() + 6;
-		frame.setLayoutData(data);
+		frame.setLayoutData(new GridData(SWT.FILL, SWT.FILL, true, true));
 		frame.setLayout(layout);
+		height = new TreeHeight(tree, lines);
 		viewer = new TreeViewer(tree);
 		viewer.setUseHashlookup(true);
 		viewer.setContentProvider(new ElementRow.Contents());
@@ -196,7 +196,7 @@ public final class ElementTree implements Field {
 		return section;
 	}
 
-	/** Where buttons stand: beside the tree. */
+	/** Holds the tree and its buttons. */
 	Composite area() {
 		return area;
 	}
@@ -276,6 +276,7 @@ public final class ElementTree implements Field {
 			naming = null;
 			if (viewer.getTree().isFocusControl() && !columns.isEmpty() && columns.get(0).isEditable(element)) {
 				viewer.editElement(new ElementRow(path, List.of()), 0);
+				FormWidgets.placeEditorAfterPaint(control());
 			}
 		}
 	}
@@ -370,6 +371,9 @@ public final class ElementTree implements Field {
 			closed.forEach(row -> viewer.setExpandedState(row, false));
 			ColumnWidths.fit(viewer.getTree(), columns, layout);
 			frame.layout();
+			if (height.fit(order(rows, new ArrayList<>()).size())) {
+				page().rowsChanged();
+			}
 		} finally {
 			viewer.getTree().setRedraw(true);
 			refreshing = false;

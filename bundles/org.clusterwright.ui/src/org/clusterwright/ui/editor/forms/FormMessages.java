@@ -241,6 +241,8 @@ public final class FormMessages extends NLS {
 	public static String network_separate;
 	public static String network_short;
 	public static String network_subnet;
+	public static String network_unnumbered;
+	public static String network_subnetNote;
 	public static String network_secondSubnet;
 	public static String network_suffix;
 	public static String network_switchPorts;

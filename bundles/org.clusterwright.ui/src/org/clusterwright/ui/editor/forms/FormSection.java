@@ -79,7 +79,7 @@ public final class FormSection {
 	void reveal(ScrolledForm form) {
 		section.setExpanded(true);
 		form.reflow(true);
-		grid.setFocus();
+		page.focusFirstIn(grid);
 		form.setOrigin(0, section.getDisplay().map(section, form.getContent(), 0, 0).y);
 	}
 

@@ -3,7 +3,6 @@ package org.clusterwright.ui.editor.forms;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.ScrolledComposite;
 import org.eclipse.swt.graphics.GC;
@@ -12,6 +11,8 @@ import org.eclipse.swt.graphics.TextLayout;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Display;
+import org.eclipse.swt.widgets.Event;
+import org.eclipse.swt.widgets.Listener;
 import org.eclipse.swt.widgets.Text;
 import org.eclipse.ui.forms.widgets.FormToolkit;
 
@@ -60,8 +61,10 @@ public final class FormWidgets extends FormToolkit {
 			control.addListener(SWT.MouseDown, e -> pressed = true);
 			control.addListener(SWT.MouseUp, e -> {
 				pressed = false;
+				keepFocus();
 				revealLater();
 			});
+			control.addListener(SWT.Selection, e -> keepFocus());
 			control.addListener(SWT.FocusIn, e -> page(control).ifPresent(this::focused));
 			control.addListener(SWT.FocusOut, e -> pressed = false);
 			control.addListener(SWT.KeyDown, e -> {
@@ -69,6 +72,13 @@ public final class FormWidgets extends FormToolkit {
 					revealLater();
 				}
 			});
+		}
+
+		/** After a dialog or another window, SWT on GTK returns to the control that was last focused by a program, not by a click. */
+		private void keepFocus() {
+			if (control.isFocusControl()) {
+				control.forceFocus();
+			}
 		}
 
 		/** When the focus only comes back, from another page, view or window, the page stays as it was scrolled. */
@@ -102,11 +112,26 @@ public final class FormWidgets extends FormToolkit {
 	static void reveal(Control control) {
 		page(control).ifPresent(page -> {
 			Point origin = page.getOrigin();
-			int top = control.getDisplay().map(control, page.getContent(), 0, 0).y;
+			int top = control.getDisplay().map(control.getParent(), page.getContent(), control.getLocation()).y;
 			int end = top + control.getSize().y - page.getClientArea().height;
 			int y = Math.clamp(origin.y, Math.min(top, end), Math.max(top, end));
 			if (y != origin.y) {
 				page.setOrigin(origin.x, y);
+			}
+		});
+	}
+
+	/** GTK measures new rows only before it paints them; until then a cell editor lies over the first row. */
+	static void placeEditorAfterPaint(Control table) {
+		table.addListener(SWT.Paint, new Listener() {
+			@Override
+			public void handleEvent(Event paint) {
+				table.removeListener(SWT.Paint, this);
+				table.getDisplay().asyncExec(() -> {
+					if (!table.isDisposed()) {
+						table.notifyListeners(SWT.Resize, new Event());
+					}
+				});
 			}
 		});
 	}

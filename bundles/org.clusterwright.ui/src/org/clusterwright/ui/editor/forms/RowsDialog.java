@@ -3,13 +3,16 @@ package org.clusterwright.ui.editor.forms;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.dsl.ide.RefusedEdit;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.ui.AreaDialog;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.TypeAhead;
@@ -28,8 +31,8 @@ final class RowsDialog extends AreaDialog {
 	private final DesignFormPage page;
 	private final List<EObject> rows;
 	private final List<ElementColumn> columns;
-	/** Each gives the new value, or an empty one if it is unchanged. */
-	private final Map<ElementColumn, Supplier<String>> fields = new LinkedHashMap<>();
+	/** Each gives the new value if it was changed; an empty text removes the value. */
+	private final Map<ElementColumn, Supplier<Optional<String>>> fields = new LinkedHashMap<>();
 
 	RowsDialog(ElementTree tree) {
 		super(tree.control().getShell(), Messages.rows_window, 2);
@@ -38,9 +41,9 @@ final class RowsDialog extends AreaDialog {
 		columns = sharedColumns(tree);
 	}
 
-	/** What all selected rows have, except the first column, which tells them apart. */
+	/** What all selected rows have, except the first column where it tells several apart. */
 	static List<ElementColumn> sharedColumns(ElementTree tree) {
-		return tree.columns().stream().skip(1).filter(c -> c.property().isPresent() && tree.selectedElements().stream().allMatch(c::isEditable)).toList();
+		return tree.columns().stream().skip(tree.selectedElements().size() == 1 ? 0 : 1).filter(c -> c.property().isPresent() && tree.selectedElements().stream().allMatch(c::isEditable)).toList();
 	}
 
 	@Override
@@ -71,29 +74,31 @@ final class RowsDialog extends AreaDialog {
 			Text text = new Text(area, SWT.BORDER);
 			text.setText(shared);
 			text.selectAll();
-			text.setMessage(values.stream().filter(v -> !v.isEmpty()).collect(Collectors.joining(", ")));
-			fields.put(column, () -> text.getText().equals(shared) ? "" : text.getText());
+			text.setMessage(rows.stream().flatMap(row -> shown(property, row).stream()).distinct().collect(Collectors.joining(", ")));
+			fields.put(column, () -> Optional.of(text.getText().strip()).filter(t -> !t.equals(shared)));
 			return text;
 		}
 		Combo combo = new Combo(area, SWT.READ_ONLY);
-		combo.add("");
-		choices.forEach(combo::add);
+		Stream.of(property.isOptional() ? List.of("") : List.<String> of(), choices, List.of(shared)).flatMap(List::stream).distinct().forEach(combo::add);
 		combo.select(combo.indexOf(shared));
 		TypeAhead.on(combo);
-		fields.put(column, () -> combo.getText().equals(shared) ? "" : combo.getText());
+		fields.put(column, () -> Optional.of(combo.getText()).filter(t -> !t.equals(shared)));
 		return combo;
+	}
+
+	private Optional<String> shown(Property property, EObject row) {
+		return property.written(row).or(() -> page.state().flatMap(s -> property.effective(s.effective(), row)).map(Effective::value));
 	}
 
 	@Override
 	protected boolean hasInput() {
-		return fields.values().stream().anyMatch(field -> !field.get().isBlank());
+		return fields.values().stream().anyMatch(field -> field.get().isPresent());
 	}
 
 	@Override
 	protected void okPressed() {
 		Map<ElementColumn, String> values = new LinkedHashMap<>();
-		fields.forEach((column, field) -> values.put(column, field.get().strip()));
-		values.values().removeIf(String::isEmpty);
+		fields.forEach((column, field) -> field.get().ifPresent(value -> values.put(column, value)));
 		List<ElementPath> paths = rows.stream().map(ElementPath::of).toList();
 		getButton(OK).setEnabled(false);
 		page.edit(Messages.rows_window, cluster -> {
@@ -104,10 +109,14 @@ final class RowsDialog extends AreaDialog {
 
 	private static void write(EObject element, ElementColumn column, String value) {
 		Property property = column.property().orElseThrow();
-		property.complaint(element, value).ifPresent(reason -> {
-			throw new RefusedEdit(column.title() + ": " + reason);
-		});
-		property.write(element, value);
+		Optional<String> complaint = value.isEmpty() ? Optional.of(FormMessages.forms_required).filter(r -> !property.isOptional()) : property.complaint(element, value);
+		if (complaint.isPresent()) {
+			throw new RefusedEdit(column.title() + ": " + complaint.get());
+		} else if (value.isEmpty()) {
+			property.erase(element);
+		} else {
+			property.write(element, value);
+		}
 	}
 
 	private void finish(EditResult result) {

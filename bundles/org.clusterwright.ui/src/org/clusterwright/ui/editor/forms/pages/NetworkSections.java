@@ -63,11 +63,16 @@ final class NetworkSections {
 
 	private static ElementTree networks(FormSection section) {
 		ElementTree networks = ElementTree.table(section, "networks", 4, s -> Statements.all(s.cluster(), Network.class),
-				ElementColumn.of(FormMessages.forms_columnName, 8, FeatureProperty.name()), ElementColumn.of(FormMessages.network_columnSubnet, 16, FeatureProperty.of(NETWORK__SUBNET)),
+				ElementColumn.of(FormMessages.forms_columnName, 8, FeatureProperty.name()), ElementColumn.of(FormMessages.network_columnSubnet, 16, subnet()),
 				ElementColumn.of(FormMessages.network_columnBond, 8, ReferenceProperty.of(NETWORK__BOND)),
 				ElementColumn.of(FormMessages.network_columnBridge, 8, new ContainedNameProperty(NETWORK__BRIDGE)));
 		new ElementActions(networks).add("add", FormMessages.forms_add, NetworkEdits::addNetwork).removable().movable();
 		return networks;
+	}
+
+	private static Property subnet() {
+		return FeatureProperty.of(NETWORK__SUBNET).derivedBy((c, o) -> Optional.of(o instanceof Network n && n.getSubnet() != null ? Effective.set(n.getSubnet(), o, NETWORK__SUBNET)
+				: Effective.derived(FormMessages.network_unnumbered, o, "a network without a subnet")));
 	}
 
 	private static Optional<EffectiveNetwork> of(EffectiveCluster cluster, EObject network) {
@@ -77,8 +82,9 @@ final class NetworkSections {
 	private static void network(FormSection section) {
 		section.text("network-name", FormMessages.forms_name, FeatureProperty.name());
 		section.text("label", FormMessages.network_label, FeatureProperty.of(NETWORK__LABEL).derivedBy((c, o) -> of(c, o).map(EffectiveNetwork::label)));
-		section.text("subnet", FormMessages.network_subnet, FeatureProperty.of(NETWORK__SUBNET));
+		section.text("subnet", FormMessages.network_subnet, subnet());
 		section.text("second-subnet", FormMessages.network_secondSubnet, FeatureProperty.of(NETWORK__SECOND_SUBNET));
+		section.note(FormMessages.network_subnetNote);
 		section.text("vlan", FormMessages.network_vlan, FeatureProperty.of(NETWORK__VLAN));
 		section.choice("bond", FormMessages.network_onBond, ReferenceProperty.of(NETWORK__BOND));
 		section.text("nic", FormMessages.network_onNic, FeatureProperty.of(NETWORK__NIC));

@@ -145,6 +145,7 @@ final class ServiceSections {
 	/** Shows the sections of the selected kind only. */
 	void showSections() {
 		parameters.setSubject(tree.selectedElement().map(ServiceSections::title));
+		vm.setSubject(tree.selectedElement().filter(VmService.class::isInstance).flatMap(ReferenceProperty.of(VM_SERVICE__GUEST)::written));
 		boolean changed = service.setShown(service.target().get().isPresent()) | vm.setShown(vm.target().get().isPresent()) | resource.setShown(resource.target().get().isPresent())
 				| parameters.setShown(tree.selected().isPresent());
 		if (changed) {

@@ -1,0 +1,29 @@
+package org.clusterwright.ui.editor.forms;
+
+import org.eclipse.swt.layout.GridData;
+import org.eclipse.swt.widgets.Tree;
+
+/** Makes a table as tall as its rows, so that the fields of the selected one are in sight below it. It never shrinks, so nothing moves back and forth. */
+final class TreeHeight {
+	private static final int LEAST_LINES = 2;
+	/** For the border, and for the header, which is taller than a row. */
+	private static final int TRIM = 18;
+
+	private final Tree tree;
+	private final int most;
+
+	TreeHeight(Tree tree, int most) {
+		this.tree = tree;
+		this.most = most;
+		fit(0);
+	}
+
+	/** True if the page has to be laid out again. */
+	boolean fit(int rows) {
+		GridData data = (GridData) tree.getParent().getLayoutData();
+		int before = data.heightHint;
+		int lines = Math.clamp(rows, LEAST_LINES, most) + (tree.getHeaderVisible() ? 1 : 0);
+		data.heightHint = Math.max(before, lines * tree.getItemHeight() + TRIM);
+		return data.heightHint != before;
+	}
+}
