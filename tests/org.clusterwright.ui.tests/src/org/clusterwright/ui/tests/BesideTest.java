@@ -40,10 +40,8 @@ import org.eclipse.swt.graphics.Color;
 import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.graphics.Image;
 import org.eclipse.swt.graphics.ImageData;
-import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.graphics.RGB;
 import org.eclipse.swt.widgets.Button;
-import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Label;
@@ -166,21 +164,6 @@ class BesideTest {
 		Event up = new Event();
 		up.button = 1;
 		text.notifyListeners(SWT.MouseUp, up);
-	}
-
-	@Test
-	void theFilesGiveWayInANarrowEditorUnlessAskedFor() throws Exception {
-		open("narrow");
-		until(editor::isBesideOpen, "not open");
-		Composite whole = Workbench.find(SashForm.class, "beside.split").getParent();
-		Point size = whole.getSize();
-		whole.setSize(400, size.y);
-		assertFalse(editor.isBesideOpen());
-		whole.setSize(size);
-		assertTrue(editor.isBesideOpen());
-		whole.setSize(400, size.y);
-		editor.toggleBeside();
-		assertTrue(editor.isBesideOpen() && pane().control().getVisible());
 	}
 
 	@Test

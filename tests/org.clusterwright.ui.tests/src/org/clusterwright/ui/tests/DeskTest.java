@@ -30,6 +30,9 @@ import org.eclipse.core.resources.IncrementalProjectBuilder;
 import org.eclipse.core.runtime.CoreException;
 import org.eclipse.core.runtime.NullProgressMonitor;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.custom.SashForm;
+import org.eclipse.swt.graphics.Point;
+import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Text;
@@ -202,6 +205,21 @@ class DeskTest {
 		awaitCheck();
 		Clicks.enter("services.memory", "plenty");
 		assertTrue(Workbench.until(() -> Workbench.look(Label.class, "refusal.reason").filter(l -> l.getText().contains("plenty")).isPresent()));
+	}
+
+	@Test
+	void theFilesGiveWayInANarrowEditorUnlessAskedFor() throws Exception {
+		open(TEXT);
+		assertTrue(Workbench.until(editor::isBesideOpen));
+		Composite whole = Workbench.find(SashForm.class, "beside.split").getParent();
+		Point size = whole.getSize();
+		whole.setSize(400, size.y);
+		assertFalse(editor.isBesideOpen());
+		whole.setSize(size);
+		assertTrue(editor.isBesideOpen());
+		whole.setSize(400, size.y);
+		editor.toggleBeside();
+		assertTrue(editor.isBesideOpen() && Workbench.pane(editor).control().getVisible());
 	}
 
 	@Test
