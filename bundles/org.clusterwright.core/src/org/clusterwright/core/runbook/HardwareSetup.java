@@ -106,7 +106,7 @@ public final class HardwareSetup {
 		rules.add("Turn spanning tree (STP) **off** on the ports of the nodes, or make them edge ports (PortFast), and leave it on between switches. An ordinary STP port blocks traffic for half a minute when its switch comes back, and the cluster falls apart.");
 		if (networks > 1) {
 			rules.add("Separate the " + networks + " networks: give each its own VLAN or switches" + (site.nodes().size() == 2 ? ", or a direct cable between the nodes." : "."));
-			outside(site).ifPresent(n -> rules.add("Only the " + RichText.plain(n.title()) + " may reach the Internet."));
+			outside(site).ifPresent(n -> rules.add("The nodes' default gateway is on the " + RichText.plain(n.title()) + "."));
 		}
 		out.items(rules);
 		if (!switches.isEmpty()) {

@@ -80,6 +80,9 @@ public final class NetworkChapter {
 	}
 
 	private String suffix(EffectiveNetwork network) {
+		if (network.subnets().isEmpty()) {
+			return RunbookCluster.NOTHING;
+		}
 		return Settings.find(network.design(), "names").isEmpty() ? "." + RichText.plain(site.cluster().networks().suffix(network).value())
 				: "none; for example " + RunbookCluster.code(site.cluster().hostNames().name(site.first(), network));
 	}

@@ -70,7 +70,9 @@ public record NodeSections(RunbookCluster site, DocumentBuilder out) {
 		out.run(site.onAll(), "test -f /root/.ssh/id_rsa || ssh-keygen -t rsa -N '' -f /root/.ssh/id_rsa\nfor name in " + hosts + "; do ssh-copy-id -i /root/.ssh/id_rsa.pub root@$name; done");
 		out.text("Then log in using every name, and answer `yes` to accept each host key. Run this twice:");
 		out.run(site.onAll(), "for name in " + site.nodes().stream().flatMap(n -> names(n).stream()).map(ShellWords::quote).collect(Collectors.joining(" ")) + "; do ssh root@$name uname -n; done");
-		out.text("If you are still asked for a password and SELinux is enabled, relabel the new files: `restorecon -R /root/.ssh`.");
+		if (site.system().hasSelinux()) {
+			out.text("If you are still asked for a password and SELinux is enabled, relabel the new files: `restorecon -R /root/.ssh`.");
+		}
 		out.check(site.boxes(), "the second run prints every host name without prompting");
 	}
 

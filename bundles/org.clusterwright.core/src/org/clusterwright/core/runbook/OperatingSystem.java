@@ -50,6 +50,10 @@ public interface OperatingSystem {
 		// nothing to do by default
 	}
 
+	default boolean hasSelinux() {
+		return true;
+	}
+
 	BondMessages bondMessages();
 
 	/** The commands that give a filled file system its security labels; the argument is a shell word. */

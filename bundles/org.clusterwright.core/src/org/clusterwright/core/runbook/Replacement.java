@@ -74,8 +74,11 @@ public final class Replacement {
 		Optional<EffectiveVolumeGroup> group = group(disk);
 		if (group.isEmpty()) {
 			Optional<String> volume = disk.disk().map(Effective::value).filter(site.cluster().volumes()::isUndeclared);
-			out.text(lead + "Swap the disk, " + (volume.isPresent() ? "repair its volume group, create the volume again with the same size as on the peer, " : partition) + "and let DRBD resync it." + example);
-			out.run(RunbookCluster.on(node), "drbdadm detach " + names + volume.map(v -> "\n" + DrbdChapter.lvcreate(v)).orElse("") + "\ndrbdadm create-md " + names + "\ndrbdadm attach " + names + "\nwatch " + site.commands().drbdStatus());
+			String between = volume.isPresent() ? "repair its volume group, create the volume again with the same size as on the peer, " : partition;
+			out.text(lead + "Detach the disk, unless DRBD already shows it as `Diskless`." + example);
+			out.run(RunbookCluster.on(node), "drbdadm detach " + names);
+			out.text("Swap the disk" + (between.isEmpty() ? " " : ", " + between) + "and let DRBD resync it.");
+			out.run(RunbookCluster.on(node), volume.map(v -> DrbdChapter.lvcreate(v) + "\n").orElse("") + "drbdadm create-md " + names + "\ndrbdadm attach " + names + "\nwatch " + site.commands().drbdStatus());
 			return;
 		}
 		out.text(lead + "Its volume group is lost with it. Stop the cluster on that node, swap the disk, reboot without starting the cluster, " + partition

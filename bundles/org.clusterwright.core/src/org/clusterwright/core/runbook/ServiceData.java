@@ -5,15 +5,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.lvm.SoleUse;
-import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveResource;
@@ -21,13 +18,9 @@ import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.ServiceFileSystem;
-import org.clusterwright.model.effective.Statements;
 
 /** The file systems that services bring along are empty at first, and a database does not start on an empty directory: they are filled once, by hand. */
 public final class ServiceData {
-	private static final String SMB_CONF = "/etc/samba/smb.conf";
-	private static final Pattern SAMBA_DIRECTORY = Pattern.compile("(?im)^[ \\t]*(?:path|private dir|(?:state|lock|cache) directory)[ \\t]*=(.*)$");
-
 	private final RunbookCluster site;
 	private final DocumentBuilder out;
 	private final List<ServiceFileSystem> direct;
@@ -111,17 +104,15 @@ public final class ServiceData {
 				lines.addAll(PostgresData.admitClients(site, service, data));
 			});
 		}
-		service.all().stream().filter(r -> r.type().equals("exportfs")).flatMap(r -> text(site.cluster().services().definition(r), "directory").stream())
-				.filter(d -> d.startsWith(point + "/")).distinct().forEach(d -> lines.add("mkdir -p " + ShellWords.quote(d)));
-		if (programs.stream().anyMatch(p -> p.matches("smbd?"))) {
-			sambaDirectories().filter(d -> d.startsWith(point + "/")).map(d -> "mkdir -p " + ShellWords.quote(d)).filter(line -> !lines.contains(line)).forEach(lines::add);
-		}
+		FileShares shares = new FileShares(site, service);
+		shares.directories(point).forEach(d -> lines.add("mkdir -p " + ShellWords.quote(d)));
 		mysqlData(service, programs, point).ifPresent(data -> lines.add("mysql_install_db --user=mysql --datadir=" + ShellWords.quote(data)));
 		// A group with a system ID belongs to the node that created it until the service takes it over.
 		EffectiveNode node = site.cluster().volumes().at(device).flatMap(site.cluster().volumes()::groupOf)
 				.filter(g -> site.cluster().lvmConfiguration().failsOver(g) && !site.cluster().lvmConfiguration().isTagged(g)).map(g -> g.nodes().getFirst())
 				.or(() -> Placement.nodes(site, service).stream().findFirst()).orElse(site.first());
 		out.run("For " + RichText.value(site.manual().id(site, service)) + ", on " + RunbookCluster.code(node) + ":", RunbookCluster.lines(lines));
+		shares.ownership(out, point);
 		List<String> after = new ArrayList<>(site.system().relabel(ShellWords.quote(point)));
 		after.add("umount " + ShellWords.quote(point));
 		exclusive.ifPresent(v -> after.add("lvchange -an " + v));
@@ -129,12 +120,6 @@ public final class ServiceData {
 		group.ifPresent(g -> after.addAll(g.giveBack()));
 		boolean database = programs.stream().anyMatch(p -> p.startsWith("postgresql")) || mysqlData(service, programs, point).isPresent();
 		out.run(database ? "The database is empty; restore a dump once the cluster runs it. Now release the file system:" : "Copy the service's files to " + RichText.value(point) + ", then:", RunbookCluster.lines(after));
-	}
-
-	/** The shares and state directories of the design's own smb.conf, except those with Samba's % variables. */
-	private Stream<String> sambaDirectories() {
-		return Statements.all(site.cluster().design(), Raw.class).stream().filter(r -> SMB_CONF.equals(r.getPath()) && r.getText() != null)
-				.flatMap(r -> SAMBA_DIRECTORY.matcher(r.getText()).results()).map(m -> m.group(1).strip()).filter(d -> !d.contains("%"));
 	}
 
 	/** A clustered volume that the service activates on one node, as a shell word. It was created active on all nodes, so any of them could mount it meanwhile. */
@@ -167,9 +152,10 @@ public final class ServiceData {
 		site.cluster().services().all().stream().flatMap(s -> s.all().stream()).map(site.cluster().services()::definition)
 				.forEach(r -> text(r, "config-file").ifPresent(f -> files.add(f.startsWith("/") ? f : text(r, "server-root").map(d -> d + "/" + f).orElse(f))));
 		files.removeIf(f -> direct.stream().anyMatch(d -> f.startsWith(d.mountPoint().value() + "/")));
-		boolean samba = site.cluster().servicePrograms().all().stream().anyMatch(u -> u.program().script().matches("smbd?"));
-		if (samba && files.stream().noneMatch(f -> f.contains("smb"))) {
-			files.add(SMB_CONF);
+		List<FileShares> shares = site.cluster().services().all().stream().map(s -> new FileShares(site, s)).toList();
+		Optional<FileShares> samba = shares.stream().filter(FileShares::hasSamba).findFirst();
+		if (samba.isPresent() && files.stream().noneMatch(f -> f.contains("smb"))) {
+			files.add(FileShares.SMB_CONF);
 		}
 		files.removeIf(site::allHave);
 		if (!files.isEmpty() && site.nodes().size() > 1) {
@@ -186,9 +172,10 @@ public final class ServiceData {
 		site.cluster().servicePrograms().all().stream().filter(u -> u.program().script().equals("mariadb")).findFirst()
 				.ifPresent(u -> out.note(u.clients().isEmpty() ? "Check that MariaDB's `bind-address` does not limit it to localhost." + clientsHint()
 						: "MariaDB has no accounts for other hosts yet. Once the cluster runs it, create them on the active node with `CREATE USER` and `GRANT`."));
-		if (samba && site.nodes().size() > 1) {
-			out.note("Samba keeps accounts and its identity on each node. To make them fail over, set `netbios name` in `smb.conf`, "
-					+ "and point `private dir` and `state directory` to the service's file system.");
+		samba.ifPresent(s -> s.sambaAccounts(out));
+		List<String> commands = shares.stream().flatMap(s -> s.clientCommands().stream()).map(RichText::value).toList();
+		if (!commands.isEmpty()) {
+			out.text("Once the cluster runs the services, try " + RunbookCluster.listed(commands) + " on a client.");
 		}
 	}
 

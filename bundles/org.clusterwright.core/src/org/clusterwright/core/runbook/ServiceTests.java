@@ -79,6 +79,7 @@ final class ServiceTests implements TestChapter {
 		EffectiveNode watcher = Placement.nodes(site, services.get(0)).get(1);
 		out.section(number + ": " + node.name().value() + " dies with its services");
 		out.table(List.of("Service", "Moves to"), services.stream().map(s -> List.of(RichText.value(site.manual().id(site, s)), RunbookCluster.code(Placement.nodes(site, s).get(1)))).toList());
+		services.forEach(s -> new FileShares(site, s).beforeFailover(out));
 		out.run(RunbookCluster.on(node), "echo c > /proc/sysrq-trigger");
 		out.expect("The log on " + RunbookCluster.code(watcher) + " after " + RichText.value(site.manual().fenceLog(site).success(node)) + ", for each service:",
 				site.manual().takeover(services.get(0), node, watcher));

@@ -2,6 +2,7 @@ package org.clusterwright.core.runbook;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
@@ -9,7 +10,9 @@ import org.clusterwright.core.facts.SizeTexts;
 import org.clusterwright.model.catalog.ServiceProgram;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveVolume;
+import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.ServicePrograms;
+import org.clusterwright.model.effective.StorageLayout;
 import org.clusterwright.model.effective.VolumeSize;
 
 /** Installing the operating system, and the list of packages. */
@@ -23,9 +26,7 @@ public final class Software {
 		out.section("The operating system");
 		out.text("A minimal installation is enough. In the installer, give " + (site.nodes().size() == 1 ? "the machine its full name:" : "each machine its full host name, exactly as shown:"));
 		out.table(List.of("Node", "Host name"), site.nodes().stream().map(n -> List.of(RunbookCluster.code(n), RunbookCluster.code(n.uname()))).toList());
-		if (Disks.any(site)) {
-			out.text("Create only the partitions that the system itself needs, without LVM unless the design has it there, and leave the rest of the disk free. [[" + Disks.TITLE + "]] has the sizes.");
-		}
+		disks(site, out);
 		arrays(site, out);
 		List<EffectiveVolume> volumes = site.cluster().volumes().all().stream().filter(site.cluster().volumes()::isInstalled).toList();
 		if (!volumes.isEmpty()) {
@@ -33,6 +34,22 @@ public final class Software {
 			out.table(List.of("Volume", "Size", "For"), volumes.stream().map(v -> List.of(RunbookCluster.code(v.device()), size(v), use(site, v))).toList());
 		}
 		out.run(site.onAll(), "uname -n");
+	}
+
+	private static void disks(RunbookCluster site, DocumentBuilder out) {
+		List<StorageLayout> layouts = site.nodes().stream().map(site.cluster().partitions()::of).toList();
+		if (Disks.any(site) && layouts.stream().anyMatch(l -> l.partitioned().anyMatch(d -> holdsSystem(l, d)))) {
+			out.text("Create only the partitions that the system itself needs, without LVM unless the design has it there, and leave the rest of the disk free. [[" + Disks.TITLE + "]] has the sizes.");
+		}
+		List<String> data = Stream.concat(layouts.stream().flatMap(l -> l.partitioned().filter(d -> !holdsSystem(l, d))).map(PlannedDisk::device), SharedDisks.devices(site).stream())
+				.distinct().map(RichText::value).toList();
+		if (!data.isEmpty()) {
+			out.text("Leave " + RunbookCluster.listed(data) + " alone in the installer: " + (data.size() == 1 ? "it is" : "they are") + " for the cluster.");
+		}
+	}
+
+	private static boolean holdsSystem(StorageLayout layout, PlannedDisk disk) {
+		return disk.partitions().stream().anyMatch(layout.system()::isOn);
 	}
 
 	private static void arrays(RunbookCluster site, DocumentBuilder out) {

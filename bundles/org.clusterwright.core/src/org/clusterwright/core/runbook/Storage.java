@@ -89,7 +89,8 @@ public final class Storage {
 						g.preferred().map(p -> RunbookCluster.code(p.value())).orElse(RunbookCluster.NOTHING)));
 			}
 		}
-		out.table(List.of("Group", "On", "Volume", "Size", "Normally used by"), rows);
+		int columns = groups.stream().anyMatch(g -> g.preferred().isPresent()) ? 5 : 4;
+		out.table(List.of("Group", "On", "Volume", "Size", "Normally used on").subList(0, columns), rows.stream().map(r -> r.subList(0, columns)).toList());
 		out.warn("This destroys everything on these devices." + (site.nodes().size() > 1 ? " Create each group once, on the node named below." : ""));
 	}
 

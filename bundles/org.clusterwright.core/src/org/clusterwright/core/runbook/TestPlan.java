@@ -91,10 +91,9 @@ public final class TestPlan {
 		}
 		out.section("Terminals");
 		List<String> items = new ArrayList<>();
-		items.add("For fencing: one row for each node, so " + nodes + (nodes == 1 ? " row" : " rows") + " of two terminals. Type in the left one, and follow the log in the right one.");
+		items.add("For fencing: two terminals side by side" + (nodes == 1 ? "" : " for each node") + ". Type in the left one, and follow the log in the right one.");
 		if (bonds > 0) {
-			items.add("For the network, beside it: one column for each node and one row for each bond, so " + nodes + (nodes == 1 ? " column" : " columns") + " by " + bonds
-					+ (bonds == 1 ? " row" : " rows") + " of small terminals, each with the state of one bond.");
+			items.add("For the network, beside it: a small terminal for " + (bonds == 1 ? "the bond" : "each of the " + bonds + " bonds") + (nodes == 1 ? "." : " on each node."));
 		}
 		out.items(items);
 		out.run("In the right terminal of each node:", "clear; " + site.system().followLog());

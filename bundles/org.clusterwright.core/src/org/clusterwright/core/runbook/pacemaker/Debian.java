@@ -91,6 +91,11 @@ final class Debian implements SystemdLinux {
 	}
 
 	@Override
+	public boolean hasSelinux() {
+		return false;
+	}
+
+	@Override
 	public boolean opensSshToAll() {
 		return true;
 	}

@@ -25,6 +25,9 @@ import org.clusterwright.model.stack.pacemaker.Sbd;
 
 /** Planned work: a node out and back, moves, updates, changes, and stopping the cluster. */
 record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources, SystemdLinux system) {
+	static final String SBD_ON_NEW_NODE = "Skip the `pcs stonith sbd` commands that set up and enable SBD. Instead, copy `/etc/sysconfig/sbd` (on Debian, `/etc/default/sbd`) from another node, "
+			+ "put the new node's name after `-n` in `SBD_OPTS`, and run `systemctl enable sbd`. SBD starts with the cluster.";
+
 	void write() {
 		out.chapter(Headings.PLANNED);
 		if (site.nodes().size() > 1) {
@@ -77,12 +80,11 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 
 	private void update() {
 		out.section("Install updates");
-		out.text("Update one node at a time, so that the services stay available.");
-		out.items(List.of(link(Headings.OUT) + ".",
-				"Update and reboot it." + (site.hasDrbd() ? " After a kernel update, check that `modinfo drbd` still finds the same major version." : ""),
-				"An update may re-enable services at boot. " + RunbookCluster.script(Procedure.BOOT_SERVICES) + " resets them.",
-				link(Headings.BACK) + ", and check that the cluster is healthy before you start on the next."));
+		out.text("Update one node at a time, so that the services stay available. Start with " + link(Headings.OUT) + ".");
 		out.run("On the node that you took out:", system.update() + "\nreboot");
+		out.items(List.of("An update may re-enable services at boot. " + RunbookCluster.script(Procedure.BOOT_SERVICES) + " resets them."
+				+ (site.hasDrbd() ? " After a kernel update, check that `modinfo drbd` still finds the same major version." : ""),
+				link(Headings.BACK) + ", and check that the cluster is healthy before you start on the next."));
 		out.note("Update " + site.all() + " within a few days. A node with an older Pacemaker may be unable to rejoin once the others are newer.");
 	}
 
@@ -123,8 +125,7 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 			prepare.add("Check that it sees every LUN. If the other nodes have `/etc/lvm/devices/system.devices`, copy its lines for the cluster's physical volumes into the new node's file.");
 		}
 		if (Sbd.isUsed(site.cluster())) {
-			prepare.add("Skip the `pcs stonith sbd` commands that set up and enable SBD. Instead, copy `/etc/sysconfig/sbd` (on Debian, `/etc/default/sbd`) from another node, "
-					+ "put the new node's name after `-n` in `SBD_OPTS`, and run `systemctl enable sbd`. SBD starts with the cluster.");
+			prepare.add(SBD_ON_NEW_NODE);
 		}
 		String load = RichText.value("sh steps/" + Procedure.LOAD_CIB + " --replace");
 		outage.ifPresent(o -> prepare.add("The new node has no fence device until you load the new CIB. Run " + load + " as soon as the cluster is back, before you enable any service."));

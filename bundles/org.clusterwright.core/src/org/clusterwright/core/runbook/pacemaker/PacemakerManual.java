@@ -31,6 +31,7 @@ import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
+import org.clusterwright.model.stack.pacemaker.Sbd;
 import org.clusterwright.model.stack.pacemaker.Totem;
 
 /** The runbook for corosync 3 and Pacemaker. Fencing is loaded and tested before there is storage; the other resources come last. */
@@ -133,6 +134,9 @@ public final class PacemakerManual implements Manual {
 	private static List<String> beforeRejoining(RunbookCluster site) {
 		List<String> steps = new ArrayList<>();
 		QuorumDevice.of(site.cluster()).ifPresent(d -> steps.add("Do not create new qnetd certificates; copy `/etc/corosync/qdevice/net/nssdb` from another node."));
+		if (Sbd.isUsed(site.cluster())) {
+			steps.add(Maintenance.SBD_ON_NEW_NODE);
+		}
 		steps.add("On the other nodes, run `pcs host auth NAME` for it. Then run `pcs node standby NAME`, so that nothing starts there yet. Do not load the CIB; it gets a copy when it joins.");
 		if (site.cluster().volumes().groups().stream().anyMatch(g -> !g.local())) {
 			steps.add("If the other nodes have `/etc/lvm/devices/system.devices`, copy its lines for the cluster's physical volumes into the new node's file.");
