@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.Service;
+import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveResource;
@@ -14,6 +16,7 @@ import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.eclipse.xtext.validation.Check;
 
@@ -43,6 +46,32 @@ public class GroupLockChecks extends DslChecks {
 				activated(effective, group);
 			}
 		}
+	}
+
+	/** A group on a SAN is shared by default, which one service with ordinary file systems hardly wants. */
+	@Check
+	public void oneServiceNeedsNoLockManager(VolumeGroup design) {
+		EffectiveCluster cluster = effective(design);
+		cluster.volumes().of(design).filter(g -> cluster.stack().storageTools().systemIds() && isSharedByDefault(cluster, g)).ifPresent(group -> {
+			List<EffectiveService> users = cluster.services().all().stream().filter(s -> !uses(cluster, s, group).isEmpty()).toList();
+			if (users.size() == 1 && users.getFirst().design() instanceof Service service && !service.isPerNode()) {
+				List<EffectiveResource> uses = uses(cluster, users.getFirst(), group);
+				if (uses.stream().allMatch(r -> r.type().equals("fs"))) {
+					report(Code.LVM_SHARED_NEEDLESSLY, uses.getFirst().design(), Literals.NAMED__NAME, Arg.of("group", group.name().value()), service.getName());
+				}
+			}
+		});
+	}
+
+	private static boolean isSharedByDefault(EffectiveCluster cluster, EffectiveVolumeGroup group) {
+		return group.clustered().value() && !group.clustered().isSet() && group.physicalVolumes().stream().allMatch(p -> p.resource().isEmpty())
+				&& group.volumes().stream().noneMatch(v -> v.gfs2().isPresent()) && cluster.guests().all().stream().noneMatch(g -> isOn(cluster, g, group));
+	}
+
+	/** The resources of a service that activate a group, or name one of its volumes in any parameter. */
+	private static List<EffectiveResource> uses(EffectiveCluster cluster, EffectiveService service, EffectiveVolumeGroup group) {
+		return service.inStartOrder().stream().filter(r -> activates(cluster, r, group) || cluster.services().definition(r).parameters().stream()
+				.flatMap(p -> cluster.volumes().at(p.value().value()).flatMap(cluster.volumes()::groupOf).stream()).anyMatch(g -> g == group)).toList();
 	}
 
 	private void unlocked(EffectiveVolumeGroup group, String why) {

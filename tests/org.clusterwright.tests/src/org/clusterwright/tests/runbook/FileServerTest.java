@@ -77,6 +77,30 @@ class FileServerTest {
 	}
 
 	@Test
+	void aGroupThatOneServiceOnlyMountsGetsAWarning() {
+		String code = "lvm-shared-needlessly";
+		String design = DESIGN.replace("start lvm proj_lvm", "start Dummy first").replace("vg-name vg_proj  lv-name lv_proj", "");
+		assertTrue(Designs.codes(design).contains(code));
+		assertFalse(Designs.codes(design.replace("{ volume lv_proj", "{ clustered yes  volume lv_proj")).contains(code));
+		for (String other : List.of("service b { start fs b { device /dev/vg_proj/lv_proj } } service smb {", "service smb per node {",
+				"service smb { start iSCSILogicalUnit lun { path /dev/vg_proj/lv_proj }")) {
+			assertFalse(Designs.codes(design.replace("service smb {", other)).contains(code), other);
+		}
+	}
+
+	@Test
+	void theRunbookEndsAtAShareThatClientsCanWriteTo() {
+		String design = DESIGN.replace("{ start script smb }", "{ start script smb }  start exportfs x { directory /srv/proj/share  clientspec 10.40.10.0/24  fsid 1 }");
+		Books.Case book = Books.of("files", design.replace("[global]", "[global]\nnetbios name = files\nstate directory = /srv/proj/samba/state"));
+		String text = book.runbook().markdown().replaceAll("\\s+(> )?", " ");
+		for (String step : List.of("chown UID:GID /srv/proj/share", "smbpasswd -a", "mount -t nfs 10.40.10.21:/srv/proj/share /mnt", "smbclient -L 10.40.10.21", "mkdir -p /srv/proj/share")) {
+			assertEquals(1, Books.count(text, step), step);
+		}
+		assertFalse(text.contains("set `netbios name`") || text.contains("rest of the disk"));
+		assertEquals(2, Books.count(text, "systemctl enable sbd"), "for an added and for a replaced node");
+	}
+
+	@Test
 	void theRunbookFollowsTheDesign() {
 		String text = BOOK.runbook().markdown().replaceAll("\\s+(> )?", " ");
 		for (String phrase : List.of("mkdir -p /srv/proj/share", "mkdir -p /srv/proj/samba/private", "installed `/etc/chrony.conf`", "On `c`, a NIC without a MAC address",

@@ -91,6 +91,8 @@ class VolumeRulesTest {
 				Arguments.of("log-level 0", "filter \"a|/dev/drbd0|\", \"r|.*|\"", "lvm-filter-rejects-device"), Arguments.of("log-level 0", "locking-type 1", "lvm-locking-type"),
 				Arguments.of("lvm { log-level 0 }", "disk sdb size 10GB { partition 1 primary rest type 8e }\n volume-group vg9 on /dev/mapper/mpatha { clustered no  volume v9 1GiB }\n"
 						+ " define lvm ha { vg-name vg9 }\n service ha { start lvm ha }", "lvm-volume-list"),
+				Arguments.of("lvm { log-level 0 }", "stack el9  volume-group vg9 on /dev/mapper/mpatha { volume v9 1GiB fs ext4 }\n"
+						+ " service ha { start fs v9 { device /dev/vg9/v9  mountpoint /v9 } }", "lvm-shared-needlessly"),
 				Arguments.of("vg1 on r1 prefers a {", "vg1 on r1 prefers a { clustered no", "lvm-unlocked"),
 				Arguments.of("lvm { log-level 0 }", "lvm { volume-list sys }\n volume-group vg9 on /dev/mapper/mpatha { clustered no  volume v9 1GiB fs ext4 }\n"
 						+ " service ha { start fs v9 { device /dev/vg9/v9  mountpoint /v9 } }", "lvm-not-started"),

@@ -33,6 +33,7 @@ final class ResourceFixes {
 	static final List<FixRule> RULES = List.of(
 			of(Code.STARTS_TOO_EARLY, p -> p.change(ServiceResource.class, "Set '" + p.arg("order") + "'", r -> nest(r, p.arg("order")))),
 			of(Code.NEVER_PRIMARY, p -> p.change(ServiceResource.class, "Nest it in 'start drbd " + p.arg("resource") + "'", r -> wrap(r, p.arg("resource")))),
+			of(Code.LVM_SHARED_NEEDLESSLY, p -> p.change(Service.class, "Add 'start lvm " + p.arg("group") + "' to the service", s -> activate(s, p.arg("group")))),
 			of(Code.ADDRESS_BEFORE_EXPORT, p -> p.change(ServiceResource.class, "Start it after the exports", ResourceFixes::behindExports)),
 			of(Code.RESOURCE_UNUSED, p -> p.change(ResourceDefinition.class, "Remove the definition", EcoreUtil::remove)),
 			of(Code.RESOURCE_DEVICE, p -> Spelling.nearestOrAny(p.arg("device"), devices(p.effective()), MOST).stream()
@@ -54,6 +55,15 @@ final class ResourceFixes {
 		for (int i = 1; i < chain.size(); i++) {
 			chain.get(i - 1).getStatements().add(chain.get(i));
 		}
+	}
+
+	/** Directly in the service, where it starts before every file system. */
+	private static void activate(Service service, String group) {
+		ServiceResource lvm = DesignFactory.eINSTANCE.createServiceResource();
+		lvm.setType("lvm");
+		lvm.setName(group);
+		Parameters.set(lvm, "vg-name", group);
+		service.getStatements().add(service.getStatements().indexOf(resources(service).findFirst().orElseThrow()), lvm);
 	}
 
 	private static void wrap(ServiceResource resource, String drbd) {
