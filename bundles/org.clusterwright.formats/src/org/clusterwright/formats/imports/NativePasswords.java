@@ -14,6 +14,8 @@ public final class NativePasswords {
 	private static final String QUOTED = "\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|\"[^\"\\n]*+\"|'[^'\\n]*+'";
 	/** {@code passwd = "x"}, {@code KEY=x}, {@code shared-secret x;} and {@code wpa-psk x}: name, separator, value. */
 	private static final Pattern SETTING = Pattern.compile("(?<![\\w-])([\\w-]{3,60}+)(\\s*+=\\s*+(?=[\"'])|=|(?<=secret)\\s++(?=\"|[^\\s;]++\\s*+;)|(?<=-psk|-password|-passphrase|wireless-key)[ \\t]++(?=\\S))");
+	/** The {@code key} in the totem section of corosync.conf. */
+	private static final Pattern COROSYNC_KEY = Pattern.compile("(?m)^([ \\t]++key:[ \\t]*+)(?!/)\\S++");
 	private static final Pattern VALUE = Pattern.compile(QUOTED + "|[^\\s;]++");
 	private static final Pattern XML_VALUE = Pattern.compile("\"[^\"]*+\"|'[^']*+'");
 
@@ -22,7 +24,7 @@ public final class NativePasswords {
 
 	/** The text with asterisks in place of its passwords. */
 	public static String masked(String text) {
-		return EmbeddedPasswords.masked(replaced(text, (name, value) -> MASK));
+		return EmbeddedPasswords.masked(COROSYNC_KEY.matcher(replaced(text, (name, value) -> MASK)).replaceAll("$1" + MASK));
 	}
 
 	/** Whether the value of a setting is a password or contains one. */

@@ -67,6 +67,7 @@ class HostileDesignTest {
 	@Test
 	void passwordsAreRecognized() {
 		assertFalse(Passwords.masked("iface w inet dhcp\n\twpa-psk S3cret\n").contains("S3cret"));
+		assertFalse(NativePasswords.masked("totem {\n    key: S3cret\n}\n").contains("S3cret"));
 		assertFalse(NativePasswords.masked("\twpa-psk S3cret\n\tup curl -s -u a:S3cret h\n").contains("S3cret"));
 		assertTrue(Secrets.isPassword("api_token") && Secrets.isPassword("apikey"));
 		assertFalse(Secrets.isPassword("token") || Secrets.isPassword("token_retransmit"));
