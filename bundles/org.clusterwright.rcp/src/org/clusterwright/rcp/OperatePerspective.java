@@ -7,6 +7,8 @@ import org.clusterwright.ui.diagram.DiagramView;
 import org.clusterwright.ui.help.GuideView;
 import org.clusterwright.ui.help.HelpView;
 import org.clusterwright.ui.whatif.WhatIfView;
+import org.eclipse.swt.graphics.GC;
+import org.eclipse.swt.widgets.Display;
 import org.eclipse.ui.IFolderLayout;
 import org.eclipse.ui.IPageLayout;
 import org.eclipse.ui.IPerspectiveFactory;
@@ -18,13 +20,15 @@ public final class OperatePerspective implements IPerspectiveFactory {
 	/** Views of the running cluster. */
 	static final String TERMINALS = "org.clusterwright.remote.ui.terminals";
 	static final String LOGS = "org.clusterwright.remote.ui.logs";
+	/** The screen's height, in lines of text, that the Cluster view needs for its bars and two nodes. */
+	private static final int NODES_LINES = 9;
 
 	@Override
 	public void createInitialLayout(IPageLayout layout) {
 		layout.setEditorAreaVisible(false);
 		String editors = layout.getEditorArea();
 		layout.createFolder("nodes", IPageLayout.LEFT, 0.4f, editors).addView(ClusterView.ID);
-		IFolderLayout status = layout.createFolder("status", IPageLayout.BOTTOM, 0.31f, "nodes");
+		IFolderLayout status = layout.createFolder("status", IPageLayout.BOTTOM, nodesShare(), "nodes");
 		status.addView(StatusView.ID);
 		status.addView(RunbookView.ID);
 		status.addPlaceholder(WhatIfView.ID);
@@ -42,5 +46,14 @@ public final class OperatePerspective implements IPerspectiveFactory {
 		for (String view : new String[] { ClusterView.ID, StatusView.ID, RunbookView.ID, TERMINALS, LOGS, DiagramView.ID, IPageLayout.ID_PROBLEM_VIEW, HelpView.ID, GuideView.ID, IPageLayout.ID_PROGRESS_VIEW }) {
 			layout.addShowViewShortcut(view);
 		}
+	}
+
+	/** With a large font on a small screen, the usual share shows one node. */
+	private static float nodesShare() {
+		Display display = Display.getCurrent();
+		GC gc = new GC(display);
+		float needed = NODES_LINES * gc.getFontMetrics().getHeight();
+		gc.dispose();
+		return Math.clamp(needed / display.getPrimaryMonitor().getClientArea().height, 0.31f, 0.45f);
 	}
 }

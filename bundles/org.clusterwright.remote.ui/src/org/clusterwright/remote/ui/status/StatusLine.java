@@ -11,7 +11,6 @@ import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.Composite;
-import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Label;
 
 /** In one line: which cluster this is, how it is, and how old that is. */
@@ -49,8 +48,8 @@ final class StatusLine extends Composite {
 		String text = (status.design().name().isEmpty() ? next.cluster().name() : status.design().name()).replace("&", "&&") + ": " + status.summary();
 		if (!summary.getText().equals(text)) {
 			summary.setText(text);
-			// In a narrow view it needs a second line.
-			getParent().layout(new Control[] {summary});
+			// In a narrow view it needs more lines, and so does whatever holds it.
+			summary.requestLayout();
 		}
 		tick();
 	}
@@ -66,7 +65,7 @@ final class StatusLine extends Composite {
 		String text = heard == null || !status.isWatched() ? "" : old(seconds);
 		if (!age.getText().equals(text)) {
 			age.setText(text);
-			layout();
+			age.requestLayout();
 		}
 		if (status.isWatched()) {
 			getDisplay().timerExec(SECOND * Math.clamp(FRESH + 1 - seconds, 1, FRESH), tick);

@@ -8,6 +8,7 @@ import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
+import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.SashForm;
@@ -21,6 +22,7 @@ import org.eclipse.ui.part.ViewPart;
 /** Where one looks first at night: how the running cluster of the window's design is, what is wrong, what that means and what to do; then the nodes side by side. */
 public final class StatusView extends ViewPart {
 	public static final String ID = "org.clusterwright.remote.ui.status";
+	private static final int WIDE_CHARACTERS = 60;
 
 	private Composite area;
 	private Link empty;
@@ -57,8 +59,12 @@ public final class StatusView extends ViewPart {
 		nodes = new NodeColumns(parts);
 		parts.setWeights(1, 1);
 		// Beside each other where it is wide, else below each other.
-		parts.addListener(SWT.Resize, e -> parts.setOrientation(parts.getSize().x > 2 * parts.getSize().y ? SWT.HORIZONTAL : SWT.VERTICAL));
+		parts.addListener(SWT.Resize, e -> parts.setOrientation(isWide() ? SWT.HORIZONTAL : SWT.VERTICAL));
 		leave = ActiveDesign.follow(getSite().getPage(), this::follow);
+	}
+
+	private boolean isWide() {
+		return parts.getSize().x > Math.max(2 * parts.getSize().y, new PixelConverter(parts).convertWidthInCharsToPixels(WIDE_CHARACTERS));
 	}
 
 	private void follow(OpenDesign design) {

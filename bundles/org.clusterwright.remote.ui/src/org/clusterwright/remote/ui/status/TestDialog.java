@@ -6,6 +6,7 @@ import org.clusterwright.core.live.Place;
 import org.clusterwright.core.runbook.PlannedTest;
 import org.clusterwright.core.status.ClusterWatch;
 import org.clusterwright.remote.ui.cluster.Places;
+import org.clusterwright.ui.CellText;
 import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.jface.dialogs.TitleAreaDialog;
@@ -13,6 +14,7 @@ import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
@@ -24,6 +26,7 @@ import org.eclipse.swt.widgets.TableItem;
 /** Chooses a test of the test plan, and who does what it asks for. */
 final class TestDialog extends TitleAreaDialog {
 	private static final int WIDTH = 760;
+	private static final int PADDING = 16;
 	private static final int HEIGHT = 260;
 
 	private final ClusterWatch watch;
@@ -67,6 +70,7 @@ final class TestDialog extends TitleAreaDialog {
 		for (TableColumn column : table.getColumns()) {
 			column.pack();
 		}
+		table.addListener(SWT.Resize, e -> wrap());
 		table.addListener(SWT.Selection, e -> turn());
 		table.addListener(SWT.DefaultSelection, e -> okPressed());
 		yourself = new Button(area, SWT.RADIO);
@@ -77,6 +81,19 @@ final class TestDialog extends TitleAreaDialog {
 		table.select(0);
 		turn();
 		return area;
+	}
+
+	/** Shares the width between the two columns of text. */
+	private void wrap() {
+		int width = (table.getClientArea().width - table.getColumn(0).getWidth()) / 2;
+		GC gc = new GC(table);
+		for (int column = 1; column < table.getColumnCount() && width > PADDING; column++) {
+			table.getColumn(column).setWidth(width);
+			for (TableItem item : table.getItems()) {
+				item.setText(column, CellText.wrapped(gc, item.getText(column).replace('\n', ' '), width - PADDING));
+			}
+		}
+		gc.dispose();
 	}
 
 	private void turn() {
