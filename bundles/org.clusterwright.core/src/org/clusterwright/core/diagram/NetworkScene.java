@@ -220,7 +220,7 @@ public final class NetworkScene {
 		return switch (bar) {
 			case Switch s -> s.getName() + (s.getAddress() == null ? "" : " " + s.getAddress());
 			case Pdu p -> p.getName() + (p.getAddress() == null ? "" : " " + p.getAddress());
-			case Section q -> "qnetd " + Settings.text(q, "host").map(Effective::value).orElse("");
+			case Section q -> "qnetd" + Settings.text(q, "host").map(Effective::value).filter(host -> !host.equals("qnetd")).map(host -> " " + host).orElse("");
 			default -> throw new IllegalStateException("no bar: " + bar.eClass().getName());
 		};
 	}

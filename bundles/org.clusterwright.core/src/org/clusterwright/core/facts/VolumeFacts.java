@@ -33,14 +33,6 @@ public final class VolumeFacts {
 				"the nodes that replicate the group's DRBD resources"));
 	}
 
-	/** The device that a row of the tree is: what pvcreate is given, or the volume's path. */
-	public static String device(EffectiveCluster cluster, EObject row) {
-		if (row instanceof PhysicalVolume volume && volume.eContainer() instanceof VolumeGroup owner) {
-			return physical(cluster, owner, volume).map(p -> p.device().value()).orElse("");
-		}
-		return volume(cluster, row).map(v -> v.device().value()).orElse("");
-	}
-
 	private static Optional<EffectivePhysicalVolume> physical(EffectiveCluster cluster, VolumeGroup owner, PhysicalVolume volume) {
 		return group(cluster, owner).flatMap(g -> g.physicalVolumes().stream().filter(p -> p.design() == volume).findFirst());
 	}
@@ -80,6 +72,9 @@ public final class VolumeFacts {
 	public static String use(EffectiveCluster cluster, EObject row) {
 		if (row instanceof VolumeGroup) {
 			return space(cluster, row).map(s -> s.free() > 0 ? SizeTexts.of(s.free()) + " free" : "fully allocated").orElse("");
+		}
+		if (row instanceof PhysicalVolume volume && volume.eContainer() instanceof VolumeGroup owner) {
+			return physical(cluster, owner, volume).map(p -> "PV on " + p.device().value()).orElse("");
 		}
 		return volume(cluster, row).map(v -> v.fileSystem().map(Effective::value).orElse("") + v.mount().map(m -> " on " + m.point().value()).orElse("")).orElse("").strip();
 	}

@@ -16,6 +16,7 @@ import org.clusterwright.ui.diagram.PicturePage;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.FormFollower;
 import org.clusterwright.ui.editor.forms.FormHost;
+import org.clusterwright.ui.editor.forms.FormTabs;
 import org.clusterwright.ui.editor.forms.FormWidgets;
 import org.clusterwright.ui.editor.forms.RefusalBar;
 import org.clusterwright.ui.editor.forms.RefusedValues;
@@ -179,7 +180,9 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 
 	@Override
 	protected void pageChange(int index) {
-		beside.pageShown(pages.get(index) instanceof PicturePage);
+		boolean diagram = pages.get(index) instanceof PicturePage;
+		FormTabs.keepTitles(getContainer(), diagram);
+		beside.pageShown(diagram);
 		super.pageChange(index);
 		IContextService contexts = getSite().getService(IContextService.class);
 		boolean form = formPage().isPresent();

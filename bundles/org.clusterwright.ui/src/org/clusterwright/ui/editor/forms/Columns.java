@@ -1,5 +1,6 @@
 package org.clusterwright.ui.editor.forms;
 
+import java.util.stream.Stream;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.graphics.Rectangle;
@@ -65,9 +66,14 @@ final class Columns extends Layout implements ILayoutExtension {
 	private static int preferred(Control[] children, boolean flush) {
 		int width = GAP * Math.max(0, children.length - 1);
 		for (Control child : children) {
-			width += child.computeSize(SWT.DEFAULT, SWT.DEFAULT, flush).x;
+			width += preferred(child, flush);
 		}
 		return width;
+	}
+
+	/** Hidden sections count too, or selecting a row that shows one would rearrange the page. */
+	private static int preferred(Control column, boolean flush) {
+		return Stream.of(((Composite) column).getChildren()).mapToInt(section -> section.computeSize(SWT.DEFAULT, SWT.DEFAULT, flush).x).max().orElse(0);
 	}
 
 	private static int[] widths(Control[] children, int inner, boolean flush) {
@@ -78,7 +84,7 @@ final class Columns extends Layout implements ILayoutExtension {
 		}
 		int spare = inner - preferred(children, flush);
 		for (int i = 0; i < children.length; i++) {
-			widths[i] = children[i].computeSize(SWT.DEFAULT, SWT.DEFAULT, false).x + spare * weight(children[i]) / Math.max(1, weights);
+			widths[i] = preferred(children[i], false) + spare * weight(children[i]) / Math.max(1, weights);
 		}
 		return widths;
 	}

@@ -383,7 +383,7 @@ public abstract class DesignFormPage extends FormPage {
 	@Override
 	public void setFocus() {
 		if (filled && !FormWidgets.lastFocus(getManagedForm().getForm()).map(Control::setFocus).orElse(false)) {
-			fields.stream().filter(f -> !(f instanceof FactLine) && f.control().isEnabled()).findFirst().ifPresentOrElse(f -> f.control().setFocus(), problem::setFocus);
+			fields.stream().filter(f -> !(f instanceof FactLine) && f.control().isEnabled()).findFirst().ifPresentOrElse(f -> FormWidgets.focusInPlace(f.control()), problem::setFocus);
 		}
 	}
 

@@ -395,7 +395,6 @@ public final class FormMessages extends NLS {
 	public static String volumes_amount;
 	public static String volumes_clustered;
 	public static String volumes_columnAmount;
-	public static String volumes_columnDevice;
 	public static String volumes_columnSize;
 	public static String volumes_columnUse;
 	public static String volumes_device;

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.clusterwright.core.properties.PlacedFindings;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
@@ -13,11 +14,13 @@ import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.CTabFolder;
 import org.eclipse.swt.custom.CTabItem;
 import org.eclipse.swt.graphics.GC;
+import org.eclipse.swt.widgets.Widget;
 
 /** Shows at the tabs of the pages the worst of their findings, and in the tooltips how many there are. */
 public final class FormTabs {
 	private static final String WHOLE = "org.clusterwright.title";
 	private static final String FOLLOWED = "org.clusterwright.followed";
+	private static final String KEPT = "org.clusterwright.titlesKept";
 	/** Around a title. */
 	private static final int TAB_ROOM = 14;
 
@@ -43,6 +46,11 @@ public final class FormTabs {
 		}
 	}
 
+	/** Keeps brief titles brief while one page has extra room, so that the tabs do not move under the pointer. */
+	public static void keepTitles(Widget folder, boolean keep) {
+		folder.setData(KEPT, keep);
+	}
+
 	/** Titles in fewer letters, where the whole ones do not fit beside each other. */
 	private static String brief(String title) {
 		return Map.of(FormMessages.network_title, FormMessages.network_titleShort, FormMessages.volumes_title, FormMessages.volumes_titleShort,
@@ -61,7 +69,8 @@ public final class FormTabs {
 		} finally {
 			gc.dispose();
 		}
-		boolean narrow = wanted > folder.getClientArea().width;
+		boolean narrow = wanted > folder.getClientArea().width
+				|| Boolean.TRUE.equals(folder.getData(KEPT)) && Stream.of(folder.getItems()).anyMatch(tab -> !tab.getText().equals(whole(tab)));
 		for (CTabItem tab : folder.getItems()) {
 			String title = narrow ? brief(whole(tab)) : whole(tab);
 			if (!tab.getText().equals(title)) {

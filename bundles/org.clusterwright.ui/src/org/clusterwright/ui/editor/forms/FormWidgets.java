@@ -104,6 +104,12 @@ public final class FormWidgets extends FormToolkit {
 		return Optional.ofNullable((Control) page.getData(LAST_FOCUS)).filter(c -> !c.isDisposed() && c.isEnabled());
 	}
 
+	/** Gives a control the focus without scrolling to it. */
+	static void focusInPlace(Control control) {
+		page(control).ifPresent(page -> page.setData(LAST_FOCUS, control));
+		control.setFocus();
+	}
+
 	private static Optional<ScrolledComposite> page(Control control) {
 		return Stream.iterate(control.getParent(), Objects::nonNull, Control::getParent).filter(ScrolledComposite.class::isInstance).map(ScrolledComposite.class::cast).findFirst();
 	}

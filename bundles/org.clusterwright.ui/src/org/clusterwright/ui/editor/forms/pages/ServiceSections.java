@@ -57,7 +57,7 @@ final class ServiceSections {
 	ServiceSections(DesignFormPage page, Composite column) {
 		this.page = page;
 		FormSection all = page.section(column, FormMessages.services_services);
-		tree = ElementTree.tree(all, "services", 12, s -> roots(s.cluster()), e -> Statements.all((Block) e, ServiceResource.class),
+		tree = ElementTree.tree(all, "services", 8, s -> roots(s.cluster()), e -> Statements.all((Block) e, ServiceResource.class),
 				ElementColumn.shown(FormMessages.services_columnService, 24, ServiceSections::title), ElementColumn.shown(FormMessages.services_columnDomain, 14, ServiceSections::domain));
 		new ElementActions(tree).add("add", FormMessages.services_addService, ServiceEdits::addService).add("add-vm", FormMessages.services_addVm, ServiceEdits::addVm)
 				.addAsking("add-child", FormMessages.services_addChild, e -> e.filter(o -> !(o instanceof VmService)).isPresent(),

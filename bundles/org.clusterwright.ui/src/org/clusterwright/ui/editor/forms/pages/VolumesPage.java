@@ -104,11 +104,10 @@ public final class VolumesPage extends DesignFormPage {
 	private void tree(FormSection section) {
 		Property name = new ByKindProperty(Map.of(VOLUME_GROUP, FeatureProperty.name(), LOGICAL_VOLUME, FeatureProperty.name(), PHYSICAL_VOLUME, new PhysicalVolumeProperty()));
 		Property amount = new ByKindProperty(Map.of(LOGICAL_VOLUME, amount()));
-		tree = ElementTree.tree(section, "tree", 12, s -> Statements.all(s.cluster(), VolumeGroup.class), VolumesPage::children,
+		tree = ElementTree.tree(section, "tree", 8, s -> Statements.all(s.cluster(), VolumeGroup.class), VolumesPage::children,
 				ElementColumn.of(FormMessages.forms_columnName, 18, name), ElementColumn.of(FormMessages.volumes_columnAmount, 12, amount),
 				ElementColumn.shown(FormMessages.volumes_columnSize, 13, e -> shown(s -> VolumeFacts.size(s.effective(), e))),
-				ElementColumn.shown(FormMessages.volumes_columnDevice, 24, e -> shown(s -> VolumeFacts.device(s.effective(), e))),
-				ElementColumn.shown(FormMessages.volumes_columnUse, 14, e -> shown(s -> VolumeFacts.use(s.effective(), e))));
+				ElementColumn.shown(FormMessages.volumes_columnUse, 20, e -> shown(s -> VolumeFacts.use(s.effective(), e))));
 		tree.whenEmpty(FormMessages.volumes_none);
 		new ElementActions(tree).add("add-group", FormMessages.volumes_addGroup, VolumeEdits::addGroup)
 				.add("add-volume", FormMessages.volumes_addVolume, e -> VolumeEdits.groupOf(e).isPresent(), VolumeEdits::addVolume)
