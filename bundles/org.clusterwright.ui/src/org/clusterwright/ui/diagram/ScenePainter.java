@@ -131,7 +131,13 @@ final class ScenePainter {
 
 	/** Else there is a stroke. */
 	private static boolean isWritten(PreparedScene.Item item, double zoom) {
-		return !item.lines().isEmpty() && item.type().size() * zoom >= 11 * READABLE;
+		int size = isPort((Box) item.shape()) ? LARGEST_LABEL : item.type().size();
+		return !item.lines().isEmpty() && size * zoom >= 11 * READABLE;
+	}
+
+	/** Its box is large enough for its name to grow. */
+	private static boolean isPort(Box box) {
+		return box.kind() == Kind.NIC || box.kind() == Kind.BMC;
 	}
 
 	private void texts(GC gc, List<Text> items, double zoom) {
@@ -209,7 +215,7 @@ final class ScenePainter {
 		ShapeStyle look = item.look();
 		ShapeStyle.Type type = item.type();
 		gc.setForeground(color(color));
-		List<String> lines = zoom < DETAILS_SEEN && (box.kind() == Kind.NIC || box.kind() == Kind.BMC) ? item.lines().subList(0, 1) : item.lines();
+		List<String> lines = zoom < DETAILS_SEEN && isPort(box) ? item.lines().subList(0, 1) : item.lines();
 		org.eclipse.swt.graphics.Point[] sizes = item.extents(line -> extent(gc, type, line));
 		int size = grown(item, lines.size(), Stream.of(sizes).limit(lines.size()).mapToInt(s -> s.x).max().orElse(0), zoom);
 		gc.setFont(font(new ShapeStyle.Type(size, type.isBold(), type.isLeft())));
