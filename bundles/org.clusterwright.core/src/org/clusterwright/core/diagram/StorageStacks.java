@@ -78,7 +78,7 @@ final class StorageStacks {
 		String raid = disk.design() instanceof Disk d ? Statements.first(d, HardwareRaid.class).map(r -> "hardware RAID " + r.getLevel()).orElse(disk.shared().value() ? "the same disk on all nodes" : "a single disk") : "";
 		List<Item> disks = new ArrayList<>();
 		for (long i = 1; i <= Math.min(members, 64); i++) {
-			disks.add(Item.of(Kind.DISK, members == 1 && disk.shared().value() ? "shared disk" : (disk.shared().value() ? "shared " : "") + "disk " + i, disk.design(), raid));
+			disks.add(Item.of(Kind.DISK, (disk.shared().value() ? "shared " : "") + (members == 1 ? "disk" : "disk " + i), disk.design(), raid));
 		}
 		return new Group(disks, new Slice(device(disk, raid), disk.device(), mount(f -> f.device().value().equals(disk.device()))), slices(disk));
 	}

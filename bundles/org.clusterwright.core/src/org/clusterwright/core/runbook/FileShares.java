@@ -46,17 +46,20 @@ record FileShares(RunbookCluster site, EffectiveService service) {
 
 	/** The commands with which a client reaches the shares. */
 	List<String> clientCommands() {
-		return Stream.concat(mount().stream(), listShares().stream()).toList();
+		return Stream.concat(mounts().stream(), listShares().stream()).toList();
 	}
 
 	void beforeFailover(DocumentBuilder out) {
-		mount().ifPresent(c -> out.text("On a client, run " + RichText.value(c) + " and start copying a large file there. The copy must pause during the failover, and then finish."));
+		mounts().stream().findFirst().ifPresent(c -> out.text("On a client, run " + RichText.value(c) + " and start copying a large file there. The copy must pause during the failover, and then finish."));
 		listShares().ifPresent(c -> out.text("On a client, " + RichText.value(c) + " must list the shares before and after the failover. Open Samba connections break."));
 	}
 
-	private Optional<String> mount() {
-		return address().map(a -> a.contains(":") ? "[" + a + "]" : a)
-				.flatMap(host -> exports().findFirst().map(d -> "mount -t nfs " + ShellWords.quote(host + ":" + pathForClients(d)) + " /mnt"));
+	private List<String> mounts() {
+		List<String> paths = exports().distinct().map(this::pathForClients).toList();
+		return address().map(a -> a.contains(":") ? "[" + a + "]" : a).stream().flatMap(host -> paths.stream().map(path -> {
+			String point = paths.size() == 1 ? "/mnt" : "/mnt/" + (paths.indexOf(path) + 1);
+			return (paths.size() == 1 ? "" : "mkdir -p " + point + " && ") + "mount -t nfs " + ShellWords.quote(host + ":" + path) + " " + point;
+		})).toList();
 	}
 
 	private Optional<String> listShares() {

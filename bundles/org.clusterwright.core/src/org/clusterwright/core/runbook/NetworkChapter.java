@@ -113,7 +113,7 @@ public final class NetworkChapter {
 			}
 		}
 		for (EffectiveBond b : bonds) {
-			out.check(site.boxes(), RunbookCluster.code(b.name()) + ": all links up, each with its own address");
+			out.check(site.boxes(), RunbookCluster.code(b.name()) + ": all links are up");
 		}
 	}
 

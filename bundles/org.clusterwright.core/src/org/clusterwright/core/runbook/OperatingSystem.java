@@ -66,4 +66,9 @@ public interface OperatingSystem {
 
 	/** The commands that create an empty PostgreSQL database; both arguments are shell words. */
 	List<String> initPostgres(String data, String mountPoint);
+
+	/** The commands that prepare the directory for an NFS server's lock state, given as a shell word. */
+	default List<String> prepareNfsState(String directory) {
+		return List.of();
+	}
 }

@@ -5,9 +5,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-
+import java.util.regex.Pattern;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.lvm.SoleUse;
@@ -18,9 +19,15 @@ import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.ServiceFileSystem;
+import org.clusterwright.model.stack.linux.OwnFiles;
 
 /** The file systems that services bring along are empty at first, and a database does not start on an empty directory: they are filled once, by hand. */
 public final class ServiceData {
+	/** The servers that work as packaged, or that have their own instructions. */
+	private static final Pattern SET_UP = Pattern.compile("postgresql.*|mariadb|mysqld|nfs.*|[sn]mbd?|httpd|apache2|nginx");
+
+	private static final String WEB = "/var/www";
+
 	private final RunbookCluster site;
 	private final DocumentBuilder out;
 	private final List<ServiceFileSystem> direct;
@@ -43,6 +50,13 @@ public final class ServiceData {
 	private void begin() {
 		out.section("Service data");
 		out.text("The services' file systems are still empty. Populate each one before " + site.manager() + " uses it.");
+		List<String> owners = site.cluster().servicePrograms().all().stream().map(u -> u.program().script().replaceFirst("^postgresql.*", "postgres").replaceFirst("^mariadb|^mysqld", "mysql")
+				.replaceFirst("^redis.*", "redis")).filter(user -> user.matches("postgres|mysql|redis")).distinct().toList();
+		if (!owners.isEmpty() && site.nodes().size() > 1) {
+			out.run("A server can only read its data after a failover if its account has the same IDs everywhere. On " + site.all() + ", now and whenever you add a node:",
+					RunbookCluster.lines(owners.stream().map(user -> "id " + user).toList()));
+			out.check(site.boxes(), "the UID and GID match. If not, change them with `usermod -u` and `groupmod -g`, and `chown` the account's files");
+		}
 	}
 
 	private void startDrbd() {
@@ -99,6 +113,9 @@ public final class ServiceData {
 		List<String> programs = site.cluster().servicePrograms().of(service).stream().map(u -> u.program().script()).toList();
 		if (programs.stream().anyMatch(p -> p.startsWith("postgresql"))) {
 			postgresData(service, point).ifPresent(data -> {
+				if (data.equals(ShellWords.quote(point)) && type.startsWith("ext")) {
+					lines.add("rmdir " + ShellWords.quote(point + "/lost+found")); // initdb wants an empty directory
+				}
 				lines.add("install -d -o postgres -g postgres -m 700 " + data);
 				lines.addAll(site.system().initPostgres(data, ShellWords.quote(point)));
 				lines.addAll(PostgresData.admitClients(site, service, data));
@@ -106,7 +123,15 @@ public final class ServiceData {
 		}
 		FileShares shares = new FileShares(site, service);
 		shares.directories(point).forEach(d -> lines.add("mkdir -p " + ShellWords.quote(d)));
-		mysqlData(service, programs, point).ifPresent(data -> lines.add("mysql_install_db --user=mysql --datadir=" + ShellWords.quote(data)));
+		if (service.all().stream().anyMatch(r -> r.type().equals("nfsnotify"))) {
+			parameter(service, "nfs-shared-infodir").filter(d -> d.startsWith(point + "/")).ifPresent(d -> lines.addAll(site.system().prepareNfsState(ShellWords.quote(d))));
+		}
+		boolean website = point.equals(WEB) && programs.stream().anyMatch(p -> p.matches("httpd|apache2"));
+		if (website) {
+			lines.add("mkdir -p " + WEB + "/html");
+		}
+		mysqlData(service, programs, point).ifPresent(data -> lines.add("mysql_install_db --user=mysql" + (programs.contains("mariadb") ? " --skip-test-db" : "")
+				+ " --datadir=" + ShellWords.quote(data)));
 		// A group with a system ID belongs to the node that created it until the service takes it over.
 		EffectiveNode node = site.cluster().volumes().at(device).flatMap(site.cluster().volumes()::groupOf)
 				.filter(g -> site.cluster().lvmConfiguration().failsOver(g) && !site.cluster().lvmConfiguration().isTagged(g)).map(g -> g.nodes().getFirst())
@@ -118,8 +143,8 @@ public final class ServiceData {
 		exclusive.ifPresent(v -> after.add("lvchange -an " + v));
 		drbd.ifPresent(r -> after.add("drbdadm secondary " + ShellWords.quote(r.name().value())));
 		group.ifPresent(g -> after.addAll(g.giveBack()));
-		boolean database = programs.stream().anyMatch(p -> p.startsWith("postgresql")) || mysqlData(service, programs, point).isPresent();
-		out.run(database ? "The database is empty; restore a dump once the cluster runs it. Now release the file system:" : "Copy the service's files to " + RichText.value(point) + ", then:", RunbookCluster.lines(after));
+		boolean database = programs.stream().anyMatch(p -> p.startsWith("postgresql")) && postgresData(service, point).isPresent() || mysqlData(service, programs, point).isPresent();
+		out.run(database ? "The database is empty; restore a dump once the cluster runs it. Now release the file system:" : "Copy the service's files to " + RichText.value(website ? WEB + "/html" : point) + ", then:", RunbookCluster.lines(after));
 	}
 
 	/** A clustered volume that the service activates on one node, as a shell word. It was created active on all nodes, so any of them could mount it meanwhile. */
@@ -143,7 +168,7 @@ public final class ServiceData {
 	private Optional<String> postgresData(EffectiveService service, String point) {
 		String data = service.all().stream().filter(r -> r.type().equals("postgres-8")).flatMap(r -> text(site.cluster().services().definition(r), "config-file").stream())
 				.findFirst().map(f -> f.replaceFirst("/[^/]*$", "")).or(() -> parameter(service, "pgdata")).orElse(site.system().postgresData());
-		return Optional.of(data).filter(d -> d.startsWith(point + "/")).map(ShellWords::quote);
+		return Optional.of(data.replaceFirst("(?<=.)/+$", "")).filter(d -> (d + "/").startsWith(point + "/")).map(ShellWords::quote);
 	}
 
 	/** Files outside of the shared storage, which must be the same wherever a service runs. */
@@ -166,6 +191,7 @@ public final class ServiceData {
 		site.cluster().servicePrograms().all().stream().filter(u -> u.program().script().startsWith("postgresql")).map(u -> u.clients().isEmpty()).distinct()
 				.forEach(closed -> out.note(closed ? "PostgreSQL starts out listening on localhost only. Clients need `listen_addresses = '*'` in `postgresql.conf`, and a line in `pg_hba.conf`." + clientsHint()
 						: "The service's clients log in to PostgreSQL with a password. Once the cluster runs it, create their accounts on the active node: `runuser -u postgres -- createuser --pwprompt NAME`."));
+		otherServers();
 		if (programs.contains("nfs-server")) {
 			out.note("After a failover, NFS clients wait up to 90 seconds for new opens and locks. That is the server's grace period.");
 		}
@@ -177,6 +203,15 @@ public final class ServiceData {
 		if (!commands.isEmpty()) {
 			out.text("Once the cluster runs the services, try " + RunbookCluster.listed(commands) + " on a client.");
 		}
+	}
+
+	private void otherServers() {
+		site.cluster().servicePrograms().all().stream().filter(u -> u.program().listens() && !u.addresses().isEmpty() && !SET_UP.matcher(u.program().script()).matches())
+				.map(u -> "The bundle does not configure " + RichText.value(u.program().script()) + ", apart from any files in your design. Make sure that it listens on "
+						+ RunbookCluster.listed(u.addresses().stream().map(RunbookCluster::code).toList()) + " and keeps its data on storage that fails over with it.")
+				.distinct().forEach(out::note);
+		site.tree(site.first()).stream().flatMap(t -> t.files().stream()).filter(f -> f instanceof NativeFile.Whole && OwnFiles.accepts(f.path().text()) && (f.mode() & 0077) == 0)
+				.forEach(f -> out.note(RichText.value(f.path().text()) + " holds a password, so only root can read it. A server that starts as another user cannot."));
 	}
 
 	private String clientsHint() {

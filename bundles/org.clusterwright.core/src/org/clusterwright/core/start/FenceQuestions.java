@@ -3,7 +3,6 @@ package org.clusterwright.core.start;
 import static org.clusterwright.core.start.Elements.MAKE;
 import static org.clusterwright.core.start.Elements.named;
 
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +43,7 @@ final class FenceQuestions {
 	private final Cluster cluster;
 	private final NetworkQuestions networks;
 	private final FenceAgents agents;
+	private boolean ownPasswords;
 	private Optional<Address> lastBmc = Optional.empty();
 
 	FenceQuestions(Interview ask, Cluster cluster, NetworkQuestions networks) {
@@ -93,7 +93,7 @@ final class FenceQuestions {
 			}
 		});
 		Map<Code, String> notes = Stacks.of(cluster).conventions().passwordNotes();
-		if (!notes.isEmpty() && Statements.all(cluster, FenceDevice.class).stream().anyMatch(d -> Settings.find(d, agents.words().password()).isPresent())
+		if (!notes.isEmpty() && (ownPasswords || Statements.all(cluster, FenceDevice.class).stream().anyMatch(d -> Settings.find(d, agents.words().password()).isPresent()))
 				&& ask.choice("passwords", "accept", List.of("accept", "warn")).equals("accept")) {
 			notes.forEach(this::silence);
 		}
@@ -124,7 +124,10 @@ final class FenceQuestions {
 			device.setPerNode(true);
 			device.setAgent(name);
 			ask.set(device, agents.words().user(), ask.required("bmc-user", "admin"), "bmc-user");
-			Parameters.set(device, agents.words().password(), Parameters.secret("bmc"));
+			ownPasswords = ask.choice("bmc-passwords", "same", List.of("same", "own")).equals("own");
+			if (!ownPasswords) {
+				Parameters.set(device, agents.words().password(), Parameters.secret("bmc"));
+			}
 			if (name.equals("fence_ipmilan")) {
 				Parameters.set(device, "lanplus", "yes");
 			}
@@ -166,7 +169,10 @@ final class FenceQuestions {
 				.orElseGet(() -> networks.address(id, network, BMC_DISTANCE));
 		lastBmc = Optional.of(address);
 		ask.put(node, MAKE.createBmc(), id).setAddress(address);
-		call(ask.put(node, named(MAKE.createFenceMethod(), "bmc"), id), device, id);
+		FenceCall call = call(ask.put(node, named(MAKE.createFenceMethod(), "bmc"), id), device, id);
+		if (ownPasswords) {
+			Parameters.set(call, agents.words().password(), Parameters.secret("bmc_" + node.getName().replaceAll("\\W", "_")));
+		}
 	}
 
 	private void byPdus(Node node, List<FenceDevice> pdus) {
@@ -175,18 +181,22 @@ final class FenceQuestions {
 		long outlet = node.getNodeId();
 		for (int i = 1; i <= pdus.size(); i++) {
 			String id = "node." + node.getNodeId() + "." + i + ".outlet";
-			outlet = ask.value(id, String.valueOf(outlet), Counts::parse, outlet);
-			Psu psu = ask.put(node, named(MAKE.createPsu(), "psu" + i), id);
-			psu.setPdu(pdus.get(i - 1).getPdu());
-			psu.setOutlet(outlet);
+			// Not an empty field: a supply that was only forgotten would keep a fenced node running.
+			if (pdus.size() > 1 && ask.peek(id).equalsIgnoreCase(NONE) && (i == 1 || !supplies.isEmpty())) {
+				ask.text(id, NONE);
+			} else {
+				outlet = ask.value(id, String.valueOf(outlet), Counts::parse, outlet);
+				Psu psu = ask.put(node, named(MAKE.createPsu(), "psu" + (supplies.size() + 1)), id);
+				psu.setPdu(pdus.get(i - 1).getPdu());
+				psu.setOutlet(outlet);
+				supplies.put(id, psu);
+			}
 			ask.relabel(id, "Outlet on PDU " + i);
-			supplies.put(id, psu);
 		}
 		// A node with two supplies is down only while both are off.
-		for (String action : pdus.size() == 1 ? List.of("reboot") : List.of("off", "on")) {
-			Iterator<FenceDevice> devices = pdus.iterator();
+		for (String action : supplies.size() == 1 ? List.of("reboot") : List.of("off", "on")) {
 			supplies.forEach((id, psu) -> {
-				FenceCall call = call(method, devices.next(), id);
+				FenceCall call = call(method, pdus.stream().filter(d -> d.getPdu() == psu.getPdu()).findFirst().orElseThrow(), id);
 				Parameters.set(call, agents.words().plug(), psu.getOutlet().toString());
 				Parameters.set(call, "action", action);
 			});

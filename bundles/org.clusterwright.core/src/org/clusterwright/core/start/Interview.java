@@ -125,6 +125,11 @@ final class Interview {
 		return value.strip();
 	}
 
+	/** Shows a question after the one that brought it up, although its answer was needed earlier. */
+	void postpone(String id) {
+		Optional.ofNullable(questions.remove(id)).ifPresent(question -> questions.put(id, question));
+	}
+
 	void relabel(String id, String label) {
 		questions.computeIfPresent(id, (k, q) -> new Question(id, q.topic(), q.row(), label, q.choices(), q.value()));
 	}

@@ -109,6 +109,12 @@ final class NetworkQuestions {
 			ask.set(bonds, "mode", mode, "bond-mode");
 			// LACP itself waits until the switch forwards.
 			Parameters.set(bonds, "updelay", mode.equals("802.3ad") ? "200ms" : "120s");
+			if (!mode.equals("active-backup") && lan().getBond() != null && bonds.getBonds().size() > 1 && ask.choice("bond-scope", "all", List.of("all", LAN)).equals(LAN)) {
+				Bonds others = ask.put(cluster, MAKE.createBonds(), "bond-scope");
+				others.getBonds().addAll(List.copyOf(bonds.getBonds().subList(1, bonds.getBonds().size())));
+				Parameters.set(others, "mode", "active-backup");
+				Parameters.set(others, "updelay", "120s");
+			}
 			if (!mode.equals("active-backup") && Stacks.catalog(cluster).spec("cluster", "release").map(SettingSpec::type).orElse(null) instanceof ValueType.Word releases) {
 				ask.set(cluster, "release", ask.choice("release", releases.words().getLast(), releases.words()), "release");
 			}

@@ -48,7 +48,8 @@ final class StorageQuestions {
 	private final Interview ask;
 	private final Cluster cluster;
 	private final List<Node> nodes;
-	private final Disk disk;
+	/** The disk that the next partition goes on. */
+	private Disk disk;
 	private final Drbd drbd = MAKE.createDrbd();
 	private final Kind kind;
 	private final boolean quorum;
@@ -118,9 +119,6 @@ final class StorageQuestions {
 		Size size = diskSize();
 		long sector = Long.parseLong(ask.choice("sector-size", "512", List.of("512", "4096")));
 		disk.setSize(size.isMultipleOf(sector) ? size : Size.ofBytes(size.bytes() / Size.MIB * Size.MIB));
-		if (TypedSize.isRounded(size)) {
-			Parameters.set(disk, "nominal-size", "yes");
-		}
 		disk.setSectorSize(sector == 512 ? null : sector);
 		boolean fitsMsdos = size.bytes() / sector <= 1L << 32;
 		disk.setLabel(ask.choice("label", use.equals("bios") && fitsMsdos ? "msdos" : "gpt", List.of("gpt", "msdos")));
@@ -143,6 +141,21 @@ final class StorageQuestions {
 		boot.setBoot(isMsdos());
 		partition(Elements.amount(ask.size("root", "40GiB")), "root").setMountPoint("/");
 		ask.optional("swap", "4GiB", TypedSize::binary).ifPresent(swap -> partition(Elements.amount(swap), "swap").setSwap(true));
+	}
+
+	/** Lets the user put what follows on a disk of its own. */
+	void offerOtherDisk() {
+		String name = hasOwnVolumes() ? "" : ask.text("other-disk", "").replaceFirst("^/dev/(?=.)", "");
+		if (!name.isEmpty()) {
+			Long sector = disk.getSectorSize();
+			disk = ask.put(cluster, named(MAKE.createDisk(), name), "other-disk", "other-size");
+			if (!Names.isSafe(disk, name)) {
+				ask.reject("other-disk", "Enter a whole disk, like sdc");
+			}
+			disk.setSize(ask.value("other-size", "1TB", TypedSize::parse, Size.parse("1TB")));
+			disk.setSectorSize(sector);
+			disk.setLabel("gpt");
+		}
 	}
 
 	private void replication() {

@@ -36,8 +36,4 @@ final class TypedSize {
 		long bytes = parse(text.replaceFirst("(?i)([MGT])B$", "$1")).bytes();
 		return Size.ofBytes(Math.max(bytes, Math.ceilDiv(bytes, EXTENT) * EXTENT));
 	}
-
-	static boolean isRounded(Size size) {
-		return size.text().matches("[0-9]+[MGT]i?B");
-	}
 }

@@ -2,7 +2,6 @@ package org.clusterwright.dsl.validation;
 
 import java.util.List;
 import java.util.Optional;
-
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Section;
@@ -12,6 +11,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.values.Cidr;
 import org.eclipse.xtext.validation.Check;
@@ -24,15 +24,15 @@ public class ClientChecks extends DslChecks {
 		cluster.services().instances(design).stream().findFirst().filter(s -> !s.clients().isEmpty() && catalog(design).spec(design, "clients").isPresent()).ifPresent(service -> {
 			if (!cluster.firewall().managed().value()) {
 				reportOrigin(Code.CLIENTS_NOT_LIMITED, service.clients().getFirst().origin(), design.getName(), "the design does not manage the firewall");
-			} else if (cluster.servicePrograms().of(service).stream().allMatch(u -> u.program().tcp().isEmpty() && u.program().udp().isEmpty())) {
-				reportOrigin(Code.CLIENTS_NOT_LIMITED, service.clients().getFirst().origin(), design.getName(), "its ports are not known");
+			} else if (cluster.firewall().listeners(service).isEmpty()) {
+				reportOrigin(Code.CLIENTS_NOT_LIMITED, service.clients().getFirst().origin(), design.getName(), "its ports are not known; list them with 'tcp-ports'");
 			} else {
 				exports(cluster, service);
 			}
 			for (Effective<String> client : service.clients()) {
 				Cidr subnet = ValueType.Subnet.read(client.value());
 				if (!cluster.networks().isReached(subnet.network()) && cluster.networks().all().stream().flatMap(n -> n.subnets().stream()).noneMatch(s -> s.value().overlaps(subnet))) {
-					reportOrigin(Code.CLIENT_SHUT_OUT, client.origin(), client.value(), design.getName(), "the nodes have no gateway or route to it");
+					reportOrigin(Code.CLIENT_SHUT_OUT, client.origin(), Arg.of("client", client.value()), design.getName(), "the nodes have no gateway or route to it");
 				}
 			}
 		});
@@ -44,7 +44,7 @@ public class ClientChecks extends DslChecks {
 				.flatMap(r -> r.parameter("clientspec").or(() -> r.parameter("target")).stream()).map(Parameter::value)
 				.forEach(client -> Optional.of(client.value()).filter(ValueType.SUBNET::accepts).map(ValueType.Subnet::read)
 						.filter(c -> admitted.stream().noneMatch(a -> a.prefix() <= c.prefix() && a.contains(c.network())))
-						.ifPresent(c -> reportOrigin(Code.CLIENT_SHUT_OUT, client.origin(), client.value(), service.name().value(), "it is not among the service's clients")));
+						.ifPresent(c -> reportOrigin(Code.CLIENT_SHUT_OUT, client.origin(), Arg.of("client", client.value()), service.name().value(), "it is not among the service's clients")));
 	}
 
 	@Check

@@ -61,7 +61,7 @@ public class ResourceOrderChecks extends DslChecks {
 			return Parameter.find(parameters, "listen-address").filter(a -> a.value().value().equals(other.name().value().replaceFirst("/[0-9]+$", ""))).isPresent();
 		}
 		return MOUNTS.contains(other.type()) && services.definition(other).parameter("mountpoint")
-				.filter(m -> parameters.stream().anyMatch(p -> p.value().value().startsWith(m.value().value() + "/"))).isPresent();
+				.filter(m -> parameters.stream().anyMatch(p -> (p.value().value() + (p.key().equals("mountpoint") ? "" : "/")).startsWith(m.value().value() + "/"))).isPresent();
 	}
 
 	/** A daemon that works with the data of its service. What only prepares storage, like a script that nobody knows, may well start before it, and NFS exports what comes later. */

@@ -104,7 +104,8 @@ public class ServiceChecks extends DslChecks {
 	public void clientsReachTheProgram(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
 		for (EffectiveService service : effective.services().all()) {
-			effective.firewall().closed(service).ifPresent(u -> report(Code.SERVICE_PORT_CLOSED, u.origin().element(), DesignPackage.Literals.NAMED__NAME, u.program().script()));
+			effective.firewall().closed(service).ifPresent(u -> report(Code.SERVICE_PORT_CLOSED, u.origin().element(), DesignPackage.Literals.NAMED__NAME, u.program().script(),
+					effective.catalog().spec("service", "tcp-ports").isPresent() ? "'tcp-ports PORT' to the service" : "'firewall { allow-tcp PORT }'"));
 		}
 	}
 

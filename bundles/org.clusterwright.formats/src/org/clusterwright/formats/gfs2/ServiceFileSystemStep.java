@@ -40,7 +40,7 @@ public final class ServiceFileSystemStep implements NativeFormat {
 			as_primary() { # DRBD resource, command
 				resource=$1
 				shift
-				role=$(drbdadm role "$resource") || die "DRBD resource $resource is not up. On both of its nodes run: @START_DRBD@"
+				role=$(drbdadm role "$resource") || die "DRBD resource $resource is not up. On each of its nodes run: @START_DRBD@"
 				drbdadm primary "$resource" || die "DRBD resource $resource cannot become Primary here. If a service uses it, stop that first: @STOP_SERVICE@"
 				set +e
 				(set -e; "$@")

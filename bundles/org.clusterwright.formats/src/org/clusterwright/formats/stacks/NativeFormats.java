@@ -44,7 +44,7 @@ import org.clusterwright.formats.partitions.MultipathDisks;
 import org.clusterwright.formats.partitions.PartitionSteps;
 import org.clusterwright.formats.partitions.PartitionTables;
 import org.clusterwright.formats.partitions.RaidArrays;
-import org.clusterwright.formats.services.DatabaseClients;
+import org.clusterwright.formats.services.DatabaseFiles;
 import org.clusterwright.formats.services.KeySteps;
 import org.clusterwright.formats.services.NfsConf;
 import org.clusterwright.formats.services.NfsPorts;
@@ -106,7 +106,7 @@ public final class NativeFormats {
 		return switch (stack.name()) {
 			case RHCS3 -> RHCS3;
 			case EL9 -> pacemaker(List.of(new Keyfiles(), new FirewalldZones(), TimeServers.EL));
-			case DEBIAN12, DEBIAN13 -> pacemaker(List.of(new InterfacesFile(), new NftablesConf(), TimeServers.DEBIAN, new DatabaseClients()));
+			case DEBIAN12, DEBIAN13 -> pacemaker(List.of(new InterfacesFile(), new NftablesConf(), TimeServers.DEBIAN, new DatabaseFiles()));
 		};
 	}
 

@@ -30,9 +30,9 @@ public record ServiceProgram(String script, List<String> packages, List<PortRang
 				lists.getOrDefault("data", List.of()).stream().findFirst());
 	}
 
-	/** The same daemon on another TCP port. */
-	public ServiceProgram on(PortRange port) {
-		return new ServiceProgram(script, packages, List.of(port), udp, listens, startedBy, neededBy, beside, data);
+	/** The same daemon on just this TCP port. */
+	public ServiceProgram onlyOn(PortRange port) {
+		return new ServiceProgram(script, packages, List.of(port), List.of(), listens, startedBy, neededBy, beside, data);
 	}
 
 	private static List<PortRange> ports(Map<String, List<String>> lists, String key) {

@@ -301,6 +301,7 @@ public sealed interface ValueType {
 	ValueType SUBNET = new Subnet();
 	ValueType HOST = new Form("[A-Za-z0-9][A-Za-z0-9.:_-]{0,252}", "a host name or an IP address");
 	ValueType MAIL = new Form("\\w[\\w.+-]{0,63}@[A-Za-z0-9][A-Za-z0-9.-]{0,252}", "an email address");
+	ValueType PACKAGE = new Form("[A-Za-z0-9](?:[\\w.+-]{0,98}[\\w+])?", "a package name");
 	ValueType PATH = new Path();
 	ValueType WRITTEN = new Written();
 	ValueType PORTS = new Ports();

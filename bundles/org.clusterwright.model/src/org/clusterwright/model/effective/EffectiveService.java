@@ -35,6 +35,11 @@ public record EffectiveService(Block design, boolean isVm, Effective<String> nam
 		return resources.stream().flatMap(EffectiveResource::tree).toList();
 	}
 
+	/** Its floating addresses, without prefix lengths. */
+	public List<Effective<String>> addresses() {
+		return inStartOrder.stream().filter(r -> r.type().equals("ip")).map(r -> r.name().map(n -> n.replaceFirst("/.*", ""))).toList();
+	}
+
 	/** The addresses and subnets that may connect; empty for anyone. */
 	public List<Effective<String>> clients() {
 		return Settings.list(design, "clients").stream().filter(c -> ValueType.SUBNET.accepts(c.value())).toList();

@@ -12,7 +12,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.clusterwright.model.catalog.ServiceProgram;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Raw;
@@ -70,9 +72,20 @@ public final class Firewall {
 		if (!managed().value() || section.filter(s -> Settings.find(s, "allow-tcp").isPresent() || Settings.find(s, "allow-udp").isPresent()).isPresent()) {
 			return Optional.empty();
 		}
-		List<ServicePrograms.Used> programs = cluster.servicePrograms().of(service);
-		return programs.stream().anyMatch(u -> !u.program().tcp().isEmpty() || !u.program().udp().isEmpty()) ? Optional.empty()
-				: programs.stream().filter(u -> u.program().listens() && !(u.program().packages().isEmpty() && u.addresses().isEmpty())).findFirst();
+		return !listeners(service).isEmpty() ? Optional.empty()
+				: cluster.servicePrograms().of(service).stream().filter(u -> u.program().listens() && !(u.program().packages().isEmpty() && u.addresses().isEmpty())).findFirst();
+	}
+
+	/** The programs of a service whose ports are known. Each port that the service lists itself counts as one. */
+	public List<ServicePrograms.Used> listeners(EffectiveService service) {
+		List<ServicePrograms.Used> found = new ArrayList<>(cluster.servicePrograms().of(service));
+		found.removeIf(u -> u.program().tcp().isEmpty() && u.program().udp().isEmpty());
+		String name = service.design() instanceof Named named ? String.valueOf(named.getName()).replaceAll("[^\\w.-]", "_") : "";
+		for (String protocol : List.of("tcp", "udp")) {
+			Settings.list(service.design(), protocol + "-ports").stream().filter(p -> ValueType.PORTS.accepts(p.value())).forEach(p -> found.add(
+					new ServicePrograms.Used(ServiceProgram.read(name + " " + protocol + "=" + p.value()), false, p.origin(), service.addresses(), service.clients())));
+		}
+		return found;
 	}
 
 	/** What a node lets in over IPv4, in a stable order. */
@@ -140,7 +153,7 @@ public final class Firewall {
 	/** What services offer to their clients, but only on their floating addresses; on all addresses of the node where a service has none. */
 	private void services(List<Opening> found) {
 		Set<List<Object>> open = new HashSet<>();
-		for (ServicePrograms.Used used : cluster.servicePrograms().all()) {
+		for (ServicePrograms.Used used : cluster.services().all().stream().flatMap(s -> listeners(s).stream()).toList()) {
 			for (Optional<Effective<String>> address : orAny(used.addresses())) {
 				for (Optional<Effective<String>> client : orAny(sources(used))) {
 					if (open.add(List.of(used.program(), address.map(Effective::value), client.map(Effective::value)))) {

@@ -2,9 +2,9 @@ package org.clusterwright.model.effective;
 
 import java.util.List;
 import java.util.Optional;
-
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.Named;
 
 /**
@@ -59,7 +59,12 @@ public record PlannedDisk(Named design, String name, String infix, Optional<Effe
 
 	/** How many sectors the real disk may have beyond the planned ones. Disks are a little larger than their label says. */
 	public long spareSectors() {
-		boolean nominal = design instanceof Block block && Settings.flag(block, "nominal-size").filter(Effective::value).isPresent();
-		return nominal ? sectors.map(s -> s.value() / 100).orElse(0L) : 0;
+		return design instanceof Disk disk && isNominal(disk).value() ? sectors.map(s -> s.value() / 100).orElse(0L) : 0;
+	}
+
+	/** Whether a disk's size is the one on its label. Nobody measures a disk in whole gigabytes. */
+	public static Effective<Boolean> isNominal(Disk disk) {
+		return Settings.flag(disk, "nominal-size").orElseGet(() -> Effective.derived(disk.getSize() != null && disk.getSize().text().matches("[0-9]+[MGT]i?B"), disk,
+				"a size in whole megabytes or more is nominal; sectors and bytes are exact"));
 	}
 }

@@ -20,7 +20,12 @@ public record PostgresAccess(EffectiveService service, Optional<EffectiveResourc
 
 	/** The directory of its configuration, if that is Debian's under /etc rather than the data directory. */
 	public Optional<String> directory() {
-		return value("config-file").filter(f -> f.matches("/etc/postgresql/[0-9]+/\\w+/postgresql\\.conf")).map(f -> f.substring(0, f.lastIndexOf('/')));
+		return agent.flatMap(PostgresAccess::directory);
+	}
+
+	/** The same for any pgsql resource. */
+	public static Optional<String> directory(EffectiveResource agent) {
+		return agent.parameter("config-file").map(p -> p.value().value()).filter(f -> f.matches("/etc/postgresql/[0-9]+/\\w+/postgresql\\.conf")).map(f -> f.substring(0, f.lastIndexOf('/')));
 	}
 
 	/** The lines for pg_hba.conf. */

@@ -26,9 +26,9 @@ public final class Secrets {
 	 * What programs call their passwords, as a word or a part of one: {@code shared-secret}, {@code WPA_PSK}, {@code KEY_PASSPHRASE_work}; not what only goes with them. A fence agent's {@code key} is the
 	 * name under which a node has reserved a disk, and no secret. A regular expression.
 	 */
-	public static final String PASSWORD = "(?i:(?<![a-z0-9])(?:pass|passwd|password|passphrase|secret|community|session_auth|apikey|(?:api|auth|access)[_-]?token|psk|rootpw|(?-i:KEY|key(?=[0-9])|(?<=[_-])key)[0-9]?)(?:[_-](?!script|file|mgmt)[\\w-]*)?)";
+	public static final String PASSWORD = "(?i:(?<![a-z0-9])(?:pass|passwd|password|passphrase|secret|community|session_auth|apikey|(?:api|auth|access)[_-]?token|psk|rootpw|bindpw|requirepass|masterauth|(?-i:KEY|key(?=[0-9])|(?<=[_-])key)[0-9]?)(?:[_-](?!script|file|mgmt)[\\w-]*)?)";
 	/** Every match of {@link #PASSWORD} contains one of these. */
-	private static final List<String> PASSWORD_WORDS = List.of("pass", "secret", "community", "session_auth", "psk", "rootpw", "key", "token");
+	private static final List<String> PASSWORD_WORDS = List.of("pass", "secret", "community", "session_auth", "psk", "rootpw", "bindpw", "masterauth", "key", "token");
 	private static final Pattern PASSWORD_NAME = Pattern.compile("(?:.*[^A-Za-z0-9])?" + PASSWORD);
 
 	private static final Pattern AS_PASSWORD = Pattern.compile("(?<![\\w-])([\\w-]{3,60}+)\\s*+=?\\s*+\"" + PLACEHOLDER + "\"");

@@ -22,6 +22,8 @@ public final class ServicePrograms {
 		}
 	}
 
+	private static final PortRange NFS = new PortRange(2049, 2049);
+
 	private final EffectiveCluster cluster;
 	private final List<Used> used = new ArrayList<>();
 
@@ -37,16 +39,21 @@ public final class ServicePrograms {
 		// The node's boot services speak of these.
 		List<String> storage = cluster.stack().programs().storage();
 		List<EffectiveResource> tree = service.inStartOrder();
-		List<Effective<String>> addresses = tree.stream().filter(r -> r.type().equals("ip")).map(r -> r.name().map(n -> n.replaceFirst("/.*", ""))).toList();
+		List<Effective<String>> addresses = service.addresses();
 		List<Effective<String>> clients = service.clients();
 		for (EffectiveResource resource : tree) {
 			Optional<String> script = script(cluster.services().definition(resource));
 			Optional<ServiceProgram> program = script.isPresent() ? script.filter(s -> !storage.contains(s)).map(agents::program) : agents.programOf(resource.type());
 			Optional<PortRange> port = cluster.services().definition(resource).parameter("pgport").map(p -> p.value().value()).filter(ValueType.PORTS::accepts).map(PortRange::parse);
-			program.map(p -> port.map(p::on).orElse(p)).ifPresent(p -> found.add(new Used(p, p.neededBy().contains(resource.type()), resource.name().origin(), addresses, clients)));
+			program.map(p -> port.map(p::onlyOn).orElse(p)).map(p -> isNfs4Only(service) && p.tcp().contains(NFS) ? p.onlyOn(NFS) : p)
+					.ifPresent(p -> found.add(new Used(p, p.neededBy().contains(resource.type()), resource.name().origin(), addresses, clients)));
 		}
 		Settings.flag(service.design(), "nfslock").filter(Effective::value).ifPresent(f -> found.add(new Used(agents.program("nfslock"), true, f.origin(), addresses, clients)));
 		return found;
+	}
+
+	private boolean isNfs4Only(EffectiveService service) {
+		return service.all().stream().map(cluster.services()::definition).flatMap(r -> r.parameter("nfsv4-only").stream()).anyMatch(p -> p.value().value().matches("yes|on|true"));
 	}
 
 	/** In the order of the services. */

@@ -340,6 +340,8 @@ record FixCase(String rule, String text, String expected) {
 		all.add(two("lvm-filter-accepts-backing", "lvm { locking-type 3 }", CLUSTER_HEAD, lvm + "\"a|.*|\" }\n"));
 		all.add(two("lvm-filter-rejects-device", "lvm { locking-type 3 }", CLUSTER_HEAD, lvm + "\"r|.*|\" }\n"));
 		all.add(new FixCase("postgresql-version", changed(Designs.read("examples/postgresql.cluster"), "debian12", "debian13"), "pgdata /var/lib/postgresql/17/main"));
+		all.add(new FixCase("data-stays-behind", changed(Designs.read("examples/postgresql.cluster"), "mountpoint /var/lib/postgresql", "mountpoint /srv/pg"), "pgdata /srv/pg/main"));
+		all.add(new FixCase("client-shut-out", changed(Designs.read("examples/nfs.cluster"), "clientspec 192.168.10.0/24", "clientspec 10.1.0.0/16"), "clients 192.168.10.0/24, 10.1.0.0/16"));
 		all.add(new FixCase("lvm-shared-needlessly", changed(Designs.read("testdata/workloads/file-server.cluster"), "start lvm proj_lvm", "start Dummy first",
 				"vg-name vg_proj  lv-name lv_proj", ""), "start lvm vg_proj {\n            vg-name vg_proj\n"));
 		all.add(two("lvm-locking-type", "locking-type 3", CLUSTER_HEAD, CLUSTER_HEAD + "    lvm { locking-type 1 }\n"));

@@ -96,6 +96,7 @@ class NetworkRulesTest {
 			new Case("host-name-unsafe", "named door", "named \"door # \""),
 			new Case("host-name-unsafe", "node n2 id 2 {", "node n2 id 2 { aliases \"a b\""),
 			new Case("bmc-off-cluster-network", "bmc 10.20.1.2", "bmc 10.40.1.2"),
+			new Case("not-a-direct-cable", "gateway 10.255.255.254", "gateway 10.255.255.254  direct yes"),
 			new Case("fence-device-unreached", "gateway 10.255.255.254", "", "bmc 10.20.1.2", "bmc 10.40.1.2"),
 			new Case("fence-device-unreached", "gateway 10.255.255.254", "", "pdu1 address 10.20.2.1", "pdu1 address 10.40.2.1"),
 			new Case("fencing-behind-router", "10.20.1.1", "10.40.1.1", "10.20.1.2", "10.40.1.2", "10.20.2.1", "10.40.2.1"),

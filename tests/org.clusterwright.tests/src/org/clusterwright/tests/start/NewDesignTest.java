@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.cli.Main;
 import org.clusterwright.core.compare.SiteConflicts;
 import org.clusterwright.core.plan.Plan;
@@ -28,6 +27,7 @@ import org.clusterwright.core.start.Template;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Network;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
@@ -44,7 +44,8 @@ class NewDesignTest {
 	/** What the files in examples/ answer besides their template. */
 	private static final Map<Template, String> EXAMPLES = Map.of(Template.GUESTS, "second-link=storage", Template.GFS2, "disk=uefi size=4TB", Template.NFS, "networks=2",
 			Template.POSTGRESQL, "stack=debian12 networks=2", Template.MARIADB, "storage=san wwid=3600a098038303053453f463045727a6b",
-			Template.APACHE, "stack=debian12 networks=2 net.lan.on=nic second-link=lan", Template.DRBD_QUORUM, "guests=3 networks=2",
+			Template.APACHE, "stack=debian12 networks=2 net.lan.on=nic second-link=lan", Template.CUSTOM, "stack=debian13 networks=2 service=cache unit=redis-server mountpoint=/var/lib/redis allowed=192.168.10.0/24",
+			Template.DRBD_QUORUM, "guests=3 networks=2",
 			Template.QNETD, "stack=debian12 workload=nfs networks=2");
 
 	/** Answers as KEY=VALUE words, with two PDUs and all MAC addresses unless they say otherwise. */
@@ -102,6 +103,9 @@ class NewDesignTest {
 			"direct=both ntp=192.168.10.2,ntp.example.com mail=ops@example.com relay=mx.example.com", "networks=2 direct=cluster second-link=lan stack=rhcs3 ntp=192.168.10.2",
 			"guests=3 guest.2.vlan=30 guest.3.vlan=30 firmware=uefi", "guest.1.vlan=30 net.lan.on=nic live-migration=no stack=debian12", "template=nfs protocols=smb", "template=nfs protocols=both stack=rhcs3",
 			"template=nfs protocols=both storage=san lun-use=lvm pdus=0 bmc-only=sbd nodes=3", "template=gfs2 storage=san pdus=0 bmc-only=sbd", "template=mariadb storage=san lun-use=lvm stack=debian12",
+			"node.1.2.outlet=none node.2.1.outlet=none bmc-passwords=own", "bond-mode=802.3ad bond-scope=lan", "stack=rhcs3 bmc-passwords=own",
+			"template=postgresql also=custom other-disk=/dev/sdc other-size=200GB tcp-ports2=6661,8443 packages2=mirth allowed2=10.1.0.0/16 mount-options=noatime",
+			"template=custom also=custom", "template=nfs protocols=both export=/srv/files/home,/srv/files/groups clients=10.1.0.0/16,10.2.0.0/16(ro)",
 			"pdus=0 bmc-only=accept", "template=mariadb disk=volume also=nfs volume2=vg0/home export2=/srv/nfs/home", "template=gfs2 storage=san qnetd=192.168.10.5 migration=lan guest.1.os=win2k22 guest-disks=images", "nodes=1 pdus=0", "nodes=1 pdus=0 template=postgresql stack=debian12", "nodes=1 pdus=0 stack=rhcs3 template=nfs disk=bios",
 			"template=postgresql also=nfs stack=debian12 nodes=3 clients2=10.1.0.0/16,10.2.0.0/16", "template=nfs also=mariadb stack=rhcs3 clients=10.1.0.0/16,10.2.0.0/16" })
 	void otherHardwareIsCleanToo(String words) {
@@ -153,6 +157,15 @@ class NewDesignTest {
 	}
 
 	@Test
+	void aServiceOfOnesOwnGetsItsPortsAndDisk() {
+		String words = "template=mariadb stack=debian13 also=custom other-disk=sdc other-size=4TB tcp-ports2=6661 packages2=mirth allowed2=10.1.0.0/16";
+		assertGenerates(clean(words), "node1", "ip saddr 10.1.0.0/16 ip daddr 192.168.10.51 tcp dport 6661 accept", "/dev/sdc1");
+		EffectiveCluster cluster = Designs.effective(review(answers(words)).text());
+		assertTrue(cluster.packages().stream().anyMatch(p -> p.name().equals("mirth")));
+		assertEquals(2, cluster.partitions().of(cluster.nodes().getFirst()).disks().stream().filter(d -> d.spareSectors() > 0).count());
+	}
+
+	@Test
 	void guestsOnAVlanCannotReachTheNode() {
 		assertGenerates(clean("stack=debian12 guest.2.vlan=30"), "node1", "iifname \"br30\" drop", "bridge_ports bond0.30");
 	}
@@ -183,7 +196,8 @@ class NewDesignTest {
 			"gateway=192.168.10.12", "gateway=10.9.9.9", "dns=x", "size=many", "device=/dev/vg0/home", "export=/srv/nfs template=nfs", "rate=fast", "nic.lan2.2.mac=zz", "node.1.name=$(id)", "node.2.bmc=10.20.0.111", "bmc=none pdus=0",
 			"node.2.1.outlet=1", "label=msdos size=4TB", "size=1TB guest.2.disk=5TB", "guest.1.peers=nobody nodes=3", "address=192.168.10.11 template=nfs", "template=qnetd stack=rhcs3",
 			"ntp=a/b", "mail=ops", "relay=a/b mail=a@b", "allowed=lan template=postgresql", "second-link=cluster", "guest.1.vlan=5000", "share=global template=nfs protocols=smb",
-			"direct=storage node.1.bmc=10.10.0.99", "service-group=a/b template=nfs storage=san lun-use=lvm", "node.2.name=node1", "guest.2.name=vm1", "bridge=a/b", "volume-group=a/b", "qnetd-name=a/b qnetd=192.168.10.5" })
+			"direct=storage node.1.bmc=10.10.0.99", "service-group=a/b template=nfs storage=san lun-use=lvm", "node.1.2.outlet=none node.1.1.outlet=none", "node.1.2.outlet=", "other-disk=sdb template=nfs also=mariadb", "packages=a;b template=custom",
+			"unit=$(id) template=custom", "export=/srv/files/../../etc template=nfs protocols=smb", "node.2.name=node1", "guest.2.name=vm1", "bridge=a/b", "volume-group=a/b", "qnetd-name=a/b qnetd=192.168.10.5" })
 	void aWrongAnswerIsReportedAtItsQuestion(String words) {
 		List<NewDesignReview.Remark> remarks = review(answers(words)).remarks();
 		assertTrue(remarks.stream().anyMatch(r -> r.severity() == Severity.ERROR && r.question().filter(q -> words.startsWith(q.id() + "=")).isPresent()), remarks::toString);

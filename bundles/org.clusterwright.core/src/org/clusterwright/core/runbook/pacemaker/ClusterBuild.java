@@ -95,7 +95,7 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 		out.section("Email");
 		out.text("The nodes hand Pacemaker's alerts to a local Postfix, which accepts mail only from the node itself.");
 		List<String> commands = new ArrayList<>(List.of("postconf -e inet_interfaces=loopback-only mydestination="));
-		alerts.relay().ifPresent(relay -> commands.add("postconf -e " + quote("relayhost=[" + relay.value() + "]")));
+		alerts.relay().ifPresent(relay -> commands.add("postconf -e " + quote("relayhost=" + relay.value().replaceFirst("^[^:]*", "[$0]"))));
 		commands.add("systemctl restart postfix");
 		commands.add("echo \"Subject: Test from $(hostname)\" | sendmail " + alerts.sender().map(s -> "-r " + quote(s.value()) + " ").orElse("")
 				+ alerts.recipients().stream().map(r -> quote(r.value())).collect(Collectors.joining(" ")));

@@ -99,4 +99,10 @@ final class Debian implements SystemdLinux {
 	public boolean opensSshToAll() {
 		return true;
 	}
+
+	/** nfsnotify looks in statd/, as on Red Hat's systems, but Debian's statd keeps its records one level up. */
+	@Override
+	public List<String> prepareNfsState(String directory) {
+		return List.of("mkdir -p " + directory, "ln -s . " + directory + "/statd");
+	}
 }

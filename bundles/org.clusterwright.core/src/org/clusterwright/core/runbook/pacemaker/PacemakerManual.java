@@ -5,7 +5,6 @@ import static org.clusterwright.core.runbook.RunbookCluster.code;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.core.runbook.BundleChapter;
@@ -125,7 +124,7 @@ public final class PacemakerManual implements Manual {
 	private List<List<String>> facts(RunbookCluster site) {
 		Totem totem = new Totem(site.cluster());
 		List<List<String>> rows = new ArrayList<>();
-		rows.add(List.of("Software", "corosync 3 and Pacemaker 2 on " + system.title()));
+		rows.add(List.of("Software", "corosync 3 and Pacemaker " + Distribution.of(site.cluster().stack().name()).pacemaker() + " on " + system.title()));
 		rows.add(List.of("Transport", code(totem.transport()) + ", UDP port " + site.cluster().quorum().port().value() + ", encryption " + code(totem.cipher())));
 		QuorumDevice.of(site.cluster()).flatMap(QuorumDevice::host).ifPresent(host -> rows.add(List.of("Quorum device", code(host))));
 		return rows;

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
-
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackName;
@@ -19,6 +18,7 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.Fencing;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Settings;
@@ -87,7 +87,10 @@ public class CibChecks extends DslChecks {
 
 	@Check
 	public void passwordsAreReadable(Cluster cluster) {
-		effective(cluster).fencing().devices().stream().flatMap(d -> d.parameters().stream()).filter(p -> Secrets.isPassword(p.key())).findFirst()
+		Fencing fencing = effective(cluster).fencing();
+		Stream.concat(fencing.devices().stream().flatMap(d -> d.parameters().stream()),
+				effective(cluster).nodes().stream().flatMap(n -> fencing.methods(n).stream()).flatMap(m -> m.calls().stream()).flatMap(c -> c.parameters().stream()))
+				.filter(p -> Secrets.isPassword(p.key())).findFirst()
 				.ifPresent(p -> reportOrigin(Code.CIB_PASSWORDS, p.value().origin()));
 	}
 

@@ -7,23 +7,29 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Configure;
 import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.Host;
+import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Parameter;
+import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.clusterwright.model.stack.pacemaker.Distribution;
+import org.clusterwright.model.values.Address;
 import org.eclipse.xtext.validation.Check;
 
 /** Resources that would lose or corrupt data. Most rules read the finished CIB, so it does not matter whether a statement, an option or an override is to blame. */
@@ -133,11 +139,44 @@ public class ResourceSafetyChecks extends DslChecks {
 			if (!own.isEmpty() && service.nodes().size() > 1) {
 				List<String> mounts = Stream.concat(own.stream(), effective.volumes().all().stream().filter(v -> v.gfs2().isPresent()).flatMap(v -> v.mount().stream())
 						.map(m -> m.point().value())).map(m -> m.replaceFirst("/*$", "/")).toList();
-				resources.stream().filter(r -> r.parameter("fsid").filter(id -> id.value().value().matches("0|root")).isEmpty())
-						.flatMap(r -> DATA_PATHS.stream().flatMap(key -> r.parameter(key).stream())).map(Parameter::value)
-						.filter(path -> mounts.stream().noneMatch((path.value() + "/")::startsWith))
-						.forEach(path -> reportOrigin(Code.DATA_STAYS_BEHIND, path.origin(), path.value(), service.name().value()));
+				Stream<Effective<String>> written = resources.stream().filter(r -> r.parameter("fsid").filter(id -> id.value().value().matches("0|root")).isEmpty())
+						.flatMap(r -> DATA_PATHS.stream().flatMap(key -> r.parameter(key).stream())).map(Parameter::value);
+				Stream.concat(written, usualData(effective, service, resources)).filter(path -> mounts.stream().noneMatch((path.value() + "/")::startsWith))
+						.forEach(path -> reportOrigin(Code.DATA_STAYS_BEHIND, path.origin(), Arg.of("path", path.value()), service.name().value(), Arg.of("mount", own.getFirst())));
 			}
+		}
+	}
+
+	/** Where the databases keep their data if no resource says otherwise. A configuration of the user's own may. */
+	private static Stream<Effective<String>> usualData(EffectiveCluster cluster, EffectiveService service, List<EffectiveResource> resources) {
+		if (resources.stream().anyMatch(r -> Stream.of("pgdata", "datadir", "config-file").anyMatch(key -> r.parameter(key).isPresent()))
+				|| Statements.all(cluster.design(), Raw.class).stream().anyMatch(r -> String.valueOf(r.getPath()).matches(".*(?:my\\.cnf|mysql|mariadb|postgresql).*"))) {
+			return Stream.empty();
+		}
+		Map<String, String> usual = Map.of("postgresql", Distribution.of(cluster.stack().name()).postgresData(), "mariadb", cluster.stack().conventions().mariadb().directory());
+		return cluster.servicePrograms().of(service).stream().filter(u -> usual.containsKey(u.program().script())).map(u -> new Effective<>(usual.get(u.program().script()), u.origin()));
+	}
+
+	@Check
+	public void notifyingAddressHasAName(Cluster cluster) {
+		EffectiveCluster effective = effective(cluster);
+		effective.services().defined().stream().filter(r -> r.type().equals("nfsnotify")).flatMap(r -> r.parameter("source-host").stream()).map(Parameter::value)
+				.forEach(source -> Stream.of(source.value().split(",")).filter(ValueType.ANY_IP::accepts)
+						.filter(address -> Statements.all(cluster, Host.class).stream().noneMatch(h -> Address.parseAny(address).equals(h.getAddress())))
+						.filter(address -> Statements.all(cluster, Raw.class).stream().noneMatch(r -> "/etc/hosts".equals(r.getPath()) && String.valueOf(r.getText()).contains(address)))
+						.forEach(address -> reportOrigin(Code.NOTIFY_ADDRESS_UNNAMED, source.origin(), address)));
+	}
+
+	/** Clients could read and delete the server's lock records. */
+	@Check
+	public void lockStateIsNotExported(Cluster cluster) {
+		EffectiveCluster effective = effective(cluster);
+		for (EffectiveService service : effective.services().all()) {
+			List<EffectiveResource> resources = service.all().stream().map(effective.services()::definition).toList();
+			resources.stream().flatMap(r -> r.parameter("nfs-shared-infodir").stream()).map(Parameter::value).forEach(state -> resources.stream()
+					.filter(r -> r.type().equals("exportfs")).flatMap(r -> r.parameter("directory").stream()).map(p -> p.value().value())
+					.filter(directory -> state.value().startsWith(directory.replaceFirst("/*$", "/"))).findFirst()
+					.ifPresent(directory -> reportOrigin(Code.NFS_STATE_EXPORTED, state.origin(), state.value(), directory)));
 		}
 	}
 }

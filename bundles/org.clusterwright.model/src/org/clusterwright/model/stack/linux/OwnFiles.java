@@ -22,7 +22,7 @@ public final class OwnFiles {
 			+ "|chrony/sources\\.d/[\\w.-]+\\.sources|postgresql/\\d+/\\w+/(?:pg_hba|pg_ident|postgresql|conf\\.d/[\\w.-]+)\\.conf)");
 	/** Matched without blanks, which Samba ignores in a parameter's name. */
 	private static final Pattern ACTIVE = Pattern.compile("exec|script|command|program|action|include|confdir|configfile|configbackend|preload|librar|module|hook|winbinddprivileged"
-			+ "|adminusers|no_root_squash|forceuser=root|vfsobjects?=.*/|\\\\$");
+			+ "|adminusers|no_root_squash|(?:force(?:user|group)|guestaccount)=\\+?root|usernamemap|^path=/(?:$|(?:etc|root|boot|usr|var/spool)(?:/|$))|^path=.*/\\.\\.|vfsobjects?=.*/|\\\\$");
 
 	private OwnFiles() {
 	}

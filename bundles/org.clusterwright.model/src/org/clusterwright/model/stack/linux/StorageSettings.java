@@ -15,8 +15,8 @@ public final class StorageSettings {
 			"disk", List.of(
 					SettingSpec.of("shared", ValueType.FLAG, "Whether all nodes see the same disk, as on a SAN; it is then partitioned only once. The default is yes for a "
 							+ "multipath disk without system partitions, otherwise no.", "Red Hat Cluster Administration, shared storage"),
-					SettingSpec.of("nominal-size", ValueType.FLAG, "Whether the size is the one on the label. The real disk may then be up to 1% larger; the excess stays unused.",
-							"IDEMA LBA1-03").orElse("no"),
+					SettingSpec.of("nominal-size", ValueType.FLAG, "Whether the size is the one on the label. The real disk may then be up to 1% larger; the excess stays unused. "
+							+ "The default is yes unless the size is in sectors or bytes.", "IDEMA LBA1-03"),
 					SettingSpec.of("wwid", ValueType.TEXT, "The WWID of a multipath disk, as multipath -ll shows it. It gives the disk the same name on every node.", "multipath.conf(5)"),
 					SettingSpec.of("id", ValueType.TEXT, "The disk identifier for a new msdos partition table: eight hexadecimal digits, such as 0x00056856.", SFDISK),
 					SettingSpec.of("model", ValueType.TEXT, "The disk model. For documentation only.", "hardware inventory"),

@@ -46,7 +46,8 @@ final class ClusterSettings {
 		return List.of(
 				of("mail", ValueType.MAIL, "Who gets an email when a node joins, leaves or is fenced, and when a resource starts, stops or fails", source).many(),
 				of("sender", ValueType.MAIL, "The From address. The default is hacluster at the node's host name", source),
-				of("relay", ValueType.HOST, "The mail server that the nodes send through. By default they deliver directly", "postconf(5) relayhost"));
+				of("relay", new ValueType.Form("[A-Za-z0-9][\\w.-]{0,252}(?::(?:[1-9][0-9]{0,3}|[1-5][0-9]{4}))?", "a host name or IPv4 address, with an optional :PORT"),
+						"The mail server that the nodes send through. By default they deliver directly", "postconf(5) relayhost"));
 	}
 
 	private static List<SettingSpec> cluster() {

@@ -37,6 +37,11 @@ public enum Distribution {
 		return release;
 	}
 
+	/** The major version of its Pacemaker. */
+	public int pacemaker() {
+		return this == DEBIAN13 ? 3 : 2;
+	}
+
 	/** The major version of the PostgreSQL that it installs by default. */
 	public int postgresql() {
 		return postgresql;

@@ -29,6 +29,12 @@ public final class OcfAgents implements ResourceAgents {
 	private static final Set<String> SINGLE = Set.of("fs", "ip", "lvm", "drbd", "nfsserver");
 	private static final Map<String, List<String>> UNIQUE = Map.of("fs", List.of("device", "mountpoint"), "clusterfs", List.of("device", "mountpoint"),
 			"netfs", List.of("mountpoint"), "script", List.of("file"), "drbd", List.of("resource"));
+	private static final Set<String> PATHS = Set.of("mountpoint", "file", "directory", "nfs-shared-infodir", "pgdata", "datadir");
+	/** The agent splits them at spaces, and exportfs takes the rest as more exports. */
+	private static final ValueType EXPORT_OPTIONS = new ValueType.Form("\\S*", "a list of options without spaces");
+	/** The agents require these, but the design can derive them. */
+	private static final Set<String> DERIVED = Set.of("resource", "file", "device");
+	private static final Map<String, String> MEANINGS = meanings();
 	private static final SettingSpec ID = SettingSpec.of("id", ValueType.TEXT, "Its ID in the CIB; by default its name and type", "Clusterwright");
 	private static final SettingSpec IN_PLACE = SettingSpec.of(INLINE, ValueType.FLAG, "Defined where the service starts it", "Clusterwright").orElse("no");
 
@@ -125,8 +131,10 @@ public final class OcfAgents implements ResourceAgents {
 		List<String> required = new ArrayList<>();
 		Stream.concat(own.stream(), inherited).filter(p -> !p.startsWith("=")).map(p -> p.split("=")).forEach(sides -> {
 			String key = bare(sides[0]);
-			ValueType value = sides[0].contains("?") ? ValueType.FLAG : key.equals("mountpoint") || key.equals("file") ? ValueType.PATH : ValueType.TEXT;
-			specs.put(key, SettingSpec.of(key, value, sides.length > 1 ? "The agent's parameter " + sides[1] : "The resource's " + key, agent.orElse("Clusterwright")));
+			ValueType value = sides[0].contains("?") ? ValueType.FLAG : PATHS.contains(key) ? ValueType.PATH
+					: key.equals("options") && line.get(1).endsWith(":exportfs") ? EXPORT_OPTIONS : ValueType.TEXT;
+			specs.put(key, SettingSpec.of(key, value, meaning(type, key).orElse("Passed to the agent as " + sides[sides.length - 1]) + (sides[0].contains("!") && !DERIVED.contains(key) ? " (required)" : ""),
+					agent.orElse("Clusterwright")));
 			if (sides.length > 1) {
 				nativeNames.put(key, sides[1]);
 			}
@@ -149,6 +157,17 @@ public final class OcfAgents implements ResourceAgents {
 			case "ocf:heartbeat:mysql" -> Map.of("config", "/etc/mysql/my.cnf", "socket", "/run/mysqld/mysqld.sock");
 			default -> Map.of();
 		};
+	}
+
+	private static Optional<String> meaning(String type, String key) {
+		return Optional.ofNullable(MEANINGS.getOrDefault(type + " " + key, MEANINGS.get("* " + key)));
+	}
+
+	private static Map<String, String> meanings() {
+		Map<String, String> meanings = new HashMap<>();
+		DataLines.of(OcfAgents.class, "parameter-help.txt").stream().map(line -> line.split(" ", 3))
+				.forEach(fields -> Stream.of(fields[0].split(",")).forEach(type -> meanings.put(type + " " + fields[1], fields[2])));
+		return meanings;
 	}
 
 	private static String bare(String marked) {

@@ -4,7 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-
+import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceDevice;
 import org.clusterwright.model.effective.EffectiveGuest;
@@ -139,6 +140,8 @@ final class Packages {
 			add("watching links", BASE, "iputils bc", "iputils-arping bc");
 		}
 		cluster.servicePrograms().all().forEach(u -> u.program().packages().forEach(p -> add("the service " + u.program().script(), BASE, p, p)));
+		cluster.services().all().forEach(s -> Settings.list(s.design(), "packages").stream().map(Effective::value).filter(ValueType.PACKAGE::accepts)
+				.forEach(p -> add("the service " + s.name().value(), BASE, p, p)));
 	}
 
 	/** {@code repository} is that of EL9; Debian has everything in main. */

@@ -22,7 +22,7 @@ final class ServiceSettings {
 
 	/** What every resource and guest takes. */
 	static final List<SettingSpec> OPERATIONS = operations();
-	static final Map<String, List<SettingSpec>> BLOCKS = Map.of("service", Stream.concat(service().stream(), Stream.of(clients())).toList(),
+	static final Map<String, List<SettingSpec>> BLOCKS = Map.of("service", Stream.concat(service().stream(), needs().stream()).toList(),
 			"vmservice", Stream.of(service(), guest(), guestOperations()).flatMap(List::stream).toList());
 
 	private ServiceSettings() {
@@ -56,8 +56,13 @@ final class ServiceSettings {
 				of("priority", SCORE, "If not everything can run, higher priorities win. Also used by priority-fencing-delay", source).orElse("0"));
 	}
 
-	private static SettingSpec clients() {
-		return of("clients", ValueType.SUBNET, "Who may connect. The firewall opens the service's ports only to them, and a database is set up to accept them", "Clusterwright").many();
+	private static List<SettingSpec> needs() {
+		String source = "Clusterwright";
+		return List.of(
+				of("clients", ValueType.SUBNET, "Who may connect. The firewall opens the service's ports only to them, and a database is set up to accept them", source).many(),
+				of("tcp-ports", ValueType.PORTS, "TCP ports to open on its floating addresses, besides those of the servers that Clusterwright knows", source).many(),
+				of("udp-ports", ValueType.PORTS, "UDP ports to open on its floating addresses, besides those of the servers that Clusterwright knows", source).many(),
+				of("packages", ValueType.PACKAGE, "Packages that it needs on every node, besides those of the servers that Clusterwright knows", source).many());
 	}
 
 	private static List<SettingSpec> guest() {

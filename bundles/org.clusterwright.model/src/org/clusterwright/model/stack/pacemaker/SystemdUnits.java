@@ -100,6 +100,9 @@ final class SystemdUnits implements BootServices {
 				add(unit, new Effective<>(used.mustRun(), used.origin()), used.mustRun() ? "A cluster service needs it running." : MANAGED, used.mustRun());
 			}
 		}
+		if (units.containsKey("smbd")) {
+			add("nmbd", usual(false), "Every node would announce the same NetBIOS name.", false);
+		}
 	}
 
 	private void add(String unit, Effective<Boolean> on, String reason, boolean now) {

@@ -27,6 +27,6 @@ final class UsualServers {
 	/** Debian's postgresql.service only groups the instances and stays active when one dies, so the OCF agent runs the server. */
 	private static Server debianPostgresql(Distribution debian) {
 		return new Server("pgsql", "postgresql", "/var/lib/postgresql", Map.of("pgctl", debian.postgresPrograms() + "/pg_ctl", "pgdata", debian.postgresData(),
-				"config-file", debian.postgresConfiguration() + "/postgresql.conf"));
+				"config-file", debian.postgresConfiguration() + "/postgresql.conf", "logfile", "/var/log/postgresql/postgresql-" + debian.postgresql() + "-main.log"));
 	}
 }

@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.NativePath;
@@ -14,10 +13,11 @@ import org.clusterwright.formats.TracedWriter;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.PostgresAccess;
 
-/** Opens Debian's database servers to a service's clients. Their configuration is under /etc, so every node needs the same. */
-public final class DatabaseClients implements NativeFormat {
+/** Tells Debian's database servers who their clients are and where their data is. Their configuration is under /etc, so every node needs the same. */
+public final class DatabaseFiles implements NativeFormat {
 	private static final String MARIADB = "/etc/mysql/mariadb.conf.d/90-clients.cnf";
 	private static final String LOCAL_RULES = """
 			local all all peer
@@ -30,7 +30,7 @@ public final class DatabaseClients implements NativeFormat {
 
 	@Override
 	public String id() {
-		return "database-clients";
+		return "databases";
 	}
 
 	@Override
@@ -44,9 +44,19 @@ public final class DatabaseClients implements NativeFormat {
 			access.rules().forEach(rule -> out.line(rule.origin(), rule.value()));
 			files.add(file(directory + "/pg_hba.conf", out));
 		});
+		movedData(cluster).forEach((directory, data) -> files.add(file(directory + "/conf.d/data-directory.conf",
+				new TracedWriter().line(data.origin(), "data_directory = '" + data.value().replace("\\", "\\\\").replace("'", "''") + "'"))));
 		cluster.servicePrograms().all().stream().filter(u -> u.program().script().equals("mariadb") && !u.clients().isEmpty()).findFirst()
 				.ifPresent(u -> files.add(file(MARIADB, new TracedWriter().line(reason(u.clients()), "[mysqld]\nbind-address = *"))));
 		return files;
+	}
+
+	/** By configuration directory. Debian's postgresql.conf names the default data directory, and that wins over the agent's. */
+	private static Map<String, Effective<String>> movedData(EffectiveCluster cluster) {
+		Map<String, Effective<String>> moved = new LinkedHashMap<>();
+		cluster.services().defined().stream().filter(r -> r.type().equals("pgsql")).forEach(agent -> PostgresAccess.directory(agent).ifPresent(directory -> agent.parameter("pgdata")
+				.map(Parameter::value).filter(data -> !data.value().equals(directory.replaceFirst("^/etc/", "/var/lib/"))).ifPresent(data -> moved.putIfAbsent(directory, data))));
+		return moved;
 	}
 
 	private static Origin reason(List<Effective<String>> clients) {
