@@ -10,11 +10,14 @@ import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.dsl.ide.Renaming;
 import org.clusterwright.dsl.validation.Wording;
 import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.RaidArray;
+import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.edit.Names;
+import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.effective.Statements;
 
 /** Gives elements new names. References follow by themselves, since they are written by the name that their target has then. */
@@ -28,6 +31,9 @@ public final class Renames {
 		});
 		if (element instanceof Disk || element instanceof RaidArray) {
 			renameDisk((Block) element, name);
+		} else if (element instanceof ServiceResource started && "drbd".equals(started.getType()) && NextFree.names(element, Literals.DRBD_RESOURCE).contains(name)) {
+			// The service is to start that other DRBD resource; the present one keeps its name.
+			element.setName(name);
 		} else {
 			Renaming.rename(element, name);
 		}

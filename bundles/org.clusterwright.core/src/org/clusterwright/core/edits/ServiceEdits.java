@@ -93,24 +93,19 @@ public final class ServiceEdits {
 		return Insertions.put(cluster, beside, definition);
 	}
 
-	/** Adds a resource that starts after the one it is put into, or with its service. */
+	/** Adds a resource that starts after the one it is put into, or with its service. Storage goes ahead of the servers. */
 	public static ServiceResource addChild(Optional<EObject> parent, String type) {
-		Block block = parent.filter(Block.class::isInstance).map(Block.class::cast).filter(p -> p instanceof Service || p instanceof ServiceResource)
+		Block chosen = parent.filter(Block.class::isInstance).map(Block.class::cast).filter(p -> p instanceof Service || p instanceof ServiceResource)
 				.orElseThrow(() -> new RefusedEdit("Select a service or one of its resources first."));
-		return Insertions.put(block, resource(block, type));
+		Block block = StorageFirst.parent(chosen, type);
+		return StorageFirst.place(Insertions.put(block, NewResources.make(block, type)));
 	}
 
-	/** Adds a resource behind another of the same parent. */
+	/** Adds a resource behind another of the same parent. Storage goes ahead of the servers. */
 	public static ServiceResource addSibling(Optional<EObject> beside, String type) {
 		ServiceResource other = beside.filter(ServiceResource.class::isInstance).map(ServiceResource.class::cast).orElseThrow(() -> new RefusedEdit("Select a resource first."));
-		return Insertions.put((Block) other.eContainer(), Optional.of(other), resource(other, type));
-	}
-
-	private static ServiceResource resource(EObject anywhere, String type) {
-		ServiceResource resource = MAKE.createServiceResource();
-		resource.setType(type);
-		resource.setName(NextFree.first("resource", NextFree.names(anywhere, DesignPackage.Literals.SERVICE_RESOURCE)));
-		return resource;
+		Block block = (Block) other.eContainer();
+		return StorageFirst.place(Insertions.put(block, Optional.of(other), NewResources.make(block, type)));
 	}
 
 	/** Hangs a resource under the one before it, so that it starts after that. */

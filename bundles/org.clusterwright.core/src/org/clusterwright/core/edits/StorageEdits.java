@@ -4,6 +4,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterwright.core.facts.DiskBarLayout;
@@ -34,18 +36,46 @@ public final class StorageEdits {
 	private static final DesignFactory MAKE = DesignFactory.eINSTANCE;
 	private static final int MOST_PRIMARIES = 4;
 	private static final long MSDOS_SECTORS = 1L << 32;
+	private static final Pattern LETTERED_DISK = Pattern.compile("(sd|hd|vd|xvd|(?:mapper/)?mpath)([a-z]+)");
+	private static final Pattern NVME_DISK = Pattern.compile("nvme([0-9]{1,6})n[0-9]+");
 
 	private StorageEdits() {
 	}
 
-	/** Adds a disk that all nodes have, of a size to be corrected. */
+	/** Adds a disk that all nodes have, of a size to be corrected. It follows the design's last disk; an earlier name is likely the system disk's. */
 	public static Disk addDisk(Cluster cluster, Optional<EObject> beside) {
-		Set<String> taken = Statements.all(cluster, Disk.class).stream().map(Disk::getName).collect(Collectors.toSet());
+		List<Disk> others = Statements.all(cluster, Disk.class);
+		Set<String> taken = NextFree.names(cluster, Literals.DISK);
+		String last = others.stream().map(Disk::getName).filter(name -> nextDisk(name).isPresent()).reduce((a, b) -> b).orElse("");
+		String first = nextDisk(last).orElse(others.isEmpty() ? "sda" : "sdb");
 		Disk disk = MAKE.createDisk();
-		disk.setName(Stream.iterate('a', c -> (char) (c + 1)).limit(26).map(c -> "sd" + c).filter(n -> !taken.contains(n)).findFirst()
-				.orElseThrow(() -> new RefusedEdit("All names from sda to sdz are taken.")));
+		disk.setName(Stream.iterate(first, name -> nextDisk(name).orElseThrow()).filter(name -> !taken.contains(name)).findFirst().orElseThrow());
 		disk.setSize(Size.parse("500GB"));
+		List<Disk> labeled = others.stream().filter(d -> d.getLabel() != null || Statements.first(d, Partition.class).isPresent()).toList();
+		if (labeled.isEmpty() || labeled.stream().anyMatch(d -> "gpt".equals(d.getLabel()))) {
+			disk.setLabel("gpt");
+		}
 		return Insertions.put(cluster, beside, disk);
+	}
+
+	/** sdc after sdb, nvme2n1 after nvme1n1; empty if the name is not of a series. */
+	private static Optional<String> nextDisk(String name) {
+		Matcher lettered = LETTERED_DISK.matcher(name);
+		Matcher nvme = NVME_DISK.matcher(name);
+		if (lettered.matches()) {
+			return Optional.of(lettered.group(1) + nextLetters(lettered.group(2)));
+		}
+		return nvme.matches() ? Optional.of("nvme" + (Integer.parseInt(nvme.group(1)) + 1) + "n1") : Optional.empty();
+	}
+
+	/** As the kernel counts: aa follows z. */
+	private static String nextLetters(String letters) {
+		if (letters.isEmpty()) {
+			return "a";
+		}
+		String head = letters.substring(0, letters.length() - 1);
+		char last = letters.charAt(head.length());
+		return last == 'z' ? nextLetters(head) + 'a' : head + (char) (last + 1);
 	}
 
 	/** Adds a software RAID array of the partitions that nothing uses yet, mirrored. */

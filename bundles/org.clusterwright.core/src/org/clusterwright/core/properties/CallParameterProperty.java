@@ -1,5 +1,6 @@
 package org.clusterwright.core.properties;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
+import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** A parameter of a call of a fence device; what the call does not say is the device's, else the agent's own. */
 public record CallParameterProperty(String key, Set<Code> codes) implements Property {
@@ -77,6 +79,21 @@ public record CallParameterProperty(String key, Set<Code> codes) implements Prop
 			throw new RefusedEdit(c);
 		});
 		Parameters.set((FenceCall) owner, setting(owner).map(Setting::getKey).orElse(current(owner)), TypedText.value(text.strip()));
+		device(owner).ifPresent(device -> handDown(device, text.strip()));
+	}
+
+	/** A device's value would override a different one of a call, so it moves to the calls that have none. */
+	private void handDown(FenceDevice device, String own) {
+		Settings.find(device, current(device)).or(() -> Settings.find(device, key)).filter(s -> !s.getValues().stream().map(TypedText::of).toList().equals(List.of(own))).ifPresent(common -> {
+			List<FenceCall> calls = new ArrayList<>();
+			EcoreUtil.getRootContainer(device).eAllContents().forEachRemaining(e -> {
+				if (e instanceof FenceCall call && call.getDevice() == device && setting(call).isEmpty()) {
+					calls.add(call);
+				}
+			});
+			calls.forEach(call -> call.getParameters().add(EcoreUtil.copy(common)));
+			device.getStatements().remove(common);
+		});
 	}
 
 	@Override

@@ -305,9 +305,9 @@ class StoragePagesTest {
 		DesignEditor editor = Workbench.open(Workbench.design("empty-pages", "cluster c version 1 {\n    node a id 1\n    node b id 2\n}\n"));
 		show(editor, "storage");
 		press("storage.disks.add");
-		await(() -> text(editor).contains("    disk sda size 500GB\n"), editor);
+		await(() -> text(editor).contains("    disk sda size 500GB label gpt\n"), editor);
 		press("storage.partitions.add");
-		await(() -> text(editor).contains("partition 1 primary rest"), editor);
+		await(() -> text(editor).contains("partition 1 rest"), editor);
 		show(editor, "drbd");
 		press("drbd.resources.add");
 		await(() -> text(editor).contains("resource r0 on sda1"), editor);

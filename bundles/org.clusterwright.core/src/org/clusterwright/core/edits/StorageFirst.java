@@ -1,0 +1,71 @@
+package org.clusterwright.core.edits;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.Service;
+import org.clusterwright.model.design.ServiceResource;
+import org.clusterwright.model.effective.EffectiveResource;
+import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.stack.Stacks;
+import org.eclipse.emf.ecore.util.EcoreUtil;
+
+/** Places new storage so that it starts before the servers, exports and addresses of its service. Nothing else is moved. */
+final class StorageFirst {
+	/** From the bottom up. */
+	private static final List<String> LAYERS = List.of("drbd", "lvm", "fs", "clusterfs");
+	/** These may provide the storage, as clvmd or an iSCSI login does. */
+	private static final Set<String> PROVIDERS = Set.of("script", "agent");
+
+	private StorageFirst() {
+	}
+
+	/** A file system or volume group that is added to a service belongs on the storage there that carries nothing yet. */
+	static Block parent(Block chosen, String type) {
+		return chosen instanceof Service service ? started(service).stream().filter(r -> carries(r, type) && Statements.first(r, ServiceResource.class).isEmpty())
+				.map(Block.class::cast).findFirst().orElse(chosen) : chosen;
+	}
+
+	private static boolean carries(Block parent, String type) {
+		return parent instanceof ServiceResource below && List.of("drbd", "lvm").contains(below.getType()) && LAYERS.indexOf(below.getType()) < LAYERS.indexOf(type);
+	}
+
+	/** Moves a resource that was just added ahead, no farther than it must. */
+	static ServiceResource place(ServiceResource added) {
+		Block parent = (Block) added.eContainer();
+		if (LAYERS.contains(added.getType()) && serverBefore(added).isPresent()) {
+			Statements.all(parent, ServiceResource.class).stream().filter(r -> r != added && leadsToServer(r)).findFirst().ifPresent(r -> moveBefore(added, r));
+			// It gets its device from such a parent.
+			if (!carries(parent, added.getType())) {
+				serverBefore(added).ifPresent(server -> moveBefore(added, server));
+			}
+		}
+		return added;
+	}
+
+	private static Optional<ServiceResource> serverBefore(ServiceResource added) {
+		return started(NewResources.service(added)).stream().takeWhile(r -> r != added).filter(StorageFirst::isServer).findFirst();
+	}
+
+	private static boolean isServer(ServiceResource resource) {
+		return !LAYERS.contains(resource.getType()) && !PROVIDERS.contains(resource.getType());
+	}
+
+	private static boolean leadsToServer(ServiceResource resource) {
+		return isServer(resource) || Statements.all(resource, ServiceResource.class).stream().anyMatch(StorageFirst::leadsToServer);
+	}
+
+	private static List<ServiceResource> started(Service service) {
+		return Stacks.effective((Cluster) service.eContainer()).services().instances(service).stream().limit(1).flatMap(s -> s.inStartOrder().stream())
+				.map(EffectiveResource::design).map(ServiceResource.class::cast).toList();
+	}
+
+	private static void moveBefore(ServiceResource resource, ServiceResource other) {
+		EcoreUtil.remove(resource);
+		Block block = (Block) other.eContainer();
+		block.getStatements().add(block.getStatements().indexOf(other), resource);
+	}
+}
