@@ -10,7 +10,7 @@ import org.eclipse.swt.widgets.Combo;
 import org.eclipse.swt.widgets.Event;
 
 /** Lets the user pick from a read-only drop-down list by typing, which GTK does not offer. */
-public final class TypeAhead {
+final class TypeAhead {
 	/** A longer pause starts a new word. */
 	private static final int PAUSE_MILLIS = 1000;
 
@@ -22,7 +22,7 @@ public final class TypeAhead {
 		this.combo = combo;
 	}
 
-	public static void on(Combo combo) {
+	static void on(Combo combo) {
 		combo.addListener(SWT.KeyDown, new TypeAhead(combo)::key);
 	}
 

@@ -146,4 +146,16 @@ public final class StorageFacts {
 	public static String arithmetic(EffectiveCluster cluster, EObject design) {
 		return partition(cluster, design).map(p -> p.isPlaced() ? String.join("\n", p.arithmetic()) : "Cannot calculate the position without the disk size and partition size.").orElse("");
 	}
+
+	/** What a partition type is called. The codes are those of msdos tables, and mean little on a GPT disk. */
+	public static String typeName(String code) {
+		return switch (code) {
+			case "83" -> "Linux file system";
+			case "82" -> "Linux swap";
+			case "8e" -> "Linux LVM";
+			case "fd" -> "Linux RAID";
+			case "ef" -> "EFI system";
+			default -> code;
+		};
+	}
 }

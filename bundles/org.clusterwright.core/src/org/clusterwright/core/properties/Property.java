@@ -4,11 +4,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterwright.dsl.ide.ElementsInText;
+import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.dsl.ide.Regions.Region;
+import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
+import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /**
  * Something of an element of a design that one field shows and changes: a parameter, a word of its head, a reference. A property holds no
@@ -42,7 +47,22 @@ public interface Property {
 
 	/** The help, and below it the value that holds and why. */
 	default String explain(EObject owner, EffectiveCluster cluster, String text) {
-		return (help(owner) + effective(cluster, owner).map(e -> "\n\n" + e.value() + " \u2013 " + ElementsInText.why(e.origin(), text)).orElse("")).strip();
+		return (help(owner) + effective(cluster, owner).map(e -> "\n\n" + why(e, text)).orElse("")).strip();
+	}
+
+	private static String why(Effective<String> value, String text) {
+		return value.origin() instanceof Origin.Default ? "Not set, so the default applies: " + value.value() : value.value() + " \u2013 " + ElementsInText.why(value.origin(), text);
+	}
+
+	/** The value that would hold after {@link #erase}. Erases the property: pass an element of a model that nothing else uses. */
+	default Optional<String> onceErased(EObject owner) {
+		Cluster cluster = (Cluster) EcoreUtil.getRootContainer(owner);
+		try {
+			erase(owner);
+		} catch (RefusedEdit e) {
+			return Optional.empty();
+		}
+		return effective(Stacks.effective(cluster), owner).map(Effective::value);
 	}
 
 	/** What can be chosen; none where anything can be typed. */

@@ -1,6 +1,5 @@
 package org.clusterwright.ui.wizards;
 
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 
@@ -8,7 +7,7 @@ import org.clusterwright.core.start.MacTable;
 import org.clusterwright.core.start.NewDesignReview;
 import org.clusterwright.core.start.Question;
 import org.clusterwright.model.findings.Severity;
-import org.clusterwright.ui.TypeAhead;
+import org.clusterwright.ui.DropDowns;
 import org.eclipse.jface.fieldassist.ControlDecoration;
 import org.eclipse.jface.fieldassist.FieldDecorationRegistry;
 import org.eclipse.swt.SWT;
@@ -66,7 +65,7 @@ final class AnswerField {
 				answer(question.choices().get(combo.getSelectionIndex()).value());
 			}
 		});
-		TypeAhead.on(combo);
+		DropDowns.adapt(combo);
 		// Scrolling the page must not change an answer.
 		combo.addListener(SWT.MouseVerticalWheel, e -> e.doit = false);
 		return combo;
@@ -95,10 +94,7 @@ final class AnswerField {
 				text.selectAll();
 			}
 		} else if (control instanceof Combo combo) {
-			String[] labels = asked.choices().stream().map(Question.Choice::label).toArray(String[]::new);
-			if (!Arrays.equals(labels, combo.getItems())) {
-				combo.setItems(labels);
-			}
+			DropDowns.setItems(combo, asked.choices().stream().map(Question.Choice::label).toArray(String[]::new));
 			int index = asked.choices().stream().map(Question.Choice::value).toList().indexOf(asked.value());
 			if (index < 0) {
 				combo.deselectAll();

@@ -33,6 +33,7 @@ import org.eclipse.swt.widgets.ToolBar;
 import org.eclipse.swt.widgets.ToolItem;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeColumn;
+import org.eclipse.ui.forms.widgets.ScrolledForm;
 import org.junit.jupiter.api.Test;
 
 /** What holds for every field of every form page: help of its own, room for its texts, a place in the order of the keyboard. */
@@ -49,6 +50,7 @@ class EveryFieldTest {
 		final Set<String> cut = new TreeSet<>();
 		final Set<String> letters = new TreeSet<>();
 		final Set<String> order = new TreeSet<>();
+		final Set<String> moved = new TreeSet<>();
 
 		static Walk at(int factor) throws Exception {
 			Walk walk = new Walk();
@@ -66,7 +68,11 @@ class EveryFieldTest {
 			for (String page : FormWalk.PAGES) {
 				Composite form = FormWalk.show(editor, page);
 				order(page, form);
+				List<String> columns = columns(form);
 				FormWalk.eachSelection(form, s -> {
+					if (!columns(form).equals(columns)) {
+						moved.add(s + ": " + columns + " became " + columns(form));
+					}
 					Workbench.all(Control.class, form).stream().filter(FormWalk::isShown).forEach(c -> cut(c).ifPresent(w -> cut.add(page + ": " + w)));
 					if (factor == 1) {
 						Workbench.all(Control.class, form).forEach(this::help);
@@ -78,6 +84,10 @@ class EveryFieldTest {
 					Workbench.picture("fit-" + factor + "-" + page);
 				}
 			}
+		}
+
+		private static List<String> columns(Composite form) {
+			return Arrays.stream(((ScrolledForm) form).getBody().getChildren()).map(Control::getBounds).map(b -> b.x + "+" + b.width).toList();
 		}
 
 		private void help(Control c) {
@@ -137,6 +147,11 @@ class EveryFieldTest {
 	@Test
 	void nothingIsCutOffWithLettersOfDoubleSize() throws Exception {
 		assertEquals("", String.join("\n", Walk.at(2).cut));
+	}
+
+	@Test
+	void selectingARowMovesNoColumn() throws Exception {
+		assertEquals("", String.join("\n", walk().moved));
 	}
 
 	/** The order of the Tab key is that of reading: down a column, then the next. */

@@ -1,30 +1,37 @@
 package org.clusterwright.ui.editor.forms;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.session.TypedValues.Typed;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.model.effective.Effective;
-import org.clusterwright.ui.TypeAhead;
+import org.clusterwright.ui.DesignServices;
+import org.clusterwright.ui.DropDowns;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Combo;
 import org.eclipse.swt.widgets.Control;
 
 /** A value that is chosen: a word of a fixed set or the name of another element. The first choice writes nothing and says what holds then. */
 final class ChoiceField implements Field {
+	private static final int CHARACTERS = 24;
+
 	private final FieldFrame frame;
 	private final Supplier<Optional<ElementPath>> target;
 	private final Combo combo;
 	/** Behind the combo's entries; the first is empty where the property may be left out. */
 	private List<String> values = List.of();
 	private String shown = "";
+	/** The first entry's text, and the state that it is for. */
+	private String otherwise = "";
+	private FormState described;
 	private boolean waiting;
 
 	ChoiceField(FieldFrame frame, Supplier<Optional<ElementPath>> target) {
@@ -33,7 +40,9 @@ final class ChoiceField implements Field {
 		combo = new Combo(frame.section().grid(), SWT.READ_ONLY | SWT.DROP_DOWN);
 		frame.section().toolkit().adapt(combo, true, false);
 		frame.hold(combo, this);
-		TypeAhead.on(combo);
+		// Its own width is that of its entries, which differ from one selected row to the next.
+		((GridData) combo.getLayoutData()).widthHint = FormSection.characters(combo, CHARACTERS);
+		DropDowns.adapt(combo);
 		combo.addListener(SWT.Selection, e -> apply());
 		combo.addListener(SWT.Traverse, e -> {
 			if (e.detail == SWT.TRAVERSE_ESCAPE && hasTyping()) {
@@ -54,6 +63,8 @@ final class ChoiceField implements Field {
 		boolean turned = frame.turn(target);
 		if (turned) {
 			waiting = false;
+			described = null;
+			otherwise = FormMessages.forms_unsetPending;
 			frame.complain(frame.typed().flatMap(Typed::reason));
 		}
 		Optional<EObject> owner = frame.owner();
@@ -78,19 +89,37 @@ final class ChoiceField implements Field {
 			}
 		}
 		values = next;
-		String otherwise = owner.isEmpty() ? "" : unset(effective);
-		String[] items = next.stream().map(v -> v.isEmpty() ? otherwise : v).toArray(String[]::new);
-		if (!Arrays.equals(items, combo.getItems())) {
-			combo.setItems(items);
+		if (shown.isEmpty()) {
+			otherwise = owner.isEmpty() ? "" : unset(effective.map(Effective::value));
+			described = null;
+		} else if (frame.property().isOptional() && described != state) {
+			describeUnset(state);
 		}
-		int index = next.indexOf(chosen);
-		if (combo.getSelectionIndex() != index) {
-			combo.select(index);
+		showEntries(next.indexOf(chosen));
+	}
+
+	/** What holds without the written value can depend on the whole design, so it is tried out on a copy. */
+	private void describeUnset(FormState state) {
+		described = state;
+		ElementPath path = frame.path();
+		Property property = frame.property();
+		frame.section().page().ask(text -> DesignServices.language().parse(text).root().flatMap(path::find).flatMap(property::onceErased), value -> {
+			if (!combo.isDisposed() && described == state && path.equals(frame.path())) {
+				otherwise = unset(value);
+				showEntries(combo.getSelectionIndex());
+			}
+		});
+	}
+
+	private void showEntries(int selected) {
+		DropDowns.setItems(combo, values.stream().map(v -> v.isEmpty() ? otherwise : v).toArray(String[]::new));
+		if (combo.getSelectionIndex() != selected) {
+			combo.select(selected);
 		}
 	}
 
-	private static String unset(Optional<Effective<String>> effective) {
-		return effective.map(e -> NLS.bind(FormMessages.forms_unsetChoice, e.value())).orElse(FormMessages.forms_unsetNothing);
+	private static String unset(Optional<String> value) {
+		return value.map(v -> NLS.bind(FormMessages.forms_unsetChoice, v)).orElse(FormMessages.forms_unsetNothing);
 	}
 
 	private String chosen() {

@@ -7,12 +7,15 @@ import org.eclipse.jface.layout.TreeColumnLayout;
 import org.eclipse.jface.viewers.ColumnWeightData;
 import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.widgets.Tree;
+import org.eclipse.swt.widgets.TreeItem;
 
 /** Makes the columns of a table wide enough for their texts; the table scrolls sideways if they do not fit. */
 final class ColumnWidths {
 	private static final int PADDING = 16;
 	/** In the first column: the icon and the expander. */
 	private static final int ICON_ROOM = 44;
+	/** Of each level of a tree. */
+	private static final int INDENT = 18;
 	/** Longer texts are cut; their tooltips show them in full. */
 	private static final int MOST_CHARACTERS = 48;
 
@@ -23,13 +26,18 @@ final class ColumnWidths {
 		GC gc = new GC(tree);
 		double character = gc.getFontMetrics().getAverageCharacterWidth();
 		for (int i = 0; i < columns.size(); i++) {
-			int index = i;
 			ElementColumn column = columns.get(i);
-			int text = Stream.of(tree.getItems()).flatMap(item -> Stream.concat(Stream.of(item), Stream.of(item.getItems())))
-					.mapToInt(item -> gc.textExtent(item.getText(index)).x).max().orElse(0);
+			int text = widest(tree.getItems(), i, gc);
 			double least = Math.max(Math.min(text, MOST_CHARACTERS * character), (column.title().length() + 3) * character);
 			layout.setColumnData(tree.getColumn(i), new ColumnWeightData(column.characters(), (int) least + PADDING + (i == 0 ? ICON_ROOM : 0), true));
 		}
 		gc.dispose();
+	}
+
+	private static int widest(TreeItem[] items, int column, GC gc) {
+		return Stream.of(items).mapToInt(item -> {
+			int below = item.getItemCount() == 0 ? 0 : widest(item.getItems(), column, gc) + (column == 0 ? INDENT : 0);
+			return Math.max(gc.textExtent(item.getText(column)).x, below);
+		}).max().orElse(0);
 	}
 }

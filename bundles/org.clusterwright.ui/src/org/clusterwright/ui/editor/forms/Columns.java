@@ -1,5 +1,9 @@
 package org.clusterwright.ui.editor.forms;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.graphics.Point;
@@ -8,85 +12,86 @@ import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Layout;
 import org.eclipse.ui.forms.widgets.ILayoutExtension;
+import org.eclipse.ui.forms.widgets.Section;
 
 /**
  * Columns of a page side by side, wide enough for what is in them; below each other where the page is too narrow for that, as in a small window
- * or with a large font. Each child is a column; its layout data is a weight (Integer), one if absent.
+ * or with a large font. Each child is a column; its layout data is a weight (Integer), one if absent. A last child with
+ * {@link #CONTINUED} goes below the first column, but after all the others when they are stacked.
  */
 final class Columns extends Layout implements ILayoutExtension {
+	static final Object CONTINUED = new Object();
+
 	private static final int MARGIN = 10;
 	private static final int GAP = 16;
 	private static final int LEAST_PERCENT = 76;
 
 	@Override
 	protected Point computeSize(Composite composite, int widthHint, int heightHint, boolean flush) {
-		Control[] children = composite.getChildren();
-		int width = widthHint == SWT.DEFAULT ? preferred(children, flush) + 2 * MARGIN : widthHint;
-		int inner = width - 2 * MARGIN;
-		int height = 0;
-		if (fits(children, inner, flush)) {
-			int[] widths = widths(children, inner, flush);
-			for (int i = 0; i < children.length; i++) {
-				height = Math.max(height, children[i].computeSize(widths[i], SWT.DEFAULT, flush).y);
-			}
-		} else {
-			for (Control child : children) {
-				height += child.computeSize(inner, SWT.DEFAULT, flush).y + GAP;
-			}
-		}
-		return new Point(width, heightHint == SWT.DEFAULT ? height + 2 * MARGIN : heightHint);
+		int width = widthHint == SWT.DEFAULT ? computeMaximumWidth(composite, flush) : widthHint;
+		int height = arrange(composite, width, flush).values().stream().mapToInt(bounds -> bounds.y + bounds.height).max().orElse(0);
+		return new Point(width, heightHint == SWT.DEFAULT ? height + MARGIN : heightHint);
 	}
 
 	@Override
 	protected void layout(Composite composite, boolean flush) {
 		Rectangle area = composite.getClientArea();
-		Control[] children = composite.getChildren();
-		int inner = area.width - 2 * MARGIN;
-		int x = area.x + MARGIN;
-		int y = area.y + MARGIN;
-		if (fits(children, inner, flush)) {
-			int[] widths = widths(children, inner, flush);
-			for (int i = 0; i < children.length; i++) {
-				children[i].setBounds(x, y, widths[i], Math.max(children[i].computeSize(widths[i], SWT.DEFAULT, flush).y, area.height - 2 * MARGIN));
-				x += widths[i] + GAP;
-			}
-		} else {
-			for (Control child : children) {
-				int height = child.computeSize(inner, SWT.DEFAULT, flush).y;
-				child.setBounds(x, y, inner, height);
-				y += height + GAP;
-			}
+		Map<Control, Rectangle> places = arrange(composite, area.width, flush);
+		places.forEach((child, bounds) -> {
+			boolean lowest = places.values().stream().noneMatch(other -> other.x == bounds.x && other.y > bounds.y);
+			child.setBounds(area.x + bounds.x, area.y + bounds.y, bounds.width, lowest ? Math.max(bounds.height, area.height - MARGIN - bounds.y) : bounds.height);
+		});
+		composite.setTabList(places.keySet().toArray(Control[]::new));
+	}
+
+	/** The bounds of the children, in reading order. */
+	private static Map<Control, Rectangle> arrange(Composite composite, int width, boolean flush) {
+		List<List<Control>> columns = columns(composite);
+		int spare = width - 2 * MARGIN - total(columns, flush);
+		Map<Control, Rectangle> places = new LinkedHashMap<>();
+		if (spare < 0) {
+			stack(List.of(composite.getChildren()), MARGIN, width - 2 * MARGIN, flush, places);
+			return places;
 		}
+		int weights = columns.stream().mapToInt(column -> weight(column.getFirst())).sum();
+		int x = MARGIN;
+		for (List<Control> column : columns) {
+			int share = preferred(column, false) + spare * weight(column.getFirst()) / Math.max(1, weights);
+			stack(column, x, share, flush, places);
+			x += share + GAP;
+		}
+		return places;
 	}
 
-	private static boolean fits(Control[] children, int inner, boolean flush) {
-		return preferred(children, flush) <= inner;
-	}
-
-	private static int preferred(Control[] children, boolean flush) {
-		int width = GAP * Math.max(0, children.length - 1);
+	private static void stack(List<Control> children, int x, int width, boolean flush, Map<Control, Rectangle> places) {
+		int y = MARGIN;
 		for (Control child : children) {
-			width += preferred(child, flush);
+			int height = child.computeSize(width, SWT.DEFAULT, flush).y;
+			places.put(child, new Rectangle(x, y, width, height));
+			y += height + GAP;
 		}
-		return width;
 	}
 
-	/** Hidden sections count too, or selecting a row that shows one would rearrange the page. */
-	private static int preferred(Control column, boolean flush) {
-		return Stream.of(((Composite) column).getChildren()).mapToInt(section -> section.computeSize(SWT.DEFAULT, SWT.DEFAULT, flush).x).max().orElse(0);
+	private static List<List<Control>> columns(Composite composite) {
+		List<List<Control>> columns = new ArrayList<>();
+		for (Control child : composite.getChildren()) {
+			if (child.getLayoutData() == CONTINUED) {
+				columns.getFirst().add(child);
+			} else {
+				columns.add(new ArrayList<>(List.of(child)));
+			}
+		}
+		return columns;
 	}
 
-	private static int[] widths(Control[] children, int inner, boolean flush) {
-		int[] widths = new int[children.length];
-		int weights = 0;
-		for (Control child : children) {
-			weights += weight(child);
-		}
-		int spare = inner - preferred(children, flush);
-		for (int i = 0; i < children.length; i++) {
-			widths[i] = preferred(children[i], false) + spare * weight(children[i]) / Math.max(1, weights);
-		}
-		return widths;
+	private static int total(List<List<Control>> columns, boolean flush) {
+		return GAP * Math.max(0, columns.size() - 1) + columns.stream().mapToInt(column -> preferred(column, flush)).sum();
+	}
+
+	/** Hidden sections count too, and titles, which may name the selected row, do not: selecting a row must not rearrange the page. */
+	private static int preferred(List<Control> column, boolean flush) {
+		return column.stream().flatMap(part -> Stream.of(((Composite) part).getChildren())).map(child -> child instanceof Section section ? section.getClient() : child)
+				.mapToInt(content -> content.computeSize(SWT.DEFAULT, SWT.DEFAULT, flush).x).max().orElse(0);
 	}
 
 	private static int weight(Control child) {
@@ -95,16 +100,13 @@ final class Columns extends Layout implements ILayoutExtension {
 
 	@Override
 	public int computeMinimumWidth(Composite parent, boolean changed) {
-		int width = 0;
-		for (Control child : parent.getChildren()) {
-			width = Math.max(width, child.computeSize(SWT.DEFAULT, SWT.DEFAULT, changed).x);
-		}
+		int width = preferred(List.of(parent.getChildren()), changed);
 		// Fields and tables are comfortable at what they prefer and usable at less; labels and buttons do not shrink.
 		return width * LEAST_PERCENT / 100 + 2 * MARGIN;
 	}
 
 	@Override
 	public int computeMaximumWidth(Composite parent, boolean changed) {
-		return preferred(parent.getChildren(), changed) + 2 * MARGIN;
+		return total(columns(parent), changed) + 2 * MARGIN;
 	}
 }

@@ -119,6 +119,13 @@ public abstract class DesignFormPage extends FormPage {
 		return column;
 	}
 
+	/** More of the first column. In a narrow window it comes last, so that the second column follows the first one directly. */
+	protected final Composite continuation(Composite body) {
+		Composite column = column(body, 1);
+		column.setLayoutData(Columns.CONTINUED);
+		return column;
+	}
+
 	/** A section on the cluster itself; the page's heading links to it. */
 	public final FormSection section(Composite column, String title) {
 		FormSection section = section(column, title, () -> Optional.of(ElementPath.ROOT));

@@ -174,6 +174,9 @@ public final class ElementTree implements Field {
 
 	/** Says in the empty tree what it is for and how to begin. */
 	public ElementTree whenEmpty(String text) {
+		// GTK would cut as much off the text as the header is high.
+		boolean header = control().getHeaderVisible();
+		refreshListeners.add(() -> control().setHeaderVisible(header && control().getItemCount() > 0));
 		viewer.getTree().addListener(SWT.Paint, e -> {
 			if (viewer.getTree().getItemCount() == 0) {
 				e.gc.setForeground(JFaceResources.getColorRegistry().get(JFacePreferences.QUALIFIER_COLOR));

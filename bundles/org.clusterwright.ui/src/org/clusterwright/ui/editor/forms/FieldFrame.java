@@ -89,8 +89,9 @@ final class FieldFrame {
 		});
 		label.setMenu(menu(field));
 		control.addListener(SWT.FocusIn, e -> section.page().focused(field));
-		// The pointer rests on the field that is typed into; its tooltip would cover what comes next.
+		// The pointer rests on the field that is clicked or typed into; its tooltip would cover what comes next.
 		control.addListener(SWT.KeyDown, e -> hush(true));
+		control.addListener(SWT.MouseDown, e -> hush(true));
 		control.addListener(SWT.MouseMove, e -> hush(false));
 		section.page().add(field);
 	}
@@ -203,7 +204,7 @@ final class FieldFrame {
 	/** Shows everything but the value itself; answers the effective value. */
 	Optional<Effective<String>> show(FormState state) {
 		Optional<EObject> owner = owner();
-		owner.ifPresent(o -> section.showRow(property.isOffered(o), mark, label, control, reset));
+		owner.ifPresent(o -> section.showRow(section.isFor(o) && property.isOffered(o), mark, label, control, reset));
 		Optional<Effective<String>> effective = owner.flatMap(o -> property.effective(state.effective(), o));
 		boolean written = owner.flatMap(property::written).isPresent();
 		boolean resettable = written && property.isOptional();

@@ -89,9 +89,6 @@ public final class FormMessages extends NLS {
 	public static String fencing_title;
 	public static String fencing_unfence;
 	public static String forms_add;
-	public static String forms_addParameter;
-	public static String forms_addParameterAsk;
-	public static String forms_addParameterTitle;
 	public static String forms_and;
 	public static String forms_columnParameter;
 	public static String forms_columnSource;
@@ -110,7 +107,6 @@ public final class FormMessages extends NLS {
 	public static String forms_optionNone;
 	public static String forms_optionReset;
 	public static String forms_optionSecret;
-	public static String forms_parameterLine;
 	public static String forms_reading;
 	public static String forms_redoTyping;
 	public static String forms_refusedTitle;
@@ -133,6 +129,7 @@ public final class FormMessages extends NLS {
 	public static String forms_undoTyping;
 	public static String forms_unsetChoice;
 	public static String forms_unsetNothing;
+	public static String forms_unsetPending;
 	public static String forms_up;
 	public static String native_add;
 	public static String native_addKind;
@@ -267,6 +264,7 @@ public final class FormMessages extends NLS {
 	public static String services_addSibling;
 	public static String services_addTitle;
 	public static String services_addVm;
+	public static String services_address;
 	public static String services_autostart;
 	public static String services_columnBridge;
 	public static String services_columnCpus;
@@ -286,6 +284,9 @@ public final class FormMessages extends NLS {
 	public static String services_definitions;
 	public static String services_avoid;
 	public static String services_clients;
+	public static String services_tcpPorts;
+	public static String services_udpPorts;
+	public static String services_packages;
 	public static String services_images;
 	public static String services_depend;
 	public static String services_dependMode;
@@ -324,6 +325,7 @@ public final class FormMessages extends NLS {
 	public static String services_title;
 	public static String services_titleShort;
 	public static String services_type;
+	public static String services_unit;
 	public static String services_unnest;
 	public static String services_vm;
 	public static String services_vmGuest;
@@ -383,6 +385,7 @@ public final class FormMessages extends NLS {
 	public static String storage_sectorSize;
 	public static String storage_serial;
 	public static String storage_size;
+	public static String storage_nominalSize;
 	public static String storage_start;
 	public static String storage_sums;
 	public static String storage_sumsNote;

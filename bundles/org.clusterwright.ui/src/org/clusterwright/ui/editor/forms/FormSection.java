@@ -1,11 +1,13 @@
 package org.clusterwright.ui.editor.forms;
 
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.dsl.ide.ElementPath;
+import org.eclipse.emf.ecore.EObject;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.swt.SWT;
@@ -33,6 +35,7 @@ public final class FormSection {
 	private final String title;
 	private final Section section;
 	private final Composite grid;
+	private final Predicate<EObject> applies;
 
 	FormSection(DesignFormPage page, Composite column, String title, Supplier<Optional<ElementPath>> target) {
 		this.page = page;
@@ -45,6 +48,25 @@ public final class FormSection {
 		grid = toolkit().createComposite(section);
 		GridLayoutFactory.fillDefaults().numColumns(COLUMNS).spacing(4, 5).extendedMargins(2, 2, 4, 8).applyTo(grid);
 		section.setClient(grid);
+		applies = element -> true;
+	}
+
+	private FormSection(FormSection whole, Predicate<EObject> applies) {
+		page = whole.page;
+		target = whole.target;
+		title = whole.title;
+		section = whole.section;
+		grid = whole.grid;
+		this.applies = applies;
+	}
+
+	/** The same section, for adding fields that only some elements have. */
+	public FormSection where(Predicate<EObject> condition) {
+		return new FormSection(this, condition);
+	}
+
+	boolean isFor(EObject element) {
+		return applies.test(element);
 	}
 
 	/** Lets the section take what height is left in its column. */

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import org.clusterwright.core.properties.ParameterRow;
 import org.clusterwright.core.properties.PlacedFindings;
 import org.clusterwright.core.session.TypedValues.Typed;
-import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
@@ -88,9 +87,9 @@ final class OptionCells extends StyledCellLabelProvider {
 		if (owner == null) {
 			return null;
 		}
-		String text = table.section().page().state().map(s -> s.snapshot().design().text()).orElse("");
-		return Stream.of(table.typed(row).flatMap(Typed::reason).stream(), findings(table, row).stream().map(FormTexts::finding), Stream.of(row.property().help(owner)),
-				table.effective(row).map(e -> e.value() + " \u2013 " + ElementsInText.why(e.origin(), text)).stream()).flatMap(s -> s).filter(s -> !s.isEmpty()).collect(Collectors.joining("\n\n"));
+		Optional<String> help = table.section().page().state().map(s -> row.property().explain(owner, s.effective(), s.snapshot().design().text()));
+		return Stream.of(table.typed(row).flatMap(Typed::reason).stream(), findings(table, row).stream().map(FormTexts::finding), help.stream()).flatMap(s -> s)
+				.filter(s -> !s.isEmpty()).collect(Collectors.joining("\n\n"));
 	}
 
 	static EditingSupport editing(OptionTable table, TableViewer viewer) {

@@ -14,8 +14,8 @@ import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.ui.AreaDialog;
+import org.clusterwright.ui.DropDowns;
 import org.clusterwright.ui.Messages;
-import org.clusterwright.ui.TypeAhead;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.osgi.util.NLS;
@@ -81,7 +81,7 @@ final class RowsDialog extends AreaDialog {
 		Combo combo = new Combo(area, SWT.READ_ONLY);
 		Stream.of(property.isOptional() ? List.of("") : List.<String> of(), choices, List.of(shared)).flatMap(List::stream).distinct().forEach(combo::add);
 		combo.select(combo.indexOf(shared));
-		TypeAhead.on(combo);
+		DropDowns.adapt(combo);
 		fields.put(column, () -> Optional.of(combo.getText()).filter(t -> !t.equals(shared)));
 		return combo;
 	}

@@ -11,10 +11,12 @@ final class TreeHeight {
 
 	private final Tree tree;
 	private final int most;
+	private final int headerLines;
 
 	TreeHeight(Tree tree, int most) {
 		this.tree = tree;
 		this.most = most;
+		headerLines = tree.getHeaderVisible() ? 1 : 0;
 		fit(0);
 	}
 
@@ -22,7 +24,7 @@ final class TreeHeight {
 	boolean fit(int rows) {
 		GridData data = (GridData) tree.getParent().getLayoutData();
 		int before = data.heightHint;
-		int lines = Math.clamp(rows, LEAST_LINES, most) + (tree.getHeaderVisible() ? 1 : 0);
+		int lines = Math.clamp(rows, LEAST_LINES, most) + headerLines;
 		data.heightHint = Math.max(before, lines * tree.getItemHeight() + TRIM);
 		return data.heightHint != before;
 	}

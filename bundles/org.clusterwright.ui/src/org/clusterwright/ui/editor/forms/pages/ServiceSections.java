@@ -1,5 +1,6 @@
 package org.clusterwright.ui.editor.forms.pages;
 
+import static org.clusterwright.model.design.DesignPackage.Literals.DRBD_RESOURCE;
 import static org.clusterwright.model.design.DesignPackage.Literals.RESOURCE_DEFINITION__TYPE;
 import static org.clusterwright.model.design.DesignPackage.Literals.SERVICE_RESOURCE__TYPE;
 import static org.clusterwright.model.design.DesignPackage.Literals.SERVICE__DOMAIN;
@@ -11,12 +12,17 @@ import static org.clusterwright.model.design.DesignPackage.Literals.VM_SERVICE__
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.ServiceEdits;
 import org.clusterwright.core.properties.FeatureProperty;
+import org.clusterwright.core.properties.ParameterRow;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.properties.ReferenceProperty;
+import org.clusterwright.core.properties.ResourceRows;
 import org.clusterwright.core.properties.SettingProperty;
 import org.clusterwright.core.properties.WordProperty;
 import org.clusterwright.dsl.ide.ElementPath;
@@ -28,8 +34,10 @@ import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.NodePattern;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
@@ -38,26 +46,31 @@ import org.clusterwright.ui.editor.forms.ElementColumn;
 import org.clusterwright.ui.editor.forms.ElementTree;
 import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.editor.forms.FormSection;
-import org.clusterwright.ui.editor.forms.ParameterTable;
+import org.clusterwright.ui.editor.forms.OptionTable;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.jface.viewers.LabelProvider;
 import org.eclipse.jface.window.Window;
+import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.ui.dialogs.ElementListSelectionDialog;
 
 /** Services as trees of what starts after what, guests under rgmanager, and resources that several services share. */
 final class ServiceSections {
+	/** Parameters that services and guests have fields for. */
+	private static final List<String> FIELDS = List.of("autostart", "depend", "depend-mode", "avoid", "recovery", "max-restarts", "restart-expire-time", "exclusive");
+
 	private final DesignFormPage page;
 	private final ElementTree tree;
 	private final FormSection service;
 	private final FormSection vm;
 	private final FormSection resource;
 	private final FormSection parameters;
+	private FormSection definitionParameters;
 
-	ServiceSections(DesignFormPage page, Composite column) {
+	ServiceSections(DesignFormPage page, Composite list, Composite details) {
 		this.page = page;
-		FormSection all = page.section(column, FormMessages.services_services);
-		tree = ElementTree.tree(all, "services", 8, s -> roots(s.cluster()), e -> Statements.all((Block) e, ServiceResource.class),
+		FormSection all = page.section(list, FormMessages.services_services);
+		tree = ElementTree.tree(all, "services", 10, s -> roots(s.cluster()), e -> Statements.all((Block) e, ServiceResource.class),
 				ElementColumn.shown(FormMessages.services_columnService, 24, ServiceSections::title), ElementColumn.shown(FormMessages.services_columnDomain, 14, ServiceSections::domain));
 		new ElementActions(tree).add("add", FormMessages.services_addService, ServiceEdits::addService).add("add-vm", FormMessages.services_addVm, ServiceEdits::addVm)
 				.addAsking("add-child", FormMessages.services_addChild, e -> e.filter(o -> !(o instanceof VmService)).isPresent(),
@@ -66,31 +79,63 @@ final class ServiceSections {
 						() -> askForType().map(type -> (c, beside) -> ServiceEdits.addSibling(beside, type))).removable()
 				.movable().move("nest", FormMessages.services_nest, e -> e.filter(ServiceResource.class::isInstance).isPresent(), e -> ServiceEdits.nest((ServiceResource) e))
 				.move("unnest", FormMessages.services_unnest, e -> e.filter(o -> o.eContainer() instanceof ServiceResource).isPresent(), e -> ServiceEdits.unnest((ServiceResource) e));
-		service = page.section(column, FormMessages.services_service, only(Service.class));
+		service = page.section(details, FormMessages.services_service, only(Service.class));
 		service.text("service-name", FormMessages.forms_name, FeatureProperty.name());
 		service.choice("service-domain", FormMessages.services_inDomain, ReferenceProperty.of(SERVICE__DOMAIN));
 		service.check("service-per-node", FormMessages.services_perNode, FeatureProperty.of(SERVICE__PER_NODE));
 		service.text("service-pattern", FormMessages.services_pattern, FeatureProperty.of(SERVICE__PATTERN).derivedBy((c, o) -> pattern((Service) o)));
 		service.text("service-clients", FormMessages.services_clients, SettingProperty.of("clients"));
+		service.text("service-tcp-ports", FormMessages.services_tcpPorts, SettingProperty.of("tcp-ports"));
+		service.text("service-udp-ports", FormMessages.services_udpPorts, SettingProperty.of("udp-ports"));
+		service.text("service-packages", FormMessages.services_packages, SettingProperty.of("packages"));
 		common(service, "service");
-		vm = page.section(column, FormMessages.services_vm, only(VmService.class));
+		vm = page.section(details, FormMessages.services_vm, only(VmService.class));
 		vm.choice("vm-guest", FormMessages.services_vmGuest, ReferenceProperty.required(VM_SERVICE__GUEST));
 		vm.choice("vm-domain", FormMessages.services_inDomain, ReferenceProperty.of(VM_SERVICE__DOMAIN));
 		common(vm, "vm");
 		vm.choice("vm-migrate", FormMessages.services_migrate, SettingProperty.of("migrate"));
 		vm.text("vm-stop-timeout", FormMessages.services_stopTimeout, SettingProperty.of("stop-timeout"));
-		resource = page.section(column, FormMessages.services_resource, only(ServiceResource.class));
+		resource = page.section(details, FormMessages.services_resource, only(ServiceResource.class));
 		resource.choice("resource-type", FormMessages.services_type, type(FeatureProperty.required(SERVICE_RESOURCE__TYPE)));
-		resource.text("resource-name", FormMessages.forms_name, FeatureProperty.name());
-		parameters = page.section(column, FormMessages.services_parameters, tree::selected);
-		new ParameterTable(parameters, "parameters");
+		names(resource);
+		parameters = page.section(details, FormMessages.services_parameters, tree::selected);
+		new OptionTable(parameters, "parameters", 7, true, ServiceSections::parameters);
+	}
+
+	/** The name of some resources says what they run. */
+	private static void names(FormSection section) {
+		Predicate<EObject> address = r -> ((ServiceResource) r).getType().equals("ip");
+		Predicate<EObject> drbd = namedAfter("drbd", "resource");
+		Predicate<EObject> unit = namedAfter("systemd", "unit");
+		section.where(address.or(drbd).or(unit).negate()).text("resource-name", FormMessages.forms_name, FeatureProperty.name());
+		section.where(address).text("resource-address", FormMessages.services_address, FeatureProperty.name());
+		section.where(unit).text("resource-unit", FormMessages.services_unit, FeatureProperty.name());
+		section.where(drbd).choice("resource-drbd", FormMessages.forms_name,
+				new WordProperty(FeatureProperty.name(), r -> NextFree.names(r, DRBD_RESOURCE).stream().sorted().toList()));
+	}
+
+	private static Predicate<EObject> namedAfter(String type, String key) {
+		return r -> r instanceof ServiceResource resource && resource.getType().equals(type) && Settings.find(resource, key).isEmpty();
+	}
+
+	private static List<ParameterRow> parameters(EObject element) {
+		return switch (element) {
+			case Service s -> ParameterRow.of(s, fields("clients", "tcp-ports", "udp-ports", "packages"));
+			case VmService v -> ParameterRow.of(v, fields("migrate", "stop-timeout"));
+			default -> ResourceRows.of((Block) element);
+		};
+	}
+
+	private static Set<String> fields(String... own) {
+		return Stream.concat(FIELDS.stream(), Stream.of(own)).collect(Collectors.toSet());
 	}
 
 	private Optional<String> askForType() {
 		ElementListSelectionDialog list = new ElementListSelectionDialog(tree.control().getShell(), new LabelProvider());
 		list.setTitle(FormMessages.services_addTitle);
-		list.setMessage(FormMessages.services_addAsk);
-		list.setElements(page.state().map(s -> s.effective().catalog().resourceAgents().types()).orElse(Set.of()).toArray());
+		Set<String> types = page.state().map(s -> s.effective().catalog().resourceAgents().types()).orElse(Set.of());
+		list.setMessage(NLS.bind(FormMessages.services_addAsk, types.contains("systemd") ? "systemd" : "script"));
+		list.setElements(types.toArray());
 		list.setMultipleSelection(false);
 		return list.open() == Window.OK && list.getFirstResult() instanceof String type ? Optional.of(type) : Optional.empty();
 	}
@@ -147,7 +192,7 @@ final class ServiceSections {
 		parameters.setSubject(tree.selectedElement().map(ServiceSections::title));
 		vm.setSubject(tree.selectedElement().filter(VmService.class::isInstance).flatMap(ReferenceProperty.of(VM_SERVICE__GUEST)::written));
 		boolean changed = service.setShown(service.target().get().isPresent()) | vm.setShown(vm.target().get().isPresent()) | resource.setShown(resource.target().get().isPresent())
-				| parameters.setShown(tree.selected().isPresent());
+				| parameters.setShown(tree.selected().isPresent()) | definitionParameters.setShown(definitionParameters.target().get().isPresent());
 		if (changed) {
 			page.getManagedForm().reflow(true);
 		}
@@ -159,6 +204,7 @@ final class ServiceSections {
 				ElementColumn.of(FormMessages.services_columnType, 12, type(FeatureProperty.required(RESOURCE_DEFINITION__TYPE))),
 				ElementColumn.of(FormMessages.forms_columnName, 18, FeatureProperty.name()));
 		new ElementActions(definitions).add("add", FormMessages.forms_add, ServiceEdits::addDefinition).removable().movable();
-		new ParameterTable(page.section(column, FormMessages.services_definitionParameters, definitions::selected), "definition-parameters");
+		definitionParameters = page.section(column, FormMessages.services_definitionParameters, definitions::selected);
+		new OptionTable(definitionParameters, "definition-parameters", 4, true, ServiceSections::parameters);
 	}
 }

@@ -12,12 +12,14 @@ import static org.clusterwright.model.design.DesignPackage.Literals.GUEST__PREFE
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 import org.clusterwright.core.edits.GuestEdits;
 import org.clusterwright.core.edits.ServiceEdits;
 import org.clusterwright.core.properties.FeatureProperty;
 import org.clusterwright.core.properties.FormArea;
 import org.clusterwright.core.properties.GuestDiskProperty;
+import org.clusterwright.core.properties.ParameterRow;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.properties.ReferenceProperty;
 import org.clusterwright.core.properties.SettingProperty;
@@ -40,12 +42,14 @@ import org.clusterwright.ui.editor.forms.FormHost;
 import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.editor.forms.FormSection;
 import org.clusterwright.ui.editor.forms.FormState;
-import org.clusterwright.ui.editor.forms.ParameterTable;
+import org.clusterwright.ui.editor.forms.OptionTable;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.swt.widgets.Composite;
 
 /** Guests, where services may run, and the services themselves. */
 public final class ServicesPage extends DesignFormPage {
+	private static final Set<String> GUEST_FIELDS = Set.of("memory", "cpus", "image", "install", "os-variant", "autostart");
+
 	private final List<FormSection> guestSections = new ArrayList<>();
 	private ElementTree guests;
 	private ElementTree domains;
@@ -58,11 +62,15 @@ public final class ServicesPage extends DesignFormPage {
 	@Override
 	protected void fill(Composite body) {
 		if (state().filter(state -> !hasGuests(state)).isPresent()) {
-			serviceColumn(column(body, 1));
-			guestColumn(column(body, 1));
+			services = new ServiceSections(this, column(body, 1), column(body, 1));
+			Composite rest = continuation(body);
+			domainsAndDefinitions(rest);
+			guestColumn(rest);
 		} else {
 			guestColumn(column(body, 1));
-			serviceColumn(column(body, 1));
+			Composite right = column(body, 1);
+			services = new ServiceSections(this, right, right);
+			domainsAndDefinitions(right);
 		}
 	}
 
@@ -75,11 +83,10 @@ public final class ServicesPage extends DesignFormPage {
 		guest(guestSection(column, FormMessages.services_guest));
 		disks(guestSection(column, FormMessages.services_disks));
 		nics(guestSection(column, FormMessages.services_nics));
-		new ParameterTable(guestSection(column, FormMessages.services_guestParameters), "guest-parameters");
+		new OptionTable(guestSection(column, FormMessages.services_guestParameters), "guest-parameters", 4, false, guest -> ParameterRow.of((Guest) guest, GUEST_FIELDS));
 	}
 
-	private void serviceColumn(Composite column) {
-		services = new ServiceSections(this, column);
+	private void domainsAndDefinitions(Composite column) {
 		domains(section(column, FormMessages.services_domains));
 		domain(section(column, FormMessages.services_domain, () -> domains.selected()));
 		members(section(column, FormMessages.services_members, () -> domains.selected()));

@@ -167,6 +167,8 @@ public final class StoragePage extends DesignFormPage {
 	private static void disk(FormSection section) {
 		section.text("disk-name", FormMessages.forms_name, FeatureProperty.name());
 		section.text("size", FormMessages.storage_size, new DiskSizeProperty());
+		section.choice("nominal-size", FormMessages.storage_nominalSize,
+				SettingProperty.of("nominal-size").derivedBy((c, o) -> Optional.of(PlannedDisk.isNominal((Disk) o))));
 		section.text("sector-size", FormMessages.storage_sectorSize,
 				FeatureProperty.of(DISK__SECTOR_SIZE).derivedBy((c, o) -> StorageFacts.planned(c, o).map(PlannedDisk::sectorSize)));
 		section.choice("label", FormMessages.storage_label, label());
@@ -228,15 +230,19 @@ public final class StoragePage extends DesignFormPage {
 		return (c, o) -> StorageFacts.partition(c, o).map(value);
 	}
 
-	private static void partition(FormSection section) {
+	private boolean isGpt() {
+		return state().flatMap(s -> disks.selectedElement().flatMap(d -> StorageFacts.planned(s.effective(), d))).filter(PlannedDisk::isGpt).isPresent();
+	}
+
+	private void partition(FormSection section) {
 		section.text("number", FormMessages.storage_number, FeatureProperty.required(PARTITION__NUMBER));
-		section.choice("kind", FormMessages.storage_kind, FeatureProperty.of(PARTITION__KIND)
+		section.where(p -> !isGpt() || p.eIsSet(PARTITION__KIND)).choice("kind", FormMessages.storage_kind, FeatureProperty.of(PARTITION__KIND)
 				.derivedBy(planned(p -> p.design().getKind() == p.kind() ? Effective.set(p.kind().getLiteral(), p.design(), PARTITION__KIND)
 						: Effective.derived(p.kind().getLiteral(), p.design(), "the partition's number"))));
 		section.text("amount", FormMessages.storage_amount, amount());
 		section.text("start", FormMessages.storage_start, start());
 		section.text("align", FormMessages.storage_align, FeatureProperty.of(PARTITION__ALIGNMENT));
-		section.text("type", FormMessages.storage_type, FeatureProperty.of(PARTITION__TYPE_CODE).derivedBy(planned(PlannedPartition::typeCode)));
+		section.text("type", FormMessages.storage_type, FeatureProperty.of(PARTITION__TYPE_CODE).derivedBy(planned(p -> p.typeCode().map(StorageFacts::typeName))));
 		section.check("boot", FormMessages.storage_boot, FeatureProperty.of(PARTITION__BOOT));
 		section.check("swap", FormMessages.storage_swap, FeatureProperty.of(PARTITION__SWAP));
 		section.text("mount", FormMessages.storage_mount, FeatureProperty.of(PARTITION__MOUNT_POINT));
