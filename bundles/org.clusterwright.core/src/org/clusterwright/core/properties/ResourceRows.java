@@ -15,7 +15,6 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Services;
-import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
@@ -30,18 +29,21 @@ public final class ResourceRows {
 	}
 
 	/** @param resource a resource of a service, or a shared one */
-	public static List<ParameterRow> of(Block resource) {
+	public static List<ParameterRow> of(EffectiveCluster cluster, Block resource) {
 		String type = String.valueOf(resource instanceof ServiceResource started ? started.getType() : ((ResourceDefinition) resource).getType());
 		List<String> required = Stacks.catalog(resource).resourceAgents().of(type).map(ResourceAgent::required).orElse(List.of());
 		List<String> first = Stream.concat(required.stream(), USUAL.getOrDefault(type, List.of()).stream()).toList();
 		return ParameterRow.of(resource, Set.of()).stream().map(ParameterRow::key).sorted(Comparator.comparingInt(key -> first.contains(key) ? first.indexOf(key) : first.size()))
-				.map(key -> new ParameterRow("", key, property(key, required.contains(key) && Settings.find(resource, key).isEmpty()), first.contains(key))).toList();
+				.map(key -> {
+					SettingProperty property = property(key);
+					boolean missing = required.contains(key) && property.effective(cluster, resource).isEmpty();
+					return new ParameterRow("", key, missing ? property.about(Code.RESOURCE_INCOMPLETE) : property, first.contains(key));
+				}).toList();
 	}
 
-	private static Property property(String key, boolean missing) {
+	private static SettingProperty property(String key) {
 		SettingProperty plain = SettingProperty.of(key);
-		SettingProperty property = plain.derivedBy((c, o) -> plain.written(o).isPresent() ? plain.effective(c, o) : derived(c, o, key).or(() -> plain.effective(c, o)));
-		return missing ? property.about(Code.RESOURCE_INCOMPLETE) : property;
+		return plain.derivedBy((c, o) -> plain.written(o).isPresent() ? plain.effective(c, o) : derived(c, o, key).or(() -> plain.effective(c, o)));
 	}
 
 	/** From the resource's name, its place or its shared definition. */

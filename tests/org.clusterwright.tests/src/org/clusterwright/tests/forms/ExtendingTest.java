@@ -81,7 +81,8 @@ class ExtendingTest {
 	private List<String> rows(String name) {
 		EffectiveCluster cluster = Designs.effective(text);
 		ServiceResource resource = (ServiceResource) at(cluster.design(), name).orElseThrow();
-		return ResourceRows.of(resource).stream().filter(ParameterRow::common).map(r -> r.key() + "=" + r.property().effective(cluster, resource).map(e -> e.value()).orElse("")).toList();
+		return ResourceRows.of(cluster, resource).stream().filter(ParameterRow::common).map(r -> r.key() + "=" + r.property().effective(cluster, resource).map(e -> e.value()).orElse("")
+				+ (r.property().codes().isEmpty() ? "" : "!")).toList();
 	}
 
 	@Test
@@ -91,7 +92,7 @@ class ExtendingTest {
 			add(selected, "drbd");
 			add("groups", "fs");
 			assertEquals(List.of("nfsserver nfs", "exportfs homes", "ip 192.168.1.20/24"), started().subList(4, 7), text);
-			assertEquals(List.of("mountpoint=", "device=/dev/drbd1", "fstype=xfs", "options="), rows("groups_fs"));
+			assertEquals(List.of("mountpoint=!", "device=/dev/drbd1", "fstype=xfs", "options="), rows("groups_fs"));
 		}
 	}
 
@@ -131,7 +132,7 @@ class ExtendingTest {
 	@Test
 	void anExportIsLikeTheLastOne() {
 		edit(c -> ServiceEdits.addSibling(at(c, "homes"), "exportfs"));
-		assertEquals(List.of("clientspec=192.168.1.0/24", "directory=", "fsid=2", "options="), rows("files_export"));
+		assertEquals(List.of("clientspec=192.168.1.0/24", "directory=!", "fsid=2", "options="), rows("files_export"));
 	}
 
 	@Test

@@ -8,7 +8,6 @@ import org.eclipse.swt.custom.ScrolledComposite;
 import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.graphics.TextLayout;
-import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Display;
@@ -44,14 +43,6 @@ public final class FormWidgets extends FormToolkit {
 		text.setText(value);
 		adapt(text, true, false);
 		return text;
-	}
-
-	/** With the platform's text color, a disabled button looks like any other. */
-	@Override
-	public Button createButton(Composite parent, String text, int style) {
-		Button button = super.createButton(parent, text, style);
-		button.setForeground(null);
-		return button;
 	}
 
 	/** Unlike the platform's, does not move the focus, and with it the page, to the first field when the background or a label is clicked. */

@@ -24,6 +24,10 @@ final class TreeHeight {
 	boolean fit(int rows) {
 		GridData data = (GridData) tree.getParent().getLayoutData();
 		int before = data.heightHint;
+		if (rows == 0 && before > 0) {
+			// Without rows, GTK only guesses their height.
+			return false;
+		}
 		int lines = Math.clamp(rows, LEAST_LINES, most) + headerLines;
 		data.heightHint = Math.max(before, lines * tree.getItemHeight() + TRIM);
 		return data.heightHint != before;

@@ -99,7 +99,7 @@ final class ServiceSections {
 		resource.choice("resource-type", FormMessages.services_type, type(FeatureProperty.required(SERVICE_RESOURCE__TYPE)));
 		names(resource);
 		parameters = page.section(details, FormMessages.services_parameters, tree::selected);
-		new OptionTable(parameters, "parameters", 7, true, ServiceSections::parameters);
+		new OptionTable(parameters, "parameters", 7, true, this::parameters);
 	}
 
 	/** The name of some resources says what they run. */
@@ -118,11 +118,11 @@ final class ServiceSections {
 		return r -> r instanceof ServiceResource resource && resource.getType().equals(type) && Settings.find(resource, key).isEmpty();
 	}
 
-	private static List<ParameterRow> parameters(EObject element) {
+	private List<ParameterRow> parameters(EObject element) {
 		return switch (element) {
 			case Service s -> ParameterRow.of(s, fields("clients", "tcp-ports", "udp-ports", "packages"));
 			case VmService v -> ParameterRow.of(v, fields("migrate", "stop-timeout"));
-			default -> ResourceRows.of((Block) element);
+			default -> ResourceRows.of(page.state().orElseThrow().effective(), (Block) element);
 		};
 	}
 
@@ -205,6 +205,6 @@ final class ServiceSections {
 				ElementColumn.of(FormMessages.forms_columnName, 18, FeatureProperty.name()));
 		new ElementActions(definitions).add("add", FormMessages.forms_add, ServiceEdits::addDefinition).removable().movable();
 		definitionParameters = page.section(column, FormMessages.services_definitionParameters, definitions::selected);
-		new OptionTable(definitionParameters, "definition-parameters", 4, true, ServiceSections::parameters);
+		new OptionTable(definitionParameters, "definition-parameters", 4, true, this::parameters);
 	}
 }
