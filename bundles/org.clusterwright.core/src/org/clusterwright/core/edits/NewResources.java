@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
@@ -132,11 +131,7 @@ final class NewResources {
 
 	/** The address after the last floating one, else after those of the nodes on the network of the clients. */
 	private String address() {
-		// Where corosync has another network, a node that loses the LAN stays a member and would keep the service.
-		boolean watched = cluster.catalog().resourceAgents().of("ip").flatMap(a -> a.parameters().get("monitor-link").defaultText()).equals(Optional.of("yes"));
-		if (cluster.networks().all().size() > 1 && !watched) {
-			Parameters.set(made, "monitor-link", "yes");
-		}
+		ServiceEdits.watchLink(cluster.design(), made);
 		Stream<Address> floating = cluster.services().floatingAddresses().values().stream().sorted(Comparator.reverseOrder());
 		Stream<Address> nodes = cluster.networks().all().stream().sorted(Comparator.comparing(n -> cluster.networks().gateways(n).isEmpty()))
 				.flatMap(n -> cluster.nodes().stream().flatMap(node -> cluster.networks().addresses(node, n).stream().limit(1)).map(a -> a.value()).max(Address::compareTo).stream());

@@ -13,6 +13,7 @@ import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.DomainMember;
 import org.clusterwright.model.design.FailoverDomain;
 import org.clusterwright.model.design.Guest;
+import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.ResourceDefinition;
 import org.clusterwright.model.design.Service;
@@ -21,6 +22,7 @@ import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
+import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
@@ -106,6 +108,14 @@ public final class ServiceEdits {
 		ServiceResource other = beside.filter(ServiceResource.class::isInstance).map(ServiceResource.class::cast).orElseThrow(() -> new RefusedEdit("Select a resource first."));
 		Block block = (Block) other.eContainer();
 		return StorageFirst.place(Insertions.put(block, Optional.of(other), NewResources.make(block, type)));
+	}
+
+	/** Makes a new floating address follow its link. Where corosync has another network, a node that loses the LAN stays a member and would keep the service. */
+	public static void watchLink(Cluster cluster, Block ip) {
+		boolean watched = Stacks.catalog(cluster).resourceAgents().of("ip").flatMap(a -> a.parameters().get("monitor-link").defaultText()).equals(Optional.of("yes"));
+		if (Statements.all(cluster, Network.class).size() > 1 && !watched) {
+			Parameters.set(ip, "monitor-link", "yes");
+		}
 	}
 
 	/** Hangs a resource under the one before it, so that it starts after that. */

@@ -47,8 +47,12 @@ public final class GuestsChapter {
 		String directories = guests.stream().map(g -> RunbookCluster.code(site.cluster().guests().definitions(g.design()))).distinct().collect(Collectors.joining(" or "));
 		boolean installs = guests.stream().anyMatch(g -> !g.settingOrDefault("install").value().equals("import"));
 		out.text("Each script runs `virt-install`. Watch the " + (installs ? "installation" : "guest")
-				+ " with a VNC viewer through SSH; `virsh vncdisplay` shows the port. When it finishes, the script shuts the guest down and undefines it in libvirt"
+				+ " with a VNC viewer through SSH; `virsh vncdisplay` shows the port. "
+				+ (guests.stream().anyMatch(g -> g.isWindows() || g.settingOrDefault("install").value().equals("import"))
+						? "Shut an imported or Windows guest down yourself when it is ready; the script does that for any other. It then undefines the guest in libvirt"
+						: "When it finishes, the script shuts the guest down and undefines it in libvirt")
 				+ (clustered ? ": from then on only " + site.manager() + " starts it, from its definition in " + directories + "." : "."));
+		firmware(site, out, guests);
 		site.runEach(out, n -> guests.stream().filter(g -> installedOn(site, g) == n).map(g -> "sh " + ShellWords.quote(site.cluster().guests().provision().value() + "/" + g.name().value() + ".sh")).toList());
 		guests.forEach(g -> out.check(List.of(RichText.plain(g.name().value())), "installed, shut off, and gone from `virsh list --all`"));
 		if (clustered) {
@@ -57,6 +61,17 @@ public final class GuestsChapter {
 		} else {
 			out.text("The cluster does not manage any of these guests. Start each by hand (" + RichText.value("virsh create " + site.cluster().guests().definitions(guests.get(0).design()).value() + "/" + guests.get(0).name().value() + ".xml")
 					+ "), and on one node only: a guest that runs on two nodes destroys its disk.");
+		}
+	}
+
+	private static void firmware(RunbookCluster site, DocumentBuilder out, List<EffectiveGuest> guests) {
+		List<String> uefi = guests.stream().filter(g -> g.uefi().isPresent()).map(g -> RunbookCluster.code(g.name())).toList();
+		if (!uefi.isEmpty() && site.nodes().size() > 1) {
+			out.warn("UEFI boot entries stay on the node that made them, so " + RunbookCluster.listed(uefi) + " must be able to boot from `EFI/BOOT/BOOTX64.EFI`. "
+					+ "In a Debian guest, run `grub-install --force-extra-removable`. Test it with a cold start on each other node **before** the first live migration, which copies the entries.");
+		}
+		if (guests.stream().anyMatch(g -> g.windows11().isPresent())) {
+			out.warn("Windows 11 has a TPM only while it is being installed. Make sure that BitLocker and device encryption are off before you shut it down.");
 		}
 	}
 

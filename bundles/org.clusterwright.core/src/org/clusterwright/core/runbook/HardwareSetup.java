@@ -40,6 +40,9 @@ public final class HardwareSetup {
 		List<String> needs = new ArrayList<>();
 		needs.add(site.nodes().size() == 1 ? "An x86_64 machine for " + site.system().title() + "."
 				: site.nodes().size() + " x86_64 machines for " + site.system().title() + ", all on the same release.");
+		if (Placement.migrates(site)) {
+			needs.add("The same CPU model in every node, or a `cpu-model` for each guest that they all support. Otherwise live migration may only work in one direction.");
+		}
 		needs.add("A console for each machine that works without the network. You are about to reconfigure the network; try the console now.");
 		int switches = Statements.all(site.cluster().design(), Switch.class).size();
 		if (switches > 1) {

@@ -33,6 +33,7 @@ import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.Names;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Counts;
@@ -202,7 +203,7 @@ final class GuestQuestions {
 			String source = ask.required("install", images + "/install.iso");
 			Statements.all(cluster, Guest.class).forEach(g -> ask.set(g, "install", source, "install"));
 			if (Stacks.catalog(cluster).spec("guest", "firmware").isPresent() && ask.choice("firmware", "bios", List.of("bios", "uefi")).equals("uefi")) {
-				Statements.all(cluster, Guest.class).forEach(g -> ask.set(g, "firmware", "uefi", "firmware"));
+				Statements.all(cluster, Guest.class).stream().filter(g -> Settings.find(g, "firmware").isEmpty()).forEach(g -> ask.set(g, "firmware", "uefi", "firmware"));
 			}
 		}
 	}
@@ -235,6 +236,10 @@ final class GuestQuestions {
 			Parameters.set(guest, "disk-bus", usable("disk-bus", "sata", "ide"));
 			Parameters.set(guest, "nic-model", usable("nic-model", "e1000e", "e1000"));
 			Parameters.set(guest, "clock", "localtime");
+			if (Stacks.catalog(cluster).spec("guest", "firmware").isPresent()) {
+				Parameters.set(guest, "video", "vga");
+				ask.set(guest, "firmware", variant.equals("win11") ? "uefi" : "", id);
+			}
 		}
 	}
 

@@ -10,12 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.clusterwright.model.catalog.SettingSpec;
+import org.clusterwright.core.edits.ServiceEdits;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.LogicalVolume;
-import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
@@ -164,11 +163,7 @@ final class ServiceQuestions {
 	private ServiceResource floating(Block parent, String address) {
 		ServiceResource ip = Elements.start(parent, "ip", address);
 		ask.sources.put(ip, List.of(id("address")));
-		// Where corosync has another network, a node that loses the LAN stays a member and would keep the service.
-		SettingSpec watch = Stacks.catalog(cluster).resourceAgents().of("ip").orElseThrow().parameters().get("monitor-link");
-		if (Statements.all(cluster, Network.class).size() > 1 && !watch.defaultText().equals(Optional.of("yes"))) {
-			Parameters.set(ip, watch.key(), "yes");
-		}
+		ServiceEdits.watchLink(cluster, ip);
 		return ip;
 	}
 }

@@ -65,7 +65,8 @@ public final class ProvisionScripts implements NativeFormat {
 		TracedWriter out = script.out();
 		String word = word(guest.name());
 		out.put(fixed, "! virsh dominfo ").put(guest.name().origin(), word).put(fixed, " >/dev/null 2>&1 || die \"the guest is already defined here; nothing was changed. After a failed installation: virsh destroy ")
-				.put(guest.name().origin(), word).put(fixed, "; virsh undefine ").put(guest.name().origin(), word).line(fixed, "\"");
+				.put(guest.name().origin(), word).put(fixed, "; virsh undefine ").put(guest.name().origin(), word)
+				.line(fixed, (guest.uefi().isPresent() ? " --nvram" : "") + "\"");
 		if (isManaged(cluster, guest)) {
 			check.refuseIfRunning(out, guest, fixed);
 		}
@@ -86,7 +87,9 @@ public final class ProvisionScripts implements NativeFormat {
 		if (!imports && !disks.isEmpty()) {
 			out.put(fixed, "confirm ").put(guest.name().origin(), ShellWords.quote("This installs " + name + "; any data on its volumes will be lost.")).line(fixed, "");
 		}
-		if (!imports) {
+		if (imports) {
+			out.line(install.origin(), "say 'Check that the guest boots, then shut it down from inside. This script waits for that.'");
+		} else {
 			createImages(out, cluster, guest);
 		}
 		command(out, guest, fixed);
@@ -197,15 +200,20 @@ public final class ProvisionScripts implements NativeFormat {
 		}
 		String definition = cluster.guests().definitions(guest.design()).value() + "/" + guest.name().value() + ".xml";
 		out.line(fixed, "# " + cluster.stack().programs().services() + " defines the guest from its file each time it starts it: libvirt must not keep a definition of its own.");
-		out.line(fixed, "tries=60");
+		String keep = guest.uefi().isPresent() ? " --keep-nvram" : "";
+		// virt-install returns at the first reboot, when Windows Setup is only half done.
+		boolean patient = guest.isWindows() && !guest.settingOrDefault("install").value().equals("import");
+		out.line(fixed, patient ? "say 'Finish Windows Setup, then shut the guest down from inside. This script waits for up to four hours.'\ntries=2880" : "tries=60");
 		out.put(fixed, "while [ \"$(virsh domstate ").put(guest.name().origin(), name).line(fixed, ")\" != \"shut off\" ]; do");
-		out.put(fixed, "\t[ \"$tries\" -gt 0 ] || die \"shut the guest down, then: virsh undefine ").put(guest.name().origin(), name).line(fixed, "\"");
-		out.put(fixed, "\tvirsh shutdown ").put(guest.name().origin(), name).line(fixed, " >/dev/null 2>&1 || true");
+		out.put(fixed, "\t[ \"$tries\" -gt 0 ] || die \"shut the guest down, then: virsh undefine ").put(guest.name().origin(), name).line(fixed, keep + "\"");
+		if (!patient) {
+			out.put(fixed, "\tvirsh shutdown ").put(guest.name().origin(), name).line(fixed, " >/dev/null 2>&1 || true");
+		}
 		out.line(fixed, "\tsleep 5").line(fixed, "\ttries=$((tries - 1))").line(fixed, "done");
-		out.put(fixed, "virsh undefine ").put(guest.name().origin(), name).line(fixed, guest.uefi().isPresent() ? " --keep-nvram" : "");
+		out.put(fixed, "virsh undefine ").put(guest.name().origin(), name).line(fixed, keep);
 		guest.replicas().stream().filter(r -> !cluster.replication().isDualPrimary(r) || r.hosts().size() > 2)
 				.forEach(r -> out.line(r.name().origin(), "drbdadm secondary " + word(r.name())));
-		out.put(fixed, "say ").put(cluster.guests().definitions(guest.design()).origin(), ShellWords.quote("Enable it in the cluster now; its definition is " + definition)).line(fixed, "");
+		out.put(fixed, "say ").put(cluster.guests().definitions(guest.design()).origin(), ShellWords.quote("The cluster can run it now; its definition is " + definition)).line(fixed, "");
 	}
 
 	private static void argument(TracedWriter out, Origin fixed, String option, Effective<?> value) {

@@ -76,6 +76,15 @@ public record EffectiveGuest(Catalog catalog, LibvirtDialect libvirt, Guest desi
 		return setting("firmware").filter(f -> f.value().equals("uefi"));
 	}
 
+	public boolean isWindows() {
+		return setting("os-variant").filter(os -> os.value().startsWith("win")).isPresent();
+	}
+
+	/** The operating system, if it is Windows 11: virt-install gives that UEFI and a TPM whatever it is told. */
+	public Optional<Effective<String>> windows11() {
+		return setting("os-variant").filter(os -> os.value().equals("win11"));
+	}
+
 	/** What the guest boots from, in order. */
 	public List<Effective<String>> boot() {
 		List<Effective<String>> written = Settings.list(design, "boot-order");

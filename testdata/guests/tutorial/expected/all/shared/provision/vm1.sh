@@ -32,4 +32,4 @@ while [ "$(virsh domstate vm1)" != "shut off" ]; do
 	tries=$((tries - 1))
 done
 virsh undefine vm1
-say 'Enable it in the cluster now; its definition is /shared/definitions/vm1.xml'
+say 'The cluster can run it now; its definition is /shared/definitions/vm1.xml'

@@ -24,4 +24,4 @@ while [ "$(virsh domstate vm2)" != "shut off" ]; do
 	virsh shutdown vm2 >/dev/null 2>&1 || true
 …
 virsh undefine vm2
-say 'Enable it in the cluster now; its definition is /shared/definitions/vm2.xml'
+say 'The cluster can run it now; its definition is /shared/definitions/vm2.xml'

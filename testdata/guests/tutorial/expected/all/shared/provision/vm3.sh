@@ -24,4 +24,4 @@ while [ "$(virsh domstate vm3)" != "shut off" ]; do
 	virsh shutdown vm3 >/dev/null 2>&1 || true
 …
 virsh undefine vm3
-say 'Enable it in the cluster now; its definition is /shared/definitions/vm3.xml'
+say 'The cluster can run it now; its definition is /shared/definitions/vm3.xml'

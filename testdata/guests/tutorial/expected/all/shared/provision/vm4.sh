@@ -24,4 +24,4 @@ while [ "$(virsh domstate vm4)" != "shut off" ]; do
 	virsh shutdown vm4 >/dev/null 2>&1 || true
 …
 virsh undefine vm4
-say 'Enable it in the cluster now; its definition is /shared/definitions/vm4.xml'
+say 'The cluster can run it now; its definition is /shared/definitions/vm4.xml'

@@ -53,7 +53,7 @@ class ChangedTemplatesTest {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', value = { "qnetd|ln -s . /srv/nfs/state/statd", "apache|mkdir -p /var/www/html", "mariadb|--skip-test-db", "postgresql|id postgres",
+	@CsvSource(delimiter = '|', value = { "qnetd|ln -s . /srv/nfs/state/statd", "apache|mkdir -p /var/www/html", "mariadb|--skip-test-db", "postgresql|id postgres", "guests|The same CPU model",
 			"nfs|relayhost=[mx.example.com]:587" })
 	void theRunbookHasWhatTheRealServersNeed(String example, String command) {
 		assertTrue(Books.of(example, changed(example, "domain example.com", "alerts { mail a@example.com  relay mx.example.com:587 }")).runbook().markdown().contains(command));

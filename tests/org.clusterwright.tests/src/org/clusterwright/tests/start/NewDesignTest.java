@@ -101,7 +101,7 @@ class NewDesignTest {
 			"net.cluster.subnet=172.16.0.16/29 net.storage.subnet=10.0.0.0/30", "stack=rhcs3 disk=uefi size=4TB pdu.1.agent=fence_apc_snmp",
 			"stack=rhcs3 bond-mode=802.3ad second-link=storage", "nodes=4 guest.1.peers=node4 live-migration=no",
 			"direct=both ntp=192.168.10.2,ntp.example.com mail=ops@example.com relay=mx.example.com", "networks=2 direct=cluster second-link=lan stack=rhcs3 ntp=192.168.10.2",
-			"guests=3 guest.2.vlan=30 guest.3.vlan=30 firmware=uefi", "guest.1.vlan=30 net.lan.on=nic live-migration=no stack=debian12", "template=nfs protocols=smb", "template=nfs protocols=both stack=rhcs3",
+			"guests=3 guest.2.vlan=30 guest.3.vlan=30 firmware=uefi guest.1.os=win11", "guest.1.vlan=30 net.lan.on=nic live-migration=no stack=debian12", "template=nfs protocols=smb", "template=nfs protocols=both stack=rhcs3",
 			"template=nfs protocols=both storage=san lun-use=lvm pdus=0 bmc-only=sbd nodes=3", "template=gfs2 storage=san pdus=0 bmc-only=sbd", "template=mariadb storage=san lun-use=lvm stack=debian12",
 			"node.1.2.outlet=none node.2.1.outlet=none bmc-passwords=own", "bond-mode=802.3ad bond-scope=lan", "stack=rhcs3 bmc-passwords=own",
 			"template=postgresql also=custom other-disk=/dev/sdc other-size=200GB tcp-ports2=6661,8443 packages2=mirth allowed2=10.1.0.0/16 mount-options=noatime",
@@ -163,6 +163,13 @@ class NewDesignTest {
 		EffectiveCluster cluster = Designs.effective(review(answers(words)).text());
 		assertTrue(cluster.packages().stream().anyMatch(p -> p.name().equals("mirth")));
 		assertEquals(2, cluster.partitions().of(cluster.nodes().getFirst()).disks().stream().filter(d -> d.spareSectors() > 0).count());
+	}
+
+	@Test
+	void windows11GetsUefiAndTimeToFinishItsSetup() {
+		String script = clean("guest.2.os=win11").tree("node1").orElseThrow().files().stream().filter(f -> f.path().text().endsWith("/vm2.sh")).findFirst().orElseThrow().content().text();
+		assertTrue(script.contains("--boot uefi") && !script.contains("virsh shutdown"), script);
+		assertTrue(Designs.codes(review(answers("guest.2.os=win11")).text().replace("firmware uefi", "")).contains("bad-value"));
 	}
 
 	@Test

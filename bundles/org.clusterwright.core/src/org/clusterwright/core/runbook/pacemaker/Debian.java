@@ -44,7 +44,7 @@ final class Debian implements SystemdLinux {
 		out.section("Remove Debian's default cluster");
 		out.text("The packages start a one-node cluster named `debian`. Remove it now, **before** you install the bundle.");
 		out.warn("This deletes the node's cluster configuration and keys. Run it only on a freshly installed node.");
-		out.run(site.onAll(), "pcs cluster destroy");
+		out.run(site.onAll(), "pcs cluster destroy" + (site.cluster().packages().stream().anyMatch(p -> p.name().equals("lvm2-lockd")) ? "\nsystemctl stop lvmlocks lvmlockd" : ""));
 	}
 
 	@Override

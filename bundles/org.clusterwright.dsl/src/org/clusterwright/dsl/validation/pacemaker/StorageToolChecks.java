@@ -59,6 +59,7 @@ public class StorageToolChecks extends DslChecks {
 			guest.setting("disk-bus").filter(b -> b.value().equals("ide") && machine.value().contains("q35"))
 					.ifPresent(b -> refuse(b, design, "disk-bus", "q35 has no IDE; use sata, or set machine pc"));
 			guest.uefi().filter(f -> !machine.value().contains("q35")).ifPresent(f -> refuse(f, design, "firmware", "UEFI needs machine q35"));
+			guest.windows11().filter(os -> guest.uefi().isEmpty()).ifPresent(os -> refuse(os, design, "os-variant", "Windows 11 needs 'firmware uefi'"));
 			guest.setting("cpu-model").filter(m -> m.value().startsWith("cpu64-rhel") || m.value().startsWith("host-"))
 					.ifPresent(m -> refuse(m, design, "cpu-model", "QEMU has no such model; remove it, or use cpu-mode"));
 			guest.setting("cache").filter(c -> c.value().startsWith("write") && guest.settingOrDefault("io").value().equals("native"))

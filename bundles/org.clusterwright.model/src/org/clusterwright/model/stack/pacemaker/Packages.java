@@ -74,7 +74,7 @@ final class Packages {
 
 	private void system() {
 		add("time synchronization", BASE, "chrony", "chrony");
-		add("copying between nodes", BASE, "openssh-clients rsync", "openssh-client rsync");
+		add("copying between nodes", BASE, "openssh-clients rsync", "openssh-client openssh-server rsync");
 		MailAlerts.of(cluster).ifPresent(a -> add("alerts by email", BASE, "postfix", "postfix"));
 		if (cluster.firewall().managed().value()) {
 			add("the firewall", BASE, "firewalld", "nftables");
