@@ -1,16 +1,17 @@
 package org.clusterwright.core.runbook;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.NetworkMount;
 
 /** Installing the guests, before the cluster manages them: it would boot them empty. */
 public final class GuestsChapter {
@@ -29,6 +30,7 @@ public final class GuestsChapter {
 				g.disks().isEmpty() ? RunbookCluster.NOTHING : g.disks().stream().map(d -> RunbookCluster.code(d.device())).collect(Collectors.joining(", ")),
 				g.nics().isEmpty() ? RunbookCluster.NOTHING : g.nics().stream().map(n -> RunbookCluster.code(n.bridge()) + ", " + RichText.value(n.mac().value().lowerCase()))
 						.collect(Collectors.joining("; ")), home(site, g).map(RunbookCluster::code).orElse("any node"))).toList());
+		NetworkMount.all(site.cluster()).stream().filter(m -> guests.stream().flatMap(g -> g.diskPaths().stream()).anyMatch(p -> m.holds(p.value()))).forEach(m -> mount(site, out, m));
 		List<String> images = guests.stream().flatMap(GuestsChapter::sources).distinct().toList();
 		if (!images.isEmpty()) {
 			out.text("First put " + RunbookCluster.listed(images.stream().map(RichText::value).toList()) + " in place.");
@@ -62,6 +64,17 @@ public final class GuestsChapter {
 			out.text("The cluster does not manage any of these guests. Start each by hand (" + RichText.value("virsh create " + site.cluster().guests().definitions(guests.get(0).design()).value() + "/" + guests.get(0).name().value() + ".xml")
 					+ "), and on one node only: a guest that runs on two nodes destroys its disk.");
 		}
+	}
+
+	private static void mount(RunbookCluster site, DocumentBuilder out, NetworkMount mount) {
+		String share = mount.value("host") + ":" + mount.value("export");
+		String point = ShellWords.quote(mount.point().value());
+		out.text("The guests' disks are on " + RichText.value(share) + ". Export it to " + site.all() + " with `rw,sync,no_root_squash`: libvirt changes the owner of each image.");
+		List<String> lines = new ArrayList<>(site.system().allowGuestsOnNfs());
+		lines.add("mkdir -p " + point);
+		lines.add("mount -t " + ShellWords.quote(mount.value("fstype").isEmpty() ? "nfs" : mount.value("fstype"))
+				+ (mount.value("options").isEmpty() ? "" : " -o " + ShellWords.quote(mount.value("options"))) + " " + ShellWords.quote(share) + " " + point);
+		out.run("Mount it by hand for now, and leave it mounted; " + site.manager() + " takes it over later. " + site.onAll(), RunbookCluster.lines(lines));
 	}
 
 	private static void firmware(RunbookCluster site, DocumentBuilder out, List<EffectiveGuest> guests) {

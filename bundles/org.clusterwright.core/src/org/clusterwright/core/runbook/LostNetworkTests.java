@@ -12,6 +12,7 @@ import org.clusterwright.model.design.Switch;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.NetworkMount;
 import org.clusterwright.model.failure.Fate;
 import org.clusterwright.model.failure.Part;
 import org.clusterwright.model.failure.WhatIf;
@@ -65,7 +66,7 @@ final class LostNetworkTests implements TestChapter {
 		} else {
 			boolean replicates = lost.stream().anyMatch(this::replicates);
 			boolean serves = !site.cluster().services().isEmpty() && lost.stream().anyMatch(n -> site.cluster().networks().gateway(n).isPresent());
-			String later = (replicates ? withDrbd(parts) : "") + (serves ? forClients(parts) : "");
+			String later = (replicates ? withDrbd(parts) : "") + (serves ? forClients(parts) : "") + hangs(parts);
 			add(what, (replicates ? "without DRBD running, " : "") + "all nodes stay in the cluster", new Exercise.Outage(parts, false),
 					steps + " Every node must remain a member, and none may be fenced."
 					+ (later.isEmpty() ? "" : " That is all for the first round. **Repeat this test in the second round**, with everything running." + later));
@@ -80,6 +81,14 @@ final class LostNetworkTests implements TestChapter {
 		}
 		return " " + RunbookCluster.listed(moved.stream().map(f -> code(f.service().name())).toList()) + " must then move to another node after about "
 				+ (moved.getLast().atMillis() + 500) / 1000 + " s.";
+	}
+
+	private String hangs(List<Part> parts) {
+		if (NetworkMount.all(site.cluster()).isEmpty()) {
+			return "";
+		}
+		return WhatIf.of(site.cluster()).failure(parts).services().stream().anyMatch(f -> f.kind() == Fate.Kind.BLOCKED)
+				? " Whatever has files on the network mount hangs on that node, and must continue when you plug the cable back in." : "";
 	}
 
 	private String withDrbd(List<Part> parts) {

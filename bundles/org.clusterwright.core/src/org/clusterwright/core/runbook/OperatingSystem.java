@@ -71,4 +71,9 @@ public interface OperatingSystem {
 	default List<String> prepareNfsState(String directory) {
 		return List.of();
 	}
+
+	/** The commands that let guests use image files on NFS. */
+	default List<String> allowGuestsOnNfs() {
+		return List.of();
+	}
 }

@@ -27,6 +27,7 @@ import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.PhysicalVolume;
 import org.clusterwright.model.design.Service;
+import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.SizeAmount;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.design.VolumeGroup;
@@ -41,6 +42,7 @@ import org.clusterwright.model.values.Counts;
 /** Guests and the storage under them. */
 final class GuestQuestions {
 	private static final int MOST_GUESTS = 16;
+	private static final int FILER_DISTANCE = 39;
 	private static final String SHARED = "shared";
 
 	/** A volume group for guests, and the nodes that can reach it. */
@@ -93,8 +95,37 @@ final class GuestQuestions {
 		}
 	}
 
+	void onSharedStorage() {
+		if (storage.isNfs()) {
+			onNfs();
+		} else {
+			onClusteredVolumes();
+		}
+		networks.migration();
+	}
+
+	private void onNfs() {
+		Service service = ask.put(cluster, named(MAKE.createService(), "vmstore"), "nfs-server");
+		service.setPerNode(true);
+		ServiceResource mount = Elements.start(service, "netfs", "images");
+		ask.set(mount, "host", networks.address("nfs-server", networks.storage(), FILER_DISTANCE).toString(), "nfs-server");
+		ask.set(mount, "export", ask.required("nfs-export", "/vmstore"), "nfs-export");
+		String directory = ask.required("nfs-mountpoint", "/var/lib/libvirt/images").replaceFirst("(?<=.)/$", "");
+		ask.set(mount, "mountpoint", directory, "nfs-mountpoint");
+		ask.set(mount, "options", ask.text("nfs-options", "vers=4.1,hard"), "nfs-options");
+		guests(0, directory, row -> {
+			image(row);
+			ask.set(row.guest(), "images-in", directory, "nfs-mountpoint");
+			manage(row, Elements.from(row.home(), nodes));
+		});
+	}
+
+	private void image(Row row) {
+		ask.set(row.guest(), "image", ((SizeAmount) row.volume().getAmount()).getSize().text(), row.id() + ".disk");
+	}
+
 	/** The tutorial's layout. DRBD has two primaries at most, so more than two nodes get GFS2 only on a SAN. */
-	void onClusteredVolumes() {
+	private void onClusteredVolumes() {
 		boolean gfs2 = nodes.size() == 2 || !storage.isReplicated();
 		boolean images = storage.isShared() && ask.choice("guest-disks", "volumes", List.of("volumes", "images")).equals("images");
 		Map<Node, Pool> pools = storage.isReplicated() ? replicatedPools(gfs2) : sanPool(images);
@@ -105,7 +136,7 @@ final class GuestQuestions {
 		guests(0, gfs2 ? "/shared/files" : "/var/lib/libvirt/images", row -> {
 			Pool pool = pools.get(row.home());
 			if (images) {
-				ask.set(row.guest(), "image", ((SizeAmount) row.volume().getAmount()).getSize().text(), row.id() + ".disk");
+				image(row);
 			} else {
 				Insertions.put(row.guest(), MAKE.createGuestDisk()).setVolume(ask.put(pool.group(), row.volume(), row.id() + ".disk", row.id() + ".name"));
 			}
@@ -114,7 +145,6 @@ final class GuestQuestions {
 				Parameters.set(vm, "autostart", "no");
 			}
 		});
-		networks.migration();
 		Statements.first(cluster, VmService.class).filter(vm -> !scripts.isEmpty())
 				.ifPresent(vm -> ask.comments.put(vm, "After a cold start, enable the guests once the storage service is up."));
 	}

@@ -62,9 +62,10 @@ final class NetworkQuestions {
 		this.nodes = Statements.all(cluster, Node.class);
 	}
 
-	void build(boolean replicated) {
+	void build(StorageQuestions.Kind kind) {
+		boolean replicated = kind == StorageQuestions.Kind.DRBD;
 		ask.topic(Question.Topic.NETWORKS);
-		int count = ask.count("networks", replicated ? 3 : Math.min(nodes.size(), 2), 1, 3);
+		int count = ask.count("networks", replicated || kind == StorageQuestions.Kind.NFS ? 3 : Math.min(nodes.size(), 2), 1, 3);
 		String cables = nodes.size() != 2 || count == 1 ? NONE : ask.choice("direct", NONE, count == 2 ? List.of(NONE, CLUSTER) : List.of(NONE, CLUSTER, STORAGE, BOTH));
 		List<String> direct = cables.equals(BOTH) ? List.of(CLUSTER, STORAGE) : List.of(cables);
 		String bmcs = ask.choice("management", CLUSTER, direct.contains(CLUSTER) ? List.of(LAN, MANAGEMENT) : List.of(CLUSTER, LAN, MANAGEMENT));
@@ -134,6 +135,11 @@ final class NetworkQuestions {
 
 	Network lan() {
 		return networks.get(LAN);
+	}
+
+	/** Where a file server would be. */
+	Network storage() {
+		return networks.getOrDefault(STORAGE, lan());
 	}
 
 	/** Where BMCs and PDUs are. */

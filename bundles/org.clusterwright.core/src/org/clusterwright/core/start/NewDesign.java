@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -51,13 +52,13 @@ public final class NewDesign {
 			Parameters.set(Parameters.section(cluster, "fencing"), "post-join-delay", "60s");
 		}
 		NetworkQuestions networks = new NetworkQuestions(ask, cluster);
-		networks.build(kind == StorageQuestions.Kind.DRBD);
+		networks.build(kind);
 		boolean arbitrated = nodes == 2 && Template.QNETD.isAvailable(Stacks.catalog(cluster)) && arbiter(networks, template == Template.QNETD);
 		new FenceQuestions(ask, cluster, networks).build(nodes == 2 && !arbitrated, kind == StorageQuestions.Kind.SAN);
 		StorageQuestions storage = new StorageQuestions(ask, cluster, kind, template == Template.DRBD_QUORUM, !workload.hasGuests());
 		switch (workload) {
 			case GUESTS -> new GuestQuestions(ask, cluster, networks, storage).onOwnResources();
-			case GFS2 -> new GuestQuestions(ask, cluster, networks, storage).onClusteredVolumes();
+			case GFS2 -> new GuestQuestions(ask, cluster, networks, storage).onSharedStorage();
 			default -> new ServiceQuestions(ask, cluster, networks, storage).build(workload);
 		}
 		alerts();
@@ -133,8 +134,11 @@ public final class NewDesign {
 		if (nodes == 1) {
 			return StorageQuestions.Kind.LOCAL;
 		}
-		boolean replicated = workload == Template.GUESTS || template == Template.DRBD_QUORUM || ask.choice("storage", "drbd", List.of("drbd", "san")).equals("drbd");
-		return replicated ? StorageQuestions.Kind.DRBD : StorageQuestions.Kind.SAN;
+		if (workload == Template.GUESTS || template == Template.DRBD_QUORUM) {
+			return StorageQuestions.Kind.DRBD;
+		}
+		boolean nfs = workload == Template.GFS2 && Stacks.of(cluster).conventions().storageScripts().isEmpty();
+		return StorageQuestions.Kind.valueOf(ask.choice("storage", "drbd", nfs ? List.of("drbd", "san", "nfs") : List.of("drbd", "san")).toUpperCase(Locale.ROOT));
 	}
 
 	private void alerts() {

@@ -35,7 +35,7 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 final class StorageQuestions {
 	/** A single node has only its own disk. */
 	enum Kind {
-		LOCAL, DRBD, SAN
+		LOCAL, DRBD, SAN, NFS
 	}
 
 	/** DRBD's quorum needs a third copy; more only cost bandwidth. */
@@ -71,6 +71,8 @@ final class StorageQuestions {
 			ask.set(disk, "wwid", ask.text("wwid", ""), "wwid");
 			disk.setSize(diskSize());
 			haLvm = forServices && Stacks.of(cluster).conventions().storageScripts().isEmpty() && ask.choice("lun-use", "fs", List.of("fs", "lvm")).equals("lvm");
+		} else if (kind == Kind.NFS) {
+			withoutDisk();
 		} else {
 			localDisk(forServices);
 		}
@@ -105,11 +107,19 @@ final class StorageQuestions {
 		return disk.eContainer() == null;
 	}
 
+	private void withoutDisk() {
+		EcoreUtil.remove(disk);
+		ask.sources.remove(disk);
+	}
+
+	boolean isNfs() {
+		return kind == Kind.NFS;
+	}
+
 	private void localDisk(boolean forServices) {
 		String use = ask.choice("disk", "data", forServices ? List.of("data", "uefi", "bios", "volume") : List.of("data", "uefi", "bios"));
 		if (use.equals("volume")) {
-			EcoreUtil.remove(disk);
-			ask.sources.remove(disk);
+			withoutDisk();
 			return;
 		}
 		disk.setName(ask.required("device", use.equals("data") ? "sdb" : "sda").replaceFirst("^/dev/(?=.)", ""));

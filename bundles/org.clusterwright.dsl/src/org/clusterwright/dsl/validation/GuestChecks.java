@@ -12,10 +12,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.parsers.SAXParserFactory;
-
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
@@ -30,6 +28,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.Guests;
+import org.clusterwright.model.effective.NetworkMount;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
@@ -120,7 +119,8 @@ public class GuestChecks extends DslChecks {
 	public void imagesFollowTheGuest(VmService vm) {
 		EffectiveCluster cluster = effective(vm);
 		cluster.guests().of(vm.getGuest()).stream().flatMap(g -> g.diskPaths().stream())
-				.filter(p -> p.value().startsWith("/") && !p.value().startsWith("/dev/") && cluster.volumes().sharedAt(p.value()).isEmpty()).findFirst()
+				.filter(p -> p.value().startsWith("/") && !p.value().startsWith("/dev/") && cluster.volumes().sharedAt(p.value()).isEmpty())
+				.filter(p -> NetworkMount.at(cluster, p.value()).isEmpty()).findFirst()
 				.filter(p -> cluster.services().instances(vm).stream().anyMatch(s -> s.nodes().size() > 1))
 				.ifPresent(p -> report(Code.GUEST_IMAGE_UNSHARED, p.origin().element(), null, InterfaceChecks.printable(p.value()), vm.getGuest().getName()));
 	}

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.DomainMember;
@@ -18,6 +17,7 @@ import org.clusterwright.model.edit.Names;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.NetworkMount;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Services;
 import org.clusterwright.model.effective.Statements;
@@ -113,7 +113,9 @@ public class ServiceChecks extends DslChecks {
 		service.parameter("depend").map(Parameter::value).filter(wanted -> !names.contains(wanted.value())).ifPresent(wanted -> {
 			List<String> instances = all.stream().filter(s -> s.design() instanceof Service written && wanted.value().equals("service:" + written.getName())).map(EffectiveService::id).toList();
 			report(Code.UNKNOWN_DEPENDENCY, wanted.origin().element(), DesignPackage.Literals.SETTING__VALUES, Arg.of("dependency", wanted.value()),
-					instances.isEmpty() ? "use service:NAME or vm:NAME" : "it runs per node, so name one instance: " + String.join(", ", instances));
+					instances.isEmpty() ? "use service:NAME or vm:NAME" : "it runs per node, so name one instance: " + String.join(", ", instances)
+							+ (all.stream().anyMatch(s -> instances.contains(s.id()) && s.all().stream().anyMatch(r -> r.type().equals("netfs")))
+									&& !NetworkMount.all(effective(service.design())).isEmpty() ? ". Whatever has files on its mount waits for it anyway" : ""));
 		});
 	}
 

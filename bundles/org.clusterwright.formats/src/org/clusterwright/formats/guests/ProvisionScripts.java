@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.NativePath;
@@ -21,6 +20,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveMount;
 import org.clusterwright.model.effective.EffectiveVolume;
+import org.clusterwright.model.effective.NetworkMount;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
@@ -99,7 +99,8 @@ public final class ProvisionScripts implements NativeFormat {
 
 	/** An image that was created below an empty mount point would be on one node only, and hidden later. */
 	private static void checkImage(TracedWriter out, EffectiveCluster cluster, EffectiveGuest.Disk image, boolean imports) {
-		cluster.volumes().sharedAt(image.device().value()).flatMap(EffectiveVolume::mount).map(EffectiveMount::point).ifPresent(
+		cluster.volumes().sharedAt(image.device().value()).flatMap(EffectiveVolume::mount).map(EffectiveMount::point)
+				.or(() -> NetworkMount.at(cluster, image.device().value()).map(NetworkMount::point)).ifPresent(
 				point -> out.line(point.origin(), "mountpoint -q " + word(point) + " || die " + word(point) + " 'is not mounted here; nothing was changed'"));
 		String path = word(image.device());
 		out.line(image.device().origin(), imports ? "[ -f " + path + " ] || die " + path + " 'does not exist; copy the image there first'"

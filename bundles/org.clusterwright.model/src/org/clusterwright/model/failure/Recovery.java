@@ -35,6 +35,7 @@ final class Recovery {
 	private final Workloads workloads;
 	private final Rack rack;
 	private final List<EffectiveNode> busy = new ArrayList<>();
+	private final Map<Load, EffectiveNode> moved = new IdentityHashMap<>();
 	private final Map<Fate, List<Span>> spans = new IdentityHashMap<>();
 
 	Recovery(EffectiveCluster cluster, Membership membership, Mirrors mirrors, Workloads workloads) {
@@ -120,6 +121,10 @@ final class Recovery {
 		if (load.locks() && !membership.unclean(home).isEmpty()) {
 			return Optional.of(fate(load, Kind.BLOCKED, List.of(home), membership.now(), "dlm grants no locks while " + unfenced(membership.unclean(home))));
 		}
+		Optional<String> cutOff = lostServer(load, home);
+		if (cutOff.isPresent()) {
+			return Optional.of(fate(load, Kind.BLOCKED, List.of(home), 0, cutOff.get() + ", so its I/O hangs"));
+		}
 		return switch (access(load, home)) {
 			case OK, OUTDATED -> Optional.empty();
 			case FROZEN -> Optional.of(fate(load, Kind.BLOCKED, List.of(home), membership.now(), "DRBD's I/O is frozen"));
@@ -145,7 +150,7 @@ final class Recovery {
 
 	/** On the best node that can take it, after a wait. */
 	private Fate start(Load load, Kind kind, Predicate<EffectiveNode> allowed, Span wait, String why) {
-		List<EffectiveNode> members = membership.acting().stream().flatMap(List::stream).filter(allowed).toList();
+		List<EffectiveNode> members = membership.acting().stream().flatMap(List::stream).filter(allowed).filter(n -> !hasRival(load, n)).toList();
 		List<EffectiveNode> best = Workloads.best(load, n -> members.contains(n) && obstacle(load, n).isEmpty(), busy);
 		long at = membership.now() + wait.millis();
 		if (best.isEmpty()) {
@@ -154,11 +159,18 @@ final class Recovery {
 			return fate(load, waits ? Kind.BLOCKED : Kind.DOWN, List.of(), at, next.flatMap(n -> obstacle(load, n)).orElse(why.isEmpty() ? "no other node may run it" : why));
 		}
 		busy.add(best.getFirst());
+		moved.put(load, best.getFirst());
 		Span start = failover.start(load.service());
 		Optional<EffectiveNetwork> missing = load.networks().keySet().stream().filter(n -> !rack.isAttached(best.getFirst(), n)).findFirst();
 		Fate fate = fate(load, missing.isPresent() ? Kind.UNREACHABLE : kind, best, at + start.millis(), missing.map(n -> noLink(best.getFirst(), n)).orElse(why));
 		spans.put(fate, List.of(wait, start));
 		return fate;
+	}
+
+	/** Whether a node runs something that this must never share one with. */
+	private boolean hasRival(Load load, EffectiveNode node) {
+		return workloads.all().stream().filter(other -> Workloads.shuns(load, other) || Workloads.shuns(other, load))
+				.anyMatch(other -> moved.getOrDefault(other, workloads.home(other).orElse(null)) == node);
 	}
 
 	/** Why a service cannot start on a node. */
@@ -171,12 +183,17 @@ final class Recovery {
 			return Optional.of("dlm grants no locks while " + unfenced(membership.unclean(node)));
 		}
 		return switch (access(load, node)) {
-			case OK -> load.networks().entrySet().stream().filter(n -> n.getValue().isPresent() && !rack.isAttached(node, n.getKey())).findFirst().map(n -> noLink(node, n.getKey()));
+			case OK -> lostServer(load, node).or(() -> load.networks().entrySet().stream().filter(n -> n.getValue().isPresent() && !rack.isAttached(node, n.getKey())).findFirst()
+					.map(n -> noLink(node, n.getKey())));
 			case FROZEN -> Optional.of("DRBD's I/O is frozen on " + name);
 			case NO_QUORUM -> Optional.of("DRBD has no quorum on " + name);
 			case OUTDATED -> Optional.of("the copy on " + name + " is outdated");
 			case IO_ERRORS, NO_DATA -> Optional.of(name + " has no working copy of the data");
 		};
+	}
+
+	private Optional<String> lostServer(Load load, EffectiveNode node) {
+		return load.mounts().stream().filter(m -> !rack.reaches(node, m.server(cluster))).findFirst().map(m -> node.name().value() + " cannot reach the file server " + m.value("host"));
 	}
 
 	/** Starting needs locks also where running does not: to activate a shared volume, or to read a guest's definition. */

@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.AddressOwners;
@@ -24,8 +23,10 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
+import org.clusterwright.model.effective.NetworkMount;
 import org.clusterwright.model.effective.ReplicaHost;
 import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Span;
 
 /** The services and guests with what they need, and where they run before anything fails. */
@@ -34,11 +35,12 @@ final class Workloads {
 	 * @param ranks where it may run, best first; the nodes of one rank are equally good
 	 * @param withDisks the nodes that have its disks
 	 * @param devices the devices of its node that it lies on, other than DRBD's
+	 * @param mounts the network mounts that it lies on
 	 * @param networks where its clients are, each with the time until a dead link is noticed
 	 * @param locks whether it uses a cluster file system, which stops while a node is being fenced
 	 */
 	record Load(EffectiveService service, List<List<EffectiveNode>> ranks, List<EffectiveNode> withDisks, List<ReplicatedResource> replicas, List<String> devices,
-			Map<EffectiveNetwork, Optional<Span>> networks, boolean locks, boolean localData) {
+			List<NetworkMount> mounts, Map<EffectiveNetwork, Optional<Span>> networks, boolean locks, boolean localData) {
 		String name() {
 			return service.name().value();
 		}
@@ -86,6 +88,11 @@ final class Workloads {
 				.sorted(Comparator.comparingLong(n -> busy.stream().filter(b -> b == n).count())).toList();
 	}
 
+	static boolean shuns(Load load, Load other) {
+		return Settings.text(load.service().design(), "avoid-mode").filter(mode -> mode.value().equals("hard")).isPresent()
+				&& Settings.list(load.service().design(), "avoid").stream().anyMatch(id -> id.value().equals(other.service().id()));
+	}
+
 	/** Whether it is part of its node's own set-up, and so is not missed when the node is gone. */
 	private boolean isOfOneNode(EffectiveService service) {
 		boolean storage = !service.isVm() && !cluster.storageStart().startedForOthers(service).isEmpty()
@@ -103,7 +110,7 @@ final class Workloads {
 		boolean local = devices.stream().anyMatch(d -> cluster.partitions().isUnshared(d) || cluster.volumes().at(d).flatMap(cluster.volumes()::groupOf).filter(EffectiveVolumeGroup::local).isPresent());
 		boolean locks = !service.isVm() && Stream.concat(cluster.storageStart().neededBy(service).stream(), cluster.storageStart().startedBy(service).stream())
 				.anyMatch(p -> p.type().equals("clusterfs"));
-		return new Load(service, ranks(service, guest), withDisks, replicas, devices, networks(guest, resources), locks, local);
+		return new Load(service, ranks(service, guest), withDisks, replicas, devices, NetworkMount.usedBy(cluster, service), networks(guest, resources), locks, local);
 	}
 
 	private List<List<EffectiveNode>> ranks(EffectiveService service, Optional<EffectiveGuest> guest) {

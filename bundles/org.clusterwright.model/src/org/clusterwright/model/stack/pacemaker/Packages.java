@@ -139,7 +139,7 @@ final class Packages {
 		if (CibTree.view(cluster).resources().stream().anyMatch(r -> r.value("type").filter("ethmonitor"::equals).isPresent())) {
 			add("watching links", BASE, "iputils bc", "iputils-arping bc");
 		}
-		cluster.servicePrograms().all().forEach(u -> u.program().packages().forEach(p -> add("the service " + u.program().script(), BASE, p, p)));
+		cluster.servicePrograms().all().forEach(u -> u.program().packages().forEach(p -> add(u.program().script().equals("rpcbind") ? "NFS mounts" : "the service " + u.program().script(), BASE, p, p)));
 		cluster.services().all().forEach(s -> Settings.list(s.design(), "packages").stream().map(Effective::value).filter(ValueType.PACKAGE::accepts)
 				.forEach(p -> add("the service " + s.name().value(), BASE, p, p)));
 	}

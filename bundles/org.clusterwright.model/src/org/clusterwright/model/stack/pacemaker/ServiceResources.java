@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Service;
@@ -21,6 +20,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.NetworkMount;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Settings;
@@ -127,6 +127,8 @@ final class ServiceResources {
 			dependency(unit.first(), id);
 			exclusion(unit, id);
 			borrowedVolumes(unit.first(), id);
+			cib.require(id, NetworkMount.usedBy(cluster, unit.first()).stream().flatMap(m -> Stream.ofNullable(ids.get(m.service().id()))).distinct().map(clone -> new Need(clone, false)).toList(),
+					Origin.derived(unit.first().design(), "its files are on a network mount"));
 			linkMonitors(unit.first(), id);
 			postgres(unit.first()).ifPresent(p -> primaryAddress(unit, id, p));
 			separation(unit, id);
@@ -146,14 +148,15 @@ final class ServiceResources {
 				() -> cib.report(Code.POSTGRES_REPLICATION, postgres.origin(), "master-ip, and a separate service that starts that address"));
 	}
 
-	/** The score outweighs a failover domain's, but not the stickiness of no-failback. */
+	/** The soft score outweighs a failover domain's, but not the stickiness of no-failback. */
 	private void separation(Unit unit, String id) {
 		for (Effective<String> other : Settings.list(unit.first().design(), "avoid")) {
 			Optional<Unit> found = units.stream().filter(u -> u != unit && !u.isClone() && u.first().id().equals(other.value())).findFirst();
 			if (unit.isClone() || found.isEmpty()) {
 				cib.report(Code.CIB_IMPOSSIBLE, other.origin(), "'avoid' takes another service:NAME or vm:NAME, and neither may be per node");
 			} else {
-				cib.colocate(id, new Need(found.get().id().value(), false), "-500", Origin.derived(other.origin().element(), "avoid", other.origin()));
+				boolean never = Settings.text(unit.first().design(), "avoid-mode").filter(mode -> mode.value().equals("hard")).isPresent();
+				cib.colocate(id, new Need(found.get().id().value(), false), never ? "-INFINITY" : "-500", Origin.derived(other.origin().element(), "avoid", other.origin()));
 			}
 		}
 	}

@@ -51,7 +51,8 @@ final class ServiceSettings {
 				of("restart-expire-time", seconds(0, 366L * 86_400), "Time after which failures are forgotten (failure-timeout)", source).orElse("0s"),
 				of("depend", TEXT, "What must run first: service:NAME or vm:NAME. Unless depend-mode is soft, this service also stops and restarts with it", source),
 				of("depend-mode", word("hard", "soft"), "hard: stop and restart whenever the dependency does. soft: only start after it", source).orElse("hard"),
-				of("avoid", TEXT, "Services or guests to keep on another node where possible: service:NAME or vm:NAME", source).many(),
+				of("avoid", TEXT, "Services or guests to keep on another node: service:NAME or vm:NAME", source).many(),
+				of("avoid-mode", word("soft", "hard"), "soft: share a node with them if there is no other. hard: stop rather than share one", source).orElse("soft"),
 				of("stickiness", SCORE, "How strongly it prefers to stay where it is; the default is 1000 in a no-failback domain", source),
 				of("priority", SCORE, "If not everything can run, higher priorities win. Also used by priority-fencing-delay", source).orElse("0"));
 	}
