@@ -208,7 +208,7 @@ public final class ServiceData {
 	private void otherServers() {
 		site.cluster().servicePrograms().all().stream().filter(u -> u.program().listens() && !u.addresses().isEmpty() && !SET_UP.matcher(u.program().script()).matches())
 				.map(u -> "The bundle does not configure " + RichText.value(u.program().script()) + ", apart from any files in your design. Make sure that it listens on "
-						+ RunbookCluster.listed(u.addresses().stream().map(RunbookCluster::code).toList()) + " and keeps its data on storage that fails over with it.")
+						+ RunbookCluster.listed(u.addresses().stream().map(RunbookCluster::code).toList()) + ", and that any data is on storage that fails over with it.")
 				.distinct().forEach(out::note);
 		site.tree(site.first()).stream().flatMap(t -> t.files().stream()).filter(f -> f instanceof NativeFile.Whole && OwnFiles.accepts(f.path().text()) && (f.mode() & 0077) == 0)
 				.forEach(f -> out.note(RichText.value(f.path().text()) + " holds a password, so only root can read it. A server that starts as another user cannot."));

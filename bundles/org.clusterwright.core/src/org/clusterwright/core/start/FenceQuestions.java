@@ -124,8 +124,11 @@ final class FenceQuestions {
 			device.setPerNode(true);
 			device.setAgent(name);
 			ask.set(device, agents.words().user(), ask.required("bmc-user", "admin"), "bmc-user");
-			ownPasswords = ask.choice("bmc-passwords", "same", List.of("same", "own")).equals("own");
-			if (!ownPasswords) {
+			String passwords = ask.choice("bmc-passwords", "same", List.of("same", "own", "script"));
+			ownPasswords = passwords.equals("own");
+			if (passwords.equals("script")) {
+				ask.set(device, agents.words().password() + "_script", ask.required("bmc-script", "/usr/local/sbin/bmc-password"), "bmc-script");
+			} else if (!ownPasswords) {
 				Parameters.set(device, agents.words().password(), Parameters.secret("bmc"));
 			}
 			if (name.equals("fence_ipmilan")) {

@@ -14,9 +14,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.clusterwright.model.catalog.Silences;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Section;
+import org.clusterwright.model.design.Service;
+import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Settings;
@@ -61,6 +64,7 @@ public final class NewDesign {
 			case GFS2 -> new GuestQuestions(ask, cluster, networks, storage).onSharedStorage();
 			default -> new ServiceQuestions(ask, cluster, networks, storage).build(workload);
 		}
+		ping(networks, nodes);
 		alerts();
 		Statements.section(cluster, Silences.SECTION).ifPresent(s -> cluster.getStatements().move(cluster.getStatements().size() - 1, s));
 		ask.comments.put(cluster, template.label() + ".\nAnything not set here is derived; hover over a word to see its value.");
@@ -139,6 +143,12 @@ public final class NewDesign {
 		}
 		boolean nfs = workload == Template.GFS2 && Stacks.of(cluster).conventions().storageScripts().isEmpty();
 		return StorageQuestions.Kind.valueOf(ask.choice("storage", "drbd", nfs ? List.of("drbd", "san", "nfs") : List.of("drbd", "san")).toUpperCase(Locale.ROOT));
+	}
+
+	private void ping(NetworkQuestions networks, int nodes) {
+		List<Block> movable = cluster.getStatements().stream().filter(s -> s instanceof VmService || s instanceof Service service && !service.isPerNode()).map(Block.class::cast).toList();
+		Settings.text(networks.lan(), "gateway").filter(g -> nodes > 1 && !movable.isEmpty() && Stacks.catalog(cluster).spec("service", "ping").isPresent())
+				.filter(g -> ask.flag("ping", false)).ifPresent(gateway -> movable.forEach(block -> ask.set(block, "ping", gateway.value(), "gateway")));
 	}
 
 	private void alerts() {

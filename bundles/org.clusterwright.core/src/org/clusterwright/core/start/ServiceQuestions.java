@@ -30,6 +30,7 @@ import org.clusterwright.model.stack.Stacks;
 final class ServiceQuestions {
 	private static final int FLOATING_DISTANCE = 39;
 	private static final String NONE = "none";
+	private static final String STATELESS = "stateless";
 
 	private final Interview ask;
 	private final Cluster cluster;
@@ -52,26 +53,46 @@ final class ServiceQuestions {
 		Map<String, Template> others = new LinkedHashMap<>();
 		Stream.of(Template.values()).filter(t -> t.isWorkload() && !t.hasGuests() && t.isAvailable(Stacks.catalog(cluster)) && (t != workload || t == Template.CUSTOM))
 				.forEach(t -> others.put(t.id(), t));
-		boolean alone = storage.isShared() || !others.containsKey(ask.peek("also")) || !ask.peek("other-disk").isEmpty();
-		service(workload, alone);
-		if (!storage.isShared()) {
-			Optional.ofNullable(others.get(ask.choice("also", NONE, Stream.concat(Stream.of(NONE), others.keySet().stream()).toList()))).ifPresent(second -> {
-				suffix = QuestionTexts.SECOND;
-				storage.offerOtherDisk();
-				ask.postpone("data-size");
-				service(second, true);
-			});
+		List<String> choices = Stream.of(Stream.of(NONE), others.keySet().stream(), Stream.of(STATELESS).filter(s -> others.containsValue(Template.CUSTOM))).flatMap(s -> s).toList();
+		service(workload, storage.isShared() || !others.containsKey(ask.peek("also")) || !ask.peek("other-disk").isEmpty());
+		String second = ask.choice("also", NONE, choices);
+		suffix = QuestionTexts.SECOND;
+		if (second.equals(STATELESS)) {
+			stateless();
+		} else if (others.containsKey(second)) {
+			storage.offerOtherDisk();
+			ask.postpone("data-size");
+			service(others.get(second), true);
 		}
+	}
+
+	private Service newService(String usual) {
+		Set<String> taken = NextFree.names(cluster, Literals.SERVICE);
+		return ask.put(cluster, named(MAKE.createService(), ask.required(id("service"), taken.contains(usual) ? NextFree.name(usual, taken) : usual)), id("service"));
+	}
+
+	private String address() {
+		return networks.address(id("address"), networks.lan(), FLOATING_DISTANCE) + "/" + networks.lan().getSubnet().prefix();
+	}
+
+	private Node home() {
+		List<Node> nodes = Statements.all(cluster, Node.class);
+		return ask.node(id("node"), suffix.isEmpty() ? nodes.getFirst() : nodes.getLast(), nodes);
+	}
+
+	private void stateless() {
+		Service service = newService("app");
+		String address = address();
+		service.setDomain(Elements.domain(cluster, Elements.from(home(), Statements.all(cluster, Node.class))));
+		admit(service, false);
+		unit(service, service, address);
 	}
 
 	/** The {@code last} service takes the rest of the disk. */
 	private void service(Template workload, boolean last) {
-		String usual = workload == Template.NFS ? "files" : workload == Template.APACHE ? "web" : workload == Template.CUSTOM ? "app" : "db";
-		Set<String> taken = NextFree.names(cluster, Literals.SERVICE);
-		String name = ask.required(id("service"), taken.contains(usual) ? NextFree.name(usual, taken) : usual);
-		Service service = ask.put(cluster, named(MAKE.createService(), name), id("service"));
-		String address = networks.address(id("address"), networks.lan(), FLOATING_DISTANCE) + "/" + networks.lan().getSubnet().prefix();
-		ServiceResource fs = fileSystem(service, device(name, last));
+		Service service = newService(workload == Template.NFS ? "files" : workload == Template.APACHE ? "web" : workload == Template.CUSTOM ? "app" : "db");
+		String address = address();
+		ServiceResource fs = fileSystem(service, device(service.getName(), last));
 		if (workload != Template.NFS) {
 			admit(service, workload == Template.POSTGRESQL || workload == Template.MARIADB);
 		}
@@ -79,7 +100,10 @@ final class ServiceQuestions {
 			case POSTGRESQL -> server(fs, address, conventions.postgresql());
 			case MARIADB -> server(fs, address, conventions.mariadb());
 			case APACHE -> server(fs, address, conventions.apache());
-			case CUSTOM -> unit(service, fs, address);
+			case CUSTOM -> {
+				unit(service, fs, address);
+				ask.set(fs, "mountpoint", ask.required(id("mountpoint"), "/srv/" + service.getName()).replaceFirst("(?<=.)/$", ""), id("mountpoint"));
+			}
 			default -> new FileServerQuestions(ask, cluster, networks.lan(), suffix, parent -> floating(parent, address)).build(service, fs);
 		}
 		ask.set(fs, "fstype", ask.choice(id("fstype"), conventions.fileSystem(), List.of("xfs", "ext4")), id("fstype"));
@@ -103,8 +127,7 @@ final class ServiceQuestions {
 	}
 
 	private ServiceResource fileSystem(Service service, String device) {
-		List<Node> nodes = Statements.all(cluster, Node.class);
-		List<Node> hosts = storage.hosts(id("peers"), ask.node(id("node"), suffix.isEmpty() ? nodes.getFirst() : nodes.getLast(), nodes));
+		List<Node> hosts = storage.hosts(id("peers"), home());
 		service.setDomain(Elements.domain(cluster, hosts));
 		String name = service.getName();
 		if (storage.usesHaLvm()) {
@@ -114,21 +137,21 @@ final class ServiceQuestions {
 		if (storage.isReplicated()) {
 			storage.resource(name, storage.hasOwnVolumes() ? device : device.substring("/dev/".length()), hosts, id(storage.hasOwnVolumes() ? "volume" : "service"));
 		} else {
-			ask.set(fs, "device", device, storage.isShared() ? "lun" : id("volume"));
+			ask.set(fs, "device", device, storage.isShared() ? id("lun") : id("volume"));
 		}
 		return fs;
 	}
 
 	private ServiceResource onVolumeGroup(Service service, String lun) {
 		String name = service.getName();
-		VolumeGroup group = ask.put(cluster, named(MAKE.createVolumeGroup(), ask.required("service-group", "vg_" + name)), "service-group");
+		VolumeGroup group = ask.put(cluster, named(MAKE.createVolumeGroup(), ask.required(id("service-group"), "vg_" + name)), id("service-group"));
 		group.getPhysicalVolumes().add(MAKE.createPhysicalVolume());
 		group.getPhysicalVolumes().getFirst().setDevice(Names.isSafe(group, lun.substring(lun.lastIndexOf('/') + 1)) ? lun : "/dev/mapper/data");
-		LogicalVolume volume = ask.put(group, Elements.volume(ask.required("service-volume", "lv_" + name), MAKE.createRestAmount()), "service-volume");
+		LogicalVolume volume = ask.put(group, Elements.volume(ask.required(id("service-volume"), "lv_" + name), MAKE.createRestAmount()), id("service-volume"));
 		ServiceResource lvm = Elements.start(service, "lvm", name + "_lvm");
-		ask.set(lvm, "vg-name", group.getName(), "service-group");
+		ask.set(lvm, "vg-name", group.getName(), id("service-group"));
 		ServiceResource fs = Elements.start(lvm, "fs", name + "_fs");
-		ask.set(fs, "device", "/dev/" + group.getName() + "/" + volume.getName(), "service-volume");
+		ask.set(fs, "device", "/dev/" + group.getName() + "/" + volume.getName(), id("service-volume"));
 		return fs;
 	}
 
@@ -151,10 +174,9 @@ final class ServiceQuestions {
 		new TreeMap<>(server.parameters()).forEach((key, value) -> Parameters.set(daemon, key, value));
 	}
 
-	private void unit(Service service, ServiceResource fs, String address) {
+	private void unit(Service service, Block parent, String address) {
 		String unit = ask.required(id("unit"), service.getName()).replaceFirst("(?<=.)\\.service$", "");
-		ask.sources.put(Elements.start(floating(fs, address), "systemd", unit), List.of(id("unit")));
-		ask.set(fs, "mountpoint", ask.required(id("mountpoint"), "/srv/" + service.getName()).replaceFirst("(?<=.)/$", ""), id("mountpoint"));
+		ask.sources.put(Elements.start(floating(parent, address), "systemd", unit), List.of(id("unit")));
 		String proposal = Stacks.catalog(cluster).resourceAgents().program(unit).tcp().isEmpty() ? "8080" : "";
 		ask.setAll(service, "tcp-ports", Interview.words(ask.text(id("tcp-ports"), proposal)), id("tcp-ports"));
 		ask.setAll(service, "packages", Interview.words(ask.text(id("packages"), "")), id("packages"));

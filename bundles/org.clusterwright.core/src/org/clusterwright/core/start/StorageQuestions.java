@@ -67,9 +67,7 @@ final class StorageQuestions {
 		ask.topic(Question.Topic.STORAGE);
 		disk = ask.put(cluster, MAKE.createDisk(), "size", kind == Kind.SAN ? "lun" : "device");
 		if (kind == Kind.SAN) {
-			disk.setName("mapper/" + ask.required("lun", "data"));
-			ask.set(disk, "wwid", ask.text("wwid", ""), "wwid");
-			disk.setSize(diskSize());
+			describeLun("", "data");
 			haLvm = forServices && Stacks.of(cluster).conventions().storageScripts().isEmpty() && ask.choice("lun-use", "fs", List.of("fs", "lvm")).equals("lvm");
 		} else if (kind == Kind.NFS) {
 			withoutDisk();
@@ -153,8 +151,19 @@ final class StorageQuestions {
 		ask.optional("swap", "4GiB", TypedSize::binary).ifPresent(swap -> partition(Elements.amount(swap), "swap").setSwap(true));
 	}
 
-	/** Lets the user put what follows on a disk of its own. */
+	private void describeLun(String suffix, String usual) {
+		disk.setName("mapper/" + ask.required("lun" + suffix, usual));
+		ask.set(disk, "wwid", ask.text("wwid" + suffix, ""), "wwid" + suffix);
+		disk.setSize(ask.value("size" + suffix, "1TB", TypedSize::parse, Size.parse("1TB")));
+	}
+
+	/** Lets the user put what follows on a disk of its own. On a SAN it must have one. */
 	void offerOtherDisk() {
+		if (isShared()) {
+			disk = ask.put(cluster, MAKE.createDisk(), "lun" + QuestionTexts.SECOND, "size" + QuestionTexts.SECOND);
+			describeLun(QuestionTexts.SECOND, "data2");
+			return;
+		}
 		String name = hasOwnVolumes() ? "" : ask.text("other-disk", "").replaceFirst("^/dev/(?=.)", "");
 		if (!name.isEmpty()) {
 			Long sector = disk.getSectorSize();

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
@@ -67,6 +68,18 @@ public class FenceDeviceChecks extends DslChecks {
 				report(Code.FENCE_DEVICE_NAME, device.design(), feature, name.replaceAll("[\\x00-\\x1f\\x7f]", "?"));
 			}
 		}
+	}
+
+	/** Some agents do not insist on one, but hardly any device lets a user in without it. */
+	@Check
+	public void aLoginHasAPassword(Cluster cluster) {
+		EffectiveCluster effective = effective(cluster);
+		effective.nodes().stream().flatMap(n -> effective.fencing().methods(n).stream()).flatMap(m -> m.calls().stream())
+				.filter(call -> call.device().filter(d -> d.agent().value().matches("fence_(?:ipmilan.*|idrac|ilo[345]|imm)")).isPresent())
+				.filter(call -> Stream.of("login", "username").anyMatch(key -> call.parameter(key).isPresent()))
+				.filter(call -> Stream.of("passwd", "password", "passwd_script", "password_script").noneMatch(key -> call.parameter(key).isPresent()))
+				.map(call -> call.design().getDevice()).distinct()
+				.forEach(device -> report(Code.FENCE_PASSWORD_MISSING, device, DesignPackage.Literals.NAMED__NAME, device.getName(), catalog(device).fenceAgents().words().password()));
 	}
 
 	@Check

@@ -24,7 +24,7 @@ import org.eclipse.xtext.validation.Check;
 
 /** Parameters against the catalogue of their block: known words, values of the right type. */
 public class ParameterChecks extends DslChecks {
-	private static final List<String> CIB_WORDS = List.of("ping", "location", "colocation", "order", "primitive", "clone");
+	private static final List<String> CIB_WORDS = List.of("location", "colocation", "order", "primitive", "clone");
 
 	@Check
 	public void sectionIsKnown(Section section) {
@@ -53,7 +53,9 @@ public class ParameterChecks extends DslChecks {
 			if (catalog(block).retired(Catalog.blockName(block), setting.getKey()).isEmpty()) {
 				String hint = Wording.didYouMean(setting.getKey().replace('_', '-'), catalog(block).specs(block).stream().map(SettingSpec::key).toList());
 				if (block instanceof Cluster && CIB_WORDS.contains(setting.getKey()) && effective(block).stack().configurable().contains("cib")) {
-					hint = "; ping resources and constraints go in 'configure cib { ... }'";
+					hint = "; constraints and resources of your own go in 'configure cib { ... }'";
+				} else if (block instanceof Cluster && setting.getKey().equals("ping") && catalog(block).spec("service", "ping").isPresent()) {
+					hint = "; set it in each service or vm";
 				} else if (block instanceof Cluster && setting.getKey().matches("alerts?|mail") && catalog(block).sections("").contains("alerts")) {
 					hint = "; write 'alerts { mail ADDRESS }'";
 				} else if (block instanceof Cluster && setting.getKey().matches("chrony|time-servers?")) {

@@ -93,6 +93,11 @@ public interface Failover {
 	/** Until a service is started on another node. A guest has yet to boot then. */
 	Span start(EffectiveService service);
 
+	/** Until a node reports that it reaches none of a service's {@code ping} addresses. */
+	default Span pingCheck() {
+		return Span.NONE;
+	}
+
 	/** Until a dead link under a floating address is noticed; absent if it never is. */
 	Optional<Span> linkCheck(EffectiveResource address);
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-
+import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -110,7 +110,7 @@ final class Recovery {
 			return othersAct ? fate(load, Kind.BLOCKED, List.of(), membership.now(), "it is stopped without quorum, and " + unfenced(List.of(home)))
 					: fate(load, Kind.DOWN, List.of(), membership.now(), "there is no quorum");
 		}
-		return storageTrouble(load, home).or(() -> networkTrouble(load, home)).orElseGet(() -> {
+		return storageTrouble(load, home).or(() -> pingTrouble(load, home)).or(() -> networkTrouble(load, home)).orElseGet(() -> {
 			boolean waited = load.locks() && membership.lostAt().isPresent() || mirrors.of(load).stream().anyMatch(m -> m.freezes() && !m.isWhole());
 			long until = membership.now() > 0 ? membership.now() : mirrors.of(load).stream().mapToLong(m -> m.detection().millis()).max().orElse(0);
 			return fate(load, waited ? Kind.PAUSED : Kind.UNAFFECTED, List.of(home), waited ? until : 0, "");
@@ -133,6 +133,16 @@ final class Recovery {
 		};
 	}
 
+	private Optional<Fate> pingTrouble(Load load, EffectiveNode home) {
+		boolean better = membership.acting().stream().flatMap(List::stream).anyMatch(n -> load.service().nodes().contains(n) && pings(load, n) && !hasRival(load, n) && obstacle(load, n).isEmpty());
+		return !better || pings(load, home) ? Optional.empty()
+				: Optional.of(start(load, Kind.MOVED, n -> pings(load, n), failover.pingCheck(), home.name().value() + " gets no answer to its pings"));
+	}
+
+	private boolean pings(Load load, EffectiveNode node) {
+		return Settings.list(load.service().design(), "ping").stream().anyMatch(target -> rack.reaches(node, AddressOwners.address(target.value())));
+	}
+
 	private Optional<Fate> networkTrouble(Load load, EffectiveNode home) {
 		return load.networks().entrySet().stream().filter(n -> !rack.isAttached(home, n.getKey())).max(Comparator.comparing(n -> n.getValue().isPresent())).map(network -> {
 			String why = noLink(home, network.getKey());
@@ -144,6 +154,9 @@ final class Recovery {
 	private String remedy(Load load) {
 		if (failover.isOverridden()) {
 			return ", unless a configure block moves it";
+		}
+		if (Settings.find(load.service().design(), "ping").isPresent()) {
+			return "";
 		}
 		return load.service().isVm() ? ", which the cluster does not check for" : ", which the cluster checks only with 'monitor-link yes' on the address";
 	}

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.failure.Fate;
@@ -241,5 +240,26 @@ class WhatIfTest {
 		Fate moved = WhatIf.of(cluster).migration(web, cluster.nodes().get(1)).services().getFirst();
 		assertEquals(List.of(Fate.Kind.MIGRATED, 2_000 + 34_359L), List.of(moved.kind(), moved.atMillis()), "4 GiB at 125 MB/s");
 		assertEquals("it may not run on hv3", WhatIf.of(cluster).migration(web, cluster.nodes().get(2)).services().getFirst().why());
+	}
+
+	@Test
+	void aServiceFollowsItsPingsButSurvivesTheirLoss() {
+		String design = with(NFS, "service files in prefer_node1 {", "service files in prefer_node1 { ping 192.168.10.1");
+		assertEquals(Verdict.OUTAGE, fail(NFS, "node1/lan").verdict());
+		assertEquals(Verdict.FAILOVER, fail(design, "node1/lan").verdict());
+		assertEquals(Fate.Kind.UNREACHABLE, fail(design, "lan").services().getFirst().kind());
+	}
+
+	@Test
+	void guestsHangWithoutTheirFileServer() {
+		String design = with(Designs.read("examples/guests.cluster"), "guest vm1 {",
+				"service store per node { start netfs images { host 192.168.10.9  export /x  mountpoint /srv/x } }  guest vm1 { image 9GiB  images-in /srv/x");
+		assertEquals(Fate.Kind.BLOCKED, fail(design, "node1/lan").services().getFirst().kind());
+	}
+
+	@Test
+	void aHardSeparationStopsTheGuestThatHasNowhereToGo() {
+		String design = with(Designs.read("examples/guests.cluster"), "vm vm2 in prefer_node2", "vm vm2 in prefer_node2 { avoid vm:vm1  avoid-mode hard }");
+		assertEquals(Fate.Kind.DOWN, fail(design, "node2").services().getLast().kind());
 	}
 }

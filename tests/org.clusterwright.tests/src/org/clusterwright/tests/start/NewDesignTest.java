@@ -105,7 +105,7 @@ class NewDesignTest {
 			"template=nfs protocols=both storage=san lun-use=lvm pdus=0 bmc-only=sbd nodes=3", "template=gfs2 storage=san pdus=0 bmc-only=sbd", "template=mariadb storage=san lun-use=lvm stack=debian12",
 			"node.1.2.outlet=none node.2.1.outlet=none bmc-passwords=own", "bond-mode=802.3ad bond-scope=lan", "stack=rhcs3 bmc-passwords=own",
 			"template=postgresql also=custom other-disk=/dev/sdc other-size=200GB tcp-ports2=6661,8443 packages2=mirth allowed2=10.1.0.0/16 mount-options=noatime",
-			"template=custom also=custom", "template=gfs2 storage=nfs stack=debian13 networks=2", "template=nfs protocols=both export=/srv/files/home,/srv/files/groups clients=10.1.0.0/16,10.2.0.0/16(ro)",
+			"template=custom also=custom", "template=nfs storage=san lun-use=lvm also=postgresql ping=yes", "template=mariadb storage=san also=stateless", "ping=yes", "bmc-passwords=script", "template=gfs2 storage=nfs stack=debian13 networks=2", "template=nfs protocols=both export=/srv/files/home,/srv/files/groups clients=10.1.0.0/16,10.2.0.0/16(ro)",
 			"pdus=0 bmc-only=accept", "template=mariadb disk=volume also=nfs volume2=vg0/home export2=/srv/nfs/home", "template=gfs2 storage=san qnetd=192.168.10.5 migration=lan guest.1.os=win2k22 guest-disks=images", "nodes=1 pdus=0", "nodes=1 pdus=0 template=postgresql stack=debian12", "nodes=1 pdus=0 stack=rhcs3 template=nfs disk=bios",
 			"template=postgresql also=nfs stack=debian12 nodes=3 clients2=10.1.0.0/16,10.2.0.0/16", "template=nfs also=mariadb stack=rhcs3 clients=10.1.0.0/16,10.2.0.0/16" })
 	void otherHardwareIsCleanToo(String words) {
@@ -210,7 +210,7 @@ class NewDesignTest {
 			"node.2.1.outlet=1", "label=msdos size=4TB", "size=1TB guest.2.disk=5TB", "guest.1.peers=nobody nodes=3", "address=192.168.10.11 template=nfs", "template=qnetd stack=rhcs3",
 			"ntp=a/b", "mail=ops", "relay=a/b mail=a@b", "allowed=lan template=postgresql", "second-link=cluster", "guest.1.vlan=5000", "share=global template=nfs protocols=smb",
 			"direct=storage node.1.bmc=10.10.0.99", "service-group=a/b template=nfs storage=san lun-use=lvm", "node.1.2.outlet=none node.1.1.outlet=none", "node.1.2.outlet=", "other-disk=sdb template=nfs also=mariadb", "packages=a;b template=custom",
-			"unit=$(id) template=custom", "export=/srv/files/../../etc template=nfs protocols=smb", "node.2.name=node1", "guest.2.name=vm1", "bridge=a/b", "volume-group=a/b", "qnetd-name=a/b qnetd=192.168.10.5" })
+			"unit=$(id) template=custom", "export=/srv/files/../../etc template=nfs protocols=smb", "lun2=data template=nfs storage=san also=mariadb", "node.2.name=node1", "guest.2.name=vm1", "bridge=a/b", "volume-group=a/b", "qnetd-name=a/b qnetd=192.168.10.5" })
 	void aWrongAnswerIsReportedAtItsQuestion(String words) {
 		List<NewDesignReview.Remark> remarks = review(answers(words)).remarks();
 		assertTrue(remarks.stream().anyMatch(r -> r.severity() == Severity.ERROR && r.question().filter(q -> words.startsWith(q.id() + "=")).isPresent()), remarks::toString);

@@ -204,6 +204,12 @@ record PacemakerFailover(EffectiveCluster cluster) implements Failover {
 		return START;
 	}
 
+	/** Half of the clone's interval, its pings, and the dampening. */
+	@Override
+	public Span pingCheck() {
+		return Span.typical(30_000, "monitor of the ping addresses");
+	}
+
 	@Override
 	public Optional<Span> linkCheck(EffectiveResource address) {
 		return address.parameter("monitor-link").map(NameValues::text).filter(m -> m.value().equals("true")).map(m -> LINK_CHECK);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceDevice;
@@ -138,6 +139,9 @@ final class Packages {
 		}
 		if (CibTree.view(cluster).resources().stream().anyMatch(r -> r.value("type").filter("ethmonitor"::equals).isPresent())) {
 			add("watching links", BASE, "iputils bc", "iputils-arping bc");
+		}
+		if (CibTree.view(cluster).resources().stream().anyMatch(r -> CibView.agent(r).equals("ocf:pacemaker:ping"))) {
+			add("pinging", BASE, "iputils", "iputils-ping");
 		}
 		cluster.servicePrograms().all().forEach(u -> u.program().packages().forEach(p -> add(u.program().script().equals("rpcbind") ? "NFS mounts" : "the service " + u.program().script(), BASE, p, p)));
 		cluster.services().all().forEach(s -> Settings.list(s.design(), "packages").stream().map(Effective::value).filter(ValueType.PACKAGE::accepts)

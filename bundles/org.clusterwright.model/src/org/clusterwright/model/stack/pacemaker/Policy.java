@@ -114,7 +114,7 @@ record Policy(CibDraft cib, EffectiveService service, boolean racesStorage) {
 		if (domain.filter(d -> d.ordered().value()).isPresent() || cib.cluster.daemons().value("resource-defaults", "resource-stickiness").filter(Effective::isSet).isPresent()) {
 			return Optional.empty();
 		}
-		return Optional.of(Effective.derived(domain.isPresent() ? "1" : STAYS, at, "it does not move just because a node has come back"));
+		return Optional.of(Effective.derived(domain.isPresent() || Settings.find(at, "avoid").isPresent() ? "1" : STAYS, at, "it does not move just because a node has come back"));
 	}
 
 	private void recovery(NameValues meta) {

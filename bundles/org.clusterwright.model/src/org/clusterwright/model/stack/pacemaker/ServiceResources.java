@@ -121,6 +121,7 @@ final class ServiceResources {
 				policies.put(id, policy);
 			}
 		}
+		PingMonitors pings = new PingMonitors(cib);
 		policies.forEach((id, policy) -> policy.locate(id, branches.getOrDefault(id, List.of())));
 		for (Unit unit : units) {
 			String id = ids.get(unit.first().id());
@@ -130,6 +131,7 @@ final class ServiceResources {
 			cib.require(id, NetworkMount.usedBy(cluster, unit.first()).stream().flatMap(m -> Stream.ofNullable(ids.get(m.service().id()))).distinct().map(clone -> new Need(clone, false)).toList(),
 					Origin.derived(unit.first().design(), "its files are on a network mount"));
 			linkMonitors(unit.first(), id);
+			pings.write(unit.first(), id);
 			postgres(unit.first()).ifPresent(p -> primaryAddress(unit, id, p));
 			separation(unit, id);
 		}

@@ -53,7 +53,8 @@ final class ServiceSettings {
 				of("depend-mode", word("hard", "soft"), "hard: stop and restart whenever the dependency does. soft: only start after it", source).orElse("hard"),
 				of("avoid", TEXT, "Services or guests to keep on another node: service:NAME or vm:NAME", source).many(),
 				of("avoid-mode", word("soft", "hard"), "soft: share a node with them if there is no other. hard: stop rather than share one", source).orElse("soft"),
-				of("stickiness", SCORE, "How strongly it prefers to stay where it is; the default is 1000 in a no-failback domain", source),
+				of("ping", ValueType.ANY_IP, "Addresses to ping, usually the gateway. It leaves a node that reaches none of them, if another node does", "ocf_pacemaker_ping(7)").many(),
+				of("stickiness", SCORE, "How strongly it prefers to stay where it is. The default is 1000 in a no-failback domain, and without a domain unless it has 'avoid'", source),
 				of("priority", SCORE, "If not everything can run, higher priorities win. Also used by priority-fencing-delay", source).orElse("0"));
 	}
 

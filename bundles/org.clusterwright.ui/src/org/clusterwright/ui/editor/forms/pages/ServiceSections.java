@@ -182,6 +182,7 @@ final class ServiceSections {
 		section.choice(prefix + "-depend-mode", FormMessages.services_dependMode, SettingProperty.of("depend-mode"));
 		section.choice(prefix + "-avoid", FormMessages.services_avoid, new WordProperty(SettingProperty.of("avoid"), ServiceEdits::dependencies));
 		section.choice(prefix + "-avoid-mode", FormMessages.services_avoidMode, SettingProperty.of("avoid-mode"));
+		section.text(prefix + "-ping", FormMessages.services_ping, SettingProperty.of("ping"));
 		section.choice(prefix + "-recovery", FormMessages.services_recovery, SettingProperty.of("recovery"));
 		section.text(prefix + "-max-restarts", FormMessages.services_maxRestarts, SettingProperty.of("max-restarts"));
 		section.text(prefix + "-restart-expire-time", FormMessages.services_restartExpire, SettingProperty.of("restart-expire-time"));
