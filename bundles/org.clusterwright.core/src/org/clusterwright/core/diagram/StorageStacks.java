@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-
 import org.clusterwright.core.diagram.DiagramOptions.Layer;
 import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.diagram.StorageStack.Chain;
@@ -24,6 +23,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectivePhysicalVolume;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
+import org.clusterwright.model.effective.NetworkMount;
 import org.clusterwright.model.effective.Partitions;
 import org.clusterwright.model.effective.PlannedArray;
 import org.clusterwright.model.effective.PlannedDisk;
@@ -69,6 +69,11 @@ final class StorageStacks {
 		for (ReplicatedResource resource : cluster.replication().resources()) {
 			resource.volumes().forEach(v -> v.on(node).filter(d -> d.host().isDiskless())
 					.ifPresent(d -> groups.add(new Group(List.of(), new Slice(replica(resource, v, d), "", user(node, resource, v)), List.of()))));
+		}
+		for (NetworkMount mount : NetworkMount.all(cluster)) {
+			String share = mount.value("host") + ":" + mount.value("export");
+			groups.add(new Group(List.of(), new Slice(Item.of(Kind.DEVICE, share, mount.resource().design(), "on a file server"), share,
+					Optional.of(Item.of(Kind.MOUNT, mount.point().value(), mount.resource().design(), "mounted on every node"))), List.of()));
 		}
 		return new StorageStack(node, groups, chains);
 	}
