@@ -117,11 +117,11 @@ final class BesideSplit {
 		Control alone = pane != null && isNarrow() && !insisted ? pages.getParent() : null;
 		if (alone != split.getMaximizedControl()) {
 			boolean hadFocus = alone != null && isIn(split.getDisplay().getFocusControl());
-			split.setMaximizedControl(alone);
-			// SashForm only moves the other side out of sight, where Tab would still reach it.
+			// SashForm only moves the other side out of sight, where Tab would still reach it. This comes first because it lays out only what is visible.
 			if (pane != null) {
 				pane.control().setVisible(alone == null);
 			}
+			split.setMaximizedControl(alone);
 			if (hadFocus) {
 				pages.setFocus();
 			}

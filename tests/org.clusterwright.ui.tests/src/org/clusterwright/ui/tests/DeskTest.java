@@ -17,6 +17,7 @@ import org.clusterwright.model.findings.Place;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.Preferences;
 import org.clusterwright.ui.browse.DesignsView;
+import org.clusterwright.ui.diagram.PicturePage;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.generate.ReadyDesign;
@@ -29,6 +30,7 @@ import org.eclipse.core.resources.IResource;
 import org.eclipse.core.resources.IncrementalProjectBuilder;
 import org.eclipse.core.runtime.CoreException;
 import org.eclipse.core.runtime.NullProgressMonitor;
+import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.SashForm;
 import org.eclipse.swt.graphics.Point;
@@ -220,6 +222,18 @@ class DeskTest {
 		whole.setSize(400, size.y);
 		editor.toggleBeside();
 		assertTrue(editor.isBesideOpen() && Workbench.pane(editor).control().getVisible());
+	}
+
+	@Test
+	void theFilesComeBackAfterTheDiagram() throws Exception {
+		open(TEXT);
+		assertTrue(Workbench.until(editor::isBesideOpen));
+		SashForm split = Workbench.find(SashForm.class, "beside.split");
+		split.getParent().setSize(new PixelConverter(split).convertWidthInCharsToPixels(140), split.getSize().y);
+		editor.setActivePage(PicturePage.ID);
+		assertFalse(editor.isBesideOpen());
+		editor.setActiveEditor(editor.source());
+		assertTrue(split.getClientArea().contains(Workbench.pane(editor).control().getLocation()));
 	}
 
 	@Test
