@@ -1,10 +1,12 @@
 package org.clusterwright.ui.wizards;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 import org.clusterwright.core.start.Question;
@@ -23,6 +25,8 @@ final class AnswerForm {
 	/** Widths of table columns in digits, by the last part of the id. */
 	private static final Map<String, Integer> WIDTHS = Map.of("subnet", 15, "first", 13, "vlan", 4, "mtu", 4, "cpus", 3, "mac", 16, "memory", 6, "disk", 7, "os", 8, "address", 13);
 	private static final int USUAL_WIDTH = 9;
+	/** Questions that start another subject get a rule above them. */
+	private static final Set<String> NEW_SUBJECTS = Set.of("also", "mail");
 
 	/** A single question, or the cells of one table. */
 	private record Line(List<Control> controls, Map<String, Label> columns, Map<String, Label> rows) {
@@ -107,9 +111,16 @@ final class AnswerForm {
 	}
 
 	private Line single(Question question) {
+		List<Control> controls = new ArrayList<>();
+		if (NEW_SUBJECTS.contains(question.id())) {
+			Label rule = new Label(body, SWT.SEPARATOR | SWT.HORIZONTAL);
+			GridDataFactory.fillDefaults().span(2, 1).hint(SWT.DEFAULT, GAP).applyTo(rule);
+			controls.add(rule);
+		}
 		Label label = new Label(body, SWT.NONE);
 		label.setText(question.label() + ":");
-		return new Line(List.of(label, field(body, question, 2 * USUAL_WIDTH * digit)), Map.of(), Map.of());
+		controls.addAll(List.of(label, field(body, question, 2 * USUAL_WIDTH * digit)));
+		return new Line(controls, Map.of(), Map.of());
 	}
 
 	private Line table(List<Question> cells) {

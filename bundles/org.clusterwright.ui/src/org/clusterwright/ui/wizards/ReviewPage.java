@@ -4,12 +4,14 @@ import java.util.Optional;
 
 import org.clusterwright.core.start.NewDesignReview;
 import org.clusterwright.core.start.Question;
+import org.clusterwright.ui.CellText;
 import org.clusterwright.ui.Icons;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.jface.wizard.WizardPage;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.SashForm;
+import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Table;
@@ -18,6 +20,8 @@ import org.eclipse.ui.PlatformUI;
 
 /** The whole design, its problems, and where to save it. */
 final class ReviewPage extends WizardPage {
+	private static final int ICON = 36;
+
 	private final NewDesignModel model;
 	private DesignLocation location;
 	private DesignPreview preview;
@@ -44,7 +48,8 @@ final class ReviewPage extends WizardPage {
 		problems.addListener(SWT.DefaultSelection, e -> remark(e).question().ifPresent(this::goTo));
 		// Enter goes to the field instead of pressing Finish.
 		problems.addListener(SWT.Traverse, e -> e.doit &= e.detail != SWT.TRAVERSE_RETURN);
-		sash.setWeights(75, 25);
+		problems.addListener(SWT.Resize, e -> wrap());
+		sash.setWeights(70, 30);
 		PlatformUI.getWorkbench().getHelpSystem().setHelp(page, "org.clusterwright.ui.wizard_review");
 		setControl(page);
 		model.onChange(() -> {
@@ -80,13 +85,21 @@ final class ReviewPage extends WizardPage {
 		problems.removeAll();
 		for (NewDesignReview.Remark remark : model.remarks()) {
 			TableItem item = new TableItem(problems, SWT.NONE);
-			item.setText(remark.withPath());
 			item.setImage(Icons.of(remark.severity()));
 			item.setData(remark);
 		}
 		problems.setVisible(problems.getItemCount() > 0);
 		sash.layout();
+		wrap();
 		validate();
+	}
+
+	private void wrap() {
+		GC gc = new GC(problems);
+		for (TableItem item : problems.getItems()) {
+			item.setText(CellText.wrapped(gc, ((NewDesignReview.Remark) item.getData()).withPath(), problems.getClientArea().width - ICON));
+		}
+		gc.dispose();
 	}
 
 	private void validate() {
