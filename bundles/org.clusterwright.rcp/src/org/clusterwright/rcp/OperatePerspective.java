@@ -8,6 +8,7 @@ import org.clusterwright.ui.help.GuideView;
 import org.clusterwright.ui.help.HelpView;
 import org.clusterwright.ui.whatif.WhatIfView;
 import org.eclipse.swt.graphics.GC;
+import org.eclipse.swt.graphics.Rectangle;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.ui.IFolderLayout;
 import org.eclipse.ui.IPageLayout;
@@ -21,14 +22,19 @@ public final class OperatePerspective implements IPerspectiveFactory {
 	static final String TERMINALS = "org.clusterwright.remote.ui.terminals";
 	static final String LOGS = "org.clusterwright.remote.ui.logs";
 	/** The screen's height, in lines of text, that the Cluster view needs for its bars and two nodes. */
-	private static final int NODES_LINES = 9;
+	private static final int NODES_LINES = 10;
+	/** The screen's width, in line heights, that the Cluster and Status views need to keep their toolbars beside their tabs. */
+	private static final int LEFT_LINES = 19;
 
 	@Override
 	public void createInitialLayout(IPageLayout layout) {
 		layout.setEditorAreaVisible(false);
 		String editors = layout.getEditorArea();
-		layout.createFolder("nodes", IPageLayout.LEFT, 0.4f, editors).addView(ClusterView.ID);
-		IFolderLayout status = layout.createFolder("status", IPageLayout.BOTTOM, nodesShare(), "nodes");
+		// With a large font on a small screen, the usual shares show one node.
+		Rectangle screen = Display.getCurrent().getPrimaryMonitor().getClientArea();
+		float line = lineHeight();
+		layout.createFolder("nodes", IPageLayout.LEFT, Math.clamp(LEFT_LINES * line / screen.width, 0.4f, 0.47f), editors).addView(ClusterView.ID);
+		IFolderLayout status = layout.createFolder("status", IPageLayout.BOTTOM, Math.clamp(NODES_LINES * line / screen.height, 0.31f, 0.45f), "nodes");
 		status.addView(StatusView.ID);
 		status.addView(RunbookView.ID);
 		status.addPlaceholder(WhatIfView.ID);
@@ -48,12 +54,10 @@ public final class OperatePerspective implements IPerspectiveFactory {
 		}
 	}
 
-	/** With a large font on a small screen, the usual share shows one node. */
-	private static float nodesShare() {
-		Display display = Display.getCurrent();
-		GC gc = new GC(display);
-		float needed = NODES_LINES * gc.getFontMetrics().getHeight();
+	private static int lineHeight() {
+		GC gc = new GC(Display.getCurrent());
+		int height = gc.getFontMetrics().getHeight();
 		gc.dispose();
-		return Math.clamp(needed / display.getPrimaryMonitor().getClientArea().height, 0.31f, 0.45f);
+		return height;
 	}
 }

@@ -20,6 +20,7 @@ import org.clusterwright.remote.ui.logs.History.Mark;
 import org.clusterwright.remote.ui.logs.History.Span;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
+import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.jface.window.Window;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
@@ -33,6 +34,8 @@ final class LogsPanel extends Composite {
 	private static final int[] SHARES = { 62, 38 };
 	/** Of the height, for what happened. */
 	private static final double MOST_ABOVE = 0.6;
+	/** In lines of text. A lower view shows only the log lines. */
+	private static final int LEAST_FOR_BOTH = 6;
 
 	private final LogWays ways;
 	private final Herald herald;
@@ -45,6 +48,7 @@ final class LogsPanel extends Composite {
 	private final Composite body;
 	private final EmptyLogs empty;
 	private final SashForm sash;
+	private final SashForm above;
 	private final Timeline timeline;
 	private final StoryPane story;
 	private final LineList list;
@@ -81,7 +85,7 @@ final class LogsPanel extends Composite {
 		GridDataFactory.fillDefaults().grab(true, true).applyTo(body);
 		empty = new EmptyLogs(body, ways);
 		sash = new SashForm(body, SWT.VERTICAL | SWT.SMOOTH);
-		SashForm above = new SashForm(sash, SWT.HORIZONTAL | SWT.SMOOTH);
+		above = new SashForm(sash, SWT.HORIZONTAL | SWT.SMOOTH);
 		timeline = new Timeline(above);
 		story = new StoryPane(above, this::follow);
 		above.setWeights(SHARES);
@@ -296,9 +300,14 @@ final class LogsPanel extends Composite {
 	/** What happened gets the height that it needs, until the user gives it another. */
 	private void share() {
 		int whole = sash.getClientArea().height;
+		boolean both = whole >= new PixelConverter(this).convertHeightInCharsToPixels(LEAST_FOR_BOTH);
+		if (whole > 0 && both != above.getVisible()) {
+			above.setVisible(both);
+			sash.layout();
+		}
 		if (whole > 0 && (given.length == 0 || Arrays.equals(given, sash.getWeights()))) {
-			int above = Math.min(timeline.wantedHeight(), (int) (whole * MOST_ABOVE));
-			sash.setWeights(above, whole - above);
+			int height = Math.min(timeline.wantedHeight(), (int) (whole * MOST_ABOVE));
+			sash.setWeights(height, whole - height);
 			given = sash.getWeights();
 		}
 	}

@@ -9,6 +9,7 @@ import org.clusterwright.core.practice.PracticeState;
 import org.eclipse.jface.action.MenuManager;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
+import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
@@ -21,6 +22,9 @@ import org.eclipse.swt.widgets.ProgressBar;
 
 /** One row that says what a practice cluster is doing, with the button for the next step: Start, Cancel, or the menu that breaks and heals it. */
 public final class PracticeBar extends Composite {
+	/** With fewer characters beside the button, the text gets a row of its own. */
+	private static final int LEAST_BESIDE = 25;
+
 	private final Runnable changes = this::refresh;
 	private final MenuManager menu = new MenuManager();
 	private final Label text;
@@ -30,7 +34,7 @@ public final class PracticeBar extends Composite {
 	/** The design's present text. */
 	private String source = "";
 
-	/** For a parent with a grid layout. */
+	/** For a parent with a grid layout of two columns. */
 	public PracticeBar(Composite parent, Runnable start) {
 		super(parent, SWT.NONE);
 		GridLayoutFactory.fillDefaults().numColumns(2).extendedMargins(0, 6, 4, 0).spacing(6, 2).applyTo(this);
@@ -39,7 +43,9 @@ public final class PracticeBar extends Composite {
 		text.setData("org.clusterwright.id", "practice.text");
 		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).hint(1, SWT.DEFAULT).applyTo(text);
 		text.addListener(SWT.Resize, e -> fit());
+		addListener(SWT.Resize, e -> place());
 		button = new Button(this, SWT.PUSH);
+		GridDataFactory.swtDefaults().align(SWT.END, SWT.CENTER).applyTo(button);
 		button.setData("org.clusterwright.id", "practice.button");
 		button.addListener(SWT.Selection, e -> press(start));
 		progress = new ProgressBar(this, SWT.NONE);
@@ -59,6 +65,7 @@ public final class PracticeBar extends Composite {
 		practice = next.orElse(null);
 		next.ifPresent(p -> p.addListener(changes));
 		shown(this, next.isPresent());
+		shown(text, next.isPresent());
 		refresh();
 	}
 
@@ -111,11 +118,34 @@ public final class PracticeBar extends Composite {
 		text.setToolTipText(text.getText());
 	}
 
-	/** More than two lines would leave no room for the nodes. */
+	private void place() {
+		boolean below = getSize().x - button.computeSize(SWT.DEFAULT, SWT.DEFAULT).x < new PixelConverter(this).convertWidthInCharsToPixels(LEAST_BESIDE);
+		if (below == isBelow()) {
+			return;
+		}
+		text.setParent(below ? getParent() : this);
+		if (below) {
+			text.moveBelow(this);
+		} else {
+			text.moveAbove(button);
+		}
+		GridData data = (GridData) text.getLayoutData();
+		data.horizontalSpan = below ? 2 : 1;
+		data.horizontalIndent = below ? 6 : 0;
+		((GridData) button.getLayoutData()).grabExcessHorizontalSpace = below;
+		button.requestLayout();
+		fit();
+	}
+
+	private boolean isBelow() {
+		return text.getParent() != this;
+	}
+
+	/** More than two lines would leave no room for the nodes. A row of its own keeps its height, so that they do not move with every event. */
 	private void fit() {
 		GridData data = (GridData) text.getLayoutData();
 		int line = text.computeSize(SWT.DEFAULT, SWT.DEFAULT).y;
-		data.heightHint = Math.min(text.computeSize(Math.max(1, text.getSize().x), SWT.DEFAULT).y, 2 * line);
+		data.heightHint = isBelow() ? 2 * line : Math.min(text.computeSize(Math.max(1, text.getSize().x), SWT.DEFAULT).y, 2 * line);
 		text.requestLayout();
 	}
 
