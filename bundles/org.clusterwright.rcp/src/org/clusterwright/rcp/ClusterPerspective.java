@@ -45,7 +45,7 @@ public final class ClusterPerspective implements IPerspectiveFactory {
 		// A guide links to the help, so neither may cover the other.
 		layout.createPlaceholderFolder("guide", IPageLayout.TOP, 0.4f, "right").addPlaceholder(GuideView.ID);
 		for (String view : new String[] { DesignsView.ID, IPageLayout.ID_OUTLINE, IPageLayout.ID_PROBLEM_VIEW, DiagramView.ID, WhatIfView.ID,
-				GeneratedView.ID, ClusterView.ID, StatusView.ID, OperatePerspective.TERMINALS, OperatePerspective.LOGS, HelpView.ID,
+				GeneratedView.ID, ClusterView.ID, StatusView.ID, RunbookView.ID, OperatePerspective.TERMINALS, OperatePerspective.LOGS, HelpView.ID,
 				GuideView.ID, IPageLayout.ID_PROGRESS_VIEW }) {
 			layout.addShowViewShortcut(view);
 		}

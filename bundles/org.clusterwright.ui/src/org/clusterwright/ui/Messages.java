@@ -63,6 +63,7 @@ public final class Messages extends NLS {
 	public static String diagram_fit;
 	public static String diagram_full;
 	public static String diagram_legend;
+	public static String diagram_view;
 	public static String diagram_light;
 	public static String diagram_live;
 	public static String diagram_network;

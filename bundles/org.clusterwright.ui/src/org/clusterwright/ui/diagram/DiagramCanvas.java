@@ -73,6 +73,7 @@ final class DiagramCanvas extends Canvas {
 		addListener(SWT.MouseDoubleClick, e -> boxAt(e.x, e.y).ifPresent(this::open));
 		addListener(SWT.KeyDown, this::key);
 		addListener(SWT.Traverse, e -> e.doit = e.detail != SWT.TRAVERSE_RETURN);
+		addListener(SWT.MenuDetect, this::placeMenu);
 		addListener(SWT.FocusIn, e -> redraw());
 		addListener(SWT.FocusOut, e -> redraw());
 		addListener(SWT.Dispose, e -> surface.dispose());
@@ -374,6 +375,15 @@ final class DiagramCanvas extends Canvas {
 		signs.getOrDefault(box, List.of()).forEach(s -> lines.add(s.text()));
 		// SWT takes & for a mnemonic.
 		return String.join("\n", lines).replace("&", "&&");
+	}
+
+	/** From the keyboard, the menu opens at the selected box and not at the mouse pointer. */
+	private void placeMenu(Event event) {
+		if (event.detail == SWT.MENU_KEYBOARD) {
+			Point at = toDisplay(selected.stream().filter(b -> sight.holds(b, getClientArea())).findFirst().map(sight::below).orElse(new Point(0, 0)));
+			event.x = at.x;
+			event.y = at.y;
+		}
 	}
 
 	private void key(Event event) {

@@ -26,6 +26,8 @@ import org.eclipse.core.runtime.jobs.Job;
 import org.eclipse.jface.action.Action;
 import org.eclipse.jface.action.ActionContributionItem;
 import org.eclipse.jface.action.IAction;
+import org.eclipse.jface.action.IContributionItem;
+import org.eclipse.jface.action.MenuManager;
 import org.eclipse.jface.action.Separator;
 import org.eclipse.jface.action.ToolBarManager;
 import org.eclipse.jface.layout.GridDataFactory;
@@ -53,6 +55,8 @@ public final class DiagramPanel extends Composite {
 	private final StackLayout stack = new StackLayout();
 	private final Composite body;
 	private final ToolBarManager tools;
+	/** The toolbar's entries again, because Tab does not reach this toolbar on GTK. */
+	private final MenuManager viewMenu = new MenuManager(Messages.diagram_view);
 	private final DiagramExport export = new DiagramExport(this);
 	private final String place;
 	private final Legend legend;
@@ -131,7 +135,7 @@ public final class DiagramPanel extends Composite {
 		legend.show(kind);
 		fillTools();
 		failures.attach(canvas, () -> Optional.ofNullable(shown).flatMap(ClusterSnapshot::effective));
-		PictureMenu.create(canvas, export, failures);
+		PictureMenu.create(canvas, viewMenu, export, failures);
 		LiveLayers.addListener(layers);
 		addListener(SWT.Dispose, e -> {
 			remember();
@@ -186,6 +190,9 @@ public final class DiagramPanel extends Composite {
 		});
 		withLegend.setChecked(legend.getVisible());
 		tools.add(withLegend);
+		for (IContributionItem item : tools.getItems()) {
+			viewMenu.add(item instanceof ActionContributionItem tool ? new ActionContributionItem(tool.getAction()) : new Separator());
+		}
 		tools.add(tool("export", Messages.diagram_export, IAction.AS_PUSH_BUTTON, a -> export.save()));
 		tools.add(tool("copy", Messages.diagram_copy, IAction.AS_PUSH_BUTTON, a -> {
 			Menu menu = new Menu(getShell(), SWT.POP_UP);
@@ -379,8 +386,12 @@ public final class DiagramPanel extends Composite {
 
 	private void top(org.eclipse.swt.widgets.Control control) {
 		if (stack.topControl != control) {
+			boolean waiting = body.isFocusControl();
 			stack.topControl = control;
 			body.layout();
+			if (waiting) {
+				setFocus();
+			}
 		}
 	}
 
@@ -440,8 +451,9 @@ public final class DiagramPanel extends Composite {
 		}
 	}
 
+	/** The canvas is hidden until the first diagram is drawn; its parent holds the focus for it. */
 	@Override
 	public boolean setFocus() {
-		return canvas.setFocus();
+		return canvas.setFocus() || body.forceFocus();
 	}
 }

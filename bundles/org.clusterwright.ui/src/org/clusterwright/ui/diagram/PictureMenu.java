@@ -15,7 +15,7 @@ final class PictureMenu {
 	private PictureMenu() {
 	}
 
-	static void create(DiagramCanvas canvas, DiagramExport export, FailureLayer failures) {
+	static void create(DiagramCanvas canvas, MenuManager view, DiagramExport export, FailureLayer failures) {
 		MenuManager menu = new MenuManager();
 		menu.add(new ContributionItem() {
 			@Override
@@ -30,6 +30,7 @@ final class PictureMenu {
 		});
 		menu.add(new Separator(IWorkbenchActionConstants.MB_ADDITIONS));
 		menu.add(new Separator());
+		menu.add(view);
 		menu.add(new ContributionItem() {
 			@Override
 			public void fill(Menu parent, int index) {

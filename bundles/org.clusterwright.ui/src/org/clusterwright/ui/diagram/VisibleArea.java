@@ -84,6 +84,11 @@ record VisibleArea(double zoom, double left, double top) {
 		return new Point((int) Math.floor(left + x / zoom), (int) Math.floor(top + y / zoom));
 	}
 
+	/** The lower left corner of a box, in the window's pixels. */
+	Point below(Box box) {
+		return new Point((int) ((box.x() - left) * zoom), (int) ((box.y() + box.height() - top) * zoom));
+	}
+
 	Viewport viewport() {
 		return new Viewport(zoom, left, top);
 	}

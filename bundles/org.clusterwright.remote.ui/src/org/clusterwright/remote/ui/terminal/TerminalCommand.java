@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.clusterwright.core.live.LiveCluster;
+import org.clusterwright.remote.ui.cluster.ClusterView;
 import org.clusterwright.remote.ui.terminal.layout.Layout;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
@@ -13,6 +14,7 @@ import org.eclipse.core.resources.IFile;
 import org.eclipse.core.runtime.IConfigurationElement;
 import org.eclipse.core.runtime.IExecutableExtension;
 import org.eclipse.swt.dnd.DND;
+import org.eclipse.ui.IViewPart;
 import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.IWorkbenchWindow;
 import org.eclipse.ui.PlatformUI;
@@ -76,10 +78,13 @@ public final class TerminalCommand extends AbstractHandler implements IExecutabl
 		}
 	}
 
-	/** To the editor; where there is none, to the next best view. */
+	/** To the editor; where none is showing, to the Cluster view, so that the layout stays as it is. */
 	private static void leave(TerminalsView view) {
 		IWorkbenchPage page = view.getSite().getPage();
-		if (page.getActiveEditor() != null) {
+		IViewPart nodes = page.findView(ClusterView.ID);
+		if (nodes != null && (page.getActiveEditor() == null || !page.isEditorAreaVisible())) {
+			page.activate(nodes);
+		} else if (page.getActiveEditor() != null) {
 			page.activate(page.getActiveEditor());
 		} else {
 			page.getWorkbenchWindow().getShell().setFocus();
