@@ -3,6 +3,8 @@ package org.clusterwright.ui;
 import java.util.List;
 import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.dialogs.MessageDialog;
+import org.eclipse.swt.SWT;
+import org.eclipse.swt.layout.GridLayout;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Shell;
@@ -32,9 +34,24 @@ public final class DecisionDialog {
 				button.setData("org.clusterwright.id", all.get(id).id());
 				return button;
 			}
+
+			@Override
+			protected void createButtonsForButtonBar(Composite parent) {
+				super.createButtonsForButtonBar(parent);
+				wrap(parent);
+			}
 		};
 		int answer = dialog.open();
 		return answer < 0 || answer >= all.size() ? "" : all.get(answer).id();
+	}
+
+	/** Buttons that do not fit across the screen continue on another row. */
+	private static void wrap(Composite buttons) {
+		GridLayout layout = (GridLayout) buttons.getLayout();
+		int room = buttons.getMonitor().getClientArea().width * 9 / 10;
+		while (layout.numColumns > 1 && buttons.computeSize(SWT.DEFAULT, SWT.DEFAULT).x > room) {
+			layout.numColumns--;
+		}
 	}
 
 	/** Asks before a destructive action; Cancel is the default. */

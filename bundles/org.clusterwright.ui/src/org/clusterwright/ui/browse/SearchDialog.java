@@ -1,6 +1,8 @@
 package org.clusterwright.ui.browse;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,6 +21,7 @@ import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Display;
@@ -137,18 +140,30 @@ final class SearchDialog extends Dialog {
 
 	private void show(List<Hit> hits, int nodes) {
 		table.removeAll();
+		GC gc = new GC(table);
+		Map<String, String> paths = new HashMap<>();
 		for (Hit hit : hits.subList(0, Math.min(hits.size(), MOST_ROWS))) {
 			TableItem item = new TableItem(table, SWT.NONE);
 			item.setData(hit);
-			item.setText(0, (hit.files().isEmpty() ? design.name() : hit.path()) + ":" + hit.place().line());
+			item.setText(0, (hit.files().isEmpty() ? design.name() : paths.computeIfAbsent(hit.path(), path -> shortened(gc, path))) + ":" + hit.place().line());
 			item.setText(1, nodes > 1 && hit.files().size() == nodes ? Messages.search_all : hit.files().stream().map(FileRef::node).collect(Collectors.joining(", ")));
 			item.setText(2, hit.line().strip().replaceAll("\\s+", " "));
 		}
+		gc.dispose();
 		Stream.of(table.getColumns()).forEach(TableColumn::pack);
 		table.setSelection(0);
 		if (accepted) {
 			okPressed();
 		}
+	}
+
+	/** Drops leading folders from a path that would push the matching text out of sight. */
+	private String shortened(GC gc, String path) {
+		String shown = path;
+		for (int slash = path.indexOf('/', 1); slash > 0 && gc.textExtent(shown).x > table.getSize().x / 2; slash = path.indexOf('/', slash + 1)) {
+			shown = "\u2026" + path.substring(slash);
+		}
+		return shown;
 	}
 
 	@Override

@@ -20,8 +20,8 @@ import org.eclipse.ui.texteditor.ITextEditorActionConstants;
  * of a form page are those of the widget that has the focus.
  */
 public final class DesignEditorContributor extends MultiPageEditorActionBarContributor {
-	private static final List<String> PLACE = List.of(ITextEditorActionConstants.STATUS_CATEGORY_INPUT_POSITION, ITextEditorActionConstants.STATUS_CATEGORY_INPUT_MODE,
-			ITextEditorActionConstants.STATUS_CATEGORY_ELEMENT_STATE);
+	/** "Insert" and "Writable" would take the room that messages need in the status line. */
+	private static final List<String> UNWANTED = List.of(ITextEditorActionConstants.STATUS_CATEGORY_INPUT_MODE, ITextEditorActionConstants.STATUS_CATEGORY_ELEMENT_STATE);
 
 	private final BasicTextEditorActionContributor text = new BasicTextEditorActionContributor();
 	private final List<FormHistoryAction> history = new ArrayList<>();
@@ -31,6 +31,7 @@ public final class DesignEditorContributor extends MultiPageEditorActionBarContr
 	public void init(IActionBars bars, IWorkbenchPage page) {
 		super.init(bars, page);
 		text.init(bars, page);
+		UNWANTED.forEach(bars.getStatusLineManager()::remove);
 	}
 
 	@Override
@@ -62,10 +63,8 @@ public final class DesignEditorContributor extends MultiPageEditorActionBarContr
 
 	/** A page that is no text has no line and column to show, and the text's are not its. */
 	private void clearPlace() {
-		for (String field : PLACE) {
-			if (getActionBars().getStatusLineManager().find(field) instanceof IStatusField status) {
-				status.setText("");
-			}
+		if (getActionBars().getStatusLineManager().find(ITextEditorActionConstants.STATUS_CATEGORY_INPUT_POSITION) instanceof IStatusField status) {
+			status.setText("");
 		}
 	}
 

@@ -8,6 +8,7 @@ import org.eclipse.swt.custom.ScrolledComposite;
 import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.graphics.TextLayout;
+import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Display;
@@ -34,6 +35,18 @@ public final class FormWidgets extends FormToolkit {
 		if (trackFocus) {
 			new Sight(control);
 		}
+	}
+
+	/** Push buttons are not adapted: once one has been given a color, even the default, it looks enabled when it is not. */
+	@Override
+	public Button createButton(Composite parent, String text, int style) {
+		if ((style & SWT.PUSH) == 0) {
+			return super.createButton(parent, text, style);
+		}
+		Button button = new Button(parent, style | getOrientation());
+		button.setText(text);
+		new Sight(button);
+		return button;
 	}
 
 	/** The platform's bypasses {@link #adapt(Control, boolean, boolean)}. */
