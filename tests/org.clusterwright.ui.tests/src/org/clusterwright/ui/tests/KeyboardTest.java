@@ -55,6 +55,24 @@ class KeyboardTest {
 		assertEquals(List.of("Storage", "Network and Fencing"), Stream.of(view.getItems()).limit(2).map(MenuItem::getText).toList());
 	}
 
+	@Test
+	void typingOnAParameterEditsItAndTheFilterGoesWithTheSelection() throws Exception {
+		FormWalk.show(FormWalk.open(Workbench.tutorialText()), "fencing");
+		Text filter = Workbench.find(Text.class, "fencing.parameters.filter");
+		filter.setText("passwd_script");
+		Table table = Workbench.find(Table.class, "fencing.parameters");
+		table.setFocus();
+		table.setSelection(0);
+		Event key = new Event();
+		key.character = '/';
+		table.notifyListeners(SWT.KeyDown, key);
+		Text cell = (Text) table.getDisplay().getFocusControl();
+		assertEquals("/", cell.getText());
+		cell.traverse(SWT.TRAVERSE_ESCAPE);
+		Clicks.select("fencing.devices", "pdu2");
+		assertTrue(Workbench.until(() -> filter.getText().isEmpty()));
+	}
+
 	private static List<String> missed(Control page, DesignEditor editor) {
 		Display display = page.getDisplay();
 		editor.setFocus();

@@ -105,6 +105,7 @@ public final class FormMessages extends NLS {
 	public static String forms_optionMore;
 	public static String forms_optionMoreTip;
 	public static String forms_optionNone;
+	public static String forms_optionNoMatch;
 	public static String forms_optionReset;
 	public static String forms_optionSecret;
 	public static String forms_reading;

@@ -3,6 +3,7 @@ package org.clusterwright.ui.editor.forms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -104,13 +105,16 @@ public final class OptionTable implements Field {
 			table.setFocus();
 		});
 		secret = secrets ? button(buttons, key + ".secret", FormMessages.forms_optionSecret, this::useSecret) : null;
-		filter.addListener(SWT.Modify, e -> refresh());
+		filter.addListener(SWT.Modify, e -> {
+			refresh();
+			table.redraw();
+		});
 		more.addListener(SWT.Selection, e -> refresh());
 		viewer.addSelectionChangedListener(e -> enable());
 		table.addListener(SWT.Paint, e -> {
 			if (table.getItemCount() == 0) {
 				e.gc.setForeground(JFaceResources.getColorRegistry().get(JFacePreferences.QUALIFIER_COLOR));
-				FormWidgets.drawWrapped(e.gc, owner().isEmpty() ? "" : FormMessages.forms_optionNone, table.getHeaderHeight(), table.getClientArea().width);
+				FormWidgets.drawWrapped(e.gc, whyEmpty(), table.getHeaderHeight(), table.getClientArea().width);
 			}
 		});
 		table.addListener(SWT.FocusIn, e -> section.page().focused(this));
@@ -122,6 +126,13 @@ public final class OptionTable implements Field {
 			}
 		});
 		section.page().add(this);
+	}
+
+	private String whyEmpty() {
+		if (owner().isEmpty()) {
+			return "";
+		}
+		return filter.getText().isBlank() ? FormMessages.forms_optionNone : NLS.bind(FormMessages.forms_optionNoMatch, filter.getText().strip());
 	}
 
 	private Button button(Composite parent, String id, String title, Runnable run) {
@@ -147,8 +158,19 @@ public final class OptionTable implements Field {
 		viewer.getTable().addListener(SWT.KeyDown, e -> {
 			if (e.keyCode == SWT.F2 || e.keyCode == SWT.CR || e.keyCode == SWT.KEYPAD_CR) {
 				selectedRow().ifPresent(r -> viewer.editElement(r, 1));
+			} else if (e.character > ' ' && !Character.isISOControl(e.character) && (e.stateMask & (SWT.MOD1 | SWT.MOD3)) == 0) {
+				e.doit = false;
+				selectedRow().ifPresent(r -> typeOver(r, e.character));
 			}
 		});
+	}
+
+	private void typeOver(ParameterRow row, char first) {
+		viewer.editElement(row, 1);
+		if (viewer.isCellEditorActive() && control().getDisplay().getFocusControl() instanceof Text cell) {
+			cell.setText(String.valueOf(first));
+			cell.setSelection(1);
+		}
 	}
 
 	private void column(TableColumnLayout layout, String title, int characters, OptionCells.Kind kind) {
@@ -200,7 +222,12 @@ public final class OptionTable implements Field {
 
 	@Override
 	public void refresh(FormState state) {
+		ElementPath before = path;
 		path = section.target().get().filter(p -> state.find(p).isPresent()).orElse(null);
+		if (!Objects.equals(before, path) && !filter.getText().isEmpty()) {
+			// It would hide the parameters of the newly selected element.
+			filter.setText("");
+		}
 		List<ParameterRow> shown = owner().map(o -> source.apply(o).stream().filter(r -> isShown(r, o)).toList()).orElse(List.of());
 		List<String> seen = new ArrayList<>(List.of(String.valueOf(state.isWritable())));
 		shown.forEach(r -> seen.add(OptionCells.signature(this, r)));
