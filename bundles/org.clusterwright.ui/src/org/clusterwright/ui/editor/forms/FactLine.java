@@ -52,6 +52,8 @@ final class FactLine implements Field {
 			text.setText(shown);
 			Point size = text.getSize();
 			if (size.x > 0 && text.computeSize(size.x, SWT.DEFAULT).y > size.y) {
+				// A reflow alone uses the sizes that the section has cached.
+				form.getForm().layout(new Control[] { text });
 				form.reflow(true);
 			}
 		}
