@@ -84,6 +84,6 @@ public record Growth(RunbookCluster site, DocumentBuilder out) {
 
 	/** The present bundle may not have the step yet. */
 	private String command(String step, String creates) {
-		return site.hasStep(step) ? RichText.value("sh steps/" + step + " GROUP") : "the new bundle's step script that creates " + creates;
+		return site.hasStep(step) ? RichText.value("sh steps/" + step + " GROUP") : "the commands in the new runbook that create " + creates;
 	}
 }

@@ -3,7 +3,6 @@ package org.clusterwright.core.runbook;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.model.design.Bmc;
@@ -16,6 +15,7 @@ import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.FenceTargets;
+import org.clusterwright.model.effective.NetworkMount;
 import org.clusterwright.model.effective.Statements;
 
 /** What must be there before the first command: machines, switches, cables, power, and which socket is which interface. */
@@ -40,6 +40,7 @@ public final class HardwareSetup {
 		List<String> needs = new ArrayList<>();
 		needs.add(site.nodes().size() == 1 ? "An x86_64 machine for " + site.system().title() + "."
 				: site.nodes().size() + " x86_64 machines for " + site.system().title() + ", all on the same release.");
+		NetworkMount.all(site.cluster()).forEach(m -> needs.add("A file server that exports " + RichText.value(m.value("host") + ":" + m.value("export")) + " to the nodes."));
 		if (Placement.migrates(site)) {
 			needs.add("The same CPU model in every node, or a `cpu-model` for each guest that they all support. Otherwise live migration may only work in one direction.");
 		}

@@ -197,11 +197,11 @@ final class NetworkTests implements TestChapter {
 
 	private void back(Outage o, List<EffectiveBond> bonds) {
 		out.section(o.number() + "b: " + title(o) + " comes back");
-		out.text("Leave it off for a minute. Then " + (o.isSwitch() ? "plug the power cord back in." : "plug the cables back in."));
+		out.text("Wait a minute, then plug the " + (o.isSwitch() ? "power cord" : "cables") + " back in.");
 		site.expectEach(out, "Then the log must show", n -> RunbookCluster.lines(o.nics().getOrDefault(n, List.of()).stream()
 				.map(x -> site.system().bondMessages().up().formatted(x.bond().orElseThrow().name().value(), site.device(x).value())).toList()));
 		out.warn("Wait five full minutes before you call it a success. Problems can show up late: a port that still has STP blocks all traffic for half a minute after its switch is up.");
-		out.text("Links may flap while the switch boots. That does no harm as long as they are not in use. "
+		out.text((o.isSwitch() ? "Links may flap while the switch boots. That does no harm as long as they are not in use. " : "")
 				+ each(bonds, b -> "may use a link again " + site.cluster().bonding().upDelayMillis(b) + " ms after it is up (updelay)") + ".");
 		out.run(site.onAll(), showLinks(bonds, "") + "\n" + site.commands().count());
 		List<String> primary = bonds.stream().filter(b -> site.nodes().stream().anyMatch(n -> site.cluster().bonding().options(b, n).stream()

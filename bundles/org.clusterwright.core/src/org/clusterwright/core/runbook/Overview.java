@@ -15,6 +15,9 @@ import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.model.failure.Part;
+import org.clusterwright.model.failure.Verdict;
+import org.clusterwright.model.failure.WhatIf;
 
 /** What is built, and how to read the chapters that build it. */
 public final class Overview {
@@ -55,6 +58,11 @@ public final class Overview {
 		Map<String, List<EffectiveNode>> fencing = new LinkedHashMap<>();
 		site.nodes().forEach(n -> fencing.computeIfAbsent(fencing(site, n), k -> new ArrayList<>()).add(n));
 		fencing.forEach((methods, nodes) -> rows.add(List.of(fencing.size() == 1 ? "Fencing" : "Fencing of " + RunbookCluster.names(nodes), methods)));
+		if (site.nodes().size() > 1 && site.nodes().stream().flatMap(n -> cluster.fencing().methods(n).stream()).flatMap(m -> m.calls().stream())
+				.allMatch(call -> call.design().getDevice().isPerNode())) {
+			site.parts().of(Part.Kind.POWER, site.first().design()).map(power -> WhatIf.of(cluster).failure(List.of(power))).filter(p -> p.verdict() == Verdict.BLOCKED)
+					.ifPresent(p -> rows.add(List.of("Known risk", "A node that loses all power cannot be fenced. Nothing fails over until you confirm by hand that it is off.")));
+		}
 		for (ReplicatedResource r : cluster.replication().resources()) {
 			rows.add(List.of("DRBD " + RunbookCluster.code(r.name()), (r.volumes().isEmpty() ? "" : RunbookCluster.code(r.volume().device()) + " between ")
 					+ RunbookCluster.listed(r.hosts().stream().map(h -> RunbookCluster.code(h.node())).toList())));

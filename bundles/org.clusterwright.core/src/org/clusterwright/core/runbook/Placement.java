@@ -22,7 +22,8 @@ public final class Placement {
 				.forEach(m -> priorities.put(m.node(), m.priority().map(p -> p.value()).orElse(1L))));
 		Optional<EffectiveNode> preferred = service.preferred().or(() -> guest(site, service).flatMap(EffectiveGuest::preferred).map(p -> p.value()));
 		List<EffectiveNode> reached = site.cluster().storageStart().reachedFrom(service);
-		return service.nodes().stream().filter(reached::contains).sorted(Comparator.comparingLong(n -> preferred.filter(n::equals).isPresent() ? 0 : priorities.getOrDefault(n, Long.MAX_VALUE)))
+		return service.nodes().stream().filter(reached::contains).sorted(Comparator.comparingLong(n -> preferred.filter(n::equals).isPresent() ? 0
+				: site.cluster().services().isRivalsHome(service, n) ? Long.MAX_VALUE : priorities.getOrDefault(n, Long.MAX_VALUE - 1)))
 				.toList();
 	}
 

@@ -17,7 +17,7 @@ public record ReplicaUse(RunbookCluster site) {
 		List<List<String>> rows = new ArrayList<>();
 		for (ReplicatedResource r : site.replicated()) {
 			rows.add(List.of(RunbookCluster.code(r.name()), holds(r), preferred(r).map(n -> RunbookCluster.code(n) + ", where its guests normally run")
-					.orElse(site.cluster().guests().on(r).isPresent() ? "the side where the guest ran last" : "the side with the newer files")));
+					.orElse(site.cluster().guests().on(r).isPresent() ? "the side where the guest ran last" : "the side that clients wrote to last; back up the other first")));
 		}
 		out.table(List.of("Resource", "Holds", "Usually keep"), rows);
 	}

@@ -78,8 +78,7 @@ final class FenceQuestions {
 			sbd.ifPresent(device -> call(ask.put(node, named(MAKE.createFenceMethod(), "sbd"), "bmc-only"), device, "bmc-only"));
 		}
 		if (race) {
-			FenceMethod first = Statements.first(ask.node("survivor", nodes.getFirst(), nodes), FenceMethod.class).orElseThrow();
-			Parameters.set(Statements.first(first, FenceCall.class).orElseThrow(), "delay", "15s");
+			delay(ask.node("survivor", nodes.getFirst(), nodes));
 			if (Stacks.catalog(cluster).spec("votequorum", "wait-for-all").isPresent()) {
 				Section quorum = Parameters.section(cluster, "votequorum");
 				Parameters.set(quorum, "wait-for-all", "yes");
@@ -91,12 +90,20 @@ final class FenceQuestions {
 			if (survivor != nodes.getFirst()) {
 				Parameters.set(device, "tie-breaker", survivor.getNodeId().toString());
 			}
+			ask.comments.put(device, "In a split, it votes for the node with the " + (survivor == nodes.getFirst() ? "lowest ID." : "tie-breaker's ID."));
+			if (ask.flag("delay", false)) {
+				delay(survivor);
+			}
 		});
 		Map<Code, String> notes = Stacks.of(cluster).conventions().passwordNotes();
 		if (!notes.isEmpty() && (ownPasswords || Statements.all(cluster, FenceDevice.class).stream().anyMatch(d -> Settings.find(d, agents.words().password()).isPresent()))
 				&& ask.choice("passwords", "accept", List.of("accept", "warn")).equals("accept")) {
 			notes.forEach(this::silence);
 		}
+	}
+
+	private static void delay(Node survivor) {
+		Parameters.set(Statements.first(Statements.first(survivor, FenceMethod.class).orElseThrow(), FenceCall.class).orElseThrow(), "delay", "15s");
 	}
 
 	private FenceDevice sbd() {

@@ -64,6 +64,11 @@ final class ServiceQuestions {
 			ask.postpone("data-size");
 			service(others.get(second), true);
 		}
+		List<Service> both = Statements.all(cluster, Service.class);
+		if (both.size() == 2 && ask.flag("after", false)) {
+			ask.set(both.getLast(), "depend", "service:" + both.getFirst().getName(), "after");
+			Parameters.set(both.getLast(), "depend-mode", "soft");
+		}
 	}
 
 	private Service newService(String usual) {

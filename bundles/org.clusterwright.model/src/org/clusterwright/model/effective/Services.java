@@ -41,6 +41,7 @@ public final class Services {
 	private final Map<Key, EffectiveResource> shared = new LinkedHashMap<>();
 	private final List<EffectiveDomain> domains;
 	private final List<EffectiveService> services;
+	private final Map<String, List<EffectiveService>> rivals = new LinkedHashMap<>();
 	private final Set<LogicalVolume> mounted = new HashSet<>();
 
 	Services(EffectiveCluster cluster) {
@@ -57,6 +58,7 @@ public final class Services {
 		}
 		domains = NodeDomains.complete(cluster, Statements.all(cluster.design(), FailoverDomain.class).stream().map(this::effective).toList());
 		services = services();
+		services.stream().filter(s -> Settings.text(s.design(), "avoid-mode").filter(mode -> mode.value().equals("hard")).isPresent()).forEach(this::findRivals);
 		services.forEach(s -> s.inStartOrder().stream().map(this::definition).filter(r -> r.type().equals("fs") || r.type().equals("clusterfs"))
 				.forEach(r -> r.parameter("device").flatMap(d -> cluster.volumes().at(d.value().value())).ifPresent(v -> mounted.add(v.design()))));
 	}
@@ -101,6 +103,23 @@ public final class Services {
 	/** What holds for a resource in the tree of a service: the definition that it names, or itself. */
 	public EffectiveResource definition(EffectiveResource resource) {
 		return resource.isReference() ? shared.getOrDefault(new Key(resource.type(), resource.name().value()), resource) : resource;
+	}
+
+	/** Those that a service must never share a node with, whichever of the two says so. */
+	public List<EffectiveService> rivals(EffectiveService service) {
+		return rivals.getOrDefault(service.id(), List.of());
+	}
+
+	/** Whether one of a service's rivals normally runs on a node that is not its own first choice. */
+	public boolean isRivalsHome(EffectiveService service, EffectiveNode node) {
+		return service.preferred().filter(node::equals).isEmpty() && rivals(service).stream().anyMatch(rival -> rival.preferred().filter(node::equals).isPresent());
+	}
+
+	private void findRivals(EffectiveService service) {
+		Settings.list(service.design(), "avoid").forEach(id -> services.stream().filter(other -> other != service && other.id().equals(id.value())).forEach(other -> {
+			rivals.computeIfAbsent(service.id(), k -> new ArrayList<>()).add(other);
+			rivals.computeIfAbsent(other.id(), k -> new ArrayList<>()).add(service);
+		}));
 	}
 
 	/** Whether a service mounts the file system of a volume. */

@@ -182,7 +182,8 @@ final class Recovery {
 
 	/** Whether a node runs something that this must never share one with. */
 	private boolean hasRival(Load load, EffectiveNode node) {
-		return workloads.all().stream().filter(other -> Workloads.shuns(load, other) || Workloads.shuns(other, load))
+		List<EffectiveService> rivals = cluster.services().rivals(load.service());
+		return !rivals.isEmpty() && workloads.all().stream().filter(other -> rivals.stream().anyMatch(rival -> rival == other.service()))
 				.anyMatch(other -> moved.getOrDefault(other, workloads.home(other).orElse(null)) == node);
 	}
 

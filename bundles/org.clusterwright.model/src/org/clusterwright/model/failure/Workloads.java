@@ -26,7 +26,6 @@ import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.NetworkMount;
 import org.clusterwright.model.effective.ReplicaHost;
 import org.clusterwright.model.effective.ReplicatedResource;
-import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Span;
 
 /** The services and guests with what they need, and where they run before anything fails. */
@@ -86,11 +85,6 @@ final class Workloads {
 	static List<EffectiveNode> best(Load load, Predicate<EffectiveNode> fits, Collection<EffectiveNode> busy) {
 		return load.ranks().stream().map(rank -> rank.stream().filter(fits).toList()).filter(rank -> !rank.isEmpty()).findFirst().orElse(List.of()).stream()
 				.sorted(Comparator.comparingLong(n -> busy.stream().filter(b -> b == n).count())).toList();
-	}
-
-	static boolean shuns(Load load, Load other) {
-		return Settings.text(load.service().design(), "avoid-mode").filter(mode -> mode.value().equals("hard")).isPresent()
-				&& Settings.list(load.service().design(), "avoid").stream().anyMatch(id -> id.value().equals(other.service().id()));
 	}
 
 	/** Whether it is part of its node's own set-up, and so is not missed when the node is gone. */

@@ -105,7 +105,7 @@ class NewDesignTest {
 			"template=nfs protocols=both storage=san lun-use=lvm pdus=0 bmc-only=sbd nodes=3", "template=gfs2 storage=san pdus=0 bmc-only=sbd", "template=mariadb storage=san lun-use=lvm stack=debian12",
 			"node.1.2.outlet=none node.2.1.outlet=none bmc-passwords=own", "bond-mode=802.3ad bond-scope=lan", "stack=rhcs3 bmc-passwords=own",
 			"template=postgresql also=custom other-disk=/dev/sdc other-size=200GB tcp-ports2=6661,8443 packages2=mirth allowed2=10.1.0.0/16 mount-options=noatime",
-			"template=custom also=custom", "template=nfs storage=san lun-use=lvm also=postgresql ping=yes", "template=mariadb storage=san also=stateless", "ping=yes", "bmc-passwords=script", "template=gfs2 storage=nfs stack=debian13 networks=2", "template=nfs protocols=both export=/srv/files/home,/srv/files/groups clients=10.1.0.0/16,10.2.0.0/16(ro)",
+			"template=custom also=custom", "template=nfs storage=san lun-use=lvm also=postgresql ping=yes", "template=mariadb storage=san also=stateless", "ping=yes", "template=qnetd delay=yes survivor=2 workload=nfs also=stateless after=yes", "template=nfs also=mariadb after=yes stack=rhcs3", "template=gfs2 storage=nfs stack=debian13 networks=2", "template=nfs protocols=both export=/srv/files/home,/srv/files/groups clients=10.1.0.0/16,10.2.0.0/16(ro)",
 			"pdus=0 bmc-only=accept", "template=mariadb disk=volume also=nfs volume2=vg0/home export2=/srv/nfs/home", "template=gfs2 storage=san qnetd=192.168.10.5 migration=lan guest.1.os=win2k22 guest-disks=images", "nodes=1 pdus=0", "nodes=1 pdus=0 template=postgresql stack=debian12", "nodes=1 pdus=0 stack=rhcs3 template=nfs disk=bios",
 			"template=postgresql also=nfs stack=debian12 nodes=3 clients2=10.1.0.0/16,10.2.0.0/16", "template=nfs also=mariadb stack=rhcs3 clients=10.1.0.0/16,10.2.0.0/16" })
 	void otherHardwareIsCleanToo(String words) {
@@ -176,6 +176,18 @@ class NewDesignTest {
 	void guestsOnNfsFollowTheMount() {
 		assertGenerates(clean("template=gfs2 storage=nfs nodes=3"), "node1", "first=\"vmstore-clone\" first-action=\"start\" then=\"vm1\"",
 				"rsc=\"vm2\" with-rsc=\"vmstore-clone\" score=\"INFINITY\"", "mountpoint -q /var/lib/libvirt/images");
+	}
+
+	@Test
+	void aGuestPrefersAnyNodeToItsRivals() {
+		String design = review(answers("template=gfs2 storage=nfs nodes=3")).text().replace("vm vm2 in prefer_node2", "vm vm2 in prefer_node2 { avoid vm:vm1  avoid-mode hard }");
+		assertGenerates((Plan) new Planner().plan(Designs.effective(design), List.of()), "node1", "rsc=\"vm1\" node=\"node2.example.com\" score=\"1\"",
+				"rsc=\"vm2\" with-rsc=\"vm1\" score=\"-INFINITY\"");
+	}
+
+	@Test
+	void aPasswordScriptOnlyGetsTheNoteOnWhatRootRuns() {
+		assertEquals(List.of("run-by-root"), review(answers("bmc-passwords=script")).remarks().stream().map(r -> r.finding().orElseThrow().code().id()).toList());
 	}
 
 	@Test

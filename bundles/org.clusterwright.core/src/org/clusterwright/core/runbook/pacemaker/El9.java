@@ -43,7 +43,7 @@ final class El9 implements SystemdLinux {
 					+ "With Secure Boot, enroll ELRepo's key with `mokutil`, or the module will not load.");
 			out.run(site.onAll(), "dnf install elrepo-release");
 		}
-		out.run("A minimal installation also lacks `tar`, which unpacks the bundle. On " + site.all() + ":", "dnf install tar " + SystemdLinux.packages(site));
+		out.run(site.onAll(), "dnf install " + SystemdLinux.packages(site));
 		out.text("**Without Internet:** if you exported the bundle with your RPM files, unpack and check it as in [[" + BundleChapter.TITLE + "]], then:");
 		out.run(site.onAll(), "sh verify.sh --bundle && dnf --disablerepo='*' install ./packages/*.rpm");
 	}
@@ -65,7 +65,7 @@ final class El9 implements SystemdLinux {
 		if (site.hasDrbd()) {
 			out.section("SELinux");
 			out.text("Leave SELinux enforcing, but exempt DRBD. If the policy blocks its fence-peer handler, DRBD can freeze I/O at the first failure.");
-			out.run(site.onAll(), "dnf install policycoreutils-python-utils\nsemanage permissive -a drbd_t");
+			out.run(site.onAll(), "semanage permissive -a drbd_t");
 		}
 		if (site.cluster().servicePrograms().all().stream().anyMatch(u -> u.program().script().equals("smb"))) {
 			out.section("SELinux and Samba");
@@ -91,7 +91,7 @@ final class El9 implements SystemdLinux {
 
 	@Override
 	public Optional<String> alsoOpens() {
-		return Optional.of("Each zone also lets its subnet use SSH. A zone for a corosync link opens all of firewalld's `high-availability` service, which includes pcsd; "
+		return Optional.of("Each zone also lets its sources use SSH. A zone for a corosync link opens all of firewalld's `high-availability` service, which includes pcsd; "
 				+ "`firewall-cmd --info-service=high-availability` lists its ports.");
 	}
 
@@ -140,7 +140,7 @@ final class El9 implements SystemdLinux {
 		out.text("SELinux keeps guests out of a new file system until it is labeled. Label it before any guest runs; from then on libvirt labels each image itself.");
 		// The policy already has a rule for libvirt's own directory.
 		if (!(point + "/").startsWith("/var/lib/libvirt/images/")) {
-			out.run(site.on(mount.nodes()), "dnf install policycoreutils-python-utils\nsemanage fcontext -a -t virt_image_t " + ShellWords.quote(point + "(/.*)?"));
+			out.run(site.on(mount.nodes()), "semanage fcontext -a -t virt_image_t " + ShellWords.quote(point + "(/.*)?"));
 		}
 		out.run(RunbookCluster.on(mount.nodes().getFirst()), "restorecon -R " + ShellWords.quote(point));
 	}

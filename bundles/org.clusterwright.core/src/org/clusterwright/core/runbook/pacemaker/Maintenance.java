@@ -97,6 +97,11 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 		if (!dependents.isEmpty()) {
 			out.warn("Stopping it also stops what depends on it: " + RunbookCluster.listed(dependents) + ".");
 		}
+		List<String> waiting = site.cluster().services().all().stream().filter(s -> s.parameter("depend").filter(d -> d.value().value().equals(service.id())).isPresent())
+				.map(s -> RichText.value(resources.id(s))).filter(name -> !dependents.contains(name)).toList();
+		if (!waiting.isEmpty()) {
+			out.warn("While it is stopped, " + RunbookCluster.listed(waiting) + " can keep running, but cannot start or fail over.");
+		}
 		out.run("To stop it, on any node:", "pcs resource disable " + id + " --wait");
 		out.run("To start it, on any node:", "pcs resource enable " + id + " --wait");
 		out.run("To work on it by hand, with no monitoring or failover, on any node:", resources.meta(service, "maintenance=true"));

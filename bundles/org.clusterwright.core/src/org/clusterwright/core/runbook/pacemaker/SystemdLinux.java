@@ -50,6 +50,8 @@ interface SystemdLinux extends OperatingSystem {
 		out.text("You can only compare logs after a failure if the clocks agree. "
 				+ (site.allHave(file) ? "The bundle has installed `" + file + "`. Apply it:" : "Add your time servers to `" + file + "`, or to the design with `ntp`. Then:"));
 		out.run(site.onAll(), "systemctl restart " + unit + "\nchronyc sources");
+		out.text("Give every node the same time zone, with `timedatectl set-timezone ZONE`."
+				+ (site.cluster().guests().all().stream().anyMatch(g -> g.settingOrDefault("clock").value().equals("localtime")) ? " Guests with `clock localtime` take their time from it." : ""));
 		out.check(site.boxes(), "after a minute `chronyc sources` marks a server with `^*`");
 	}
 }

@@ -7,7 +7,6 @@ import static org.clusterwright.formats.ShellWords.quote;
 
 import java.util.ArrayList;
 import java.util.List;
-
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.core.runbook.Headings;
@@ -18,6 +17,7 @@ import org.clusterwright.core.runbook.Replacement;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.SharedDisks;
 import org.clusterwright.core.runbook.Timings;
+import org.clusterwright.model.effective.NetworkMount;
 import org.clusterwright.model.effective.Quorum;
 import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
@@ -141,6 +141,7 @@ record Troubleshooting(RunbookCluster site, DocumentBuilder out, Resources resou
 		if (!SharedDisks.devices(site).isEmpty()) {
 			first.add("the storage");
 		}
+		NetworkMount.all(site.cluster()).stream().findFirst().ifPresent(m -> first.add("the file server"));
 		QuorumDevice.of(site.cluster()).ifPresent(d -> first.add("the qnetd host"));
 		out.items(List.of("Power on " + listed(first) + ", and wait until they are up. A switch can take several minutes to start forwarding.",
 				"Then power on " + site.all() + ". The cluster " + (site.startsAtBoot() ? "starts at boot." : "does not start at boot, so you have time to check things first."),

@@ -75,6 +75,10 @@ final class Packages {
 
 	private void system() {
 		add("time synchronization", BASE, "chrony", "chrony");
+		add("unpacking the bundle", BASE, "tar", "");
+		if (cluster.replication().design().isPresent() || !cluster.guests().all().isEmpty()) {
+			add("SELinux settings", BASE, "policycoreutils-python-utils", "");
+		}
 		add("copying between nodes", BASE, "openssh-clients rsync", "openssh-client openssh-server rsync");
 		MailAlerts.of(cluster).ifPresent(a -> add("alerts by email", BASE, "postfix", "postfix"));
 		if (cluster.firewall().managed().value()) {

@@ -88,8 +88,12 @@ record Policy(CibDraft cib, EffectiveService service, boolean racesStorage) {
 
 	private void locate(String id, EffectiveDomain domain) {
 		Function<EffectiveDomain.Member, Long> priority = m -> m.priority().filter(p -> domain.ordered().value()).map(Effective::value).orElse(1L);
-		domain.members().stream().sorted(Comparator.comparing(priority)).forEach(
-				m -> cib.locate(id, m.node(), String.valueOf(BEST + 1 - priority.apply(m)), Origin.derived(m.design(), "101 minus the priority in the failover domain")));
+		for (EffectiveDomain.Member member : domain.members().stream().sorted(Comparator.comparing(priority)).toList()) {
+			// Pacemaker would take that node, and push the rival off it.
+			boolean last = cib.cluster.services().isRivalsHome(service, member.node());
+			cib.locate(id, member.node(), last ? "1" : String.valueOf(BEST + 1 - priority.apply(member)),
+					Origin.derived(member.design(), last ? "the last choice, because of 'avoid-mode hard'" : "101 minus the priority in the failover domain"));
+		}
 	}
 
 	private Optional<EffectiveDomain> domain() {

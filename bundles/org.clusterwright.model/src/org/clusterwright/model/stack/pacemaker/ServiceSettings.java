@@ -50,7 +50,7 @@ final class ServiceSettings {
 				of("max-restarts", SCORE, "Maximum restarts before it moves to another node; 0 means no limit (migration-threshold)", source).orElse("0"),
 				of("restart-expire-time", seconds(0, 366L * 86_400), "Time after which failures are forgotten (failure-timeout)", source).orElse("0s"),
 				of("depend", TEXT, "What must run first: service:NAME or vm:NAME. Unless depend-mode is soft, this service also stops and restarts with it", source),
-				of("depend-mode", word("hard", "soft"), "hard: stop and restart whenever the dependency does. soft: only start after it", source).orElse("hard"),
+				of("depend-mode", word("hard", "soft"), "hard: stop and restart whenever the dependency does. soft: keep running if it stops, but never start without it", source).orElse("hard"),
 				of("avoid", TEXT, "Services or guests to keep on another node: service:NAME or vm:NAME", source).many(),
 				of("avoid-mode", word("soft", "hard"), "soft: share a node with them if there is no other. hard: stop rather than share one", source).orElse("soft"),
 				of("ping", ValueType.ANY_IP, "Addresses to ping, usually the gateway. It leaves a node that reaches none of them, if another node does", "ocf_pacemaker_ping(7)").many(),
