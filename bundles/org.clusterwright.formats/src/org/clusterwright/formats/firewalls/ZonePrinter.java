@@ -61,6 +61,7 @@ final class ZonePrinter {
 		Networks networks = cluster.networks();
 		Set<Opening> offered = Stream.of(IpVersion.values()).flatMap(v -> cluster.firewall().forClients(v).stream()).collect(Collectors.toSet());
 		policy(take(o -> o.source().isEmpty() || offered.contains(o) || !hasZone(o)));
+		// The first wording is that of the tutorial's reference files, whose networks have labels.
 		networks.clusterNetwork().ifPresent(n -> subnetZone("Cluster", n, n.label().isSet() ? "speak with each other" : "exchange heartbeats"));
 		networks.withRole(NetworkRole.RING1).ifPresent(n -> subnetZone("Ring1", n, "run their second corosync link"));
 		networks.migrationNetwork().ifPresent(n -> subnetZone("Migration", n, "migrate guests"));

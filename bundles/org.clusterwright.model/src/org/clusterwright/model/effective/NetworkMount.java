@@ -3,8 +3,6 @@ package org.clusterwright.model.effective;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-
-import org.clusterwright.model.design.Host;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.values.Address;
@@ -47,7 +45,6 @@ public record NetworkMount(EffectiveService service, EffectiveResource resource,
 	/** Absent for a name that the design does not know. */
 	public Optional<Address> server(EffectiveCluster cluster) {
 		String host = value("host");
-		return AddressOwners.address(host).or(() -> Statements.all(cluster.design(), Host.class).stream().filter(h -> host.equals(h.getName()) || h.getAliases().contains(host))
-				.flatMap(h -> Stream.ofNullable(h.getAddress())).findFirst());
+		return AddressOwners.address(host).or(() -> cluster.addressOwners().of(host).map(AddressOwners.Owner::address));
 	}
 }
