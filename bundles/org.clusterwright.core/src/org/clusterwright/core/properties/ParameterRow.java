@@ -27,6 +27,7 @@ import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.RaceWinners;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.effective.Statements;
@@ -122,7 +123,8 @@ public record ParameterRow(String section, String key, Property property, boolea
 		Catalog catalog = stack.catalog();
 		List<ParameterRow> rows = new ArrayList<>();
 		if (owner instanceof Drbd) {
-			Stream.of(DrbdDialect.KEY, "max-peers").filter(k -> catalog.spec("drbd", k).isPresent()).forEach(k -> rows.add(new ParameterRow("", k, SettingProperty.of(k), false)));
+			Stream.of(DrbdDialect.KEY, "max-peers", RaceWinners.KEY).filter(k -> catalog.spec("drbd", k).isPresent())
+					.forEach(k -> rows.add(new ParameterRow("", k, SettingProperty.of(k), false)));
 			rows.add(new ParameterRow("", "minor-count", SettingProperty.of("minor-count"), false));
 			catalog.named("drbd.global").stream().filter(s -> !s.key().equals("usage-count") && !s.key().equals("minor-count"))
 					.forEach(s -> rows.add(new ParameterRow("global", s.key(), SettingProperty.in("global", s.key()), false)));

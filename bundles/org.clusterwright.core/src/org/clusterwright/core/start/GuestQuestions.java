@@ -4,6 +4,7 @@ import static org.clusterwright.core.start.Elements.MAKE;
 import static org.clusterwright.core.start.Elements.named;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,9 +32,11 @@ import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.SizeAmount;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.design.VolumeGroup;
+import org.clusterwright.model.edit.DrbdDefaults;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.Names;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.RaceWinners;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
@@ -91,6 +94,7 @@ final class GuestQuestions {
 		});
 		if (storage.isReplicated() && ask.flag("live-migration", true)) {
 			resources.forEach(r -> ask.put(r, MAKE.createDualPrimary(), "live-migration"));
+			chooseRaceWinners();
 			networks.migration();
 		}
 	}
@@ -180,7 +184,21 @@ final class GuestQuestions {
 			group.setPrefers(home);
 			pools.put(home, new Pool(group, pair));
 		}
+		chooseRaceWinners();
 		return pools;
+	}
+
+	/** Where two nodes share several resources, the first of them keeps all when replication fails. */
+	private void chooseRaceWinners() {
+		Drbd drbd = Statements.first(cluster, Drbd.class).orElseThrow();
+		if (Stacks.catalog(drbd).spec(drbd, RaceWinners.KEY).isEmpty()) {
+			return;
+		}
+		List<List<Node>> hosts = Statements.all(drbd, DrbdResource.class).stream()
+				.map(r -> nodes.stream().filter(n -> r.getHosts().isEmpty() || r.getHosts().contains(n)).toList())
+				.toList();
+		hosts.stream().filter(pair -> pair.size() == 2 && Collections.frequency(hosts, pair) > 1)
+				.forEach(pair -> DrbdDefaults.addRaceWinner(drbd, pair.getFirst().getName()));
 	}
 
 	private List<Node> pair(Node home) {

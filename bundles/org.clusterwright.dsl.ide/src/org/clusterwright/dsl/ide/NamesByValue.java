@@ -23,6 +23,7 @@ import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.NodePattern;
+import org.clusterwright.model.effective.RaceWinners;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
@@ -109,7 +110,7 @@ final class NamesByValue {
 			case Service s -> Set.of("depend", "avoid");
 			case Guest g -> Set.of("depend", "avoid");
 			case DrbdResource r -> Set.of("after", "resource");
-			case Node n -> Set.of("become-primary-on");
+			case Node n -> Set.of("become-primary-on", RaceWinners.KEY);
 			case Host h -> Set.of("host", "ip", "ipaddr", "target", "clientspec", "ntp", "relay");
 			default -> Set.of();
 		};

@@ -7,6 +7,7 @@ import org.clusterwright.dsl.validation.pacemaker.CorosyncChecks;
 import org.clusterwright.dsl.validation.pacemaker.DebianChecks;
 import org.clusterwright.dsl.validation.pacemaker.DeviceFileChecks;
 import org.clusterwright.dsl.validation.pacemaker.DistributionChecks;
+import org.clusterwright.dsl.validation.pacemaker.DrbdRaceChecks;
 import org.clusterwright.dsl.validation.pacemaker.DrbdVersionChecks;
 import org.clusterwright.dsl.validation.pacemaker.El9AgentChecks;
 import org.clusterwright.dsl.validation.pacemaker.OverrideSafetyChecks;
@@ -38,6 +39,7 @@ import org.eclipse.xtext.validation.ComposedChecks;
 		BootChecks.class, NetworkScriptChecks.class, DeviceFileChecks.class, DebianChecks.class,
 
 		// storage and guests
-		DrbdHandlerChecks.class, VirtInstallChecks.class, DrbdVersionChecks.class, StorageToolChecks.class })
+		DrbdHandlerChecks.class, VirtInstallChecks.class, DrbdVersionChecks.class, StorageToolChecks.class,
+		DrbdRaceChecks.class })
 public class StackRules extends ClusterDslValidator {
 }

@@ -6,6 +6,7 @@ import java.util.Set;
 
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.effective.DrbdDialect;
+import org.clusterwright.model.effective.RaceWinners;
 import org.clusterwright.model.effective.Replication;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.stack.Stacks;
@@ -28,6 +29,14 @@ public final class DrbdDefaults {
 		if (options.removeAll(List.of(restored))) {
 			write(drbd, options);
 		}
+	}
+
+	/** Names one more node in race-winner, after those that are there. */
+	public static void addRaceWinner(Drbd drbd, String node) {
+		Set<String> winners = new LinkedHashSet<>();
+		Settings.list(drbd, RaceWinners.KEY).forEach(winner -> winners.add(winner.value()));
+		winners.add(node);
+		Parameters.set(drbd, RaceWinners.KEY, winners.stream().map(Parameters::text).toList());
 	}
 
 	private static Set<String> read(Drbd drbd) {

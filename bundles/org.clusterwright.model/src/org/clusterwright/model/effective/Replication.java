@@ -45,6 +45,7 @@ public final class Replication {
 		resources.forEach(r -> r.hosts().forEach(h -> hosts.put(h.node().name().value(), h.name().value())));
 		common.translate("startup", "become-primary-on", hosts);
 		resources.forEach(r -> r.options().translate("startup", "become-primary-on", hosts));
+		drbd.ifPresent(RaceWinners.of(this)::complete);
 	}
 
 	/** Absent in a design without DRBD. */

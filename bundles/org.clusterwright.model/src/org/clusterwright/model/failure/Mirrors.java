@@ -5,12 +5,14 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.RaceWinners;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Span;
 import org.clusterwright.model.failure.Step.Topic;
@@ -67,13 +69,23 @@ final class Mirrors {
 
 	/** Of two Primaries, the one whose handler comes second stays frozen. What runs there cannot be stopped, and a failed stop is answered by fencing. */
 	private void demote(Mirror mirror, long at) {
-		List<EffectiveNode> winner = mirror.writers().get(0);
-		List<EffectiveNode> loser = mirror.writers().get(1);
+		RaceWinners winners = RaceWinners.of(cluster.replication());
+		Optional<EffectiveNode> chosen = winners.winner(mirror.resource);
+		int first = chosen.filter(mirror.writers().get(1)::contains).isPresent() ? 1 : 0;
+		List<EffectiveNode> winner = mirror.writers().get(first);
+		List<EffectiveNode> loser = mirror.writers().get(1 - first);
 		Span stop = loser.stream().flatMap(n -> workloads.on(n).stream()).map(cluster.failover()::stopTimeout).max(Comparator.comparingLong(Span::millis)).orElse(Span.NONE);
-		timeline.add(at, Topic.STORAGE, "Both are Primary and the faster handler wins; from here on, " + Phrases.nodes(winner) + " is assumed to win", mirror.resource.design());
+		timeline.add(at, Topic.STORAGE, chosen.isPresent()
+				? "Both are Primary; " + Phrases.nodes(winner) + " wins, because the other node's handler waits"
+				: "Both are Primary and the faster handler wins; from here on, " + Phrases.nodes(winner)
+						+ " is assumed to win", mirror.resource.design());
+		if (winners.undecided().stream().anyMatch(group -> group.contains(mirror.resource))) {
+			timeline.add(at, Topic.STORAGE, "Each resource has a race of its own; if each node loses one, both are"
+					+ " fenced (see race-winner)", mirror.resource.design());
+		}
 		timeline.add(at + stop.millis(), Topic.SERVICES, Phrases.nodes(loser) + " cannot be demoted with its I/O frozen", mirror.resource.design(), stop);
 		if (cluster.failover().fences()) {
-			membership.fence(Map.of(winner, loser), at + stop.millis(), true);
+			membership.fence(Map.of(winner, loser), at + stop.millis(), chosen.isEmpty());
 		}
 	}
 

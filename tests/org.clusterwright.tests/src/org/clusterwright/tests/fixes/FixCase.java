@@ -346,6 +346,8 @@ record FixCase(String rule, String text, String expected) {
 		all.add(new FixCase("fence-peer-unwrapped", changed(Designs.read("examples/nfs.cluster"), "stack el9",
 				"stack debian13", "version 9", "handlers { fence-peer \"/usr/lib/drbd/crm-fence-peer.sh -t 60\" }"),
 				"\"/etc/drbd/crm-fence-peer.sh -t 60\""));
+		all.add(new FixCase("dual-primary-race",
+				Designs.read("examples/guests.cluster").replaceFirst("race-winner node1", ""), "race-winner node1"));
 		all.add(new FixCase("sbd-timeout", changed(Designs.read("examples/qnetd.cluster"), "stack debian12",
 				"stack debian12\n    pacemaker { option stonith-watchdog-timeout 10 }"),
 				"stonith-watchdog-timeout 70"));

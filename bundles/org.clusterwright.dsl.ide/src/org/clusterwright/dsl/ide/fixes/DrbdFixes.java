@@ -77,6 +77,7 @@ final class DrbdFixes {
 			of(Code.FENCING_HANDLER, DrbdFixes::handler),
 			of(Code.DRBD_HANDLER, p -> p.arg("handler").equals("fence-peer") ? handler(p) : Stream.empty()),
 			of(Code.FENCE_PEER_UNWRAPPED, DrbdFixes::wrapHandler),
+			of(Code.DUAL_PRIMARY_RACE, DrbdFixes::raceWinner),
 			of(Code.FAILOVER_PROTOCOL, p -> written(p, "protocol", "C")),
 			of(Code.FAILOVER_FENCING, DrbdFixes::fencing),
 			of(Code.DRBD_POLICY, p -> p.arg("parameter").equals("always-asbp") ? p.change(Statement.class, "Remove it", EcoreUtil::remove) : written(p, p.arg("parameter"), "disconnect")),
@@ -185,6 +186,12 @@ final class DrbdFixes {
 					DrbdDefaults.restore(EcoreUtil2.getContainerOfType(x, Drbd.class), "fence-peer");
 					EcoreUtil.remove(x);
 				}));
+	}
+
+	private static Stream<Cure> raceWinner(Problem problem) {
+		String node = problem.arg("node");
+		return problem.change(Drbd.class, "Add 'race-winner " + node + "'",
+				drbd -> DrbdDefaults.addRaceWinner(drbd, node));
 	}
 
 	/** Only the path changes, so that the handler keeps its options. */

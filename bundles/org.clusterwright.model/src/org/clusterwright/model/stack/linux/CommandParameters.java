@@ -6,6 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.effective.RaceWinners;
+
 /**
  * Parameters whose values a node runs as root, under the names that they have in a design and in cluster.conf. What the distribution and this design install, and the usual tests of the
  * network, are ordinary; everything else the user should know of.
@@ -54,7 +56,8 @@ public final class CommandParameters {
 	}
 
 	private static boolean isOrdinary(String line) {
-		return Stream.of(TO_NOWHERE.matcher(line).replaceAll(" ").split(";|&&|\\|\\|")).map(String::strip).allMatch(c -> c.isEmpty() || ORDINARY_COMMAND.matcher(c).matches());
+		return Stream.of(TO_NOWHERE.matcher(RaceWinners.withoutWait(line)).replaceAll(" ").split(";|&&|\\|\\|"))
+				.map(String::strip).allMatch(c -> c.isEmpty() || ORDINARY_COMMAND.matcher(c).matches());
 	}
 
 	/** The first such command in a piece of cluster.conf. */

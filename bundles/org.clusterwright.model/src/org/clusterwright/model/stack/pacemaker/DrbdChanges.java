@@ -17,6 +17,7 @@ import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.DrbdLayout;
+import org.clusterwright.model.effective.RaceWinners;
 import org.clusterwright.model.effective.Replication;
 
 /** What DRBD 8.4 and 9 add to the parameters of 8.3, or change. Ranges and defaults are from drbdsetup xml-help of drbd-utils 9.22. */
@@ -38,6 +39,9 @@ final class DrbdChanges {
 				"How a resource is laid out in its file. An import uses it to keep a file as it was.", MAN).many();
 		return Map.of(
 				"drbd", List.of(rate, peers, layout,
+						of(RaceWinners.KEY, TEXT, "The node that keeps the dual-primary resources when only their"
+								+ " replication fails. Of several nodes, the first that has the resource wins.",
+								"Clusterwright").many(),
 						of(DrbdDialect.KEY, word("8.4", "9"), "The version of the kernel module. Debian's kernel has 8.4; 9 comes from LINBIT or ELRepo.", MAN)
 								.orElse(usual.version()),
 						of("first-minor", MINOR, "The minor number of the first resource. Later resources count up from it.", MAN).orElse("0"),
