@@ -12,6 +12,7 @@ from host import Failure, run
 
 # The value of every secret, and the password of every account that the runbook creates.
 PASSWORD = "rack-Secret-1"
+CIB = "files/etc/pacemaker/cib.xml"
 
 
 @dataclass(frozen=True)
@@ -99,6 +100,14 @@ class Resource:
 
 
 @dataclass(frozen=True)
+class Guest:
+    resource: str
+    disk: str
+    # Where its installation script expects a CD image, or nothing.
+    cdrom: str
+
+
+@dataclass(frozen=True)
 class Design:
     name: str
     stack: str
@@ -109,6 +118,7 @@ class Design:
     runbook: list[Section]
     resources: list[Resource]
     bundles: dict[str, Path]
+    guests: list[Guest]
 
     def of_type(self, pattern: str) -> list[Resource]:
         return [resource for resource in self.resources if re.fullmatch(pattern, resource.type)]
@@ -130,9 +140,12 @@ def load(file: Path, stack: str | None, folder: Path) -> Design:
     site = json.loads(java(Path(__file__).with_name("DescribeRack.java"), file, *([stack] if stack else [])))
     nodes = [read_node(node) for node in site["nodes"]]
     bundles = {node.name: folder / f"{node.name}.tar.gz" for node in nodes}
+    files = {name: text for bundle in bundles.values() for name, text in read_bundle(bundle).items()}
+    resources = read_resources(files)
+    guests = [read_guest(resource, files) for resource in resources if resource.type == "VirtualDomain"]
     return Design(site["name"], site["stack"], site["packages"], [Network(**n) for n in site["networks"]], nodes,
                   [Device(**pdu) for pdu in site["pdus"]], [read_section(section) for section in site["runbook"]],
-                  read_resources(bundles[nodes[0].name]), bundles)
+                  resources, bundles, guests)
 
 
 def read_node(node: dict[str, Any]) -> Node:
@@ -147,13 +160,28 @@ def read_section(section: dict[str, Any]) -> Section:
                    [Step(s["caption"], s["lines"], s["nodes"], s["onEach"], s["inProgram"]) for s in section["steps"]])
 
 
-def read_resources(bundle: Path) -> list[Resource]:
+def read_bundle(bundle: Path) -> dict[str, bytes]:
+    """Its files, by their paths below its top folder."""
     with tarfile.open(bundle) as archive:
-        names = [name for name in archive.getnames() if name.endswith("/files/etc/pacemaker/cib.xml")]
-        cib = archive.extractfile(names[0]) if names else None
-        if cib is None:
-            raise Failure("only designs for Pacemaker can be built on these machines; use --stack")
-        text = re.sub(r"@SECRET\([^)]*\)@", PASSWORD, cib.read().decode())
+        return {member.name.partition("/")[2]: file.read() for member in archive
+                if member.isfile() and (file := archive.extractfile(member))}
+
+
+def read_guest(resource: Resource, files: dict[str, bytes]) -> Guest:
+    definition = Path("files" + resource.parameters.get("config", ""))
+    script = files.get(str(definition.parent.with_name("provision") / f"{definition.stem}.sh"), b"").decode()
+    if str(definition) not in files:
+        raise Failure(f"the bundles do not define the guest {resource.id}")
+    source = ElementTree.fromstring(files[str(definition)]).find("devices/disk/source")
+    cdrom = re.search(r"--cdrom (/\S+)", script)
+    return Guest(resource.id, "" if source is None else source.get("dev") or source.get("file", ""),
+                 cdrom[1] if cdrom else "")
+
+
+def read_resources(files: dict[str, bytes]) -> list[Resource]:
+    if CIB not in files:
+        raise Failure("only designs for Pacemaker can be built on these machines; use --stack")
+    text = re.sub(r"@SECRET\([^)]*\)@", PASSWORD, files[CIB].decode())
     return [Resource(primitive.attrib["id"], primitive.get("type", ""),
                      {pair.attrib["name"]: pair.get("value", "")
                       for pair in primitive.findall("instance_attributes/nvpair")})

@@ -1,5 +1,6 @@
 """One virtual machine: its QEMU process, its power and its cables."""
 import json
+import os
 import queue
 import shlex
 import subprocess
@@ -19,6 +20,8 @@ CONSOLE_MAC = "52:54:00:ff:ff:ff"
 # Emulation is much faster without the defenses that flush caches or move code to new addresses.
 KERNEL_OPTIONS = ("root=LABEL=root ro quiet console=ttyS0 no_timer_check tsc=reliable scsi_mod.scan=sync "
                   "mitigations=off init_on_alloc=0 norandmaps nokaslr")
+# The emulator spends much of its time in large hash tables.
+HUGE_PAGES = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1"}
 
 
 @dataclass(frozen=True)
@@ -32,6 +35,7 @@ class Hardware:
     console_port: int
     kernel_options: list[str]
     folder: Path
+    runs_guests: bool
 
 
 def tap(nic: Nic) -> str:
@@ -108,7 +112,7 @@ class Machine:
     def start(self, more: list[str]) -> None:
         with self.log.open("a") as errors:
             process = subprocess.Popen(self.command() + more, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-                                       stderr=errors, text=True, start_new_session=True)
+                                       stderr=errors, text=True, start_new_session=True, env=os.environ | HUGE_PAGES)
         self.process = process
         self.boots += 1
         self.answers = queue.Queue()
@@ -128,10 +132,16 @@ class Machine:
         file.write_bytes(Path("/usr/lib/grub/i386-pc/lnxboot.img").read_bytes() + file.read_bytes())
         return file
 
+    def processor(self) -> str:
+        if has_kvm():
+            return "host"
+        # QEMU emulates only AMD's support for virtual machines.
+        return "qemu64,+svm,+npt" if self.hardware.runs_guests else "Nehalem"
+
     def command(self) -> list[str]:
         hardware = self.hardware
         command = ["qemu-system-x86_64", "-nodefaults", "-display", "none", "-S", "-no-reboot", "-qmp", "stdio",
-                   *(["-accel", "kvm", "-cpu", "host"] if has_kvm() else ["-accel", "tcg", "-cpu", "Nehalem"]),
+                   "-accel", "kvm" if has_kvm() else "tcg", "-cpu", self.processor(),
                    "-m", str(hardware.memory_mib), "-rtc", f"base={self.clock.text()},clock=vm",
                    "-kernel", str(self.loader()), "-smbios", f"type=1,serial={hardware.installer}",
                    "-chardev", f"file,id=log,path={self.log},append=on", "-serial", "chardev:log",

@@ -83,13 +83,13 @@ def build(rack: Rack, workload: workloads.Workload, snapshots: Snapshots, argume
     rack.save(snapshots.built)
 
 
-def try_scenario(name: str, trial: Trial, snapshot: Path, without_fencing: bool) -> Result:
+def try_scenario(name: str, trial: Trial, snapshot: Path) -> Result:
     if reason := obstacle(name, trial):
         return Result(name, "skipped", [reason])
     say(f"scenario {name}: {SCENARIOS[name].__doc__}")
     began = time.monotonic()
     trial.rack.restore(snapshot)
-    trial.run(SCENARIOS[name], without_fencing)
+    trial.run(SCENARIOS[name])
     evidence = trial.evidence
     (trial.folder / "writes.log").write_text("".join(f"{at:.1f} {line}\n" for at, line in evidence.writes.lines))
     faults = verdict.faults(evidence)
@@ -116,9 +116,10 @@ def run_all(rack: Rack, workload: workloads.Workload, arguments: argparse.Namesp
         report.results.append(Result("build", "FAILED", [str(failure)]))
         return report
     for name in [] if arguments.build_only else dict.fromkeys(arguments.scenarios or SCENARIOS):
-        trial = Trial(rack, workload, arguments.output / name)
-        result = try_scenario(name, trial, snapshots.built, arguments.without_fencing)
+        trial = Trial(rack, workload, arguments.output / name, arguments.without_fencing)
+        result = try_scenario(name, trial, snapshots.built)
         say(f"scenario {name}: {result.verdict}")
+        result.write(trial.folder)
         report.results.append(result)
         report.write(arguments.output)
         if arguments.hold and report.has_failed:
@@ -146,8 +147,9 @@ def start_ssh_agent(key: Path, work: Path) -> None:
 
 def refuse_unsupported(design: designs.Design) -> None:
     """These would only fail late in the build."""
-    missing = {"guests": design.of_type("VirtualDomain"), "quorum device": "corosync-qdevice" in design.packages,
-               "DRBD 9": "drbd-dkms" in design.packages}
+    missing = {"quorum device": "corosync-qdevice" in design.packages, "DRBD 9": "drbd-dkms" in design.packages}
+    if others := [guest.resource for guest in design.guests if not (guest.cdrom and guest.disk)]:
+        raise Failure(f"these machines install guests from a CD image onto a disk, and {others[0]} lacks one of them")
     if needed := [what for what, used in missing.items() if used]:
         raise Failure(f"these machines have no {' and no '.join(needed)}; remove that from a copy of the design")
 

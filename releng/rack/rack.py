@@ -77,7 +77,7 @@ class Rack:
         is_client = node.name == CLIENT
         return Hardware(node.name, CLIENT_MIB if is_client else NODE_MIB, node.nics,
                         disks.drives(node, self.work / "disks"), installer, 2201 + number,
-                        CLIENT_OPTIONS if is_client else [], self.work)
+                        CLIENT_OPTIONS if is_client else [], self.work, bool(self.design.guests))
 
     def note(self, text: str) -> None:
         self.events.append(f"{self.clock.text()} {text}")

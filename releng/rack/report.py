@@ -18,6 +18,11 @@ class Result:
     failed_actions: list[str] = field(default_factory=list)
     real_seconds: int = 0
 
+    def write(self, folder: Path) -> None:
+        """Beside the scenario's logs, so that its folder stands alone."""
+        folder.mkdir(exist_ok=True)
+        (folder / "result.json").write_text(json.dumps(asdict(self), indent=2) + "\n")
+
 
 @dataclass
 class Report:

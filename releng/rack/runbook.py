@@ -1,7 +1,9 @@
 """Types the runbook's commands into the nodes' terminals, as an administrator would."""
 import re
+from collections.abc import Callable
 from pathlib import Path
 
+import guests
 from cluster import Cluster
 from console import Terminal
 from design import Design, Section, Step
@@ -10,6 +12,7 @@ from rack import Rack, in_parallel
 
 FIRST_CHAPTER = "Before you begin"
 LAST_CHAPTER = "Final tests and hand-over"
+GUESTS_SECTION = "Install the guests"
 # The runbook's words for what a build that goes well does not need.
 OPTIONAL = re.compile(r"^(Only|If) |in a second terminal")
 COMMAND_SECONDS = 900
@@ -44,9 +47,11 @@ class Administrator:
         for name, bundle in self.rack.design.bundles.items():
             self.rack.consoles[name].run(f"cat > /root/{bundle.name}", stdin=bundle.read_bytes())
         for section in build_sections(self.rack.design):
+            if section.title == GUESTS_SECTION:
+                guests.put_cdrom_in_place(self.rack)
             self.follow(section, self.rack.nodes[0])
 
-    def follow(self, section: Section, node: str) -> None:
+    def follow(self, section: Section, node: str, after_each_line: Callable[[], object] = lambda: None) -> None:
         """Where the runbook leaves the choice of a node to the reader, takes the given one."""
         steps = [step for step in section.steps if not is_optional(section, step)]
         if steps:
@@ -54,23 +59,27 @@ class Administrator:
         for step in steps:
             if step.in_program:
                 raise Failure(f'"{section.title}" has keys to press in a program, which is not supported')
-            in_parallel(lambda name: self.type(name, step.lines), targets(step, node))
 
-    def type(self, name: str, lines: list[str]) -> None:
-        for line in lines:
-            if line.startswith("watch drbdadm status"):
-                self.rack.clock.wait_until(lambda: Cluster(self.rack).is_in_sync(name), COMMAND_SECONDS,
-                                           f"DRBD is in sync on {name}")
-                continue
-            terminal = self.terminal(name)
-            status = terminal.type(line, COMMAND_SECONDS)
-            if re.search(r"(^|&& )reboot$", line) and not status:
-                machine = self.rack.machines[name]
-                self.rack.clock.wait_until(lambda: machine.boots > terminal.boot, 300, f"{name} reboots")
-                self.rack.consoles[name].wait_until_booted()
-            elif status != 0:
-                outcome = "the connection ended" if status is None else f"the exit code was {status}"
-                raise Failure(f"on {name}, after `{line}` {outcome}:\n{terminal.output.strip()[-2000:]}")
+            def work(name: str) -> None:
+                for line in step.lines:
+                    self.type(name, line)
+                    after_each_line()
+            in_parallel(work, targets(step, node))
+
+    def type(self, name: str, line: str) -> None:
+        if line.startswith("watch drbdadm status"):
+            self.rack.clock.wait_until(lambda: Cluster(self.rack).is_in_sync(name), COMMAND_SECONDS,
+                                       f"DRBD is in sync on {name}")
+            return
+        terminal = self.terminal(name)
+        status = terminal.type(line, COMMAND_SECONDS)
+        if re.search(r"(^|&& )reboot$", line) and not status:
+            machine = self.rack.machines[name]
+            self.rack.clock.wait_until(lambda: machine.boots > terminal.boot, 300, f"{name} reboots")
+            self.rack.consoles[name].wait_until_booted()
+        elif status != 0:
+            outcome = "the connection ended" if status is None else f"the exit code was {status}"
+            raise Failure(f"on {name}, after `{line}` {outcome}:\n{terminal.output.strip()[-2000:]}")
 
     def terminal(self, name: str) -> Terminal:
         """After a reboot, a new one in the same directory."""

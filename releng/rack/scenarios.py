@@ -11,7 +11,7 @@ WATCH_SECONDS = 45
 
 def move(trial: Trial) -> None:
     """The service moves to the other node and back."""
-    trial.follow("Move a (service|running guest)", trial.active)
+    trial.follow("Move a (service|running guest)", trial.active, after_each_line=trial.await_writes)
 
 
 def standby(trial: Trial) -> None:
@@ -63,14 +63,23 @@ def cut_replication(trial: Trial) -> None:
     primary = trial.await_writes() or trial.workload.active_node(trial.cluster)
     trial.save_status("cut")
     trial.expect_fencing(primary)
-    rack.note(f"{primary} loses its power")
-    rack.set_plugged([primary], False)
-    rack.clock.sleep(2 * WATCH_SECONDS)
-    trial.save_status("broken")
-    rack.note("power and cables are back")
+    rack.note(f"{primary} hangs")
+    rack.machines[primary].pause()
+    survivors = [node for node in rack.nodes if node != primary and node not in rack.fenced]
+    if survivors:
+        if not trial.is_without_fencing:
+            trial.await_fencing(primary)
+        rack.clock.sleep(WATCH_SECONDS)
+        trial.save_status("broken")
+    if primary not in rack.fenced:
+        rack.set_plugged([primary], False)
+        rack.set_plugged([primary], True)
+    rack.note("the cables are back")
     rack.set_cables(is_cut, True)
-    rack.set_plugged([primary], True)
-    for node in [primary, *(node for node in rack.nodes if node != primary and node in rack.fenced)]:
+    if not survivors:
+        trial.start_all()
+        return
+    for node in [primary, *(node for node in rack.nodes if node != primary and node not in survivors)]:
         trial.bring_back(node)
 
 
@@ -97,13 +106,11 @@ def power_loss(trial: Trial) -> None:
     """All nodes lose power at once."""
     rack = trial.rack
     rack.note("all power is lost")
+    trial.evidence.has_lost_power = True
     rack.set_plugged(rack.nodes, False)
     rack.clock.sleep(5)
     rack.set_plugged(rack.nodes, True)
-    for node in rack.nodes:
-        rack.consoles[node].wait_until_booted()
-    trial.save_status("broken")
-    trial.follow("All power was lost", trial.active)
+    trial.start_all()
 
 
 SCENARIOS: dict[str, Callable[[Trial], None]] = {

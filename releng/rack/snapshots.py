@@ -4,8 +4,10 @@ from pathlib import Path
 
 import image
 from clock import has_kvm
+from design import read_bundle
 from host import digest
 from rack import Rack
+from runbook import build_sections
 
 
 def is_complete(snapshot: Path) -> bool:
@@ -21,9 +23,10 @@ class Snapshots:
         hardware = [machine.hardware for machine in rack.machines.values()]
         folder = image.cache() / f"snapshots-{rack.design.name}-{rack.design.stack}"
         self.blank = folder / digest(code, hardware, rack.image, rack.clock.stretch, has_kvm()) / "blank"
-        # Bundles are reproducible, and they contain the runbook.
-        bundles = [bundle.read_bytes() for bundle in rack.design.bundles.values()]
-        self.built = self.blank.with_name("built") / digest(bundles)
+        # The built machines depend on what is installed, run and typed, not on the prose of the manuals.
+        files = [(name, text) for bundle in rack.design.bundles.values() for name, text in read_bundle(bundle).items()
+                 if "/" in name or name.endswith(".sh")]
+        self.built = self.blank.with_name("built") / digest(files, build_sections(rack.design))
 
     def clear(self, snapshot: Path) -> None:
         """Makes an empty folder for a snapshot, and deletes those that it replaces or outdates."""

@@ -44,6 +44,11 @@ class VerdictTest(unittest.TestCase):
         self.assert_faults([], fenced=["n1"], may_be_fenced=["n1"])
         self.assert_faults(["a healthy node was fenced: n2"], fenced=["n1", "n2"], may_be_fenced=["n1"])
 
+    def test_guest_may_restart_only_after_a_failure(self):
+        self.assert_faults(["a guest was restarted although no node had failed: vm1"], restarted_guests=["vm1"])
+        self.assert_faults([], restarted_guests=["vm1"], may_be_fenced=["n1"])
+        self.assert_faults([], restarted_guests=["vm1"], has_lost_power=True)
+
     def test_lost_lock(self):
         self.assert_faults(["the client has lost its lock"], writes=writes("ack a-1", "error a-2 EIO", "lock lost"))
 

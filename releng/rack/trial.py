@@ -3,6 +3,7 @@ import copy
 from collections.abc import Callable
 from pathlib import Path
 
+import guests
 from cluster import Cluster
 from host import Failure, say
 from rack import Rack, in_parallel
@@ -25,22 +26,23 @@ REMOVE_FENCING = "crm_attribute --name stonith-enabled --update false"
 
 
 class Trial:
-    def __init__(self, rack: Rack, workload: Workload, folder: Path) -> None:
+    def __init__(self, rack: Rack, workload: Workload, folder: Path, is_without_fencing: bool) -> None:
         self.rack = rack
         self.cluster = Cluster(rack)
         self.workload = copy.deepcopy(workload)
         self.folder = folder
+        self.is_without_fencing = is_without_fencing
         self.evidence = Evidence(self.workload.writes, workload.transparent, rack.fenced)
         self.failed_actions: list[str] = []
         self.active = self.other = ""
         self.began = 0.0
 
-    def run(self, scenario: Callable[["Trial"], None], without_fencing: bool) -> None:
+    def run(self, scenario: Callable[["Trial"], None]) -> None:
         self.folder.mkdir(parents=True)
         self.administrator = Administrator(self.rack, self.folder)
         self.began = self.rack.clock.now()
         try:
-            self.attempt(lambda: self.play(scenario, without_fencing))
+            self.attempt(lambda: self.play(scenario))
             self.workload.stop(60)
             say("checking the data")
             self.attempt(self.read_data)
@@ -58,25 +60,28 @@ class Trial:
             say(str(failure))
             self.evidence.obstacles.append(str(failure))
 
-    def play(self, scenario: Callable[["Trial"], None], without_fencing: bool) -> None:
+    def play(self, scenario: Callable[["Trial"], None]) -> None:
         self.cluster.await_health()
         self.active = self.workload.active_node(self.cluster)
         self.other = next(node for node in self.rack.nodes if node != self.active)
-        if without_fencing:
+        if self.is_without_fencing:
             self.rack.consoles[self.active].run(REMOVE_FENCING)
             in_parallel(lambda node: self.rack.consoles[node].run(REMOVE_DRBD_FENCING), self.rack.nodes)
         self.workload.start(self.cluster)
         self.await_writes(everywhere=True)
+        boots = guests.count_boots(self.cluster)
         scenario(self)
         self.cluster.await_health()
         self.workload.start(self.cluster)
         self.await_writes(everywhere=True)
+        self.evidence.restarted_guests = [guest for guest, count in guests.count_boots(self.cluster).items()
+                                          if count != boots[guest]]
 
-    def follow(self, title: str, node: str) -> None:
+    def follow(self, title: str, node: str, after_each_line: Callable[[], object] = lambda: None) -> None:
         section = find_section(self.rack.design, title)
         if not section:
             raise Failure(f'the runbook has no section "{title}"')
-        self.administrator.follow(section, node)
+        self.administrator.follow(section, node, after_each_line)
 
     def expect_fencing(self, *nodes: str) -> None:
         self.evidence.may_be_fenced += nodes
@@ -105,6 +110,11 @@ class Trial:
     def bring_back(self, node: str) -> None:
         self.rack.consoles[node].wait_until_booted()
         self.follow("Bring a node back", node)
+
+    def start_all(self) -> None:
+        for node in self.rack.nodes:
+            self.rack.consoles[node].wait_until_booted()
+        self.follow("All power was lost", self.active)
 
     def save_status(self, moment: str) -> None:
         def save(node: str) -> None:

@@ -30,6 +30,8 @@ class Evidence:
     differing_replicas: list[str] | None = None
     log: str | None = None
     obstacles: list[str] = field(default_factory=list)
+    restarted_guests: list[str] = field(default_factory=list)
+    has_lost_power: bool = False
 
 
 def lost_records(evidence: Evidence) -> list[str]:
@@ -51,6 +53,8 @@ def faults(evidence: Evidence) -> list[str]:
         found.append("DRBD has detected a split brain")
     if wrongly := sorted(set(evidence.fenced) - set(evidence.may_be_fenced)):
         found.append(f"a healthy node was fenced: {', '.join(wrongly)}")
+    if evidence.restarted_guests and not evidence.may_be_fenced and not evidence.has_lost_power:
+        found.append(f"a guest was restarted although no node had failed: {', '.join(evidence.restarted_guests)}")
     if evidence.transparent and "lost" in writes.of("lock"):
         found.append("the client has lost its lock")
     elif evidence.transparent and (errors := writes.of("error")):

@@ -1,0 +1,2 @@
+Could not connect to the CIB: Transport endpoint is not connected
+Init failed, could not perform requested operations
