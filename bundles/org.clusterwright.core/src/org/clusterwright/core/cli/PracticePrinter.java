@@ -35,6 +35,7 @@ final class PracticePrinter {
 		if (!cluster.plan().standIns().isEmpty()) {
 			line("  Stand-ins: " + String.join(", ", cluster.plan().standIns()));
 		}
+		cluster.plan().aboutApplications().forEach(l -> line("  " + l));
 		cluster.limits().forEach(l -> line("  " + l));
 		String node = cluster.plan().nodes().getLast();
 		section("Next", List.of("clusterwright practice " + file + " crash " + node, "clusterwright practice " + file + " status", "clusterwright ssh --practice " + file + " " + node,
@@ -92,6 +93,7 @@ final class PracticePrinter {
 			json.endArray();
 			json.name("broken").jsonValue(gson.toJson(state.failed())).name("ranTwice").jsonValue(gson.toJson(state.ranTwice())).name("events").jsonValue(gson.toJson(journal));
 			json.name("standIns").jsonValue(gson.toJson(cluster.plan().standIns())).name("unsimulated").jsonValue(gson.toJson(cluster.plan().unsimulated()));
+			json.name("realApplications").jsonValue(gson.toJson(cluster.plan().realApplications()));
 			json.name("limits").jsonValue(gson.toJson(cluster.limits())).name("sshConfig").value(cluster.sshConfig().toString());
 		});
 	}

@@ -39,12 +39,15 @@ final class ClusterStart {
 				return List.of(failure.orElse("The nodes did not form a cluster within " + PATIENCE.toSeconds() + " s; their logs say why."));
 			}
 		}
+		if (!cluster.plan().realApplications().isEmpty()) {
+			progress.report("Preparing the applications' data", 30);
+		}
+		List<String> troubles = new ArrayList<>(new ApplicationSetup(cluster).run());
 		progress.report("Starting the resources", 50);
 		Result loaded = cluster.run(first, PATIENCE, "cibadmin", "--replace", "--scope", "configuration", "--xml-file", PracticePlan.CIB);
 		if (loaded.exit() != 0) {
 			return List.of("Pacemaker refused the CIB: " + loaded.output().lines().findFirst().orElse("no answer"));
 		}
-		List<String> troubles = new ArrayList<>();
 		if (!awaitSettled(PATIENCE)) {
 			troubles.add("The resources did not settle within " + PATIENCE.toSeconds() + " s.");
 		}

@@ -23,9 +23,11 @@ import org.clusterwright.core.files.Sha256;
  * which is the same in all of a user's sessions and short enough for a socket.
  */
 record LabDirectory(Path path) {
-	private static final List<String> HOST_SCRIPTS = List.of("common.sh", "check.sh", "image.sh", "packages.txt", "up.sh", "down.sh");
+	private static final List<String> HOST_SCRIPTS = List.of("common.sh", "check.sh", "image.sh", "packages.txt", "up.sh", "down.sh",
+			"servers.sh");
 	private static final List<String> SHARED_SCRIPTS = List.of("room/room.sh", "room/node.sh", "room/chassis.sh", "room/bmc.conf", "room/room.py", "room/node.py",
-			"room/devices.py", "room/network.py", "room/journal.py", "room/system.py", "node/install.sh", "node/stand-in.sh");
+			"room/devices.py", "room/network.py", "room/journal.py", "room/system.py", "node/install.sh", "node/stand-in.sh",
+			"node/replace.sh", "node/applications.sh");
 	private static final String PRIVATE = "private";
 	/** A directory that is younger may still be waiting for its first files. */
 	private static final long SETUP_MILLIS = 60_000;

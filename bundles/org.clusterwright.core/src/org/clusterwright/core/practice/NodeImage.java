@@ -1,6 +1,7 @@
 package org.clusterwright.core.practice;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,8 @@ import org.clusterwright.core.files.Sha256;
 
 /** The root file system of the nodes: a tar archive in the user's cache, built once for all designs. */
 record NodeImage(Path file) {
+	/** As the runbook calls it. */
+	static final String SYSTEM = "Debian 12";
 	/** Each of about 320 packages is downloaded, unpacked and set up. */
 	private static final int EXPECTED_STEPS = 3 * 320;
 	private static final Pattern STEP = Pattern.compile("Get:|Unpacking |Setting up ");
@@ -25,6 +28,21 @@ record NodeImage(Path file) {
 		Path cache = variable("XDG_CACHE_HOME").orElse(variable("HOME").orElse(Path.of(System.getProperty("user.home"))).resolve(".cache"));
 		String version = Sha256.of(LabDirectory.resource("host/packages.txt").getBytes(StandardCharsets.UTF_8)).substring(0, 12);
 		return new NodeImage(given.orElse(cache.resolve("clusterwright/practice/image-" + version + ".tar")));
+	}
+
+	/** Whether the user names an image, instead of having one built. */
+	static boolean isGiven() {
+		return variable("CLUSTERWRIGHT_PRACTICE_IMAGE").isPresent();
+	}
+
+	/** Whether it is built with this package. */
+	static boolean has(String name) {
+		try {
+			return LabDirectory.resource("host/packages.txt").lines().filter(line -> !line.startsWith("#"))
+					.anyMatch(line -> List.of(line.split(" ")).contains(name));
+		} catch (IOException e) {
+			throw new UncheckedIOException(e);
+		}
 	}
 
 	private static Optional<Path> variable(String name) {

@@ -26,6 +26,8 @@ public final class PracticeCluster implements AutoCloseable {
 	private static final String SSH_CONFIG = "ssh_config";
 	/** Written last: until then the cluster is still starting. */
 	private static final String TROUBLES = "troubles";
+	private static final String APPLICATIONS = "applications";
+	private static final String SERVERS = "servers";
 
 	/** {@code output} has standard error too; {@code exit} is 124 after a timeout. */
 	public record Result(int exit, String output) {
@@ -76,7 +78,9 @@ public final class PracticeCluster implements AutoCloseable {
 		}
 		LabDirectory lab = found.get();
 		ClusterLanguage reader = StackName.of(lab.read("stack")).map(language.get()::on).orElseGet(language);
-		return Optional.of(new PracticeCluster(lab, PracticePlan.of(reader.parse(lab.read("design.cluster")))));
+		PracticePlan plan = PracticePlan.of(reader.parse(lab.read("design.cluster")));
+		plan.applications().restore(lab.read(APPLICATIONS));
+		return Optional.of(new PracticeCluster(lab, plan));
 	}
 
 	/** The {@link #sshConfig} of the one that runs for a design file. */
@@ -113,23 +117,28 @@ public final class PracticeCluster implements AutoCloseable {
 			image.build(lab, whole.part(0, 80));
 			progress = whole.part(80, 100);
 		}
+		Optional<Path> servers = ServerArchive.obtain(plan.applications(), image, lab, progress);
 		progress.report("Setting up the nodes, switches, BMCs and PDUs", 0);
-		openRoom(image);
+		openRoom(image, servers);
 		writeSshFiles();
 		room.wire(plan.faults(Set.of()));
 		progress.report("Booting " + String.join(", ", plan.nodes()), 20);
 		for (String node : plan.nodes()) {
 			room.boot(node, true);
 		}
-		lab.write(TROUBLES, new ClusterStart(this).run(progress.part(30, 100)).stream().map(t -> t.replace('\n', ' ')).collect(Collectors.joining("\n")));
+		List<String> troubles = new ClusterStart(this).run(progress.part(30, 100));
+		lab.write(APPLICATIONS, plan.applications().save());
+		lab.write(TROUBLES, troubles.stream().map(t -> t.replace('\n', ' ')).collect(Collectors.joining("\n")));
 	}
 
-	private void openRoom(NodeImage image) throws IOException {
+	private void openRoom(NodeImage image, Optional<Path> servers) throws IOException {
 		lab.write("design.cluster", plan.text());
 		lab.write("stack", plan.stack().toString());
 		lab.share(Room.JSON.toJson(plan.room()));
-		Limits limits = Limits.of(plan.room());
-		lifeline = lab.start("up.sh", Stream.of(image.file(), limits.memoryMiB(), limits.tasks(), limits.cpuPercent()).map(Object::toString).toList());
+		lab.write(SERVERS, String.join("\n", plan.applications().servers().stream().map(Server::unit).toList()));
+		Limits limits = ownLimits();
+		lifeline = lab.start("up.sh", Stream.of(image.file(), limits.memoryMiB(), limits.tasks(), limits.cpuPercent(),
+				servers.map(Path::toString).orElse("")).map(Object::toString).toList());
 		lab.belongTo(lifeline.pid());
 		for (Optional<String> line = lifeline.nextLine(); !line.equals(Optional.of("ready")); line = lifeline.nextLine()) {
 			if (line.isEmpty()) {
@@ -179,7 +188,11 @@ public final class PracticeCluster implements AutoCloseable {
 
 	/** What it may take of this machine, and what could not be limited, in sentences. */
 	public List<String> limits() {
-		return Limits.of(plan.room()).sentences(lab.read("limits").lines().toList());
+		return ownLimits().sentences(lab.read("limits").lines().toList());
+	}
+
+	private Limits ownLimits() {
+		return Limits.of(plan.room(), (int) lab.read(SERVERS).lines().count());
 	}
 
 	/** Reaches each node as root through a port of the loopback address, whatever happens to its networks. */

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterwright.core.export.Manuals;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
@@ -35,7 +36,8 @@ public final class PracticePlan {
 			"The nodes run Debian 12's systemd, corosync, Pacemaker and fence agents, whatever the design's stack, and start the cluster at every boot.",
 			"BMCs, PDUs and switches are simulated, wired according to the design's bmc, psu, nic and via statements.",
 			"A bond is simulated: it fails over at once, and is down when none of its NICs reaches a working switch.",
-			"Storage, guests and applications are stand-ins without data. DRBD replicates nothing and never calls its fence-peer handler.");
+			"Storage and guests are stand-ins, and so is every application that is not listed as real. "
+					+ "DRBD replicates nothing and never calls its fence-peer handler.");
 	public static final String NO_REPLICATION = "DRBD is a stand-in, so it does not notice that it has lost its peer. The real one does, which can end in fencing.";
 
 	static final String CIB = "/etc/pacemaker/cib.xml";
@@ -49,7 +51,10 @@ public final class PracticePlan {
 	private final String text;
 	private final EffectiveCluster cluster;
 	private final Cabling cabling;
-	private final List<String> standIns;
+	private final List<String> replaceable;
+	private final Applications applications;
+	/** Those for which the nodes boot without a stand-in. */
+	private final List<Application> firstReal;
 	private final Devices devices;
 	private final RoomPlan room;
 
@@ -57,15 +62,19 @@ public final class PracticePlan {
 		this.text = text;
 		this.cluster = cluster;
 		checkNames();
-		List<NodeTree> trees = generate();
+		Plan plan = generate();
+		List<NodeTree> trees = plan.trees();
 		List<Primitive> resources = Primitive.in(trees.getFirst().file(CIB).map(PracticePlan::content).orElse(""));
-		standIns = resources.stream().map(Primitive::agent).filter(REPLACEABLE.asMatchPredicate()).filter(REAL.asMatchPredicate().negate()).distinct().sorted().toList();
+		replaceable = resources.stream().map(Primitive::agent).filter(REPLACEABLE.asMatchPredicate()).filter(REAL.asMatchPredicate().negate()).distinct().sorted().toList();
+		applications = new Applications(Manuals.site(cluster, plan),
+				resources.stream().filter(r -> replaceable.contains(r.agent())).toList());
 		cabling = new Cabling(cluster);
 		devices = new Devices(cluster, cabling, resources);
 		List<RoomPlan.Node> nodes = new ArrayList<>();
 		for (NodeTree tree : trees) {
 			nodes.add(new RoomPlan.Node(tree.name(), tree.node().uname().value(), DISK_MIB, cabling.ports(tree.node()), cabling.supplies(tree.node()), files(tree)));
 		}
+		firstReal = applications.real();
 		room = new RoomPlan(nodes, devices.bmcs, devices.pdus, devices.hosts, cluster.keyFiles().stream().map(k -> new RoomPlan.Key(k.path().value(), k.bytes())).toList());
 	}
 
@@ -117,9 +126,26 @@ public final class PracticePlan {
 		return room.nodes().stream().map(RoomPlan.Node::name).toList();
 	}
 
-	/** The resource agents that are replaced, such as {@code ocf:linbit:drbd}. */
+	/**
+	 * The resource agents that are replaced, such as {@code ocf:linbit:drbd}. Starting a cluster adds those whose
+	 * application turns out not to be available.
+	 */
 	public List<String> standIns() {
-		return standIns;
+		return replaceable.stream().filter(agent -> !applications.isReal(agent)).toList();
+	}
+
+	/** The agents that start a real server or unit, such as {@code systemd:mariadb}. */
+	public List<String> realApplications() {
+		return applications.real().stream().map(Application::agent).toList();
+	}
+
+	/** Which applications are real and why the others are not, in sentences that may quote a node. */
+	public List<String> aboutApplications() {
+		return applications.sentences();
+	}
+
+	Applications applications() {
+		return applications;
 	}
 
 	/** A sentence for each fence or quorum device that nothing answers for. */
@@ -156,6 +182,10 @@ public final class PracticePlan {
 		return text;
 	}
 
+	List<Application> firstReal() {
+		return firstReal;
+	}
+
 	RoomPlan room() {
 		return room;
 	}
@@ -180,9 +210,9 @@ public final class PracticePlan {
 	}
 
 	/** The formats count on the rules, which have not been asked. */
-	private List<NodeTree> generate() throws PracticeException {
+	private Plan generate() throws PracticeException {
 		try {
-			return ((Plan) new Planner().plan(cluster, List.of())).trees();
+			return (Plan) new Planner().plan(cluster, List.of());
 		} catch (IllegalArgumentException | IllegalStateException | NoSuchElementException | IndexOutOfBoundsException | ArithmeticException e) {
 			throw new PracticeException("the design's errors keep its files from being generated; fix them first");
 		}
@@ -191,7 +221,8 @@ public final class PracticePlan {
 	private List<RoomPlan.File> files(NodeTree tree) {
 		List<RoomPlan.File> files = new ArrayList<>();
 		tree.files().stream().filter(NativeFile.Whole.class::isInstance).forEach(f -> files.add(new RoomPlan.File(f.path().text(), f.mode(), content(f))));
-		files.add(new RoomPlan.File("/etc/practice/stand-ins", 0644, standIns.stream().map(a -> a + "\n").collect(Collectors.joining())));
+		files.add(new RoomPlan.File("/etc/practice/stand-ins", 0644,
+				standIns().stream().map(a -> a + "\n").collect(Collectors.joining())));
 		files.add(new RoomPlan.File("/etc/practice/storage", 0644, StorageNeeds.text(cluster, tree.node())));
 		return files;
 	}

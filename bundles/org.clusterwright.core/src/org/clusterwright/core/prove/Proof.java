@@ -39,6 +39,7 @@ public record Proof(String cluster, long version, String stack, List<String> war
 						+ "them as it would the real ones, but they start at once. No test shows that the real agents "
 						+ "start or stop, not even one that passes.");
 			}
+			limits.addAll(p.aboutApplications());
 			limits.addAll(p.unsimulated());
 		});
 		return new Proof(cluster.name().value(), cluster.version().value(), cluster.stack().name().toString(), subject.warnings(), subject.checksum(), subject.nodes(), begun, took,

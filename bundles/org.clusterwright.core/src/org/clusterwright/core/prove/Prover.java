@@ -160,8 +160,15 @@ public final class Prover {
 			doubtful.add(job);
 			return false;
 		}
-		job.tests().forEach((test, attempts) -> finish(TestResult.of(subject, test, bases.get(test.number()), attempts)));
+		job.tests().forEach((test, attempts) -> finish(TestResult.of(subject, test, basis(test), attempts)));
 		return true;
+	}
+
+	/** Asked again after the test, since an application can have become a stand-in when its cluster started. */
+	private Basis basis(PlannedTest test) {
+		synchronized (subject) {
+			return Basis.of(test.exercise(), subject);
+		}
 	}
 
 	private void finish(TestResult result) {

@@ -77,18 +77,37 @@ public final class ServiceData {
 		site.withStep(Procedure.SERVICE_FILE_SYSTEMS).forEach(n -> out.run("Once, on " + RunbookCluster.code(n) + ":", "sh steps/" + Procedure.SERVICE_FILE_SYSTEMS));
 	}
 
-	private void write(EffectiveService service) {
+	/** The file systems that a service mounts, in that order, with the commands that the runbook has for them. */
+	public static List<ServiceDisk> disks(RunbookCluster site, EffectiveService service) {
+		return new ServiceData(site, new DocumentBuilder()).disks(service);
+	}
+
+	private List<ServiceDisk> disks(EffectiveService service) {
+		List<ServiceDisk> disks = new ArrayList<>();
 		for (EffectiveResource resource : service.inStartOrder()) {
 			EffectiveResource fs = site.cluster().services().definition(resource);
 			Optional<String> device = text(fs, "device");
 			Optional<String> point = text(fs, "mountpoint");
-			if (fs.type().equals("fs") && device.isPresent() && point.isPresent() && done.add(device.get())) {
+			if (fs.type().equals("fs") && device.isPresent() && point.isPresent()) {
+				String type = text(fs, "fstype").or(() -> site.cluster().volumes().at(device.get())
+						.flatMap(EffectiveVolume::fileSystem).map(Effective::value)).orElse("ext4");
+				List<String> commands = new ArrayList<>(mount(service, device.get(), point.get(), type));
+				commands.addAll(contents(service, point.get(), type));
+				boolean database = hasDatabase(service, point.get());
+				disks.add(new ServiceDisk(device.get(), point.get(), type, commands, database));
+			}
+		}
+		return disks;
+	}
+
+	private void write(EffectiveService service) {
+		for (ServiceDisk disk : disks(service)) {
+			if (done.add(disk.device())) {
 				if (done.size() == 1 && direct.isEmpty()) {
 					begin();
 					startDrbd();
 				}
-				fill(service, device.get(), point.get(), text(fs, "fstype")
-						.or(() -> site.cluster().volumes().at(device.get()).flatMap(EffectiveVolume::fileSystem).map(Effective::value)).orElse("ext4"));
+				fill(service, disk.device(), disk.mountPoint(), disk.type());
 			}
 		}
 	}
@@ -108,12 +127,35 @@ public final class ServiceData {
 		if (site.cluster().volumes().at(device).flatMap(v -> v.fileSystem()).isEmpty() && direct.stream().noneMatch(f -> f.device().value().equals(device))) {
 			lines.add("sh steps/" + Procedure.OTHER_FILE_SYSTEM + " " + ShellWords.quote(device));
 		}
-		lines.add("mkdir -p " + ShellWords.quote(point));
-		lines.add("mount -t " + ShellWords.quote(type) + " " + ShellWords.quote(device) + " " + ShellWords.quote(point));
-		String mount = CommandChain.of(lines);
-		lines.clear();
+		lines.addAll(mount(service, device, point, type));
+		// A group with a system ID belongs to the node that created it until the service takes it over.
+		EffectiveNode node = site.cluster().volumes().at(device).flatMap(site.cluster().volumes()::groupOf)
+				.filter(g -> site.cluster().lvmConfiguration().failsOver(g) && !site.cluster().lvmConfiguration().isTagged(g)).map(g -> g.nodes().getFirst())
+				.or(() -> Placement.nodes(site, service).stream().findFirst()).orElse(site.first());
+		out.run("For " + RichText.value(site.manual().id(site, service)) + ", on " + RunbookCluster.code(node) + ":",
+				CommandChain.of(lines) + "\n" + CommandChain.of(contents(service, point, type)));
+		new FileShares(site, service).ownership(out, point);
+		List<String> after = new ArrayList<>(site.system().relabel(ShellWords.quote(point)));
+		after.add("umount " + ShellWords.quote(point));
+		exclusive.ifPresent(v -> after.add("lvchange -an " + v));
+		drbd.ifPresent(r -> after.add("drbdadm secondary " + ShellWords.quote(r.name().value())));
+		group.ifPresent(g -> after.addAll(g.giveBack()));
+		boolean database = hasDatabase(service, point);
+		boolean website = isWebsite(service, point);
+		out.run(database ? "The database is empty; restore a dump once the cluster runs it. Now release the file system:" : "Copy the service's files to " + RichText.value(website ? WEB + "/html" : point) + ", then:", CommandChain.of(after));
+	}
+
+	private List<String> mount(EffectiveService service, String device, String point, String type) {
+		String directory = ShellWords.quote(point);
+		String mount = "mount -t " + ShellWords.quote(type) + " " + ShellWords.quote(device) + " " + directory;
+		return List.of("mkdir -p " + directory, mount);
+	}
+
+	/** The commands that put a server's first data on the mounted file system. */
+	private List<String> contents(EffectiveService service, String point, String type) {
+		List<String> lines = new ArrayList<>();
 		lines.add("mountpoint " + ShellWords.quote(point));
-		List<String> programs = site.cluster().servicePrograms().of(service).stream().map(u -> u.program().script()).toList();
+		List<String> programs = programs(service);
 		if (programs.stream().anyMatch(p -> p.startsWith("postgresql"))) {
 			postgresData(service, point).ifPresent(data -> {
 				if (data.equals(ShellWords.quote(point)) && type.startsWith("ext")) {
@@ -129,26 +171,26 @@ public final class ServiceData {
 		if (service.all().stream().anyMatch(r -> r.type().equals("nfsnotify"))) {
 			parameter(service, "nfs-shared-infodir").filter(d -> d.startsWith(point + "/")).ifPresent(d -> lines.addAll(site.system().prepareNfsState(ShellWords.quote(d))));
 		}
-		boolean website = point.equals(WEB) && programs.stream().anyMatch(p -> p.matches("httpd|apache2"));
-		if (website) {
+		if (isWebsite(service, point)) {
 			lines.add("mkdir -p " + WEB + "/html");
 		}
 		mysqlData(service, programs, point).ifPresent(data -> lines.add("mysql_install_db --user=mysql" + (programs.contains("mariadb") ? " --skip-test-db" : "")
 				+ " --datadir=" + ShellWords.quote(data)));
-		// A group with a system ID belongs to the node that created it until the service takes it over.
-		EffectiveNode node = site.cluster().volumes().at(device).flatMap(site.cluster().volumes()::groupOf)
-				.filter(g -> site.cluster().lvmConfiguration().failsOver(g) && !site.cluster().lvmConfiguration().isTagged(g)).map(g -> g.nodes().getFirst())
-				.or(() -> Placement.nodes(site, service).stream().findFirst()).orElse(site.first());
-		out.run("For " + RichText.value(site.manual().id(site, service)) + ", on " + RunbookCluster.code(node) + ":",
-				mount + "\n" + CommandChain.of(lines));
-		shares.ownership(out, point);
-		List<String> after = new ArrayList<>(site.system().relabel(ShellWords.quote(point)));
-		after.add("umount " + ShellWords.quote(point));
-		exclusive.ifPresent(v -> after.add("lvchange -an " + v));
-		drbd.ifPresent(r -> after.add("drbdadm secondary " + ShellWords.quote(r.name().value())));
-		group.ifPresent(g -> after.addAll(g.giveBack()));
-		boolean database = programs.stream().anyMatch(p -> p.startsWith("postgresql")) && postgresData(service, point).isPresent() || mysqlData(service, programs, point).isPresent();
-		out.run(database ? "The database is empty; restore a dump once the cluster runs it. Now release the file system:" : "Copy the service's files to " + RichText.value(website ? WEB + "/html" : point) + ", then:", CommandChain.of(after));
+		return lines;
+	}
+
+	private List<String> programs(EffectiveService service) {
+		return site.cluster().servicePrograms().of(service).stream().map(u -> u.program().script()).toList();
+	}
+
+	private boolean isWebsite(EffectiveService service, String point) {
+		return point.equals(WEB) && programs(service).stream().anyMatch(p -> p.matches("httpd|apache2"));
+	}
+
+	private boolean hasDatabase(EffectiveService service, String point) {
+		List<String> programs = programs(service);
+		return programs.stream().anyMatch(p -> p.startsWith("postgresql")) && postgresData(service, point).isPresent()
+				|| mysqlData(service, programs, point).isPresent();
 	}
 
 	/** A clustered volume that the service activates on one node, as a shell word. It was created active on all nodes, so any of them could mount it meanwhile. */

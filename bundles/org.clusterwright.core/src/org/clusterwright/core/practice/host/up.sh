@@ -1,11 +1,11 @@
 #!/bin/bash
-# up.sh IMAGE MEMORY_MIB TASKS CPU_PERCENT: runs the room in cgroups of its own, and cleans up when it ends, for whatever reason.
+# up.sh IMAGE MEMORY_MIB TASKS CPU_PERCENT [SERVERS]: runs the room in cgroups of its own, and cleans up when it ends, for whatever reason.
 # Standard input and output are handed to room.py.
 set -eu
 lab=${0%/host/*}
 # shellcheck source-path=SCRIPTDIR
 . "$lab/host/common.sh"
-image=$1 memory=$(($2 << 20)) tasks=$3 cpu=$4
+image=$1 memory=$(($2 << 20)) tasks=$3 cpu=$4 servers=${5:-/dev/null}
 name=clusterwright-${lab##*/}
 
 if [ -z "${CLUSTERWRIGHT_IN_SCOPE-}" ] && has_scopes; then
@@ -51,5 +51,6 @@ limit cpu cpu.max "${cpu}000 100000" cpu.cfs_quota_us "${cpu}000"
   for cgroup in "${joined[@]}"; do echo "$BASHPID" > "$cgroup/cgroup.procs"; done
   # The room's root cannot open the user's directories, so it gets this one as its working directory and the image as a file descriptor.
   cd "$lab/shared"
-  as_room_root unshare --mount --pid --ipc --uts --cgroup --fork --kill-child bash room/room.sh "$tasks" 3< "$image"
+  as_room_root unshare --mount --pid --ipc --uts --cgroup --fork --kill-child bash room/room.sh "$tasks" \
+    3< "$image" 4< "$servers"
 )

@@ -61,18 +61,4 @@ cat > /var/lib/pacemaker/cib/cib.xml <<'END'
 </cib>
 END
 
-while IFS=: read -r class name type; do
-  case $class in
-    ocf)
-      agent=/usr/lib/ocf/resource.d/$name/$type
-      [ ! -e "$agent" ] || install -D "$agent" "/usr/lib/ocf/real/$type"
-      install -D /etc/practice/stand-in.sh "$agent"
-      ;;
-    lsb)
-      install /etc/practice/stand-in.sh "/etc/init.d/$name"
-      ;;
-    systemd | service)
-      printf '[Unit]\nDescription=Stand-in for %s\n[Service]\nExecStart=/bin/sleep infinity\n' "$name" > "$units/${name%.service}.service"
-      ;;
-  esac
-done < /etc/practice/stand-ins
+bash /etc/practice/replace.sh < /etc/practice/stand-ins

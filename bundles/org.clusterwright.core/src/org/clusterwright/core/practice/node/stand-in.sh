@@ -41,6 +41,12 @@ check_storage() {
   done < /etc/practice/storage
 }
 
+# Below a real application, a directory that applications.sh has filled plays the file system. Each node has its own.
+device=${OCF_RESKEY_device-}
+disk=/var/lib/practice/disks/${device//\//_}
+directory=${OCF_RESKEY_directory-}
+has_data() { [ "$agent" = Filesystem ] && [ -n "$device" ] && [ -d "$disk" ]; }
+
 # As after a finished resync, every node is as good a primary as any other.
 promotion_score() {
   [ -z "${OCF_RESKEY_CRM_meta_promoted_max-}" ] || crm_attribute --promotion --lifetime reboot "$@"
@@ -58,11 +64,16 @@ case $1 in
   status) [ -e "$state" ] || exit $LSB_STOPPED ;;
   start | migrate_from)
     check_storage
+    if has_data && [ ! -e "$state" ]; then
+      mkdir -p "$directory" && mount --bind "$disk" "$directory" || exit 1
+    fi
     touch "$state"
     tell "$1"
     promotion_score --update 10000
     ;;
   stop | migrate_to)
+    # The real agent would kill whatever still uses it.
+    if has_data && [ -e "$state" ]; then umount --lazy "$directory"; fi
     [ ! -e "$state" ] || tell "$1"
     rm -f "$state" "$state.promoted" "/run/stand-in/primary:${OCF_RESKEY_drbd_resource-}"
     promotion_score --delete

@@ -11,7 +11,9 @@ ulimit -c 0
 root=/tmp
 mount -t tmpfs -o mode=755,size=2g image $root
 tar -C $root -x --numeric-owner --anchored --exclude='./dev/*' <&3
-exec 3<&-
+# File descriptor 4 has what the design's servers add to it, or nothing.
+[ ! -f /dev/fd/4 ] || tar -C $root -x --numeric-owner <&4
+exec 3<&- 4<&-
 
 mount -t tmpfs -o mode=755,size=64m tmpfs $root/run
 mkdir -p $root/run/{image,shared,lab}

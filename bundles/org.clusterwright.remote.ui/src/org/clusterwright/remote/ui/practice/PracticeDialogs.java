@@ -46,6 +46,7 @@ final class PracticeDialogs {
 		if (!cluster.plan().standIns().isEmpty()) {
 			sentences.add(NLS.bind(Messages.about_standIns, String.join(", ", cluster.plan().standIns())));
 		}
+		sentences.addAll(cluster.plan().aboutApplications());
 		sentences.add(NLS.bind(Messages.about_secrets, PracticePlan.PASSWORD));
 		sentences.addAll(cluster.limits());
 		sentences.addAll(troubles(cluster));

@@ -1,0 +1,84 @@
+#!/bin/bash
+# Prepares the real applications on a node. A directory plays each of their disks; stand-in.sh mounts it.
+#   fill DEVICE TYPE COMMAND...  creates an empty disk and runs the runbook's commands, which leave it mounted
+#   check PATH|UNIT...           prints the first thing that is missing, and then exits with 3
+#   finish [AGENT...]            unmounts the disks, and replaces these agents with stand-ins
+set -eu
+disks=/var/lib/practice/disks
+mounted=/run/stand-in/filled
+
+fill() {
+  local disk=$disks/${1//\//_} type=$2 line output
+  shift 2
+  install -d -m 755 "$disk"
+  [[ $type != ext* ]] || mkdir -m 700 "$disk/lost+found"
+  # The runbook says "mount -t TYPE DEVICE DIRECTORY".
+  # shellcheck disable=SC2317 # its commands call this
+  mount() { command mount --bind "$disk" "$4" && echo "$4" >> $mounted; }
+  cd /
+  for line; do
+    if ! output=$(eval "$line" 2>&1); then
+      echo "$line: $(tail -n 3 <<< "$output" | tr '\n' ' ')"
+      exit 1
+    fi
+  done
+}
+
+missing() {
+  echo "$1"
+  exit 3
+}
+
+# What a unit of the design expects to find. Its administrator may install that by hand, which nobody does here.
+check_unit() {
+  local key value word words
+  while IFS='=' read -r key value; do
+    read -ra words <<< "${value//[\"\';]/ }"
+    case $key in
+      User) id -- "$value" > /dev/null 2>&1 || [ -z "$value" ] || missing "the user $value" ;;
+      Group) getent group -- "$value" > /dev/null || [ -z "$value" ] || missing "the group $value" ;;
+      Requires | BindsTo | Requisite)
+        for word in "${words[@]}"; do
+          [ "$(systemctl show --value -p LoadState -- "$word")" = loaded ] || missing "the unit $word"
+        done
+        ;;
+      ExecStart* | ExecStop* | EnvironmentFiles | WorkingDirectory)
+        [[ $value != *ignore_errors=yes* ]] || continue
+        for word in "${words[@]}"; do
+          case $word in
+            path=[!/]*) type -P -- "${word#path=}" > /dev/null || missing "${word#path=}" ;;
+            *) check_path "${word#*=}" ;;
+          esac
+        done
+        ;;
+    esac
+  done < <(systemctl show -p User,Group,Requires,BindsTo,Requisite,EnvironmentFiles,WorkingDirectory \
+    -p ExecStartPre,ExecStart,ExecStartPost,ExecStop -- "$1")
+}
+
+# A program creates its own sockets, logs and temporary files.
+check_path() {
+  case $1 in
+    /run/* | /var/run/* | /var/log/* | /tmp/*) ;;
+    /*) [ -e "$1" ] || missing "$1" ;;
+  esac
+}
+
+action=$1
+shift
+case $action in
+  fill) fill "$@" ;;
+  check)
+    for each; do
+      if [[ $each = /* ]]; then check_path "$each"; else check_unit "$each"; fi
+    done
+    ;;
+  finish)
+    [ ! -e $mounted ] || tac $mounted | while read -r directory; do umount "$directory"; done
+    if [ $# -gt 0 ]; then
+      printf '%s\n' "$@" | tee -a /etc/practice/stand-ins | bash /etc/practice/replace.sh
+      systemctl daemon-reload
+    fi
+    ;;
+  *) exit 2 ;;
+esac
