@@ -148,6 +148,14 @@ public final class ServiceData {
 	private List<String> mount(EffectiveService service, String device, String point, String type) {
 		String directory = ShellWords.quote(point);
 		String mount = "mount -t " + ShellWords.quote(type) + " " + ShellWords.quote(device) + " " + directory;
+		boolean otherServer = site.cluster().servicePrograms().of(service).stream()
+				.anyMatch(u -> u.program().listens() && !SET_UP.matcher(u.program().script()).matches());
+		if (otherServer && !hasDatabase(service, point) && !isWebsite(service, point)) {
+			// A new file system belongs to root, and hides the directory that the package made for its server. After
+			// the mount, "." is still that directory.
+			mount = "(cd " + directory + " && " + mount + " && chown --reference=. " + directory
+					+ " && chmod --reference=. " + directory + ")";
+		}
 		return List.of("mkdir -p " + directory, mount);
 	}
 
