@@ -19,13 +19,18 @@ import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands that fill a service's file system. */
+/** What a server needs on the node and on its service's file system before it can start. */
 class ServiceDisksTest {
 	private static final String REDIS = Designs.read("examples/custom.cluster");
 
 	private static ServiceDisk disk(Books.Case book) {
 		return ServiceData.disks(Manuals.site(book.cluster(), book.plan()), book.cluster().services().all().getFirst())
 				.getFirst();
+	}
+
+	private static String cib(String design) {
+		return Books.of("db", design).plan().trees().getFirst().file("/etc/pacemaker/cib.xml").orElseThrow().content()
+				.text();
 	}
 
 	@Test
@@ -37,6 +42,16 @@ class ServiceDisksTest {
 			assertHas(book.runbook().markdown().replace("\n", " && "), String.join(" && ", disk.commands()));
 			assertEquals(example.equals("custom"), disk.commands().toString().contains("--reference"), example);
 		}
+	}
+
+	/** The agent's default is in /var/log/mysql, which Debian's MariaDB does not have. */
+	@Test
+	void theMysqlAgentLogsToADirectoryThatExists() {
+		String design = Designs.read("examples/mariadb.cluster").replace("stack el9", "stack debian12");
+		assertHas(cib(design.replace("start systemd mariadb", "start mysql db")),
+				"name=\"log\" value=\"/var/log/mysqld.log\"");
+		assertHas(cib(design.replace("start systemd mariadb", "start mysql db { log /srv/db.log }")),
+				"name=\"log\" value=\"/srv/db.log\"");
 	}
 
 	/** Redis does not stop while it cannot save its data, and a failed stop gets the node fenced. */

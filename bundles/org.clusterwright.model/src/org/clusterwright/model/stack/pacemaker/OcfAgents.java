@@ -154,7 +154,9 @@ public final class OcfAgents implements ResourceAgents {
 	private static Map<String, String> debianDefaults(Distribution debian, String agent) {
 		return switch (agent) {
 			case "ocf:heartbeat:pgsql" -> Map.of("pgctl", debian.postgresPrograms() + "/pg_ctl", "socketdir", "/var/run/postgresql");
-			case "ocf:heartbeat:mysql" -> Map.of("config", "/etc/mysql/my.cnf", "socket", "/run/mysqld/mysqld.sock");
+			// The agent creates its log file but not the directory, and mariadb-server has no /var/log/mysql.
+			case "ocf:heartbeat:mysql" -> Map.of("config", "/etc/mysql/my.cnf", "socket", "/run/mysqld/mysqld.sock",
+					"log", "/var/log/mysqld.log");
 			default -> Map.of();
 		};
 	}
