@@ -5,6 +5,7 @@ import java.util.Optional;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.model.effective.EffectiveMount;
+import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.values.IpVersion;
 
 /** How the shared chapters do things on one distribution. Sentences are {@code RichText} markup. */
@@ -66,6 +67,11 @@ public interface OperatingSystem {
 
 	/** The commands that create an empty PostgreSQL database; both arguments are shell words. */
 	List<String> initPostgres(String data, String mountPoint);
+
+	/** Writes what these nodes need before the agent can run PostgreSQL with streaming replication. */
+	default void preparePostgresReplication(RunbookCluster site, DocumentBuilder out, List<EffectiveNode> nodes) {
+		// nothing to do by default
+	}
 
 	/** The commands that prepare the directory for an NFS server's lock state, given as a shell word. */
 	default List<String> prepareNfsState(String directory) {

@@ -21,12 +21,42 @@ record PostgresData(RunbookCluster site, DocumentBuilder out, EffectiveResource 
 	private static final String AS_POSTGRES = "runuser -u postgres -- ";
 
 	static void write(RunbookCluster site, DocumentBuilder out) {
+		for (PostgresData database : all(site, out)) {
+			database.write();
+			if (database.isReplicated()) {
+				database.rejoin();
+			}
+		}
+	}
+
+	static List<NodeDatabase> databases(RunbookCluster site, EffectiveService service) {
+		return all(site, new DocumentBuilder()).stream().filter(p -> p.isStartedBy(service))
+				.map(p -> new PostgresData(site, new DocumentBuilder(), p.defined, p.nodes).database())
+				.filter(database -> !database.steps().isEmpty()).toList();
+	}
+
+	private NodeDatabase database() {
+		out.chapter(defined.name().value());
+		write();
+		List<String> names = site.nodes().stream().map(n -> n.name().value()).toList();
+		List<RunbookStep> steps = RunbookSection.of(out.build("", ""), names).stream()
+				.flatMap(section -> section.steps().stream()).toList();
+		return new NodeDatabase(mount().map(m -> m.point().value()), steps,
+				Optional.of(value("repuser", "postgres")).filter(user -> isReplicated()),
+				isReplicated() && withClients().isEmpty());
+	}
+
+	private boolean isReplicated() {
+		return value("rep-mode", "").matches("a?sync") && nodes.size() > 1;
+	}
+
+	private static List<PostgresData> all(RunbookCluster site, DocumentBuilder out) {
 		Map<EObject, PostgresData> found = new LinkedHashMap<>();
 		for (EffectiveService service : site.cluster().services().all()) {
 			service.all().stream().map(site.cluster().services()::definition).filter(r -> r.type().equals("pgsql")).forEach(r -> found
 					.computeIfAbsent(r.design(), d -> new PostgresData(site, out, r, new ArrayList<>())).nodes.addAll(Placement.nodes(site, service)));
 		}
-		found.values().stream().filter(p -> !p.nodes.isEmpty()).forEach(PostgresData::write);
+		return found.values().stream().filter(p -> !p.nodes.isEmpty()).toList();
 	}
 
 	/** The commands that let a service's clients in, where the configuration is in the data directory. {@code data} is a shell word. */
@@ -55,7 +85,7 @@ record PostgresData(RunbookCluster site, DocumentBuilder out, EffectiveResource 
 	}
 
 	private void write() {
-		boolean replicated = value("rep-mode", "").matches("a?sync") && nodes.size() > 1;
+		boolean replicated = isReplicated();
 		if (!replicated && mount().isEmpty()) {
 			return;
 		}
@@ -86,7 +116,8 @@ record PostgresData(RunbookCluster site, DocumentBuilder out, EffectiveResource 
 		String data = ShellWords.quote(data());
 		String user = value("repuser", "postgres");
 		String config = value("config-file", data() + "/postgresql.conf");
-		String control = AS_POSTGRES + ShellWords.quote(value("pgctl", "/usr/bin/pg_ctl")) + " -D " + data;
+		String control = control();
+		site.system().preparePostgresReplication(site, out, nodes);
 		out.text("Allow the standbys to connect" + (withClients().isPresent() ? ":" : ". Edit these files on every node that has them:"));
 		List<String> edits = List.of(RichText.value(config) + ": set `listen_addresses = '*'`.",
 				"`pg_hba.conf`: add " + RichText.value("host replication " + user + " samenet scram-sha-256") + ".",
@@ -95,11 +126,44 @@ record PostgresData(RunbookCluster site, DocumentBuilder out, EffectiveResource 
 		out.run("Start the database by hand and set that password. " + RunbookCluster.on(first), CommandChain.of(List.of(
 				control + " -o " + ShellWords.quote("-c config_file=" + config) + " -w start",
 				AS_POSTGRES + (user.equals("postgres") ? "psql -c '\\password'" : "createuser --replication --pwprompt " + ShellWords.quote(user)))));
+		out.run("Keep enough of its log for a standby that is behind. " + RunbookCluster.on(first),
+				"test \"$(" + AS_POSTGRES + "psql -Atc 'SHOW wal_keep_size')\" != 0 || " + AS_POSTGRES
+						+ "psql -c \"ALTER SYSTEM SET wal_keep_size = '1GB'\" -c 'SELECT pg_reload_conf()'");
 		out.run("Copy it to the standbys. Their existing data is moved aside. " + site.on(nodes.subList(1, nodes.size())), CommandChain.of(List.of(
 				"test ! -e " + data + " || mv -T " + data + " " + data + ".old", "install -d -o postgres -g postgres -m 700 " + data,
 				AS_POSTGRES + "pg_basebackup -h " + ShellWords.quote(first.hostName().value()) + " -U " + ShellWords.quote(user) + " -D " + data + " -X stream -P")));
 		out.run("Stop it again. " + RunbookCluster.on(first), control + " -w stop");
-		out.note("After a failover the old primary refuses to start, because its data may have diverged. Copy the database to it again, from the new primary. Then remove "
-				+ RichText.value(value("tmpdir", "/var/lib/pgsql/tmp") + "/PGSQL.lock") + " there and clear the resource's failure.");
+	}
+
+	/** The agent removes its lock file only if it stops the primary while no standby runs. */
+	private void rejoin() {
+		String data = ShellWords.quote(data());
+		String lock = ShellWords.quote(value("tmpdir", "/var/lib/pgsql/tmp") + "/PGSQL.lock");
+		out.note("Whenever all copies have been down, the cluster needs a minute or two to choose the primary. For a "
+				+ "planned stop, put the standbys' nodes in standby first, and bring them back last.");
+		out.text("A primary that has failed, moved, or stopped while a standby was running refuses to start again, "
+				+ "because its data may have diverged. Wait until another node is the primary, and copy the database "
+				+ "from there. The old data is moved aside; delete it when you no longer need it.");
+		out.run("If a former primary refuses to start, on that node:", CommandChain.of(
+				"test -e " + lock, "! " + control() + " status",
+				"install -d -o postgres -g postgres -m 700 " + data + ".new",
+				AS_POSTGRES + "pg_basebackup -h " + ShellWords.quote(value("master-ip", "PRIMARY")) + " -U "
+						+ ShellWords.quote(value("repuser", "postgres")) + " -D " + data + ".new -X stream -c fast -P",
+				"mv -T " + data + " " + data + ".$(date +%Y%m%d-%H%M%S)", "mv -T " + data + ".new " + data,
+				"rm " + lock, "pcs resource cleanup " + ShellWords.quote(serviceId()) + " node=\"$(crm_node -n)\""));
+	}
+
+	private String serviceId() {
+		return site.manual().id(site, site.cluster().services().all().stream().filter(this::isStartedBy).findFirst()
+				.orElseThrow());
+	}
+
+	private boolean isStartedBy(EffectiveService service) {
+		return service.all().stream().map(site.cluster().services()::definition)
+				.anyMatch(r -> r.design() == defined.design());
+	}
+
+	private String control() {
+		return AS_POSTGRES + ShellWords.quote(value("pgctl", "/usr/bin/pg_ctl")) + " -D " + ShellWords.quote(data());
 	}
 }

@@ -7,6 +7,7 @@ import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.runbook.BundleChapter;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.formats.Procedure;
+import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.values.IpVersion;
 
@@ -97,6 +98,20 @@ final class Debian implements SystemdLinux {
 	@Override
 	public List<String> initPostgres(String data, String mountPoint) {
 		return List.of("runuser -u postgres -- " + release.postgresPrograms() + "/initdb --auth-local=peer --auth-host=scram-sha-256 -D " + data);
+	}
+
+	/**
+	 * With resource-agents 4.12.0, crm_attribute takes the agent's "-v -INFINITY" for other options, and the start
+	 * times out. Release 4.13.0 has this same change. No other agent sets a score of -INFINITY that way.
+	 */
+	@Override
+	public void preparePostgresReplication(RunbookCluster site, DocumentBuilder out, List<EffectiveNode> nodes) {
+		if (release == Distribution.DEBIAN12) {
+			out.text("A bug in Debian 12's `resource-agents` keeps a replicated database from starting. Correct it "
+					+ "now, on every node that you add or reinstall, and after every update of that package.");
+			out.run(site.on(nodes), "sed -i 's/crm_attribute -p \\$@/crm_attribute -p ${OCF_RESOURCE_INSTANCE} $@/' "
+					+ "/usr/lib/ocf/lib/heartbeat/ocf-shellfuncs");
+		}
 	}
 
 	@Override
