@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.practice.PracticeCluster.Result;
+import org.clusterwright.core.runbook.NodeDatabase;
+import org.clusterwright.core.runbook.RunbookStep;
 import org.clusterwright.core.runbook.ServiceDisk;
 
 /** Prepares the real applications on freshly booted nodes, before the cluster has any resources. */
@@ -43,6 +45,11 @@ final class ApplicationSetup {
 		for (Application application : candidates) {
 			check(application);
 		}
+		for (Application application : applications.real()) {
+			for (NodeDatabase database : application.databases()) {
+				create(database);
+			}
+		}
 		List<Application> started = cluster.plan().firstReal();
 		for (String node : started.isEmpty() ? List.<String>of() : cluster.plan().nodes()) {
 			Stream<String> replaced = started.stream().map(Application::agent).filter(a -> !applications.isReal(a));
@@ -59,6 +66,27 @@ final class ApplicationSetup {
 			if (result.exit() != 0) {
 				troubles.add("The runbook's commands for " + disk.mountPoint() + " failed on " + node + ": "
 						+ lastLine(result));
+			}
+		}
+	}
+
+	/** Like a reader of the runbook, this stops at the first step that fails. */
+	private void create(NodeDatabase database) throws IOException {
+		for (String node : cluster.plan().nodes()) {
+			if (database.mountPoint().isPresent()) {
+				require(node, script(node, "volume", List.of(database.mountPoint().get())));
+			}
+			if (database.replicationUser().isPresent()) {
+				require(node, script(node, "pgpass", List.of(database.replicationUser().get())));
+			}
+		}
+		for (RunbookStep step : database.steps()) {
+			for (String node : step.nodes()) {
+				Result result = script(node, "type", step.lines());
+				if (result.exit() != 0) {
+					troubles.add("The runbook's commands for PostgreSQL failed on " + node + ": " + lastLine(result));
+					return;
+				}
 			}
 		}
 	}

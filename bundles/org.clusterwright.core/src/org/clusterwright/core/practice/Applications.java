@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.runbook.NodeDatabase;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.ServiceData;
 import org.clusterwright.core.runbook.ServiceDisk;
@@ -41,9 +42,11 @@ final class Applications {
 			List<Primitive> own = resources.stream().filter(resource -> resource.agent().equals(agent)).toList();
 			Application application = new Application(agent, server,
 					services.stream().flatMap(service -> ServiceData.disks(site, service).stream()).toList(),
+					services.stream().filter(service -> server.equals(Optional.of(Server.POSTGRESQL)))
+							.flatMap(service -> NodeDatabase.of(site, service).stream()).distinct().toList(),
 					own.stream().flatMap(r -> PATHS.stream().flatMap(name -> r.parameter(name).stream()))
 							.filter(path -> path.startsWith("/")).toList());
-			softwareObstacle(site, server, unit, services).or(() -> dataObstacle(site, application, own, services))
+			softwareObstacle(site, server, unit, services).or(() -> dataObstacle(site, application, services))
 					.or(() -> unmounted(application, resources))
 					.ifPresentOrElse(reason -> reasons.put(agent, reason), () -> real.put(agent, application));
 		}
@@ -56,7 +59,7 @@ final class Applications {
 			return Optional.of("the design is for " + system + ", and the nodes run " + NodeImage.SYSTEM);
 		}
 		if (server.isEmpty() && !site.allHave("/etc/systemd/system/" + unit + ".service")) {
-			return Optional.of("neither the nodes nor the design have its unit");
+			return Optional.of("it is none of the servers that can run here, and the design does not have its unit");
 		}
 		if (services.isEmpty()) {
 			return Optional.of("no service of the design starts it");
@@ -68,19 +71,19 @@ final class Applications {
 	}
 
 	/** A server that ran on the data that its package brings would hide whether the design's own storage works. */
-	private static Optional<String> dataObstacle(RunbookCluster site, Application application, List<Primitive> own,
+	private static Optional<String> dataObstacle(RunbookCluster site, Application application,
 			List<EffectiveService> services) {
-		if (own.stream().anyMatch(r -> r.parameter("rep_mode").filter(mode -> !mode.equals("none")).isPresent())) {
-			return Optional.of("replication between the nodes' databases is not set up here");
+		if (application.databases().stream().anyMatch(NodeDatabase::needsEdits)) {
+			return Optional.of("its service lists no clients, so replication needs edits by hand");
 		}
 		if (services.stream().flatMap(service -> service.all().stream())
 				.anyMatch(resource -> SHARED_FILE_SYSTEMS.contains(resource.type()))) {
 			return Optional.of("its service mounts a file system that the nodes share");
 		}
 		boolean database = application.server().filter(s -> s == Server.POSTGRESQL || s == Server.MARIADB).isPresent();
-		if (database && !services.stream()
-				.allMatch(service -> ServiceData.disks(site, service).stream().anyMatch(ServiceDisk::hasDatabase))) {
-			return Optional.of("its database is not on a file system that its service mounts");
+		if (database && !services.stream().allMatch(service -> !NodeDatabase.of(site, service).isEmpty()
+				|| ServiceData.disks(site, service).stream().anyMatch(ServiceDisk::hasDatabase))) {
+			return Optional.of("its database is on none of the design's file systems");
 		}
 		return Optional.empty();
 	}
@@ -124,7 +127,10 @@ final class Applications {
 		List<String> sentences = new ArrayList<>();
 		if (!real.isEmpty()) {
 			sentences.add("Real applications: " + String.join(", ", real.keySet()) + ". Each node has its own data, "
-					+ "prepared with the runbook's commands. Nothing that is written on one node reaches another.");
+					+ "prepared with the runbook's commands. Nothing that is written on one node reaches another"
+					+ (real.values().stream().anyMatch(Application::replicates)
+							? ", except by PostgreSQL's own replication. Its primary is chosen within two minutes."
+							: "."));
 		}
 		reasons.forEach((agent, reason) -> sentences.add(agent + " is a stand-in: " + reason + "."));
 		return sentences;

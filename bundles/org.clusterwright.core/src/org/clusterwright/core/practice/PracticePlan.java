@@ -90,6 +90,14 @@ public final class PracticePlan {
 		return new PracticePlan(design.text(), cluster);
 	}
 
+	/** The plan for clusters that are broken and judged with nobody at hand. */
+	public static PracticePlan unattended(ParsedDesign design) throws PracticeException {
+		PracticePlan plan = of(design);
+		plan.applications.real().stream().filter(Application::replicates).forEach(each -> plan.applications
+				.replace(each.agent(), "a replicated database needs an administrator after each failover"));
+		return plan;
+	}
+
 	/** Why a design cannot be practiced as it is. */
 	public static Optional<String> obstacle(EffectiveCluster cluster) {
 		int nodes = cluster.nodes().size();

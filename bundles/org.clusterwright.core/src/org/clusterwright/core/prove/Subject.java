@@ -80,7 +80,8 @@ public final class Subject {
 		if (cluster.nodes().isEmpty()) {
 			throw new PracticeException("the design has no nodes yet, so there is nothing to test");
 		}
-		Optional<PracticePlan> practice = PracticePlan.obstacle(cluster).isEmpty() ? Optional.of(PracticePlan.of(design)) : Optional.empty();
+		Optional<PracticePlan> practice = PracticePlan.obstacle(cluster).isEmpty() ? Optional.of(PracticePlan.unattended(design))
+				: Optional.empty();
 		StackName written = Stacks.of(asWritten.parse(design.text()).root().orElseThrow()).name();
 		return new Subject(practice.map(PracticePlan::cluster).orElse(cluster), practice, written, design);
 	}

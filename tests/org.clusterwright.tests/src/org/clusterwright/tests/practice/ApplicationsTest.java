@@ -79,7 +79,7 @@ class ApplicationsTest {
 	void aUnitIsRealOnlyIfTheDesignHasIt() throws IOException {
 		String service = "service app { start systemd app }\n";
 		assertReal(withService(service + UNIT), "systemd:app");
-		assertStandIn(withService(service), "systemd:app", "neither the nodes nor the design have its unit");
+		assertStandIn(withService(service), "systemd:app", "it is none of the servers that can run here");
 		assertStandIn(withService("service app { packages gunicorn  start systemd app }\n" + UNIT), "systemd:app",
 				"the nodes do not have the package gunicorn");
 		assertReal(withService("service app { packages python3  start systemd app }\n" + UNIT), "systemd:app");
@@ -88,8 +88,19 @@ class ApplicationsTest {
 	@Test
 	void aDatabaseThatTheServiceDoesNotMountIsAStandIn() throws IOException {
 		assertStandIn(changed(POSTGRESQL, "mountpoint /var/lib/postgresql", "mountpoint /srv/db"), PGSQL,
-				"its database is not on a file system that its service mounts");
-		assertStandIn(Designs.read("testdata/workloads/replicated-postgresql.cluster"), PGSQL, "replication between");
+				"its database is on none of the design's file systems");
+	}
+
+	@Test
+	void streamingReplicationIsRealIfTheBundleConfiguresIt() throws IOException {
+		String design = Designs.read("testdata/workloads/replicated-postgresql.cluster");
+		assertStandIn(design, PGSQL, "its service lists no clients");
+		String withClients = changed(design, "service db per node {", "service db per node { clients 10.40.8.0/24");
+		assertReal(withClients, PGSQL);
+		assertHas(plan(withClients).aboutApplications().getFirst(), "except by PostgreSQL's own replication");
+		PracticePlan proved = Subject.of(Designs.LANGUAGE.parse(withClients), Designs.LANGUAGE).practice()
+				.orElseThrow();
+		assertTrue(proved.standIns().contains(PGSQL));
 	}
 
 	@Test

@@ -1,27 +1,45 @@
 #!/bin/bash
 # Prepares the real applications on a node. A directory plays each of their disks; stand-in.sh mounts it.
 #   fill DEVICE TYPE COMMAND...  creates an empty disk and runs the runbook's commands, which leave it mounted
+#   volume DIRECTORY             mounts an empty disk there, now and at every boot
+#   pgpass USER                  stores the password with which PostgreSQL's standbys log in
+#   type COMMAND...              runs the runbook's commands, and answers their questions for a password
 #   check PATH|UNIT...           prints the first thing that is missing, and then exits with 3
 #   finish [AGENT...]            unmounts the disks, and replaces these agents with stand-ins
 set -eu
 disks=/var/lib/practice/disks
 mounted=/run/stand-in/filled
 
+# The output goes to a file, because a server that a command starts would keep a pipe open.
+type_in() {
+  local line output=/run/stand-in/output
+  cd /
+  for line; do
+    if ! (eval "$line") > $output 2>&1 < <(yes practice); then
+      echo "$line: $(tail -n 3 $output | tr '\n' ' ')"
+      exit 1
+    fi
+  done
+}
+
 fill() {
-  local disk=$disks/${1//\//_} type=$2 line output
+  local disk=$disks/${1//\//_} type=$2
   shift 2
   install -d -m 755 "$disk"
   [[ $type != ext* ]] || mkdir -m 700 "$disk/lost+found"
   # The runbook says "mount -t TYPE DEVICE DIRECTORY".
   # shellcheck disable=SC2317 # its commands call this
   mount() { command mount --bind "$disk" "$4" && echo "$4" >> $mounted; }
-  cd /
-  for line; do
-    if ! output=$(eval "$line" 2>&1); then
-      echo "$line: $(tail -n 3 <<< "$output" | tr '\n' ' ')"
-      exit 1
-    fi
-  done
+  type_in "$@"
+}
+
+volume() {
+  local disk=$disks/boot${1//\//_}
+  [ ! -d "$disk" ] || return 0
+  install -d -m 755 "$disk"
+  mkdir -p "$1"
+  mount --bind "$disk" "$1"
+  echo "${disk// /\\040} ${1// /\\040} none bind" >> /etc/fstab
 }
 
 missing() {
@@ -68,6 +86,12 @@ action=$1
 shift
 case $action in
   fill) fill "$@" ;;
+  volume) volume "$1" ;;
+  pgpass)
+    [ -e ~postgres/.pgpass ] || install -o postgres -g postgres -m 600 /dev/null ~postgres/.pgpass
+    echo "*:*:replication:$1:practice" >> ~postgres/.pgpass
+    ;;
+  type) type_in "$@" ;;
   check)
     for each; do
       if [[ $each = /* ]]; then check_path "$each"; else check_unit "$each"; fi
