@@ -150,7 +150,8 @@ public final class ServiceData {
 		String mount = "mount -t " + ShellWords.quote(type) + " " + ShellWords.quote(device) + " " + directory;
 		boolean otherServer = site.cluster().servicePrograms().of(service).stream()
 				.anyMatch(u -> u.program().listens() && !SET_UP.matcher(u.program().script()).matches());
-		if (otherServer && !hasDatabase(service, point) && !isWebsite(service, point)) {
+		boolean shares = programs(service).stream().anyMatch(p -> p.matches("nfs.*|[sn]mbd?"));
+		if (otherServer && !shares && !hasDatabase(service, point) && !isWebsite(service, point)) {
 			// A new file system belongs to root, and hides the directory that the package made for its server. After
 			// the mount, "." is still that directory.
 			mount = "(cd " + directory + " && " + mount + " && chown --reference=. " + directory
