@@ -129,7 +129,7 @@ final class Applications {
 			sentences.add("Real applications: " + String.join(", ", real.keySet()) + ". Each node has its own data, "
 					+ "prepared with the runbook's commands. Nothing that is written on one node reaches another"
 					+ (real.values().stream().anyMatch(Application::replicates)
-							? ", except by PostgreSQL's own replication. Its primary is chosen within two minutes."
+							? ", except by PostgreSQL's own replication. Choosing its primary takes about two minutes."
 							: "."));
 		}
 		reasons.forEach((agent, reason) -> sentences.add(agent + " is a stand-in: " + reason + "."));
