@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Optional;
 
+import org.clusterwright.formats.firewalls.FirewalldZones;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
@@ -57,6 +58,16 @@ class ClusterBuildTest {
 				CorosyncTree.of(cluster).child("quorum").orElseThrow().value("auto_tie_breaker"));
 		assertEquals("1".equals(tieBreaker), cluster.failover().winsTie(cluster.nodes().subList(0, 1)));
 		assertEquals(warned, Designs.codes(design).contains("sbd-even-split"));
+	}
+
+	@Test
+	void theRunbookPromisesSshOnlyInZonesThatHaveIt() {
+		String design = Designs.read("testdata/machines/el9.cluster");
+		assertEquals(List.of("/etc/firewalld/zones/replication.xml"),
+				new FirewalldZones().generate(Designs.effective(design)).stream()
+						.filter(file -> !file.content().text().contains("<service name=\"ssh\"/>"))
+						.map(file -> file.path().text()).filter(path -> path.contains("/zones/")).distinct().toList());
+		assertHas(runbook(design), "Each zone but `replication` also lets");
 	}
 
 	@Test
