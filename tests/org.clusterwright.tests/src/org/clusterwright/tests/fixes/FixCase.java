@@ -354,6 +354,8 @@ record FixCase(String rule, String text, String expected) {
 		all.add(new FixCase("client-shut-out", changed(Designs.read("examples/nfs.cluster"), "clientspec 192.168.10.0/24", "clientspec 10.1.0.0/16"), "clients 192.168.10.0/24, 10.1.0.0/16"));
 		all.add(new FixCase("lvm-shared-needlessly", changed(Designs.read("testdata/workloads/file-server.cluster"), "start lvm proj_lvm", "start Dummy first",
 				"vg-name vg_proj  lv-name lv_proj", ""), "start lvm vg_proj {\n            vg-name vg_proj\n"));
+		all.add(new FixCase("devices-file-on-drbd", changed(Designs.read("examples/gfs2.cluster"), "stack el9",
+				"stack el9\n    lvm { use-devicesfile yes  log-level 0 }"), "lvm { log-level 0 }"));
 		all.add(two("lvm-locking-type", "locking-type 3", CLUSTER_HEAD, CLUSTER_HEAD + "    lvm { locking-type 1 }\n"));
 		all.add(two("lvm-local-fallback", "lvm { locking-type 3 }", CLUSTER_HEAD, CLUSTER_HEAD + "    lvm { locking-type 3  fallback-to-local-locking yes }\n"));
 	}

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.document.Block;
 import org.clusterwright.core.export.Manuals;
@@ -191,6 +192,15 @@ class StableNamesTest {
 		assertEquals(List.of("devices/use_devicesfile=[1]", "devices/search_for_devnames=[none]"),
 				deviceSettings(gfs2.replace("    drbd {", "lvm { use-devicesfile yes }\ndrbd {")));
 		assertEquals(List.of(), deviceSettings(example("guests")));
+	}
+
+	@Test
+	void aDevicesFileGetsAWarningOnlyWithAGroupOnDrbd() {
+		String on = "stack el9  lvm { use-devicesfile yes }";
+		assertEquals(List.of(true, false, false),
+				Stream.of(example("gfs2").replace("stack el9", on), example("gfs2"),
+						example("guests").replace("stack el9", on))
+						.map(design -> Designs.codes(design).contains("devices-file-on-drbd")).toList());
 	}
 
 	/** A filter that accepts only known names would hide the group at boot. */

@@ -63,6 +63,7 @@ final class VolumeFixes {
 			removing(Code.LVM_FILTER_REJECTS_DEVICE, "Remove the filter and use the derived one"),
 			of(Code.LVM_FILTER_GLOB, p -> p.change(Setting.class, "Change to '" + p.arg("meant") + "'",
 					s -> Parameters.set(s.getValues(), Parameters.texts(s.getValues()).stream().map(v -> v.equals(p.arg("pattern")) ? p.arg("meant") : v).toList()))),
+			removing(Code.DEVICES_FILE_ON_DRBD, "Remove 'use-devicesfile'"),
 			value(Code.LVM_LOCKING_TYPE, "3"),
 			removing(Code.LVM_LOCAL_FALLBACK, "Remove 'fallback-to-local-locking'"));
 

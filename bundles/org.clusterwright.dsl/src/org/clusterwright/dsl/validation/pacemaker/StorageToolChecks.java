@@ -9,6 +9,7 @@ import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.NetworkRole;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectivePhysicalVolume;
 import org.clusterwright.model.effective.LvmConfiguration;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
@@ -33,6 +34,19 @@ public class StorageToolChecks extends DslChecks {
 			Settings.text(section, "system-id-source").filter(s -> s.value().equals("none") && cluster.volumes().groups().stream().anyMatch(lvm::failsOver))
 					.ifPresent(v -> refuse(v, section, "system-id-source", "a volume group that fails over needs a system ID; use uname"));
 		});
+	}
+
+	/** lvmdevices and a changed machine identity both override search_for_devnames (device_ids_search in LVM). */
+	@Check
+	public void devicesFileIsOffForDrbd(Cluster design) {
+		EffectiveCluster cluster = effective(design);
+		Statements.section(design, "lvm").flatMap(section -> Settings.flag(section, "use-devicesfile"))
+				.filter(Effective::value)
+				.ifPresent(on -> cluster.volumes().groups().stream()
+						.filter(group -> group.physicalVolumes().stream().anyMatch(EffectivePhysicalVolume::isOnDrbd))
+						.findFirst()
+						.ifPresent(group -> reportOrigin(Code.DEVICES_FILE_ON_DRBD, on.origin(),
+								group.name().value())));
 	}
 
 	@Check

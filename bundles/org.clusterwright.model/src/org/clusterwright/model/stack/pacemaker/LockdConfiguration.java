@@ -8,6 +8,7 @@ import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectivePhysicalVolume;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.LvmConfiguration;
 import org.clusterwright.model.effective.Settings;
@@ -53,7 +54,7 @@ final class LockdConfiguration implements LvmConfiguration {
 	 */
 	private boolean hasGroupOnDrbd() {
 		return cluster.volumes().groups().stream().flatMap(g -> g.physicalVolumes().stream())
-				.anyMatch(p -> p.resource().isPresent() || p.device().value().startsWith("/dev/drbd"));
+				.anyMatch(EffectivePhysicalVolume::isOnDrbd);
 	}
 
 	private void derive(String key, String value, String why) {
