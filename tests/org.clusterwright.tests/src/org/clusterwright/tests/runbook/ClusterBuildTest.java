@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.formats.firewalls.FirewalldZones;
+import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
@@ -63,8 +63,9 @@ class ClusterBuildTest {
 	@Test
 	void theRunbookPromisesSshOnlyInZonesThatHaveIt() {
 		String design = Designs.read("testdata/machines/el9.cluster");
+		EffectiveCluster cluster = Designs.effective(design);
 		assertEquals(List.of("/etc/firewalld/zones/replication.xml"),
-				new FirewalldZones().generate(Designs.effective(design)).stream()
+				NativeFormats.of(cluster.stack()).stream().flatMap(format -> format.generate(cluster).stream())
 						.filter(file -> !file.content().text().contains("<service name=\"ssh\"/>"))
 						.map(file -> file.path().text()).filter(path -> path.contains("/zones/")).distinct().toList());
 		assertHas(runbook(design), "Each zone but `replication` also lets");
