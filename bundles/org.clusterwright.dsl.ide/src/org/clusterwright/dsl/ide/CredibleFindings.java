@@ -44,7 +44,8 @@ final class CredibleFindings {
 		List<Finding> findings = wrong ? all.stream().filter(f -> f.code() != Code.CHECK_FAILED).toList() : all;
 		boolean unreadable = findings.stream().anyMatch(f -> f.code() == Code.UNREADABLE_VALUE);
 		boolean broken = findings.stream().anyMatch(f -> f.code() == Code.SYNTAX);
-		Set<Place> values = findings.stream().filter(f -> UNREADABLE.contains(f.code())).map(Finding::place).collect(Collectors.toSet());
+		Set<Place> values = findings.stream().filter(f -> f.isError() && UNREADABLE.contains(f.code()))
+				.map(Finding::place).collect(Collectors.toSet());
 		if (!unreadable && !broken && values.isEmpty()) {
 			return findings;
 		}

@@ -80,6 +80,24 @@ class DistributionFactsTest {
 		assertTrue(packages.contains(name), packages.toString());
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "el9, stp yes  delay 0s, ERROR", "el9, stp yes  delay 1s, ERROR", "el9, stp yes  delay 2s, ''",
+			"el9, stp yes, ''", "el9, delay 0s, ''", "debian13, stp yes  delay 1s, WARNING" })
+	void spanningTreeNeedsADelayOfTwoSeconds(String stack, String bridge, String severity) {
+		String design = design(stack, "").replace("eno1 { addresses", "eno1 bridge br0 { bridge { " + bridge
+				+ " } addresses");
+		assertEquals(severity, Designs.LANGUAGE.validate(design).findings().stream()
+				.filter(f -> f.message().contains("at least 2s")).map(f -> f.severity().name()).findAny().orElse(""));
+	}
+
+	@Test
+	void tcpForTheLockManagerWithTwoLinksGetsItsWarning() {
+		String design = Designs.read("examples/gfs2.cluster").replace("bond2 replication", "bond2 replication ring1")
+				.replace("stack el9", "stack el9  dlm { protocol tcp }");
+		assertTrue(Designs.LANGUAGE.validate(design).findings().stream()
+				.anyMatch(f -> !f.isError() && f.message().contains("most kernels need sctp")));
+	}
+
 	@Test
 	void anAgentWithoutAPackageAddsNone() {
 		assertEquals(packages(design("el9", "")), packages(design("el9", "fence-device d agent fence_lindypdu")));

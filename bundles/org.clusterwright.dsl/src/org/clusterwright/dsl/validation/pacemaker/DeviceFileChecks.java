@@ -33,7 +33,10 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.effective.WholeTexts;
+import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.values.Duration;
 import org.clusterwright.model.values.IpVersion;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.EcoreUtil2;
@@ -104,6 +107,17 @@ public class DeviceFileChecks extends DslChecks {
 			Statements.all(network, Route.class).stream().filter(r -> takesProfileKeys(effective(r)))
 					.forEach(r -> report(Code.NETWORK_SETTING_IGNORED, r, Literals.ROUTE__DESTINATION, "The route", "the nodes have no address on this network"));
 		}
+	}
+
+	/** The kernel refuses only the delay. NetworkManager refuses the whole profile, so there is no bridge. */
+	@Check
+	public void spanningTreeHasADelay(Network network) {
+		Severity severity = takesProfileKeys(effective(network)) ? Severity.ERROR : Severity.WARNING;
+		Statements.section(network, "bridge").filter(b -> Settings.flag(b, "stp").filter(Effective::value).isPresent())
+				.flatMap(bridge -> Settings.parsed(bridge, "delay", text -> Duration.parse(text).millis()))
+				.filter(millis -> millis.value() < 2000)
+				.ifPresent(delay -> reportValue(Code.BAD_VALUE, severity, delay, network, Arg.of("parameter", "delay"),
+						"with 'stp yes' it must be at least 2s"));
 	}
 
 	@Check
