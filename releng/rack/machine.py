@@ -35,7 +35,7 @@ class Hardware:
     console_port: int
     kernel_options: list[str]
     folder: Path
-    runs_guests: bool
+    runs_guests: bool = False
 
 
 def tap(nic: Nic) -> str:

@@ -143,7 +143,8 @@ class PacemakerRunbookTest {
 				.forEach(s -> s.lines().forEach(l -> targets.putIfAbsent(l, s.targets(s.lines().indexOf(l)))));
 		assertEquals(List.of(List.of("an-node02")), targets.get("pcs stonith confirm an-node01.alteeve.com"));
 		assertEquals(List.of(List.of("an-node01")),
-				targets.get("sh steps/" + Procedure.LOAD_CIB + " fencing && pcs stonith status"));
+				targets.get("sh steps/" + Procedure.LOAD_CIB
+						+ " fencing && crm_resource --wait && pcs stonith status"));
 		assertTrue(targets.get("corosync -t && sha256sum /etc/corosync/corosync.conf /etc/corosync/authkey")
 				.contains(both));
 		assertFalse(targets.get("poweroff").contains(both));

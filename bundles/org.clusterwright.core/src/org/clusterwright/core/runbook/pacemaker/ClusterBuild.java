@@ -200,7 +200,7 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 				+ " for now. The other resources would fail, because nothing is set up for them yet."
 				+ (BundleChapter.secretNames(site).isEmpty() ? "" : " The script asks for the passwords and never puts them on a command line."));
 		out.run("Once, on " + code(site.first()) + ":",
-				"sh steps/" + Procedure.LOAD_CIB + " fencing && pcs stonith status");
+				"sh steps/" + Procedure.LOAD_CIB + " fencing && crm_resource --wait && pcs stonith status");
 		if (!BundleChapter.secretNames(site).isEmpty()) {
 			out.text("If the bundle has sealed secrets, pipe them in instead: `gpg -d secrets.gpg | sh steps/" + Procedure.LOAD_CIB + " fencing`.");
 		}
