@@ -12,6 +12,16 @@ for word in "$@"; do
 done
 [ -z "$dry$yes" ] || [ "$mode" = --replace ] || die "$usage"
 [ -r "$cib" ] || die "$cib is missing; install the bundle first"
+# If install.sh was skipped on this node, the installed file would take the cluster back to an older design.
+bundled=$(dirname "$0")/../files/${cib#/}
+if [ -r "$bundled" ] && ! cmp -s "$bundled" "$cib"; then
+	design_version() {
+		sed -n 's/^<cib .* epoch="\([0-9]*\)".*/\1/p' "$1"
+	}
+	[ "$(design_version "$cib")" = "$(design_version "$bundled")" ] ||
+		die "$cib is not of version $(design_version "$bundled"), as this bundle is; run install.sh on this node first"
+	say "Note: $cib differs from the one in this bundle. The installed file is the one that is loaded."
+fi
 cibadmin --query > /dev/null || die "Pacemaker is not running on this node"
 
 early="@class='stonith' or @id='$locking'"

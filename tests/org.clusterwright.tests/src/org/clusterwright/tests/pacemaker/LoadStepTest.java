@@ -85,6 +85,22 @@ class LoadStepTest {
 	}
 
 	@Test
+	void refusesTheFileOfAnEarlierBundle() throws IOException {
+		Files.copy(folder.resolve("load.sh"), Files.createDirectory(folder.resolve("steps")).resolve("load.sh"));
+		Path bundled = Files.createDirectory(folder.resolve("files")).resolve("cib.xml");
+		String installed = Files.readString(folder.resolve("cib.xml"));
+		String empty = Files.readString(live);
+		Map<String, String> environment = Map.of("CIB_file", live.toString());
+		Files.writeString(bundled, installed.replaceFirst(" epoch=\"[0-9]+\"", " epoch=\"99\""));
+		Tool.Result refused = Tool.run(folder, environment, SECRETS, "sh", "steps/load.sh");
+		assertTrue(refused.exit() == 1 && refused.output().contains("not of version 99"), refused.output());
+		assertEquals(empty, Files.readString(live));
+		Files.writeString(bundled, installed + "\n");
+		assertTrue(Tool.run(folder, environment, SECRETS, "sh", "steps/load.sh").assertOk().output()
+				.contains("differs from the one in this bundle"));
+	}
+
+	@Test
 	void noGeneratedFileHoldsAFencePassword() {
 		SecretInsertion filled = SecretInsertion.into((Plan) new Planner().plan(cluster, List.of()), name -> Optional.of("hunter2"));
 		assertEquals(List.of(), filled.files().stream().filter(f -> new String(f.content(), StandardCharsets.UTF_8).contains("hunter2")).map(f -> f.path()).toList());
