@@ -121,7 +121,9 @@ public final class DescribeRack {
 	}
 
 	private static Nic nic(EffectiveNic nic) {
-		String link = nic.bond().map(b -> b.name().value()).orElse(nic.name().value());
+		// A network knows a NIC without a bond by the name that the bundle gives it.
+		String link = nic.bond().map(b -> b.name().value())
+				.or(() -> nic.networks().stream().findFirst().map(n -> n.link().value())).orElse(nic.name().value());
 		long position = nic.bond().isEmpty() ? 0 : nic.link().map(Effective::value).orElse(1L);
 		return new Nic(nic.name().value(), text(nic.mac()), link, position, via(nic.design()));
 	}

@@ -1,0 +1,225 @@
+<pacemaker-result api-version="2.25" request="crm_mon -1 --inactive --output-as=xml">
+  <pacemakerd sys_from="pacemakerd" state="running" last_updated="2026-12-26 10:45:41Z"/>
+  <summary>
+    <stack type="corosync"/>
+    <current_dc present="true" version="2.1.5-a3f44794f94" name="an-node02.alteeve.com" id="2" with_quorum="true" mixed_version="false"/>
+    <last_update time="Sat Dec 26 10:45:42 2026"/>
+    <last_change time="Sat Dec 26 10:45:30 2026" user="root" client="crm_resource" origin="an-node01.alteeve.com"/>
+    <nodes_configured number="2"/>
+    <resources_configured number="22" disabled="0" blocked="0"/>
+    <cluster_options stonith-enabled="true" symmetric-cluster="true" no-quorum-policy="freeze" maintenance-mode="false" stop-all-resources="false" stonith-timeout-ms="60000" priority-fencing-delay-ms="0"/>
+  </summary>
+  <nodes>
+    <node name="an-node01.alteeve.com" id="1" online="true" standby="false" standby_onfail="false" maintenance="false" pending="false" unclean="false" health="green" feature_set="3.16.1" shutdown="false" expected_up="true" is_dc="false" resources_running="12" type="member"/>
+    <node name="an-node02.alteeve.com" id="2" online="true" standby="false" standby_onfail="false" maintenance="false" pending="false" unclean="false" health="green" feature_set="3.16.1" shutdown="false" expected_up="true" is_dc="true" resources_running="10" type="member"/>
+  </nodes>
+  <resources>
+    <resource id="ipmi_an01" resource_agent="stonith:fence_ipmilan" role="Started" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+      <node name="an-node02.alteeve.com" id="2" cached="true"/>
+    </resource>
+    <resource id="ipmi_an02" resource_agent="stonith:fence_ipmilan" role="Started" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+      <node name="an-node01.alteeve.com" id="1" cached="true"/>
+    </resource>
+    <resource id="pdu2" resource_agent="stonith:fence_apc" role="Started" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+      <node name="an-node01.alteeve.com" id="1" cached="true"/>
+    </resource>
+    <clone id="drbd-r0-clone" multi_state="true" unique="false" managed="true" disabled="false" failed="false" failure_ignored="false">
+      <resource id="drbd-r0" resource_agent="ocf:linbit:drbd" role="Promoted" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+        <node name="an-node01.alteeve.com" id="1" cached="true"/>
+      </resource>
+      <resource id="drbd-r0" resource_agent="ocf:linbit:drbd" role="Promoted" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+        <node name="an-node02.alteeve.com" id="2" cached="true"/>
+      </resource>
+    </clone>
+    <clone id="drbd-r1-clone" multi_state="true" unique="false" managed="true" disabled="false" failed="false" failure_ignored="false">
+      <resource id="drbd-r1" resource_agent="ocf:linbit:drbd" role="Promoted" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+        <node name="an-node01.alteeve.com" id="1" cached="true"/>
+      </resource>
+      <resource id="drbd-r1" resource_agent="ocf:linbit:drbd" role="Promoted" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+        <node name="an-node02.alteeve.com" id="2" cached="true"/>
+      </resource>
+    </clone>
+    <clone id="drbd-r2-clone" multi_state="true" unique="false" managed="true" disabled="false" failed="false" failure_ignored="false">
+      <resource id="drbd-r2" resource_agent="ocf:linbit:drbd" role="Promoted" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+        <node name="an-node01.alteeve.com" id="1" cached="true"/>
+      </resource>
+      <resource id="drbd-r2" resource_agent="ocf:linbit:drbd" role="Promoted" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+        <node name="an-node02.alteeve.com" id="2" cached="true"/>
+      </resource>
+    </clone>
+    <clone id="locking-clone" multi_state="false" unique="false" managed="true" disabled="false" failed="false" failure_ignored="false">
+      <group id="locking:0" number_resources="2" managed="true" disabled="false">
+        <resource id="dlm" resource_agent="ocf:pacemaker:controld" role="Started" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+          <node name="an-node01.alteeve.com" id="1" cached="true"/>
+        </resource>
+        <resource id="lvmlockd" resource_agent="ocf:heartbeat:lvmlockd" role="Started" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+          <node name="an-node01.alteeve.com" id="1" cached="true"/>
+        </resource>
+      </group>
+      <group id="locking:1" number_resources="2" managed="true" disabled="false">
+        <resource id="dlm" resource_agent="ocf:pacemaker:controld" role="Started" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+          <node name="an-node02.alteeve.com" id="2" cached="true"/>
+        </resource>
+        <resource id="lvmlockd" resource_agent="ocf:heartbeat:lvmlockd" role="Started" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+          <node name="an-node02.alteeve.com" id="2" cached="true"/>
+        </resource>
+      </group>
+    </clone>
+    <clone id="shared-clone" multi_state="false" unique="false" managed="true" disabled="false" failed="false" failure_ignored="false">
+      <group id="shared:0" number_resources="2" managed="true" disabled="false">
+        <resource id="shared-vg0" resource_agent="ocf:heartbeat:LVM-activate" role="Started" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+          <node name="an-node01.alteeve.com" id="1" cached="true"/>
+        </resource>
+        <resource id="shared-fs" resource_agent="ocf:heartbeat:Filesystem" role="Started" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+          <node name="an-node01.alteeve.com" id="1" cached="true"/>
+        </resource>
+      </group>
+      <group id="shared:1" number_resources="2" managed="true" disabled="false">
+        <resource id="shared-vg0" resource_agent="ocf:heartbeat:LVM-activate" role="Started" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+          <node name="an-node02.alteeve.com" id="2" cached="true"/>
+        </resource>
+        <resource id="shared-fs" resource_agent="ocf:heartbeat:Filesystem" role="Started" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+          <node name="an-node02.alteeve.com" id="2" cached="true"/>
+        </resource>
+      </group>
+    </clone>
+    <clone id="an1-vg0-clone" multi_state="false" unique="false" managed="true" disabled="false" failed="false" failure_ignored="false">
+      <resource id="an1-vg0" resource_agent="ocf:heartbeat:LVM-activate" role="Started" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+        <node name="an-node01.alteeve.com" id="1" cached="true"/>
+      </resource>
+      <resource id="an1-vg0" resource_agent="ocf:heartbeat:LVM-activate" role="Started" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+        <node name="an-node02.alteeve.com" id="2" cached="true"/>
+      </resource>
+    </clone>
+    <clone id="an2-vg0-clone" multi_state="false" unique="false" managed="true" disabled="false" failed="false" failure_ignored="false">
+      <resource id="an2-vg0" resource_agent="ocf:heartbeat:LVM-activate" role="Started" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+        <node name="an-node01.alteeve.com" id="1" cached="true"/>
+      </resource>
+      <resource id="an2-vg0" resource_agent="ocf:heartbeat:LVM-activate" role="Started" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+        <node name="an-node02.alteeve.com" id="2" cached="true"/>
+      </resource>
+    </clone>
+    <resource id="vm1" resource_agent="ocf:heartbeat:VirtualDomain" role="Started" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+      <node name="an-node01.alteeve.com" id="1" cached="true"/>
+    </resource>
+  </resources>
+  <node_attributes>
+    <node name="an-node01.alteeve.com">
+      <attribute name="master-drbd-r0" value="10000"/>
+      <attribute name="master-drbd-r1" value="10000"/>
+      <attribute name="master-drbd-r2" value="10000"/>
+    </node>
+    <node name="an-node02.alteeve.com">
+      <attribute name="master-drbd-r0" value="10000"/>
+      <attribute name="master-drbd-r1" value="10000"/>
+      <attribute name="master-drbd-r2" value="10000"/>
+    </node>
+  </node_attributes>
+  <node_history>
+    <node name="an-node01.alteeve.com">
+      <resource_history id="ipmi_an02" orphan="false" migration-threshold="1000000">
+        <operation_history call="10" task="start" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:39:53 2026" exec-time="2871ms" queue-time="0ms"/>
+        <operation_history call="11" task="monitor" rc="0" rc_text="ok" interval="60000ms" last-rc-change="Sat Dec 26 10:39:55 2026" exec-time="3481ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="pdu2" orphan="false" migration-threshold="1000000">
+        <operation_history call="16" task="start" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:40:09 2026" exec-time="844ms" queue-time="0ms"/>
+        <operation_history call="17" task="monitor" rc="0" rc_text="ok" interval="60000ms" last-rc-change="Sat Dec 26 10:40:10 2026" exec-time="819ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="dlm" orphan="false" migration-threshold="1000000">
+        <operation_history call="28" task="start" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:40:15 2026" exec-time="1383ms" queue-time="5ms"/>
+        <operation_history call="29" task="monitor" rc="0" rc_text="ok" interval="30000ms" last-rc-change="Sat Dec 26 10:40:16 2026" exec-time="100ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="lvmlockd" orphan="false" migration-threshold="1000000">
+        <operation_history call="30" task="start" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:40:16 2026" exec-time="359ms" queue-time="0ms"/>
+        <operation_history call="31" task="monitor" rc="0" rc_text="ok" interval="30000ms" last-rc-change="Sat Dec 26 10:40:17 2026" exec-time="105ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="drbd-r0" orphan="false" migration-threshold="1000000">
+        <operation_history call="50" task="promote" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:41:34 2026" exec-time="301ms" queue-time="0ms"/>
+        <operation_history call="58" task="monitor" rc="8" rc_text="promoted" interval="10000ms" last-rc-change="Sat Dec 26 10:41:47 2026" exec-time="293ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="drbd-r1" orphan="false" migration-threshold="1000000">
+        <operation_history call="57" task="promote" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:41:46 2026" exec-time="534ms" queue-time="0ms"/>
+        <operation_history call="76" task="monitor" rc="8" rc_text="promoted" interval="10000ms" last-rc-change="Sat Dec 26 10:42:01 2026" exec-time="570ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="drbd-r2" orphan="false" migration-threshold="1000000">
+        <operation_history call="75" task="promote" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:42:00 2026" exec-time="380ms" queue-time="0ms"/>
+        <operation_history call="86" task="monitor" rc="8" rc_text="promoted" interval="10000ms" last-rc-change="Sat Dec 26 10:42:19 2026" exec-time="528ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="shared-vg0" orphan="false" migration-threshold="1000000">
+        <operation_history call="85" task="start" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:42:12 2026" exec-time="6364ms" queue-time="0ms"/>
+        <operation_history call="87" task="monitor" rc="0" rc_text="ok" interval="30000ms" last-rc-change="Sat Dec 26 10:42:19 2026" exec-time="88ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="shared-fs" orphan="false" migration-threshold="1000000">
+        <operation_history call="88" task="start" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:42:20 2026" exec-time="1093ms" queue-time="4ms"/>
+        <operation_history call="89" task="monitor" rc="0" rc_text="ok" interval="20000ms" last-rc-change="Sat Dec 26 10:42:21 2026" exec-time="410ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="an1-vg0" orphan="false" migration-threshold="1000000">
+        <operation_history call="90" task="start" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:42:25 2026" exec-time="3480ms" queue-time="0ms"/>
+        <operation_history call="91" task="monitor" rc="0" rc_text="ok" interval="30000ms" last-rc-change="Sat Dec 26 10:42:29 2026" exec-time="290ms" queue-time="3ms"/>
+      </resource_history>
+      <resource_history id="an2-vg0" orphan="false" migration-threshold="1000000">
+        <operation_history call="97" task="start" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:42:36 2026" exec-time="3097ms" queue-time="0ms"/>
+        <operation_history call="98" task="monitor" rc="0" rc_text="ok" interval="30000ms" last-rc-change="Sat Dec 26 10:42:39 2026" exec-time="87ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="vm1" orphan="false" migration-threshold="1000000">
+        <operation_history call="111" task="migrate_to" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:44:16 2026" exec-time="12130ms" queue-time="0ms"/>
+        <operation_history call="112" task="stop" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:44:37 2026" exec-time="714ms" queue-time="3ms"/>
+        <operation_history call="113" task="migrate_from" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:45:01 2026" exec-time="13123ms" queue-time="19ms"/>
+        <operation_history call="114" task="monitor" rc="0" rc_text="ok" interval="10000ms" last-rc-change="Sat Dec 26 10:45:15 2026" exec-time="2599ms" queue-time="0ms"/>
+      </resource_history>
+    </node>
+    <node name="an-node02.alteeve.com">
+      <resource_history id="ipmi_an01" orphan="false" migration-threshold="1000000">
+        <operation_history call="6" task="start" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:39:50 2026" exec-time="557ms" queue-time="0ms"/>
+        <operation_history call="7" task="monitor" rc="0" rc_text="ok" interval="60000ms" last-rc-change="Sat Dec 26 10:39:51 2026" exec-time="583ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="dlm" orphan="false" migration-threshold="1000000">
+        <operation_history call="26" task="start" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:40:12 2026" exec-time="1408ms" queue-time="0ms"/>
+        <operation_history call="27" task="monitor" rc="0" rc_text="ok" interval="30000ms" last-rc-change="Sat Dec 26 10:40:14 2026" exec-time="111ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="lvmlockd" orphan="false" migration-threshold="1000000">
+        <operation_history call="28" task="start" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:40:14 2026" exec-time="406ms" queue-time="0ms"/>
+        <operation_history call="29" task="monitor" rc="0" rc_text="ok" interval="30000ms" last-rc-change="Sat Dec 26 10:40:14 2026" exec-time="188ms" queue-time="2ms"/>
+      </resource_history>
+      <resource_history id="drbd-r0" orphan="false" migration-threshold="1000000">
+        <operation_history call="57" task="promote" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:41:45 2026" exec-time="451ms" queue-time="1ms"/>
+        <operation_history call="65" task="monitor" rc="8" rc_text="promoted" interval="10000ms" last-rc-change="Sat Dec 26 10:41:48 2026" exec-time="300ms" queue-time="27ms"/>
+      </resource_history>
+      <resource_history id="drbd-r1" orphan="false" migration-threshold="1000000">
+        <operation_history call="70" task="promote" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:41:58 2026" exec-time="291ms" queue-time="0ms"/>
+        <operation_history call="73" task="monitor" rc="8" rc_text="promoted" interval="10000ms" last-rc-change="Sat Dec 26 10:42:02 2026" exec-time="419ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="drbd-r2" orphan="false" migration-threshold="1000000">
+        <operation_history call="83" task="promote" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:42:09 2026" exec-time="285ms" queue-time="1ms"/>
+        <operation_history call="87" task="monitor" rc="8" rc_text="promoted" interval="10000ms" last-rc-change="Sat Dec 26 10:42:19 2026" exec-time="397ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="shared-vg0" orphan="false" migration-threshold="1000000">
+        <operation_history call="79" task="start" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:42:02 2026" exec-time="5500ms" queue-time="1ms"/>
+        <operation_history call="81" task="monitor" rc="0" rc_text="ok" interval="30000ms" last-rc-change="Sat Dec 26 10:42:08 2026" exec-time="82ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="shared-fs" orphan="false" migration-threshold="1000000">
+        <operation_history call="84" task="start" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:42:09 2026" exec-time="1109ms" queue-time="0ms"/>
+        <operation_history call="85" task="monitor" rc="0" rc_text="ok" interval="20000ms" last-rc-change="Sat Dec 26 10:42:11 2026" exec-time="276ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="an1-vg0" orphan="false" migration-threshold="1000000">
+        <operation_history call="93" task="start" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:42:21 2026" exec-time="3799ms" queue-time="0ms"/>
+        <operation_history call="94" task="monitor" rc="0" rc_text="ok" interval="30000ms" last-rc-change="Sat Dec 26 10:42:25 2026" exec-time="88ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="an2-vg0" orphan="false" migration-threshold="1000000">
+        <operation_history call="99" task="start" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:42:32 2026" exec-time="3224ms" queue-time="1ms"/>
+        <operation_history call="100" task="monitor" rc="0" rc_text="ok" interval="30000ms" last-rc-change="Sat Dec 26 10:42:35 2026" exec-time="86ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="vm1" orphan="false" migration-threshold="1000000">
+        <operation_history call="106" task="migrate_from" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:44:28 2026" exec-time="8572ms" queue-time="4ms"/>
+        <operation_history call="107" task="monitor" rc="0" rc_text="ok" interval="10000ms" last-rc-change="Sat Dec 26 10:44:37 2026" exec-time="1514ms" queue-time="1ms"/>
+        <operation_history call="109" task="migrate_to" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:44:49 2026" exec-time="11711ms" queue-time="0ms"/>
+        <operation_history call="110" task="stop" rc="0" rc_text="ok" last-rc-change="Sat Dec 26 10:45:15 2026" exec-time="454ms" queue-time="0ms"/>
+      </resource_history>
+    </node>
+  </node_history>
+  <bans>
+    <ban id="location-ipmi_an02" resource="ipmi_an02" node="an-node02.alteeve.com" weight="-1000000" promoted-only="false" master_only="false"/>
+    <ban id="location-ipmi_an01" resource="ipmi_an01" node="an-node01.alteeve.com" weight="-1000000" promoted-only="false" master_only="false"/>
+  </bans>
+  <status code="0" message="OK"/>
+</pacemaker-result>
