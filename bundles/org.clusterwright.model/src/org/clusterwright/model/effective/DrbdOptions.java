@@ -109,6 +109,11 @@ public final class DrbdOptions {
 		}
 	}
 
+	/** Takes the place of what is said. */
+	void replace(String section, DrbdOption option) {
+		put(section, option);
+	}
+
 	/** What dual-primary means in native options. Where the stack has no become-primary-on, the cluster promotes both nodes. */
 	void completeDualPrimary(DualPrimary dual) {
 		catalog.spec("drbd.startup", "become-primary-on")

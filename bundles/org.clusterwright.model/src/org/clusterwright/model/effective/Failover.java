@@ -106,6 +106,11 @@ public interface Failover {
 	/** Until a service that cannot be stopped counts as failed. */
 	Span stopTimeout(EffectiveService service);
 
+	/** The same for a clustered volume group, where the cluster activates it by itself. */
+	default Span volumeGroupStopTimeout() {
+		return Span.NONE;
+	}
+
 	/** Until a service is started on another node. A guest has yet to boot then. */
 	Span start(EffectiveService service);
 

@@ -25,6 +25,8 @@ public final class RaceWinners {
 	private static final String WAIT = " $([ $(uname -n) = %s ] || echo --net-hickup %d)";
 	private static final Pattern ANY_WAIT = Pattern
 			.compile(" \\$\\(\\[ \\$\\(uname -n\\) = (" + HOST + ") \\] \\|\\| echo --net-hickup [0-9]+\\)$");
+	private static final Pattern ENDS_WITH_SCRIPT = Pattern
+			.compile("crm-fence-peer(?:\\.9)?\\.sh(?: +[A-Za-z0-9_.,:=/-]+)*+$");
 	private static final String HANDLERS = "handlers";
 	private static final String FENCE_PEER = "fence-peer";
 
@@ -44,23 +46,33 @@ public final class RaceWinners {
 	}
 
 	/** The node whose handler does not wait. It is read from the command, which is all that an import has. */
-	public Optional<EffectiveNode> winner(ReplicatedResource resource) {
+	private Optional<EffectiveNode> winner(ReplicatedResource resource) {
 		return handler(resource).flatMap(command -> ANY_WAIT.matcher(command.value()).results().findFirst())
 				.flatMap(wait -> resource.hosts().stream().filter(h -> h.name().value().equals(wait.group(1)))
 						.findFirst())
 				.map(ReplicaHost::node);
 	}
 
-	/** The groups of two or more resources on the same two nodes for which chance picks the winners. */
+	/** The groups of two or more resources on the same two nodes that do not all have the same winner. */
 	public List<List<ReplicatedResource>> undecided() {
 		Map<List<String>, List<ReplicatedResource>> byHosts = new LinkedHashMap<>();
 		replication.resources().stream().filter(this::races).forEach(resource -> byHosts.computeIfAbsent(
 				resource.hosts().stream().map(h -> h.node().name().value()).sorted().toList(),
 				hosts -> new ArrayList<>()).add(resource));
-		return byHosts.values().stream().filter(group -> group.size() > 1).toList();
+		return byHosts.values().stream().filter(group -> group.size() > 1 && !hasOneWinner(group)).toList();
 	}
 
-	/** Gives each racing resource a handler of its own, which waits unless it runs on the winner. */
+	/** The node that wins this resource, and all others that it shares with the same peer. */
+	public Optional<EffectiveNode> certainWinner(ReplicatedResource resource) {
+		return winner(resource).filter(node -> undecided().stream().noneMatch(group -> group.contains(resource)));
+	}
+
+	private boolean hasOneWinner(List<ReplicatedResource> group) {
+		Optional<EffectiveNode> first = winner(group.getFirst());
+		return first.isPresent() && group.stream().allMatch(resource -> winner(resource).orElse(null) == first.get());
+	}
+
+	/** Gives each racing resource a handler that waits unless it runs on the winner. */
 	void complete(Drbd drbd) {
 		List<Effective<String>> winners = Settings.list(drbd, KEY);
 		for (ReplicatedResource resource : replication.resources()) {
@@ -68,16 +80,23 @@ public final class RaceWinners {
 				continue;
 			}
 			winners.stream().flatMap(winner -> waitingHandler(resource, drbd, winner).stream()).findFirst()
-					.ifPresent(command -> resource.options().complete(HANDLERS, DrbdOption.of(FENCE_PEER, command)));
+					.ifPresent(command -> resource.options().replace(HANDLERS, DrbdOption.of(FENCE_PEER, command)));
 		}
 	}
 
+	/** Absent if the winner is no host of the resource, or if an option cannot be appended to its handler. */
 	private Optional<Effective<String>> waitingHandler(ReplicatedResource resource, Drbd drbd,
 			Effective<String> winner) {
+		Effective<String> handler = handler(resource).orElseThrow();
+		String plain = withoutWait(handler.value());
+		boolean isOwn = resource.options().find(HANDLERS, FENCE_PEER).isPresent();
 		return resource.hosts().stream().filter(host -> host.node().name().value().equals(winner.value()))
 				.map(host -> host.name().value()).filter(name -> name.matches(HOST)).findFirst()
-				.map(name -> Effective.derived(replication.fencePeer() + WAIT.formatted(name, waitSeconds(resource)),
-						drbd, KEY + " lets the handler of " + winner.value() + " go first", winner.origin()));
+				.filter(name -> ENDS_WITH_SCRIPT.matcher(plain).find())
+				.map(name -> plain + WAIT.formatted(name, waitSeconds(resource)))
+				.map(command -> isOwn ? handler.map(text -> command)
+						: Effective.derived(command, drbd, KEY + " lets the handler of " + winner.value() + " go first",
+								winner.origin(), handler.origin()));
 	}
 
 	/** The winner may notice the loss up to ping-int + ping-timeout later. As much again is for its handler. */
@@ -91,11 +110,10 @@ public final class RaceWinners {
 				.map(Long::parseLong).orElse(0L);
 	}
 
-	/** A handler that the design names is left as it is. */
+	/** Other handlers fence the peer as a whole, so they have one race for all resources. */
 	private boolean races(ReplicatedResource resource) {
 		return resource.hosts().size() == 2 && replication.isDualPrimary(resource)
-				&& replication.dialect().packagedFencePeer().isPresent()
-				&& handler(resource).filter(h -> !h.isSet() && h.value().equals(replication.fencePeer())).isPresent();
+				&& handler(resource).filter(command -> command.value().contains("crm-fence-peer")).isPresent();
 	}
 
 	private Optional<Effective<String>> handler(ReplicatedResource resource) {

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectivePhysicalVolume;
 import org.clusterwright.model.effective.RaceWinners;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Span;
@@ -63,18 +64,29 @@ final class Mirrors {
 			membership.fence(victims, at, false);
 		} else {
 			timeline.add(at, Topic.STORAGE, prefix + "keeps it from being promoted", first.resource.design(), first.detection());
-			split.stream().filter(m -> m.writers().size() > 1 && m.freezes()).findFirst().ifPresent(m -> demote(m, at));
+			List<Mirror> racing = split.stream().filter(m -> m.writers().size() > 1 && m.freezes()).toList();
+			if (racing.stream().flatMap(m -> m.writers().stream()).flatMap(List::stream).distinct().count() > 2) {
+				timeline.unknown("Each pair of DRBD primaries has a race of its own. Only the first is shown; every"
+						+ " other pair can lose a node too.");
+			}
+			racing.stream().findFirst().ifPresent(m -> demote(m, at));
 		}
 	}
 
 	/** Of two Primaries, the one whose handler comes second stays frozen. What runs there cannot be stopped, and a failed stop is answered by fencing. */
 	private void demote(Mirror mirror, long at) {
 		RaceWinners winners = RaceWinners.of(cluster.replication());
-		Optional<EffectiveNode> chosen = winners.winner(mirror.resource);
+		Optional<EffectiveNode> chosen = winners.certainWinner(mirror.resource);
 		int first = chosen.filter(mirror.writers().get(1)::contains).isPresent() ? 1 : 0;
 		List<EffectiveNode> winner = mirror.writers().get(first);
 		List<EffectiveNode> loser = mirror.writers().get(1 - first);
-		Span stop = loser.stream().flatMap(n -> workloads.on(n).stream()).map(cluster.failover()::stopTimeout).max(Comparator.comparingLong(Span::millis)).orElse(Span.NONE);
+		Stream<Span> services = loser.stream().flatMap(n -> workloads.on(n).stream())
+				.map(cluster.failover()::stopTimeout);
+		// A clustered group is active on the loser even if no service runs there.
+		Stream<Span> groups = cluster.volumes().groups().stream().filter(group -> group.clustered().value())
+				.filter(group -> group.physicalVolumes().stream().anyMatch(EffectivePhysicalVolume::isOnDrbd))
+				.map(group -> cluster.failover().volumeGroupStopTimeout());
+		Span stop = Stream.concat(services, groups).max(Comparator.comparingLong(Span::millis)).orElse(Span.NONE);
 		timeline.add(at, Topic.STORAGE, chosen.isPresent()
 				? "Both are Primary; " + Phrases.nodes(winner) + " wins, because the other node's handler waits"
 				: "Both are Primary and the faster handler wins; from here on, " + Phrases.nodes(winner)

@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.clusterwright.core.start.NewDesign;
+import org.clusterwright.core.start.NewDesignReview;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.failure.Fate;
@@ -143,6 +145,26 @@ class WhatIfTest {
 		String apart = with(NFS, "cluster replication", "cluster", "on bond0 {", "on bond0 replication {", "start ip 192.168.10.50/24", "start ip 10.20.0.50/24");
 		Prediction single = fail(apart, "lan");
 		assertEquals(List.of(Verdict.DEGRADED, List.of()), List.of(single.verdict(), single.fences()));
+	}
+
+	/** testdata/machines/recorded/tutorial-debian12/cut-replication has the fencing 105 s after the cut. */
+	@Test
+	void theRaceWinnerFencesItsPeerWhenAVolumeGroupCannotStop() {
+		String design = Designs.read("testdata/machines/tutorial.cluster");
+		Prediction cut = fail(design, "an-node02/sn");
+		assertEquals("an-node01", Phrases.nodes(cut.quorate()));
+		assertEquals(10_500 + 90_000 + 5_000, cut.fences().getFirst().atMillis());
+		assertEquals(Verdict.FAILOVER, cut.verdict());
+		String other = with(design, "race-winner an-node01", "race-winner an-node02");
+		assertEquals("an-node02", Phrases.nodes(fail(other, "an-node02/sn").quorate()));
+		assertEquals(Verdict.RACE, fail(with(design, "race-winner an-node01", ""), "an-node02/sn").verdict());
+	}
+
+	@Test
+	void racesOfSeveralPairsAreNotPredicted() {
+		String ring = NewDesignReview.of(new NewDesign(Map.of("template", "gfs2", "stack", "debian12", "nodes", "4")),
+				Designs.LANGUAGE, () -> false).text();
+		assertTrue(fail(ring, "node2/storage").unknowns().toString().contains("race of its own"));
 	}
 
 	@Test

@@ -5,8 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.util.regex.Pattern;
 
+import org.clusterwright.core.export.Manuals;
+import org.clusterwright.core.plan.Plan;
+import org.clusterwright.core.plan.Planner;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Sample;
 import org.clusterwright.tests.StartsPrograms;
@@ -69,7 +74,40 @@ class RaceWinnerTest {
 	}
 
 	@Test
-	void ownHandlerIsLeftAlone() {
+	void namedHandlerKeepsItsOptionsAndWaitsToo() {
+		String named = "handlers { fence-peer \"/usr/lib/drbd/crm-fence-peer.sh -t 60\" }";
+		for (String design : List.of(tutorial(WINNER + "  " + named),
+				tutorial(WINNER).replace("on sda6", "on sda6 { " + named + " }"))) {
+			assertHas(handler(design, "r1"), "crm-fence-peer.sh -t 60 $([ $(uname -n) = an-node01.alteeve.com ]");
+			assertFalse(Designs.codes(design).contains(WARNING));
+		}
+	}
+
+	@Test
+	void handlerThatCannotWaitGetsTheWarning() {
+		String compound = "on sda6 { handlers { fence-peer \"/usr/lib/drbd/crm-fence-peer.sh; exit 4\" } }";
+		assertTrue(Designs.codes(tutorial(WINNER).replace("on sda6", compound)).contains(WARNING));
+	}
+
+	@Test
+	void importedHandlersMustAgreeUnlessAWinnerIsNamed() {
+		String first = "handlers { fence-peer \"" + handler(tutorial(WINNER), "r0") + "\" }";
+		String second = "on sda6 { " + first.replace("an-node01", "an-node02") + " }";
+		assertTrue(Designs.codes(tutorial(first).replace("on sda6", second)).contains(WARNING));
+		String named = tutorial(first + "  race-winner an-node02");
+		assertEquals(handler(tutorial("race-winner an-node02"), "r0"), handler(named, "r0"));
+	}
+
+	@Test
+	void testPlanCutsEveryResourceAndNamesTheSurvivor() {
+		EffectiveCluster cluster = Designs.effective(tutorial(WINNER));
+		String plan = Manuals.testPlan(cluster, (Plan) new Planner().plan(cluster, List.of())).markdown();
+		assertHas(plan, "tcp dport { 7789, 7790, 7791 }");
+		assertHas(plan, "`an-node01` must win every resource");
+	}
+
+	@Test
+	void handlerThatFencesTheNodeIsLeftAlone() {
 		String design = tutorial(WINNER + "  handlers { fence-peer /usr/lib/drbd/stonith_admin-fence-peer.sh }");
 		assertEquals("", handler(design, "r0"));
 	}

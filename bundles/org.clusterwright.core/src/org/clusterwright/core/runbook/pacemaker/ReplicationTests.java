@@ -12,6 +12,7 @@ import org.clusterwright.core.runbook.Exercise;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.TestChapter;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.RaceWinners;
 import org.clusterwright.model.effective.ReplicaHost;
 import org.clusterwright.model.effective.ReplicatedResource;
 
@@ -37,7 +38,12 @@ record ReplicationTests(RunbookCluster site, DocumentBuilder out) implements Tes
 	private void test(ReplicatedResource resource) {
 		List<EffectiveNode> nodes = resource.hosts().stream().map(ReplicaHost::node).toList();
 		String status = "drbdadm status " + quote(resource.name().value());
-		String ports = resource.hosts().stream().map(h -> String.valueOf(h.port().value())).distinct().collect(Collectors.joining(", ", "{ ", " }"));
+		Optional<EffectiveNode> winner = RaceWinners.of(site.cluster().replication()).certainWinner(resource);
+		// The winner must win every resource of these nodes, so all of them are cut together.
+		String ports = site.cluster().replication().resources().stream()
+				.filter(r -> r == resource || winner.isPresent() && nodes.stream().allMatch(r::isOn))
+				.flatMap(r -> r.hosts().stream()).map(h -> String.valueOf(h.port().value())).distinct()
+				.collect(Collectors.joining(", ", "{ ", " }"));
 		out.chapter("Replication");
 		out.section("D1: replication is interrupted");
 		out.run(site.on(nodes), status);
@@ -51,6 +57,8 @@ record ReplicationTests(RunbookCluster site, DocumentBuilder out) implements Tes
 		out.text("Writes must have resumed on one side. The other must be locked out"
 				+ (site.hasDrbdQuorum() ? ", either by a `drbd-fence-by-handler` constraint or by DRBD's own quorum (`quorum:no`)." : " by a `drbd-fence-by-handler` constraint.")
 				+ (twoPrimaries ? " If it was primary too, Pacemaker demotes it, and fences it if that fails." : ""));
+		winner.ifPresent(node -> out.text(code(node) + " must win every resource, and must not be fenced: the other "
+				+ "node's fence-peer handler waits, because of `race-winner`."));
 		out.run("Unless it was fenced, remove the block on " + code(nodes.getLast()) + ":", PacketFilter.REMOVE + "\nwatch " + status);
 		out.text("**Must not happen:**");
 		out.items(List.of("I/O stays suspended on every node.", "`Split-Brain detected` when the nodes reconnect.", "The constraint is still there after the resync."));

@@ -24,6 +24,7 @@ import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.edit.DrbdDefaults;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.RaceWinners;
 import org.clusterwright.model.effective.Replication;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
@@ -190,7 +191,10 @@ final class DrbdFixes {
 
 	private static Stream<Cure> raceWinner(Problem problem) {
 		String node = problem.arg("node");
-		return problem.change(Drbd.class, "Add 'race-winner " + node + "'",
+		// If the node is named already, a handler of the design's own is in the way.
+		boolean isNamed = problem.at(Drbd.class).stream().flatMap(d -> Settings.list(d, RaceWinners.KEY).stream())
+				.anyMatch(winner -> winner.value().equals(node));
+		return isNamed ? Stream.empty() : problem.change(Drbd.class, "Add 'race-winner " + node + "'",
 				drbd -> DrbdDefaults.addRaceWinner(drbd, node));
 	}
 

@@ -223,6 +223,12 @@ record PacemakerFailover(EffectiveCluster cluster) implements Failover {
 	}
 
 	@Override
+	public Span volumeGroupStopTimeout() {
+		return new Span(Span.millis(StorageResources.LVM.stop()).orElseThrow(), "stop timeout of LVM-activate",
+				Optional.empty());
+	}
+
+	@Override
 	public Span start(EffectiveService service) {
 		return START;
 	}

@@ -29,7 +29,7 @@ import org.eclipse.emf.ecore.EObject;
 final class StorageResources {
 	static final String GFS2_OPTIONS = "noatime";
 	private static final Timing DLM = new Timing("90s", "100s", "30s", "20s");
-	private static final Timing LVM = new Timing("90s", "90s", "30s", "90s");
+	static final Timing LVM = new Timing("90s", "90s", "30s", "90s");
 	private static final Timing MOUNT = new Timing("60s", "60s", "20s", "40s");
 	private static final Timing MARKER = new Timing("20s", "20s", "60s", "20s");
 	/** A node whose locking has failed blocks the others until it is fenced. */
