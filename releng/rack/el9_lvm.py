@@ -56,6 +56,7 @@ def create_group(checks: Checks) -> None:
         checks.run(DRBD_UP)
         for step in ("40-lvm-1-rescan.sh", "40-lvm-2-create.sh"):
             checks.run(f"sh {BUNDLE}/steps/{step}", stdin=b"yes\n")
+        checks.run("vgchange -ay vg_web")
         checks.run("echo written through DRBD | dd of=/dev/vg_web/pages conv=fsync && udevadm settle")
         checks.run("vgchange -an vg_web && udevadm settle")
         checks.run("lvm lvmdevices --config devices/use_devicesfile=1 --yes --adddev /dev/drbd0")

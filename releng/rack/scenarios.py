@@ -47,7 +47,7 @@ def unplug(trial: Trial) -> None:
 
 
 def cut_replication(trial: Trial) -> None:
-    """Replication is cut, the primary goes on alone, and then it dies. The other node's data is stale."""
+    """Replication is cut, the primary goes on alone, and then it hangs. The other node's data is stale."""
     rack = trial.rack
     link = next(network.link for network in rack.design.networks if network.replication)
 
