@@ -174,8 +174,8 @@ def read_guest(resource: Resource, files: dict[str, bytes]) -> Guest:
         raise Failure(f"the bundles do not define the guest {resource.id}")
     source = ElementTree.fromstring(files[str(definition)]).find("devices/disk/source")
     cdrom = re.search(r"--cdrom (/\S+)", script)
-    return Guest(resource.id, "" if source is None else source.get("dev") or source.get("file", ""),
-                 cdrom[1] if cdrom else "")
+    attributes = {} if source is None else source.attrib
+    return Guest(resource.id, attributes.get("dev", attributes.get("file", "")), cdrom[1] if cdrom else "")
 
 
 def read_resources(files: dict[str, bytes]) -> list[Resource]:
