@@ -16,7 +16,7 @@ done
 bundled=$(dirname "$0")/../files/${cib#/}
 if [ -r "$bundled" ] && ! cmp -s "$bundled" "$cib"; then
 	design_version() {
-		sed -n 's/^<cib .* epoch="\([0-9]*\)".*/\1/p' "$1"
+		sed -n 's/.* epoch="\([0-9]*\)".*/\1/p' "$1" | head -n 1
 	}
 	[ "$(design_version "$cib")" = "$(design_version "$bundled")" ] ||
 		die "$cib is not of version $(design_version "$bundled"), as this bundle is; run install.sh on this node first"

@@ -190,6 +190,7 @@ final class DrbdImport {
 		DerivedValues derived = new DerivedValues(draft, drbd);
 		derived.shortenResources();
 		derived.markNetwork();
+		RaceWinnerImport.shorten(draft, drbd);
 	}
 
 	private void giveUp(Piece piece, String why) {

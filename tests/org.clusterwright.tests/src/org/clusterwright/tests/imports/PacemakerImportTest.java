@@ -86,6 +86,7 @@ class PacemakerImportTest {
 		assertTrue(design.text().contains("stack " + stack) && design.text().contains(" per node agent fence_ipmilan"), design.text());
 		assertFalse(design.text().contains("configure "), design.text());
 		assertFalse(design.text().contains("fence-peer"), design.text());
+		assertEquals(example.equals("guests"), design.text().contains("race-winner node1"));
 		assertComesBack(Files.readString(directory.resolve(plan.trees().getFirst().name() + Cib.PATH)), design);
 	}
 
