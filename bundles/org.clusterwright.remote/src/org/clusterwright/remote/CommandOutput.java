@@ -54,6 +54,10 @@ final class CommandOutput extends FilterInputStream {
 		}
 		try {
 			int read = super.read(data, from, length);
+			if (read < 0 && timedOut) {
+				// Our own disconnect ends the command's input, and it may then exit as if all were well.
+				throw new IOException("the command was stopped");
+			}
 			judge(read);
 			limitLine(data, from, read);
 			return read;
