@@ -1,6 +1,7 @@
 package org.clusterwright.dsl.validation;
 
 import java.util.List;
+import org.clusterwright.dsl.ClusterResource;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FindingTexts;
 import org.eclipse.emf.ecore.resource.Resource;
@@ -27,6 +28,9 @@ public class CompleteValidator extends ResourceValidatorImpl {
 	protected void validate(Resource resource, CheckMode mode, CancelIndicator monitor, IAcceptor<Issue> acceptor) {
 		try {
 			super.validate(resource, mode, monitor, acceptor);
+			if (resource instanceof ClusterResource design) {
+				design.rulesFinished();
+			}
 		} catch (RuntimeException e) {
 			reportFailure(e, acceptor);
 		}

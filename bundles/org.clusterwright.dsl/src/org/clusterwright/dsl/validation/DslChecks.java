@@ -3,6 +3,7 @@ package org.clusterwright.dsl.validation;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
+import org.clusterwright.dsl.ClusterResource;
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
@@ -20,7 +21,6 @@ import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EStructuralFeature;
 import org.eclipse.xtext.EcoreUtil2;
 import org.eclipse.xtext.service.OperationCanceledManager;
-import org.eclipse.xtext.util.IResourceScopeCache;
 import org.eclipse.xtext.validation.AbstractDeclarativeValidator;
 import org.eclipse.xtext.validation.EValidatorRegistrar;
 
@@ -28,8 +28,6 @@ import com.google.inject.Inject;
 
 /** What the rules of every theme share. A theme's class holds {@code @Check} methods and is named in {@link ClusterDslValidator}. */
 public class DslChecks extends AbstractDeclarativeValidator {
-	@Inject
-	private IResourceScopeCache cache;
 	@Inject
 	private OperationCanceledManager cancelling;
 
@@ -50,7 +48,8 @@ public class DslChecks extends AbstractDeclarativeValidator {
 
 	/** The effective values of the design that an element is in: computed once for each parse, for all rules. */
 	protected EffectiveCluster effective(EObject element) {
-		return cache.get(EffectiveCluster.class, element.eResource(), () -> Stacks.effective(EcoreUtil2.getContainerOfType(element, Cluster.class)));
+		return element.eResource() instanceof ClusterResource resource ? resource.valuesOfRules(element)
+				: Stacks.effective(EcoreUtil2.getContainerOfType(element, Cluster.class));
 	}
 
 	/** What the design that an element is in can say. */

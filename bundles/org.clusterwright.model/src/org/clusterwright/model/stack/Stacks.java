@@ -99,8 +99,9 @@ public final class Stacks {
 		return cluster.stack() instanceof PacemakerStack ? List.of(CibTree.derived(cluster), CorosyncTree.derived(cluster)) : List.of();
 	}
 
-	/** The effective values of a design on its stack. */
+	/** The effective values of a design on its stack, for the caller alone. */
 	public static EffectiveCluster effective(Cluster design) {
-		return new EffectiveCluster(design, of(design));
+		Optional<EffectiveCluster> spare = design.eResource() instanceof SpareValues kept ? kept.takeSpare() : Optional.empty();
+		return spare.filter(values -> values.design() == design).orElseGet(() -> new EffectiveCluster(design, of(design)));
 	}
 }
