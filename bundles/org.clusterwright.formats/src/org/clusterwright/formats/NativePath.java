@@ -13,8 +13,10 @@ public record NativePath(String text) implements Comparable<NativePath> {
 		if (!text.startsWith("/")) {
 			throw new IllegalArgumentException("not an absolute path: " + text);
 		}
-		for (String segment : text.substring(1).split("/", -1)) {
-			if (!isSegment(segment)) {
+		for (int slash = 0; slash >= 0;) {
+			int start = slash + 1;
+			slash = text.indexOf('/', start);
+			if (!isSegment(text.substring(start, slash < 0 ? text.length() : slash))) {
 				throw new IllegalArgumentException("not a safe path: " + text);
 			}
 		}

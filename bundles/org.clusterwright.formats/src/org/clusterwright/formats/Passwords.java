@@ -17,6 +17,9 @@ public final class Passwords {
 
 	private static final Pattern PLACEHOLDER = Pattern.compile("[\"']?" + Secrets.PLACEHOLDER + "[\"']?");
 
+	/** Words such as keymap and passthrough, which only begin like a password's name. */
+	private static final Pattern OTHER_WORD = Pattern.compile("(?i)(?:key|pass(?!wd|word|phrase))[a-z]");
+
 	private Passwords() {
 	}
 
@@ -28,8 +31,26 @@ public final class Passwords {
 	public static boolean literalIn(TracedText content, NativeSyntax syntax) {
 		String text = content.text();
 		// Everybody reads /etc/hosts, and nothing in it is secret.
-		return syntax != NativeSyntax.HOSTS && Secrets.mayNamePassword(text)
+		return syntax != NativeSyntax.HOSTS && hasNamingLine(text)
 				&& content.spans().stream().anyMatch(s -> s.origin() instanceof Origin.Set && lines(text, s).lines().anyMatch(Passwords::names));
+	}
+
+	/** Few files have one, and this is much faster than asking each span. */
+	private static boolean hasNamingLine(String text) {
+		int at = Secrets.passwordWord(text, 0);
+		while (at >= 0) {
+			if (OTHER_WORD.matcher(text).region(at, text.length()).lookingAt()) {
+				at = Secrets.passwordWord(text, at + 1);
+				continue;
+			}
+			int feed = text.indexOf('\n', at);
+			int end = feed < 0 ? text.length() : feed;
+			if (text.substring(text.lastIndexOf('\n', at) + 1, end).lines().anyMatch(Passwords::names)) {
+				return true;
+			}
+			at = Secrets.passwordWord(text, end);
+		}
+		return false;
 	}
 
 	/** A text as everybody may read it: passwords that are written out are hidden, placeholders stay. */

@@ -42,6 +42,7 @@ import org.xml.sax.helpers.DefaultHandler;
 
 /** Guests: their disks, cards and sizes, and on which nodes they can run. */
 public class GuestChecks extends DslChecks {
+	private static final Pattern IN_FILES = Pattern.compile("/.+/files/[^/]+");
 	private static final Pattern SOURCE = Pattern.compile("import|pxe|/[A-Za-z0-9_.+:@%=,/-]*|(https?|ftp)://[A-Za-z0-9_.+:@%=,/?&~\\[\\]-]+|nfs:[A-Za-z0-9_.+:@%=,/-]+");
 	/** The provision script passes these itself. */
 	private static final Set<String> GENERATED = Set.of("--name", "--ram", "--vcpus", "--uuid", "--disk", "--network", "--graphics", "--os-variant", "--cdrom", "--location",
@@ -181,7 +182,7 @@ public class GuestChecks extends DslChecks {
 				report(Code.GUEST_INSTALL, setting, DesignPackage.Literals.SETTING__VALUES, source.replaceAll("[\\x00-\\x1f\\x7f]", "?"));
 			} else if (source.startsWith(cluster.guests().sharedDirectory().value() + "/") && cluster.volumes().shared().isEmpty() && cluster.nodes().size() > 1) {
 				report(Code.GUEST_INSTALL_UNSHARED, setting, DesignPackage.Literals.SETTING__VALUES, source, cluster.guests().sharedDirectory().value());
-			} else if (source.matches("/.+/files/[^/]+") && hasSoundSharedMount(cluster) && cluster.volumes().sharedAt(source).isEmpty()) {
+			} else if (IN_FILES.matcher(source).matches() && hasSoundSharedMount(cluster) && cluster.volumes().sharedAt(source).isEmpty()) {
 				// The usual place, under a mount point that has changed since.
 				report(Code.GUEST_INSTALL_UNSHARED, setting, DesignPackage.Literals.SETTING__VALUES, source, source.substring(0, source.lastIndexOf("/files/")));
 			}

@@ -3,6 +3,8 @@ package org.clusterwright.dsl.validation;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 import org.clusterwright.model.design.Block;
@@ -17,6 +19,7 @@ import org.eclipse.emf.ecore.EClass;
 /** The field's words for the classes of the model, for messages. */
 public final class Wording {
 	private static final Pattern NEXT_WORD = Pattern.compile("(?<=[a-z])(?=[A-Z])");
+	private static final Map<EClass, String> KINDS = new ConcurrentHashMap<>();
 
 	private Wording() {
 	}
@@ -53,7 +56,7 @@ public final class Wording {
 			case "DrbdVolume" -> "DRBD volume";
 			case "Setting" -> "parameter";
 			case "VmService" -> "vm";
-			default -> NEXT_WORD.matcher(type.getName()).replaceAll(" ").toLowerCase(Locale.ROOT);
+			default -> KINDS.computeIfAbsent(type, t -> NEXT_WORD.matcher(t.getName()).replaceAll(" ").toLowerCase(Locale.ROOT));
 		};
 	}
 

@@ -1,17 +1,18 @@
 package org.clusterwright.model.edit;
 
-import java.util.regex.Pattern;
 
 import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.Host;
 import org.clusterwright.model.design.ResourceDefinition;
 import org.clusterwright.model.design.ServiceResource;
+import org.clusterwright.model.text.AsciiWords;
 import org.eclipse.emf.ecore.EObject;
 
 /** What a name may contain, and which elements must not share one. */
 public final class Names {
-	/** What every native format, path and shell script can carry unquoted. */
-	private static final Pattern SAFE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.+:@-]{0,63}");
+	/** What every native format, path and shell script can carry unquoted, behind a first letter or digit. */
+	private static final String SAFE = "_.+:@-";
+	private static final int LONGEST = 64;
 
 	private Names() {
 	}
@@ -20,7 +21,7 @@ public final class Names {
 	public static boolean isSafe(EObject element, String name) {
 		String plain = element instanceof Disk ? name.replaceFirst("^(cciss|ida|rd|mapper|disk/by-id|disk/by-path)/", "")
 				: variant(element).equals("ip") ? name.replaceFirst("/[0-9]{1,3}$", "") : name;
-		return SAFE.matcher(plain).matches();
+		return plain.length() <= LONGEST && AsciiWords.isWord(plain, SAFE) && SAFE.indexOf(plain.charAt(0)) < 0;
 	}
 
 	/** What tells apart elements of one class with the same name: the type of a resource, the IP version of a host. Empty for all others. */

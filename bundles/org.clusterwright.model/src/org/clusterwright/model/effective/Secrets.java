@@ -59,19 +59,29 @@ public final class Secrets {
 
 	/** False where {@link #PASSWORD} cannot match, and much faster: every generated line is asked about. */
 	public static boolean mayNamePassword(String text) {
+		return passwordWord(text, 0) >= 0;
+	}
+
+	/** Where the next word begins that may be part of a password's name; -1 if there is none. */
+	public static int passwordWord(String text, int from) {
 		int start = 0;
-		for (int i = 0; i < text.length(); i++) {
+		for (int i = from; i < text.length(); i++) {
 			// The last three characters, of which five bits each tell letters apart whatever their case.
 			start = (start << 5 | text.charAt(i) & 31) & 0x7fff;
 			if (WORD_STARTS[start] && hasPasswordWordAt(text, i - 2)) {
+				return i - 2;
+			}
+		}
+		return -1;
+	}
+
+	private static boolean hasPasswordWordAt(String text, int at) {
+		for (String word : PASSWORD_WORDS) {
+			if (text.regionMatches(true, at, word, 0, word.length())) {
 				return true;
 			}
 		}
 		return false;
-	}
-
-	private static boolean hasPasswordWordAt(String text, int at) {
-		return PASSWORD_WORDS.stream().anyMatch(word -> text.regionMatches(true, at, word, 0, word.length()));
 	}
 
 	private static boolean[] wordStarts() {

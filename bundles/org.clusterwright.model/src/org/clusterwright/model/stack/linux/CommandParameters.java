@@ -2,6 +2,8 @@ package org.clusterwright.model.stack.linux;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -36,14 +38,21 @@ public final class CommandParameters {
 			+ "\\s+(?:\"([^\"]*)\"|([^\";{}]+))\\s*;");
 	private static final Pattern GUEST_PROGRAM = Pattern.compile("<emulator>\\s*(?!/usr/(?:libexec|bin)/qemu-)([^<]*)|<script\\b[^>]*\\bpath\\s*=\\s*[\"']([^\"']*)|<(qemu:arg\\b[^>]*)>");
 
+	/** Names that are of none of these kinds. Every parameter is asked about, and a large design repeats a few. */
+	private static final Set<String> HARMLESS = ConcurrentHashMap.newKeySet();
+	private static final int MOST_HARMLESS = 1000;
+
 	private CommandParameters() {
 	}
 
 	/** What root would run because of a value, if that is nothing ordinary. */
 	public static Optional<String> command(String name, String value) {
 		String key = name.replace('_', '-').toLowerCase(Locale.ROOT);
-		if (value.isBlank()) {
+		if (value.isBlank() || HARMLESS.contains(key)) {
 			return Optional.empty();
+		}
+		if (HARMLESS.size() < MOST_HARMLESS && Stream.of(SHELL, PROGRAM, ARGUMENTS).noneMatch(p -> p.matcher(key).matches()) && key.length() < MOST_HARMLESS) {
+			HARMLESS.add(key);
 		}
 		boolean ordinary = SHELL.matcher(key).matches() ? isOrdinary(value)
 				: PROGRAM.matcher(key).matches() ? ORDINARY_PROGRAM.matcher(value).matches() && !value.contains("..") : !ARGUMENTS.matcher(key).matches() || ORDINARY_ARGUMENTS.matcher(value).matches();
