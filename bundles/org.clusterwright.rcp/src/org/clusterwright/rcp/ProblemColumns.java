@@ -1,5 +1,6 @@
 package org.clusterwright.rcp;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.clusterwright.ui.CellText;
@@ -9,6 +10,7 @@ import org.eclipse.jface.viewers.TreeViewer;
 import org.eclipse.jface.viewers.TreeViewerColumn;
 import org.eclipse.jface.viewers.ViewerCell;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.graphics.Font;
 import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeColumn;
@@ -89,6 +91,13 @@ final class ProblemColumns implements IPartListener2 {
 	}
 
 	private static final class Wrapping extends CellLabelProvider {
+		private static final int MOST_KNOWN = 1000;
+
+		private record Message(String text, int width, Font font) {
+		}
+
+		/** Each key moves the problems behind it, and the view then labels them all again. */
+		private final Map<Message, String> known = new HashMap<>();
 		private final CellLabelProvider platform;
 		private final TreeColumn column;
 
@@ -100,9 +109,15 @@ final class ProblemColumns implements IPartListener2 {
 		@Override
 		public void update(ViewerCell cell) {
 			platform.update(cell);
-			GC gc = new GC(column.getParent());
-			cell.setText(CellText.wrapped(gc, cell.getText(), column.getWidth() - INDENT));
-			gc.dispose();
+			if (known.size() > MOST_KNOWN) {
+				known.clear();
+			}
+			cell.setText(known.computeIfAbsent(new Message(cell.getText(), column.getWidth(), column.getParent().getFont()), message -> {
+				GC gc = new GC(column.getParent());
+				String wrapped = CellText.wrapped(gc, message.text(), message.width() - INDENT);
+				gc.dispose();
+				return wrapped;
+			}));
 		}
 	}
 }

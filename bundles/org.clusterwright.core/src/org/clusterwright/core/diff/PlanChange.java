@@ -11,6 +11,7 @@ import org.clusterwright.core.plan.FileRef;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.formats.NativeFile;
+import org.clusterwright.formats.NativePath;
 
 /** What became of the files from one plan to the next: the changes of each file that changed, and the files that were not there before. */
 public record PlanChange(Map<FileRef, List<Change>> changed, Set<FileRef> added) {
@@ -34,19 +35,25 @@ public record PlanChange(Map<FileRef, List<Change>> changed, Set<FileRef> added)
 	}
 
 	public static PlanChange between(Plan before, Plan after) {
-		Map<FileRef, NativeFile> old = new HashMap<>();
-		for (NodeTree tree : before.trees()) {
-			tree.files().forEach(f -> old.put(new FileRef(tree.name(), f.path().text()), f));
-		}
+		Map<String, List<NativeFile>> old = new HashMap<>();
+		before.trees().forEach(tree -> old.put(tree.name(), tree.files()));
 		Map<FileRef, List<Change>> changed = new HashMap<>();
 		Set<FileRef> added = new HashSet<>();
 		Map<NativeFile, Seen> seen = new IdentityHashMap<>();
 		for (NodeTree tree : after.trees()) {
-			for (NativeFile file : tree.files()) {
-				FileRef ref = new FileRef(tree.name(), file.path().text());
-				NativeFile was = old.get(ref);
+			List<NativeFile> earlier = old.getOrDefault(tree.name(), List.of());
+			Map<NativePath, NativeFile> byPath = new HashMap<>();
+			for (int i = 0; i < tree.files().size(); i++) {
+				NativeFile file = tree.files().get(i);
+				NativePath path = file.path();
+				// Few edits add or remove a file, so most files are where they were.
+				boolean inPlace = i < earlier.size() && earlier.get(i).path().equals(path);
+				if (!inPlace && byPath.isEmpty()) {
+					earlier.forEach(f -> byPath.put(f.path(), f));
+				}
+				NativeFile was = inPlace ? earlier.get(i) : byPath.get(path);
 				if (was == null) {
-					added.add(ref);
+					added.add(new FileRef(tree.name(), path.text()));
 					continue;
 				}
 				Seen last = seen.get(file);
@@ -56,7 +63,7 @@ public record PlanChange(Map<FileRef, List<Change>> changed, Set<FileRef> added)
 					seen.put(file, last);
 				}
 				if (!last.changes().isEmpty()) {
-					changed.put(ref, last.changes());
+					changed.put(new FileRef(tree.name(), path.text()), last.changes());
 				}
 			}
 		}

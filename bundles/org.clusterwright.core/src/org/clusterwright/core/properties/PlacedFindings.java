@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.dsl.ide.Regions.Region;
@@ -25,9 +26,10 @@ public final class PlacedFindings {
 
 	private PlacedFindings(ClusterSnapshot snapshot) {
 		all = snapshot.findings();
+		IntFunction<Optional<EObject>> elements = Regions.elementsOf(snapshot.design());
 		for (Finding finding : all) {
 			FormArea area = ABOUT_FENCING.contains(finding.code()) ? FormArea.FENCING
-					: Regions.elementAt(snapshot.design(), finding.place().offset()).map(FormArea::of).orElse(FormArea.OVERVIEW);
+					: elements.apply(finding.place().offset()).map(FormArea::of).orElse(FormArea.OVERVIEW);
 			byArea.computeIfAbsent(area, a -> new ArrayList<>()).add(finding);
 		}
 	}

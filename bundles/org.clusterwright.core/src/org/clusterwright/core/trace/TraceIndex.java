@@ -20,13 +20,14 @@ import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EReference;
 
 /**
- * The traces of all files of a plan turned round: from a place of the design to what it makes, and back. Made once with the snapshot, off the UI thread,
- * and read-only since. An entry is a span that an element has a part in; the entries are sorted by the element's number, so that all of a block's are one range.
+ * The traces of all files of a plan turned round: from a place of the design to what it makes, and back. It is filled by the first call of {@link #made},
+ * which must be off the UI thread, and read-only since. An entry is a span that an element has a part in; the entries are sorted by the element's number, so that all of a block's are one range.
  */
 public final class TraceIndex {
 	private static final int[] NOBODY = {};
 
 	private final DesignRegions regions;
+	private final Plan plan;
 	private final List<NativeFile> files = new ArrayList<>();
 	/** Made when first asked for; two threads may both make one, which does no harm. */
 	private Lines[] lines;
@@ -35,17 +36,19 @@ public final class TraceIndex {
 	/** File, span and share of each entry in one number, which sorts by file and place: see {@link #entry}. */
 	private long[] entries = {};
 
-	private TraceIndex(DesignRegions regions) {
+	private TraceIndex(DesignRegions regions, Plan plan) {
 		this.regions = regions;
+		this.plan = plan;
 	}
 
 	public static TraceIndex of(ParsedDesign design, Plan plan) {
-		TraceIndex index = new TraceIndex(new DesignRegions(design));
-		index.fill(plan);
-		return index;
+		return new TraceIndex(new DesignRegions(design), plan);
 	}
 
-	private void fill(Plan plan) {
+	private synchronized void fillOnce() {
+		if (lines != null) {
+			return;
+		}
 		Map<NativeFile, Boolean> seen = new IdentityHashMap<>();
 		for (NodeTree tree : plan.trees()) {
 			for (NativeFile file : tree.files()) {
@@ -138,6 +141,7 @@ public final class TraceIndex {
 		if (from < 0) {
 			return GeneratedLines.NOTHING;
 		}
+		fillOnce();
 		long[] hits = new long[64];
 		int count = 0;
 		for (int element : selected(0, from, length > 0 ? offset + length : from)) {

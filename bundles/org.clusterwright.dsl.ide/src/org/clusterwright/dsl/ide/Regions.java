@@ -2,7 +2,11 @@ package org.clusterwright.dsl.ide;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EStructuralFeature;
 import org.eclipse.xtext.nodemodel.ICompositeNode;
@@ -28,6 +32,14 @@ public final class Regions {
 	public static Optional<EObject> elementAt(ParsedDesign design, int offset) {
 		return design.resource().map(XtextResource::getParseResult).map(p -> NodeModelUtils.findLeafNodeAtOffset(p.getRootNode(), offset))
 				.map(NodeModelUtils::findActualSemanticObjectFor);
+	}
+
+	/** As {@link #elementAt}, for many places: it does not walk past all statements for each. */
+	public static IntFunction<Optional<EObject>> elementsOf(ParsedDesign design) {
+		NavigableMap<Integer, INode> statements = new TreeMap<>();
+		design.root().map(NodeModelUtils::getNode).ifPresent(cluster -> cluster.getChildren().forEach(n -> statements.put(n.getTotalOffset(), n)));
+		return offset -> Optional.ofNullable(statements.floorEntry(offset)).map(Map.Entry::getValue).filter(n -> offset < n.getTotalEndOffset())
+				.map(n -> NodeModelUtils.findLeafNodeAtOffset(n, offset)).map(NodeModelUtils::findActualSemanticObjectFor).or(() -> elementAt(design, offset));
 	}
 
 	/** The whole text of an element, its block included. */

@@ -11,6 +11,7 @@ import org.clusterwright.ui.Colours;
 import org.eclipse.jface.text.TextPresentation;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyleRange;
+import org.eclipse.swt.graphics.Color;
 
 /** Colours native files well enough to read them: comments, strings, words that open a line. One pattern for each syntax, its groups named by {@link Kind}. */
 public final class NativeColouring {
@@ -61,10 +62,13 @@ public final class NativeColouring {
 	}
 
 	private static void addTo(TextPresentation presentation, NativeSyntax syntax, String text) {
-		for (Matcher m = pattern(syntax).matcher(text); m.find();) {
-			for (Kind kind : GROUPS) {
-				if (m.group(kind.name().toLowerCase(Locale.ROOT)) != null && m.end() > m.start()) {
-					presentation.addStyleRange(new StyleRange(m.start(), m.end() - m.start(), Colours.of(kind), null, Colours.style(kind)));
+		Pattern pattern = pattern(syntax);
+		int[] groups = GROUPS.stream().mapToInt(kind -> pattern.namedGroups().get(kind.name().toLowerCase(Locale.ROOT))).toArray();
+		List<Color> colours = GROUPS.stream().map(Colours::of).toList();
+		for (Matcher m = pattern.matcher(text); m.find();) {
+			for (int i = 0; i < groups.length; i++) {
+				if (m.start(groups[i]) >= 0 && m.end() > m.start()) {
+					presentation.addStyleRange(new StyleRange(m.start(), m.end() - m.start(), colours.get(i), null, Colours.style(GROUPS.get(i))));
 					break;
 				}
 			}

@@ -51,6 +51,8 @@ final class NativeText {
 	private List<GeneratedLines.Line> made = List.of();
 	private List<Region> matches = List.of();
 	private boolean old;
+	/** Whether {@link #show} is changing the document; it colors the text itself afterward. */
+	private boolean fetching;
 	/** The background of the rulers beside the text. */
 	private Color rulers;
 	/** Whether the text is not the generated one, so that the trace does not speak of it. */
@@ -148,7 +150,7 @@ final class NativeText {
 			indentWrapped();
 		}
 		String before = document.get();
-		IDocument next = file == null ? new Document() : text.get();
+		IDocument next = file == null ? new Document() : fetch(text);
 		if (next != document) {
 			Point selection = viewer.getSelectedRange();
 			document = next;
@@ -161,6 +163,15 @@ final class NativeText {
 		}
 		widget().setTopIndex(top);
 		colour();
+	}
+
+	private IDocument fetch(Supplier<IDocument> text) {
+		fetching = true;
+		try {
+			return text.get();
+		} finally {
+			fetching = false;
+		}
 	}
 
 	void setWrap(boolean wrap) {
@@ -210,7 +221,9 @@ final class NativeText {
 			highlight(List.of());
 			changes.show(List.of());
 		}
-		colour();
+		if (!fetching) {
+			colour();
+		}
 	}
 
 	/** The lines that the selection of the design makes. */
