@@ -1,6 +1,8 @@
 package org.clusterwright.ui;
 
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.clusterwright.core.compare.RenumberingWatch;
 import org.clusterwright.core.compare.WrittenPlace;
@@ -75,5 +77,9 @@ public final class DesignServices {
 		});
 		job.setPriority(Job.SHORT);
 		job.schedule(pause);
+		if (pause > 0) {
+			// Left to itself, the job manager starts every other job 50 ms late.
+			CompletableFuture.delayedExecutor(pause, TimeUnit.MILLISECONDS, Runnable::run).execute(job::wakeUp);
+		}
 	}
 }

@@ -17,7 +17,7 @@ import org.eclipse.swt.graphics.Color;
 public final class NativeColouring {
 	private static final List<Kind> GROUPS = List.of(Kind.COMMENT, Kind.STRING, Kind.KEYWORD, Kind.KEY, Kind.NUMBER, Kind.REFERENCE);
 	private static final String SECRET = "(?<reference>@SECRET\\([^)]*\\)@)";
-	private static final Pattern XML = Pattern.compile("(?<comment><!--.*?-->)|(?<keyword></?[\\w:-]+|/?>|<\\?.*?\\?>)|(?<key>[\\w:-]+(?==\"))|" + SECRET
+	private static final Pattern XML = Pattern.compile("(?<comment><!--.*?-->)|(?<keyword></?[\\w:-]+|/?>|<\\?.*?\\?>)|(?<key>[\\w:-]++(?==\"))|" + SECRET
 			// A value goes on after a placeholder; its closing quote must not start another.
 			+ "|(?<string>(?:(?<=\\)@)(?!@SECRET)|\")(?:(?!@SECRET\\()[^\"<\n])*+\"?)|(?<number>$^)", Pattern.DOTALL);
 	private static final Pattern DRBD = Pattern
