@@ -1,11 +1,11 @@
 package org.clusterwright.dsl.validation;
 
 import java.util.List;
-import org.clusterwright.dsl.ClusterResource;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FindingTexts;
 import org.eclipse.emf.ecore.resource.Resource;
 import org.eclipse.xtext.diagnostics.Severity;
+import org.eclipse.xtext.resource.XtextResource;
 import org.eclipse.xtext.util.CancelIndicator;
 import org.eclipse.xtext.util.IAcceptor;
 import org.eclipse.xtext.validation.CheckMode;
@@ -28,8 +28,8 @@ public class CompleteValidator extends ResourceValidatorImpl {
 	protected void validate(Resource resource, CheckMode mode, CancelIndicator monitor, IAcceptor<Issue> acceptor) {
 		try {
 			super.validate(resource, mode, monitor, acceptor);
-			if (resource instanceof ClusterResource design) {
-				design.rulesFinished();
+			if (resource instanceof XtextResource design) {
+				RuleValues.of(design).release();
 			}
 		} catch (RuntimeException e) {
 			reportFailure(e, acceptor);

@@ -3,7 +3,6 @@ package org.clusterwright.dsl.validation;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
-import org.clusterwright.dsl.ClusterResource;
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
@@ -20,6 +19,7 @@ import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EStructuralFeature;
 import org.eclipse.xtext.EcoreUtil2;
+import org.eclipse.xtext.resource.XtextResource;
 import org.eclipse.xtext.service.OperationCanceledManager;
 import org.eclipse.xtext.validation.AbstractDeclarativeValidator;
 import org.eclipse.xtext.validation.EValidatorRegistrar;
@@ -48,7 +48,7 @@ public class DslChecks extends AbstractDeclarativeValidator {
 
 	/** The effective values of the design that an element is in: computed once for each parse, for all rules. */
 	protected EffectiveCluster effective(EObject element) {
-		return element.eResource() instanceof ClusterResource resource ? resource.valuesOfRules(element)
+		return element.eResource() instanceof XtextResource resource ? RuleValues.of(resource).get(element)
 				: Stacks.effective(EcoreUtil2.getContainerOfType(element, Cluster.class));
 	}
 
