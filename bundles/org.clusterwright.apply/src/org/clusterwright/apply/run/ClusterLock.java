@@ -63,6 +63,11 @@ public final class ClusterLock {
 				+ "touch " + LOCK + "\n";
 	}
 
+	/** A line to start a question with. It shows status and other plans that the holder still lives. */
+	String signOfLife() {
+		return "! grep -qsx " + id + " " + LOCK + " || touch -c " + LOCK + "\n";
+	}
+
 	/** Returns the nodes on which it stays. */
 	List<String> release(Set<String> unreachable) throws IOException {
 		String script = EXCLUSIVE + READ + "[ \"$holder\" = " + id + " ] || exit 0\nrm -rf " + Scripts.STATE

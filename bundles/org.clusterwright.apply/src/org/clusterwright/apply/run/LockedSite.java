@@ -89,7 +89,7 @@ final class LockedSite implements Site {
 
 	@Override
 	public NodeShell.Result query(String node, String script) throws IOException {
-		return execute(node, ENTER_BUNDLE + script, line -> { });
+		return execute(node, lock.signOfLife() + ENTER_BUNDLE + script, line -> { });
 	}
 
 	private NodeShell.Result execute(String node, String script, Consumer<String> lines) throws IOException {

@@ -87,7 +87,7 @@ final class StatusPrinter {
 
 	/** The most urgent first. */
 	static List<Judgement> judgements(ClusterStatus status, DriftVerdict drift) {
-		return Stream.concat(status.judgements().stream(), drift.judgements().stream())
+		return Stream.concat(status.judgements().stream(), status.revised(drift.judgements()).stream())
 				.sorted(Comparator.comparing(Judgement::severity)).toList();
 	}
 

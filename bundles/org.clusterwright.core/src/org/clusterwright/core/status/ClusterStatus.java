@@ -60,6 +60,7 @@ public final class ClusterStatus {
 	private final Map<String, Set<String>> sight = new LinkedHashMap<>();
 	private final Map<String, String> unames = new LinkedHashMap<>();
 	private final List<Placed> services;
+	private final Optional<ApplyState> apply;
 	private final List<Judgement> judgements;
 	private final FailoverOutlook failover;
 
@@ -83,8 +84,12 @@ public final class ClusterStatus {
 		new NetworkJudge(this, found).judge();
 		new ServiceJudge(this, found).judge();
 		new PacemakerJudge(this, found).judge();
-		this.judgements = found.ordered();
-		this.failover = new FailoverJudge(this).outlook();
+		List<Judgement> all = found.ordered();
+		FailoverOutlook outlook = new FailoverJudge(this, all).outlook();
+		this.apply = ApplyState.of(nodes);
+		Optional<ApplyJudge> judge = apply.map(state -> new ApplyJudge(this, state));
+		this.judgements = judge.map(j -> j.judgements(all)).orElse(all);
+		this.failover = judge.map(j -> j.outlook(outlook, judgements())).orElse(outlook);
 	}
 
 	private Set<String> members(Membership membership) {
@@ -118,6 +123,11 @@ public final class ClusterStatus {
 	/** All that is worth knowing, the most urgent first. */
 	public List<Judgement> judgements() {
 		return judgements;
+	}
+
+	/** Judgements from elsewhere, without advice that would undo what an apply has begun. */
+	public List<Judgement> revised(List<Judgement> others) {
+		return apply.map(state -> new ApplyJudge(this, state).revised(others)).orElse(others);
 	}
 
 	/** Whether services would come back if a node died now. */
@@ -251,6 +261,11 @@ public final class ClusterStatus {
 
 	/** In one line, for a title or the first line of a report. */
 	public String summary() {
+		Optional<ApplyState> running = apply.filter(ApplyState::isRunning);
+		return running.map(state -> "applying a change, " + state.position()).orElseGet(this::membersSummary);
+	}
+
+	private String membersSummary() {
 		if (sight.isEmpty() && nodes.stream().noneMatch(NodeState::answers)) {
 			return nodes.stream().anyMatch(n -> n.contact() == Contact.CONNECTING) ? "connecting" : nodes.stream().allMatch(n -> n.contact() == Contact.OFF) || nodes.stream().noneMatch(NodeState::isSilent) ? "not connected" : "no node is responding";
 		}

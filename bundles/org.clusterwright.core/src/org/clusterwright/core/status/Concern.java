@@ -225,7 +225,18 @@ public enum Concern {
 			"Install it as the runbook describes."),
 	ALERT_FAILED(Severity.WARNING, "An alert failed on {node} in the last hour",
 			"Somebody was not told about an event. Pacemaker logged: {why}.",
-			"Run the alert agent there as the user hacluster, and check its recipient.");
+			"Run the alert agent there as the user hacluster, and check its recipient."),
+
+	// --- apply ---
+	APPLYING(Severity.WARNING, "A change is being applied: {step}",
+			"{who} is applying it{title}.{expected}",
+			"Change nothing by hand until it has ended."),
+	APPLY_SILENT(Severity.WARNING, "An apply has gone silent at {step}",
+			"{who} holds the lock, but has run no command for two minutes{title}. That apply is waiting for a node, or it has died.",
+			"Check on it. If it has died, plan again, break its lock, and apply the rest."),
+	APPLY_UNFINISHED(Severity.WARNING, "The last apply stopped at {step}",
+			"{who} did not finish it{title}, so the cluster may be between two designs.",
+			"Plan and apply again to finish it, or roll back.");
 
 	private final Severity severity;
 	private final String says;
@@ -273,6 +284,11 @@ public enum Concern {
 			case MOUNT_MISSING -> "not mounted";
 			default -> "";
 		};
+	}
+
+	/** Whether it is about an apply, which puts everything else in context. */
+	public boolean isAboutApply() {
+		return this == APPLYING || this == APPLY_SILENT || this == APPLY_UNFINISHED;
 	}
 
 	public Severity severity() {

@@ -25,12 +25,13 @@ public final class FailoverFacts {
 	final boolean outsideFenceDomain;
 	/** The lines of {@code alerts} in {@code probe.sh}. */
 	final List<String> alerts;
+	final ApplyReport apply;
 
 	private final List<Answer> source;
 
 	FailoverFacts(Map<Probe, Answer> answers) {
 		Answer nothing = new Answer(0, "");
-		source = Stream.of(Probe.SERVICES, Probe.MEMBERS, Probe.FAILOVER, Probe.FENCING, Probe.ALERTS)
+		source = Stream.of(Probe.SERVICES, Probe.MEMBERS, Probe.FAILOVER, Probe.FENCING, Probe.ALERTS, Probe.APPLY)
 				.map(probe -> answers.getOrDefault(probe, nothing)).toList();
 		String services = answers.getOrDefault(Probe.SERVICES, nothing).text();
 		Answer simulation = answers.getOrDefault(Probe.FAILOVER, nothing);
@@ -45,6 +46,7 @@ public final class FailoverFacts {
 		outsideFenceDomain = answers.containsKey(Probe.FENCING)
 				&& !answers.get(Probe.FENCING).text().contains("member count");
 		alerts = answers.getOrDefault(Probe.ALERTS, nothing).text().lines().toList();
+		apply = ApplyReport.of(answers.getOrDefault(Probe.APPLY, nothing).text());
 	}
 
 	private static Set<String> names(Stream<Tag> tags) {

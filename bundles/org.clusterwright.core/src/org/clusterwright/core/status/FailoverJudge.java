@@ -17,11 +17,13 @@ final class FailoverJudge {
 			Concern.NETWORK_DOWN, Concern.MOUNT_MISSING);
 
 	private final ClusterStatus status;
+	private final List<Judgement> judgements;
 	private final FailoverReasons reasons = new FailoverReasons();
 	private final List<String> members;
 
-	FailoverJudge(ClusterStatus status) {
+	FailoverJudge(ClusterStatus status, List<Judgement> judgements) {
 		this.status = status;
+		this.judgements = judgements;
 		members = status.nodes().stream().filter(n -> status.health(n) == Health.MEMBER).map(NodeState::name).toList();
 	}
 
@@ -70,7 +72,7 @@ final class FailoverJudge {
 		} else if (!views.isEmpty() && views.stream().noneMatch(Membership::quorate) && !ignoresQuorum()) {
 			reasons.always(FailoverObstacle.NO_QUORUM);
 		}
-		for (Judgement judgement : status.judgements()) {
+		for (Judgement judgement : judgements) {
 			if (judgement.concern() == Concern.FENCING_OFF) {
 				reasons.always(FailoverObstacle.FENCING_OFF);
 			} else if (judgement.concern() == Concern.MAINTENANCE) {
@@ -91,7 +93,7 @@ final class FailoverJudge {
 	}
 
 	private void eachDeath() {
-		List<String> strangers = status.judgements().stream().filter(j -> j.concern() == Concern.STRANGER)
+		List<String> strangers = judgements.stream().filter(j -> j.concern() == Concern.STRANGER)
 				.map(Judgement::name).toList();
 		strangers.forEach(node -> reasons.always(FailoverObstacle.STRANGER, "node", node));
 		if (members.isEmpty()) {
@@ -164,7 +166,7 @@ final class FailoverJudge {
 		if (status.services().stream().noneMatch(s -> s.planned().isPresent() && s.nodes().contains(dead))) {
 			return;
 		}
-		status.judgements().stream().filter(j -> IMPAIRING.contains(j.concern()))
+		judgements.stream().filter(j -> IMPAIRING.contains(j.concern()))
 				.filter(j -> j.node().filter(node -> !node.equals(dead) && members.contains(node)).isPresent())
 				.findFirst().ifPresent(j -> reasons.ifDead(dead, FailoverObstacle.IMPAIRED, "problem", j.says()));
 	}

@@ -69,6 +69,7 @@ public enum FailoverObstacle {
 			"Wait if it is starting. Otherwise log in as root."),
 	STRANGER(Reply.UNKNOWN, "{node} is not in the design, so it was not asked.", "Add it to the design."),
 	STARTING(Reply.UNKNOWN, "Pacemaker has not elected a controller yet.", "Wait a minute."),
+	APPLYING(Reply.UNKNOWN, "The answer can change with each step of the apply.", "Wait for the change to end."),
 	NOTHING_RUNS(Reply.UNKNOWN, "No service is running, so none can fail over.", "Start the services first."),
 	NOT_SIMULATED(Reply.UNKNOWN, "Pacemaker's simulator on {dead} has given no result{why}.",
 			"Wait. If it stays that way, check that \"crm_simulate --live-check\" works there for this login."),

@@ -62,7 +62,7 @@ public record NodeState(String name, Contact contact, Optional<Obstacle> obstacl
 
 	/** Each probe has been answered, except perhaps the slow ones that only Pacemaker needs. */
 	public boolean isComplete() {
-		return facts.answered().containsAll(EnumSet.complementOf(EnumSet.of(Probe.FAILOVER, Probe.ALERTS)));
+		return facts.answered().containsAll(EnumSet.complementOf(EnumSet.of(Probe.FAILOVER, Probe.ALERTS, Probe.APPLY)));
 	}
 
 	/** Each probe has been answered; there is nothing more to wait for. */

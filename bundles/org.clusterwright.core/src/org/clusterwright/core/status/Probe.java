@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** A question that {@code probe.sh} asks a node again and again. */
 public enum Probe {
-	KERNEL(2), GUESTS(2), MEMBERS(3), FENCING(5), SERVICES(5), DRBD(5), SYSTEM(15), FAILOVER(5), ALERTS(30);
+	KERNEL(2), GUESTS(2), MEMBERS(3), FENCING(5), SERVICES(5), DRBD(5), SYSTEM(15), FAILOVER(5), ALERTS(30), APPLY(2);
 
 	/** How much longer than usual an answer may take before anybody is told: a loaded node is slow, and so is rgmanager while it moves services. */
 	private static final int PATIENCE = 8;

@@ -80,6 +80,18 @@ alerts() {
   for path in $paths; do [ -x "$path" ] || echo "missing $path"; done
   journalctl -q -o cat -t pacemaker-execd --since -1h 2> /dev/null | grep -e 'Could not send alert' -e 'Alert .* exited with status' | tail -n 1 | sed 's/^/failed /'
 }
-every 2 kernel guests; every 3 members; every 5 fencing; every 5 services; every 15 system; every_change 5 failover; every 30 alerts
+# The lock, the marks and the last journal entry of apply. Its holder touches the lock with each command, and holds "busy" during one.
+apply() {
+  cd /var/lib/clusterwright-apply 2> /dev/null || return 0
+  set +f
+  if [ -f lock ]; then
+    echo locked
+    if [ -n "$(find lock -mmin -2 2> /dev/null)" ] || { [ -f busy ] && ! flock -n -s 9 9< busy; }; then echo active; fi
+  fi
+  for f in marks/*; do [ ! -f "$f" ] || echo "mark ${f#*/}"; done
+  for f in journal/*/entry.json; do :; done
+  [ ! -f "$f" ] || cat "$f"
+}
+every 2 kernel guests apply; every 3 members; every 5 fencing; every 5 services; every 15 system; every_change 5 failover; every 30 alerts
 drbd_events | while read -r event; do case $event in exists*) ;; *) tell drbd ;; esac; done &
 wait

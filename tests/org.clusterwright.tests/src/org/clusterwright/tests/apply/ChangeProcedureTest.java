@@ -13,12 +13,15 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Step;
+import org.clusterwright.core.status.Concern;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.status.RecordedMachines;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +100,24 @@ class ChangeProcedureTest {
 		assertEquals(List.of("Install packages", "Set up three", "Authenticate pcs", "Copy /etc/corosync/authkey",
 				"Install files", "Turn on maintenance mode", "Reload corosync", "Start the cluster on three",
 				"Change the cluster's resources"), titles);
+	}
+
+	/** Status reads from the titles in the journal which node an apply works on. */
+	@Test
+	void statusKnowsTheNodeOfAStepByItsTitle() throws IOException {
+		String larger = edited(DESIGN, "service web", THIRD);
+		String linked = edited(edited(DESIGN, "{ nic eno1", "{ nic eno1  nic eno2"), "fence-device", LINK);
+		List<String> titles = Stream.of(plan(DESIGN, larger), plan(larger, DESIGN), plan(DESIGN, linked))
+				.flatMap(plan -> plan.steps().stream()).map(step -> step.title().replaceAll("three|two", "node2"))
+				.filter(title -> title.contains("node2")).toList();
+		assertEquals(5, titles.size());
+		for (String title : titles) {
+			String entry = new JournalEntry(JournalEntry.FORMAT_VERSION, 1, "root", "", "", JournalEntry.UNFINISHED, 1,
+					0, "", "", List.of(new JournalEntry.StepRecord(title, "none", List.of(), false))).json();
+			assertTrue(new RecordedMachines("move", "end", "node1", "node2").stopped("node2")
+					.applying("locked\nactive\n" + entry).status().judgements().stream()
+					.noneMatch(judgement -> judgement.concern() == Concern.NOT_MEMBER), title);
+		}
 	}
 
 	@Test

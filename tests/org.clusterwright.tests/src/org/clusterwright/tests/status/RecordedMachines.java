@@ -48,6 +48,18 @@ public final class RecordedMachines {
 		return this;
 	}
 
+	/** What all nodes say about the lock, the marks and the journal. */
+	public RecordedMachines applying(String report) {
+		answers.values().forEach(said -> said.put(Probe.APPLY, new Answer(0, report)));
+		return this;
+	}
+
+	/** Takes a node's corosync away. */
+	public RecordedMachines stopped(String node) {
+		answers.get(node).put(Probe.MEMBERS, new Answer(1, "Cannot initialize CMAP service"));
+		return this;
+	}
+
 	/** Adds a node that has only just started corosync, and sees nobody. */
 	public RecordedMachines booting(String node) {
 		answers.put(node, Map.of(Probe.MEMBERS, new Answer(0, """

@@ -40,10 +40,18 @@ final class JudgementText {
 		StringBuilder words = new StringBuilder();
 		List<StyleRange> styles = new ArrayList<>();
 		List<Integer> indented = new ArrayList<>();
-		List<Judgement> all = status.judgements();
+		List<Judgement> all = status.judgements().stream().filter(j -> !j.concern().isAboutApply()).toList();
 		List<Integer> groups = new ArrayList<>();
 		int line = 0;
-		// The reasons for the headline come first. A node that has not answered yet is no news while connecting.
+		for (Judgement apply : status.judgements().stream().filter(j -> j.concern().isAboutApply()).toList()) {
+			styles.add(new StyleRange(0, apply.says().length() + 2, color(apply.severity()), null, SWT.BOLD));
+			words.append("\u25cf ").append(apply.says()).append('\n');
+			words.append(apply.means()).append(' ').append(apply.look()).append('\n');
+			indented.add(line + 1);
+			line += 2;
+			groups.add(line);
+		}
+		// The reasons for the headline come next. A node that has not answered yet is no news while connecting.
 		List<Reason> reasons = status.failover().reasons().stream()
 				.filter(r -> !all.isEmpty() || r.obstacle() != FailoverObstacle.NO_ANSWER).toList();
 		for (Reason reason : reasons) {
@@ -68,7 +76,7 @@ final class JudgementText {
 				words.append(judgement.means()).append(' ').append(judgement.look()).append('\n');
 			}
 		}
-		if (all.isEmpty() && reasons.isEmpty()) {
+		if (words.isEmpty()) {
 			boolean asked = status.isCertain();
 			String said = asked ? Messages.judged_fine : status.nodes().stream().anyMatch(status::isStale) ? Messages.judged_stale : Messages.judged_connecting;
 			styles.add(new StyleRange(0, said.length(), color(asked ? palette().good() : palette().faint()), null, SWT.BOLD));

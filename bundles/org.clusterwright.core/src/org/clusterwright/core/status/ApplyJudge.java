@@ -1,0 +1,155 @@
+package org.clusterwright.core.status;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.clusterwright.core.status.FailoverOutlook.Reason;
+import org.clusterwright.core.status.FailoverOutlook.Reply;
+
+/**
+ * Sets apart what an apply itself causes. While it runs, that is only listed under the apply. After an interruption it
+ * counts in full. Either way, nobody is told to undo it by hand. Whatever has failed is left as it is.
+ */
+final class ApplyJudge {
+	private static final String WAIT = "Wait for the change to end.";
+	private static final String RESUME = "The unfinished apply may have caused this. Do not undo it by hand: "
+			+ "plan and apply again.";
+
+	private final ClusterStatus status;
+	private final ApplyState apply;
+
+	ApplyJudge(ClusterStatus status, ApplyState apply) {
+		this.status = status;
+		this.apply = apply;
+	}
+
+	/** With one for the apply itself. */
+	List<Judgement> judgements(List<Judgement> found) {
+		List<Judgement> all = new ArrayList<>(revised(found));
+		List<String> expected = found.stream().filter(this::isExpected).map(Judgement::says).distinct().toList();
+		all.add(Judgement.ofCluster(apply.concern(), status.design().name(), "who", apply.who(), "step",
+				apply.position(), "title", apply.title().map(title -> " (" + title + ")").orElse(""), "expected",
+				expected.isEmpty() ? "" : " It can explain that " + FailoverReasons.some(expected.stream()
+						.map(says -> says.replaceFirst("^The ", "the ").replaceFirst("^Fence ", "fence ")).toList())
+						+ "."));
+		all.sort(Judgement.ORDER);
+		return List.copyOf(all);
+	}
+
+	List<Judgement> revised(List<Judgement> found) {
+		return found.stream().filter(j -> !isExpected(j)).map(j -> !explains(j) && !isRebooting(j) ? j
+				: new Judgement(j.concern(), j.thing(), j.name(), j.node(), j.says(), j.means(),
+						apply.isRunning() ? "The change may be rebooting it. " + j.look() : RESUME)).toList();
+	}
+
+	private boolean isExpected(Judgement judgement) {
+		return apply.isRunning() && explains(judgement);
+	}
+
+	/** A node that does not answer may as well have crashed, so that stays an error. */
+	private boolean isRebooting(Judgement judgement) {
+		return apply.isRunning() && switch (judgement.concern()) {
+			case NODE_DOWN, NODE_SILENT, NODE_QUIET -> apply.takesOut(judgement.name());
+			default -> false;
+		};
+	}
+
+	private boolean explains(Judgement judgement) {
+		if (!apply.isRunning() && !apply.hasMarks()) {
+			return false;
+		}
+		String node = judgement.node().orElse("");
+		return switch (judgement.concern()) {
+			case NOT_MEMBER, NOT_RUNNING, NO_QUORUM, REPLICA_MISSING, DRBD_DOWN, MOUNT_MISSING, OUTDATED ->
+				apply.takesOut(node);
+			case NOT_INSTALLED, OTHER_CLUSTER, STRANGER -> apply.addsOrRemoves(node);
+			case PARTITION -> status.partitions().stream().filter(pair -> pair.contains(node))
+					.allMatch(pair -> pair.stream().anyMatch(apply::takesOut));
+			case ALONE -> status.design().replicas().stream().filter(r -> r.name().equals(judgement.name()))
+					.flatMap(r -> r.nodes().stream()).anyMatch(apply::takesOut);
+			case FENCING -> isAnyNodeOut() && isOnlyUnseen(node);
+			case MAINTENANCE -> apply.hasMark("maintenance") || apply.isRunning() && isMembershipChanging();
+			case STOPPED, RESOURCE_STOPPED, FENCE_STOPPED -> !hasFailed(judgement.name());
+			case SERVICE_MISSING, OLD_VERSION, NOT_LOADED, DRIFT, AWAY -> apply.isRunning();
+			case HELD -> apply.isRunning() || isAnyNodeOut() || apply.hasMark("maintenance");
+			default -> false;
+		};
+	}
+
+	private boolean isAnyNodeOut() {
+		return status.nodes().stream().map(NodeState::name).anyMatch(apply::takesOut) || isMembershipChanging();
+	}
+
+	private boolean isMembershipChanging() {
+		return status.nodes().stream().map(NodeState::name).anyMatch(apply::addsOrRemoves)
+				|| status.sight().values().stream().flatMap(seen -> seen.stream()).anyMatch(apply::addsOrRemoves);
+	}
+
+	/** Until Pacemaker has found its controller after a start, it calls every node unclean, and fences none. */
+	private boolean isOnlyUnseen(String node) {
+		List<MonitorReport> monitors = status.nodes().stream().filter(NodeState::answers)
+				.flatMap(state -> state.facts().failover().monitor.stream()).toList();
+		return !monitors.isEmpty() && monitors.stream().noneMatch(monitor -> monitor.isElected()
+				&& monitor.nodes().stream().anyMatch(uname -> monitor.is(uname, "unclean")
+						&& status.design().called(uname).equals(node)))
+				&& status.fenceHistory().stream().noneMatch(event -> event.target().equals(node) && event.isPending());
+	}
+
+	/** A service counts as failed if one of its resources has. */
+	private boolean hasFailed(String name) {
+		List<String> ids = new ArrayList<>(List.of(name));
+		status.design().services().stream().filter(s -> s.name().equals(name)).forEach(s -> ids.addAll(s.resources()));
+		Optional<MonitorReport> monitor = status.monitor();
+		List.copyOf(ids).forEach(id -> monitor.flatMap(m -> m.resource(id)).ifPresent(r -> ids.addAll(r.ids())));
+		return monitor.stream().flatMap(m -> m.failCounts().stream()).anyMatch(c -> ids.contains(c.resource()))
+				|| ids.stream().anyMatch(id -> status.pacemaker().flatMap(p -> p.trouble(id))
+						.filter(trouble -> !trouble.why().isEmpty()).isPresent());
+	}
+
+	/** A no stays a no. A yes would not last while the apply runs. */
+	FailoverOutlook outlook(FailoverOutlook found, List<Judgement> kept) {
+		List<Reason> reasons = new ArrayList<>();
+		for (Reason reason : found.reasons()) {
+			if (!isFalseAlarm(reason, kept)) {
+				reasons.add(!explains(reason) ? reason
+						: new Reason(reason.obstacle(), reason.nodes(), reason.says(), apply.isRunning() ? WAIT : RESUME));
+			}
+		}
+		if (apply.isRunning() && reasons.stream().noneMatch(reason -> reason.nodes().isEmpty())) {
+			reasons.add(FailoverObstacle.APPLYING.reason(List.of()));
+		}
+		Map<String, Reply> replies = new LinkedHashMap<>();
+		found.nodes().keySet().forEach(node -> replies.put(node,
+				reasons.stream().filter(reason -> reason.nodes().isEmpty() || reason.nodes().contains(node))
+						.map(Reason::reply).min(Comparator.naturalOrder()).orElse(Reply.YES)));
+		return new FailoverOutlook(reasons, reasons.isEmpty() ? found.notes() : List.of(), replies);
+	}
+
+	private static boolean isFalseAlarm(Reason reason, List<Judgement> kept) {
+		Concern cause = switch (reason.obstacle()) {
+			case NOT_FENCED_YET -> Concern.FENCING;
+			case SPLIT -> Concern.PARTITION;
+			case STRANGER -> Concern.STRANGER;
+			default -> null;
+		};
+		return cause != null && kept.stream().noneMatch(judgement -> judgement.concern() == cause);
+	}
+
+	private boolean explains(Reason reason) {
+		if (!apply.isRunning() && !apply.hasMarks()) {
+			return false;
+		}
+		return switch (reason.obstacle()) {
+			case ALL_STOPPED -> apply.isRunning() || apply.hasMark("held");
+			case MAINTENANCE -> apply.isRunning() || apply.hasMark("maintenance");
+			case STANDBY -> apply.isRunning() || apply.hasMark("standby");
+			case NOTHING_RUNS, NO_FENCE_DEVICE, NO_PLACE, UNMANAGED -> apply.isRunning();
+			case NOT_RUNNING, NOT_READABLE, NO_QUORUM, LAST_NODE, QUORUM_AT_RISK, OFFLINE, NO_CURRENT_COPY,
+					DRBD_QUORUM_AT_RISK, DRBD_QUORUM_UNKNOWN, DRBD_UNKNOWN -> isAnyNodeOut();
+			default -> false;
+		};
+	}
+}

@@ -1,0 +1,64 @@
+package org.clusterwright.core.status;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonParseException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What a node keeps of the latest apply, from {@code apply} in {@code probe.sh}.
+ *
+ * @param isActive whether the lock's holder has used the node lately
+ * @param marks    what an apply has begun on the node and not ended
+ * @param entry    absent if the journal is empty or unreadable
+ */
+record ApplyReport(boolean isLocked, boolean isActive, Set<String> marks, Optional<Entry> entry) {
+	private static final String MARK = "mark ";
+
+	/** The part of a journal entry that status needs. */
+	record Entry(int number, String who, String outcome, List<Step> steps) {
+		/** Nodes may have missed the last updates of an entry. */
+		static final Comparator<Entry> PROGRESS = Comparator.comparing(Entry::number).thenComparing(Entry::hasEnded)
+				.thenComparing(Entry::stepsDone);
+
+		boolean hasEnded() {
+			return !outcome.equals("unfinished");
+		}
+
+		boolean isComplete() {
+			return outcome.equals("done") || outcome.equals("found");
+		}
+
+		int stepsDone() {
+			return (int) steps.stream().filter(Step::done).count();
+		}
+
+		private boolean isWhole() {
+			return who != null && outcome != null && steps != null
+					&& steps.stream().allMatch(step -> step != null && step.title != null && step.effect != null);
+		}
+	}
+
+	record Step(String title, String effect, boolean done) {
+	}
+
+	static ApplyReport of(String text) {
+		int brace = text.indexOf('{');
+		List<String> lines = (brace < 0 ? text : text.substring(0, brace)).lines().toList();
+		Set<String> marks = lines.stream().filter(line -> line.startsWith(MARK))
+				.map(line -> line.substring(MARK.length())).collect(Collectors.toSet());
+		return new ApplyReport(lines.contains("locked"), lines.contains("active"), marks,
+				brace < 0 ? Optional.empty() : entry(text.substring(brace)));
+	}
+
+	private static Optional<Entry> entry(String json) {
+		try {
+			return Optional.ofNullable(new Gson().fromJson(json, Entry.class)).filter(Entry::isWhole);
+		} catch (JsonParseException e) {
+			return Optional.empty();
+		}
+	}
+}

@@ -1,0 +1,126 @@
+package org.clusterwright.tests.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.clusterwright.apply.state.JournalEntry;
+import org.clusterwright.apply.state.JournalEntry.StepRecord;
+import org.clusterwright.apply.step.Effect;
+import org.clusterwright.apply.step.Marks;
+import org.clusterwright.core.status.Answer;
+import org.clusterwright.core.status.ClusterStatus;
+import org.clusterwright.core.status.Concern;
+import org.clusterwright.core.status.FailoverOutlook.Reason;
+import org.clusterwright.core.status.FailoverOutlook.Reply;
+import org.clusterwright.core.status.Judgement;
+import org.clusterwright.core.status.Probe;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What status says while an apply runs, and after one has stopped halfway. */
+class StatusDuringApplyTest {
+	private static final String RUNNING = "locked\nactive\n";
+
+	private static RecordedMachines healthy() {
+		return new RecordedMachines("move", "end", "node1", "node2");
+	}
+
+	private static RecordedMachines inStandby() {
+		return healthy().change(Probe.SERVICES, "(id=\"2\" online=\"true\" standby=\")false", "$1true");
+	}
+
+	/** An entry of three steps, of which the second has this title. */
+	private static String entry(String outcome, int done, String title, Effect effect) {
+		List<StepRecord> steps = IntStream.range(0, 3).mapToObj(i -> new StepRecord(i == 1 ? title : "Install files",
+				(i == 1 ? effect : Effect.NONE).id(), List.of(), i < done)).toList();
+		return new JournalEntry(JournalEntry.FORMAT_VERSION, 4, "root@desk", "", "", outcome, 1, 0, "", "", steps)
+				.json();
+	}
+
+	private static String at(String title, Effect effect) {
+		return entry(JournalEntry.UNFINISHED, 1, title, effect);
+	}
+
+	private static ClusterStatus with(RecordedMachines machines, String apply) {
+		return machines.applying(apply).status();
+	}
+
+	private static List<Concern> concerns(ClusterStatus status) {
+		return status.judgements().stream().map(Judgement::concern).toList();
+	}
+
+	private static String advice(ClusterStatus status) {
+		return String.join("\n", Stream.concat(status.judgements().stream().map(Judgement::look),
+				status.failover().reasons().stream().map(Reason::look)).toList());
+	}
+
+	@Test
+	void itsOwnStandbyIsStillANoButIsNotToBeUndone() {
+		assertTrue(advice(inStandby().status()).contains("unstandby"));
+		ClusterStatus status = with(inStandby(), RUNNING + at("Take node2 out of the cluster for good", Effect.NONE));
+		assertEquals("applying a change, step 2 of 3", status.summary());
+		assertEquals(Reply.NO, status.failover().reply());
+		assertFalse(advice(status).contains("unstandby"), advice(status));
+	}
+
+	@Test
+	void aStartingPacemakerFencesNobodyButAnElectedOneDoes() {
+		String apply = RUNNING + at("Stop the cluster", Effect.FULL_STOP);
+		RecordedMachines machines = healthy().change(Probe.SERVICES, "(id=\"2\"[^>]*unclean=\")false", "$1true")
+				.change(Probe.SERVICES, "stop-all-resources=\"false", "stop-all-resources=\"true");
+		assertTrue(concerns(with(machines, apply)).contains(Concern.FENCING));
+		ClusterStatus starting = machines.change(Probe.SERVICES, "present=\"true", "present=\"false").status();
+		assertFalse(concerns(starting).contains(Concern.FENCING));
+		assertFalse(advice(starting).matches("(?s).*(stop-all-resources|fence devices).*"), advice(starting));
+	}
+
+	@Test
+	void onlyTheNodeThatItTakesOutMayBeOutside() {
+		RecordedMachines machines = healthy().stopped("node2");
+		String title = "Take %s out, change it, and bring it back";
+		ClusterStatus own = with(machines, RUNNING + at(title.formatted("node2"), Effect.ONE_NODE_AT_A_TIME));
+		assertFalse(concerns(own).contains(Concern.NOT_MEMBER));
+		assertTrue(own.judgements().stream().anyMatch(j -> j.means().contains("node2 is not in the cluster")));
+		assertTrue(concerns(with(machines, RUNNING + at(title.formatted("node1"), Effect.ONE_NODE_AT_A_TIME)))
+				.contains(Concern.NOT_MEMBER));
+	}
+
+	@Test
+	void faultsThatItDoesNotCauseStay() {
+		RecordedMachines cut = new RecordedMachines("cut-replication", "cut", "node1", "node2");
+		List<Judgement> faults = cut.status().judgements();
+		assertFalse(faults.isEmpty());
+		assertTrue(with(cut, RUNNING + at("Reload corosync", Effect.RELOAD)).judgements().containsAll(faults));
+	}
+
+	@Test
+	void anInterruptedApplyIsToBeFinished() {
+		String mark = "mark " + Marks.STANDBY + "\n";
+		ClusterStatus died = with(inStandby(), "locked\n" + mark + at("Reload corosync", Effect.RELOAD));
+		assertTrue(concerns(died).contains(Concern.APPLY_SILENT));
+		String failed = entry(JournalEntry.FAILED, 1, "Reload corosync", Effect.RELOAD);
+		ClusterStatus stopped = with(inStandby(), mark + failed);
+		assertTrue(stopped.judgements().stream().anyMatch(j -> j.says().equals("The last apply stopped at step 2 of 3")));
+		assertFalse(advice(died).contains("unstandby") || advice(stopped).contains("unstandby"));
+		assertTrue(advice(with(inStandby(), failed)).contains("unstandby"), "without the mark it is an operator's");
+	}
+
+	@Test
+	void aFinishedApplyLeavesNoTraceThoughOneNodeMissedItsEnd() {
+		RecordedMachines machines = healthy().applying(entry(JournalEntry.DONE, 3, "Reload corosync", Effect.RELOAD));
+		machines.answers.get("node2").put(Probe.APPLY, new Answer(0, "locked\n" + at("Reload corosync", Effect.RELOAD)));
+		assertEquals(healthy().status().judgements(), machines.status().judgements());
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = {"", "{", "{}", "{\"number\": \"x\"}", "{\"number\": 1e99}", "{\"steps\": 3}",
+		"{\"who\": \"a\", \"outcome\": \"unfinished\", \"steps\": [null]}"})
+	void aLockIsReportedWithoutAReadableJournal(String entry) {
+		assertEquals("applying a change, the first checks", with(healthy(), RUNNING + entry).summary());
+	}
+}
