@@ -132,6 +132,15 @@ public final class LiveCluster implements Closeable {
 		return !same;
 	}
 
+	/** Disconnects and drops a node that has left the design, unless a terminal or a copy still uses it. */
+	public void dismiss(String node) {
+		node(node).filter(n -> !n.isInDesign() && n.shells().sessions() == 0 && !login.others().contains(node))
+				.ifPresent(gone -> {
+					gone.disconnect();
+					use(login);
+				});
+	}
+
 	/** A node that has left with the same address. */
 	private static Optional<LiveNode> renamed(DesignNode node, List<LiveNode> before, List<DesignNode> wanted) {
 		return before.stream().filter(n -> node.address().isPresent() && node.address().equals(n.node().address()) && wanted.stream().noneMatch(w -> w.name().equals(n.name()))).findFirst();

@@ -68,8 +68,12 @@ class LiveClusterTest {
 				assertEquals(List.of("two", "first"), cluster.nodes().stream().map(LiveNode::name).toList(), "still connected");
 				assertFalse(one.isInDesign());
 				assertNotSame(two, cluster.node("two").orElseThrow());
-				cluster.disconnect();
+				cluster.dismiss("two");
+				assertEquals(2, cluster.nodes().size(), "a node of the design stays");
+				cluster.dismiss("first");
 				assertInstanceOf(LinkState.Off.class, one.shells().state());
+				assertEquals(1, cluster.nodes().size());
+				cluster.disconnect();
 				cluster.follow(List.of(node("two", "10.20.0.2")));
 				assertEquals(1, cluster.nodes().size());
 			}

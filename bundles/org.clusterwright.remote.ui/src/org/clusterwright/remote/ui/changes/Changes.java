@@ -247,6 +247,7 @@ public final class Changes {
 				secrets = Map.of();
 				// The change may have added a node.
 				connect();
+				report.proposal().state().nodes().forEach(node -> cluster.dismiss(node.name()));
 			}
 			then.run();
 		});

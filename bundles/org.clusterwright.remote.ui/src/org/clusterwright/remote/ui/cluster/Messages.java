@@ -66,6 +66,7 @@ public final class Messages extends NLS {
 	public static String state_noAnswer;
 	public static String state_off;
 	public static String state_silent;
+	public static String state_leftDesign;
 	public static String state_up;
 	public static String state_upIgnoring;
 	public static String step_again;

@@ -21,7 +21,9 @@ final class NodeText {
 	}
 
 	static String state(LiveNode node) {
-		return power(node).orElseGet(() -> connection(node));
+		String state = power(node).orElseGet(() -> connection(node));
+		return node.isInDesign() || node.cluster().login().others().contains(node.name()) ? state
+				: NLS.bind(Messages.state_leftDesign, state);
 	}
 
 	/** Of a practice node that is not running; this explains whatever its connection does. */
