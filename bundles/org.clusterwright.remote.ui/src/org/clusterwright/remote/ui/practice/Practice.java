@@ -265,14 +265,16 @@ public final class Practice {
 		}
 	}
 
-	/** The workbench is closing, and will not wait for a job. */
-	void end(boolean keep) {
+	/** The workbench is closing, and will not wait for a job. Only the user stops one that was not started here. */
+	void end(boolean keep, boolean wasAsked) {
 		ended = true;
 		cancel();
 		try {
 			if (phase instanceof Phase.Running running) {
 				if (keep) {
 					running.cluster().keep();
+				} else if (wasAsked) {
+					running.cluster().down();
 				}
 				running.cluster().close();
 			}
