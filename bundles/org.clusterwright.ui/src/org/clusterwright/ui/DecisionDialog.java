@@ -40,6 +40,15 @@ public final class DecisionDialog {
 				super.createButtonsForButtonBar(parent);
 				wrap(parent);
 			}
+
+			@Override
+			protected void initializeBounds() {
+				super.initializeBounds();
+				int cancel = all.stream().map(Answer::label).toList().indexOf(IDialogConstants.CANCEL_LABEL);
+				if (cancel >= 0) {
+					ButtonOrder.placeCancel(getButton(cancel));
+				}
+			}
 		};
 		int answer = dialog.open();
 		return answer < 0 || answer >= all.size() ? "" : all.get(answer).id();

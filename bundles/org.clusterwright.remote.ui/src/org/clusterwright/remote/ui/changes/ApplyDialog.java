@@ -7,6 +7,7 @@ import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.remote.ui.cluster.PlaceBadge;
 import org.clusterwright.remote.ui.cluster.Places;
+import org.clusterwright.ui.ButtonOrder;
 import org.eclipse.jface.dialogs.Dialog;
 import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.layout.GridDataFactory;
@@ -88,6 +89,12 @@ final class ApplyDialog extends Dialog {
 		apply.setEnabled(isConfirmed());
 		Button cancel = createButton(parent, IDialogConstants.CANCEL_ID, IDialogConstants.CANCEL_LABEL, name == null);
 		(name == null ? cancel : name).setFocus();
+	}
+
+	@Override
+	protected void initializeBounds() {
+		super.initializeBounds();
+		ButtonOrder.placeCancel(getButton(IDialogConstants.CANCEL_ID));
 	}
 
 	@Override

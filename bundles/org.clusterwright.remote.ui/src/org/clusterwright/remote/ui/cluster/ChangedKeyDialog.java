@@ -3,6 +3,7 @@ package org.clusterwright.remote.ui.cluster;
 import java.util.stream.Collectors;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.remote.ChangedKey;
+import org.clusterwright.ui.ButtonOrder;
 import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.dialogs.IMessageProvider;
 import org.clusterwright.ui.AreaDialog;
@@ -54,5 +55,11 @@ final class ChangedKeyDialog extends AreaDialog {
 	protected void createButtonsForButtonBar(Composite parent) {
 		createButton(parent, IDialogConstants.CANCEL_ID, IDialogConstants.CANCEL_LABEL, true);
 		createButton(parent, IDialogConstants.OK_ID, Messages.changed_remove, false).setEnabled(false);
+	}
+
+	@Override
+	protected void initializeBounds() {
+		super.initializeBounds();
+		ButtonOrder.placeCancel(getButton(IDialogConstants.CANCEL_ID));
 	}
 }

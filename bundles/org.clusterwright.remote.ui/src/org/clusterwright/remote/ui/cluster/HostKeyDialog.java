@@ -2,6 +2,7 @@ package org.clusterwright.remote.ui.cluster;
 
 import org.clusterwright.core.live.Place;
 import org.clusterwright.remote.SshHost;
+import org.clusterwright.ui.ButtonOrder;
 import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.widgets.Button;
@@ -32,5 +33,11 @@ final class HostKeyDialog extends MessageDialog {
 		Button button = super.createButton(parent, id, label, first);
 		button.setData("org.clusterwright.id", IDS[id]);
 		return button;
+	}
+
+	@Override
+	protected void initializeBounds() {
+		super.initializeBounds();
+		ButtonOrder.placeCancel(getButton(0));
 	}
 }

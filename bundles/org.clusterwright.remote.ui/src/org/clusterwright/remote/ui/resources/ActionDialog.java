@@ -19,6 +19,7 @@ import org.clusterwright.remote.ui.changes.Widgets;
 import org.clusterwright.remote.ui.cluster.PlaceBadge;
 import org.clusterwright.remote.ui.cluster.Places;
 import org.clusterwright.remote.ui.resources.FollowedResources.Reading;
+import org.clusterwright.ui.ButtonOrder;
 import org.eclipse.core.runtime.ILog;
 import org.eclipse.jface.dialogs.Dialog;
 import org.eclipse.jface.dialogs.IDialogConstants;
@@ -177,6 +178,12 @@ final class ActionDialog extends Dialog {
 				.setData("org.clusterwright.id", "action.run");
 		createButton(parent, IDialogConstants.CANCEL_ID, IDialogConstants.CANCEL_LABEL, false);
 		predict();
+	}
+
+	@Override
+	protected void initializeBounds() {
+		super.initializeBounds();
+		ButtonOrder.placeCancel(getButton(IDialogConstants.CANCEL_ID));
 	}
 
 	@Override
