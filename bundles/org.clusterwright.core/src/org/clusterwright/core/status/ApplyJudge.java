@@ -29,14 +29,21 @@ final class ApplyJudge {
 	/** With one for the apply itself. */
 	List<Judgement> judgements(List<Judgement> found) {
 		List<Judgement> all = new ArrayList<>(revised(found));
-		List<String> expected = found.stream().filter(this::isExpected).map(Judgement::says).distinct().toList();
+		List<String> expected = found.stream().filter(this::isExpected).map(ApplyJudge::phrase).distinct().toList();
 		all.add(Judgement.ofCluster(apply.concern(), status.design().name(), "who", apply.who(), "step",
 				apply.position(), "title", apply.title().map(title -> " (" + title + ")").orElse(""), "expected",
-				expected.isEmpty() ? "" : " It can explain that " + FailoverReasons.some(expected.stream()
-						.map(says -> says.replaceFirst("^The ", "the ").replaceFirst("^Fence ", "fence ")).toList())
-						+ "."));
+				expected.isEmpty() ? "" : " Probably because of that, " + FailoverReasons.some(expected) + "."));
 		all.sort(Judgement.ORDER);
 		return List.copyOf(all);
+	}
+
+	private static String phrase(Judgement expected) {
+		return switch (expected.concern()) {
+			case FENCING -> "Pacemaker has not seen " + expected.name() + " yet";
+			case STRANGER -> expected.name() + " is joining or leaving";
+			default -> expected.says().replaceFirst("^The ", "the ").replaceFirst("^Fence ", "fence ")
+					.replaceFirst("^A ", "a ");
+		};
 	}
 
 	List<Judgement> revised(List<Judgement> found) {
@@ -114,8 +121,8 @@ final class ApplyJudge {
 		List<Reason> reasons = new ArrayList<>();
 		for (Reason reason : found.reasons()) {
 			if (!isFalseAlarm(reason, kept)) {
-				reasons.add(!explains(reason) ? reason
-						: new Reason(reason.obstacle(), reason.nodes(), reason.says(), apply.isRunning() ? WAIT : RESUME));
+				String look = !explains(reason) ? reason.look() : apply.isRunning() ? WAIT : RESUME;
+				reasons.add(new Reason(reason.obstacle(), reason.nodes(), reason.says(), look));
 			}
 		}
 		if (apply.isRunning() && reasons.stream().noneMatch(reason -> reason.nodes().isEmpty())) {
@@ -128,14 +135,17 @@ final class ApplyJudge {
 		return new FailoverOutlook(reasons, reasons.isEmpty() ? found.notes() : List.of(), replies);
 	}
 
-	private static boolean isFalseAlarm(Reason reason, List<Judgement> kept) {
-		Concern cause = switch (reason.obstacle()) {
-			case NOT_FENCED_YET -> Concern.FENCING;
-			case SPLIT -> Concern.PARTITION;
-			case STRANGER -> Concern.STRANGER;
-			default -> null;
+	private boolean isFalseAlarm(Reason reason, List<Judgement> kept) {
+		List<Concern> concerns = kept.stream().map(Judgement::concern).toList();
+		return apply.isRunning() && switch (reason.obstacle()) {
+			case NOT_FENCED_YET -> !concerns.contains(Concern.FENCING);
+			case SPLIT -> !concerns.contains(Concern.PARTITION);
+			case STRANGER -> !concerns.contains(Concern.STRANGER);
+			case NOT_READABLE -> isAnyNodeOut();
+			// Each change of the CIB outdates the simulation.
+			case NOT_SIMULATED -> true;
+			default -> false;
 		};
-		return cause != null && kept.stream().noneMatch(judgement -> judgement.concern() == cause);
 	}
 
 	private boolean explains(Reason reason) {
@@ -147,7 +157,7 @@ final class ApplyJudge {
 			case MAINTENANCE -> apply.isRunning() || apply.hasMark("maintenance");
 			case STANDBY -> apply.isRunning() || apply.hasMark("standby");
 			case NOTHING_RUNS, NO_FENCE_DEVICE, NO_PLACE, UNMANAGED -> apply.isRunning();
-			case NOT_RUNNING, NOT_READABLE, NO_QUORUM, LAST_NODE, QUORUM_AT_RISK, OFFLINE, NO_CURRENT_COPY,
+			case NOT_RUNNING, NO_QUORUM, LAST_NODE, QUORUM_AT_RISK, OFFLINE, NO_CURRENT_COPY,
 					DRBD_QUORUM_AT_RISK, DRBD_QUORUM_UNKNOWN, DRBD_UNKNOWN -> isAnyNodeOut();
 			default -> false;
 		};

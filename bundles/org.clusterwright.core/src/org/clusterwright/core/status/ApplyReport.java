@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a node keeps of the latest apply, from {@code apply} in {@code probe.sh}.
  *
  * @param isActive whether the lock's holder has used the node lately
+ * @param since    when the lock was taken, in ISO 8601; empty without one
  * @param marks    what an apply has begun on the node and not ended
  * @param entry    absent if the journal is empty or unreadable
  */
-record ApplyReport(boolean isLocked, boolean isActive, Set<String> marks, Optional<Entry> entry) {
-	private static final String MARK = "mark ";
-
+record ApplyReport(boolean isLocked, boolean isActive, String since, Set<String> marks, Optional<Entry> entry) {
 	/** The part of a journal entry that status needs. */
-	record Entry(int number, String who, String outcome, List<Step> steps) {
+	record Entry(int number, String who, String started, String outcome, List<Step> steps) {
 		/** Nodes may have missed the last updates of an entry. */
 		static final Comparator<Entry> PROGRESS = Comparator.comparing(Entry::number).thenComparing(Entry::hasEnded)
 				.thenComparing(Entry::stepsDone);
@@ -37,7 +37,7 @@ record ApplyReport(boolean isLocked, boolean isActive, Set<String> marks, Option
 		}
 
 		private boolean isWhole() {
-			return who != null && outcome != null && steps != null
+			return who != null && started != null && outcome != null && steps != null
 					&& steps.stream().allMatch(step -> step != null && step.title != null && step.effect != null);
 		}
 	}
@@ -48,10 +48,13 @@ record ApplyReport(boolean isLocked, boolean isActive, Set<String> marks, Option
 	static ApplyReport of(String text) {
 		int brace = text.indexOf('{');
 		List<String> lines = (brace < 0 ? text : text.substring(0, brace)).lines().toList();
-		Set<String> marks = lines.stream().filter(line -> line.startsWith(MARK))
-				.map(line -> line.substring(MARK.length())).collect(Collectors.toSet());
-		return new ApplyReport(lines.contains("locked"), lines.contains("active"), marks,
+		return new ApplyReport(lines.contains("locked"), lines.contains("active"),
+				after("since ", lines).findFirst().orElse(""), after("mark ", lines).collect(Collectors.toSet()),
 				brace < 0 ? Optional.empty() : entry(text.substring(brace)));
+	}
+
+	private static Stream<String> after(String word, List<String> lines) {
+		return lines.stream().filter(line -> line.startsWith(word)).map(line -> line.substring(word.length()));
 	}
 
 	private static Optional<Entry> entry(String json) {

@@ -40,8 +40,11 @@ final class ApplyState {
 		}
 		Optional<Entry> last = reports.stream().flatMap(report -> report.entry().stream()).max(Entry.PROGRESS);
 		Optional<Entry> open = last.filter(entry -> !entry.hasEnded());
-		if (reports.stream().anyMatch(report -> report.isLocked() && report.isActive())) {
-			return Optional.of(new ApplyState(Concern.APPLYING, open, marks));
+		Optional<ApplyReport> active = reports.stream().filter(r -> r.isLocked() && r.isActive()).findFirst();
+		if (active.isPresent()) {
+			// An apply takes the lock before it writes its entry, and gives it up after it has ended that.
+			return Optional.of(new ApplyState(Concern.APPLYING,
+					last.filter(entry -> entry.started().compareTo(active.get().since()) >= 0).or(() -> open), marks));
 		}
 		if (open.isPresent() && reports.stream().anyMatch(ApplyReport::isLocked)) {
 			return Optional.of(new ApplyState(Concern.APPLY_SILENT, open, marks));

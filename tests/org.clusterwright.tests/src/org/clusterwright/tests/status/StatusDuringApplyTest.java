@@ -38,8 +38,8 @@ class StatusDuringApplyTest {
 	private static String entry(String outcome, int done, String title, Effect effect) {
 		List<StepRecord> steps = IntStream.range(0, 3).mapToObj(i -> new StepRecord(i == 1 ? title : "Install files",
 				(i == 1 ? effect : Effect.NONE).id(), List.of(), i < done)).toList();
-		return new JournalEntry(JournalEntry.FORMAT_VERSION, 4, "root@desk", "", "", outcome, 1, 0, "", "", steps)
-				.json();
+		return new JournalEntry(JournalEntry.FORMAT_VERSION, 4, "root@desk", "2026-01-01T10:00:05Z", "", outcome, 1, 0,
+				"", "", steps).json();
 	}
 
 	private static String at(String title, Effect effect) {
@@ -105,7 +105,8 @@ class StatusDuringApplyTest {
 		assertTrue(concerns(died).contains(Concern.APPLY_SILENT));
 		String failed = entry(JournalEntry.FAILED, 1, "Reload corosync", Effect.RELOAD);
 		ClusterStatus stopped = with(inStandby(), mark + failed);
-		assertTrue(stopped.judgements().stream().anyMatch(j -> j.says().equals("The last apply stopped at step 2 of 3")));
+		assertTrue(stopped.judgements().stream().map(Judgement::says).toList()
+				.contains("The last apply stopped at step 2 of 3"));
 		assertFalse(advice(died).contains("unstandby") || advice(stopped).contains("unstandby"));
 		assertTrue(advice(with(inStandby(), failed)).contains("unstandby"), "without the mark it is an operator's");
 	}
@@ -113,8 +114,17 @@ class StatusDuringApplyTest {
 	@Test
 	void aFinishedApplyLeavesNoTraceThoughOneNodeMissedItsEnd() {
 		RecordedMachines machines = healthy().applying(entry(JournalEntry.DONE, 3, "Reload corosync", Effect.RELOAD));
-		machines.answers.get("node2").put(Probe.APPLY, new Answer(0, "locked\n" + at("Reload corosync", Effect.RELOAD)));
+		machines.answers.get("node2").put(Probe.APPLY,
+				new Answer(0, "locked\n" + at("Reload corosync", Effect.RELOAD)));
 		assertEquals(healthy().status().judgements(), machines.status().judgements());
+	}
+
+	@Test
+	void aLockBesideAnEndedEntryIsTheEndOfThatApplyOrTheStartOfTheNext() {
+		String done = entry(JournalEntry.DONE, 3, "Reload corosync", Effect.RELOAD);
+		assertEquals(List.of("applying a change, the final check", "applying a change, the first checks"),
+				Stream.of("10", "11").map(hour -> RUNNING + "since 2026-01-01T" + hour + ":00:00Z\n" + done)
+						.map(report -> with(healthy(), report).summary()).toList());
 	}
 
 	@ParameterizedTest

@@ -241,8 +241,11 @@ public final class Changes {
 		drift = Reading.none();
 		history = Reading.none();
 		Set<Consent> consents = Consent.neededFor(report.plan());
+		Optional<Practice> practice = LiveClusters.practice(cluster);
+		practice.ifPresent(running -> running.setApplying(true));
 		start(Messages.busyApplying, report.text(), desk -> desk.apply(report, consents, started), result -> {
 			started.end(result);
+			practice.ifPresent(running -> running.setApplying(false));
 			if (started.hasSucceeded()) {
 				secrets = Map.of();
 				// The change may have added a node.

@@ -61,6 +61,7 @@ public final class Practice {
 	private final Runnable polls = this::poll;
 	private Phase phase = new Phase.Off();
 	private Job starting;
+	private boolean isApplying;
 	private volatile Planned planned;
 	/** Jobs may outlive the display. */
 	private volatile boolean ended;
@@ -92,6 +93,16 @@ public final class Practice {
 
 	public Optional<Phase.Running> running() {
 		return phase instanceof Phase.Running running ? Optional.of(running) : Optional.empty();
+	}
+
+	/** While an apply runs, its design is neither the old one nor the new one. */
+	public void setApplying(boolean now) {
+		isApplying = now;
+		listeners.forEach(Runnable::run);
+	}
+
+	boolean isApplying() {
+		return isApplying;
 	}
 
 	String name() {

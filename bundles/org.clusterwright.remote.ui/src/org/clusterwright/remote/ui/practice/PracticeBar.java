@@ -100,7 +100,7 @@ public final class PracticeBar extends Composite {
 		if (!state.ranTwice().isEmpty()) {
 			return state.ranTwice().getLast().line();
 		}
-		if (state.isWhole() && !source.isEmpty() && !running.cluster().isOf(source)) {
+		if (state.isWhole() && !practice.isApplying() && !source.isEmpty() && !running.cluster().isOf(source)) {
 			return Messages.bar_changed;
 		}
 		String last = running.last().map(Event::line).orElse("");

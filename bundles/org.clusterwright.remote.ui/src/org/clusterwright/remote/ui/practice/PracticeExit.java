@@ -33,13 +33,12 @@ final class PracticeExit implements IWorkbenchListener {
 			return true;
 		}
 		Answer stop = new Answer(STOP, Messages.exit_stop);
-		Answer leave = new Answer(KEEP, Messages.exit_keep);
+		Answer cancel = new Answer("practice.exit.cancel", IDialogConstants.CANCEL_LABEL);
 		// One that was already running may be in use in a terminal, so Enter does not stop it.
 		boolean areOwn = running.stream().allMatch(p -> p.running().orElseThrow().cluster().isHeld());
 		String answer = DecisionDialog.ask(workbench.getModalDialogShellProvider().getShell(), MessageDialog.QUESTION,
 				Messages.title, NLS.bind(Messages.exit_ask, WordList.of(running.stream().map(Practice::name).toList())),
-				areOwn ? stop : leave, areOwn ? leave : stop,
-				new Answer("practice.exit.cancel", IDialogConstants.CANCEL_LABEL));
+				areOwn ? stop : cancel, new Answer(KEEP, Messages.exit_keep), areOwn ? cancel : stop);
 		keep = answer.equals(KEEP);
 		return keep || answer.equals(STOP);
 	}
