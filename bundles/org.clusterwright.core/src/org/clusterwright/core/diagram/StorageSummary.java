@@ -23,11 +23,20 @@ public final class StorageSummary {
 	}
 
 	public static Scene of(Scene storage) {
+		return of(storage, IN_A_ROW);
+	}
+
+	/** The same for a narrow view. */
+	public static Scene inPairs(Scene storage) {
+		return of(storage, 2);
+	}
+
+	private static Scene of(Scene storage, int inARow) {
 		List<Box> frames = storage.boxes().stream().filter(b -> b.kind() == Kind.NODE).toList();
 		int width = Math.max(LEAST_WIDTH, storage.boxes().stream().mapToInt(b -> width(b) + 2 * GAP).max().orElse(0));
 		int pitch = width + 2 * GAP;
 		List<Shape> shapes = new ArrayList<>();
-		int perRow = Math.min(frames.size(), frames.size() > 2 * IN_A_ROW ? Math.ceilDiv(frames.size(), 3) : IN_A_ROW);
+		int perRow = Math.min(frames.size(), frames.size() > 2 * IN_A_ROW ? Math.ceilDiv(frames.size(), 3) : inARow);
 		int top = 0;
 		for (int first = 0; first < frames.size(); first += perRow) {
 			List<Box> row = frames.subList(first, Math.min(frames.size(), first + perRow));

@@ -38,6 +38,8 @@ final class DiagramCanvas extends Canvas {
 	private static final double STEP = 1.2;
 	/** Pixels that a line of an ordinary desktop font takes at most. */
 	private static final double USUAL_LINE = 20;
+	/** As a share of the full size. */
+	private static final double TINY = 0.65;
 	private static final int DRAG = 4;
 	/** Milliseconds between tiles that are painted ahead. */
 	private static final int AHEAD = 10;
@@ -243,6 +245,12 @@ final class DiagramCanvas extends Canvas {
 	/** Whether the scene would be cropped because other views take most of the window's height. */
 	boolean isTooShortFor(Scene wanted) {
 		return getSize().y < Math.min(wanted.height() * VisibleArea.READABLE, getShell().getSize().y / 2.0);
+	}
+
+	/** Whether the labels of the whole scene would be too small to read, and those of its summary larger. */
+	boolean readsBetter(Scene summary, Scene whole) {
+		Room room = room();
+		return room.zoom(whole) < TINY * room.fullSize() && room.zoom(summary) > room.zoom(whole);
 	}
 
 	private void resized() {

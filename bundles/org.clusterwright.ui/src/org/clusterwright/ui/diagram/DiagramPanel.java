@@ -258,9 +258,13 @@ public final class DiagramPanel extends Composite {
 		}
 		if (drawn != null && canvas.scene().isPresent()) {
 			DiagramSnapshot arranged = arranged();
-			DiagramSnapshot fitting = whole.summary().filter(s -> over.isPresent() && canvas.isTooShortFor(arranged.scene())).orElse(arranged);
+			DiagramSnapshot fitting = whole.summary().filter(s -> over.isPresent())
+					.map(s -> s.arrangements().get(s.bestFor(canvas.room())))
+					.filter(s -> canvas.isTooShortFor(arranged.scene()) || canvas.readsBetter(s.scene(), arranged.scene()))
+					.orElse(arranged);
 			if (fitting != drawn) {
-				boolean summarizes = fitting != arranged || whole.summary().orElse(null) == drawn;
+				boolean summarizes = fitting != arranged || whole.summary().stream()
+						.flatMap(s -> s.arrangements().stream()).anyMatch(s -> s == drawn);
 				drawn = fitting;
 				if (summarizes) {
 					canvas.show(null, Map.of());

@@ -38,7 +38,8 @@ record DiagramSnapshot(Scene scene, TextPlaces places, Map<Box, List<Sign>> sign
 		};
 		Scene scene = scenes.getFirst();
 		Optional<Scene> summary = kind == DiagramPanel.Kind.STORAGE ? Optional.of(StorageSummary.of(scene)) : Optional.empty();
-		return of(snapshot, scene, summary.map(s -> of(snapshot, s, Optional.empty(), List.of())),
+		return of(snapshot, scene, summary.map(s -> of(snapshot, s, Optional.empty(),
+						List.of(of(snapshot, StorageSummary.inPairs(scene), Optional.empty(), List.of())))),
 				scenes.stream().skip(1).map(s -> of(snapshot, s, Optional.empty(), List.of())).toList());
 	}
 

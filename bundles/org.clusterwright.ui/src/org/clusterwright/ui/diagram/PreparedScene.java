@@ -115,6 +115,12 @@ final class PreparedScene {
 		return middle;
 	}
 
+	/** The name of a node. It is in one of the corners, since some nodes are drawn mirrored or upside down. */
+	Box title(Box frame) {
+		return scene.boxes().stream().filter(b -> b.kind() == Shape.Kind.TITLE && frame.contains(b.x(), b.y()))
+				.findFirst().orElse(frame);
+	}
+
 	boolean isOf(Scene other) {
 		return scene == other;
 	}

@@ -283,13 +283,22 @@ final class ScenePainter {
 	/** A word about what runs, on the upper edge of its box: for a node large enough to be read across the room. Colours of boxes say how bad it is. */
 	private void plate(GC gc, Box box, Sign sign, Overlay overlay, Palette palette, List<Text> texts) {
 		boolean node = box.kind() == Kind.NODE;
-		int height = node ? PLATE : SIGN;
-		int width = node ? PLATE_LETTER * (sign.word().length() + 2) : ShapeStyle.tagWidth(sign.word());
+		// A node's plate is on the edge with its name: beside the name, or small enough to stay clear of it.
+		int name = PLATE_LETTER * (box.text().length() + 2);
+		int largeWidth = PLATE_LETTER * (sign.word().length() + 2);
+		boolean large = node && name + largeWidth <= box.width();
+		int height = large ? PLATE : SIGN;
+		int width = large ? largeWidth : ShapeStyle.tagWidth(sign.word());
 		int color = node ? overlay.paint(box, palette).edge() : sign.severity() == Severity.ERROR ? palette.alarm() : sign.severity() == Severity.WARNING ? palette.caution() : palette.text();
 		// Between two bars, it could be taken for either's.
 		int x = box.isBar() ? prepared.freeMiddle(box) : (int) box.centerX();
-		int y = box.isBar() ? (int) box.centerY() : box.y() - (node ? 0 : LIFTED);
-		Box plate = new Box(x - width / 2, y - height / 2, width, height, node ? Kind.TITLE : Kind.PLUG, List.of(sign.word()), Mark.NONE, Optional.empty(), List.of());
+		int y = box.isBar() ? (int) box.centerY() : box.y() - (large ? 0 : LIFTED);
+		if (node) {
+			Box title = prepared.title(box);
+			x += large ? Math.max(0, name - (box.width() - width) / 2) * (title.x() > box.centerX() ? -1 : 1) : 0;
+			y = title.y() > box.centerY() ? box.y() + box.height() + (large ? 0 : LIFTED) : y;
+		}
+		Box plate = new Box(x - width / 2, y - height / 2, width, height, large ? Kind.TITLE : Kind.PLUG, List.of(sign.word()), Mark.NONE, Optional.empty(), List.of());
 		gc.setBackground(color(node ? color : palette.ground()));
 		gc.fillRoundRectangle(plate.x(), plate.y(), plate.width(), plate.height(), height, height);
 		gc.setForeground(color(color));
