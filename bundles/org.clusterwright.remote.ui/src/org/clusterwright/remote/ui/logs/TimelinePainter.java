@@ -222,7 +222,11 @@ final class TimelinePainter {
 		for (int i = marks.size() - 1; i >= 0; i--) {
 			Mark mark = marks.get(i);
 			if (mark.lane() == number && mark.time() >= view.window().from() && mark.begin() <= view.window().to()) {
-				paintMark(gc, colours, axis, mark, y, end, view.selected());
+				// Its words also end where those of an outage begin.
+				int outage = view.history().outages().stream()
+						.filter(o -> LogFilter.isWanted(lane.host(), List.of(o.node()))).mapToInt(o -> axis.x(o.span().from()))
+						.filter(from -> from - size() > axis.x(mark.time())).min().orElse(end);
+				paintMark(gc, colours, axis, mark, y, Math.min(end, outage), view.selected());
 				end = Math.min(end, axis.x(mark.begin()) - size());
 			}
 		}

@@ -162,6 +162,8 @@ public final class FormWidgets extends FormToolkit {
 		layout.setFont(gc.getFont());
 		layout.setText(text);
 		layout.setWidth(Math.max(1, width - 2 * margin));
+		// GTK paints a table with a border twice, a pixel apart.
+		gc.fillRectangle(margin - 2, top + margin - 2, width - 2 * margin + 4, layout.getBounds().height + 4);
 		layout.draw(gc, margin, top + margin);
 		layout.dispose();
 	}
