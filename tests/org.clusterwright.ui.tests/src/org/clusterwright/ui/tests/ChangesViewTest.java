@@ -67,9 +67,12 @@ class ChangesViewTest {
 		assertEquals(0, Workbench.find(Table.class, "changes.steps").getItemCount());
 		LiveClusters.show(Workbench.window(), site);
 
-		Clicks.dialogs(Clicks.button("Cancel"));
+		List<Boolean> isApplyLast = new ArrayList<>();
+		Clicks.dialogs(shells -> Workbench.look(Button.class, "changes.confirm.apply").map(apply -> isApplyLast
+				.add(List.of(apply.getParent().getChildren()).getLast() == apply)).isPresent(), Clicks.button("Cancel"));
 		press("changes.apply");
 		Idle.await();
+		assertEquals(List.of(true), isApplyLast, "also where Cancel is the default");
 		assertEquals(List.of(), nodes.scripts);
 
 		nodes.react(script -> {

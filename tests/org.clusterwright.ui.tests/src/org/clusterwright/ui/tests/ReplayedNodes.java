@@ -12,7 +12,7 @@ import java.util.Map;
 final class ReplayedNodes {
 	/** The stand-in for {@code grep} supplies the kernel's files, which this machine does not have. */
 	private static final Map<String, String> PROGRAMS = Map.of("cman_tool", "cat $NOW/cman_tool-$1", "clustat", "cat $NOW/clustat",
-			"fence_tool", "cat $NOW/fence_tool", "ps", "cat $NOW/ps",
+			"fence_tool", "cat $NOW/fence_tool", "ps", "cat $NOW/ps", "sudo", "shift; exec \"$@\"",
 			"grep", "case \"$*\" in *proc/drbd*) cat $NOW/kernel ;; *proc/mounts*) cat $NOW/disk ;; *) exec /bin/grep \"$@\" ;; esac");
 
 	private final NodeServer server;

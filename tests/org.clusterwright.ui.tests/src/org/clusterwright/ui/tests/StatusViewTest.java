@@ -4,20 +4,26 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.rcp.ClusterPerspective;
 import org.clusterwright.rcp.OperatePerspective;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
 import org.clusterwright.remote.ui.logs.LogsView;
+import org.clusterwright.remote.ui.resources.ResourcesView;
 import org.clusterwright.remote.ui.status.StatusView;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyledText;
+import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Link;
 import org.eclipse.swt.widgets.Table;
+import org.eclipse.swt.widgets.Tree;
+import org.eclipse.swt.widgets.TreeItem;
 import org.eclipse.ui.IPerspectiveDescriptor;
+import org.eclipse.ui.IViewPart;
 import org.eclipse.ui.PlatformUI;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -68,6 +74,7 @@ class StatusViewTest {
 			assertTrue(Workbench.until(() -> judged().equals("Everything matches the design.")), StatusViewTest::judged);
 			assertTrue(headline().contains("come back? Yes."), headline());
 			assertEquals("vm1 vm2", Workbench.find(Table.class, "status.table").getItem(1).getText(1));
+			assertResourcesAreListed();
 			Clicks.run("org.clusterwright.remote.ui.openLog");
 			server.stop("an-node02");
 			nodes.replay("2-fencing");
@@ -92,6 +99,20 @@ class StatusViewTest {
 			screenshot("status-moved");
 			assertColumnsComeBack(Workbench.find(Table.class, "cluster.nodes"));
 		}
+	}
+
+	private static void assertResourcesAreListed() throws Exception {
+		IViewPart view = Workbench.page().showView(ResourcesView.ID);
+		Tree tree = Workbench.find(Tree.class, "resources.tree");
+		Workbench.await(() -> tree.getItemCount() > 0, "no resources are listed");
+		TreeItem guest = Stream.of(tree.getItems()).filter(i -> i.getText().equals("vm3")).findFirst().orElseThrow();
+		assertEquals("running on an-node02", guest.getText(1) + " on " + guest.getText(2));
+		assertTrue(Workbench.look(Button.class, "resources.move").isEmpty());
+		tree.setSelection(guest);
+		tree.notifyListeners(SWT.Selection, new Event());
+		Workbench.await(() -> Workbench.look(Button.class, "resources.move").isPresent(), "vm3 cannot be moved");
+		Workbench.page().hideView(view);
+		Workbench.page().showView(StatusView.ID);
 	}
 
 	private static void assertColumnsComeBack(Table nodes) {
