@@ -27,8 +27,10 @@ public final class OperatePerspective implements IPerspectiveFactory {
 	private static final int NODES_LINES = 10;
 	/** The screen's width, in line heights, that the Cluster and Status views need to keep their toolbars beside their tabs. */
 	private static final int LEFT_LINES = 19;
-	/** The screen's height, in lines of text, that the Logs and Changes views need for their bars and some rows. */
+	/** The screen's height, in lines of text, that the Logs view needs for its bars and some rows. */
 	private static final int LOGS_LINES = 20;
+	/** The screen's height, in lines of text, from which a plan and the diagram can both be read, one below the other. */
+	private static final int CHANGES_BELOW_LINES = 75;
 
 	@Override
 	public void createInitialLayout(IPageLayout layout) {
@@ -54,7 +56,7 @@ public final class OperatePerspective implements IPerspectiveFactory {
 		IPlaceholderFolderLayout logs = layout.createPlaceholderFolder("logs", IPageLayout.BOTTOM, 0.5f, editors);
 		logs.addPlaceholder(LOGS);
 		logs.addPlaceholder(LOGS + ":*");
-		logs.addPlaceholder(ChangesView.ID);
+		(screen.height / line >= CHANGES_BELOW_LINES ? logs : terminals).addPlaceholder(ChangesView.ID);
 		layout.addShowViewShortcut(ChangesView.ID);
 		layout.addShowViewShortcut(ResourcesView.ID);
 		for (String view : new String[] { ClusterView.ID, StatusView.ID, RunbookView.ID, TERMINALS, LOGS, DiagramView.ID, IPageLayout.ID_PROBLEM_VIEW, HelpView.ID, GuideView.ID, IPageLayout.ID_PROGRESS_VIEW }) {

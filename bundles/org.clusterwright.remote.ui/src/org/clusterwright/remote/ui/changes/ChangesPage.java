@@ -13,7 +13,7 @@ import org.eclipse.swt.widgets.Control;
 /** A page of the Changes view: its buttons in the view's header, some sentences, and a body below them. */
 abstract class ChangesPage {
 	/** The most of the page's height that the sentences take from the body, in percent. */
-	private static final int SUMMARY_SHARE = 50;
+	private static final int SUMMARY_SHARE = 35;
 
 	final ChangesView view;
 	final Composite buttons;

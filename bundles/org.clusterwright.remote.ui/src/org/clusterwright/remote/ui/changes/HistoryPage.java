@@ -6,6 +6,9 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.Icons;
+import org.eclipse.jface.layout.PixelConverter;
+import org.eclipse.jface.layout.TableColumnLayout;
+import org.eclipse.jface.viewers.ColumnPixelData;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyledText;
@@ -16,6 +19,12 @@ import org.eclipse.swt.widgets.TableItem;
 
 /** Who applied what and when, newest first. */
 final class HistoryPage extends ChangesPage {
+	/** In characters: the widths of two columns, and those of the table from which they are shown. */
+	private static final int WHEN = 21;
+	private static final int WHO = 16;
+	private static final int ROOM_FOR_WHEN = 70;
+	private static final int ROOM_FOR_WHO = 100;
+
 	private final Button refresh;
 	private final Button rollBack;
 	private final Table entries;
@@ -35,14 +44,27 @@ final class HistoryPage extends ChangesPage {
 		});
 		rollBack.setToolTipText(Messages.historyRollBackTip);
 		entries = Widgets.table(body, SWT.SINGLE, new Widgets.Column(Messages.columnEntry, 7, 0),
-				new Widgets.Column(Messages.columnWhen, 21, 0),
-				new Widgets.Column(Messages.columnWho, 10, 1),
+				new Widgets.Column(Messages.columnWhen, WHEN, 0),
+				new Widgets.Column(Messages.columnWho, WHO, 0),
 				new Widgets.Column(Messages.columnOutcome, 12, 0),
 				new Widgets.Column(Messages.columnWhat, 10, 2));
 		Widgets.identify(entries, "changes.history.entries", Messages.tabHistory);
 		entries.addListener(SWT.Selection, e -> view.update());
 		detail = StyledLines.createText(body, "changes.history.detail", Messages.nameSteps);
-		body.setWeights(2, 1);
+		body.setWeights(3, 2);
+		entries.getParent().addListener(SWT.Resize, e -> fitColumns());
+	}
+
+	/** A narrow table leaves the user and the time to the selected entry's details. */
+	private void fitColumns() {
+		PixelConverter pixels = new PixelConverter(entries);
+		int characters = entries.getParent().getSize().x / Math.max(1, pixels.convertWidthInCharsToPixels(1));
+		TableColumnLayout layout = (TableColumnLayout) entries.getParent().getLayout();
+		int when = characters >= ROOM_FOR_WHEN ? pixels.convertWidthInCharsToPixels(WHEN) : 0;
+		int who = characters >= ROOM_FOR_WHO ? pixels.convertWidthInCharsToPixels(WHO) : 0;
+		layout.setColumnData(entries.getColumn(1), new ColumnPixelData(when));
+		layout.setColumnData(entries.getColumn(2), new ColumnPixelData(who));
+		entries.getParent().layout();
 	}
 
 	static String outcome(JournalEntry entry) {
@@ -95,7 +117,8 @@ final class HistoryPage extends ChangesPage {
 
 	private static void describe(JournalEntry entry, StyledLines lines) {
 		lines.heading(entry.summary());
-		lines.plain(NLS.bind(Messages.historyVersion, entry.designVersion(), entry.who()));
+		lines.plain(NLS.bind(Messages.historyVersion,
+				new Object[] {entry.designVersion(), entry.who(), Widgets.localTime(entry.started())}));
 		for (int i = 0; i < entry.steps().size(); i++) {
 			JournalEntry.StepRecord step = entry.steps().get(i);
 			lines.plain((i + 1) + ". " + step.title() + (step.done() ? "" : " (" + Messages.stateNotDone + ")"));
