@@ -70,13 +70,15 @@ final class ApplyJudge {
 		}
 		String node = judgement.node().orElse("");
 		return switch (judgement.concern()) {
-			case NOT_MEMBER, NOT_RUNNING, NO_QUORUM, REPLICA_MISSING, DRBD_DOWN, MOUNT_MISSING, OUTDATED ->
-				apply.takesOut(node);
+			case NOT_MEMBER, NOT_RUNNING, NO_QUORUM, DRBD_DOWN, MOUNT_MISSING, OUTDATED -> apply.takesOut(node);
+			case REPLICA_MISSING -> apply.takesOut(node) || apply.changesReplica(judgement.name());
+			case NO_DATA, NOT_CONNECTED, NO_CONNECTION -> apply.changesReplica(judgement.name());
 			case NOT_INSTALLED, OTHER_CLUSTER, STRANGER -> apply.addsOrRemoves(node);
 			case PARTITION -> status.partitions().stream().filter(pair -> pair.contains(node))
 					.allMatch(pair -> pair.stream().anyMatch(apply::takesOut));
-			case ALONE -> status.design().replicas().stream().filter(r -> r.name().equals(judgement.name()))
-					.flatMap(r -> r.nodes().stream()).anyMatch(apply::takesOut);
+			case ALONE -> apply.changesReplica(judgement.name()) || status.design().replicas().stream()
+					.filter(r -> r.name().equals(judgement.name())).flatMap(r -> r.nodes().stream())
+					.anyMatch(apply::takesOut);
 			case FENCING -> isAnyNodeOut() && isOnlyUnseen(node);
 			case MAINTENANCE -> apply.hasMark("maintenance") || apply.isRunning() && isMembershipChanging();
 			case STOPPED, RESOURCE_STOPPED, FENCE_STOPPED -> !hasFailed(judgement.name());

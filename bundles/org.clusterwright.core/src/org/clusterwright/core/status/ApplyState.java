@@ -18,6 +18,9 @@ final class ApplyState {
 	private static final Pattern JOINS_OR_LEAVES = Pattern.compile(
 			"(?:Set up|Take(?=.* for good$)|Make Pacemaker forget|Start the cluster on) (.+?)(?: out of .*)?");
 	private static final Pattern RESTARTS = Pattern.compile("(?:Take|Bring) (\\S+) (?:out, .*|back)");
+	/** A resource that only grows or gets other options stays connected. */
+	private static final Pattern CHANGES_REPLICA = Pattern.compile(
+			"(?!Grow|Adjust).* (?:DRBD resources?|copy of) (.+?)(?: on \\S+)?");
 	private static final Set<String> NODE_MARKS = Set.of("new", "standby", "out", "stopped");
 
 	private final Concern concern;
@@ -99,6 +102,11 @@ final class ApplyState {
 	boolean takesOut(String node) {
 		return stopsCluster() || addsOrRemoves(node) || names(recentSteps(), RESTARTS, node)
 				|| marks.getOrDefault(node, Set.of()).stream().anyMatch(NODE_MARKS::contains);
+	}
+
+	/** Whether it sets up, moves or removes this DRBD resource. */
+	boolean changesReplica(String name) {
+		return names(entry.map(Entry::steps).orElse(List.of()), CHANGES_REPLICA, name);
 	}
 
 	/** The step before counts too, since the other probes are asked less often than the journal. */

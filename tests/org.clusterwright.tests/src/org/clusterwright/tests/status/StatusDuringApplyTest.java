@@ -99,6 +99,15 @@ class StatusDuringApplyTest {
 	}
 
 	@Test
+	void onlyTheDrbdResourceThatItSetsUpMayBeWaiting() {
+		RecordedMachines waiting = healthy().change(Probe.KERNEL, "cs:Connected", "cs:WFConnection");
+		assertTrue(concerns(with(waiting, RUNNING + at("Create the DRBD resource files2", Effect.NONE)))
+				.contains(Concern.NO_CONNECTION));
+		assertFalse(concerns(with(waiting, RUNNING + at("Create the DRBD resources db and files", Effect.NONE)))
+				.contains(Concern.NO_CONNECTION));
+	}
+
+	@Test
 	void anInterruptedApplyIsToBeFinished() {
 		String mark = "mark " + Marks.STANDBY + "\n";
 		ClusterStatus died = with(inStandby(), "locked\n" + mark + at("Reload corosync", Effect.RELOAD));

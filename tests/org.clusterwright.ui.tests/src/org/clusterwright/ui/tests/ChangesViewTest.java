@@ -69,7 +69,8 @@ class ChangesViewTest {
 
 		List<Boolean> isApplyLast = new ArrayList<>();
 		Clicks.dialogs(shells -> Workbench.look(Button.class, "changes.confirm.apply").map(apply -> isApplyLast
-				.add(List.of(apply.getParent().getChildren()).getLast() == apply)).isPresent(), Clicks.button("Cancel"));
+				.add(List.of(apply.getParent().getChildren()).getLast() == apply)).isPresent(),
+				Clicks.button("Cancel"));
 		press("changes.apply");
 		Idle.await();
 		assertEquals(List.of(true), isApplyLast, "also where Cancel is the default");
