@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.step.ChangePlan;
@@ -31,7 +32,9 @@ public final class PlanJson {
 		json.add("steps", array(plan.steps(), PlanJson::of));
 		json.add("obstacles", GSON.toJsonTree(plan.obstacles()));
 		json.add("kept", array(plan.holds(), PlanJson::of));
-		json.add("notes", GSON.toJsonTree(plan.notes()));
+		json.add("siteObstacles", GSON.toJsonTree(plan.siteObstacles()));
+		json.add("notes", GSON.toJsonTree(Stream.concat(plan.practiceWarning().stream(), plan.notes().stream())
+				.toList()));
 		json.add("missingSecrets", GSON.toJsonTree(plan.secrets()));
 		return json;
 	}

@@ -77,6 +77,23 @@ public final class CibEdits {
 		return changed;
 	}
 
+	/** An operator's ban does not count, because it may be cleared at any time. */
+	public static boolean isBanned(CibElement cib, String resource, String uname) {
+		return cib.configuration().section("constraints").children("rsc_location").anyMatch(location -> location
+				.get("rsc").equals(resource) && location.get("node").equals(uname) && location.get("role").isEmpty()
+				&& location.get("score").equals("-INFINITY") && !location.id().startsWith("cli-"));
+	}
+
+	public static CibElement withBan(CibElement cib, String resource, String uname) {
+		CibElement changed = cib.copy();
+		if (!isBanned(cib, resource, uname)) {
+			changed.configuration().section("constraints").add(new CibElement("rsc_location")
+					.set("id", "apply-ban-" + resource + "-on-" + uname).set("rsc", resource).set("node", uname)
+					.set("score", "-INFINITY"));
+		}
+		return changed;
+	}
+
 	public static CibElement withStandby(CibElement cib, String uname, boolean isOn) {
 		CibElement changed = cib.copy();
 		changed.configuration().section("nodes").children("node").filter(node -> node.get("uname").equals(uname))

@@ -82,6 +82,9 @@ final class HistoryCommand implements Command {
 					entry.designVersion(), entry.outcome(), entry.rollback() == 0 ? "" : "  rollback to "
 					+ entry.rollback()));
 			session.say("     " + entry.summary());
+			if (!entry.impact().isEmpty()) {
+				session.say("     " + entry.impact());
+			}
 			entry.steps().forEach(step -> session.say("     - " + step.title() + (step.done() ? "" : " (not done)")));
 		}
 	}

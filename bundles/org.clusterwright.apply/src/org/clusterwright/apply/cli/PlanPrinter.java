@@ -30,6 +30,7 @@ final class PlanPrinter {
 		session.json().add("unfinished", new Gson().toJsonTree(unfinished.orElse(null)));
 		out.accept(session.place() + " " + plan.cluster() + ", design version " + proposal.design().cluster().version()
 				.value());
+		plan.practiceWarning().ifPresent(warning -> out.accept("Warning: " + warning));
 		for (int i = 0; i < plan.steps().size(); i++) {
 			out.accept("");
 			print(i + 1, plan.steps().get(i), out);
@@ -48,6 +49,8 @@ final class PlanPrinter {
 		out.accept(plan.summary());
 		if (plan.obstacles().isEmpty() && !plan.steps().isEmpty()) {
 			out.accept(plan.undoSentence());
+			// The top of a long plan has scrolled away by the time that apply asks.
+			plan.practiceWarning().ifPresent(warning -> out.accept("Real nodes would refuse it; see the top."));
 		}
 	}
 

@@ -99,6 +99,7 @@ public final class ChangePlanner {
 			}
 			membership.addMaintenance(cib, forecast);
 			corosyncSteps.add();
+			corosync.noteWhatLingers();
 			membership.addJoin(forecast);
 			if (!corosync.addsLink()) {
 				outages.addRolling(restarting);
@@ -108,6 +109,9 @@ public final class ChangePlanner {
 		ResourceSteps resources = new ResourceSteps(draft, cib, forecast);
 		fencing.addLateCheck();
 		resources.addFoundation(storage.needsLockManager());
+		for (StorageSteps.Eviction eviction : storage.evictions()) {
+			resources.addEviction(eviction.resource(), eviction.node());
+		}
 		storage.addSteps();
 		resources.addLoad();
 		storage.addRemovals();

@@ -2,6 +2,7 @@ package org.clusterwright.apply.plan;
 
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -22,6 +23,10 @@ final class CorosyncChange {
 			+ "|ip_dscp)|quorum\\.provider|system\\.(sched_rr|priority|state_dir)");
 	private static final Pattern OF_LINK = Pattern.compile("nodelist\\.node\\.(\\d+)\\.ring(\\d)_addr"
 			+ "|totem\\.interface\\.(\\d)\\.(mcastport|knet_transport)");
+	/** What corosync takes for a setting that it reads only when it starts, if the file lacks it. */
+	private static final Map<String, String> DEFAULTS = Map.of("quorum.last_man_standing", "0",
+			"quorum.last_man_standing_window", "10000", "quorum.auto_tie_breaker", "0", "quorum.allow_downscale", "0",
+			"quorum.expected_votes_tracking", "0", "totem.link_mode", "passive");
 
 	private final Draft draft;
 	private final CorosyncSettings wanted;
@@ -34,7 +39,37 @@ final class CorosyncChange {
 				CorosyncSettings.PATH));
 		for (String name : draft.members()) {
 			running.put(name, CorosyncSettings.running(draft.node(name), wanted));
-			keys.addAll(running.get(name).keysThatDiffer(wanted));
+			keys.addAll(keysThatDiffer(name));
+		}
+	}
+
+	/** Without those that are only written in another way. */
+	private Set<String> keysThatDiffer(String node) {
+		CorosyncSettings old = running.get(node);
+		Set<String> differing = old.keysThatDiffer(wanted);
+		differing.removeIf(key -> DEFAULTS.containsKey(key) && old.values().getOrDefault(key, DEFAULTS.get(key))
+				.equals(wanted.values().getOrDefault(key, DEFAULTS.get(key))));
+		differing.remove(WaitForAll.KEY);
+		if (waitForAll(node).needsRestart()) {
+			differing.add(WaitForAll.KEY);
+		}
+		return differing;
+	}
+
+	private WaitForAll waitForAll(String node) {
+		CorosyncSettings file = CorosyncSettings.parse(draft.node(node).activeFile(CorosyncSettings.PATH).orElse(""));
+		boolean wasTwoNodes = file.get(WaitForAll.TWO_NODE).equals("1")
+				|| draft.previous().filter(old -> old.cluster().quorum().twoNode().value()).isPresent();
+		return new WaitForAll(draft.node(node), file, wanted, wasTwoNodes);
+	}
+
+	/** For a change without a full stop. */
+	void noteWhatLingers() {
+		List<String> nodes = running.keySet().stream().filter(name -> waitForAll(name).lingers()).toList();
+		if (!nodes.isEmpty()) {
+			draft.note("On " + WordList.of(nodes) + ", corosync keeps wait_for_all until it next starts there. Until "
+					+ "then, such a node that loses quorum regains it only when all nodes are back. To end that "
+					+ "sooner, restart the cluster on one node at a time.");
 		}
 	}
 
@@ -65,7 +100,7 @@ final class CorosyncChange {
 				.anyMatch(n -> draft.node(n).isPending(CorosyncSettings.PATH))) {
 			draft.requireFullStop("an interrupted apply has left its nodes with settings that do not fit together");
 		}
-		running.values().forEach(this::check);
+		running.keySet().forEach(this::check);
 		Set<String> versions = draft.members().stream().map(name -> draft.node(name).pairs("packages").get("corosync"))
 				.filter(Objects::nonNull).map(version -> version.replaceFirst("-[^-]*$", ""))
 				.collect(Collectors.toSet());
@@ -83,9 +118,10 @@ final class CorosyncChange {
 				&& draft.members().stream().allMatch(name -> draft.node(name).runs("corosync"));
 	}
 
-	private void check(CorosyncSettings old) {
+	private void check(String node) {
+		CorosyncSettings old = running.get(node);
 		boolean isKnet = wanted.get("totem.transport").matches("knet|");
-		for (String key : old.keysThatDiffer(wanted)) {
+		for (String key : keysThatDiffer(node)) {
 			Matcher link = OF_LINK.matcher(key);
 			if (READ_ONLY.matcher(key).matches() || CorosyncSettings.isIgnoredByReload(key)) {
 				draft.requireFullStop("corosync reads " + key + " only when it starts");

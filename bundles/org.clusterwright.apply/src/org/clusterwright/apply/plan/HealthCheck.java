@@ -3,6 +3,7 @@ package org.clusterwright.apply.plan;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.cib.ResourceChange;
@@ -15,6 +16,8 @@ import org.clusterwright.model.text.WordList;
 
 /** Refuses to change a cluster that is not whole and at rest. What an interrupted apply has stopped is no obstacle. */
 final class HealthCheck {
+	private static final Pattern FENCED = Pattern.compile(" id=\"drbd-fence-by-handler-?([^\"]*)");
+
 	private final Draft draft;
 	private final Membership membership;
 	private final Forecast forecast;
@@ -76,7 +79,8 @@ final class HealthCheck {
 	}
 
 	private void checkReplication() {
-		if (draft.state().speaker().orElseThrow().section("cib").contains(" id=\"drbd-fence-by-handler")) {
+		if (FENCED.matcher(draft.state().speaker().orElseThrow().section("cib")).results()
+				.anyMatch(constraint -> !storage.isFenceOfMove(constraint.group(1)))) {
 			draft.refuse("DRBD has fenced a peer whose data is outdated. Wait until the resync has finished.");
 		} else {
 			storage.checkHealth();

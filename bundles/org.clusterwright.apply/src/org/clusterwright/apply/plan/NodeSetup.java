@@ -179,17 +179,17 @@ final class NodeSetup {
 
 	/** What needs a person, or a host that is no node. Apply checks that it has been done. */
 	void addRequirements() {
+		boolean hadSbd = draft.previous().map(p -> Sbd.isUsed(p.cluster())).orElse(Sbd.isUsed(draft.cluster()));
+		if (!draft.isBuild() && hadSbd != Sbd.isUsed(draft.cluster())) {
+			draft.refuseOnRealNodes("SBD is not turned on or off by apply, since a mistake makes the nodes reset "
+					+ "themselves. Follow \"SBD\" in the runbook, or run \"pcs stonith sbd disable\", and install the "
+					+ "bundle by hand.");
+		}
 		if (draft.isSimulated()) {
 			return;
 		}
 		List<Action> checks = new ArrayList<>();
 		addCertificates(checks);
-		boolean hadSbd = draft.previous().map(p -> Sbd.isUsed(p.cluster())).orElse(Sbd.isUsed(draft.cluster()));
-		if (!draft.isBuild() && hadSbd != Sbd.isUsed(draft.cluster())) {
-			draft.refuse("SBD is not turned on or off by apply, since a mistake makes the nodes reset themselves. "
-					+ "Follow \"SBD\" in the runbook, or run \"pcs stonith sbd disable\", and install the bundle by "
-					+ "hand.");
-		}
 		List<String> modules = KernelModules.optional(draft.cluster());
 		boolean needsOthers = draft.previous().filter(p -> !KernelModules.optional(p.cluster()).containsAll(modules))
 				.isPresent();

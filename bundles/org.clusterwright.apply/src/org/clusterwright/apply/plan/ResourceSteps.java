@@ -1,5 +1,7 @@
 package org.clusterwright.apply.plan;
 
+import static org.clusterwright.formats.ShellWords.quote;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -59,6 +61,30 @@ final class ResourceSteps {
 						+ "change that neither adds a node nor stops the cluster.");
 			}
 			push(draft.step("Start the lock manager", Effect.NONE), live -> CibEdits.withResource(live, clone), "");
+		}
+	}
+
+	/** Has Pacemaker stop a DRBD resource on a node that stays in the cluster. Loading the design ends the ban. */
+	void addEviction(String resource, String node) throws IOException {
+		String uname = draft.design().node(node).orElseThrow().uname().value();
+		Optional<CibElement> agent = forecast.cib().configuration().all("primitive").filter(primitive -> primitive
+				.pair("instance_attributes", "drbd_resource").filter(pair -> pair.get("value").equals(resource))
+				.isPresent()).findFirst();
+		Optional<String> clone = agent.map(primitive -> primitive.topResource().id())
+				.filter(id -> !CibEdits.isBanned(forecast.cib(), id, uname));
+		if (clone.isEmpty()) {
+			return;
+		}
+		cib.holds().stream().filter(Hold::freezes).findFirst().ifPresent(hold -> draft.refuse("This change has to stop "
+				+ resource + " on " + node + ", which is not safe while " + hold.sentence() + ". End that first."));
+		StepBuilder step = draft.step("Stop the DRBD resource " + resource + " on " + node,
+				forecast.isPossible() ? Effect.NONE : Effect.RESTARTS);
+		List<ResourceChange> changes = push(step, live -> CibEdits.withBan(live, clone.get(), uname),
+				"pcs constraint location " + quote(clone.get()) + " avoids " + quote(uname), true);
+		if (forecast.isPossible()) {
+			// The copy on this node is not a service that clients would miss.
+			judge(step, changes.stream().filter(change -> !change.resource().equals(agent.get().id())).toList(),
+					List.of());
 		}
 	}
 

@@ -23,6 +23,7 @@ import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
+import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.core.bundle.Bundle;
 import org.clusterwright.core.bundle.Tarball;
@@ -108,11 +109,12 @@ public final class PlanRun {
 			script.append(Journal.writeApplied(text));
 		}
 		entry = new JournalEntry(JournalEntry.FORMAT_VERSION, last + 1, who, now(), "", JournalEntry.UNFINISHED,
-				proposal.design().cluster().version().value(), proposal.rollback(), proposal.id(), proposal.plan()
-				.summary(),
+				proposal.design().cluster().version().value(), proposal.rollback(), proposal.id(),
+				ChangeSummary.of(previous, proposal.design(), new Draft(proposal.inputs()).isBuild(),
+						proposal.plan().steps()),
 				proposal.plan().steps().stream()
 						.map(step -> new JournalEntry.StepRecord(step.title(), step.effect().id(), step.services(),
-						false)).toList());
+						false)).toList(), proposal.plan().summary());
 		script.append(Journal.writeDesign(entry, proposal.design().textWithoutPasswords()))
 				.append(Journal.writeEntry(entry));
 		Map<String, String> uploads = proposal.plan().steps().isEmpty() ? Map.of() : uploads();

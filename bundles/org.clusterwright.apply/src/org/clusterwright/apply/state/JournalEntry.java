@@ -20,9 +20,11 @@ import org.clusterwright.apply.nodes.Refusal;
  * @param outcome  one of the constants
  * @param rollback the number of the entry that it went back to, or 0
  * @param plan     the ID of the plan
+ * @param summary  what changes. In an entry without {@code impact}, it is that instead.
+ * @param impact   what the change does to services, in a sentence; or empty
  */
 public record JournalEntry(int formatVersion, int number, String who, String started, String ended, String outcome,
-		long designVersion, int rollback, String plan, String summary, List<StepRecord> steps) {
+		long designVersion, int rollback, String plan, String summary, List<StepRecord> steps, String impact) {
 
 	public static final int FORMAT_VERSION = 1;
 	/** It runs, or has died. */
@@ -38,6 +40,15 @@ public record JournalEntry(int formatVersion, int number, String who, String sta
 			.thenComparing(JournalEntry::ended).thenComparing(JournalEntry::stepsDone);
 
 	public record StepRecord(String title, String effect, List<String> services, boolean done) {
+	}
+
+	public JournalEntry {
+		impact = Objects.requireNonNullElse(impact, "");
+	}
+
+	public JournalEntry(int formatVersion, int number, String who, String started, String ended, String outcome,
+			long designVersion, int rollback, String plan, String summary, List<StepRecord> steps) {
+		this(formatVersion, number, who, started, ended, outcome, designVersion, rollback, plan, summary, steps, "");
 	}
 
 	/** Empty for a text that is none. */
@@ -75,11 +86,11 @@ public record JournalEntry(int formatVersion, int number, String who, String sta
 		StepRecord step = steps.get(index);
 		next.set(index, new StepRecord(step.title(), step.effect(), step.services(), true));
 		return new JournalEntry(formatVersion, number, who, started, ended, outcome, designVersion, rollback, plan,
-				summary, next);
+				summary, next, impact);
 	}
 
 	public JournalEntry endedAs(String how, String when) {
 		return new JournalEntry(formatVersion, number, who, started, when, how, designVersion, rollback, plan, summary,
-				steps);
+				steps, impact);
 	}
 }

@@ -3,6 +3,7 @@ package org.clusterwright.apply.step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.clusterwright.apply.cib.Hold;
@@ -12,13 +13,25 @@ import org.clusterwright.model.text.WordList;
 /**
  * What it takes to bring a cluster to a design.
  *
- * @param obstacles why it cannot be applied, in sentences
- * @param holds     what operators have set, and what is kept
- * @param notes     other things to know
- * @param secrets   the names of those that apply needs values for
+ * @param obstacles     why it cannot be applied, in sentences
+ * @param holds         what operators have set, and what is kept
+ * @param notes         other things to know
+ * @param secrets       the names of those that apply needs values for
+ * @param siteObstacles on a practice cluster, why real nodes would refuse it
  */
 public record ChangePlan(String cluster, List<Step> steps, List<String> obstacles, List<Hold> holds, List<String> notes,
-		List<String> secrets) {
+		List<String> secrets, List<String> siteObstacles) {
+
+	public ChangePlan(String cluster, List<Step> steps, List<String> obstacles, List<Hold> holds, List<String> notes,
+			List<String> secrets) {
+		this(cluster, steps, obstacles, holds, notes, secrets, List.of());
+	}
+
+	/** That real nodes would refuse what this practice cluster takes, with the first reason. It is shown first. */
+	public Optional<String> practiceWarning() {
+		return siteObstacles.stream().findFirst().map(reason -> "On real nodes, apply would refuse this change: "
+				+ reason);
+	}
 
 	public boolean isOutage() {
 		return steps.stream().anyMatch(Step::isOutage);

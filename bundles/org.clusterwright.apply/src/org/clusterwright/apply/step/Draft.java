@@ -35,6 +35,7 @@ public final class Draft {
 	private final Set<FileChange> taken = new HashSet<>();
 	private final List<StepBuilder> steps = new ArrayList<>();
 	private final Set<String> obstacles = new LinkedHashSet<>();
+	private final Set<String> siteObstacles = new LinkedHashSet<>();
 	private final Set<String> notes = new LinkedHashSet<>();
 	private final Set<String> secrets = new TreeSet<>();
 	private final Set<String> fullStopReasons = new LinkedHashSet<>();
@@ -149,6 +150,11 @@ public final class Draft {
 		obstacles.add(sentences);
 	}
 
+	/** For what a practice cluster can do only because it simulates it. */
+	public void refuseOnRealNodes(String sentences) {
+		(isSimulated() ? siteObstacles : obstacles).add(sentences);
+	}
+
 	public boolean isRefused() {
 		return !obstacles.isEmpty();
 	}
@@ -187,6 +193,6 @@ public final class Draft {
 
 	public ChangePlan build(List<Hold> holds) {
 		return new ChangePlan(design().name(), steps.stream().map(StepBuilder::build).toList(), List.copyOf(obstacles),
-				holds, List.copyOf(notes), List.copyOf(secrets));
+				holds, List.copyOf(notes), List.copyOf(secrets), List.copyOf(siteObstacles));
 	}
 }

@@ -126,7 +126,8 @@ final class DesignedStorage {
 		}
 		boolean isPrimary = resource.hosts().getFirst().node() == node || old.replication().isDualPrimary(resource);
 		lines.add("exists resource name:" + name + " role:" + (isPrimary ? "Primary" : "Secondary"));
-		lines.add("exists connection name:" + name + " connection:Connected");
+		lines.add("exists connection name:" + name + " connection:Connected role:"
+				+ (isPrimary ? "Secondary" : "Primary"));
 		resource.volumes().stream().filter(volume -> volume.on(node).flatMap(copy -> copy.disk()).isPresent()).forEach(
 				volume -> lines.add("exists device name:" + name + " volume:" + volume.number() + " disk:UpToDate"));
 	}

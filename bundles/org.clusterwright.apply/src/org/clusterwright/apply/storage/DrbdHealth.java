@@ -32,7 +32,8 @@ record DrbdHealth(StorageSite site) {
 	/** A sentence for each resource that is not in sync. */
 	List<String> faults() {
 		List<String> faults = new ArrayList<>();
-		for (ReplicatedResource resource : running()) {
+		// DrbdMoveCheck judges the others, whose new copy cannot be in sync yet.
+		for (ReplicatedResource resource : running().stream().filter(other -> !site.isMoving(other)).toList()) {
 			String name = resource.name().value();
 			List<String> states = new ArrayList<>();
 			for (ReplicaHost host : resource.hosts()) {

@@ -8,9 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
+import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
 import org.clusterwright.formats.Procedure;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.ReplicaDisk;
@@ -19,16 +22,18 @@ import org.clusterwright.model.effective.ReplicaVolume;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.text.WordList;
 
-/** Plans DRBD: options and sizes of the resources that exist, and the first start of the others. */
+/** Plans DRBD: options, sizes and hosts of the resources that exist, and the first start of the others. */
 final class DrbdLayer {
 	/** What probe.sh calls a device with internal metadata. */
 	static final String METADATA = "drbd";
 
 	private final StorageSite site;
+	private final Draft draft;
 	private final List<ReplicatedResource> started = new ArrayList<>();
 
-	DrbdLayer(StorageSite site) {
+	DrbdLayer(StorageSite site, Draft draft) {
 		this.site = site;
+		this.draft = draft;
 	}
 
 	static List<EffectiveNode> nodes(ReplicatedResource resource) {
@@ -39,6 +44,11 @@ final class DrbdLayer {
 	void plan(Set<String> changedFiles) {
 		List<ReplicatedResource> all = site.runbook().replicated();
 		for (ReplicatedResource resource : all) {
+			Optional<DrbdMove> move = DrbdMove.of(site, draft, resource);
+			if (move.isPresent()) {
+				prepare(move.get());
+				continue;
+			}
 			if (new DrbdSettings(site, resource).compare()) {
 				adjust(resource, changedFiles);
 			}
@@ -53,12 +63,38 @@ final class DrbdLayer {
 				started.add(resource);
 			}
 		}
-		List<ReplicatedResource> blank = all.stream()
+		List<ReplicatedResource> blank = all.stream().filter(resource -> !site.isMoving(resource))
 				.filter(resource -> nodes(resource).stream().anyMatch(node -> lacksMetadata(resource, node))).toList();
 		add("Create the metadata of", Kind.CREATE, blank, (names, node) -> List.of(ShellLines.confirmed(
 				Procedure.DRBD_METADATA, names.toArray(String[]::new))));
 		add("Start", Kind.PLAIN, started,
 				(names, node) -> List.of(ShellLines.script(Procedure.DRBD_FIRST_START, names)));
+		for (DrbdMove move : site.moves()) {
+			new DrbdMoveCheck(site, draft, move).checkCircumstances();
+			site.changes().add("Create the metadata of " + move.name() + " on "
+					+ WordList.of(DrbdMove.names(move.coming())), Kind.CREATE, move.resource().name().origin(),
+					DrbdMove.nodes(move.coming()).stream().filter(node -> lacksMetadata(move.resource(), node))
+							.toList(), node -> List.of(ShellLines.confirmed(Procedure.DRBD_METADATA, move.name())));
+			new DrbdMoveWork(site, move).planSync();
+		}
+	}
+
+	/** Metadata that apply has not just created is somebody's data, even if it is an old copy of this resource. */
+	private void prepare(DrbdMove move) {
+		ReplicatedResource resource = move.resource();
+		if (!new DrbdMoveCheck(site, draft, move).isPossible()) {
+			return;
+		}
+		site.moves().add(move);
+		new DrbdSettings(site, resource).compare();
+		for (ReplicaHost host : move.coming()) {
+			String own = DrbdMove.isBegun(draft, resource, host) ? METADATA : "";
+			resource.volumes().stream().flatMap(volume -> volume.on(host.node()).stream())
+					.filter(copy -> own.isEmpty() || copy.metaDevice().isEmpty())
+					.flatMap(copy -> Stream.concat(copy.disk().map(Effective::value).stream(),
+							copy.metaDevice().stream()))
+					.forEach(disk -> site.requireBlank(host.node(), disk, own, "the new copy of " + move.name()));
+		}
 	}
 
 	/** Whether the plan starts the resource by hand, because Pacemaker does not manage it yet. */

@@ -3,9 +3,7 @@ package org.clusterwright.apply.storage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -15,7 +13,7 @@ import org.clusterwright.model.effective.ReplicaVolume;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.values.Address;
 
-/** Compares what identifies a DRBD resource in the design with a node's files: hosts, addresses, minors and disks. */
+/** Compares what identifies a DRBD resource in the design with a node's files: addresses, minors and disks. */
 record DrbdSettings(StorageSite site, ReplicatedResource resource) {
 	/** DRBD 9 changes these only by disconnecting. The values are their defaults. */
 	static final Map<String, String> CONNECTION_OPTIONS = new TreeMap<>(
@@ -41,9 +39,8 @@ record DrbdSettings(StorageSite site, ReplicatedResource resource) {
 		for (ReplicaHost host : resource.hosts()) {
 			NodeDrbd drbd = site.on(host.node()).drbd();
 			Map<String, Map<String, String>> installed = drbd.hosts(name());
-			if (!installed.isEmpty()) {
-				isSame &= compareHosts(installed.keySet()) && compare(host, installed.get(host.name().value()))
-						& compareConnection(drbd);
+			if (installed.containsKey(host.name().value())) {
+				isSame &= compare(host, installed.get(host.name().value())) & compareConnection(drbd);
 			} else {
 				refuseTaken(host, drbd);
 			}
@@ -71,16 +68,6 @@ record DrbdSettings(StorageSite site, ReplicatedResource resource) {
 
 	private String name() {
 		return resource.name().value();
-	}
-
-	private boolean compareHosts(Set<String> installed) {
-		Set<String> designed = resource.hosts().stream().map(host -> host.name().value()).collect(Collectors.toSet());
-		if (!installed.equals(designed)) {
-			site.refuse("The DRBD resource " + name() + " is on " + String.join(", ", installed) + ", and the design "
-					+ "gives it other nodes. Apply does not add or remove a copy, because the metadata has room for "
-					+ "a fixed number of peers. Keep the resource on its nodes with \"between\".");
-		}
-		return installed.equals(designed);
 	}
 
 	private boolean compare(ReplicaHost host, Map<String, String> installed) {

@@ -77,6 +77,11 @@ final class NodeDrbd {
 		return values(resource, "resource", "role").contains("Primary");
 	}
 
+	/** A peer's role is only known while it is connected. */
+	boolean seesPrimary(String resource) {
+		return values(resource, "connection", "role").contains("Primary");
+	}
+
 	/** DRBD 8.4 lists no connection for a resource that has none. */
 	boolean isStandAlone(String resource) {
 		List<String> states = values(resource, "connection", "connection");

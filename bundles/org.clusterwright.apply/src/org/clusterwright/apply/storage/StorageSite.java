@@ -1,5 +1,6 @@
 package org.clusterwright.apply.storage;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +12,7 @@ import java.util.Set;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.text.WordList;
 
 /**
@@ -35,6 +37,7 @@ final class StorageSite {
 	private final ManagedStorage managed;
 	private final ManagedStorage wanted;
 	private final StorageChanges changes = new StorageChanges();
+	private final List<DrbdMove> moves = new ArrayList<>();
 	private final Map<Place, Long> grown = new HashMap<>();
 	private final Set<Place> created = new HashSet<>();
 	private final Map<Place, String> kernelPaths = new HashMap<>();
@@ -82,6 +85,15 @@ final class StorageSite {
 
 	StorageChanges changes() {
 		return changes;
+	}
+
+	/** The DRBD resources that get other hosts. */
+	List<DrbdMove> moves() {
+		return moves;
+	}
+
+	boolean isMoving(ReplicatedResource resource) {
+		return moves.stream().anyMatch(move -> move.resource() == resource);
 	}
 
 	void refuse(String reason) {

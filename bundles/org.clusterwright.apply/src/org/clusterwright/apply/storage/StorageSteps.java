@@ -2,6 +2,7 @@ package org.clusterwright.apply.storage;
 
 import static org.clusterwright.formats.ShellWords.quote;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
+import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
 import org.clusterwright.apply.storage.StorageChanges.Work;
@@ -37,6 +39,12 @@ public final class StorageSteps {
 	private final Optional<StorageSite> site;
 	private final List<FileChange> drbdFiles;
 	private boolean needsLockManager;
+	/** Also those that a practice cluster only makes in its CIB. */
+	private List<DrbdMove> moves = List.of();
+
+	/** A node that stays in the cluster, and loses its copy of a DRBD resource. */
+	public record Eviction(String resource, String node) {
+	}
 
 	public StorageSteps(Draft draft) {
 		this.draft = draft;
@@ -104,10 +112,13 @@ public final class StorageSteps {
 		needsLockManager = false;
 		List<String> work = real.changes().work().stream()
 				.filter(one -> one.kind() == Kind.GROW || one.kind() == Kind.CREATE)
-				.map(one -> ShellLines.asPhrase(one.title())).distinct().toList();
+				.map(one -> ShellLines.asPhrase(one.title())).distinct()
+				.collect(Collectors.toCollection(ArrayList::new));
+		moves.forEach(move -> DrbdMove.names(move.coming())
+				.forEach(node -> work.add("copying all data of " + move.name() + " to " + node)));
 		if (!real.changes().refusals().isEmpty()) {
-			draft.note("A practice cluster has no disks. On real nodes, apply would refuse this change: "
-					+ real.changes().refusals().iterator().next());
+			real.changes().refusals().forEach(draft::refuseOnRealNodes);
+			moves = List.of();
 		} else if (!work.isEmpty()) {
 			draft.note("A practice cluster has no disks. On real nodes, this change also takes " + WordList.of(work)
 					+ ".");
@@ -124,7 +135,7 @@ public final class StorageSteps {
 
 	/** From the bottom up, and then back down for what had to be started by hand. */
 	private void plan(StorageSite known) {
-		DrbdLayer drbd = new DrbdLayer(known);
+		DrbdLayer drbd = new DrbdLayer(known, draft);
 		LvmLayer lvm = new LvmLayer(known, drbd);
 		FileSystemLayer fileSystems = new FileSystemLayer(known, lvm);
 		new DiskLayer(known).plan();
@@ -137,6 +148,7 @@ public final class StorageSteps {
 		lvm.release();
 		drbd.release();
 		needsLockManager = lvm.needsLockManager();
+		moves = known.moves();
 	}
 
 	/**
@@ -154,12 +166,20 @@ public final class StorageSteps {
 		return needsLockManager;
 	}
 
+	/** Where Pacemaker must stop DRBD before {@link #addSteps}. */
+	public List<Eviction> evictions() {
+		return moves.stream().flatMap(move -> draft.cluster().nodes().stream()
+				.filter(node -> move.gone().contains(node.uname().value()))
+				.map(node -> new Eviction(move.name(), node.name().value()))).toList();
+	}
+
 	/**
 	 * Installs the remaining files of DRBD and LVM, adjusts, grows and creates. The cluster runs with its fencing, and
 	 * has the old resources that stay. New nodes have all their files but those on shared storage. After a full stop,
 	 * or in a build, no service runs and DRBD is down.
 	 */
 	public void addSteps() {
+		site.ifPresent(known -> moves.forEach(move -> new DrbdMoveWork(known, move).addRelease(draft)));
 		List<FileChange> files = draft.take(file -> !file.isRemoved()
 				&& (file.kind() == FileKind.DRBD || file.kind() == FileKind.LVM));
 		if (!files.isEmpty()) {
@@ -189,6 +209,13 @@ public final class StorageSteps {
 
 	/** Takes down storage that has left the design, after its resources have left the CIB. */
 	public void addRemovals() {
+		for (DrbdMove move : site.isPresent() ? moves : List.<DrbdMove>of()) {
+			for (String node : DrbdMove.names(move.coming())) {
+				StepBuilder step = draft.step("Check the new copy of " + move.name() + " on " + node, Effect.NONE);
+				awaitSync(step, node, move.resource());
+				step.add(Marks.clear(List.of(node), DrbdMove.mark(move.resource())));
+			}
+		}
 		Set<String> staying = draft.cluster().replication().resources().stream()
 				.map(resource -> resource.name().value()).collect(Collectors.toSet());
 		List<String> leaving = drbdFiles.stream().flatMap(file -> file.before().stream())
@@ -216,15 +243,29 @@ public final class StorageSteps {
 				.forEach(fault -> draft.refuse(fault + " Wait until it is in sync; see drbdadm status."));
 	}
 
+	/**
+	 * Whether a constraint of DRBD's fence handler belongs to a resource whose hosts change. A primary sets one when
+	 * its peer has gone, and the new copy removes it.
+	 *
+	 * @param id what follows the handler's prefix
+	 */
+	public boolean isFenceOfMove(String id) {
+		return moves.stream().anyMatch(move -> id.startsWith(move.name() + "-"));
+	}
+
 	/** Adds the wait for the resync after a node has come back. */
 	public void awaitSync(StepBuilder step, String node) {
 		for (ReplicatedResource resource : site.map(DrbdHealth::new).map(DrbdHealth::running).orElse(List.of())) {
 			if (draft.design().node(node).filter(resource::isOn).isPresent()
 					&& site.orElseThrow().wanted().hasDrbd(resource.name().value())) {
-				step.await(List.of(node), DrbdHealth.isInSync(resource),
-						"the DRBD resource " + resource.name().value() + " is in sync", DrbdHealth.LONGEST_RESYNC);
+				awaitSync(step, node, resource);
 			}
 		}
+	}
+
+	private static void awaitSync(StepBuilder step, String node, ReplicatedResource resource) {
+		step.await(List.of(node), DrbdHealth.isInSync(resource),
+				"the DRBD resource " + resource.name().value() + " is in sync", DrbdHealth.LONGEST_RESYNC);
 	}
 
 	/** Where the running DRBD differs from the files, for drift: sentences that name the node. */

@@ -2,6 +2,7 @@ package org.clusterwright.tests.apply;
 
 import static org.clusterwright.tests.apply.SimulatedCluster.edited;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -68,6 +69,27 @@ class ChangeProcedureTest {
 	void corosyncReloadsOnlyWhatItReadsAgain(String statement, Effect effect) throws IOException {
 		assertEquals(effect, plan(DESIGN, with(statement)).effect());
 		assertEquals(effect, plan(with(statement), DESIGN).effect());
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = {"wait-for-all yes", "last-man-standing no", "auto-tie-breaker no"})
+	void writingOutWhatCorosyncDoesAnywayStopsNothing(String setting) throws IOException {
+		String written = with("votequorum { " + setting + " }");
+		assertEquals(Effect.NONE, plan(DESIGN, written).effect());
+		assertEquals(Effect.NONE, plan(written, DESIGN).effect());
+	}
+
+	@Test
+	void waitForAllComesAndGoesWithTwoNodesWithoutAStop() throws IOException {
+		String two = with("votequorum { wait-for-all yes }");
+		String three = edited(DESIGN, "service web", THIRD);
+		ChangePlan growing = plan(two, three);
+		assertFalse(growing.isOutage());
+		assertTrue(growing.notes().getFirst().startsWith("On one and two, corosync keeps wait_for_all"));
+		assertFalse(plan(three, two).isOutage());
+		assertEquals(List.of(), plan(DESIGN, three).notes());
+		assertTrue(plan(three, edited(two, "service web", THIRD)).isOutage());
+		assertTrue(plan(edited(two, "service web", THIRD), three).isOutage());
 	}
 
 	@Test

@@ -53,9 +53,16 @@ record StoragePlan(ChangePlan plan, StorageSteps steps, List<String> fullStop, L
 	}
 
 	private static StoragePlan of(Design design, Optional<Design> old, boolean offline, UnaryOperator<String> answers) {
+		return of(design, old, offline, answers, Map.of());
+	}
+
+	/** @param marks what an interrupted apply has left, by node */
+	static StoragePlan of(Design design, Optional<Design> old, boolean offline, UnaryOperator<String> answers,
+			Map<String, String> marks) {
 		List<NodeState> nodes = new ArrayList<>();
 		for (String node : design.nodeNames()) {
 			Map<String, String> sections = new HashMap<>(Map.of("storage", answers.apply(node)));
+			sections.put("marks", marks.getOrDefault(node, ""));
 			old.stream().flatMap(previous -> previous.files(node).stream()).forEach(file -> {
 				sections.put("file " + Design.target(file), file.content().text());
 				if (file instanceof NativeFile.Patch) {

@@ -47,6 +47,8 @@ final class ApplyDialog extends Dialog {
 		Composite area = (Composite) super.createDialogArea(parent);
 		ChangePlan plan = report.plan();
 		new PlaceBadge(area).show(report.place());
+		plan.practiceWarning().ifPresent(warning -> label(area, warning)
+				.setFont(JFaceResources.getFontRegistry().getBold(JFaceResources.DIALOG_FONT)));
 		label(area, plan.summary()).setFont(JFaceResources.getFontRegistry().getBold(JFaceResources.DIALOG_FONT));
 		label(area, plan.steps().isEmpty() ? Messages.planUnrecorded : plan.undoSentence());
 		if (report.rollback() > 0) {

@@ -84,6 +84,7 @@ final class PlanPage extends ChangesPage {
 		if (!shown.isCurrent(designText)) {
 			lines.warning(Messages.planOutdated);
 		}
+		change.practiceWarning().ifPresent(lines::warning);
 		shown.lock().ifPresent(lock -> lines.error(holder(lock)));
 		if (shown.rollback() > 0) {
 			lines.heading(NLS.bind(Messages.planRollback, shown.rollback()));

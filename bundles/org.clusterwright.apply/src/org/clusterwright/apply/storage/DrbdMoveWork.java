@@ -1,0 +1,110 @@
+package org.clusterwright.apply.storage;
+
+import static org.clusterwright.formats.ShellWords.quote;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import org.clusterwright.apply.step.Commands;
+import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Effect;
+import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.storage.StorageChanges.Kind;
+import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.ReplicaHost;
+import org.clusterwright.model.text.WordList;
+
+/**
+ * The commands that give a DRBD resource other hosts. A copy that stays is primary throughout, and DRBD never makes a
+ * primary the target of a resync. No command runs on the host that is gone.
+ */
+record DrbdMoveWork(StorageSite site, DrbdMove move) {
+	private static final Duration PATIENCE = Duration.ofMinutes(2);
+	/** The calls of drbdadm_adjust.c that leave the disk and the role alone, in DRBD 8.4 and 9. */
+	private static final String HARMLESS = "/^(disconnect|connect|new-peer|new-path|del-path|.*-options)$/";
+
+	private String name() {
+		return quote(move.name());
+	}
+
+	private String events() {
+		return "drbdsetup events2 --now " + name();
+	}
+
+	/** Pacemaker has stopped the resource on the host that is gone, and the others still have their old files. */
+	void addRelease(Draft draft) {
+		for (String gone : move.gone()) {
+			List<ReplicaHost> knowing = move.staying().stream()
+					.filter(host -> site.on(host.node()).drbd().hosts(move.name()).containsKey(gone)).toList();
+			if (knowing.isEmpty()) {
+				continue;
+			}
+			boolean hasPeerIds = site.cluster().replication().dialect().hasMesh();
+			String peer = " conn-name:" + (hasPeerIds ? gone : "peer") + " ";
+			String old = DrbdMove.shortName(gone);
+			StepBuilder step = draft.step("Give up the copy of " + move.name() + " on " + old, Effect.NONE)
+					.because(move.resource().design()).note("The disk of " + old + " is left as it is.")
+					.irreversible("giving up the copy of " + move.name() + " on " + old);
+			step.await(DrbdMove.names(knowing), "now=$(" + events() + ") && ! echo \"$now\" | grep -F "
+					+ quote(peer + "connection:Connected") + " && echo \"$now\" | grep -F ' role:Primary'",
+					move.name() + " is primary, and " + old + " is disconnected", PATIENCE);
+			step.require(DrbdMove.names(knowing.stream().filter(host -> !host.isDiskless()).toList()), isUpToDate(),
+					"Its copy of " + move.name() + " is not up to date, so that of " + old + " is still needed.");
+			if (!move.coming().isEmpty()) {
+				step.add(Marks.set(DrbdMove.names(move.coming()), DrbdMove.mark(move.resource())));
+			}
+			// DRBD 9 keeps a bitmap for each peer, and the new one needs that of the old.
+			for (ReplicaHost host : hasPeerIds ? knowing : List.<ReplicaHost>of()) {
+				String connection = quote(move.name() + ":" + gone);
+				step.run(DrbdMove.names(List.of(host)), "! " + events() + " | grep -Fq " + quote(peer)
+						+ " || drbdadm del-peer " + connection
+						+ (host.isDiskless() ? "" : "\ndrbdadm forget-peer " + connection));
+			}
+		}
+	}
+
+	private String isUpToDate() {
+		return "disks=$(" + events() + " | grep '^exists device ') && ! echo \"$disks\" | grep -v ' disk:UpToDate'";
+	}
+
+	/** All hosts have the new files, and the new one has its metadata. Pacemaker does not run the resource there. */
+	void planSync() {
+		Origin origin = move.resource().name().origin();
+		String coming = WordList.of(DrbdMove.names(move.coming()));
+		site.changes().add("Start the DRBD resource " + move.name() + " on " + coming, Kind.PLAIN, origin,
+				DrbdMove.nodes(move.coming()), node -> List.of("modprobe drbd", "drbdadm adjust " + name()));
+		for (ReplicaHost host : move.staying()) {
+			site.changes().add("Give " + move.name() + " its new peers on " + StorageSite.name(host.node()), Kind.PLAIN,
+					origin, List.of(host.node()), node -> connect(host));
+		}
+		if (move.coming().isEmpty()) {
+			return;
+		}
+		List<String> nodes = DrbdMove.names(move.resource().hosts());
+		site.changes().add("Check that " + coming + " is connected to " + move.name(), origin, new Commands.Await(nodes,
+				"peers=$(" + events() + " | grep '^exists connection ') && ! echo \"$peers\" "
+						+ "| grep -v ' connection:Connected'", move.name() + " is connected", PATIENCE));
+		site.changes().add("Copy the data of " + move.name() + " to " + coming, origin, new Commands.Await(nodes,
+				DrbdHealth.isInSync(move.resource()), move.name() + " is in sync", DrbdHealth.LONGEST_RESYNC));
+		site.note("Until " + coming + " has all the data of " + move.name() + ", what uses it cannot fail over there"
+				+ (move.staying().size() == 1 ? ", and only " + StorageSite.names(DrbdMove.nodes(move.staying()))
+						+ " has a current copy. Make a backup first." : "."));
+		site.note("A service that prefers " + coming + " and fails back moves there after the last step.");
+	}
+
+	/** The dry run's arguments are never printed: they may hold a shared secret. */
+	private List<String> connect(ReplicaHost host) {
+		List<String> commands = new ArrayList<>();
+		commands.add(ShellLines.require(events() + " | grep -Fq ' role:Primary'", move.name() + " has no primary"));
+		if (!host.isDiskless()) {
+			commands.add(ShellLines.require(isUpToDate(), "this copy of " + move.name() + " is not up to date"));
+		}
+		commands.add("calls=$(drbdadm -d adjust " + name() + ")");
+		commands.add(ShellLines.require("! echo \"$calls\" | awk 'NF && $2 !~ " + HARMLESS + " { print $2 }' | grep .",
+				move.name() + " needs these calls, which would interrupt it; it was not adjusted"));
+		commands.add("drbdadm adjust " + name());
+		return commands;
+	}
+}

@@ -1,0 +1,55 @@
+package org.clusterwright.tests.apply;
+
+import static org.clusterwright.tests.apply.SimulatedCluster.design;
+import static org.clusterwright.tests.apply.SimulatedCluster.edited;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Optional;
+import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.run.ChangeSummary;
+import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.state.JournalEntry;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the history says an apply has changed. */
+class ChangeSummaryTest {
+	private static final String TEXT = edited(LivePlanTest.DESIGN, "service web",
+			"disk sdb size 1TB label gpt { stable-name data  partition 1 10GiB }\nservice web");
+	private static final Design OLD = design(TEXT);
+
+	private static String summary(Design old, Design next) {
+		return ChangeSummary.of(Optional.of(old), next, false, List.of());
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			10GiB }      | 20GiB } service www { start ip 192.168.10.70/24 } | Add service www; grow data to 20 GiB
+			10GiB }      | 10GiB  partition 2 1GiB }                         | Add partition 2 of sdb
+			service mail | service post                        | Add service post; remove service mail
+			10.60/24     | 10.61/24                            | Change service mail
+			service mail | totem { token 5s } service mail     | Set token in totem
+			service mail | /* Postfix */ service   mail        | Record the design; nothing changes on the nodes
+			""")
+	void itNamesWhatTheDesignsDifferIn(String from, String to, String expected) {
+		assertEquals(expected, summary(OLD, design(edited(TEXT, from, to))));
+	}
+
+	@Test
+	void aPasswordThatTheJournalLacksIsNoChange() {
+		String literal = edited(TEXT, "secret bmc", "hunter2");
+		assertEquals("Change service mail", summary(design(design(literal).textWithoutPasswords()),
+				design(edited(literal, "10.60/24", "10.61/24"))));
+	}
+
+	@Test
+	void anEntryWithoutAnImpactStillOpens() throws Refusal {
+		JournalEntry entry = JournalEntry.parse("""
+				{"formatVersion": 1, "number": 2, "who": "root@desk", "started": "2026-01-01T00:00:00Z", "ended": "",
+				"outcome": "done", "designVersion": 1, "rollback": 0, "plan": "p", "steps": [],
+				"summary": "This change to shop interrupts web."}""").orElseThrow();
+		assertEquals(List.of("This change to shop interrupts web.", ""), List.of(entry.summary(), entry.impact()));
+	}
+}
