@@ -40,8 +40,8 @@ record DrbdMoveCheck(StorageSite site, Draft draft, DrbdMove move) {
 		}
 		String instead = "add a resource on the nodes you want, apply, copy the data to it, and then remove "
 				+ move.name() + ".";
-		if (site.cluster().replication().isDualPrimary(move.resource())) {
-			return Optional.of("Apply does not change the nodes of " + subject() + ", which is dual-primary. If a new "
+		if (!coming.isEmpty() && site.cluster().replication().isDualPrimary(move.resource())) {
+			return Optional.of("Apply does not make a new copy of " + subject() + ", which is dual-primary. If a new "
 					+ "machine replaces an old one, keep the node in the design and follow \"" + Replacement.NODE
 					+ "\" in the runbook. Otherwise " + instead);
 		}

@@ -23,6 +23,7 @@ import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Step;
+import org.clusterwright.core.runbook.Replacement;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StagedNode;
@@ -154,6 +155,14 @@ class DrbdMoveTest {
 		assertInOrder(plan.titles(), "Give up the copy of files on node2", "Install the storage's files");
 		assertTrue(plan.commands("Give up").get("node1").endsWith(
 				"drbdadm del-peer files:node2.example.com\ndrbdadm forget-peer files:node2.example.com"));
+	}
+
+	@Test
+	void aDualPrimaryResourceGetsNoNewCopy() {
+		UnaryOperator<String> dual = text -> edited(text.substring(0, text.indexOf("    service files")), "minor 0",
+				"minor 0  dual-primary") + "}";
+		String refusals = StoragePlan.offline(dual.apply(THREE), dual.apply(LEAVES)).refusals();
+		assertTrue(refusals.contains("which is dual-primary") && refusals.contains(Replacement.NODE), refusals);
 	}
 
 	@ParameterizedTest

@@ -77,7 +77,7 @@ class LaterChangesTest {
 		GuidedEdit kept = addNode(TWO, Map.of("wait-for-all", "Keep it", "delay", "Keep it"));
 		assertEquals(List.of("wait-for-all", "delay"), asked(kept));
 		assertTrue(kept.text().contains("until all are back.\n    votequorum { wait-for-all yes }"), kept.text());
-		assertTrue(Outlook.of(Designs.LANGUAGE, TWO, THREE).getFirst().contains("stops the whole cluster"));
+		assertTrue(Outlook.of(Designs.LANGUAGE, TWO, THREE).getFirst().contains("may restart services"));
 		assertEquals(1, Pattern.compile(DELAY).matcher(kept.text()).results().count());
 	}
 
@@ -97,7 +97,7 @@ class LaterChangesTest {
 		assertEquals(List.of(), edit.gone());
 		Stream.of("between node1, node3", "member node3 priority 2", DELAY)
 				.forEach(words -> assertTrue(edit.text().contains(words), words + " in " + edit.text()));
-		assertEquals("Apply refuses this change.", Outlook.of(Designs.LANGUAGE, THREE, edit.text()).getFirst());
+		assertTrue(Outlook.of(Designs.LANGUAGE, THREE, edit.text()).get(1).contains("giving up the copy of db on"));
 		String outlook = Outlook.of(Designs.LANGUAGE, THREE, remove(THREE, "node node3", Map.of()).text()).getFirst();
 		assertTrue(outlook.startsWith("This change") && !outlook.contains("stops the whole cluster"), outlook);
 	}
