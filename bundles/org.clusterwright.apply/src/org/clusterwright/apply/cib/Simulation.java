@@ -20,7 +20,8 @@ public final class Simulation {
 	public record Outcome(List<ResourceChange> changes, CibElement after, Map<String, List<String>> running) {
 	}
 
-	private record Operation(String name, String node) {
+	/** @param round counts the transitions that the cluster needs to settle */
+	private record Operation(String name, String node, int round) {
 	}
 
 	private final Shells shells;
@@ -49,11 +50,12 @@ public final class Simulation {
 		}
 		Map<String, List<Operation>> operations = new LinkedHashMap<>();
 		List<ResourceChange> changes = new ArrayList<>();
+		int round = 0;
 		for (Map.Entry<String, String> answer : answers.entrySet()) {
 			if (answer.getKey().startsWith("graph")) {
 				read(CibElement.parse(answer.getValue()).orElseThrow(
-						() -> new Refusal("the result of crm_simulate on " + node + " cannot be read")), operations,
-						changes);
+						() -> new Refusal("the result of crm_simulate on " + node + " cannot be read")), round++,
+						operations, changes);
 			}
 		}
 		Map<String, CibElement> resources = cib.configuration().byId();
@@ -64,9 +66,10 @@ public final class Simulation {
 		return new Outcome(List.copyOf(changes), after.get(), ClusterMonitor.of(monitor.get()).running());
 	}
 
-	private static void read(CibElement graph, Map<String, List<Operation>> operations, List<ResourceChange> fences) {
+	private static void read(CibElement graph, int round, Map<String, List<Operation>> operations,
+			List<ResourceChange> fences) {
 		for (CibElement action : graph.all("action_set").flatMap(set -> set.children().stream()).toList()) {
-			Operation operation = new Operation(action.get("operation"), action.get("on_node"));
+			Operation operation = new Operation(action.get("operation"), action.get("on_node"), round);
 			boolean isUnfencing = action.children("attributes").anyMatch(a -> a.get("CRM_meta_stonith_action")
 					.equals("on"));
 			if (action.tag().equals("rsc_op")) {
@@ -85,7 +88,7 @@ public final class Simulation {
 		if (done == null) {
 			return Optional.empty();
 		}
-		List<String> from = nodes(done, "stop");
+		List<String> from = nodes(done.stream().filter(operation -> !followsStart(operation, done)).toList(), "stop");
 		List<String> to = nodes(done, "start");
 		ResourceChange.Kind kind;
 		if (!nodes(done, "migrate_to").isEmpty()) {
@@ -110,6 +113,13 @@ public final class Simulation {
 		boolean isFenceDevice = resource == null || resource.isFenceDevice();
 		String service = resource == null ? id : serviceNames.apply(resource.topResource().id());
 		return Optional.of(new ResourceChange(kind, id, service, isFenceDevice, from, to));
+	}
+
+	/** A resource that moves, and then restarts there for new parameters, did not come from that node. */
+	private static boolean followsStart(Operation operation, List<Operation> done) {
+		List<Integer> starts = done.stream().filter(other -> other.name().equals("start")
+				&& other.node().equals(operation.node())).map(Operation::round).toList();
+		return !starts.isEmpty() && starts.getFirst() < operation.round() && starts.getLast() >= operation.round();
 	}
 
 	private static List<String> nodes(List<Operation> operations, String names) {
