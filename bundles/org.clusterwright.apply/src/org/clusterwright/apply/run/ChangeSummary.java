@@ -34,9 +34,9 @@ import org.clusterwright.model.text.WordList;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EReference;
 
-/** What an apply changes, in one line for the history: "Add service www; grow data to 20 GiB". It names no value. */
+/** What an apply changes, in one line for the history: "Add service www; grow data to 20 GiB". */
 public final class ChangeSummary {
-	private static final int MOST_PHRASES = 5;
+	private static final int MOST_PHRASES = 4;
 
 	/** Services, guests and nodes: what the other changes are usually for. */
 	private final Set<String> main = new LinkedHashSet<>();
@@ -54,13 +54,17 @@ public final class ChangeSummary {
 		if (isBuild) {
 			return "Build the cluster on " + WordList.of(design.nodeNames());
 		}
-		List<String> phrases = previous.map(old -> new ChangeSummary().between(old.cluster(), design.cluster()))
+		ChangeSummary summary = new ChangeSummary();
+		List<String> phrases = previous.map(old -> summary.between(old.cluster(), design.cluster()))
 				.filter(found -> !found.isEmpty()).orElseGet(() -> steps.stream().map(Step::title).distinct()
 						.map(title -> Character.toLowerCase(title.charAt(0)) + title.substring(1)).toList());
 		if (phrases.isEmpty()) {
 			return "Record the design; nothing changes on the nodes";
 		}
-		int shown = phrases.size() > MOST_PHRASES + 1 ? MOST_PHRASES : phrases.size();
+		// Beside a new or removed node or service, the other changes mostly follow from it.
+		int most = summary.main.isEmpty() ? MOST_PHRASES
+				: Math.min(MOST_PHRASES, phrases.size() - summary.changed.size());
+		int shown = phrases.size() > most + 1 ? most : phrases.size();
 		String text = String.join("; ", phrases.subList(0, shown))
 				+ (shown < phrases.size() ? "; and " + (phrases.size() - shown) + " more changes" : "");
 		return Character.toUpperCase(text.charAt(0)) + text.substring(1);

@@ -38,6 +38,14 @@ class ChangeSummaryTest {
 	}
 
 	@Test
+	void whatComesWithANodeIsOnlyCounted() {
+		String three = edited(edited(TEXT, " delay 15s", ""), "service web",
+				"node three id 3 { nic eno1  bmc 192.168.10.113  method bmc { call bmc } } totem { token 5s } "
+						+ "service web");
+		assertEquals("Add node three; and 2 more changes", summary(OLD, design(three)));
+	}
+
+	@Test
 	void aPasswordThatTheJournalLacksIsNoChange() {
 		String literal = edited(TEXT, "secret bmc", "hunter2");
 		assertEquals("Change service mail", summary(design(design(literal).textWithoutPasswords()),
