@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.formats.DesignWords;
 import org.clusterwright.formats.NativeChange;
 import org.clusterwright.formats.NativeChange.DesignChange;
@@ -27,6 +28,7 @@ import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
+import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
@@ -49,6 +51,7 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
  * trace does not do: a new line has none, and the design spells times and the IDs of pairs and operations its own way.
  */
 final class CibParameterEdits {
+	private static final Pattern INTERVAL_ID = Pattern.compile("-interval-[0-9]{1,9}[a-z]{0,4}\"");
 	private static final Pattern TIME = Pattern.compile("([0-9]{1,9}) *(s|sec|m|min|h|hr)?");
 
 	private final EffectiveCluster cluster;
@@ -66,6 +69,11 @@ final class CibParameterEdits {
 
 	/** Empty unless parameters explain all of the edit. */
 	static List<NativeChange> changes(EffectiveCluster cluster, String text, String edited) {
+		Place place = Place.in(edited, Math.max(0, Arrays.mismatch(text.toCharArray(), edited.toCharArray())), 0);
+		// A changed interval leaves its old value in the ID, which is not worth a configure block.
+		if (!text.equals(edited) && withoutIntervalIds(text).equals(withoutIntervalIds(edited))) {
+			return List.of(NativeChange.spelling(place, "The ID of an operation ends with its interval."));
+		}
 		ParsedConfig wanted = CibParser.parse(edited);
 		ConfigElement before = CibParser.parse(text).root();
 		if (!wanted.errors().isEmpty() || !ids(wanted.root()).containsAll(ids(before))) {
@@ -83,12 +91,15 @@ final class CibParameterEdits {
 		if (!ConfigDiff.between(ConfigFile.CIB, meaning(result), meaning(wanted.root())).isEmpty()) {
 			return List.of();
 		}
-		Place place = Place.in(edited, Math.max(0, Arrays.mismatch(text.toCharArray(), edited.toCharArray())), 0);
 		if (ConfigDiff.between(ConfigFile.CIB, meaning(before), wanted.root()).isEmpty()) {
 			return List.of(NativeChange.spelling(place, "Times are written in seconds."));
 		}
 		return found.stream().map(way -> NativeChange.of(place, List.of(way), "The design cannot express this.",
 				Optional.empty())).toList();
+	}
+
+	private static String withoutIntervalIds(String cib) {
+		return INTERVAL_ID.matcher(cib).replaceAll("\"");
 	}
 
 	private static Set<String> ids(ConfigElement root) {
@@ -120,7 +131,10 @@ final class CibParameterEdits {
 		if (block instanceof ServiceResource || block instanceof VmService) {
 			changed(MemberImport.times(old), MemberImport.times(now), (key, time) -> set(block, key, inSeconds(time)));
 		}
-		if (block instanceof ServiceResource started) {
+		if (block instanceof DrbdResource replica) {
+			starter(replica).ifPresent(started -> changed(drbdTimes(old), drbdTimes(now),
+					(key, time) -> set(started, key, inSeconds(time))));
+		} else if (block instanceof ServiceResource started) {
 			changed(values(CibView.parameters(old.element())), values(CibView.parameters(now.element())),
 					(name, value) -> parameter(started, name, value));
 		} else if (block instanceof Service || block instanceof VmService) {
@@ -133,6 +147,25 @@ final class CibParameterEdits {
 				}
 			});
 		}
+	}
+
+	/** DRBD's primitive stems from the DRBD resource, but takes its times from where a service starts that. */
+	private Optional<Block> starter(DrbdResource replica) {
+		return cluster.services().all().stream().flatMap(service -> service.all().stream())
+				.filter(resource -> resource.type().equals("drbd") && cluster.services().definition(resource)
+						.parameter("resource").filter(name -> name.value().value().equals(replica.getName()))
+						.isPresent())
+				.map(EffectiveResource::design).filter(Block.class::isInstance).map(Block.class::cast).findFirst();
+	}
+
+	/** Both of its monitors have a role. The design sets the times of the promoted one. */
+	private static Map<String, String> drbdTimes(CibResource primitive) {
+		Map<String, String> times = new LinkedHashMap<>(MemberImport.times(primitive));
+		primitive.element().child("operations").stream().flatMap(operations -> operations.children().stream())
+				.filter(op -> op.value("role").filter("Promoted"::equals).isPresent())
+				.forEach(op -> Stream.of("interval", "timeout")
+						.forEach(name -> op.value(name).ifPresent(time -> times.put("monitor-" + name, time))));
+		return times;
 	}
 
 	private static Map<String, String> values(Map<String, Effective<String>> pairs) {

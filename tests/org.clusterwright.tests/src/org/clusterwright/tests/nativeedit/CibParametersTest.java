@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+
 import org.clusterwright.core.edits.Renames;
 import org.clusterwright.core.nativeedit.EditableDesign;
 import org.clusterwright.core.nativeedit.NativeEdit;
@@ -72,6 +75,22 @@ class CibParametersTest {
 		assertEquals(List.of(), CibTree.of(Designs.effective(edited)).all().flatMap(e -> e.attributes().entrySet()
 				.stream()).filter(attribute -> attribute.getValue().origin().element() instanceof ConfigEntry)
 				.map(Map.Entry::getKey).filter(name -> !name.equals("id")).toList(), edited);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			(drbd-web-start[^>]*timeout=")\\w+    | start-timeout
+			(drbd-web-monitor[^>]* interval=")\\w+ | monitor-interval
+			(web_fs-stop[^>]*timeout=")\\w+       | stop-timeout
+			""")
+	void aTimeOfStorageBecomesItsParameter(String from, String key) throws IOException {
+		String design = Files.readString(Designs.root().resolve("examples/apache.cluster"));
+		String file = cib(design).replaceFirst(from, "$1\\300s");
+		NativeEdit edit = new EditableDesign(Designs.LANGUAGE, design).propose("node1", Cib.PATH, file);
+		String edited = (edit instanceof NativeEdit.Refused refused && !refused.offers().isEmpty()
+				? refused.offers().getFirst().proposal()
+				: assertInstanceOf(NativeEdit.Proposal.class, edit, edit::toString)).design();
+		assertTrue(edited.contains(key + " 300s") && !edited.contains("configure"), edited);
 	}
 
 	@Test
