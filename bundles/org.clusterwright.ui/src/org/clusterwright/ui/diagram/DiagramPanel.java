@@ -431,7 +431,7 @@ public final class DiagramPanel extends Composite {
 					if (!isDisposed() && shown == snapshot && kind == what && options.equals(wanted)) {
 						whole = next;
 						drawn = arranged();
-						canvas.keepLegible(what == Kind.NETWORK && next.scene().boxes().stream()
+						canvas.keepLegible(what != Kind.CONSTRAINTS && next.scene().boxes().stream()
 								.filter(b -> b.kind() == Shape.Kind.NODE).count() <= 2);
 						canvas.show(drawn.scene(), drawn.signs());
 						if (live != null || failures.state().isPresent()) {

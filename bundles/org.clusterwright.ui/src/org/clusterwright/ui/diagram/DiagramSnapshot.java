@@ -56,7 +56,9 @@ record DiagramSnapshot(Scene scene, TextPlaces places, Map<Box, List<Sign>> sign
 	/** The place in {@link #arrangements} of the one that can be shown largest. */
 	int bestFor(Room room) {
 		List<Scene> scenes = arrangements().stream().map(DiagramSnapshot::scene).toList();
-		return scenes.indexOf(room.choose(scenes));
+		Scene best = room.choose(scenes);
+		// Storage that is too large to be read as a whole is scrolled, and downward is the easier way.
+		return summary.isPresent() && room.zoom(best) < Room.LEGIBLE * room.fullSize() ? 0 : scenes.indexOf(best);
 	}
 
 	/** The boxes of what stands at an offset of the text. A volume comes before its place in a strip. */

@@ -22,7 +22,7 @@ record DiagramState(DiagramPanel.Kind kind, boolean hasSizes, boolean hasLegend,
 		String first = place.equals(DiagramView.CABLING) ? DiagramPanel.Kind.NETWORK.name() : "";
 		DiagramPanel.Kind kind = Stream.of(DiagramPanel.Kind.values())
 				.filter(k -> k.name().equals(node.get("kind", first))).findFirst().orElse(DiagramPanel.Kind.STORAGE);
-		return new DiagramState(kind, node.getBoolean("sizes", false), node.getBoolean("legend", false), zoom > 0 ? Optional.of(new Viewport(zoom, node.getDouble("left", 0), node.getDouble("top", 0))) : Optional.empty());
+		return new DiagramState(kind, node.getBoolean("sizes", true), node.getBoolean("legend", false), zoom > 0 ? Optional.of(new Viewport(zoom, node.getDouble("left", 0), node.getDouble("top", 0))) : Optional.empty());
 	}
 
 	void store(String place) throws BackingStoreException {
