@@ -156,6 +156,7 @@ public final class Messages extends NLS {
 	public static String exported_copy;
 	public static String exported_kib;
 	public static String exported_message;
+	public static String exported_unsaved;
 	public static String exported_name;
 	public static String exported_next;
 	public static String exported_nextSealed;

@@ -56,8 +56,12 @@ record EarlierBundles(OpenDesign design, Shell shell) {
 
 	private Optional<BundleRequest> raised(BundleRequest request, long version) {
 		OpenDesign edited = inEditor();
-		edited.session().filter(session -> edited.edited().isPresent())
-				.ifPresent(session -> session.edit(cluster -> cluster.setVersion(version), result -> { }));
+		edited.edited().ifPresent(editor -> editor.session().ifPresent(session -> {
+			session.edit(cluster -> cluster.setVersion(version), result -> { });
+			session.finishEdits();
+			// The file then has the version that the bundles get.
+			editor.part().getSite().getPage().saveEditor(editor.part(), false);
+		}));
 		return ReadyDesign.orSay(edited, shell, Messages.export_window)
 				.filter(ready -> Long.valueOf(version).equals(ready.snapshot().root().orElseThrow().getVersion()))
 				.map(ready -> new BundleRequest(request.fileName(), ready.snapshot().design(), ready.plan(),

@@ -2,7 +2,9 @@ package org.clusterwright.ui.export;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
+
 import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.core.export.BundleRequest;
 import org.clusterwright.ui.Messages;
@@ -22,12 +24,15 @@ final class ExportJob extends Job {
 	private final BundleRequest request;
 	private final Shell shell;
 	private final Consumer<Path> remember;
+	private final Optional<String> unsaved;
 
-	ExportJob(BundleRequest request, Shell shell, Consumer<Path> remember) {
+	/** @param unsaved the design's name, if its file lacks what is exported */
+	ExportJob(BundleRequest request, Shell shell, Optional<String> unsaved, Consumer<Path> remember) {
 		super(NLS.bind(Messages.export_writing, request.directory()));
 		this.request = request;
 		this.shell = shell;
 		this.remember = remember;
+		this.unsaved = unsaved;
 		setUser(true);
 	}
 
@@ -58,7 +63,7 @@ final class ExportJob extends Job {
 		if (!shell.isDisposed()) {
 			shell.getDisplay().asyncExec(() -> {
 				if (!shell.isDisposed()) {
-					new ExportedDialog(shell, written, request.seal().isPresent()).open();
+					new ExportedDialog(shell, written, request.seal().isPresent(), unsaved).open();
 				}
 			});
 		}

@@ -11,6 +11,7 @@ import org.clusterwright.core.write.SecretFile;
 import org.clusterwright.ui.DecisionDialog;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.ActiveDesign;
+import org.clusterwright.ui.design.EditedDesign;
 import org.clusterwright.ui.design.LastWritten;
 import org.clusterwright.ui.design.OpenDesign;
 import org.clusterwright.ui.generate.ReadyDesign;
@@ -94,7 +95,8 @@ public final class ExportWizard extends Wizard implements IExportWizard {
 		}
 		Optional<Path> used = secrets.file();
 		Optional<BundleRequest> agreed = new EarlierBundles(source, getShell()).settle(request);
-		agreed.ifPresent(r -> new ExportJob(r, getShell().getParent().getShell(), written -> LastWritten.rememberBundles(ready.file(), written, r.format(), r.packages(), used)).schedule());
+		Optional<String> unsaved = source.edited().filter(EditedDesign::isTextDirty).map(OpenDesign::name);
+		agreed.ifPresent(r -> new ExportJob(r, getShell().getParent().getShell(), unsaved, written -> LastWritten.rememberBundles(ready.file(), written, r.format(), r.packages(), used)).schedule());
 		return agreed.isPresent();
 	}
 }

@@ -1,6 +1,10 @@
 package org.clusterwright.ui.export;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.ui.AreaDialog;
 import org.clusterwright.ui.Messages;
@@ -31,11 +35,13 @@ final class ExportedDialog extends AreaDialog {
 
 	private final BundleExport.Result.Written written;
 	private final boolean sealed;
+	private final List<String> warnings;
 
-	ExportedDialog(Shell parent, BundleExport.Result.Written written, boolean sealed) {
+	ExportedDialog(Shell parent, BundleExport.Result.Written written, boolean sealed, Optional<String> unsaved) {
 		super(parent, Messages.export_window, 1);
 		this.written = written;
 		this.sealed = sealed;
+		warnings = Stream.concat(unsaved.map(name -> NLS.bind(Messages.exported_unsaved, name)).stream(), written.warnings().stream()).toList();
 		setBlockOnOpen(false);
 	}
 
@@ -61,10 +67,10 @@ final class ExportedDialog extends AreaDialog {
 		next.setText(sealed ? Messages.exported_nextSealed : Messages.exported_next);
 		GridDataFactory.fillDefaults().grab(true, false).hint(WIDTH, SWT.DEFAULT).applyTo(next);
 		setTitle(NLS.bind(Messages.exported_title, written.archives().size(), written.directory()));
-		if (written.warnings().isEmpty()) {
+		if (warnings.isEmpty()) {
 			setMessage(Messages.exported_message);
 		} else {
-			setMessage(String.join("\n", written.warnings()), IMessageProvider.WARNING);
+			setMessage(String.join("\n", warnings), IMessageProvider.WARNING);
 		}
 	}
 
