@@ -148,7 +148,13 @@ public final class DesignsView extends ViewPart {
 		if (selected() != null) {
 			menu.add(action(Messages.designs_open, this::open));
 		}
-		if (selected() instanceof IFile file && file.getLocation() != null) {
+		// The rows below a design offer its commands too.
+		IFile file = selected() instanceof IFile own ? own : selected() == null ? null : file().orElse(null);
+		if (file != null) {
+			DesignCommands.addTo(menu, file, getSite().getPage());
+		}
+		// Beside a node or a service, Remove would seem to mean that.
+		if (selected() instanceof IFile && file.getLocation() != null) {
 			menu.add(action(Messages.designs_folder, () -> Program.launch(file.getLocation().removeLastSegments(1).toOSString())));
 			menu.add(action(file.isLinked() ? Messages.designs_forget : Messages.designs_delete, () -> remove(file)));
 		}

@@ -10,6 +10,7 @@ public final class Messages extends NLS {
 	public static String designs_forget;
 	public static String designs_none;
 	public static String designs_open;
+	public static String designs_unavailable;
 	public static String search_all;
 	public static String search_count;
 	public static String search_file;
