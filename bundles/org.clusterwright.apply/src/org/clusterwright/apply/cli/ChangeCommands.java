@@ -13,6 +13,7 @@ import org.clusterwright.apply.plan.ProcedureDocument;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.storage.FormattedNodes;
 import org.clusterwright.core.extension.ChangeProcedure;
 import org.clusterwright.core.extension.Command;
 import org.clusterwright.core.extension.DriftVerdict;
@@ -57,18 +58,19 @@ public final class ChangeCommands implements Extension {
 			return List.of();
 		}
 		try {
-			return sentences(offline(old.get(), design.get()));
+			return sentences(offline(old.get(), design.get()), design.get().nodeNames());
 		} catch (IOException e) {
 			throw new UncheckedIOException("a plan without nodes reads nothing", e);
 		}
 	}
 
-	private static List<String> sentences(ChangePlan plan) {
+	private static List<String> sentences(ChangePlan plan, List<String> nodes) {
 		if (!plan.obstacles().isEmpty()) {
 			// The other nodes' reasons are mostly the same.
 			return List.of("Apply refuses this change.", plan.obstacles().getFirst());
 		}
 		List<String> sentences = new ArrayList<>(List.of(plan.summary()));
+		FormattedNodes.sentence(plan, nodes).ifPresent(sentences::add);
 		if (!plan.irreversible().isEmpty()) {
 			sentences.add(plan.undoSentence());
 		}

@@ -90,7 +90,7 @@ final class NewResources {
 		return cluster.replication().resources().stream().filter(r -> !cluster.replication().isDualPrimary(r) && guestDisks.stream().noneMatch(d -> d.getResource() == r.design()))
 				.map(r -> r.name().value()).filter(name -> !started.contains(name)).findFirst()
 				.or(() -> unusedDualPrimary(started))
-				.orElseThrow(() -> new RefusedEdit("There is no unused DRBD resource. Add a disk on the Storage page and a resource on the DRBD page first."));
+				.orElseThrow(() -> new RefusedEdit("There is no unused DRBD resource. Add a disk on the Storage page and a resource on the DRBD page first, or use Add Service with Disk."));
 	}
 
 	/** Takes a resource that is dual-primary only because all are, and that nothing uses yet. A service promotes it on one node. */
@@ -139,6 +139,7 @@ final class NewResources {
 	}
 
 	private void export() {
+		values("exportfs", "clientspec").stream().reduce((a, b) -> b).ifPresent(clients -> Parameters.set(made, "clientspec", clients));
 		likeTheLast("clientspec");
 		long highest = values("exportfs", "fsid").stream().filter(id -> id.matches("[0-9]{1,9}")).mapToLong(Long::parseLong).max().orElse(0);
 		Parameters.set(made, "fsid", String.valueOf(highest + 1));

@@ -13,6 +13,7 @@ import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.DomainMember;
+import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.FailoverDomain;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.Named;
@@ -117,10 +118,18 @@ public final class ServiceEdits {
 		return placed(Insertions.put(block, Optional.of(other), NewResources.make(block, type)));
 	}
 
+	/** Lets a service promote this very DRBD resource. */
+	public static ServiceResource addDrbd(Service service, DrbdResource resource) {
+		ServiceResource made = MAKE.createServiceResource();
+		made.setType("drbd");
+		made.setName(resource.getName());
+		return placed(Insertions.put(service, made));
+	}
+
 	/** A service without a failover domain gets one if its new storage is not on every node. */
 	private static ServiceResource placed(ServiceResource added) {
 		Service service = NewResources.service(StorageFirst.place(added));
-		if (service.getDomain() == null && "drbd".equals(added.getType())) {
+		if (service.getDomain() == null && List.of("drbd", "lvm", "fs").contains(added.getType())) {
 			new DiskPlacement((Cluster) service.eContainer(), new Decisions(Map.of())).restrict(service::equals);
 		}
 		return added;

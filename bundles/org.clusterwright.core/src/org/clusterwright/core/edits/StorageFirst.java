@@ -13,10 +13,11 @@ import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
-/** Places new storage so that it starts before the servers, exports and addresses of its service. Nothing else is moved. */
+/** Places new storage so that it starts before the servers, exports and addresses of its service, and NFS before the addresses. Nothing else is moved. */
 final class StorageFirst {
 	/** From the bottom up. */
 	private static final List<String> LAYERS = List.of("drbd", "lvm", "fs", "clusterfs");
+	private static final Set<String> NFS = Set.of("nfsserver", "exportfs");
 	/** These may provide the storage, as clvmd or an iSCSI login does. */
 	private static final Set<String> PROVIDERS = Set.of("script", "agent");
 
@@ -43,7 +44,17 @@ final class StorageFirst {
 				serverBefore(added).ifPresent(server -> moveBefore(added, server));
 			}
 		}
+		if (NFS.contains(added.getType())) {
+			addressBefore(added).ifPresent(address -> moveBefore(added, address));
+		}
 		return added;
+	}
+
+	/** Clients get errors from an address that is up before the exports. An export still follows its server. */
+	private static Optional<ServiceResource> addressBefore(ServiceResource added) {
+		return started(NewResources.service(added)).stream().takeWhile(r -> r != added).toList().reversed().stream()
+				.takeWhile(r -> !NFS.contains(r.getType()) && !LAYERS.contains(r.getType()))
+				.filter(r -> r.getType().equals("ip")).reduce((later, earlier) -> earlier);
 	}
 
 	private static Optional<ServiceResource> serverBefore(ServiceResource added) {

@@ -2,10 +2,13 @@ package org.clusterwright.core.extension;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.function.Supplier;
 
 import org.clusterwright.core.facts.Resizes;
 import org.clusterwright.dsl.ide.ClusterEditor;
@@ -16,6 +19,7 @@ import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Node;
+import org.clusterwright.model.edit.AffectedSpace;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
@@ -55,22 +59,52 @@ public final class Outlook {
 		}
 	}
 
-	/** Empty unless the edit has changed the size of some storage. */
-	public static Optional<String> ofResizing(ClusterLanguage language, String before, String after) {
-		Optional<EffectiveCluster> earlier = language.parse(before).root().map(Stacks::effective);
-		Optional<EffectiveCluster> later = language.parse(after).root().map(Stacks::effective);
-		List<String> sizes = earlier.isEmpty() || later.isEmpty() ? List.of()
-				: Resizes.between(earlier.get(), later.get());
-		if (sizes.isEmpty()) {
-			return Optional.empty();
+	/**
+	 * Empty unless the edit has changed the size of some storage. It is compared with the baseline against which the
+	 * most is at stake, and never with the text before the edit, which no cluster need have had.
+	 */
+	public static Optional<String> ofResizing(ClusterLanguage language, Supplier<List<Baseline>> baselines,
+			String before, String after) {
+		Optional<EffectiveCluster> later = effective(language, after);
+		return effective(language, before).flatMap(earlier -> later.map(now -> new Resizes(earlier, now)))
+				.filter(resizes -> !resizes.isEmpty())
+				.flatMap(resizes -> baselines.get().stream()
+						.flatMap(baseline -> effective(language, baseline.text())
+								.map(running -> Map.entry(baseline, resizes.against(running))).stream())
+						.reduce((a, b) -> b.getValue().kind().compareTo(a.getValue().kind()) > 0 ? b : a))
+				.map(worst -> "Compared with " + worst.getKey().name() + ", " + worst.getValue().sentence()
+						+ effects(language, worst.getKey(), worst.getValue(), after, later.orElseThrow()));
+	}
+
+	/**
+	 * Whether none of some earlier designs has any of the storage that an edit of the text endangers. False once a
+	 * design's storage has been renamed or removed, because it may then be there under another name.
+	 */
+	public static boolean isAllNew(ClusterLanguage language, List<AffectedSpace> affected, String text,
+			List<String> earlier) {
+		Set<String> untouched = new HashSet<>(effective(language, text).map(AffectedSpace::names).orElse(Set.of()));
+		affected.forEach(space -> untouched.remove(space.name()));
+		return earlier.stream().distinct().map(language::validate)
+				.allMatch(design -> !design.hasSyntaxErrors() && design.root()
+						.map(Stacks::effective).map(AffectedSpace::names).filter(untouched::containsAll).isPresent());
+	}
+
+	private static String effects(ClusterLanguage language, Baseline baseline, Resizes.Comparison size, String after,
+			EffectiveCluster later) {
+		if (size.kind() == Resizes.Kind.NEW || size.kind() == Resizes.Kind.SAME) {
+			return "";
 		}
-		List<String> effects = Stacks.resources(later.get()).isEmpty()
-				? List.of("Apply does not change storage on " + later.get().stack().name()
+		List<String> effects = Stacks.resources(later).isEmpty()
+				? List.of("Apply does not change storage on " + later.stack().name()
 						+ ", and the step scripts do not resize it. Do that by hand.")
-				: of(language, before, after);
-		return Optional.of(sizes.getFirst() + " If the cluster is already running: " + String.join(" ", Stream
-				.concat(sizes.stream().skip(1), effects.isEmpty()
-						? Stream.of("What apply would do is not known while the design has errors.") : effects.stream())
-				.toList()));
+				: of(language, baseline.text(), after);
+		return " If the cluster runs that design: "
+				+ (size.isDiskEnlarged() ? "Enlarge the disk itself on its nodes first. " : "")
+				+ (effects.isEmpty() ? "What apply would do is not known while the design has errors."
+						: String.join(" ", effects));
+	}
+
+	private static Optional<EffectiveCluster> effective(ClusterLanguage language, String text) {
+		return language.parse(text).root().map(Stacks::effective);
 	}
 }

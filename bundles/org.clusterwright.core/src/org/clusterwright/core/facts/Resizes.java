@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 import org.clusterwright.model.design.Disk;
@@ -12,34 +13,58 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.GroupSpace;
 import org.clusterwright.model.effective.PlannedDisk;
-import org.clusterwright.model.effective.PlannedPartition;
 
-/** The disks, partitions and volumes that have another size in a later design. */
+/** How the disks, partitions and volumes that an edit has resized compare with those of some earlier design. */
 public final class Resizes {
+	private static final long UNKNOWN = -1;
+
 	private record Space(String name, long bytes, boolean isDisk) {
 	}
 
-	private Resizes() {
+	/** In rising order of what is at stake. */
+	public enum Kind {
+		NEW, SAME, UNKNOWN, GROWS, SHRINKS
 	}
 
-	/** A sentence on the lowest layer that changes, and perhaps one on what to do first; none if no size changes. */
-	public static List<String> between(EffectiveCluster earlier, EffectiveCluster later) {
-		Map<String, Space> before = spaces(earlier);
-		List<String> phrases = new ArrayList<>();
-		boolean isEnlarged = false;
-		for (Space now : spaces(later).values()) {
-			long was = before.getOrDefault(now.name(), now).bytes();
-			if (was != now.bytes()) {
-				phrases.add(now.name() + (was < now.bytes() ? " grows from " : " shrinks from ") + SizeTexts.of(was)
-						+ " to " + SizeTexts.of(now.bytes()));
-				isEnlarged |= now.isDisk() && was < now.bytes();
-			}
+	/** @param isDiskEnlarged whether hardware has to change */
+	public record Comparison(Kind kind, String sentence, boolean isDiskEnlarged) {
+	}
+
+	/** From the lowest layer up. */
+	private final List<Space> resized;
+
+	public Resizes(EffectiveCluster beforeEdit, EffectiveCluster afterEdit) {
+		Map<String, Space> before = spaces(beforeEdit);
+		resized = spaces(afterEdit).values().stream()
+				.filter(now -> now.bytes() != UNKNOWN && before.getOrDefault(now.name(), now).bytes() != now.bytes())
+				.toList();
+	}
+
+	public boolean isEmpty() {
+		return resized.isEmpty();
+	}
+
+	/** The lowest of the layers with the most at stake. There must be one. */
+	public Comparison against(EffectiveCluster baseline) {
+		Map<String, Space> earlier = spaces(baseline);
+		return resized.stream().map(now -> compare(earlier.get(now.name()), now))
+				.reduce((a, b) -> b.kind().compareTo(a.kind()) > 0 ? b : a).orElseThrow();
+	}
+
+	private static Comparison compare(Space was, Space now) {
+		if (was == null) {
+			return new Comparison(Kind.NEW, now.name() + " is new, so nothing grows or shrinks.", false);
 		}
-		if (phrases.isEmpty()) {
-			return List.of();
+		if (was.bytes() == UNKNOWN) {
+			return new Comparison(Kind.UNKNOWN, "the earlier size of " + now.name() + " is unknown.", false);
 		}
-		String first = phrases.getFirst() + ".";
-		return isEnlarged ? List.of(first, "Enlarge the disk itself on its nodes first.") : List.of(first);
+		if (was.bytes() == now.bytes()) {
+			return new Comparison(Kind.SAME, now.name() + " has the same size.", false);
+		}
+		boolean grows = was.bytes() < now.bytes();
+		return new Comparison(grows ? Kind.GROWS : Kind.SHRINKS, now.name() + (grows ? " grows" : " shrinks")
+				+ " from " + SizeTexts.of(was.bytes()) + " to " + SizeTexts.of(now.bytes()) + ".",
+				grows && now.isDisk());
 	}
 
 	private static Map<String, Space> spaces(EffectiveCluster cluster) {
@@ -50,17 +75,19 @@ public final class Resizes {
 					.forEach(disk -> add(disk, " of " + node.name().value(), spaces));
 		}
 		for (EffectiveVolumeGroup group : cluster.volumes().groups()) {
-			GroupSpace.of(cluster, group).ifPresent(space -> group.volumes().forEach(volume -> spaces
-					.add(new Space(volume.device().value(), space.bytes(volume.design()), false))));
+			Optional<GroupSpace> space = GroupSpace.of(cluster, group);
+			group.volumes().forEach(volume -> spaces.add(new Space(volume.device().value(),
+					space.map(known -> known.bytes(volume.design())).orElse(UNKNOWN), false)));
 		}
 		return spaces.stream().collect(Collectors.toMap(Space::name, space -> space, (a, b) -> a, LinkedHashMap::new));
 	}
 
 	private static void add(PlannedDisk disk, String owner, List<Space> spaces) {
 		long sector = disk.sectorSize().value();
-		disk.sectors().ifPresent(sectors -> spaces.add(new Space("/dev/" + disk.name() + owner,
-				sectors.value() * sector, disk.design() instanceof Disk)));
-		disk.partitions().stream().filter(PlannedPartition::isPlaced).forEach(partition -> spaces
-				.add(new Space(disk.plainDevice(partition) + owner, partition.sectors() * sector, false)));
+		spaces.add(new Space("/dev/" + disk.name() + owner,
+				disk.sectors().map(sectors -> sectors.value() * sector).orElse(UNKNOWN),
+				disk.design() instanceof Disk));
+		disk.partitions().forEach(partition -> spaces.add(new Space(disk.plainDevice(partition) + owner,
+				partition.isPlaced() ? partition.sectors() * sector : UNKNOWN, false)));
 	}
 }

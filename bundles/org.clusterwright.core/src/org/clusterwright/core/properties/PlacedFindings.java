@@ -3,10 +3,12 @@ package org.clusterwright.core.properties;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.dsl.ide.Regions.Region;
@@ -21,6 +23,7 @@ public final class PlacedFindings {
 	private static final Set<Code> ABOUT_FENCING = Set.of(Code.NOT_FENCED, Code.FENCE_RACE, Code.FENCED_BY_BMC_ALONE);
 
 	private final List<Finding> all;
+	private final Map<Finding, FormArea> areas = new HashMap<>();
 	private final Map<FormArea, List<Finding>> byArea = new EnumMap<>(FormArea.class);
 
 	private PlacedFindings(ClusterSnapshot snapshot) {
@@ -28,6 +31,7 @@ public final class PlacedFindings {
 		for (Finding finding : all) {
 			FormArea area = ABOUT_FENCING.contains(finding.code()) ? FormArea.FENCING
 					: Regions.elementAt(snapshot.design(), finding.place().offset()).map(FormArea::of).orElse(FormArea.OVERVIEW);
+			areas.put(finding, area);
 			byArea.computeIfAbsent(area, a -> new ArrayList<>()).add(finding);
 		}
 	}
@@ -42,6 +46,11 @@ public final class PlacedFindings {
 
 	public List<Finding> of(FormArea area) {
 		return List.copyOf(byArea.getOrDefault(area, List.of()));
+	}
+
+	/** The area whose page shows a finding. */
+	public FormArea area(Finding finding) {
+		return areas.getOrDefault(finding, FormArea.OVERVIEW);
 	}
 
 	/** Those anywhere in an element, its block included. */

@@ -1,6 +1,9 @@
 package org.clusterwright.model.edit;
 
 import java.util.Objects;
+import java.util.Set;
+
+import org.clusterwright.model.effective.EffectiveCluster;
 
 /**
  * A partition, DRBD resource, volume group or volume whose data an edit of something else endangers: it moves on its disk or gets smaller.
@@ -13,6 +16,11 @@ import java.util.Objects;
 public record AffectedSpace(String name, long movedBy, long before, long after) {
 	public AffectedSpace {
 		Objects.requireNonNull(name);
+	}
+
+	/** The {@link #name}s that the storage of a design would have here. */
+	public static Set<String> names(EffectiveCluster cluster) {
+		return Spaces.names(cluster);
 	}
 
 	public boolean isMoved() {

@@ -1,15 +1,21 @@
 package org.clusterwright.model.edit;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+
 import org.clusterwright.model.design.PartitionKind;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveVolume;
+import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.GroupSpace;
 import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.PlannedPartition;
+import org.clusterwright.model.effective.ReplicatedResource;
 import org.eclipse.emf.ecore.EObject;
 
 /** Everything of a design that stores data and whose size is known, from the partitions up to the volumes. */
@@ -22,11 +28,35 @@ final class Spaces {
 
 	Spaces(EffectiveCluster cluster) {
 		DerivedSizes.disks(cluster).forEach(d -> DerivedSizes.placed(d).filter(p -> p.kind() != PartitionKind.EXTENDED).forEach(p -> spaces.put(p.design(), partition(d, p))));
-		cluster.replication().resources().forEach(r -> r.volume().usableBytes().ifPresent(b -> put(r.design(), "DRBD resource " + r.name().value(), b)));
+		cluster.replication().resources().forEach(r -> r.volume().usableBytes().ifPresent(b -> put(r.design(), name(r), b)));
 		cluster.volumes().groups().forEach(g -> GroupSpace.of(cluster, g).ifPresent(s -> {
-			put(g.design(), "volume group " + g.name().value(), s.bytes());
-			g.volumes().forEach(v -> put(v.design(), "volume " + g.name().value() + "/" + v.name().value(), s.bytes(v.design())));
+			put(g.design(), name(g), s.bytes());
+			g.volumes().forEach(v -> put(v.design(), name(g, v), s.bytes(v.design())));
 		}));
+	}
+
+	/** Also of those whose size is unknown. */
+	static Set<String> names(EffectiveCluster cluster) {
+		Set<String> names = new HashSet<>();
+		DerivedSizes.disks(cluster).forEach(d -> d.partitions().forEach(p -> names.add(p.device())));
+		cluster.replication().resources().forEach(r -> names.add(name(r)));
+		for (EffectiveVolumeGroup group : cluster.volumes().groups()) {
+			names.add(name(group));
+			group.volumes().forEach(v -> names.add(name(group, v)));
+		}
+		return names;
+	}
+
+	private static String name(ReplicatedResource resource) {
+		return "DRBD resource " + resource.name().value();
+	}
+
+	private static String name(EffectiveVolumeGroup group) {
+		return "volume group " + group.name().value();
+	}
+
+	private static String name(EffectiveVolumeGroup group, EffectiveVolume volume) {
+		return "volume " + group.name().value() + "/" + volume.name().value();
 	}
 
 	private static Space partition(PlannedDisk disk, PlannedPartition partition) {

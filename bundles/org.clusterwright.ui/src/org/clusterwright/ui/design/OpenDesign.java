@@ -2,7 +2,9 @@ package org.clusterwright.ui.design;
 
 import java.util.Optional;
 import java.util.function.Consumer;
+
 import org.clusterwright.core.session.ClusterSession;
+import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
 import org.eclipse.core.resources.IFile;
 
@@ -27,6 +29,11 @@ public interface OpenDesign {
 
 	/** Shows a place of the text in an editor, which is opened where there is none. */
 	void reveal(Place place);
+
+	/** Shows where a problem is fixed: its field while a form is in front, else its place in the text. */
+	default void showProblem(Finding problem) {
+		reveal(problem.place());
+	}
 
 	/** The design with what only an editor has; absent where it is in none. */
 	default Optional<EditedDesign> edited() {

@@ -3,10 +3,9 @@ package org.clusterwright.ui.editor;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-import org.clusterwright.core.properties.FormArea;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.TypedValues;
-import org.clusterwright.dsl.ide.ElementPath;
+import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.ActiveDesign;
@@ -19,8 +18,6 @@ import org.clusterwright.ui.editor.forms.FormFollower;
 import org.clusterwright.ui.editor.forms.FormHost;
 import org.clusterwright.ui.editor.forms.FormTabs;
 import org.clusterwright.ui.editor.forms.FormWidgets;
-import org.clusterwright.ui.editor.forms.NoticeBar;
-import org.clusterwright.ui.editor.forms.RefusalBar;
 import org.clusterwright.ui.editor.forms.RefusedValues;
 import org.clusterwright.ui.editor.source.FormatHandler;
 import org.clusterwright.ui.editor.source.SourcePage;
@@ -112,8 +109,6 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 		});
 		forms = new FormFollower(this, this::showFindings);
 		forms.typed().addListener(this::typed);
-		new RefusalBar(beside.pages().getParent(), this);
-		new NoticeBar(beside.pages().getParent(), this);
 		// The text, unless another page was used last.
 		setActivePage(EditorMemory.PAGE.of(getEditorInput()).map(this::indexOf).filter(i -> i >= 0).orElseGet(() -> indexOf(SourcePage.ID)));
 		EditorMemory.CARET.of(getEditorInput()).ifPresent(source::recallCaret);
@@ -340,7 +335,8 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 		if (getSelectedPage() == source) {
 			source.reveal(place);
 		} else if (formPage().isPresent()) {
-			selectOnForm(element, place);
+			navigation().select(element);
+			selectedRegion.set(new Region(place.offset(), place.length()));
 		}
 	}
 
@@ -375,27 +371,22 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 		return beside != null && beside.isShown();
 	}
 
-	/** While a form page is in front: selects an element there, on the page that it belongs to. */
-	private void selectOnForm(EObject element, Place place) {
-		Optional<DesignFormPage> now = formPage();
-		FormArea area = FormArea.of(element);
-		if (now.isEmpty()) {
-			return;
-		}
-		if (now.get().area() != area) {
-			pages.stream().filter(p -> p instanceof DesignFormPage page && page.area() == area).findFirst().ifPresent(p -> setActivePage(((DesignFormPage) p).getId()));
-		}
-		formPage().ifPresent(p -> p.select(ElementPath.of(element)));
-		formPage().ifPresent(p -> p.scrollTo(ElementPath.of(element)));
-		selectedRegion.set(new Region(place.offset(), place.length()));
+	private FormNavigation navigation() {
+		return new FormNavigation(this, pages);
 	}
 
 	@Override
 	public void showField(TypedValues.Spot spot) {
-		pages.stream().filter(p -> p instanceof DesignFormPage page && spot.field().startsWith(page.key() + ".")).findFirst().map(DesignFormPage.class::cast).ifPresent(page -> {
-			setActivePage(page.getId());
-			page.showField(spot);
-		});
+		navigation().showField(spot);
+	}
+
+	@Override
+	public void showProblem(Finding problem) {
+		beside.setWide(false);
+		getSite().getPage().activate(this);
+		if (!getSite().getPage().isEditorAreaVisible() || !navigation().show(problem)) {
+			reveal(problem.place());
+		}
 	}
 
 	@Override
@@ -486,11 +477,11 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 			return source.getAdapter(type);
 		}
 		if (source != null && type == IGotoMarker.class) {
-			return type.cast((IGotoMarker) marker -> {
+			return type.cast((IGotoMarker) marker -> navigation().problemOf(marker).ifPresentOrElse(this::showProblem, () -> {
 				beside.setWide(false);
 				setActiveEditor(source);
 				source.getAdapter(IGotoMarker.class).gotoMarker(marker);
-			});
+			}));
 		}
 		if (type == GeneratedPane.class) {
 			return beside == null ? null : type.cast(beside.pane());

@@ -33,7 +33,7 @@ public final class ExportHandler extends AbstractHandler {
 			Optional<Finding> blocker = parsed.exportBlocker(List.of());
 			if (blocker.isPresent() && ready.plan().trees().stream().allMatch(tree -> parsed.exportBlocker(List.of(tree.name())).isPresent())) {
 				MessageDialog.openError(shell, Messages.export_window, BundleExport.whyIncomplete(parsed, List.of()).orElseThrow());
-				design.reveal(blocker.get().place());
+				design.showProblem(blocker.get());
 				return;
 			}
 			WizardDialog dialog = new WizardDialog(shell, ExportWizard.of(design, ready));

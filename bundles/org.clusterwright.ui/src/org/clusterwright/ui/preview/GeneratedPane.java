@@ -266,7 +266,7 @@ public final class GeneratedPane {
 		}
 		setOld(true);
 		OpenDesign of = design;
-		snapshot.findings().stream().filter(Finding::isError).findFirst().ifPresent(e -> message.show(e, shown != null, () -> of.reveal(e.place())));
+		snapshot.findings().stream().filter(Finding::isError).findFirst().ifPresent(e -> message.show(e, shown != null, () -> of.showProblem(e)));
 	}
 
 	private void setOld(boolean old) {

@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.edits.Decisions;
 import org.clusterwright.core.edits.DrbdEdits;
 import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.core.edits.GuidedEdit;
@@ -20,15 +25,18 @@ import org.clusterwright.core.edits.NodeEdits;
 import org.clusterwright.core.edits.Removal;
 import org.clusterwright.core.edits.ServiceEdits;
 import org.clusterwright.core.edits.StorageEdits;
+import org.clusterwright.core.extension.Baseline;
 import org.clusterwright.core.extension.Outlook;
 import org.clusterwright.core.facts.ConfiguredResources;
 import org.clusterwright.core.facts.ResourceTypes;
 import org.clusterwright.core.practice.PracticePlan;
+import org.clusterwright.core.start.DiskService;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Node;
+import org.clusterwright.model.edit.AffectedSpace;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Statements;
@@ -37,11 +45,16 @@ import org.clusterwright.tests.Designs;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.EcoreUtil2;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Adding and removing on a finished design: what is asked, what follows, and what it means for a running cluster. */
 class LaterChangesTest {
 	private static final String DELAY = "call bmc delay 15s";
 	private static final String TWO = example("postgresql");
+	private static final DiskService CACHE = new DiskService("cache", "sdc", "300GB", "/srv/cache", "xfs",
+			"192.168.10.60/24", "redis-server");
 	private static final String THREE = addNode(TWO, Map.of()).text();
 
 	private static String example(String name) {
@@ -130,13 +143,96 @@ class LaterChangesTest {
 		assertEquals(List.of("location away in a configure block"), edit.gone());
 	}
 
+	private static String resizing(String before, String after, Baseline... baselines) {
+		return Outlook.ofResizing(Designs.LANGUAGE, () -> List.of(baselines), before, after).orElse("");
+	}
+
 	@Test
 	void resizingSaysWhatApplyWouldDo() {
-		String grown = Outlook.ofResizing(Designs.LANGUAGE, TWO, TWO.replace("1TB", "2TB")).orElseThrow();
+		String grown = resizing(TWO, TWO.replace("1TB", "2TB"), Baseline.opened(TWO));
 		assertTrue(grown.contains("interrupts no service") && grown.contains("growing the DRBD resource db"), grown);
-		String shrunk = Outlook.ofResizing(Designs.LANGUAGE, TWO, TWO.replace("1 rest", "1 9GiB")).orElseThrow();
+		String shrunk = resizing(TWO, TWO.replace("1 rest", "1 9GiB"), Baseline.opened(TWO));
 		assertTrue(shrunk.contains("Storage is never shrunk"), shrunk);
-		assertEquals(Optional.empty(), Outlook.ofResizing(Designs.LANGUAGE, TWO, THREE));
+		assertEquals("", resizing(TWO, THREE, Baseline.opened(TWO)));
+	}
+
+	@Test
+	void resizingIsComparedWithWhatTheClusterMayHave() {
+		Baseline exported = new Baseline("the last export", TWO);
+		String small = TWO.replace("1TB", "100GB");
+		String inTwoEdits = resizing(small, TWO.replace("1TB", "200GB"), new Baseline("another", small), exported);
+		assertTrue(inTwoEdits.startsWith("Compared with the last export, /dev/sdb shrinks from")
+				&& inTwoEdits.contains("Apply refuses"), inTwoEdits);
+		assertEquals("Compared with the last export, /dev/sdb has the same size.", resizing(small, TWO, exported));
+		String added = edited(TWO, CACHE::addTo);
+		assertEquals("Compared with the last export, /dev/sdc is new, so nothing grows or shrinks.",
+				resizing(added, added.replace("300GB", "20GB"), exported));
+	}
+
+	@Test
+	void onlyStorageThatNoEarlierDesignHasIsNew() {
+		String added = edited(TWO, CACHE::addTo);
+		List<AffectedSpace> cache = List.of(new AffectedSpace("DRBD resource cache", 0, 2, 1));
+		assertTrue(Outlook.isAllNew(Designs.LANGUAGE, cache, added, List.of(TWO)));
+		assertFalse(Outlook.isAllNew(Designs.LANGUAGE, cache, added, List.of(TWO, added)));
+		assertFalse(Outlook.isAllNew(Designs.LANGUAGE, cache, TWO.replace(" db ", " cache "), List.of(TWO)));
+		assertFalse(Outlook.isAllNew(Designs.LANGUAGE, cache, added, List.of("cluster c { drbd {")));
+	}
+
+	@Test
+	void aNewExportStartsBeforeTheAddress() {
+		String text = edited(TWO, cluster -> ServiceEdits.addChild(Optional.of(CACHE.addTo(cluster)), "exportfs"));
+		assertTrue(text.matches("(?s).*start fs cache_fs.*start exportfs cache_export.*start ip 192.168.10.60.*"),
+				text);
+	}
+
+	@Test
+	void theBaselineIsTheNewestReadableExport(@TempDir Path folder) throws IOException {
+		Path design = folder.resolve("a.cluster");
+		Path bundles = folder.resolve("a-bundles");
+		assertEquals(List.of(Baseline.opened(TWO)), Baseline.known(Designs.LANGUAGE, design, bundles, TWO));
+		Files.writeString(Files.createDirectories(bundles.resolve("gone")).resolve("a.cluster"), TWO);
+		Files.setLastModifiedTime(bundles.resolve("gone"), FileTime.fromMillis(0));
+		Files.writeString(Files.createDirectories(bundles.resolve("node1")).resolve("a.cluster"), THREE);
+		Files.writeString(bundles.resolve("node2.tar.gz"), "damaged");
+		assertEquals(List.of(new Baseline("the last export", THREE)),
+				Baseline.known(Designs.LANGUAGE, design, bundles, TWO));
+	}
+
+	@Test
+	void aNewNodeIsTheOnlyOneFormatted() {
+		List<String> outlook = Outlook.of(Designs.LANGUAGE, TWO, THREE);
+		assertEquals("Storage is formatted only on node3; nothing is formatted on node1 and node2.", outlook.get(1),
+				outlook::toString);
+	}
+
+	@Test
+	void aServiceComesWithItsDiskInOneStep() throws IOException {
+		List<String> designs = new ArrayList<>(List.of(THREE, Designs.tutorial()));
+		for (String template : List.of("apache", "nfs")) {
+			designs.add(Files.readString(Designs.root().resolve("examples/" + template + ".cluster")));
+		}
+		for (String design : designs) {
+			GuidedEdit edit = GuidedEdit.of(Designs.LANGUAGE, design, Map.of(),
+					(cluster, decisions) -> DiskService.suggested(cluster).addTo(cluster));
+			assertInstanceOf(EditResult.Edited.class, edit.result(), edit.result()::toString);
+			assertEquals(List.of(), edit.errors());
+			assertTrue(edit.text().matches("(?s).*start drbd service1 .*mountpoint /srv/service1.*start ip .*"),
+					edit.text());
+		}
+		String added = edited(TWO, CACHE::addTo);
+		Stream.of("disk sdc size 300GB", "resource cache on sdc1", "start systemd redis-server")
+				.forEach(words -> assertTrue(added.contains(words), words + " in " + added));
+	}
+
+	@ParameterizedTest
+	@CsvSource({"db, sdc, 1TB, /a, Name", "'', sdc, 1TB, /a, Name", "a, /dev/sdb, 1TB, /a, Disk",
+			"a, sdc, much, /a, Size", "a, sdc, 1TB, '', Mount point", "a, sdc, 1TB, srv, Mount point"})
+	void aWrongValueOfANewServiceIsNamed(String name, String disk, String size, String mountPoint, String label) {
+		EditResult result = GuidedEdit.edit(Designs.LANGUAGE, TWO, new Decisions(Map.of()), (cluster, decisions) ->
+				new DiskService(name, disk, size, mountPoint, "xfs", "", "").addTo(cluster));
+		String reason = assertInstanceOf(EditResult.Rejected.class, result).reason();
+		assertTrue(reason.startsWith(label + ": "), reason);
 	}
 
 	@Test

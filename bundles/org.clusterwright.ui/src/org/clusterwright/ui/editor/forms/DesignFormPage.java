@@ -7,11 +7,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.extension.Baseline;
 import org.clusterwright.core.extension.Outlook;
 import org.clusterwright.core.properties.FormArea;
 import org.clusterwright.core.session.ClusterSnapshot;
@@ -55,6 +57,9 @@ public abstract class DesignFormPage extends FormPage {
 	private final List<Field> fields = new ArrayList<>();
 	private final List<Control> writing = new ArrayList<>();
 	private final List<Runnable> typingListeners = new ArrayList<>();
+	/** Holds the form and the bars below it. */
+	private Composite whole;
+	private NoticeBar notices;
 	private LocalResourceManager images;
 	private ProblemBar problem;
 	private SectionLinks links;
@@ -85,6 +90,22 @@ public abstract class DesignFormPage extends FormPage {
 	/** The first part of the ids of the page's widgets. */
 	public String key() {
 		return area.name().toLowerCase(Locale.ROOT);
+	}
+
+	@Override
+	public void createPartControl(Composite parent) {
+		whole = new Composite(parent, SWT.NONE);
+		GridLayoutFactory.fillDefaults().spacing(0, 0).applyTo(whole);
+		super.createPartControl(whole);
+		// With a hint, the layout does not measure the whole form.
+		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(getManagedForm().getForm());
+		new RefusalBar(whole, editor);
+		notices = new NoticeBar(whole, editor);
+	}
+
+	@Override
+	public Control getPartControl() {
+		return whole;
 	}
 
 	@Override
@@ -293,9 +314,10 @@ public abstract class DesignFormPage extends FormPage {
 	/** As {@link #edit(String, Consumer, Consumer)}, for a change that works out its text edits itself. */
 	final void rewrite(String step, Function<String, EditResult> change, Consumer<EditResult> done) {
 		AtomicReference<String> before = new AtomicReference<>();
+		BiFunction<String, EditResult, EditResult> sparing = editor.forms().sparingNewStorage();
 		editor.session().ifPresent(s -> s.rewrite(text -> {
 			before.set(text);
-			return change.apply(text);
+			return sparing.apply(text, change.apply(text));
 		}, result -> {
 			if (result instanceof EditResult.Edited edited && !edited.replacements().isEmpty()) {
 				DesignHistory.name(editor.document(), step);
@@ -307,14 +329,15 @@ public abstract class DesignFormPage extends FormPage {
 
 	private void tellResizing(String before) {
 		if (Set.of(FormArea.STORAGE, FormArea.DRBD, FormArea.VOLUMES).contains(area)) {
-			ask(text -> Outlook.ofResizing(DesignServices.language(), before, text), outlook -> outlook.ifPresent(this::notice));
+			Supplier<List<Baseline>> baselines = editor.forms().baselines();
+			ask(text -> Outlook.ofResizing(DesignServices.language(), baselines, before, text), outlook -> outlook.ifPresent(this::notice));
 		}
 	}
 
 	/** Says something below the page, until the design changes again. */
 	final void notice(String text) {
 		if (!getManagedForm().getForm().isDisposed()) {
-			NoticeBar.above(getManagedForm().getForm()).ifPresent(bar -> bar.show(text));
+			notices.show(text);
 			focusedField().ifPresent(field -> FormWidgets.reveal(field.control()));
 		}
 	}
@@ -375,6 +398,10 @@ public abstract class DesignFormPage extends FormPage {
 			f.control().setFocus();
 			FormWidgets.reveal(f.control());
 		});
+	}
+
+	List<Field> fields() {
+		return List.copyOf(fields);
 	}
 
 	/** The element that is selected in the table that was used last. */

@@ -68,6 +68,7 @@ final class FieldFrame {
 		control = held;
 		control.setData("org.clusterwright.id", id);
 		PlatformUI.getWorkbench().getHelpSystem().setHelp(control, "org.clusterwright.ui." + id.replace('.', '_'));
+		control.setData(FieldFrame.class.getName(), this);
 		control.setData(Field.HELP, (Supplier<String>) this::help);
 		GridData data = new GridData(SWT.FILL, SWT.CENTER, true, false);
 		data.horizontalIndent = DECORATION_ROOM;
@@ -123,6 +124,10 @@ final class FieldFrame {
 	private void showInSource() {
 		section.page().state().ifPresent(state -> owner().flatMap(o -> property.regions(o).stream().findFirst().or(() -> Regions.of(o)))
 				.ifPresent(r -> section.page().reveal(Place.in(state.snapshot().design().text(), r.offset(), r.length()))));
+	}
+
+	static Optional<FieldFrame> around(Field field) {
+		return Optional.ofNullable((FieldFrame) field.control().getData(FieldFrame.class.getName()));
 	}
 
 	String id() {

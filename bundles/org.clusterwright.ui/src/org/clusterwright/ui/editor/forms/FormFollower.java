@@ -1,12 +1,19 @@
 package org.clusterwright.ui.editor.forms;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import org.clusterwright.core.extension.Baseline;
 import org.clusterwright.core.properties.PlacedFindings;
-import org.clusterwright.core.session.TypedValues;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.core.session.TypedValues;
+import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.model.findings.Finding;
+import org.clusterwright.ui.design.Baselines;
 
 /** Follows the sessions of an editor and tells what the form pages should show: one for each editor, so that findings are placed once for all pages. */
 public final class FormFollower implements AutoCloseable {
@@ -15,6 +22,7 @@ public final class FormFollower implements AutoCloseable {
 	private final Consumer<ClusterSession> sessions = this::follow;
 	private final Consumer<ClusterSnapshot> snapshots = this::show;
 	private final TypedValues typed = new TypedValues();
+	private final String opened;
 	private ClusterSession session;
 	private FormState state;
 	private Finding obstacle;
@@ -22,7 +30,16 @@ public final class FormFollower implements AutoCloseable {
 	public FormFollower(FormHost editor, Runnable listener) {
 		this.editor = editor;
 		this.listener = listener;
+		opened = editor.document() == null ? "" : editor.document().get();
 		editor.addSessionListener(sessions);
+	}
+
+	BiFunction<String, EditResult, EditResult> sparingNewStorage() {
+		return Baselines.sparingNewStorage(editor, opened);
+	}
+
+	Supplier<List<Baseline>> baselines() {
+		return Baselines.of(editor, opened);
 	}
 
 	/** Absent until the first text that could be read. */

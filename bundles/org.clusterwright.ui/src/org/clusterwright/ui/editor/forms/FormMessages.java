@@ -117,6 +117,7 @@ public final class FormMessages extends NLS {
 	public static String forms_added;
 	public static String forms_errorsLeft;
 	public static String forms_noticeClose;
+	public static String forms_showField;
 	public static String forms_outlook;
 	public static String forms_removeAsk;
 	public static String forms_removeAll;
@@ -275,6 +276,18 @@ public final class FormMessages extends NLS {
 	public static String services_typeFilter;
 	public static String services_addChild;
 	public static String services_addService;
+	public static String services_addWithDisk;
+	public static String diskService_title;
+	public static String diskService_message;
+	public static String diskService_disk;
+	public static String diskService_size;
+	public static String diskService_mountPoint;
+	public static String diskService_fileSystem;
+	public static String diskService_address;
+	public static String diskService_noAddress;
+	public static String diskService_server;
+	public static String diskService_noServer;
+	public static String diskService_added;
 	public static String services_addSibling;
 	public static String services_addTitle;
 	public static String services_addVm;

@@ -5,12 +5,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.Decisions;
 import org.clusterwright.core.edits.GuidedEdit;
 import org.clusterwright.core.edits.Question;
+import org.clusterwright.core.extension.Baseline;
 import org.clusterwright.core.extension.Outlook;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.model.design.Cluster;
@@ -174,12 +176,19 @@ final class GuidedDialog extends Dialog {
 		getButton(OK).requestLayout();
 		outlook.setText("");
 		grow();
-		page.ask(text -> Outlook.of(DesignServices.language(), text, next.text()), sentences -> {
-			if (!outlook.isDisposed() && edit == next && !sentences.isEmpty()) {
-				outlook.setText((FormMessages.forms_outlook + "\n" + String.join(" ", sentences)).replace("&", "&&"));
+		Supplier<List<Baseline>> baselines = page.editor().forms().baselines();
+		page.ask(text -> outlook(baselines.get().getFirst(), next.text()), text -> {
+			if (!outlook.isDisposed() && edit == next && !text.isEmpty()) {
+				outlook.setText(text.replace("&", "&&"));
 				grow();
 			}
 		});
+	}
+
+	private static String outlook(Baseline baseline, String design) {
+		List<String> sentences = Outlook.of(DesignServices.language(), baseline.text(), design);
+		return sentences.isEmpty() ? ""
+				: NLS.bind(FormMessages.forms_outlook, baseline.name()) + "\n" + String.join(" ", sentences);
 	}
 
 	private static String list(String heading, List<String> items) {

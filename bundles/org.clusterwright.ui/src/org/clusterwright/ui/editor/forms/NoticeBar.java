@@ -1,9 +1,5 @@
 package org.clusterwright.ui.editor.forms;
 
-import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Stream;
-
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.Icons;
 import org.eclipse.jface.layout.GridDataFactory;
@@ -14,30 +10,21 @@ import org.eclipse.jface.text.IDocumentListener;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Composite;
-import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Link;
 import org.eclipse.swt.widgets.Text;
 
-/** Says what the last edit in a form did. It sits below the pages, so that the form does not shift. */
+/** Says what the last edit in a form did. It sits below the form, so that neither fields nor tabs shift. */
 public final class NoticeBar {
-	private static final String KEY = NoticeBar.class.getName();
-
 	private final Composite parent;
 	private final FormHost editor;
 	private Composite bar;
 
-	/** @param parent holds the pages, in a grid of one column */
+	/** @param parent holds the form, in a grid of one column */
 	public NoticeBar(Composite parent, FormHost editor) {
 		this.parent = parent;
 		this.editor = editor;
-		parent.setData(KEY, this);
 		editor.part().addPageChangedListener(e -> hide());
-	}
-
-	static Optional<NoticeBar> above(Control control) {
-		return Stream.iterate(control.getParent(), Objects::nonNull, Control::getParent)
-				.map(around -> (NoticeBar) around.getData(KEY)).filter(Objects::nonNull).findFirst();
 	}
 
 	/** Shows a text until the design changes again, or another page is shown. */

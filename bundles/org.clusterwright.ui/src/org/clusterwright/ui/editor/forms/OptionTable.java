@@ -188,6 +188,17 @@ public final class OptionTable implements Field {
 		return viewer.getTable();
 	}
 
+	List<ParameterRow> rows() {
+		return rows;
+	}
+
+	/** Opens a row's value to be typed into. */
+	void edit(ParameterRow row) {
+		viewer.setSelection(new StructuredSelection(row), true);
+		viewer.editElement(row, 1);
+		FormWidgets.placeEditorAfterPaint(control());
+	}
+
 	FormSection section() {
 		return section;
 	}

@@ -16,7 +16,7 @@ import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Link;
 
-/** Says why a value typed into a field or cell is not accepted. It sits below the pages, so that the form does not shift while the user types. */
+/** Says why a value typed into a field or cell is not accepted. It sits below each form, so that neither fields nor tabs shift while the user types. */
 public final class RefusalBar {
 	/** Most values are invalid until they are complete. */
 	private static final int PAUSE_MILLIS = 600;
@@ -32,6 +32,7 @@ public final class RefusalBar {
 		this.editor = editor;
 		Runnable update = this::update;
 		editor.forms().typed().addListener(() -> Display.getCurrent().timerExec(PAUSE_MILLIS, update));
+		update();
 	}
 
 	private void update() {

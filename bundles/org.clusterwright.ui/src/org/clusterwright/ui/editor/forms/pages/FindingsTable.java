@@ -42,7 +42,7 @@ final class FindingsTable {
 			column.setWidth(table.getClientArea().width);
 			fill();
 		});
-		table.addListener(SWT.DefaultSelection, e -> section.page().reveal(shown.get(table.getSelectionIndex()).place()));
+		table.addListener(SWT.DefaultSelection, e -> section.page().editor().showProblem(shown.get(table.getSelectionIndex())));
 	}
 
 	private void fill() {

@@ -48,12 +48,14 @@ import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.ui.editor.forms.ConfiguredNote;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
+import org.clusterwright.ui.editor.forms.DiskServiceDialog;
 import org.clusterwright.ui.editor.forms.ElementActions;
 import org.clusterwright.ui.editor.forms.ElementColumn;
 import org.clusterwright.ui.editor.forms.ElementTree;
 import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.editor.forms.FormSection;
 import org.clusterwright.ui.editor.forms.OptionTable;
+import org.clusterwright.ui.editor.forms.SelectionError;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.widgets.Composite;
@@ -77,8 +79,11 @@ final class ServiceSections {
 		Property name = new ByKindProperty(Map.of(DesignPackage.Literals.SERVICE, FeatureProperty.name(), DesignPackage.Literals.SERVICE_RESOURCE, FeatureProperty.name()));
 		tree = ElementTree.tree(all, "services", 10, s -> roots(s.cluster()), e -> Statements.all((Block) e, ServiceResource.class),
 				new ElementColumn(FormMessages.services_columnService, 24, Optional.of(name), ServiceSections::title), ElementColumn.shown(FormMessages.services_columnDomain, 14, ServiceSections::domain));
+		new SelectionError(tree);
 		new ConfiguredNote(tree, ConfiguredResources.Kind.SERVICES);
-		new ElementActions(tree).add("add", FormMessages.services_addService, ServiceEdits::addService).add("add-vm", FormMessages.services_addVm, ServiceEdits::addVm)
+		new ElementActions(tree).add("add", FormMessages.services_addService, ServiceEdits::addService)
+				.button("add-with-disk", FormMessages.services_addWithDisk, e -> true, () -> DiskServiceDialog.open(tree))
+				.add("add-vm", FormMessages.services_addVm, ServiceEdits::addVm)
 				.addAsking("add-child", FormMessages.services_addChild, e -> e.filter(o -> !(o instanceof VmService)).isPresent(),
 						() -> askForType(FormMessages.services_addInto).map(type -> (c, parent) -> ServiceEdits.addChild(parent, type)))
 				.addAsking("add-sibling", FormMessages.services_addSibling, e -> e.filter(ServiceResource.class::isInstance).isPresent(),

@@ -1,0 +1,38 @@
+package org.clusterwright.apply.storage;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+import org.clusterwright.apply.step.Action;
+import org.clusterwright.apply.step.ChangePlan;
+import org.clusterwright.apply.step.Effect;
+import org.clusterwright.model.text.WordList;
+
+/** Says on which nodes a plan formats storage. */
+public final class FormattedNodes {
+	private FormattedNodes() {
+	}
+
+	/**
+	 * Empty if the plan formats nothing, or if that is on every node or on unknown ones.
+	 *
+	 * @param nodes those of the design
+	 */
+	public static Optional<String> sentence(ChangePlan plan, List<String> nodes) {
+		Set<String> formatted = new HashSet<>();
+		for (Action action : plan.steps().stream().filter(step -> step.effect() == Effect.DESTROYS_DATA)
+				.flatMap(step -> step.actions().stream()).toList()) {
+			if (!(action instanceof RunTogether run)) {
+				return Optional.empty();
+			}
+			formatted.addAll(run.commands().keySet());
+		}
+		List<String> others = nodes.stream().filter(node -> !formatted.contains(node)).toList();
+		return formatted.isEmpty() || others.isEmpty() ? Optional.empty()
+				: Optional.of("Storage is formatted only on "
+						+ WordList.of(nodes.stream().filter(formatted::contains).toList())
+						+ "; nothing is formatted on " + WordList.of(others) + ".");
+	}
+}

@@ -1,0 +1,56 @@
+package org.clusterwright.ui.design;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import org.clusterwright.core.extension.Baseline;
+import org.clusterwright.core.extension.Outlook;
+import org.clusterwright.dsl.ide.EditResult;
+import org.clusterwright.ui.DesignServices;
+import org.eclipse.core.resources.IFile;
+import org.eclipse.core.runtime.IPath;
+
+/** Finds the designs that the cluster of an edited design may be running. */
+public final class Baselines {
+	private Baselines() {
+	}
+
+	/** Call it on the UI thread, and the result, which reads files, in the background. */
+	public static Supplier<List<Baseline>> of(OpenDesign design, String opened) {
+		Optional<IFile> file = design.file().filter(known -> known.getLocation() != null);
+		if (file.isEmpty()) {
+			return () -> List.of(Baseline.opened(opened));
+		}
+		Path path = file.get().getLocation().toPath();
+		Path bundles = LastWritten.bundles(file.get()).orElseGet(() -> DesignFiles.output(file.get(), "-bundles"));
+		return () -> Baseline.known(DesignServices.language(), path, bundles, opened);
+	}
+
+	/**
+	 * Lets an edit go without the question about endangered data if that is all on storage which was added since the
+	 * design was opened, and has not been saved, exported or practiced. As for {@link #of}, the result reads files.
+	 */
+	public static BiFunction<String, EditResult, EditResult> sparingNewStorage(OpenDesign design, String opened) {
+		Supplier<List<Baseline>> baselines = of(design, opened);
+		Optional<Path> file = design.file().map(IFile::getLocation).map(IPath::toPath);
+		return (text, result) -> {
+			if (!(result instanceof EditResult.Edited edited) || edited.affected().isEmpty() || file.isEmpty()) {
+				return result;
+			}
+			try {
+				List<String> earlier = Stream.concat(Stream.of(opened, Files.readString(file.get())),
+						baselines.get().stream().map(Baseline::text)).toList();
+				return Outlook.isAllNew(DesignServices.language(), edited.affected(), text, earlier)
+						? new EditResult.Edited(edited.replacements()) : result;
+			} catch (IOException unknown) {
+				return result;
+			}
+		};
+	}
+}
