@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.help.Guide;
 import org.clusterwright.core.plan.FileRef;
+import org.clusterwright.core.properties.FormArea;
 import org.clusterwright.core.session.DocumentEdit;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
@@ -37,6 +40,7 @@ import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Label;
+import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.Text;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeItem;
@@ -203,8 +207,23 @@ class DeskTest {
 		Clicks.press("services.guests.edit-rows");
 		assertTrue(Workbench.until(() -> !editor.document().get().contains("cpus 1")), editor.document().get());
 		awaitCheck();
+		Composite tabs = editor.formPage().orElseThrow().getPartControl().getParent();
+		int height = tabs.getSize().y;
 		Clicks.enter("services.memory", "plenty");
 		assertTrue(Workbench.until(() -> Workbench.look(Label.class, "refusal.reason").filter(l -> l.getText().contains("plenty")).isPresent()));
+		assertEquals(height, tabs.getSize().y, "the tabs stay where they are");
+		problemLeadsToItsField();
+	}
+
+	private void problemLeadsToItsField() {
+		editor.document().set(TEXT.replace("node a", "node a\n    service s { start fs data { device /dev/sdb1 } }"));
+		editor.setActivePage("org.clusterwright.ui.page.overview");
+		Supplier<Optional<Finding>> missing = () -> editor.forms().state()
+				.flatMap(state -> state.findings().all().stream().filter(problem -> problem.code() == Code.RESOURCE_INCOMPLETE).findFirst());
+		Workbench.await(() -> missing.get().isPresent(), "the mount point is not reported as missing");
+		editor.showProblem(missing.get().orElseThrow());
+		assertEquals(FormArea.SERVICES, editor.formPage().orElseThrow().area());
+		assertEquals("mountpoint", Workbench.find(Table.class, "services.parameters").getSelection()[0].getText());
 	}
 
 	@Test
