@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-
+import java.util.function.IntFunction;
+			areas.put(finding, area);
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.dsl.ide.Regions.Region;
@@ -28,9 +29,10 @@ public final class PlacedFindings {
 
 	private PlacedFindings(ClusterSnapshot snapshot) {
 		all = snapshot.findings();
+		IntFunction<Optional<EObject>> elements = Regions.elementsOf(snapshot.design());
 		for (Finding finding : all) {
 			FormArea area = ABOUT_FENCING.contains(finding.code()) ? FormArea.FENCING
-					: Regions.elementAt(snapshot.design(), finding.place().offset()).map(FormArea::of).orElse(FormArea.OVERVIEW);
+					: elements.apply(finding.place().offset()).map(FormArea::of).orElse(FormArea.OVERVIEW);
 			areas.put(finding, area);
 			byArea.computeIfAbsent(area, a -> new ArrayList<>()).add(finding);
 		}
