@@ -29,6 +29,7 @@ import org.clusterwright.core.extension.Baseline;
 import org.clusterwright.core.extension.Outlook;
 import org.clusterwright.core.facts.ConfiguredResources;
 import org.clusterwright.core.facts.ResourceTypes;
+import org.clusterwright.core.facts.UndescribedGroups;
 import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.core.start.DiskService;
 import org.clusterwright.dsl.ide.EditResult;
@@ -271,6 +272,14 @@ class LaterChangesTest {
 			ResourceTypes.described(Stacks.named(stack).catalog().resourceAgents().types())
 					.forEach((type, text) -> assertFalse(text.isEmpty(), type));
 		}
+	}
+
+	@Test
+	void groupsThatOnlyServicesNameAreListed() {
+		String sentence = UndescribedGroups.sentence(Designs.effective(TWO.replace("    silence",
+				"service vms { start lvm a { vg-name shared } }\nsilence"))).orElseThrow();
+		assertTrue(sentence.contains("not described here: shared."), sentence);
+		assertEquals(Optional.empty(), UndescribedGroups.sentence(Designs.effective(Designs.tutorial())));
 	}
 
 	@Test

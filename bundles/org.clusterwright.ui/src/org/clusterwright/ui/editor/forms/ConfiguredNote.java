@@ -1,8 +1,11 @@
 package org.clusterwright.ui.editor.forms;
 
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.facts.ConfiguredResources;
+import org.clusterwright.core.facts.UndescribedGroups;
 import org.clusterwright.dsl.ide.ElementsInText;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.swt.SWT;
@@ -31,17 +34,24 @@ public final class ConfiguredNote {
 		tree.addRefreshListener(() -> tree.page().state().filter(now -> now != state).ifPresent(this::refresh));
 	}
 
+	/** Names from the design must not become links. */
+	static String plain(String text) {
+		return text.replace("&", "&&").replace('<', '\u2039');
+	}
+
 	private void refresh(FormState now) {
 		state = now;
 		shown = ConfiguredResources.of(now.effective(), kind);
-		// Names from the design must not become links.
-		String text = shown.map(found -> found.sentence().replace("&", "&&").replace('<', '\u2039') + " "
-				+ FormMessages.forms_showConfigured).orElse("");
+		Optional<String> groups = kind == ConfiguredResources.Kind.VOLUMES ? UndescribedGroups.sentence(now.effective())
+				: Optional.empty();
+		String text = Stream.concat(groups.map(ConfiguredNote::plain).stream(),
+				shown.map(found -> plain(found.sentence()) + " " + FormMessages.forms_showConfigured).stream())
+				.collect(Collectors.joining("\n"));
 		if (!text.equals(link.getText())) {
 			link.setText(text);
-			link.setVisible(shown.isPresent());
-			((GridData) link.getLayoutData()).exclude = shown.isEmpty();
-			tree.hideEmptyHint(shown.isPresent());
+			link.setVisible(!text.isEmpty());
+			((GridData) link.getLayoutData()).exclude = text.isEmpty();
+			tree.hideEmptyHint(!text.isEmpty());
 			tree.page().rowsChanged();
 		}
 	}

@@ -31,9 +31,8 @@ public final class SelectionError {
 	private void refresh() {
 		shown = tree.page().state().flatMap(state -> tree.selectedElement()
 				.flatMap(element -> state.findings().in(element).stream().filter(Finding::isError).findFirst()));
-		// Names from the design must not become links.
-		String text = shown.map(error -> error.message().replace("&", "&&").replace('<', '\u2039') + " "
-				+ FormMessages.forms_showField).orElse("");
+		String text = shown.map(error -> ConfiguredNote.plain(error.message()) + " " + FormMessages.forms_showField)
+				.orElse("");
 		if (!text.equals(link.getText())) {
 			link.setText(text);
 			link.setVisible(shown.isPresent());
