@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
-			areas.put(finding, area);
+
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.dsl.ide.Regions.Region;
