@@ -38,6 +38,10 @@ public final class SelectionError {
 			link.setVisible(shown.isPresent());
 			((GridData) link.getLayoutData()).exclude = shown.isEmpty();
 			link.getParent().layout();
+			// The line must not cover the row that was just added.
+			if (shown.isPresent() && (tree.control().isFocusControl() || tree.viewer().isCellEditorActive())) {
+				FormWidgets.reveal(tree.control());
+			}
 		}
 	}
 }
