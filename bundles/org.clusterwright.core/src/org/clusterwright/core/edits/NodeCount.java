@@ -103,8 +103,7 @@ final class NodeCount {
 
 	private void stopWaiting() {
 		if (waitsForAll(cluster) && decisions.agrees(WAIT,
-				"wait-for-all is set. After a power cut, nothing would start until all three nodes are back. "
-						+ "Removing it from a running cluster takes a full stop.",
+				"wait-for-all is set. After a power cut, nothing would start until all three nodes are back.",
 				"Remove it: any two nodes can start the services", "Keep it", true)) {
 			Parameters.unset(Parameters.section(cluster, VOTEQUORUM), WAIT);
 		}
@@ -141,7 +140,7 @@ final class NodeCount {
 					.forEach(key -> remove(section, key, "which is not for two-node quorum"));
 		}
 		if (Stacks.catalog(cluster).spec(VOTEQUORUM, WAIT).isPresent() && !waitsForAll(cluster)) {
-			// Two-node quorum implies it. Setting it as well would cost a running cluster a full stop.
+			// Two-node quorum implies it.
 			decisions.note("With two-node quorum, nothing starts after both nodes have been down until both are back.");
 		}
 		new FenceDelays(cluster, decisions).askForWinner();

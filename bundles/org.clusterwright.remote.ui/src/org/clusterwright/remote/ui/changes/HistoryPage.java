@@ -117,6 +117,9 @@ final class HistoryPage extends ChangesPage {
 
 	private static void describe(JournalEntry entry, StyledLines lines) {
 		lines.heading(entry.summary());
+		if (!entry.impact().isEmpty()) {
+			lines.plain(entry.impact());
+		}
 		lines.plain(NLS.bind(Messages.historyVersion,
 				new Object[] {entry.designVersion(), entry.who(), Widgets.localTime(entry.started())}));
 		for (int i = 0; i < entry.steps().size(); i++) {
