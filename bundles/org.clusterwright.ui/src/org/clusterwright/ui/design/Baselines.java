@@ -3,7 +3,9 @@ package org.clusterwright.ui.design;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -18,7 +20,15 @@ import org.eclipse.core.runtime.IPath;
 
 /** Finds the designs that the cluster of an edited design may be running. */
 public final class Baselines {
+	/** Only in memory, since a design may hold passwords. For the UI thread. */
+	private static final Map<IFile, Baseline> APPLIED = new HashMap<>();
+
 	private Baselines() {
+	}
+
+	/** Remembers what the real nodes have been given. */
+	public static void applied(IFile design, String text) {
+		APPLIED.put(design, new Baseline("the last apply", text));
 	}
 
 	/** Call it on the UI thread, and the result, which reads files, in the background. */
@@ -29,7 +39,9 @@ public final class Baselines {
 		}
 		Path path = file.get().getLocation().toPath();
 		Path bundles = LastWritten.bundles(file.get()).orElseGet(() -> DesignFiles.output(file.get(), "-bundles"));
-		return () -> Baseline.known(DesignServices.language(), path, bundles, opened);
+		Optional<Baseline> applied = file.map(APPLIED::get);
+		return () -> Stream.concat(applied.stream(), Baseline.known(DesignServices.language(), path, bundles, opened)
+				.stream().filter(known -> applied.isEmpty() || !known.equals(Baseline.opened(opened)))).toList();
 	}
 
 	/**

@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
+import org.clusterwright.core.extension.Baseline;
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.remote.ui.changes.Changes;
 import org.clusterwright.remote.ui.changes.ChangesView;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
 import org.clusterwright.ui.WrappedCells;
+import org.clusterwright.ui.design.Baselines;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyledText;
@@ -88,6 +90,7 @@ class ChangesViewTest {
 		assertEquals(List.of("Apply to SITE an-clusterA?"), dialogs);
 		assertEquals("done", row("changes.progress.steps").get(1));
 		assertTrue(text("changes.log").contains("installing /etc/cluster/cluster.conf"), text("changes.log"));
+		assertEquals(List.of(new Baseline("the last apply", changed)), Baselines.of(editor, "as opened").get());
 	}
 
 	@Test

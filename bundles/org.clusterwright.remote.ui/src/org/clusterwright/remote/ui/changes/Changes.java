@@ -29,8 +29,10 @@ import org.clusterwright.remote.LinkState;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
 import org.clusterwright.remote.ui.practice.Practice;
 import org.clusterwright.ui.DesignServices;
+import org.clusterwright.ui.design.Baselines;
 import org.clusterwright.ui.design.EditedDesign;
 import org.clusterwright.ui.design.OpenDesign;
+import org.eclipse.core.resources.IFile;
 import org.eclipse.core.runtime.ILog;
 import org.eclipse.core.runtime.ListenerList;
 import org.eclipse.jface.text.IDocument;
@@ -243,10 +245,14 @@ public final class Changes {
 		Set<Consent> consents = Consent.neededFor(report.plan());
 		Optional<Practice> practice = LiveClusters.practice(cluster);
 		practice.ifPresent(running -> running.setApplying(true));
+		IFile design = LiveClusters.design(cluster);
 		start(Messages.busyApplying, report.text(), desk -> desk.apply(report, consents, started), result -> {
 			started.end(result);
 			practice.ifPresent(running -> running.setApplying(false));
 			if (started.hasSucceeded()) {
+				if (cluster.place() != Place.PRACTICE) {
+					Baselines.applied(design, report.text());
+				}
 				secrets = Map.of();
 				// The change may have added a node.
 				connect();
