@@ -172,6 +172,9 @@ class ClicksTest {
 			shells.stream().flatMap(s -> Workbench.all(Label.class, s).stream()).map(Label::getText).filter(t -> t.contains("Also removes")).forEach(told::add);
 			return button("Remove All").test(shells);
 		});
+		// Remove takes the highlighted row, even before the viewer has reported it.
+		select("network.nodes", "n1");
+		Workbench.find(Tree.class, "network.nodes").setSelection(Clicks.item("network.nodes", "n3"));
 		press("network.nodes.remove");
 		until(() -> again.size() == 1, "nothing was asked");
 		assertTrue(told.get(0).contains("DRBD resource r2"), told.toString());

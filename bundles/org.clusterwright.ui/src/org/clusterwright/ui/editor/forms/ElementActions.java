@@ -123,7 +123,12 @@ public final class ElementActions {
 	public ElementActions button(String id, String title, Predicate<Optional<EObject>> enabled, Runnable run) {
 		Button button = tree.section().toolkit().createButton(buttons, title, SWT.PUSH);
 		button.setData("org.clusterwright.id", tree.id() + "." + id);
-		button.addListener(SWT.Selection, e -> run.run());
+		button.addListener(SWT.Selection, e -> {
+			tree.selectionChanged();
+			if (button.getEnabled()) {
+				run.run();
+			}
+		});
 		actions.add(new Action(button, enabled));
 		return this;
 	}
@@ -214,6 +219,9 @@ public final class ElementActions {
 					(cluster, decisions) -> Removal.remove(path.find(cluster).orElseThrow(() -> new RefusedEdit(FormMessages.forms_gone)), decisions), result -> {
 						if (tree.page().told(result)) {
 							tree.control().setFocus();
+						}
+						if (result instanceof EditResult.Edited edited && !edited.replacements().isEmpty()) {
+							tree.page().notice(NLS.bind(FormMessages.forms_removed, ElementNames.of(element)));
 						}
 					});
 		});

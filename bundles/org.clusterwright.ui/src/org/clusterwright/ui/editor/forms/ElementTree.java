@@ -111,7 +111,12 @@ public final class ElementTree implements Field {
 		viewer.setInput(rows);
 		viewer.addPostSelectionChangedListener(e -> selectionChanged());
 		tree.addListener(SWT.FocusIn, e -> section.page().focused(this));
+		// The viewer reports a selection late, and a button or a key must not act on the row before.
+		tree.addListener(SWT.FocusOut, e -> selectionChanged());
 		tree.addListener(SWT.KeyDown, e -> {
+			if (e.keyCode == SWT.DEL || e.keyCode == SWT.INSERT || e.keyCode == SWT.F2 || (e.stateMask & SWT.ALT) != 0) {
+				selectionChanged();
+			}
 			if (e.keyCode == SWT.ESC && selected != null) {
 				revert();
 			} else if (e.keyCode == SWT.F2 && !viewer.isCellEditorActive() && !hasSeveralSelected()) {
@@ -294,7 +299,7 @@ public final class ElementTree implements Field {
 		}
 	}
 
-	private void selectionChanged() {
+	void selectionChanged() {
 		if (refreshing) {
 			return;
 		}

@@ -115,6 +115,7 @@ public final class FormMessages extends NLS {
 	public static String forms_remove;
 	public static String forms_showConfigured;
 	public static String forms_added;
+	public static String forms_removed;
 	public static String forms_errorsLeft;
 	public static String forms_noticeClose;
 	public static String forms_showField;
