@@ -49,7 +49,10 @@ public final class FaultMenu {
 		parts.stream().filter(p -> selected.contains(p.name()) && p.kind() != Kind.NODE && p.kind() != Kind.POWER).forEach(
 				p -> items.add(item(NLS.bind(isBroken(p) ? Messages.menu_heal : Messages.menu_fail, label(p.name())), true, () -> toggle(p))));
 		items.add(new Separator());
-		node.ifPresentOrElse(n -> items.addAll(ofNode(n)), () -> running.state().nodes().keySet().forEach(n -> items.add(menu(label(n), ofNode(n)))));
+		// A node that an apply has removed still runs, but has no parts.
+		List<String> nodes = running.state().nodes().keySet().stream()
+				.filter(n -> parts.stream().flatMap(p -> p.node().stream()).anyMatch(owner -> owner.name().value().equals(n))).toList();
+		node.filter(nodes::contains).ifPresentOrElse(n -> items.addAll(ofNode(n)), () -> nodes.forEach(n -> items.add(menu(label(n), ofNode(n)))));
 		items.add(new Separator());
 		items.add(toggles(Messages.menu_shared, p -> p.node().isEmpty(), Part::name));
 		items.add(item(Messages.menu_healAll, !running.state().isWhole(), practice::healAll));
