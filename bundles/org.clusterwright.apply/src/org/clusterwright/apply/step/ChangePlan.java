@@ -18,13 +18,14 @@ import org.clusterwright.model.text.WordList;
  * @param notes         other things to know
  * @param secrets       the names of those that apply needs values for
  * @param siteObstacles on a practice cluster, why real nodes would refuse it
+ * @param siteWork      on a practice cluster, what real nodes would also do to their storage, in phrases
  */
 public record ChangePlan(String cluster, List<Step> steps, List<String> obstacles, List<Hold> holds, List<String> notes,
-		List<String> secrets, List<String> siteObstacles) {
+		List<String> secrets, List<String> siteObstacles, List<String> siteWork) {
 
 	public ChangePlan(String cluster, List<Step> steps, List<String> obstacles, List<Hold> holds, List<String> notes,
 			List<String> secrets) {
-		this(cluster, steps, obstacles, holds, notes, secrets, List.of());
+		this(cluster, steps, obstacles, holds, notes, secrets, List.of(), List.of());
 	}
 
 	/** That real nodes would refuse what this practice cluster takes, with the first reason. It is shown first. */
@@ -60,7 +61,8 @@ public record ChangePlan(String cluster, List<Step> steps, List<String> obstacle
 			return "The change to " + cluster + " cannot be made now.";
 		}
 		if (steps.isEmpty()) {
-			return "Nothing to change: " + cluster + " is as designed.";
+			return siteWork.isEmpty() && siteObstacles.isEmpty() ? "Nothing to change: " + cluster + " is as designed."
+					: "This change to " + cluster + " concerns only real nodes; a practice cluster just records it.";
 		}
 		List<String> impacts = new ArrayList<>(impacts());
 		if (destroysData()) {
@@ -96,6 +98,9 @@ public record ChangePlan(String cluster, List<Step> steps, List<String> obstacle
 	}
 
 	public String undoSentence() {
+		if (irreversible().isEmpty() && !siteWork.isEmpty()) {
+			return "On real nodes, the change to the storage cannot be undone.";
+		}
 		return irreversible().isEmpty() ? "Every step can be undone."
 				: "This cannot be undone: " + WordList.of(irreversible()) + ".";
 	}

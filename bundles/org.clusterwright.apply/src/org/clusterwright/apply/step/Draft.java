@@ -17,6 +17,7 @@ import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.text.WordList;
 
 /** A plan in the making, and all that it is made from. For one thread. */
 public final class Draft {
@@ -36,6 +37,7 @@ public final class Draft {
 	private final List<StepBuilder> steps = new ArrayList<>();
 	private final Set<String> obstacles = new LinkedHashSet<>();
 	private final Set<String> siteObstacles = new LinkedHashSet<>();
+	private final List<String> siteWork = new ArrayList<>();
 	private final Set<String> notes = new LinkedHashSet<>();
 	private final Set<String> secrets = new TreeSet<>();
 	private final Set<String> fullStopReasons = new LinkedHashSet<>();
@@ -150,6 +152,12 @@ public final class Draft {
 		obstacles.add(sentences);
 	}
 
+	/** For what a practice cluster leaves out, because it has no disks. */
+	public void noteWorkOnRealNodes(List<String> phrases) {
+		siteWork.addAll(phrases);
+		note("A practice cluster has no disks. On real nodes, this change also takes " + WordList.of(phrases) + ".");
+	}
+
 	/** For what a practice cluster can do only because it simulates it. */
 	public void refuseOnRealNodes(String sentences) {
 		(isSimulated() ? siteObstacles : obstacles).add(sentences);
@@ -193,6 +201,7 @@ public final class Draft {
 
 	public ChangePlan build(List<Hold> holds) {
 		return new ChangePlan(design().name(), steps.stream().map(StepBuilder::build).toList(), List.copyOf(obstacles),
-				holds, List.copyOf(notes), List.copyOf(secrets), List.copyOf(siteObstacles));
+				holds, List.copyOf(notes), List.copyOf(secrets), List.copyOf(siteObstacles),
+				List.copyOf(siteWork));
 	}
 }

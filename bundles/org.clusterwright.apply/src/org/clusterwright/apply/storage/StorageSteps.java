@@ -114,14 +114,16 @@ public final class StorageSteps {
 				.filter(one -> one.kind() == Kind.GROW || one.kind() == Kind.CREATE)
 				.map(one -> ShellLines.asPhrase(one.title())).distinct()
 				.collect(Collectors.toCollection(ArrayList::new));
+		moves.forEach(move -> move.gone().forEach(
+				host -> work.add("giving up the copy of " + move.name() + " on " + DrbdMove.shortName(host))));
 		moves.forEach(move -> DrbdMove.names(move.coming())
 				.forEach(node -> work.add("copying all data of " + move.name() + " to " + node)));
 		if (!real.changes().refusals().isEmpty()) {
 			real.changes().refusals().forEach(draft::refuseOnRealNodes);
 			moves = List.of();
 		} else if (!work.isEmpty()) {
-			draft.note("A practice cluster has no disks. On real nodes, this change also takes " + WordList.of(work)
-					+ ".");
+			draft.noteWorkOnRealNodes(work);
+			real.changes().notes().forEach(note -> draft.note("On real nodes: " + note));
 		}
 	}
 

@@ -183,6 +183,20 @@ class DrbdMoveTest {
 	}
 
 	@Test
+	void aPracticeClusterDoesNotMakeLightOfWhatItLeavesOut() throws IOException {
+		ChangePlan moved = whole(OLD.simulated(), NEW.simulated());
+		assertTrue(moved.undoSentence().contains("cannot be undone"), moved.undoSentence());
+		assertTrue(moved.notes().toString().contains("giving up the copy of files on node2"), moved.notes().toString());
+		assertTrue(moved.notes().toString().contains("Make a backup first"), moved.notes().toString());
+		ChangePlan grown = whole(StoragePlan.design(NFS).simulated(),
+				StoragePlan.design(edited(NFS, "size 1GiB", "size 2GiB")).simulated());
+		// A live practice cluster needs no step for it.
+		String summary = new ChangePlan("nfs", List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
+				grown.siteWork()).summary();
+		assertTrue(summary.contains("concerns only real nodes"), summary);
+	}
+
+	@Test
 	void aPracticeClusterSaysApartWhatRealNodesWouldRefuse() throws IOException {
 		assertEquals(Optional.empty(), whole(OLD.simulated(), NEW.simulated()).practiceWarning());
 		ChangePlan plan = whole(OLD.simulated(),
