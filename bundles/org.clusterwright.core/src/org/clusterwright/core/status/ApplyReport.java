@@ -13,11 +13,13 @@ import java.util.stream.Stream;
  * What a node keeps of the latest apply, from {@code apply} in {@code probe.sh}.
  *
  * @param isActive whether the lock's holder has used the node lately
+ * @param who      who holds the lock; empty without one
  * @param since    when the lock was taken, in ISO 8601; empty without one
  * @param marks    what an apply has begun on the node and not ended
  * @param entry    absent if the journal is empty or unreadable
  */
-record ApplyReport(boolean isLocked, boolean isActive, String since, Set<String> marks, Optional<Entry> entry) {
+record ApplyReport(boolean isLocked, boolean isActive, String who, String since, Set<String> marks,
+		Optional<Entry> entry) {
 	/** The part of a journal entry that status needs. */
 	record Entry(int number, String who, String started, String outcome, List<Step> steps) {
 		/** Nodes may have missed the last updates of an entry. */
@@ -49,7 +51,8 @@ record ApplyReport(boolean isLocked, boolean isActive, String since, Set<String>
 		int brace = text.indexOf('{');
 		List<String> lines = (brace < 0 ? text : text.substring(0, brace)).lines().toList();
 		return new ApplyReport(lines.contains("locked"), lines.contains("active"),
-				after("since ", lines).findFirst().orElse(""), after("mark ", lines).collect(Collectors.toSet()),
+				after("who ", lines).findFirst().orElse(""), after("since ", lines).findFirst().orElse(""),
+				after("mark ", lines).collect(Collectors.toSet()),
 				brace < 0 ? Optional.empty() : entry(text.substring(brace)));
 	}
 

@@ -24,11 +24,13 @@ final class ApplyState {
 	private static final Set<String> NODE_MARKS = Set.of("new", "standby", "out", "stopped");
 
 	private final Concern concern;
+	private final String holder;
 	private final Optional<Entry> entry;
 	private final Map<String, Set<String>> marks;
 
-	private ApplyState(Concern concern, Optional<Entry> entry, Map<String, Set<String>> marks) {
+	private ApplyState(Concern concern, String holder, Optional<Entry> entry, Map<String, Set<String>> marks) {
 		this.concern = concern;
+		this.holder = holder;
 		this.entry = entry;
 		this.marks = marks;
 	}
@@ -46,15 +48,15 @@ final class ApplyState {
 		Optional<ApplyReport> active = reports.stream().filter(r -> r.isLocked() && r.isActive()).findFirst();
 		if (active.isPresent()) {
 			// An apply takes the lock before it writes its entry, and gives it up after it has ended that.
-			return Optional.of(new ApplyState(Concern.APPLYING,
+			return Optional.of(new ApplyState(Concern.APPLYING, active.get().who(),
 					last.filter(entry -> entry.started().compareTo(active.get().since()) >= 0).or(() -> open), marks));
 		}
 		if (open.isPresent() && reports.stream().anyMatch(ApplyReport::isLocked)) {
-			return Optional.of(new ApplyState(Concern.APPLY_SILENT, open, marks));
+			return Optional.of(new ApplyState(Concern.APPLY_SILENT, "", open, marks));
 		}
 		boolean isMarked = marks.values().stream().anyMatch(own -> !own.isEmpty());
 		return last.filter(entry -> !entry.isComplete() && (entry.stepsDone() > 0 || isMarked))
-				.map(entry -> new ApplyState(Concern.APPLY_UNFINISHED, last, marks));
+				.map(entry -> new ApplyState(Concern.APPLY_UNFINISHED, "", last, marks));
 	}
 
 	Concern concern() {
@@ -66,7 +68,7 @@ final class ApplyState {
 	}
 
 	String who() {
-		return entry.map(Entry::who).orElse("Somebody");
+		return entry.map(Entry::who).orElse(holder.isEmpty() ? "Somebody" : holder);
 	}
 
 	/** Such as "step 2 of 7". */

@@ -177,7 +177,7 @@ public enum Concern {
 			"In the design, it does not start automatically.",
 			"Start it once its storage is available."),
 	AWAY(Severity.INFO, "{service} runs on {node} instead of {planned}",
-			"It was moved, or {planned} failed at some point.",
+			"It was moved, {planned} failed at some point, or the design has changed.",
 			"Move it back at a quiet time."),
 
 	UNCHECKED(Severity.INFO, "Not checked here: {things}",

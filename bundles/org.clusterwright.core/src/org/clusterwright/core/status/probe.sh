@@ -85,7 +85,7 @@ apply() {
   cd /var/lib/clusterwright-apply 2> /dev/null || return 0
   set +f
   if [ -f lock ]; then
-    echo locked; sed -n '3s/^/since /p' lock
+    echo locked; sed -n '2s/^/who /p; 3s/^/since /p' lock
     if [ -n "$(find lock -mmin -2 2> /dev/null)" ] || { [ -f busy ] && ! flock -n -s 9 9< busy; }; then echo active; fi
   fi
   for f in marks/*; do [ ! -f "$f" ] || echo "mark ${f#*/}"; done

@@ -108,6 +108,12 @@ class StatusDuringApplyTest {
 	}
 
 	@Test
+	void theLockNamesWhoAppliesUntilThereIsAnEntry() {
+		assertTrue(with(healthy(), RUNNING + "who root@desk\n").judgements().stream()
+				.anyMatch(judgement -> judgement.means().startsWith("root@desk is applying")));
+	}
+
+	@Test
 	void anInterruptedApplyIsToBeFinished() {
 		String mark = "mark " + Marks.STANDBY + "\n";
 		ClusterStatus died = with(inStandby(), "locked\n" + mark + at("Reload corosync", Effect.RELOAD));
