@@ -4,7 +4,7 @@ import shlex
 from dataclasses import dataclass
 from pathlib import Path
 
-from cluster import Cluster
+from cluster import METADATA_STEP, Cluster
 from design import Design, read_bundle
 from host import Failure
 from rack import Rack
@@ -38,7 +38,7 @@ class Change:
         """Reads the sizes from the nodes, without the help of the program under test."""
         rack = cluster.rack
         for node, bundle in self.design.bundles.items():
-            step = read_bundle(bundle).get("steps/30-drbd-create-md.sh", b"").decode()
+            step = read_bundle(bundle).get(METADATA_STEP, b"").decode()
             volumes = PLANNED_VOLUME.findall(step)
             if len(volumes) != len(re.findall(r"^want \S+ ", step, re.M)):
                 raise Failure(f"not checked: the size of a DRBD volume that {self.file.name} does not fix")

@@ -3,8 +3,11 @@ import re
 from dataclasses import dataclass
 from xml.etree import ElementTree
 
+from design import Design, read_bundle
 from host import Failure, run
 from rack import Rack
+
+METADATA_STEP = "steps/30-drbd-create-md.sh"
 
 
 @dataclass(frozen=True)
@@ -38,14 +41,20 @@ class Cluster:
     def __init__(self, rack: Rack) -> None:
         self.rack = rack
         self.names = {node.host_name: node.name for node in rack.design.nodes}
-        self.replicas = [resource.parameters["drbd_resource"] for resource in rack.design.of_type("drbd")]
+        self.expect(rack.design)
+
+    def expect(self, design: Design) -> None:
+        """Judges the cluster by this design from now on. It may lack some of the rack's machines."""
+        self.replicas = [resource.parameters["drbd_resource"] for resource in design.of_type("drbd")]
+        self.members = [node.name for node in design.nodes]
+        self.holders = [node for node in self.members if METADATA_STEP in read_bundle(design.bundles[node])]
 
     def status(self, node: str) -> Status | None:
         code, xml = self.rack.consoles[node].attempt("crm_mon -1 --inactive --output-as=xml")
         return None if code else parse_status(xml, self.names)
 
     def is_in_sync(self, node: str) -> bool:
-        if not self.replicas:
+        if node not in self.holders:
             return True
         code, text = self.rack.consoles[node].attempt("drbdadm cstate all && drbdadm dstate all")
         if "StandAlone" in text and self.rack.consoles[node].attempt("dmesg | grep -q 'Split-Brain detected'")[0] == 0:
@@ -56,27 +65,27 @@ class Cluster:
         return code == 0 and set(re.findall(r"\w+", text)) == {"Connected", "UpToDate"}
 
     def is_healthy(self) -> bool:
-        first = self.rack.nodes[0]
+        first = self.members[0]
         status = self.status(first)
         # Pacemaker does not try again, so waiting is of no use.
         if status and (failed := [failure for failure in status.failures if "_start_0 " in failure]):
             raise Failure(f"a resource could not start: {failed[0]}")
-        return bool(status and status.complete and status.online == set(self.rack.nodes)
-                    and all(self.is_in_sync(node) for node in self.rack.nodes)
+        return bool(status and status.complete and status.online == set(self.members)
+                    and all(self.is_in_sync(node) for node in self.members)
                     and self.rack.consoles[first].attempt("crm_resource --wait --timeout 5")[0] == 0)
 
     def await_health(self, seconds: float = 300) -> None:
         self.rack.clock.wait_until(self.is_healthy, seconds, "all nodes are online, in sync and run everything")
 
     def node_of(self, resource: str) -> str:
-        for node in self.rack.nodes:
+        for node in self.members:
             if (status := self.status(node)) and status.active.get(resource):
                 return status.active[resource][0]
         raise Failure(f"{resource} is not running")
 
     def differing_replicas(self) -> list[str]:
         """The DRBD volumes whose copies differ, byte for byte. The host compares the disks, not the nodes."""
-        copies = {node: self.backing_areas(node) for node in self.rack.nodes} if self.replicas else {}
+        copies = {node: self.backing_areas(node) for node in self.holders}
         differing = sorted({volume for areas in copies.values() for volume in areas})
         # A write that is on its way to the peer makes a difference too, but not the same one for long.
         for _ in range(5):

@@ -118,6 +118,7 @@ def change(trial: Trial) -> None:
     for changed in trial.changes:
         changed.enlarge_disks(trial.rack)
         trial.applier.converge(changed.file, changed.design, trial.folder)
+        trial.cluster.expect(changed.design)
         trial.cluster.await_health()
         changed.check_sizes(trial.cluster)
         trial.await_writes()

@@ -139,7 +139,7 @@ class Trial:
 
     def save_logs(self) -> None:
         self.save_status("end")
-        status = self.cluster.status(self.rack.nodes[0])
+        status = self.cluster.status(self.cluster.members[0])
         self.failed_actions = status.failures if status else []
         (self.folder / "rack.log").write_text("".join(f"{event}\n" for event in self.rack.events))
         command = f"journalctl --no-pager --quiet -o short-iso-precise --since @{int(self.began) - 60}"
