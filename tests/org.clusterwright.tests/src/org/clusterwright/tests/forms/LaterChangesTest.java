@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.edits.Decisions;
 import org.clusterwright.core.edits.DrbdEdits;
 import org.clusterwright.core.edits.ElementNames;
@@ -111,7 +110,9 @@ class LaterChangesTest {
 		assertEquals(List.of(), edit.gone());
 		Stream.of("between node1, node3", "member node3 priority 2", DELAY)
 				.forEach(words -> assertTrue(edit.text().contains(words), words + " in " + edit.text()));
-		assertTrue(Outlook.of(Designs.LANGUAGE, THREE, edit.text()).get(1).contains("giving up the copy of db on"));
+		List<String> moved = Outlook.of(Designs.LANGUAGE, THREE, edit.text());
+		assertEquals("Storage is formatted only on node3; nothing is formatted on node1.", moved.get(1));
+		assertTrue(moved.get(2).contains("giving up the copy of db on"), moved.toString());
 		String outlook = Outlook.of(Designs.LANGUAGE, THREE, remove(THREE, "node node3", Map.of()).text()).getFirst();
 		assertTrue(outlook.startsWith("This change") && !outlook.contains("stops the whole cluster"), outlook);
 	}
