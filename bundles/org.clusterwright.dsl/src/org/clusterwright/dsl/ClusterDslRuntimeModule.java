@@ -4,6 +4,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.inject.Binder;
 import com.google.inject.TypeLiteral;
 import com.google.inject.name.Names;
+import com.google.inject.Scopes;
+import java.util.List;
 import org.clusterwright.dsl.scoping.WholeNameConverter;
 import org.clusterwright.dsl.stacks.StackRules;
 import org.clusterwright.dsl.validation.ClusterDslValidator;
@@ -11,17 +13,22 @@ import org.clusterwright.dsl.validation.CompleteValidator;
 import org.clusterwright.dsl.validation.OffsetIssues;
 import org.eclipse.xtext.conversion.IValueConverterService;
 import org.eclipse.xtext.formatting.IIndentationInformation;
+import org.eclipse.xtext.linking.ILinker;
 import org.eclipse.xtext.linking.ILinkingDiagnosticMessageProvider;
+import org.eclipse.xtext.linking.impl.DefaultLinkingService;
 import org.eclipse.xtext.naming.IQualifiedNameConverter;
 import org.eclipse.xtext.parser.antlr.ISyntaxErrorMessageProvider;
 import org.eclipse.xtext.parser.antlr.Lexer;
 import org.eclipse.xtext.parser.antlr.LexerBindings;
 import org.eclipse.xtext.resource.XtextResource;
+import org.eclipse.xtext.resource.impl.DefaultResourceServiceProvider;
 import org.eclipse.xtext.resource.impl.IsAffectedExtension;
+import org.eclipse.xtext.serializer.impl.Serializer;
 import org.eclipse.xtext.service.SingletonBinding;
 import org.eclipse.xtext.validation.CompositeEValidator;
 import org.eclipse.xtext.validation.IDiagnosticConverter;
 import org.eclipse.xtext.validation.IResourceValidator;
+import org.eclipse.xtext.validation.impl.ConcreteSyntaxValidator;
 
 /** What the language binds beside Xtext's defaults. */
 public class ClusterDslRuntimeModule extends AbstractClusterDslRuntimeModule {
@@ -34,6 +41,19 @@ public class ClusterDslRuntimeModule extends AbstractClusterDslRuntimeModule {
 	@Override
 	public Class<? extends XtextResource> bindXtextResource() {
 		return ClusterResource.class;
+	}
+
+	@Override
+	public Class<? extends ILinker> bindILinker() {
+		return ClusterLinker.class;
+	}
+
+	/** Every parse makes a resource, which would otherwise get a hundred new objects that keep no state. */
+	public void configureSharedServices(Binder binder) {
+		for (Class<?> service : List.of(Serializer.class, ConcreteSyntaxValidator.class,
+				DefaultResourceServiceProvider.class, DefaultLinkingService.class, CompleteValidator.class)) {
+			binder.bind(service).in(Scopes.SINGLETON);
+		}
 	}
 
 	@Override

@@ -11,6 +11,7 @@ import org.eclipse.emf.ecore.EReference;
 import org.eclipse.xtext.diagnostics.DiagnosticMessage;
 import org.eclipse.xtext.linking.lazy.LazyLinkingResource;
 import org.eclipse.xtext.nodemodel.INode;
+import org.eclipse.xtext.util.CancelIndicator;
 import org.eclipse.xtext.util.Triple;
 
 /**
@@ -19,6 +20,18 @@ import org.eclipse.xtext.util.Triple;
  */
 public class ClusterResource extends LazyLinkingResource implements SpareValues {
 	private final Set<INode> dangling = new HashSet<>();
+	private boolean hasProxies;
+
+	void expectProxies() {
+		hasProxies = true;
+	}
+
+	@Override
+	public void resolveLazyCrossReferences(CancelIndicator cancelled) {
+		if (hasProxies) {
+			super.resolveLazyCrossReferences(cancelled);
+		}
+	}
 
 	@Override
 	public Optional<EffectiveCluster> takeSpare() {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,6 +19,7 @@ import org.clusterwright.dsl.parser.antlr.internal.InternalClusterDslLexer;
 import org.clusterwright.dsl.parser.antlr.internal.InternalClusterDslParser;
 import org.clusterwright.dsl.stacks.StackRules;
 import org.clusterwright.dsl.validation.ClusterDslValidator;
+import org.clusterwright.dsl.validation.ResourceElements;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.findings.Code;
@@ -33,7 +33,7 @@ import org.clusterwright.model.text.LineEnds;
 import org.eclipse.emf.common.util.URI;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EStructuralFeature;
-import org.eclipse.emf.ecore.util.EcoreUtil;
+import org.eclipse.xtext.EcoreUtil2;
 import org.eclipse.xtext.GrammarUtil;
 import org.eclipse.xtext.IGrammarAccess;
 import org.eclipse.xtext.resource.IResourceFactory;
@@ -117,7 +117,7 @@ public final class ClusterLanguage {
 			return new ParsedDesign(text, Optional.empty(), List.of(new Finding(Code.EMPTY_DESIGN, Severity.ERROR, Place.START, List.of())), Optional.empty());
 		}
 		XtextResource resource = load(text);
-		EcoreUtil.resolveAll(resource);
+		EcoreUtil2.resolveLazyCrossReferences(resource, CancelIndicator.NullImpl);
 		Optional<Cluster> root = resource.getContents().stream().filter(Cluster.class::isInstance).map(Cluster.class::cast).findFirst();
 		root.ifPresent(r -> stack.ifPresent(s -> Stacks.choose(r, s)));
 		makeLists(resource);
@@ -163,8 +163,7 @@ public final class ClusterLanguage {
 
 	/** EMF makes a list when it is first asked for, which two readers must not do at once: after this any thread may read the model. */
 	private static void makeLists(XtextResource resource) {
-		for (Iterator<EObject> all = EcoreUtil.getAllContents(resource, false); all.hasNext();) {
-			EObject object = all.next();
+		for (EObject object : ResourceElements.of(resource)) {
 			for (EStructuralFeature feature : object.eClass().getEAllStructuralFeatures()) {
 				if (feature.isMany()) {
 					object.eGet(feature, false);

@@ -2,14 +2,13 @@ package org.clusterwright.dsl.scoping;
 
 import com.google.inject.Inject;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.clusterwright.dsl.validation.ResourceElements;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.VolumeGroup;
-import org.eclipse.emf.common.util.TreeIterator;
 import org.eclipse.emf.ecore.EClass;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EReference;
@@ -35,35 +34,31 @@ public class ClusterDslScopeProvider extends AbstractClusterDslScopeProvider {
 		if (resource == null) {
 			return IScope.NULLSCOPE;
 		}
-		Map<EClass, IScope> scopes = cache.get(ClusterDslScopeProvider.class, resource, () -> scopes(resource));
-		return scopes.getOrDefault(reference.getEReferenceType(), IScope.NULLSCOPE);
+		EClass type = reference.getEReferenceType();
+		return cache.get(type, resource, () -> scope(resource, type));
 	}
 
-	private static Map<EClass, IScope> scopes(Resource resource) {
-		Map<EClass, Map<String, List<EObject>>> named = new LinkedHashMap<>();
-		for (TreeIterator<EObject> all = resource.getAllContents(); all.hasNext();) {
-			if (all.next() instanceof Named element && element.getName() != null) {
-				add(named, element, element.getName());
+	private static IScope scope(Resource resource, EClass type) {
+		Map<String, List<EObject>> byName = new LinkedHashMap<>();
+		for (EObject any : ResourceElements.of(resource)) {
+			if (any.eClass() == type && any instanceof Named element && element.getName() != null) {
+				add(byName, element, element.getName());
 				if (element instanceof LogicalVolume && element.eContainer() instanceof VolumeGroup group) {
-					add(named, element, group.getName() + "/" + element.getName());
+					add(byName, element, group.getName() + "/" + element.getName());
 				}
 			}
 		}
-		Map<EClass, IScope> scopes = new HashMap<>();
-		named.forEach((type, byName) -> {
-			List<IEObjectDescription> descriptions = new ArrayList<>();
-			byName.forEach((name, elements) -> {
-				// An ambiguous short name of a volume means nothing; other duplicates are reported as such and mean the first.
-				if (elements.size() == 1 || !(elements.get(0) instanceof LogicalVolume)) {
-					descriptions.add(EObjectDescription.create(QualifiedName.create(name), elements.get(0)));
-				}
-			});
-			scopes.put(type, MapBasedScope.createScope(IScope.NULLSCOPE, descriptions));
+		List<IEObjectDescription> descriptions = new ArrayList<>();
+		byName.forEach((name, elements) -> {
+			// An ambiguous short name of a volume means nothing; other duplicates are reported as such and mean the first.
+			if (elements.size() == 1 || !(elements.get(0) instanceof LogicalVolume)) {
+				descriptions.add(EObjectDescription.create(QualifiedName.create(name), elements.get(0)));
+			}
 		});
-		return scopes;
+		return MapBasedScope.createScope(IScope.NULLSCOPE, descriptions);
 	}
 
-	private static void add(Map<EClass, Map<String, List<EObject>>> named, Named element, String name) {
-		named.computeIfAbsent(element.eClass(), k -> new LinkedHashMap<>()).computeIfAbsent(name, k -> new ArrayList<>()).add(element);
+	private static void add(Map<String, List<EObject>> byName, Named element, String name) {
+		byName.computeIfAbsent(name, k -> new ArrayList<>()).add(element);
 	}
 }

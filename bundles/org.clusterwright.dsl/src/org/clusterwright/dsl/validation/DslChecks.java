@@ -1,7 +1,6 @@
 package org.clusterwright.dsl.validation;
 
 import java.util.Arrays;
-import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.design.Cluster;
@@ -87,9 +86,13 @@ public class DslChecks extends AbstractDeclarativeValidator {
 		if (repeatsForInstance(code, element, feature, index)) {
 			return;
 		}
-		String[] texts = Stream.of(args).map(String::valueOf).toArray(String[]::new);
+		String[] texts = new String[args.length];
+		String[] data = new String[args.length];
+		for (int i = 0; i < args.length; i++) {
+			texts[i] = String.valueOf(args[i]);
+			data[i] = Arg.packed(args[i]);
+		}
 		String message = FindingTexts.message(code, java.util.List.of(texts));
-		String[] data = Stream.of(args).map(Arg::packed).toArray(String[]::new);
 		switch (severity) {
 			case ERROR -> error(message, element, feature, index, code.id(), data);
 			case WARNING -> warning(message, element, feature, index, code.id(), data);

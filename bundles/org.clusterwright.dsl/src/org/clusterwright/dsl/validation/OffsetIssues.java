@@ -1,5 +1,6 @@
 package org.clusterwright.dsl.validation;
 
+import org.eclipse.emf.common.util.Diagnostic;
 import org.eclipse.emf.ecore.resource.Resource;
 import org.eclipse.xtext.diagnostics.AbstractDiagnostic;
 import org.eclipse.xtext.diagnostics.Severity;
@@ -28,6 +29,25 @@ public class OffsetIssues extends DiagnosticConverterImpl {
 			issue.setData(located.getData());
 		}
 		acceptor.accept(issue);
+	}
+
+	/** Without the element's URI, which is slow to make and which nobody reads. */
+	@Override
+	public void convertValidatorDiagnostic(Diagnostic diagnostic, IAcceptor<Issue> acceptor) {
+		Issue.IssueImpl issue = new Issue.IssueImpl();
+		issue.setSeverity(getSeverity(diagnostic));
+		issue.setMessage(diagnostic.getMessage());
+		issue.setType(getIssueType(diagnostic));
+		issue.setCode(getIssueCode(diagnostic));
+		issue.setData(getIssueData(diagnostic));
+		IssueLocation location = getLocationData(diagnostic);
+		if (location != null) {
+			issue.setOffset(location.offset);
+			issue.setLength(location.length);
+		}
+		if (issue.getSeverity() != null) {
+			acceptor.accept(issue);
+		}
 	}
 
 	@Override
