@@ -8,10 +8,12 @@ import org.clusterwright.model.effective.Origin;
 
 /** Writes a text piece by piece, each with its origin. The printers of the formats write through it. */
 public final class TracedWriter {
-	private final StringBuilder text = new StringBuilder();
+	private final StringBuilder text = new StringBuilder(1024);
 	private final List<TracedSpan> spans = new ArrayList<>();
 	/** The origin of the text behind the last span. */
 	private Origin open;
+	/** Where the last span ends. */
+	private int closed;
 
 	public TracedWriter put(Origin origin, String piece) {
 		Objects.requireNonNull(origin);
@@ -28,7 +30,8 @@ public final class TracedWriter {
 
 	private void closeSpan() {
 		if (open != null) {
-			spans.add(new TracedSpan(spans.isEmpty() ? 0 : spans.getLast().end(), text.length(), open));
+			spans.add(new TracedSpan(closed, text.length(), open));
+			closed = text.length();
 			open = null;
 		}
 	}

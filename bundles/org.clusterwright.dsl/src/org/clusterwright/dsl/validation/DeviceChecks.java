@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 import org.clusterwright.dsl.validation.DeviceUses.Kind;
 import org.clusterwright.dsl.validation.DeviceUses.Use;
@@ -27,6 +26,7 @@ import org.clusterwright.model.effective.BlockDevice;
 import org.clusterwright.model.effective.DeviceNames;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.PlannedPartition;
 import org.clusterwright.model.effective.ReplicaDisk;
 import org.clusterwright.model.effective.StorageLayout;
@@ -39,12 +39,13 @@ import org.eclipse.xtext.validation.Check;
 public class DeviceChecks extends DslChecks {
 	/** What scripts, drbd.conf and mdadm can all carry. */
 	private static final Pattern PATH = Pattern.compile("/dev(/[A-Za-z0-9_:%+@-][A-Za-z0-9_.:%+@-]*)++");
+	private static final Pattern SERIAL_PATH = Pattern.compile("/dev/disk/by-(id|uuid)/.*");
 	private static final String PARTS = "*";
 
 	@Check
 	public void devicesAreThereAndUsedOnce(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
-		Map<List<Object>, List<Use>> users = new HashMap<>();
+		Map<EffectiveNode, Map<String, List<Use>>> users = new HashMap<>();
 		Set<EObject> reported = new HashSet<>();
 		for (Use use : DeviceUses.of(cluster, effective)) {
 			if (reported.contains(use.element())) {
@@ -53,9 +54,13 @@ public class DeviceChecks extends DslChecks {
 			StorageLayout layout = effective.partitions().of(use.node());
 			Optional<BlockDevice> device = layout.device(use.device());
 			// A disk and its partitions are one device, also where the design does not describe the disk.
-			List<String> names = Stream.concat(Stream.of(use.device(), use.device() + PARTS), wholeDisk(use.device())).toList();
-			Optional<Use> other = names.stream().flatMap(d -> users.getOrDefault(List.of(use.node(), d), List.of()).stream()).filter(o -> use.excludes(o) && !reported.contains(o.element())).findFirst();
-			Stream.concat(Stream.of(use.device()), wholeDisk(use.device()).map(d -> d + PARTS)).forEach(d -> users.computeIfAbsent(List.of(use.node(), d), k -> new ArrayList<>()).add(use));
+			Optional<String> disk = DeviceNames.diskOf(use.device());
+			Map<String, List<Use>> onNode = users.computeIfAbsent(use.node(), node -> new HashMap<>());
+			Optional<Use> other = rival(use, onNode.get(use.device()), reported)
+					.or(() -> rival(use, onNode.get(use.device() + PARTS), reported))
+					.or(() -> disk.flatMap(whole -> rival(use, onNode.get(whole), reported)));
+			onNode.computeIfAbsent(use.device(), name -> new ArrayList<>()).add(use);
+			disk.ifPresent(whole -> onNode.computeIfAbsent(whole + PARTS, name -> new ArrayList<>()).add(use));
 			Optional<String> unfit = device.flatMap(d -> unfit(d, layout, use.kind()));
 			if (!PATH.matcher(use.path()).matches()) {
 				at(Code.DEVICE_PATH, use, reported, use.path().replaceAll("[\\x00-\\x1f\\x7f]", "?"));
@@ -77,7 +82,7 @@ public class DeviceChecks extends DslChecks {
 	@Check
 	public void disksHaveANameOnEachNode(Cluster cluster) {
 		Map<EObject, List<Use>> uses = new LinkedHashMap<>();
-		DeviceUses.of(cluster, effective(cluster)).stream().filter(u -> u.path().matches("/dev/disk/by-(id|uuid)/.*") && isOfEachNode(u)).forEach(u -> uses.computeIfAbsent(u.element(), k -> new ArrayList<>()).add(u));
+		DeviceUses.of(cluster, effective(cluster)).stream().filter(u -> SERIAL_PATH.matcher(u.path()).matches() && isOfEachNode(u)).forEach(u -> uses.computeIfAbsent(u.element(), k -> new ArrayList<>()).add(u));
 		uses.values().stream().filter(u -> u.size() > 1).forEach(all -> {
 			Use use = all.get(0);
 			report(Code.DEVICE_OF_ONE_NODE, use.element(), use.feature(), use.path(), Wording.list(all.stream().map(u -> u.node().name().value()).toList()));
@@ -97,9 +102,9 @@ public class DeviceChecks extends DslChecks {
 		report(code, use.element(), use.feature(), args);
 	}
 
-	/** The disk that a partition is on, for disks that the design does not describe. */
-	private static Stream<String> wholeDisk(String device) {
-		return DeviceNames.diskOf(device).stream();
+	private static Optional<Use> rival(Use use, List<Use> earlier, Set<EObject> reported) {
+		return earlier == null ? Optional.empty()
+				: earlier.stream().filter(other -> use.excludes(other) && !reported.contains(other.element())).findFirst();
 	}
 
 	/** Why nothing may lie on a device; absent where it may. Arrays and volume groups may well be the system's own. */

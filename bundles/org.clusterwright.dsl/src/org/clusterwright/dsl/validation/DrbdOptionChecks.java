@@ -22,6 +22,7 @@ import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.design.Value;
+import org.clusterwright.model.effective.Contents;
 import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.DrbdOption;
 import org.clusterwright.model.effective.DrbdOptions;
@@ -35,7 +36,6 @@ import org.clusterwright.model.effective.WholeTexts;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.eclipse.emf.ecore.EObject;
-import org.eclipse.xtext.EcoreUtil2;
 import org.eclipse.xtext.validation.Check;
 
 /** DRBD's options: known to its version, sayable in its syntax, and safe together - above all with two primaries. */
@@ -165,7 +165,7 @@ public class DrbdOptionChecks extends DslChecks {
 
 	private boolean isRaw(ReplicatedResource neighbor, String name) {
 		Pattern definition = Pattern.compile("\\bresource\\s+\"?" + Pattern.quote(name) + "\"?\\s*\\{");
-		return EcoreUtil2.getAllContentsOfType(effective(neighbor.design()).design(), Raw.class).stream().anyMatch(r -> r.getText() != null && definition.matcher(r.getText()).find());
+		return Contents.all(effective(neighbor.design()), Raw.class).stream().anyMatch(r -> r.getText() != null && definition.matcher(r.getText()).find());
 	}
 
 	/** The resources that {@code after} chains are followed at most once each, so a circle ends. */

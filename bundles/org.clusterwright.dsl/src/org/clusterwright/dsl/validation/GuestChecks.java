@@ -114,7 +114,7 @@ public class GuestChecks extends DslChecks {
 				report(Code.GUEST_PREFERENCE, disk.design(), DesignPackage.Literals.GUEST_DISK__VOLUME, design.getName(), preferred.get().name().value(), group.name().value(), Arg.of("node", group.preferred().get().value().name().value()));
 			}
 		}
-		if (cluster.nodes().size() > 1 && !guest.settingOrDefault("cache").value().matches("none|directsync")) {
+		if (cluster.nodes().size() > 1 && !List.of("none", "directsync").contains(guest.settingOrDefault("cache").value())) {
 			Settings.find(design, "cache").ifPresent(s -> report(Code.GUEST_CACHE, s, DesignPackage.Literals.SETTING__VALUES, guest.settingOrDefault("cache").value()));
 		}
 	}
@@ -158,11 +158,14 @@ public class GuestChecks extends DslChecks {
 			if (!unsaid.isEmpty()) {
 				report(Code.GUEST_SIZE_UNSAID, design, DesignPackage.Literals.NAMED__NAME, design.getName(), String.join(" and ", unsaid), String.join(" and ", instead));
 			}
+			if (Settings.find(design, "sockets").isEmpty() && Settings.find(design, "cores").isEmpty()
+					&& Settings.find(design, "threads").isEmpty()) {
+				return;
+			}
 			long[] topology = List.of("sockets", "cores", "threads").stream()
 					.mapToLong(k -> Settings.parsed(design, k, Long::valueOf).map(v -> Math.clamp(v.value(), 0, 1000)).orElse(1)).toArray();
-			boolean written = List.of("sockets", "cores", "threads").stream().anyMatch(k -> Settings.find(design, k).isPresent());
 			long product = topology[0] * topology[1] * topology[2];
-			if (written && product != guest.cpus().value()) {
+			if (product != guest.cpus().value()) {
 				report(Code.GUEST_TOPOLOGY, design, DesignPackage.Literals.NAMED__NAME, topology[0], topology[1], topology[2], Arg.of("cpus", product), guest.cpus().value());
 			}
 		});
@@ -178,7 +181,7 @@ public class GuestChecks extends DslChecks {
 		EffectiveCluster cluster = effective(design);
 		Settings.find(design, "install").filter(s -> !s.getValues().isEmpty() && !ParameterChecks.isCutUrl(s, 0)).ifPresent(setting -> {
 			String source = Settings.text(setting.getValues().get(0));
-			if (!SOURCE.matcher(source).matches() || List.of(source.split("/")).contains("..")) {
+			if (!SOURCE.matcher(source).matches() || ("/" + source + "/").contains("/../")) {
 				report(Code.GUEST_INSTALL, setting, DesignPackage.Literals.SETTING__VALUES, source.replaceAll("[\\x00-\\x1f\\x7f]", "?"));
 			} else if (source.startsWith(cluster.guests().sharedDirectory().value() + "/") && cluster.volumes().shared().isEmpty() && cluster.nodes().size() > 1) {
 				report(Code.GUEST_INSTALL_UNSHARED, setting, DesignPackage.Literals.SETTING__VALUES, source, cluster.guests().sharedDirectory().value());
@@ -227,7 +230,7 @@ public class GuestChecks extends DslChecks {
 		Map<String, List<Guest>> users = new HashMap<>();
 		for (EffectiveGuest guest : effective(cluster).guests().all()) {
 			users.computeIfAbsent(guest.uuid().value().toLowerCase(java.util.Locale.ROOT), k -> new ArrayList<>()).add(guest.design());
-			if (!UUID.matcher(guest.uuid().value()).matches()) {
+			if (guest.uuid().isSet() && !UUID.matcher(guest.uuid().value()).matches()) {
 				reportUuid(Code.GUEST_UUID, guest.design(), guest.uuid().value());
 			}
 		}

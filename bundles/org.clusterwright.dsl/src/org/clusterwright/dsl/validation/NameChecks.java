@@ -35,7 +35,7 @@ public class NameChecks extends DslChecks {
 		String name = element.getName();
 		if (name != null && name.isBlank()) {
 			report(Code.EMPTY_NAME, element, DesignPackage.Literals.NAMED__NAME, Wording.kind(element.eClass()));
-		} else if (name != null && !Names.isSafe(element, isOnlyALabel(element) ? name.replaceAll("(?<=\\S) (?=\\S)", "_") : name)) {
+		} else if (name != null && !Names.isSafe(element, name.contains(" ") && isOnlyALabel(element) ? name.replaceAll("(?<=\\S) (?=\\S)", "_") : name)) {
 			report(Code.UNSAFE_NAME, element, DesignPackage.Literals.NAMED__NAME, name.replaceAll("[\\x00-\\x1f\\x7f]", "?"));
 		}
 	}
@@ -72,8 +72,11 @@ public class NameChecks extends DslChecks {
 				}
 			}
 		}
-		seen.values().stream().filter(same -> same.size() > 1)
-				.forEach(same -> same.forEach(n -> report(Code.DUPLICATE_NAME, n, DesignPackage.Literals.NAMED__NAME, kind(n), n.getName())));
+		for (List<Named> same : seen.values()) {
+			if (same.size() > 1) {
+				same.forEach(n -> report(Code.DUPLICATE_NAME, n, DesignPackage.Literals.NAMED__NAME, kind(n), n.getName()));
+			}
+		}
 	}
 
 	@Check
@@ -84,8 +87,11 @@ public class NameChecks extends DslChecks {
 				seen.computeIfAbsent(setting.getKey(), k -> new ArrayList<>()).add(setting);
 			}
 		}
-		seen.values().stream().filter(same -> same.size() > 1)
-				.forEach(same -> same.forEach(s -> report(Code.DUPLICATE_PARAMETER, s, DesignPackage.Literals.SETTING__KEY, s.getKey())));
+		for (List<Setting> same : seen.values()) {
+			if (same.size() > 1) {
+				same.forEach(s -> report(Code.DUPLICATE_PARAMETER, s, DesignPackage.Literals.SETTING__KEY, s.getKey()));
+			}
+		}
 	}
 
 	private static void add(Map<String, List<Named>> seen, Named element) {

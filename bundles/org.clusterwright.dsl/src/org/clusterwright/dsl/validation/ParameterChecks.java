@@ -93,7 +93,7 @@ public class ParameterChecks extends DslChecks {
 	@Check
 	public void noTextLooksLikeASecret(EObject element) {
 		for (EAttribute attribute : element.eClass().getEAllAttributes()) {
-			if (!element.eIsSet(attribute)) {
+			if (attribute.getEAttributeType().getInstanceClass() != String.class || !element.eIsSet(attribute)) {
 				continue;
 			}
 			List<?> values = attribute.isMany() ? (List<?>) element.eGet(attribute) : List.of(element.eGet(attribute));

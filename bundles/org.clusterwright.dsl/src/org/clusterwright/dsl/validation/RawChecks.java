@@ -16,6 +16,7 @@ import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.Value;
+import org.clusterwright.model.effective.Contents;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Settings;
@@ -49,6 +50,9 @@ public class RawChecks extends DslChecks {
 	@Check
 	public void wholeFilesDoNotCollide(Cluster design) {
 		EffectiveCluster cluster = effective(design);
+		if (Contents.all(cluster, Raw.class).isEmpty()) {
+			return;
+		}
 		Set<Raw> reported = new HashSet<>();
 		List<String> guests = cluster.guests().described().stream().flatMap(g -> Stream.of(cluster.guests().definitions(g.design()).value() + "/" + g.name().value() + ".xml",
 				cluster.guests().provision().value() + "/" + g.name().value() + ".sh")).toList();

@@ -9,6 +9,7 @@ import org.clusterwright.formats.TracedText;
 import org.clusterwright.formats.TracedWriter;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.text.AsciiWords;
 
 /** Prints drbd.conf as DRBD reads it: quoting, indentation and line ends are decided here. Its strings have no escapes. */
 final class DrbdPrinter {
@@ -54,7 +55,8 @@ final class DrbdPrinter {
 	}
 
 	private void word(DrbdTree.Word word) {
-		String whole = word.pieces().stream().map(Effective::value).collect(Collectors.joining());
+		String whole = word.pieces().size() == 1 ? word.pieces().getFirst().value()
+				: word.pieces().stream().map(Effective::value).collect(Collectors.joining());
 		String quoted = quote(whole, word.quotes());
 		Origin first = word.pieces().get(0).origin();
 		if (word.pieces().size() == 1 || !quoted.equals(whole)) {
@@ -66,14 +68,16 @@ final class DrbdPrinter {
 
 	/** @throws IllegalArgumentException for what no quoting can say; the rules report it before */
 	static String quote(String text, DrbdTree.Quotes quotes) {
-		if (text.chars().anyMatch(c -> c < ' ' || c == '"' || c == 0x7f)) {
-			throw new IllegalArgumentException("not allowed in drbd.conf: " + text);
+		for (char c : text.toCharArray()) {
+			if (c < ' ' || c == '"' || c == 0x7f) {
+				throw new IllegalArgumentException("not allowed in drbd.conf: " + text);
+			}
 		}
 		return switch (quotes) {
 			case NEVER -> text;
 			case NAME -> quote(text, RESERVED.matcher(text).matches() ? DrbdTree.Quotes.ALWAYS : DrbdTree.Quotes.NEEDED);
 			case ALWAYS -> "\"" + text + "\"";
-			case NEEDED -> text.matches("[A-Za-z0-9_./-]+") ? text : "\"" + text + "\"";
+			case NEEDED -> AsciiWords.isWord(text, "_./-") ? text : "\"" + text + "\"";
 		};
 	}
 

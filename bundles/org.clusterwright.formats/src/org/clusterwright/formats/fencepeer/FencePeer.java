@@ -25,6 +25,7 @@ import org.clusterwright.model.stack.rhcs3.Rhcs3;
 /** The fence-peer handler of DRBD: our own script with the table of this cluster's nodes in it. Its contract is in the script's head. */
 public final class FencePeer implements NativeFormat {
 	private static final String TABLE = "# @table\n";
+	private static final String SCRIPT = script();
 
 	@Override
 	public String id() {
@@ -38,15 +39,14 @@ public final class FencePeer implements NativeFormat {
 			return List.of();
 		}
 		Origin fixed = new Origin.Default(replication.design().orElseThrow(), "DRBD 8.3's contract with its fence-peer handler");
-		String script = script();
-		int table = script.indexOf(TABLE);
+		int table = SCRIPT.indexOf(TABLE);
 		TracedWriter out = new TracedWriter();
-		out.put(fixed, script.substring(0, table));
+		out.put(fixed, SCRIPT.substring(0, table));
 		for (EffectiveNode node : cluster.nodes()) {
 			String host = ShellWords.quote(node.hostName().value());
 			out.line(node.hostName().origin(), "\t" + drbdNames(replication, node) + ") node=" + host + " id=" + node.id().value() + " ;;");
 		}
-		out.put(fixed, script.substring(table + TABLE.length()));
+		out.put(fixed, SCRIPT.substring(table + TABLE.length()));
 		return List.of(new NativeFile.Whole(new NativePath(Rhcs3.FENCE_PEER), 0755, NativeSyntax.SHELL, out.finish(), Optional.empty()));
 	}
 

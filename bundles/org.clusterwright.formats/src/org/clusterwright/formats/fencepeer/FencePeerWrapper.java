@@ -11,6 +11,7 @@ import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.formats.TracedWriter;
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.effective.Contents;
 import org.clusterwright.model.effective.DrbdRaw;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
@@ -74,8 +75,8 @@ public final class FencePeerWrapper implements NativeFormat {
 						replication.resources().stream().map(ReplicatedResource::options))
 				.flatMap(options -> options.in("handlers").stream()).map(handler -> handler.text().value());
 		Stream.Builder<String> raw = Stream.builder();
-		cluster.design().eAllContents().forEachRemaining(element -> {
-			if (element instanceof Raw text && text.getText() != null && DrbdRaw.isForDrbd(text)) {
+		Contents.all(cluster, Raw.class).forEach(text -> {
+			if (text.getText() != null && DrbdRaw.isForDrbd(text)) {
 				raw.add(text.getText());
 			}
 		});

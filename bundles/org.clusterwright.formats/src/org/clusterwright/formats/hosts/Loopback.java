@@ -19,7 +19,7 @@ record Loopback(String address, String parameter, List<String> usual) {
 		Origin origin = written.isEmpty() ? new Origin.Default(design, "hosts(5): the local host") : written.getFirst().origin();
 		List<String> names = written.isEmpty() ? usual : written.stream().map(Effective::value).filter(n -> !n.equals(HostNames.NONE)).toList();
 		if (!names.isEmpty()) {
-			out.line(origin, "%-12s%s".formatted(address, String.join(" ", names)));
+			out.line(origin, address + " ".repeat(Math.max(0, 12 - address.length())) + String.join(" ", names));
 		}
 	}
 }

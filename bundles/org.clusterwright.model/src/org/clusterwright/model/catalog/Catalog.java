@@ -1,6 +1,7 @@
 package org.clusterwright.model.catalog;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ public final class Catalog {
 	private final Map<String, Map<String, SettingSpec>> blocks;
 	private final List<String> sections;
 	private final FenceAgents fenceAgents;
+	private final Map<String, Map<String, SettingSpec>> fenceParameters = new ConcurrentHashMap<>();
 	private final ResourceAgents resourceAgents;
 	private final MountOptions mountOptions;
 	private final RetiredWords retired;
@@ -133,7 +135,8 @@ public final class Catalog {
 		return switch (block) {
 			case ServiceResource r -> resourceAgents.of(r.getType()).map(ResourceAgents.ResourceAgent::parameters).orElse(Map.of());
 			case ResourceDefinition d -> resourceAgents.of(d.getType()).map(ResourceAgents.ResourceAgent::parameters).orElse(Map.of());
-			case FenceDevice d -> d.getAgent() == null ? Map.of() : fenceAgents.of(d.getAgent()).map(Catalog::parameters).orElse(Map.of());
+			case FenceDevice d -> d.getAgent() == null ? Map.of() : fenceAgents.of(d.getAgent())
+					.map(agent -> fenceParameters.computeIfAbsent(agent.name(), name -> parameters(agent))).orElse(Map.of());
 			default -> Silences.isSection(block) ? Silences.parameters() : blocks.getOrDefault(blockName(block), Map.of());
 		};
 	}
@@ -150,7 +153,7 @@ public final class Catalog {
 			String doc = FenceParameterHelp.of(p.name()).orElse("See " + agent.name() + "(8)") + (p.required() ? ". Required" : "");
 			specs.put(p.name(), new SettingSpec(p.name(), p.type(), false, p.defaultText(), doc, agent.name() + "(8), metadata"));
 		}
-		return specs;
+		return Collections.unmodifiableMap(specs);
 	}
 
 	private static Map<String, Map<String, SettingSpec>> gather(Stream<Map<String, List<SettingSpec>>> themes) {

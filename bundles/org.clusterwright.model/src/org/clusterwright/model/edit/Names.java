@@ -1,6 +1,5 @@
 package org.clusterwright.model.edit;
 
-
 import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.Host;
 import org.clusterwright.model.design.ResourceDefinition;
@@ -19,7 +18,8 @@ public final class Names {
 
 	/** Whether the element may have this name. A floating address may have a prefix length, and a disk may be in a subdirectory of /dev. */
 	public static boolean isSafe(EObject element, String name) {
-		String plain = element instanceof Disk ? name.replaceFirst("^(cciss|ida|rd|mapper|disk/by-id|disk/by-path)/", "")
+		String plain = !name.contains("/") ? name
+				: element instanceof Disk ? name.replaceFirst("^(cciss|ida|rd|mapper|disk/by-id|disk/by-path)/", "")
 				: variant(element).equals("ip") ? name.replaceFirst("/[0-9]{1,3}$", "") : name;
 		return plain.length() <= LONGEST && AsciiWords.isWord(plain, SAFE) && SAFE.indexOf(plain.charAt(0)) < 0;
 	}

@@ -11,6 +11,7 @@ import org.clusterwright.model.design.Host;
 import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.Switch;
 import org.clusterwright.model.values.Address;
+import org.clusterwright.model.values.IpVersion;
 import org.eclipse.emf.ecore.EObject;
 
 /** Whose an address is, by the address or by any of its names in /etc/hosts. */
@@ -86,6 +87,10 @@ public final class AddressOwners {
 
 	/** The text as an address; absent where it is a name. */
 	public static Optional<Address> address(String text) {
+		if (IpVersion.of(text) == IpVersion.V4) {
+			// Most are host names, and an exception for each is slow.
+			return Address.read(text.strip());
+		}
 		try {
 			return Optional.of(Address.parseAny(text.strip()));
 		} catch (IllegalArgumentException e) {
@@ -94,6 +99,7 @@ public final class AddressOwners {
 	}
 
 	private static String key(String name) {
-		return name.strip().toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+		String key = name.strip().toLowerCase(Locale.ROOT);
+		return key.endsWith(".") ? key.substring(0, key.length() - 1) : key;
 	}
 }

@@ -1,10 +1,8 @@
 package org.clusterwright.model.effective;
 
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** How Linux names disks and their partitions. Devices may be written with or without /dev/. */
 public final class DeviceNames {
@@ -54,6 +52,9 @@ public final class DeviceNames {
 	/** The path of the disk that a partition is on, where the name alone tells. */
 	public static Optional<String> diskOf(String partition) {
 		Matcher name = PARTITION.matcher(Partitions.devicePath(partition));
-		return name.matches() ? Stream.of(name.group(1), name.group(2), name.group(3)).filter(Objects::nonNull).findFirst() : Optional.empty();
+		if (!name.matches()) {
+			return Optional.empty();
+		}
+		return Optional.of(name.group(name.start(1) >= 0 ? 1 : name.start(2) >= 0 ? 2 : 3));
 	}
 }

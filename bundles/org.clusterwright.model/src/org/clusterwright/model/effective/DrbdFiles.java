@@ -27,7 +27,14 @@ public record DrbdFiles(Drbd design) {
 
 	/** Whether an include pattern of /etc/drbd.conf matches a path. */
 	public static boolean matches(String pattern, String path) {
-		String absolute = pattern.startsWith("/") ? pattern : "/etc/" + pattern.replaceFirst("^\\./", "");
+		String absolute = pattern.startsWith("/") ? pattern : "/etc/" + (pattern.startsWith("./") ? pattern.substring(2) : pattern);
+		if (absolute.equals(DIRECTORY + "*.res") && isAllowed(path)) {
+			return path.endsWith(".res");
+		}
+		if (isAllowed(absolute) && isAllowed(path)) {
+			// Neither has a wildcard. Compiling a glob for each file takes longer than generating it.
+			return absolute.equals(path);
+		}
 		try {
 			// Many stars would make the matcher backtrack for ages.
 			return absolute.chars().filter(c -> c == '*').count() <= 3 && FileSystems.getDefault().getPathMatcher("glob:" + absolute).matches(Path.of(path));

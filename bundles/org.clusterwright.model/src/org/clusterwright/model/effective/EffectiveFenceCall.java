@@ -50,6 +50,12 @@ public record EffectiveFenceCall(FenceCall design, EffectiveNode victim, Optiona
 	}
 
 	private Optional<Parameter> find(List<Parameter> parameters, String key) {
-		return parameters.stream().filter(p -> words.current(p.key()).equals(words.current(key))).findFirst();
+		String current = words.current(key);
+		for (Parameter parameter : parameters) {
+			if (words.current(parameter.key()).equals(current)) {
+				return Optional.of(parameter);
+			}
+		}
+		return Optional.empty();
 	}
 }

@@ -43,7 +43,10 @@ public record EffectiveGuest(Catalog catalog, LibvirtDialect libvirt, Guest desi
 
 	/** A parameter of the guest as written, else its default; absent where it has none. */
 	public Optional<Effective<String>> setting(String key) {
-		return Settings.text(design, key).or(() -> catalog.spec(design, key).flatMap(s -> s.defaultText().map(d -> Effective.byDefault(d, design, source(s)))));
+		Optional<Effective<String>> written = Settings.text(design, key);
+		SettingSpec spec = written.isPresent() ? null : catalog.spec(design, key).orElse(null);
+		return spec == null || spec.defaultText().isEmpty() ? written
+				: Optional.of(Effective.byDefault(spec.defaultText().get(), design, source(spec)));
 	}
 
 	/** A parameter that has a default. */

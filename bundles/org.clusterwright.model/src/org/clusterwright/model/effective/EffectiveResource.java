@@ -1,5 +1,6 @@
 package org.clusterwright.model.effective;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,7 +24,16 @@ public record EffectiveResource(EObject design, String type, String primary, Eff
 
 	/** The resource and all that it holds. */
 	public Stream<EffectiveResource> tree() {
-		return Stream.concat(Stream.of(this), children.stream().flatMap(EffectiveResource::tree));
+		List<EffectiveResource> all = new ArrayList<>();
+		addTree(all);
+		return all.stream();
+	}
+
+	void addTree(List<EffectiveResource> all) {
+		all.add(this);
+		for (EffectiveResource child : children) {
+			child.addTree(all);
+		}
 	}
 
 	/** As the design starts it: {@code clusterfs shared}. */

@@ -1,5 +1,7 @@
 package org.clusterwright.model.effective;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.clusterwright.model.catalog.ValueType;
@@ -32,7 +34,9 @@ public record EffectiveService(Block design, boolean isVm, Effective<String> nam
 
 	/** All resources of the service, as they stand in the design. */
 	public List<EffectiveResource> all() {
-		return resources.stream().flatMap(EffectiveResource::tree).toList();
+		List<EffectiveResource> all = new ArrayList<>();
+		resources.forEach(resource -> resource.addTree(all));
+		return Collections.unmodifiableList(all);
 	}
 
 	/** Its floating addresses, without prefix lengths. */

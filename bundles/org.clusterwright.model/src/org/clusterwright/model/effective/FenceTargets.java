@@ -1,12 +1,15 @@
 package org.clusterwright.model.effective;
 
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.design.Nic;
@@ -21,8 +24,13 @@ public final class FenceTargets {
 			"fence_tripplite_snmp", "fence_wti");
 	/** What tells one machine from another beside address and plug, whichever the agent. Virtual BMCs share an address and have ports of their own. */
 	private static final List<String> IDENTITY = List.of("ipport", "udpport", "session_url", "channel_address", "switch", "managed", "suborg", "node_name");
+	/** 1: is the PDU itself. */
+	private static final Pattern OUTLET_PREFIX = Pattern.compile("^(?:1:(?=[0-9]))?(?:0+(?=[0-9]))?");
+	private static final Pattern NUMBERS = Pattern.compile("[0-9:]*");
 
 	private final EffectiveCluster cluster;
+	/** Many rules ask about each call. */
+	private final Map<EffectiveFenceCall, FenceTarget> targets = new IdentityHashMap<>();
 
 	FenceTargets(EffectiveCluster cluster) {
 		this.cluster = cluster;
@@ -38,6 +46,10 @@ public final class FenceTargets {
 	}
 
 	public FenceTarget of(EffectiveFenceCall call) {
+		return targets.computeIfAbsent(call, this::find);
+	}
+
+	private FenceTarget find(EffectiveFenceCall call) {
 		Optional<FenceAgent> agent = call.metadata();
 		Optional<String> nodeName = text(call, "nodename");
 		Optional<String> address = text(call, call.words().address());
@@ -61,7 +73,7 @@ public final class FenceTargets {
 
 	/** The node of this name. A number is a plug, whatever nodes are called. */
 	private Optional<EffectiveNode> node(String name) {
-		return name.matches("[0-9:]*") ? Optional.empty()
+		return NUMBERS.matcher(name).matches() ? Optional.empty()
 				: first(n -> Stream.of(n.name(), n.shortName(), n.hostName(), cluster.hostNames().baseName(n)).anyMatch(x -> x.value().equalsIgnoreCase(name)));
 	}
 
@@ -81,7 +93,7 @@ public final class FenceTargets {
 			return new FenceTarget.NoDevice(owner.get());
 		}
 		String unit = pdu.map(p -> String.valueOf(p.getName())).or(() -> text(call, call.words().address())).orElse("") + text(call, "switch").filter(s -> !s.equals("1")).map(s -> " switch " + s).orElse("");
-		String number = plug.replaceFirst("^1:(?=[0-9])", "").replaceFirst("^0+(?=[0-9])", ""); // 1: is the PDU itself
+		String number = OUTLET_PREFIX.matcher(plug).replaceFirst("");
 		Set<EffectiveNode> fed = new LinkedHashSet<>();
 		for (EffectiveNode node : cluster.nodes()) {
 			if (Statements.all(node.design(), Psu.class).stream().anyMatch(p -> p.getPdu() != null && p.getPdu() == pdu.orElse(null) && number.equals(String.valueOf(p.getOutlet())))) {

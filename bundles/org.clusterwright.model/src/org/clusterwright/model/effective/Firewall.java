@@ -54,6 +54,7 @@ public final class Firewall {
 
 	private final Map<IpVersion, List<Opening>> forClients = new EnumMap<>(IpVersion.class);
 	private final Optional<Section> section;
+	private List<Opening> ofEveryNode;
 
 	Firewall(EffectiveCluster cluster) {
 		this.cluster = cluster;
@@ -82,18 +83,20 @@ public final class Firewall {
 	public List<ServicePrograms.Used> listeners(EffectiveService service) {
 		List<ServicePrograms.Used> found = new ArrayList<>(cluster.servicePrograms().of(service));
 		found.removeIf(u -> u.program().tcp().isEmpty() && u.program().udp().isEmpty());
-		String name = service.design() instanceof Named named ? String.valueOf(named.getName()).replaceAll("[^\\w.-]", "_") : "";
 		for (String protocol : List.of("tcp", "udp")) {
 			Settings.list(service.design(), protocol + "-ports").stream().filter(p -> ValueType.PORTS.accepts(p.value())).forEach(p -> found.add(
-					new ServicePrograms.Used(ServiceProgram.read(name + " " + protocol + "=" + p.value()), false, p.origin(), service.addresses(), service.clients())));
+					new ServicePrograms.Used(ServiceProgram.read(programName(service) + " " + protocol + "=" + p.value()), false, p.origin(), service.addresses(), service.clients())));
 		}
 		return found;
 	}
 
+	private static String programName(EffectiveService service) {
+		return service.design() instanceof Named named ? String.valueOf(named.getName()).replaceAll("[^\\w.-]", "_") : "";
+	}
+
 	/** What a node lets in over IPv4, in a stable order. */
 	public List<Opening> openings(EffectiveNode node) {
-		List<Opening> found = new ArrayList<>(cluster.stack().openings(cluster));
-		migration(found);
+		List<Opening> found = new ArrayList<>(ofEveryNode());
 		replication(node, found);
 		cluster.networks().clusterNetwork().ifPresent(n -> tcp("ssh", 22, 22, n, found));
 		dhcp(found);
@@ -130,6 +133,15 @@ public final class Firewall {
 	}
 
 	/** Live migration goes by SSH and a port of its own, both to the address that cluster.conf maps the node to. */
+	private List<Opening> ofEveryNode() {
+		if (ofEveryNode == null) {
+			List<Opening> found = new ArrayList<>(cluster.stack().openings(cluster));
+			migration(found);
+			ofEveryNode = found;
+		}
+		return ofEveryNode;
+	}
+
 	private void migration(List<Opening> found) {
 		if (cluster.guests().all().isEmpty() || cluster.nodes().size() < 2) {
 			return;

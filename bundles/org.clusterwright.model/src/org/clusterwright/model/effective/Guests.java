@@ -2,10 +2,10 @@ package org.clusterwright.model.effective;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +38,7 @@ public final class Guests {
 	private final Map<DrbdResource, EffectiveGuest> byReplica = new HashMap<>();
 	private final Set<Guest> managed = new HashSet<>();
 	private final Set<Mac> taken = new HashSet<>();
+	private final Map<String, Effective<String>> directories = new HashMap<>();
 
 	Guests(EffectiveCluster cluster) {
 		this.cluster = cluster;
@@ -55,7 +56,7 @@ public final class Guests {
 
 	/** In the author's order. */
 	public List<EffectiveGuest> all() {
-		return List.copyOf(guests);
+		return Collections.unmodifiableList(guests);
 	}
 
 	public Optional<EffectiveGuest> of(Guest design) {
@@ -123,6 +124,10 @@ public final class Guests {
 	}
 
 	private Effective<String> below(String name) {
+		return directories.computeIfAbsent(name, this::belowShared);
+	}
+
+	private Effective<String> belowShared(String name) {
 		Effective<String> shared = sharedDirectory();
 		String directory = (shared.value().endsWith("/") ? shared.value() : shared.value() + "/") + name;
 		return Effective.derived(directory, shared.origin().element(), "a directory on the shared file system", shared.origin());
@@ -202,13 +207,17 @@ public final class Guests {
 	}
 
 	private List<EffectiveNode> reach(Guest guest, List<EffectiveGuest.Disk> disks) {
-		Set<EffectiveNode> nodes = new LinkedHashSet<>(cluster.nodes());
-		Stream.concat(disks.stream().filter(d -> d.image().isPresent()).map(EffectiveGuest.Disk::device), RawDisks.paths(guest).stream()).forEach(path -> {
+		List<EffectiveNode> nodes = new ArrayList<>(cluster.nodes());
+		List<Effective<String>> paths = new ArrayList<>(RawDisks.paths(guest));
+		for (EffectiveGuest.Disk disk : disks) {
+			disk.image().ifPresent(image -> paths.add(disk.device()));
+			disk.volume().ifPresent(v -> nodes.retainAll(v.nodes()));
+			disk.replica().ifPresent(r -> nodes.retainAll(cluster.volumes().nodesOf(r.design())));
+		}
+		for (Effective<String> path : paths) {
 			holder(path).ifPresent(v -> nodes.retainAll(v.mount().map(EffectiveMount::nodes).orElse(v.nodes())));
 			cluster.replication().at(path.value()).ifPresent(r -> nodes.retainAll(cluster.volumes().nodesOf(r.design())));
-		});
-		disks.forEach(d -> d.volume().ifPresent(v -> nodes.retainAll(new HashSet<>(v.nodes()))));
-		disks.forEach(d -> d.replica().ifPresent(r -> nodes.retainAll(cluster.volumes().nodesOf(r.design()))));
+		}
 		return List.copyOf(nodes);
 	}
 
@@ -240,7 +249,7 @@ public final class Guests {
 		int number = ((hash >>> 24 ^ hash) & 0xffffff) + position;
 		Mac mac;
 		do {
-			mac = Mac.parse(HexFormat.ofDelimiter(":").formatHex(new byte[] { 0x52, 0x54, 0, (byte) (number >> 16), (byte) (number >> 8), (byte) number }));
+			mac = new Mac(HexFormat.ofDelimiter(":").formatHex(new byte[] { 0x52, 0x54, 0, (byte) (number >> 16), (byte) (number >> 8), (byte) number }));
 			number++;
 		} while (!taken.add(mac));
 		return mac;

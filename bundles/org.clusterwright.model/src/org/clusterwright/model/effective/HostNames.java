@@ -1,6 +1,7 @@
 package org.clusterwright.model.effective;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,7 @@ public final class HostNames {
 	private final EffectiveCluster cluster;
 	private List<EffectiveNetwork> hostNetworks;
 	private final List<Group> groups = new ArrayList<>();
+	private final Map<EffectiveNode, List<Line>> linesByNode = new HashMap<>();
 
 	HostNames(EffectiveCluster cluster) {
 		this.cluster = cluster;
@@ -122,6 +124,10 @@ public final class HostNames {
 	}
 
 	private List<Line> lines(EffectiveNode node) {
+		return linesByNode.computeIfAbsent(node, this::collectLines);
+	}
+
+	private List<Line> collectLines(EffectiveNode node) {
 		List<Line> lines = new ArrayList<>();
 		Optional<EffectiveNetwork> own = cluster.networks().clusterNetwork();
 		own.ifPresent(n -> cluster.networks().address(node, n).ifPresent(a -> {

@@ -81,7 +81,12 @@ public final class Networks {
 	}
 
 	public Optional<EffectiveNetwork> withRole(NetworkRole role) {
-		return networks.stream().filter(n -> n.design().getRoles().contains(role)).findFirst();
+		for (EffectiveNetwork network : networks) {
+			if (network.design().getRoles().contains(role)) {
+				return Optional.of(network);
+			}
+		}
+		return Optional.empty();
 	}
 
 	/** The networks on a bond, in the author's order. */
@@ -126,8 +131,10 @@ public final class Networks {
 
 	/** An option of the same name takes precedence over the list. */
 	private static Optional<Effective<String>> setting(EffectiveNetwork network, String key, IpVersion version) {
-		return Stream.concat(Settings.text(network.design(), key).stream(), Settings.list(network.design(), key).stream())
-				.filter(t -> IpVersion.of(t.value()) == version).findFirst();
+		Optional<Effective<String>> first = Settings.text(network.design(), key);
+		// Without a first value there is no list.
+		return first.isEmpty() || IpVersion.of(first.get().value()) == version ? first
+				: Settings.list(network.design(), key).stream().filter(t -> IpVersion.of(t.value()) == version).findFirst();
 	}
 
 	/** Whether a network has an IPv6 subnet or a service has an IPv6 address. */

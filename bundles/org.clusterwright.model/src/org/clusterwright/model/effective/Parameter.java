@@ -1,6 +1,7 @@
 package org.clusterwright.model.effective;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.design.Value;
 
 /**
  * A parameter that a native file will have: by the design's key and in its spelling where it has a type, by its native name and text where it has
@@ -36,7 +38,13 @@ public record Parameter(String key, Optional<ValueType> type, Effective<String> 
 
 	/** By the design's key, also where it is passed through under its native name. */
 	public static Optional<Parameter> find(List<Parameter> parameters, String key) {
-		return parameters.stream().filter(p -> isCalled(key, p.key())).findFirst();
+		String nativeName = nativeName(key);
+		for (Parameter parameter : parameters) {
+			if (parameter.key().equals(key) || parameter.key().equals(nativeName)) {
+				return Optional.of(parameter);
+			}
+		}
+		return Optional.empty();
 	}
 
 	/** The native name of a parameter: hyphens become underscores, with the exceptions listed here. */
@@ -69,12 +77,23 @@ public record Parameter(String key, Optional<ValueType> type, Effective<String> 
 
 	/** The options of a block, by their native names. */
 	public static List<Parameter> options(Block block) {
-		return Statements.all(block, Option.class).stream().filter(o -> o.getKey() != null).map(o -> new Parameter(o.getKey(), Optional.empty(),
-				Effective.set(String.join(",", o.getValues().stream().map(Settings::text).toList()), o, DesignPackage.Literals.OPTION__VALUES))).toList();
+		List<Parameter> options = new ArrayList<>();
+		for (Option option : Statements.all(block, Option.class)) {
+			if (option.getKey() != null) {
+				options.add(new Parameter(option.getKey(), Optional.empty(),
+						Effective.set(joined(option.getValues()), option, DesignPackage.Literals.OPTION__VALUES)));
+			}
+		}
+		return Collections.unmodifiableList(options);
+	}
+
+	private static String joined(List<Value> values) {
+		return values.size() == 1 ? Settings.text(values.get(0))
+				: String.join(",", values.stream().map(Settings::text).toList());
 	}
 
 	static Parameter of(Setting setting, ValueType type) {
-		String text = String.join(",", setting.getValues().stream().map(Settings::text).toList());
+		String text = joined(setting.getValues());
 		return new Parameter(setting.getKey(), Optional.of(type), Effective.set(text, setting, DesignPackage.Literals.SETTING__VALUES));
 	}
 }

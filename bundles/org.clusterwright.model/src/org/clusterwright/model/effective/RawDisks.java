@@ -18,7 +18,8 @@ final class RawDisks {
 	}
 
 	static List<Effective<String>> paths(Guest guest) {
-		return Statements.all(guest, Raw.class).stream().filter(raw -> raw.getText() != null)
+		List<Raw> raws = Statements.all(guest, Raw.class);
+		return raws.isEmpty() ? List.of() : raws.stream().filter(raw -> raw.getText() != null)
 				.flatMap(raw -> paths(raw.getText()).map(path -> Effective.set(path, raw, DesignPackage.Literals.RAW__TEXT))).toList();
 	}
 

@@ -1,7 +1,6 @@
 package org.clusterwright.model.effective;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,7 +26,8 @@ public final class Secrets {
 	 */
 	public static final String PASSWORD = "(?i:(?<![a-z0-9])(?:pass|passwd|password|passphrase|secret|community|session_auth|apikey|(?:api|auth|access)[_-]?token|psk|rootpw|bindpw|requirepass|masterauth|(?-i:KEY|key(?=[0-9])|(?<=[_-])key)[0-9]?)(?:[_-](?!script|file|mgmt)[\\w-]*)?)";
 	/** Every match of {@link #PASSWORD} contains one of these. */
-	private static final List<String> PASSWORD_WORDS = List.of("pass", "secret", "community", "session_auth", "psk", "rootpw", "bindpw", "masterauth", "key", "token");
+	private static final String[] PASSWORD_WORDS = { "pass", "secret", "community", "session_auth", "psk", "rootpw",
+			"bindpw", "masterauth", "key", "token" };
 	private static final boolean[] WORD_STARTS = wordStarts();
 	private static final Pattern PASSWORD_NAME = Pattern.compile("(?:.*[^A-Za-z0-9])?" + PASSWORD);
 
@@ -38,7 +38,7 @@ public final class Secrets {
 
 	/** Whether a parameter of this name holds a password. */
 	public static boolean isPassword(String name) {
-		return PASSWORD_NAME.matcher(name).matches();
+		return mayNamePassword(name) && PASSWORD_NAME.matcher(name).matches();
 	}
 
 	public static String placeholder(String name) {
@@ -76,8 +76,12 @@ public final class Secrets {
 	}
 
 	private static boolean hasPasswordWordAt(String text, int at) {
+		if (at < 0) {
+			return false;
+		}
+		int first = text.charAt(at) & 31;
 		for (String word : PASSWORD_WORDS) {
-			if (text.regionMatches(true, at, word, 0, word.length())) {
+			if ((word.charAt(0) & 31) == first && text.regionMatches(true, at, word, 0, word.length())) {
 				return true;
 			}
 		}

@@ -51,13 +51,12 @@ public final class Settings {
 
 	/** The first value, parsed; absent where it is not written or not of the type. */
 	public static <T> Optional<Effective<T>> parsed(Block block, String key, Function<String, T> parse) {
-		return text(block, key).flatMap(t -> {
-			try {
-				return Optional.of(t.map(parse));
-			} catch (IllegalArgumentException e) {
-				return Optional.empty();
-			}
-		});
+		Optional<Effective<String>> text = text(block, key);
+		try {
+			return text.isEmpty() ? Optional.empty() : Optional.of(text.get().map(parse));
+		} catch (IllegalArgumentException e) {
+			return Optional.empty();
+		}
 	}
 
 	public static Optional<Effective<Boolean>> flag(Block block, String key) {

@@ -17,13 +17,14 @@ public final class Statements {
 	}
 
 	public static <T extends Statement> List<T> all(Block block, Class<T> type) {
-		List<T> found = new ArrayList<>();
+		List<T> found = null;
 		for (Object statement : array(block)) {
 			if (type.isInstance(statement)) {
+				found = found == null ? new ArrayList<>() : found;
 				found.add(type.cast(statement));
 			}
 		}
-		return Collections.unmodifiableList(found);
+		return found == null ? Collections.emptyList() : Collections.unmodifiableList(found);
 	}
 
 	public static <T extends Statement> Optional<T> first(Block block, Class<T> type) {

@@ -42,7 +42,9 @@ public final class Subnets {
 
 	/** Those in the network's head, then the routed ones. */
 	public List<Effective<Cidr>> all(EffectiveNetwork network) {
-		return Stream.concat(network.subnets().stream(), routed(network).stream()).toList();
+		List<Effective<Cidr>> routed = routed(network);
+		return routed.isEmpty() ? network.subnets()
+				: Stream.concat(network.subnets().stream(), routed.stream()).toList();
 	}
 
 	public List<Effective<Cidr>> all(EffectiveNetwork network, IpVersion version) {

@@ -104,7 +104,12 @@ public final class Volumes {
 
 	/** Whether the group is the operating system's: its installer makes it, and no step does. */
 	public boolean isInstalled(EffectiveVolumeGroup group) {
-		return !group.nodes().isEmpty() && group.nodes().stream().allMatch(n -> cluster.partitions().of(n).system().isOn(group.design()));
+		for (EffectiveNode node : group.nodes()) {
+			if (!cluster.partitions().of(node).system().isOn(group.design())) {
+				return false;
+			}
+		}
+		return !group.nodes().isEmpty();
 	}
 
 	/** Whether the installer makes the volume: all of the system's group but the disks of guests and DRBD. */

@@ -1,11 +1,10 @@
 package org.clusterwright.model.values;
 
 import java.util.Comparator;
-import java.util.regex.Pattern;
+import java.util.Optional;
 
 /** An IP address. For IPv4, {@code bits} is 0 to 2^32-1 and {@code high} is 0; for IPv6 they are the lower and the upper 64 bits. */
 public record Address(IpVersion version, long high, long bits) implements Comparable<Address> {
-	private static final Pattern FORM = Pattern.compile("(0|[1-9][0-9]{0,2})(\\.(0|[1-9][0-9]{0,2})){3}");
 	private static final Comparator<Address> ORDER = Comparator.comparing(Address::version).thenComparing(Address::high, Long::compareUnsigned)
 			.thenComparing(Address::bits, Long::compareUnsigned);
 
@@ -21,20 +20,37 @@ public record Address(IpVersion version, long high, long bits) implements Compar
 
 	/** @throws IllegalArgumentException with a message for the user when the text is no IPv4 address */
 	public static Address parse(String text) {
-		String complaint = isIpv6(text) ? ipv6(text) : "'" + text + "' is not an IPv4 address; " + (text.indexOf('/') > 0 ? "write it without a prefix length: " + text.substring(0, text.indexOf('/'))
-				: "use four numbers from 0 to 255 without leading zeros, such as 10.20.0.1");
-		if (!FORM.matcher(text).matches()) {
-			throw new IllegalArgumentException(complaint);
-		}
+		return read(text).orElseThrow(() -> new IllegalArgumentException(complaint(text)));
+	}
+
+	/** The IPv4 address that the text is, if it is one. */
+	public static Optional<Address> read(String text) {
 		long bits = 0;
-		for (String part : text.split("\\.")) {
-			int octet = Integer.parseInt(part);
-			if (octet > 255) {
-				throw new IllegalArgumentException(complaint);
+		int at = 0;
+		for (int part = 0; part < 4; part++) {
+			int start = at;
+			int octet = 0;
+			while (at < text.length() && at - start < 3 && text.charAt(at) >= '0' && text.charAt(at) <= '9') {
+				octet = octet * 10 + text.charAt(at++) - '0';
+			}
+			boolean ends = part < 3 ? text.startsWith(".", at) : at == text.length();
+			if (!ends || at == start || octet > 255 || at - start > 1 && text.charAt(start) == '0') {
+				return Optional.empty();
 			}
 			bits = bits << 8 | octet;
+			at++;
 		}
-		return new Address(bits);
+		return Optional.of(new Address(bits));
+	}
+
+	private static String complaint(String text) {
+		if (isIpv6(text)) {
+			return ipv6(text);
+		}
+		int slash = text.indexOf('/');
+		return "'" + text + "' is not an IPv4 address; " + (slash > 0
+				? "write it without a prefix length: " + text.substring(0, slash)
+				: "use four numbers from 0 to 255 without leading zeros, such as 10.20.0.1");
 	}
 
 	static boolean isIpv6(String text) {
