@@ -22,6 +22,11 @@ public final class ParallelTask<T> {
 		Thread.ofPlatform().daemon().name("plan").start(work);
 	}
 
+	/** Does the work in this thread, unless it has begun. What it throws is kept for {@link #result}. */
+	public void run() {
+		work.run();
+	}
+
 	public T result() {
 		work.run();
 		try {

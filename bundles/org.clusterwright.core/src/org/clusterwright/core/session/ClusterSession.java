@@ -36,8 +36,10 @@ import org.eclipse.jface.text.IDocumentListener;
  * the only state; snapshots are replaced, never changed. Made, asked and closed on the UI thread, where listeners are called too.
  */
 public final class ClusterSession implements AutoCloseable {
-	/** How long after the last change the text is read, in milliseconds: longer than between two keystrokes, shorter than a wait. */
+	/** How long after the last change a snapshot is held back, in milliseconds: longer than between two keystrokes, shorter than a wait. */
 	public static final long PAUSE = 120;
+	/** When the work on it begins, so that the pause is not spent idle. By then the key has been painted. */
+	public static final long HEAD_START = 10;
 
 	/** A state of the text to be read. */
 	private record Request(long stamp, String text) {
@@ -77,6 +79,7 @@ public final class ClusterSession implements AutoCloseable {
 	private final List<Consumer<ClusterSnapshot>> listeners = new CopyOnWriteArrayList<>();
 	/** The newest state of the text; null when the session is closed. Work for any other request is stale. */
 	private volatile Request latest;
+	private volatile Request answered;
 	private Predicate<Finding> shown = finding -> true;
 	private ClusterSnapshot current;
 	private ClusterSnapshot lastReadable;
@@ -136,6 +139,12 @@ public final class ClusterSession implements AutoCloseable {
 		if (latest != null) {
 			request(0);
 		}
+	}
+
+	/** Whether a newer snapshot is on its way, so that work on the present one would be wasted. For any thread. */
+	public boolean isBehind() {
+		Request request = latest;
+		return request != null && request != answered;
 	}
 
 	/** Whether a snapshot still speaks of the text as it is now. */
@@ -259,19 +268,27 @@ public final class ClusterSession implements AutoCloseable {
 	private void request(long pause) {
 		Request request = new Request(stamp(), document.get());
 		latest = request;
-		background.after(pause, () -> read(request));
+		ParallelTask<ClusterSnapshot> analysis = ParallelTask.of(() -> analyse(request));
+		if (pause > HEAD_START) {
+			background.after(HEAD_START, () -> {
+				if (!isStale(request)) {
+					analysis.run();
+				}
+			});
+		}
+		background.after(pause, () -> read(request, analysis));
 	}
 
 	private boolean isStale(Request request) {
 		return latest != request;
 	}
 
-	private void read(Request request) {
+	private void read(Request request, ParallelTask<ClusterSnapshot> analysis) {
 		if (isStale(request)) {
 			return;
 		}
 		try {
-			ClusterSnapshot snapshot = analyse(request);
+			ClusterSnapshot snapshot = analysis.result();
 			boolean readable = snapshot.isReadable();
 			if (!isStale(request)) {
 				ui.execute(() -> publish(request, snapshot.showing(shown.and(finding -> !isSideEffect(finding, readable)))));
@@ -288,7 +305,7 @@ public final class ClusterSession implements AutoCloseable {
 
 	private ClusterSnapshot analyse(Request request) {
 		ParsedDesign parsed = language.get().parse(request.text());
-		ParallelTask<Drafted> draft = ParallelTask.of(() -> drafted(parsed));
+		ParallelTask<Drafted> draft = ParallelTask.of(() -> drafted(parsed, request));
 		if (parsed.isWhole() && !isStale(request)) {
 			draft.start();
 		}
@@ -303,9 +320,9 @@ public final class ClusterSession implements AutoCloseable {
 		};
 	}
 
-	private Drafted drafted(ParsedDesign parsed) {
+	private Drafted drafted(ParsedDesign parsed, Request request) {
 		EffectiveCluster effective = Stacks.effective(parsed.root().orElseThrow());
-		Planning planning = planner.plan(effective, List.of());
+		Planning planning = planner.plan(effective, List.of(), () -> isStale(request));
 		return new Drafted(effective, planning, switch (planning) {
 			case Planning.Refused refused -> Optional.empty();
 			case Plan plan -> Optional.of(TraceIndex.of(parsed, plan));
@@ -327,6 +344,7 @@ public final class ClusterSession implements AutoCloseable {
 		if (isStale(request)) {
 			return;
 		}
+		answered = request;
 		current = snapshot;
 		if (snapshot.isReadable()) {
 			lastReadable = snapshot;

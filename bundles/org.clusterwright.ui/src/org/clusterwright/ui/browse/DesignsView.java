@@ -94,6 +94,9 @@ public final class DesignsView extends ViewPart {
 		Optional<Plan> plan = session.lastPlanned().flatMap(ClusterSnapshot::plan);
 		Optional.ofNullable(reading).ifPresent(Job::cancel);
 		reading = Job.createSystem(getPartName(), (ICoreRunnable) monitor -> {
+			if (session.isBehind()) {
+				return;
+			}
 			Job self = Job.getJobManager().currentJob();
 			List<DesignContents.Entry> contents = DesignContents.of(parsed, plan);
 			if (!display.isDisposed()) {

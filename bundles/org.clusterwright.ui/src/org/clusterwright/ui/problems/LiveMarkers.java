@@ -27,7 +27,11 @@ public final class LiveMarkers implements AutoCloseable {
 	/** Follows the session until it is closed. */
 	public LiveMarkers(IFile file, ClusterSession session) {
 		this.file = file;
-		job = Job.createSystem(Messages.problems_checking, (ICoreRunnable) this::mark);
+		job = Job.createSystem(Messages.problems_checking, (ICoreRunnable) monitor -> {
+			if (!OPEN.contains(this) || !session.isBehind()) {
+				mark(monitor);
+			}
+		});
 		session.addListener(snapshot -> {
 			findings = snapshot.findings();
 			job.cancel();

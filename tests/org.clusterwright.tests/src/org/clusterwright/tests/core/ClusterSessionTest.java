@@ -92,7 +92,37 @@ class ClusterSessionTest {
 		document.set(TEXT.replace("version 8", "version 3"));
 		assertFalse(session.isUpToDate(session.current().orElseThrow()));
 		settle();
-		assertEquals(List.of(0L, ClusterSession.PAUSE, ClusterSession.PAUSE), pauses);
+		assertEquals(List.of(0L, ClusterSession.HEAD_START, ClusterSession.PAUSE, ClusterSession.HEAD_START,
+				ClusterSession.PAUSE), pauses);
+		assertEquals(List.of(8L, 3L), seen.stream().map(s -> s.effective().orElseThrow().version().value()).toList());
+	}
+
+	@Test
+	void worksDuringThePauseAndPublishesAfterIt() {
+		session.close();
+		List<Long> planned = new ArrayList<>();
+		session = open(new Planner(s -> List.of(Plans.format(c -> {
+			planned.add(c.version().value());
+			return List.of();
+		}))));
+		settle();
+		document.set(TEXT.replace("version 8", "version 2"));
+		background.poll().run();
+		empty(ui);
+		assertEquals(List.of(8L, 2L), planned);
+		assertEquals(1, seen.size());
+		settle();
+		assertEquals(List.of(8L, 2L), planned);
+		assertEquals(2L, seen.getLast().effective().orElseThrow().version().value());
+	}
+
+	@Test
+	void dropsWhatItFinishedDuringThePauseIfTypingGoesOn() {
+		settle();
+		document.set(TEXT.replace("version 8", "version 2"));
+		background.poll().run();
+		document.set(TEXT.replace("version 8", "version 3"));
+		settle();
 		assertEquals(List.of(8L, 3L), seen.stream().map(s -> s.effective().orElseThrow().version().value()).toList());
 	}
 
