@@ -79,6 +79,8 @@ public final class GeneratedPane {
 	private boolean selected;
 	/** Whether the badges were left out of date because nobody could see them. */
 	private boolean stale;
+	/** Whether the lines that the selection makes are being looked up in new files. */
+	private boolean awaitsMade;
 	private FileBadges marks = FileBadges.NONE;
 
 	public GeneratedPane(Composite parent, IWorkbenchPartSite site) {
@@ -286,7 +288,9 @@ public final class GeneratedPane {
 		}
 		Plan plan = visible ? next.plan().orElseThrow() : null;
 		marks = visible ? marks.withEdit(edited().filter(EditedDesign::isTextDirty).isPresent() ? next.change() : PlanChange.NONE).withMade(GeneratedLines.NOTHING).withDrafts(drafts()) : FileBadges.NONE;
-		tree.show(plan, marks, chosen);
+		// The marks of the selection follow at once. Clearing them until then would only make them flicker.
+		awaitsMade = visible && pane.isVisible() && region().isPresent() && session != null && session.isUpToDate(next);
+		tree.show(plan, marks, chosen, !awaitsMade);
 		setOld(false);
 		showSelected();
 		updateBadges();
@@ -309,7 +313,10 @@ public final class GeneratedPane {
 		editing.refresh();
 		fileTools.finder().refresh();
 		text.showChanges(file == null ? List.of() : marks.edit().in(chosen.ref()));
-		highlight(before != null && !before.equals(chosen));
+		boolean other = before != null && !before.equals(chosen);
+		if (other || !awaitsMade) {
+			highlight(other);
+		}
 		showWhy();
 		Optional<Shown> now = shown();
 		shownListeners.forEach(l -> l.accept(now));
@@ -353,6 +360,7 @@ public final class GeneratedPane {
 		if (pane.isDisposed() || of != shown) {
 			return;
 		}
+		awaitsMade = false;
 		mark(marks.withMade(made));
 		highlight(region().filter(r -> r.isInText() || r.isGiven() && !text.widget().isFocusControl()).isPresent());
 	}

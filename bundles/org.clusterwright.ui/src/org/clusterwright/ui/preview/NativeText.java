@@ -20,6 +20,7 @@ import org.eclipse.jface.text.IDocument;
 import org.eclipse.jface.text.ITextHover;
 import org.eclipse.jface.text.Region;
 import org.eclipse.jface.text.TextPresentation;
+import org.eclipse.jface.text.presentation.IPresentationReconciler;
 import org.eclipse.jface.text.source.CompositeRuler;
 import org.eclipse.jface.text.source.ISourceViewer;
 import org.eclipse.jface.text.source.LineNumberRulerColumn;
@@ -42,6 +43,12 @@ final class NativeText {
 		@Override
 		public ITextHover getTextHover(ISourceViewer source, String contentType) {
 			return new OriginHover(NativeText.this::why);
+		}
+
+		/** The usual one would clear every style at each change. */
+		@Override
+		public IPresentationReconciler getPresentationReconciler(ISourceViewer source) {
+			return null;
 		}
 	};
 	private final ChangeColumn changes = new ChangeColumn();
@@ -192,7 +199,6 @@ final class NativeText {
 	void showMatches(List<Region> next) {
 		if (!matches.equals(next)) {
 			matches = next;
-			widget().setStyleRange(null);
 			colour();
 		}
 	}
@@ -248,8 +254,6 @@ final class NativeText {
 	void setOld(boolean next) {
 		if (old != next) {
 			old = next;
-			// A presentation only replaces the styles from its first colored word to its last.
-			widget().setStyleRange(null);
 			colour();
 		}
 	}
@@ -264,7 +268,7 @@ final class NativeText {
 			TextPresentation presentation = NativeColouring.of(shown.syntax(), document.get());
 			presentation.mergeStyleRanges(matches.stream().filter(m -> m.getOffset() + m.getLength() <= document.getLength())
 					.map(NativeText::framed).toArray(StyleRange[]::new));
-			viewer.changeTextPresentation(presentation, true);
+			StyleChange.apply(widget(), presentation);
 		}
 	}
 

@@ -94,13 +94,13 @@ final class PaneTree {
 	}
 
 	/** Null shows none. Where the file that was chosen (null: none) is gone, the one in its place is. */
-	void show(Plan plan, FileBadges marks, GeneratedEntry.File chosen) {
+	void show(Plan plan, FileBadges marks, GeneratedEntry.File chosen, boolean relabel) {
 		boolean empty = Stream.of(contents.getElements(null)).noneMatch(contents::hasChildren);
 		contents.mark(marks);
 		boolean other = contents.show(plan);
 		if (other) {
 			tree.refresh();
-		} else if (plan != null) {
+		} else if (plan != null && relabel) {
 			update();
 		}
 		if (plan != null && empty && preferred != null && contents.file(preferred).isPresent()) {

@@ -4,18 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
+import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.preview.GeneratedView;
+import org.clusterwright.ui.preview.NativeColouring;
 import org.eclipse.core.runtime.preferences.InstanceScope;
 import org.eclipse.jface.text.IDocument;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.custom.StyleRange;
 import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Link;
+import org.eclipse.swt.widgets.Shell;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeItem;
 import org.junit.jupiter.api.AfterEach;
@@ -89,6 +94,29 @@ class GeneratedViewTest {
 			document.replace(at, 9, "an-node99");
 		}
 		assertTrue(Workbench.until(() -> Arrays.stream(tree().getItems()).anyMatch(i -> i.getText().equals("an-node99"))), () -> Arrays.toString(tree().getItems()));
+	}
+
+	@Test
+	void colorsAfterEditsAreThoseOfTheWholeText() throws Exception {
+		DesignEditor editor = Workbench.open(Workbench.tutorial("generated"));
+		planned(editor);
+		IDocument document = editor.source().document();
+		for (String delay : List.of("1234s", "5s post-fail-delay 7s", "broken {", "6s")) {
+			document.set(document.get().replaceFirst("post-join-delay [^\n]*", "post-join-delay " + delay + " }"));
+			Workbench.await(() -> editor.session().flatMap(s -> s.current().filter(s::isUpToDate)).isPresent(), "no snapshot");
+			if (!delay.startsWith("broken")) {
+				assertTrue(text().getText().contains("post_join_delay=\"" + delay.split("s")[0] + "\""));
+				List<StyleRange> expected = new ArrayList<>();
+				NativeColouring.of(NativeSyntax.XML, text().getText()).getAllStyleRangeIterator().forEachRemaining(expected::add);
+				StyledText fresh = new StyledText(new Shell(), SWT.NONE);
+				fresh.setText(text().getText());
+				fresh.setStyleRanges(expected.toArray(StyleRange[]::new));
+				for (int offset = 0; offset < fresh.getCharCount(); offset++) {
+					assertEquals(fresh.getStyleRangeAtOffset(offset), text().getStyleRangeAtOffset(offset), delay);
+				}
+				fresh.getShell().dispose();
+			}
+		}
 	}
 
 	@Test
