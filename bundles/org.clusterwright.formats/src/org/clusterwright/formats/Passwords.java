@@ -29,28 +29,32 @@ public final class Passwords {
 
 	/** Whether the author wrote one as it is. */
 	public static boolean literalIn(TracedText content, NativeSyntax syntax) {
-		String text = content.text();
 		// Everybody reads /etc/hosts, and nothing in it is secret.
-		return syntax != NativeSyntax.HOSTS && hasNamingLine(text)
-				&& content.spans().stream().anyMatch(s -> s.origin() instanceof Origin.Set && lines(text, s).lines().anyMatch(Passwords::names));
-	}
-
-	/** Few files have one, and this is much faster than asking each span. */
-	private static boolean hasNamingLine(String text) {
-		int at = Secrets.passwordWord(text, 0);
-		while (at >= 0) {
-			if (OTHER_WORD.matcher(text).region(at, text.length()).lookingAt()) {
-				at = Secrets.passwordWord(text, at + 1);
-				continue;
+		if (syntax == NativeSyntax.HOSTS) {
+			return false;
+		}
+		String text = content.text();
+		int seen = 0;
+		for (TracedSpan span : content.spans()) {
+			if (span.end() > seen && span.origin() instanceof Origin.Set) {
+				// The whole lines that the span lies in: the word may be the format's and the value the author's.
+				int start = Math.max(seen, text.lastIndexOf('\n', span.start() - 1) + 1);
+				int feed = text.indexOf('\n', span.end() - 1);
+				seen = feed < 0 ? text.length() : feed + 1;
+				if (hasNamingLine(text.substring(start, seen))) {
+					return true;
+				}
 			}
-			int feed = text.indexOf('\n', at);
-			int end = feed < 0 ? text.length() : feed;
-			if (text.substring(text.lastIndexOf('\n', at) + 1, end).lines().anyMatch(Passwords::names)) {
-				return true;
-			}
-			at = Secrets.passwordWord(text, end);
 		}
 		return false;
+	}
+
+	private static boolean hasNamingLine(String text) {
+		int at = Secrets.passwordWord(text, 0);
+		while (at >= 0 && OTHER_WORD.matcher(text).region(at, text.length()).lookingAt()) {
+			at = Secrets.passwordWord(text, at + 1);
+		}
+		return at >= 0 && text.lines().anyMatch(Passwords::names);
 	}
 
 	/** A text as everybody may read it: passwords that are written out are hidden, placeholders stay. */
@@ -60,12 +64,6 @@ public final class Passwords {
 
 	private static String masked(Pattern password, String text) {
 		return password.matcher(text).replaceAll(m -> Matcher.quoteReplacement(Secrets.namesIn(m.group(2)).isEmpty() ? m.group(1) + "\"\u2026\"" : m.group()));
-	}
-
-	/** The whole lines that a span lies in: the word may be the format's and the value the author's. */
-	private static String lines(String text, TracedSpan span) {
-		int end = text.indexOf('\n', span.end() - 1);
-		return text.substring(text.lastIndexOf('\n', span.start() - 1) + 1, end < 0 ? text.length() : end);
 	}
 
 	private static boolean names(String line) {

@@ -14,10 +14,10 @@ public final class ShellWords {
 
 	/** As one word, in single quotes where the word needs any; a secret's value is escaped for double ones ({@link NativeSyntax#escape}), so its placeholder stands in such. */
 	public static String quote(String text) {
-		if (!Secrets.namesIn(text).isEmpty()) {
-			return doubleQuote(text);
+		if (AsciiWords.isWord(text, "_./:@%+=,-")) {
+			return text;
 		}
-		return AsciiWords.isWord(text, "_./:@%+=,-") ? text : ShellQuote.single(text);
+		return Secrets.namesIn(text).isEmpty() ? ShellQuote.single(text) : doubleQuote(text);
 	}
 
 	/** In double quotes, with nothing expanded: the style of the files under /etc/sysconfig. */

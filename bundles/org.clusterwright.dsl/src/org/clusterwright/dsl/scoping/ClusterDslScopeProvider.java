@@ -41,7 +41,7 @@ public class ClusterDslScopeProvider extends AbstractClusterDslScopeProvider {
 	private static IScope scope(Resource resource, EClass type) {
 		Map<String, List<EObject>> byName = new LinkedHashMap<>();
 		for (EObject any : ResourceElements.of(resource)) {
-			if (any.eClass() == type && any instanceof Named element && element.getName() != null) {
+			if (any instanceof Named element && any.eClass() == type && element.getName() != null) {
 				add(byName, element, element.getName());
 				if (element instanceof LogicalVolume && element.eContainer() instanceof VolumeGroup group) {
 					add(byName, element, group.getName() + "/" + element.getName());

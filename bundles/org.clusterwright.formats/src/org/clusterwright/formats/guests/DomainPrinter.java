@@ -13,6 +13,7 @@ import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveGuest;
+import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Settings;
@@ -43,7 +44,7 @@ final class DomainPrinter {
 	}
 
 	private void print(DomainElement element, String indent) {
-		out.put(element.origin(), indent + "<" + element.name());
+		out.put(element.origin(), indent).put(element.origin(), "<").put(element.origin(), element.name());
 		attributes(element).forEach(this::attribute);
 		List<DomainElement> children = leftOut.isEmpty() ? element.children() : element.children().stream().filter(c -> !leftOut.contains(c.path())).toList();
 		List<Raw> raws = fragments.isEmpty() ? fragments : fragments.stream().filter(r -> r.getText() != null && anchor(r).equals(element.path())).toList();
@@ -73,8 +74,11 @@ final class DomainPrinter {
 
 	private void attribute(String name, Effective<String> value) {
 		// libvirt uses single quotes, but the value of a secret is escaped for double ones.
-		String quote = Secrets.namesIn(value.value()).isEmpty() ? "'" : "\"";
-		out.put(value.origin(), " " + name + "=" + quote + escape(value.value()) + quote);
+		String text = value.value();
+		String quote = text.contains(Secrets.MARK) && !Secrets.namesIn(text).isEmpty() ? "\"" : "'";
+		Origin origin = value.origin();
+		out.put(origin, " ").put(origin, name).put(origin, "=").put(origin, quote);
+		out.put(origin, escape(text)).put(origin, quote);
 	}
 
 	private static String escape(String text) {

@@ -219,7 +219,7 @@ public final class ProvisionScripts implements NativeFormat {
 	}
 
 	private static void argument(TracedWriter out, Origin fixed, String option, Effective<?> value) {
-		out.put(fixed, "\t" + option + " ").put(value.origin(), ShellWords.quote(String.valueOf(value.value()))).put(fixed, " \\\n");
+		out.put(fixed, "\t").put(fixed, option).put(fixed, " ").put(value.origin(), ShellWords.quote(String.valueOf(value.value()))).put(fixed, " \\\n");
 	}
 
 	private static String word(Effective<String> text) {

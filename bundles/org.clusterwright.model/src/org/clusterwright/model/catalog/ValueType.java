@@ -73,8 +73,10 @@ public sealed interface ValueType {
 	record Text() implements ValueType {
 		@Override
 		public void check(String text) {
-			if (text.chars().anyMatch(c -> c < ' ')) {
-				throw new IllegalArgumentException("line breaks and control characters are not allowed here");
+			for (int i = 0; i < text.length(); i++) {
+				if (text.charAt(i) < ' ') {
+					throw new IllegalArgumentException("line breaks and control characters are not allowed here");
+				}
 			}
 		}
 
