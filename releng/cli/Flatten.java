@@ -57,6 +57,7 @@ public final class Flatten {
 		}
 		if (REWRITE) {
 			new QuickStart(flatten.files, flatten).prepare();
+			OwnClasses.rewrite(flatten.files);
 		}
 		// Xtext's own configuration is slow to set up, and would log into the verbs' standard output.
 		flatten.files.put("log4j.properties", "log4j.rootLogger=OFF\n".getBytes(StandardCharsets.ISO_8859_1));

@@ -70,7 +70,7 @@ final class PlainCode extends ClassVisitor {
 			m.visitVarInsn(Opcodes.ALOAD, 0);
 			m.visitJumpInsn(Opcodes.IFNONNULL, some);
 			returnInt(m, -1);
-			m.visitLabel(some);
+			mark(m, some);
 			for (int i = 0; i < labels.length; i++) {
 				Label next = new Label();
 				m.visitVarInsn(Opcodes.ILOAD, 1);
@@ -80,7 +80,7 @@ final class PlainCode extends ClassVisitor {
 				m.visitTypeInsn(Opcodes.INSTANCEOF, ((Type) labels[i]).getInternalName());
 				m.visitJumpInsn(Opcodes.IFEQ, next);
 				returnInt(m, i);
-				m.visitLabel(next);
+				mark(m, next);
 			}
 			returnInt(m, labels.length);
 		});
@@ -125,7 +125,7 @@ final class PlainCode extends ClassVisitor {
 				}
 			}
 			returnInt(m, 1);
-			m.visitLabel(differ);
+			mark(m, differ);
 			returnInt(m, 0);
 		});
 	}
@@ -136,6 +136,12 @@ final class PlainCode extends ClassVisitor {
 		code.accept(method);
 		method.visitMaxs(0, 0);
 		method.visitEnd();
+	}
+
+	/** At every label, the stack is empty and the locals are the arguments. */
+	private static void mark(MethodVisitor method, Label label) {
+		method.visitLabel(label);
+		method.visitFrame(Opcodes.F_SAME, 0, null, 0, null);
 	}
 
 	private static void returnInt(MethodVisitor method, int value) {
