@@ -60,8 +60,10 @@ public final class StepScript {
 			}
 			""";
 
+	private static final int USUAL_LENGTH = 4096;
+
 	private final Optional<EffectiveNode> node;
-	private final TracedWriter out = new TracedWriter();
+	private final TracedWriter out = new TracedWriter(USUAL_LENGTH);
 	private final Origin fixed;
 
 	/** A script for one node. {@code destroys} is empty for a script that destroys nothing. */

@@ -8,12 +8,20 @@ import org.clusterwright.model.effective.Origin;
 
 /** Writes a text piece by piece, each with its origin. The printers of the formats write through it. */
 public final class TracedWriter {
-	private final StringBuilder text = new StringBuilder(1024);
+	private final StringBuilder text;
 	private final List<TracedSpan> spans = new ArrayList<>();
 	/** The origin of the text behind the last span. */
 	private Origin open;
 	/** Where the last span ends. */
 	private int closed;
+
+	public TracedWriter() {
+		this(1536);
+	}
+
+	TracedWriter(int expectedLength) {
+		text = new StringBuilder(expectedLength);
+	}
 
 	public TracedWriter put(Origin origin, String piece) {
 		Objects.requireNonNull(origin);

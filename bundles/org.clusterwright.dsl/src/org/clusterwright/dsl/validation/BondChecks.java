@@ -70,7 +70,7 @@ public class BondChecks extends DslChecks {
 		if ((Integer.parseInt(mac.text().substring(0, 2), 16) & 1) != 0) {
 			return Optional.of("a multicast address (the first octet is odd)");
 		}
-		return mac.text().matches("[0:]+") ? Optional.of("zero") : Optional.empty();
+		return mac.text().equals("00:00:00:00:00:00") ? Optional.of("zero") : Optional.empty();
 	}
 
 	@Check

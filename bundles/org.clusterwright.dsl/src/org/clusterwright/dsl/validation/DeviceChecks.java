@@ -47,6 +47,9 @@ public class DeviceChecks extends DslChecks {
 		EffectiveCluster effective = effective(cluster);
 		Map<EffectiveNode, Map<String, List<Use>>> users = new HashMap<>();
 		Set<EObject> reported = new HashSet<>();
+		// Most paths come once for every node.
+		Map<String, Optional<String>> disks = new HashMap<>();
+		Map<String, Boolean> isPath = new HashMap<>();
 		for (Use use : DeviceUses.of(cluster, effective)) {
 			if (reported.contains(use.element())) {
 				continue;
@@ -54,7 +57,7 @@ public class DeviceChecks extends DslChecks {
 			StorageLayout layout = effective.partitions().of(use.node());
 			Optional<BlockDevice> device = layout.device(use.device());
 			// A disk and its partitions are one device, also where the design does not describe the disk.
-			Optional<String> disk = DeviceNames.diskOf(use.device());
+			Optional<String> disk = disks.computeIfAbsent(use.device(), DeviceNames::diskOf);
 			Map<String, List<Use>> onNode = users.computeIfAbsent(use.node(), node -> new HashMap<>());
 			Optional<Use> other = rival(use, onNode.get(use.device()), reported)
 					.or(() -> rival(use, onNode.get(use.device() + PARTS), reported))
@@ -62,7 +65,7 @@ public class DeviceChecks extends DslChecks {
 			onNode.computeIfAbsent(use.device(), name -> new ArrayList<>()).add(use);
 			disk.ifPresent(whole -> onNode.computeIfAbsent(whole + PARTS, name -> new ArrayList<>()).add(use));
 			Optional<String> unfit = device.flatMap(d -> unfit(d, layout, use.kind()));
-			if (!PATH.matcher(use.path()).matches()) {
+			if (!isPath.computeIfAbsent(use.path(), path -> PATH.matcher(path).matches())) {
 				at(Code.DEVICE_PATH, use, reported, use.path().replaceAll("[\\x00-\\x1f\\x7f]", "?"));
 			} else if (device.isEmpty() && !layout.knowsNothingOf(use.device())) {
 				at(Code.DEVICE_UNKNOWN, use, reported, use.node().name().value(), use.path());
@@ -82,7 +85,7 @@ public class DeviceChecks extends DslChecks {
 	@Check
 	public void disksHaveANameOnEachNode(Cluster cluster) {
 		Map<EObject, List<Use>> uses = new LinkedHashMap<>();
-		DeviceUses.of(cluster, effective(cluster)).stream().filter(u -> SERIAL_PATH.matcher(u.path()).matches() && isOfEachNode(u)).forEach(u -> uses.computeIfAbsent(u.element(), k -> new ArrayList<>()).add(u));
+		DeviceUses.of(cluster, effective(cluster)).stream().filter(u -> u.path().startsWith("/dev/disk/") && SERIAL_PATH.matcher(u.path()).matches() && isOfEachNode(u)).forEach(u -> uses.computeIfAbsent(u.element(), k -> new ArrayList<>()).add(u));
 		uses.values().stream().filter(u -> u.size() > 1).forEach(all -> {
 			Use use = all.get(0);
 			report(Code.DEVICE_OF_ONE_NODE, use.element(), use.feature(), use.path(), Wording.list(all.stream().map(u -> u.node().name().value()).toList()));

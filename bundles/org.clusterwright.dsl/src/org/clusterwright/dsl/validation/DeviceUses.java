@@ -2,7 +2,9 @@ package org.clusterwright.dsl.validation;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -53,6 +55,8 @@ final class DeviceUses {
 	private final EffectiveCluster cluster;
 	private final List<Raw> raws;
 	private final List<Use> uses = new ArrayList<>();
+	/** Most paths are asked about for every node. */
+	private final Map<String, String> devices = new HashMap<>();
 
 	private DeviceUses(EffectiveCluster cluster) {
 		this.cluster = cluster;
@@ -95,6 +99,10 @@ final class DeviceUses {
 	}
 
 	private String device(String path) {
+		return devices.computeIfAbsent(path, this::resolve);
+	}
+
+	private String resolve(String path) {
 		return cluster.volumes().at(path).map(v -> v.device().value()).or(() -> cluster.replication().at(path).flatMap(r -> r.volumeAt(path)).map(v -> v.device().value()))
 				.orElseGet(() -> path.startsWith("/dev/md/") ? path.replaceFirst("^/dev/md/([0-9]+)$", "/dev/md$1") : path);
 	}

@@ -29,16 +29,17 @@ record DomainElement(String name, String path, Origin origin, Map<String, Effect
 
 	private DomainElement add(String child, String key, Origin from, Optional<String> content) {
 		String childPath = name.equals("domain") || name.equals("devices") ? key : path + "/" + key;
-		children.add(new DomainElement(child, childPath, from, new LinkedHashMap<>(), content, new ArrayList<>()));
+		children.add(new DomainElement(child, childPath, from, new LinkedHashMap<>(4), content, new ArrayList<>()));
 		return children.getLast();
 	}
 
 	DomainElement set(String attribute, Effective<?> value) {
-		attributes.put(attribute, value.map(String::valueOf));
+		attributes.put(attribute, new Effective<>(String.valueOf(value.value()), value.origin()));
 		return this;
 	}
 
 	DomainElement set(String attribute, String value) {
-		return set(attribute, new Effective<>(value, origin));
+		attributes.put(attribute, new Effective<>(value, origin));
+		return this;
 	}
 }

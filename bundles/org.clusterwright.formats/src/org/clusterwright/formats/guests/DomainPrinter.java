@@ -48,15 +48,22 @@ final class DomainPrinter {
 		attributes(element).forEach(this::attribute);
 		List<DomainElement> children = leftOut.isEmpty() ? element.children() : element.children().stream().filter(c -> !leftOut.contains(c.path())).toList();
 		List<Raw> raws = fragments.isEmpty() ? fragments : fragments.stream().filter(r -> r.getText() != null && anchor(r).equals(element.path())).toList();
-		if (children.isEmpty() && raws.isEmpty()) {
-			out.line(element.origin(), element.text().map(t -> ">" + escape(t) + "</" + element.name() + ">").orElse("/>"));
+		Origin origin = element.origin();
+		if (children.isEmpty() && raws.isEmpty() && element.text().isEmpty()) {
+			out.line(origin, "/>");
 			return;
 		}
-		out.line(element.origin(), ">" + escape(element.text().orElse("")));
-		children.forEach(c -> print(c, indent + "  "));
+		out.put(origin, ">").put(origin, escape(element.text().orElse("")));
+		if (children.isEmpty() && raws.isEmpty()) {
+			out.put(origin, "</").put(origin, element.name()).line(origin, ">");
+			return;
+		}
+		out.line(origin, "");
+		String inner = indent + "  ";
+		children.forEach(c -> print(c, inner));
 		// A text that starts on a line of its own keeps its indentation.
 		raws.forEach(r -> out.line(RawFragments.origin(r), r.getText().startsWith("\n") ? r.getText().substring(1).stripTrailing() : r.getText().strip()));
-		out.line(element.origin(), indent + "</" + element.name() + ">");
+		out.put(origin, indent).put(origin, "</").put(origin, element.name()).line(origin, ">");
 	}
 
 	private Map<String, Effective<String>> attributes(DomainElement element) {

@@ -57,9 +57,10 @@ public final class ServiceSteps implements NativeFormat {
 		for (BootServices.Service service : cluster.bootServices().of(node)) {
 			Effective<Boolean> on = service.on();
 			if (!service.reason().isEmpty()) {
-				script.line(on.origin(), "# " + ShellWords.comment(service.reason()));
+				script.out().put(on.origin(), "# ").line(on.origin(), ShellWords.comment(service.reason()));
 			}
-			script.line(on.origin(), "at_boot " + ShellWords.quote(service.name()) + (on.value() ? " on" : " off") + (service.now() ? " now" : ""));
+			script.out().put(on.origin(), "at_boot ").put(on.origin(), ShellWords.quote(service.name()))
+					.put(on.origin(), on.value() ? " on" : " off").line(on.origin(), service.now() ? " now" : "");
 		}
 		script.line("[ -z \"$missing\" ] || die \"not installed:$missing. The others are set; install these and run it again\"");
 		return script.finish(Procedure.BOOT_SERVICES);

@@ -55,8 +55,10 @@ public record EffectiveGuest(Catalog catalog, LibvirtDialect libvirt, Guest desi
 	}
 
 	public Effective<Boolean> flag(String key) {
-		return Settings.flag(design, key).orElseGet(() -> Effective.byDefault("yes".equals(catalog.spec(design, key).flatMap(SettingSpec::defaultText).orElse("no")), design,
-				catalog.spec(design, key).map(EffectiveGuest::source).orElse("")));
+		return Settings.flag(design, key).orElseGet(() -> {
+			SettingSpec spec = catalog.spec(design, key).orElse(null);
+			return Effective.byDefault(spec != null && "yes".equals(spec.defaultText().orElse("no")), design, spec == null ? "" : source(spec));
+		});
 	}
 
 	/** The DRBD resources that the guest uses directly. */
@@ -96,7 +98,8 @@ public record EffectiveGuest(Catalog catalog, LibvirtDialect libvirt, Guest desi
 
 	/** Whether the definition has a {@code cpu} element. */
 	public boolean describesCpu() {
-		return Stream.of("cpu-mode", "cpu-model", "sockets", "cores", "threads").anyMatch(k -> setting(k).isPresent());
+		return setting("cpu-mode").isPresent() || setting("cpu-model").isPresent() || setting("sockets").isPresent()
+				|| setting("cores").isPresent() || setting("threads").isPresent();
 	}
 
 	/** The elements of the definition that take raw XML, and that the paths of options and of {@code leave-out} start with. */

@@ -36,6 +36,7 @@ public final class Services {
 	}
 
 	private final EffectiveCluster cluster;
+	private Map<Block, List<EffectiveService>> instances;
 	private final ResourceAgents agents;
 	private final EnclosingDevices enclosingDevices;
 	private final Map<Key, EffectiveResource> shared = new LinkedHashMap<>();
@@ -102,7 +103,10 @@ public final class Services {
 
 	/** What a statement becomes: one service for each node if it is per node, otherwise one. */
 	public List<EffectiveService> instances(Block design) {
-		return services.stream().filter(s -> s.design() == design).toList();
+		if (instances == null) {
+			instances = services.stream().collect(Collectors.groupingBy(EffectiveService::design, Collectors.toUnmodifiableList()));
+		}
+		return instances.getOrDefault(design, List.of());
 	}
 
 	/** What holds for a resource in the tree of a service: the definition that it names, or itself. */

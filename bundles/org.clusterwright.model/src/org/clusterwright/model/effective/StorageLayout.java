@@ -69,9 +69,27 @@ public final class StorageLayout {
 	/** Whether nothing is said of the disk that the path is on: then the path may well exist. */
 	public boolean knowsNothingOf(String written) {
 		String path = Partitions.devicePath(written);
-		return stableNames.values().stream().noneMatch(name -> name.covers(path))
-				&& partitioned().noneMatch(d -> path.equals(d.device())
-				|| !d.partitions().isEmpty() && path.startsWith(d.device()) && path.substring(d.device().length()).matches("(p|-part)?[0-9]+"));
+		for (var name : stableNames.values()) {
+			if (name.covers(path)) {
+				return false;
+			}
+		}
+		for (PlannedDisk disk : disks) {
+			if (isOn(path, disk)) {
+				return false;
+			}
+		}
+		for (PlannedArray array : arrays) {
+			if (isOn(path, array.disk())) {
+				return false;
+			}
+		}
+		return true;
+	}
+
+	private static boolean isOn(String path, PlannedDisk disk) {
+		return path.equals(disk.device()) || !disk.partitions().isEmpty() && path.startsWith(disk.device())
+				&& path.substring(disk.device().length()).matches("(p|-part)?[0-9]+");
 	}
 
 	/** The disk that a device is, or is a partition of. */

@@ -1,5 +1,6 @@
 package org.clusterwright.model.effective;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -95,7 +96,7 @@ public final class StorageStart {
 
 	/** The nodes that have all disks of a service or guest, as far as the design says where its disks are. */
 	public List<EffectiveNode> reachedFrom(EffectiveService service) {
-		Set<EffectiveNode> nodes = new LinkedHashSet<>(cluster.nodes());
+		List<EffectiveNode> nodes = new ArrayList<>(cluster.nodes());
 		if (service.design() instanceof VmService vm) {
 			cluster.guests().of(vm.getGuest()).ifPresent(g -> nodes.retainAll(g.nodes()));
 		}

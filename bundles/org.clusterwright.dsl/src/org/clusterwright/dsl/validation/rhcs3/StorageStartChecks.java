@@ -104,7 +104,10 @@ public class StorageStartChecks extends DslChecks {
 		Map<EffectiveNode, Set<Part>> byServices = new IdentityHashMap<>();
 		effective.nodes().forEach(n -> byServices.put(n, new HashSet<>()));
 		// One that can move has a finding of its own, and counts for all its nodes here.
-		services.forEach(s -> s.nodes().forEach(n -> byServices.get(n).addAll(storage.startedForOthers(s))));
+		for (EffectiveService service : services) {
+			Set<Part> forOthers = storage.startedForOthers(service);
+			service.nodes().forEach(n -> byServices.get(n).addAll(forOthers));
+		}
 		Set<EffectiveService> twice = startedTwice(services, storage);
 		Set<Part> somewhere = services.stream().flatMap(s -> storage.startedBy(s).stream()).collect(Collectors.toSet());
 		List<Need> forgotten = new ArrayList<>();

@@ -15,6 +15,7 @@ import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.text.AsciiWords;
 
 /** Which devices LVM scans. */
 public record LvmFilter(EffectiveCluster cluster, Optional<Section> section) {
@@ -85,6 +86,6 @@ public record LvmFilter(EffectiveCluster cluster, Optional<Section> section) {
 	}
 
 	private static String quoted(String text) {
-		return text.replaceAll("[.+*?()\\[\\]^$\\\\|]", "\\\\$0");
+		return AsciiWords.isWord(text, "/_-") ? text : text.replaceAll("[.+*?()\\[\\]^$\\\\|]", "\\\\$0");
 	}
 }

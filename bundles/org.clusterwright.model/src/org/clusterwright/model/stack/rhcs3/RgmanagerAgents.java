@@ -67,7 +67,12 @@ final class RgmanagerAgents implements ResourceAgents {
 
 	@Override
 	public ServiceProgram program(String script) {
-		return programs.stream().filter(p -> p.script().equals(script)).findFirst().orElseGet(() -> ServiceProgram.unknown(script));
+		for (ServiceProgram program : programs) {
+			if (program.script().equals(script)) {
+				return program;
+			}
+		}
+		return ServiceProgram.unknown(script);
 	}
 
 	@Override
