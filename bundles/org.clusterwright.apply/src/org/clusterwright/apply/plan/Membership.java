@@ -19,6 +19,7 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.core.edits.RenamedNics;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
@@ -97,8 +98,17 @@ public final class Membership {
 		}
 		if (!joining.isEmpty() && !draft.files(FileSteps::isReadAtBoot).stream()
 				.allMatch(f -> joining.contains(f.node()))) {
-			draft.refuse("Add the node, and change the other nodes' network or boot settings, in separate changes.");
+			List<String> unknown = joining.stream().filter(this::lacksMacs).toList();
+			draft.refuse(unknown.isEmpty()
+					? "Add the node, and change the other nodes' network or boot settings, in separate changes."
+					: "Enter the MAC addresses of " + WordList.of(unknown) + " first. Without them, the other nodes' "
+							+ "NICs would get other names.");
 		}
+	}
+
+	private boolean lacksMacs(String name) {
+		return draft.previous().filter(old -> RenamedNics.in(old.cluster())
+				.needMacsOf(draft.design().node(name).orElseThrow().design())).isPresent();
 	}
 
 	void addLeave(NodeOutages outages) throws IOException {

@@ -221,8 +221,9 @@ final class ResourceSteps {
 		step.interrupts(before.configuration().all("primitive").filter(old -> !old.isFenceDevice()
 				&& !(wanted.containsKey(old.id()) && parameters.apply(wanted.get(old.id()))
 				.equals(parameters.apply(old)))).map(old -> cib.serviceName(old.topResource().id())).toList());
-		boolean mayMove = differences.stream().anyMatch(d -> d.owner().startsWith("rsc_") || d.after()
-				.startsWith("members"));
+		List<String> joining = draft.newNodes().stream()
+				.map(name -> draft.design().node(name).orElseThrow().uname().value()).toList();
+		boolean mayMove = new MoveEstimate(before, cib.design(), joining).mayMove(differences);
 		step.atLeast(mayMove ? Effect.RESTARTS : Effect.NONE)
 				.note("The script shows exactly what will restart or move, and asks before it interrupts a service.");
 	}

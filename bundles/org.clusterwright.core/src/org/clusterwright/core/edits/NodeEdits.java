@@ -52,6 +52,7 @@ public final class NodeEdits {
 	/** As {@link #add(Cluster, Optional)}, and adapts the settings that depend on the number of nodes. */
 	public static Node add(Cluster cluster, Optional<EObject> beside, Decisions decisions) {
 		KeptValues kept = new KeptValues(cluster);
+		RenamedNics renamed = RenamedNics.in(Stacks.effective(cluster));
 		Node made = append(cluster, beside, decisions);
 		// Where the disks are is only known once the DRBD resources name their nodes.
 		kept.restore();
@@ -59,6 +60,10 @@ public final class NodeEdits {
 		new DiskPlacement(cluster, decisions).restrict(service -> true);
 		if (Statements.all(cluster, Node.class).size() == 3 && !NextFree.names(cluster, DesignPackage.Literals.DRBD_RESOURCE).isEmpty()) {
 			decisions.note("The DRBD resources stay on their two nodes, so nothing that uses them can run on " + made.getName() + ".");
+		}
+		if (renamed.needMacsOf(made)) {
+			decisions.note("Enter the MAC addresses of " + made.getName() + " next. Without them, the other nodes' NICs "
+					+ "would get other names, and even a practice cluster refuses the change.");
 		}
 		return made;
 	}

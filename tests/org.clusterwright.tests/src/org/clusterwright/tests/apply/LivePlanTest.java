@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.clusterwright.apply.SavedPlan;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.Hold;
@@ -23,7 +24,9 @@ import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Step;
+import org.clusterwright.core.extension.Outlook;
 import org.clusterwright.core.live.Place;
+import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,6 +65,10 @@ class LivePlanTest {
 		assertEquals(List.of(), plan.obstacles());
 		return plan.steps().stream().flatMap(step -> step.changes().stream()).filter(ResourceChange::interrupts)
 				.map(change -> change.kind().word() + " " + change.resource()).sorted().toList();
+	}
+
+	private static String estimate(String before, String after) {
+		return Outlook.of(Designs.LANGUAGE, before, after).getFirst();
 	}
 
 	private static void assertRefused(ChangePlan plan, String words) {
@@ -295,5 +302,28 @@ class LivePlanTest {
 				.contains("not a whole plan"));
 		Files.writeString(file, edited(json, "\"formatVersion\": 1", "\"formatVersion\": 2"));
 		assertTrue(assertThrows(IOException.class, () -> SavedPlan.read(file)).getMessage().contains("newer"));
+	}
+
+	@Test
+	void theEstimateForANewNodeAndServiceAgreesWithThePlan() throws IOException {
+		String more = edited(DESIGN, "service mail", """
+				node three id 3 { nic eno1  bmc 192.168.10.113  method bmc { call bmc } }
+				service www { start ip 192.168.10.70/24 { start ip 192.168.10.71/24 } }
+				service mail""");
+		assertEquals("This change to shop interrupts no service.", cluster.plan(more).plan().summary());
+		assertEquals("This change to shop interrupts no service.", estimate(DESIGN, more));
+		UnaryOperator<String> loose = text -> edited(text, "service mail {", "service mail { stickiness 0 ");
+		assertEquals("This change to shop may restart services.", estimate(loose.apply(DESIGN), loose.apply(more)));
+		assertEquals("This change to shop may restart services.", estimate(DESIGN, edited(more, "service mail",
+				"failover-domain new restricted { member three } service mail in new")));
+	}
+
+	@Test
+	void aPracticeClusterAsksForTheMacsThatNameTheNicsOfAllNodes() throws IOException {
+		String named = DESIGN.replace("eno1  bmc 192.168.10.111", "eth0 mac 00:00:5E:00:53:01  bmc 192.168.10.111")
+				.replace("eno1  bmc", "eth0 mac 00:00:5E:00:53:02  bmc").replace("eno1", "eth0");
+		assertRefused(new SimulatedCluster(named, directory).planWithoutStorage(edited(named, "service mail",
+				"node three id 3 { nic eth0  bmc 192.168.10.113  method bmc { call bmc } } service mail")).plan(),
+				"Enter the MAC addresses of three first.");
 	}
 }

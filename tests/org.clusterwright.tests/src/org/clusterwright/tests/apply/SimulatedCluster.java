@@ -122,9 +122,10 @@ final class SimulatedCluster {
 
 	/** As for a practice cluster. */
 	Proposal planWithoutStorage(String text) throws IOException {
-		OfflineState.of(design, design).nodes()
+		Design next = design(text);
+		OfflineState.of(design, next).nodes()
 				.forEach(node -> answer(node.name(), "facts", node.section("facts") + "\nsimulated yes"));
-		return plan(design(text).simulated(), SecretSource.NONE);
+		return plan(next.simulated(), SecretSource.NONE);
 	}
 
 	private Proposal plan(Design next, SecretSource secrets) throws IOException {

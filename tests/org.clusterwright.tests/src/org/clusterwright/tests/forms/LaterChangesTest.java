@@ -90,8 +90,15 @@ class LaterChangesTest {
 		GuidedEdit kept = addNode(TWO, Map.of("wait-for-all", "Keep it", "delay", "Keep it"));
 		assertEquals(List.of("wait-for-all", "delay"), asked(kept));
 		assertTrue(kept.text().contains("until all are back.\n    votequorum { wait-for-all yes }"), kept.text());
-		assertTrue(Outlook.of(Designs.LANGUAGE, TWO, THREE).getFirst().contains("may restart services"));
+		assertTrue(Outlook.of(Designs.LANGUAGE, TWO, THREE).getFirst().contains("interrupts no service"));
 		assertEquals(1, Pattern.compile(DELAY).matcher(kept.text()).results().count());
+	}
+
+	@Test
+	void aNewNodeNeedsItsMacsAtOnceIfTheyNameTheNicsOfAllNodes() {
+		GuidedEdit edit = addNode(example("apache"), Map.of());
+		assertTrue(edit.notes().getLast().startsWith("Enter the MAC addresses of node3"), edit.notes()::toString);
+		assertFalse(addNode(TWO, Map.of()).notes().toString().contains("MAC"));
 	}
 
 	@Test
