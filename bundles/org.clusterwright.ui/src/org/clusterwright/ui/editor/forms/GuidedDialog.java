@@ -42,6 +42,13 @@ final class GuidedDialog extends Dialog {
 	private static final int MOST_ITEMS = 100;
 	private static final int CHARACTERS = 84;
 
+	/** What the edit means for a cluster that runs the baseline of this name. */
+	private record Consequences(String baseline, List<String> sentences) {
+		static Consequences of(Baseline baseline, String design) {
+			return new Consequences(baseline.name(), Outlook.of(DesignServices.language(), baseline.text(), design));
+		}
+	}
+
 	private final DesignFormPage page;
 	private final String title;
 	private final String action;
@@ -51,7 +58,7 @@ final class GuidedDialog extends Dialog {
 	private ScrolledComposite scroller;
 	private Composite questions;
 	private Label effects;
-	private Label outlook;
+	private Composite outlook;
 
 	/** @param action the label of the button that makes the edit */
 	private GuidedDialog(DesignFormPage page, String title, String action, BiConsumer<Cluster, Decisions> change,
@@ -95,6 +102,8 @@ final class GuidedDialog extends Dialog {
 	@Override
 	protected Control createDialogArea(Composite parent) {
 		scroller = new ScrolledComposite(parent, SWT.V_SCROLL);
+		// An overlay scroll bar would hide that the consequences go on below.
+		scroller.setScrollbarsMode(SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, true).applyTo(scroller);
 		Composite area = new Composite(scroller, SWT.NONE);
 		GridLayoutFactory.fillDefaults().margins(14, 12).spacing(0, 12).applyTo(area);
@@ -103,15 +112,23 @@ final class GuidedDialog extends Dialog {
 		scroller.setExpandVertical(true);
 		scroller.setShowFocusedControl(true);
 		scroller.addListener(SWT.Resize, e -> arrange());
-		label(area, title).setFont(JFaceResources.getFontRegistry().getBold(JFaceResources.DIALOG_FONT));
+		heading(area, title);
 		questions = new Composite(area, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(questions);
 		GridLayoutFactory.fillDefaults().spacing(0, 12).applyTo(questions);
 		effects = label(area, "");
 		effects.setData("org.clusterwright.id", "guided.effects");
-		outlook = label(area, "");
+		outlook = new Composite(area, SWT.NONE);
+		GridDataFactory.fillDefaults().grab(true, false).applyTo(outlook);
+		GridLayoutFactory.fillDefaults().numColumns(2).spacing(6, 4).applyTo(outlook);
 		outlook.setData("org.clusterwright.id", "guided.outlook");
 		return scroller;
+	}
+
+	private static Label heading(Composite parent, String text) {
+		Label heading = label(parent, text);
+		heading.setFont(JFaceResources.getFontRegistry().getBold(JFaceResources.DIALOG_FONT));
+		return heading;
 	}
 
 	private static Label label(Composite parent, String text) {
@@ -165,7 +182,7 @@ final class GuidedDialog extends Dialog {
 		showQuestions();
 		String refusal = edit.result() instanceof EditResult.Rejected rejected ? rejected.reason() : "";
 		effects.setText(Stream.of(refusal, list(FormMessages.forms_removeGone, edit.gone()),
-				list(FormMessages.forms_removeChanged, edit.changed()), String.join("\n", edit.notes()),
+				list(FormMessages.forms_removeChanged, edit.changed()), String.join("\n\n", edit.notes()),
 				list(FormMessages.forms_errorsLeft, edit.errors())).filter(part -> !part.isEmpty())
 				.collect(Collectors.joining("\n\n")).replace("&", "&&"));
 		((GridData) effects.getLayoutData()).exclude = effects.getText().isEmpty();
@@ -174,21 +191,26 @@ final class GuidedDialog extends Dialog {
 		getButton(OK).setText(removesMore ? FormMessages.forms_removeAll : action);
 		setButtonLayoutData(getButton(OK));
 		getButton(OK).requestLayout();
-		outlook.setText("");
+		Stream.of(outlook.getChildren()).forEach(Control::dispose);
 		grow();
 		Supplier<List<Baseline>> baselines = page.editor().forms().baselines();
-		page.ask(text -> outlook(baselines.get().getFirst(), next.text()), text -> {
-			if (!outlook.isDisposed() && edit == next && !text.isEmpty()) {
-				outlook.setText(text.replace("&", "&&"));
-				grow();
+		page.ask(text -> Consequences.of(baselines.get().getFirst(), next.text()), found -> {
+			if (!outlook.isDisposed() && edit == next && !found.sentences().isEmpty()) {
+				showOutlook(found);
 			}
 		});
 	}
 
-	private static String outlook(Baseline baseline, String design) {
-		List<String> sentences = Outlook.of(DesignServices.language(), baseline.text(), design);
-		return sentences.isEmpty() ? ""
-				: NLS.bind(FormMessages.forms_outlook, baseline.name()) + "\n" + String.join(" ", sentences);
+	private void showOutlook(Consequences found) {
+		Label heading = heading(outlook, NLS.bind(FormMessages.forms_outlook, found.baseline()));
+		((GridData) heading.getLayoutData()).horizontalSpan = 2;
+		for (String sentence : found.sentences()) {
+			Label bullet = new Label(outlook, SWT.NONE);
+			bullet.setText("\u2022");
+			GridDataFactory.swtDefaults().align(SWT.BEGINNING, SWT.BEGINNING).applyTo(bullet);
+			label(outlook, sentence);
+		}
+		grow();
 	}
 
 	private static String list(String heading, List<String> items) {

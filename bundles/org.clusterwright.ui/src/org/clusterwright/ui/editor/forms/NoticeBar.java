@@ -31,10 +31,14 @@ public final class NoticeBar {
 	void show(String text) {
 		hide();
 		bar = new Composite(parent, SWT.NONE);
-		GridLayoutFactory.swtDefaults().numColumns(3).applyTo(bar);
+		GridLayoutFactory.swtDefaults().numColumns(3).margins(5, 0).extendedMargins(0, 0, 0, 5).applyTo(bar);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(bar);
+		// Without a line, the form's last row seems to run into the text.
+		GridDataFactory.fillDefaults().span(3, 1).applyTo(new Label(bar, SWT.SEPARATOR | SWT.HORIZONTAL));
 		new Label(bar, SWT.NONE).setImage(Icons.of(Severity.INFO));
 		Text notice = new Text(bar, SWT.READ_ONLY | SWT.MULTI | SWT.WRAP | SWT.V_SCROLL);
+		// An overlay scroll bar would hide that the text goes on.
+		notice.setScrollbarsMode(SWT.NONE);
 		notice.setText(text);
 		notice.setBackground(bar.getBackground());
 		notice.setData("org.clusterwright.id", "notice.text");
@@ -46,8 +50,10 @@ public final class NoticeBar {
 		parent.layout();
 		// With a large font, the rest scrolls and the page keeps its room.
 		int width = notice.getClientArea().width;
-		((GridData) notice.getLayoutData()).heightHint = Math.min(parent.getSize().y / 3,
-				notice.computeSize(width, SWT.DEFAULT).y - notice.computeTrim(0, 0, 0, 0).height);
+		int needed = notice.computeSize(width, SWT.DEFAULT).y - notice.computeTrim(0, 0, 0, 0).height;
+		int room = Math.max(1, parent.getSize().y / 3 / notice.getLineHeight()) * notice.getLineHeight();
+		((GridData) notice.getLayoutData()).heightHint = Math.min(room, needed);
+		notice.getVerticalBar().setVisible(needed > room);
 		parent.layout(true, true);
 	}
 

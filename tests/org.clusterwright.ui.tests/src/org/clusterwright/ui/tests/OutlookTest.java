@@ -1,0 +1,50 @@
+package org.clusterwright.ui.tests;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+import org.clusterwright.ui.editor.DesignEditor;
+import org.eclipse.swt.SWT;
+import org.eclipse.swt.custom.ScrolledComposite;
+import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Label;
+import org.eclipse.swt.widgets.Text;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** How the forms show what an edit means for a running cluster. */
+class OutlookTest {
+	@AfterEach
+	void close() throws Exception {
+		Workbench.forgetDesign();
+	}
+
+	@Test
+	void itIsAListAndShowsWhenItGoesOnOutOfSight() throws Exception {
+		DesignEditor editor = Workbench.open(Workbench.design("outlook",
+				Files.readString(Path.of(System.getProperty("clusterwright.root"), "examples/apache.cluster"))));
+		editor.setActivePage("org.clusterwright.ui.page.network");
+		List<String> texts = new ArrayList<>();
+		List<Integer> modes = new ArrayList<>();
+		List<String> done = Clicks.dialogs(shells -> Workbench.look(Composite.class, "guided.outlook")
+				.filter(outlook -> outlook.getChildren().length > 0).map(outlook -> {
+					Workbench.all(Label.class, outlook).forEach(label -> texts.add(label.getText()));
+					return modes.add(((ScrolledComposite) outlook.getParent().getParent()).getScrollbarsMode());
+				}).isPresent(), Clicks.button("Cancel"));
+		Clicks.press("network.nodes.add");
+		Workbench.await(() -> done.size() == 2, done::toString);
+		assertTrue(texts.contains("This change to ha-apache interrupts no service and formats new storage."),
+				texts::toString);
+		assertEquals(List.of(SWT.NONE), modes);
+
+		editor.setActivePage("org.clusterwright.ui.page.storage");
+		Clicks.enter("storage.size", "2TB");
+		Workbench.await(() -> Workbench.look(Text.class, "notice.text").isPresent(), "the new size is not explained");
+		assertEquals(SWT.NONE, Workbench.find(Text.class, "notice.text").getScrollbarsMode());
+	}
+}
