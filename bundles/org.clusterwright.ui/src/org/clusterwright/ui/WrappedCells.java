@@ -11,6 +11,8 @@ public final class WrappedCells {
 	/** What GTK puts around the text of a cell, and what a check box adds, in pixels. */
 	private static final int PADDING = 12;
 	private static final int CHECK_BOX = 24;
+	/** The same above and below the text together. */
+	private static final int ROW_PADDING = 6;
 	/** A cell with more lines would push the other rows out of sight. */
 	private static final int MOST_LINES = 6;
 
@@ -35,6 +37,17 @@ public final class WrappedCells {
 	public static String text(TableItem item, int column) {
 		String shown = item.getText(column);
 		return item.getData(KEY + column) instanceof Cell cell && cell.shown().equals(shown) ? cell.whole() : shown;
+	}
+
+	/** The pixels that the rows of a table with one column take at this width, once they are wrapped. */
+	public static int height(Table table, int width) {
+		GC gc = new GC(table);
+		int height = 0;
+		for (TableItem item : table.getItems()) {
+			height += gc.textExtent(wrapped(gc, text(item, 0), Math.max(1, width - PADDING))).y + ROW_PADDING;
+		}
+		gc.dispose();
+		return height;
 	}
 
 	private void schedule() {

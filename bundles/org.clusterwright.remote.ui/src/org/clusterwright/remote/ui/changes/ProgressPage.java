@@ -39,6 +39,8 @@ final class ProgressPage extends ChangesPage {
 		steps = Widgets.table(body, SWT.SINGLE, new Widgets.Column(Messages.columnStep, 20, 1),
 				new Widgets.Column(Messages.columnState, 12, 0));
 		Widgets.identify(steps, "changes.progress.steps", Messages.nameSteps);
+		// The explanation of a failure takes room from the table, and must not hide the failed step.
+		steps.addListener(SWT.Resize, e -> steps.showSelection());
 		log = StyledLines.createText(body, "changes.log", Messages.nameLog);
 		log.setFont(JFaceResources.getTextFont());
 		log.addListener(SWT.Resize, e -> log.showSelection());

@@ -3,6 +3,7 @@ package org.clusterwright.remote.ui.changes;
 import java.util.function.IntConsumer;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Step;
+import org.clusterwright.ui.WrappedCells;
 import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
@@ -39,7 +40,7 @@ final class StepDetail {
 		boolean isWide = parts.getSize().x > new PixelConverter(parts).convertWidthInCharsToPixels(WIDE_CHARACTERS);
 		parts.setOrientation(isWide ? SWT.HORIZONTAL : SWT.VERTICAL);
 		int height = Math.max(2, parts.getSize().y);
-		int needed = Math.clamp((long) lines.getItemCount() * lines.getItemHeight() + 2 * parts.getSashWidth(), 1,
+		int needed = Math.clamp(WrappedCells.height(lines, parts.getSize().x) + 2L * parts.getSashWidth(), 1,
 				height / 2);
 		parts.setWeights(isWide ? new int[] {3, 2} : new int[] {height - needed, needed});
 	}

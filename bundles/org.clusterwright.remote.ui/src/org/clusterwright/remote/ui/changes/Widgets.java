@@ -4,6 +4,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.ui.WrappedCells;
@@ -72,6 +73,9 @@ public final class Widgets {
 		holder.setLayout(layout);
 		Table table = new Table(holder, style | SWT.FULL_SELECTION);
 		table.setHeaderVisible(true);
+		// An overlay scroll bar would hide that there are more rows.
+		table.setScrollbarsMode(SWT.NONE);
+		followScrollBar(table);
 		WrappedCells.keep(table);
 		PixelConverter pixels = new PixelConverter(table);
 		for (Column wanted : columns) {
@@ -82,6 +86,17 @@ public final class Widgets {
 					wanted.weight() == 0 ? new ColumnPixelData(width) : new ColumnWeightData(wanted.weight(), width));
 		}
 		return table;
+	}
+
+	/** A scroll bar that comes or goes changes the room for the columns, and only a paint tells of it. */
+	private static void followScrollBar(Table table) {
+		AtomicInteger known = new AtomicInteger();
+		table.addListener(SWT.Paint, e -> {
+			int trim = table.getSize().x - table.getClientArea().width;
+			if (known.getAndSet(trim) != trim) {
+				table.requestLayout();
+			}
+		});
 	}
 
 	/** Adds a row. Its cells may quote a node. */

@@ -29,6 +29,9 @@ final class JudgementText {
 		text = new StyledText(parent, SWT.MULTI | SWT.WRAP | SWT.READ_ONLY | SWT.V_SCROLL);
 		text.setMargins(8, 6, 8, 6);
 		text.setCaret(null);
+		text.setAlwaysShowScrollBars(false);
+		// An overlay scroll bar would hide that the text goes on.
+		text.setScrollbarsMode(SWT.NONE);
 		text.setData("org.clusterwright.id", "status.judgements");
 	}
 
