@@ -82,6 +82,7 @@ final class HistoryCommand implements Command {
 					entry.designVersion(), entry.outcome(), entry.rollback() == 0 ? "" : "  rollback to "
 					+ entry.rollback()));
 			session.say("     " + entry.summary());
+			entry.moreChanges().forEach(change -> session.say("       " + change));
 			if (!entry.impact().isEmpty()) {
 				session.say("     " + entry.impact());
 			}

@@ -49,21 +49,36 @@ public final class ChangeSummary {
 	private ChangeSummary() {
 	}
 
+	/**
+	 * @param line    names the main changes, and counts the rest
+	 * @param changes all of them, as phrases
+	 */
+	public record Description(String line, List<String> changes) {
+	}
+
 	/** @param previous what the nodes had, if they know it */
 	public static String of(Optional<Design> previous, Design design, boolean isBuild, List<Step> steps) {
+		return describe(previous, design, isBuild, steps).line();
+	}
+
+	/** @param previous what the nodes had, if they know it */
+	public static Description describe(Optional<Design> previous, Design design, boolean isBuild, List<Step> steps) {
 		if (isBuild) {
-			return "Build the cluster on " + WordList.of(design.nodeNames());
+			return new Description("Build the cluster on " + WordList.of(design.nodeNames()), List.of());
 		}
 		ChangeSummary summary = new ChangeSummary();
 		List<String> phrases = previous.map(old -> summary.between(old.cluster(), design.cluster()))
 				.filter(found -> !found.isEmpty()).orElseGet(() -> steps.stream().map(Step::title).distinct()
 						.map(title -> Character.toLowerCase(title.charAt(0)) + title.substring(1)).toList());
+		return new Description(summary.line(phrases), phrases);
+	}
+
+	private String line(List<String> phrases) {
 		if (phrases.isEmpty()) {
 			return "Record the design; nothing changes on the nodes";
 		}
 		// Beside a new or removed node or service, the other changes mostly follow from it.
-		int most = summary.main.isEmpty() ? MOST_PHRASES
-				: Math.min(MOST_PHRASES, phrases.size() - summary.changed.size());
+		int most = main.isEmpty() ? MOST_PHRASES : Math.min(MOST_PHRASES, phrases.size() - changed.size());
 		int shown = phrases.size() > most + 1 ? most : phrases.size();
 		String text = String.join("; ", phrases.subList(0, shown))
 				+ (shown < phrases.size() ? "; and " + (phrases.size() - shown) + " more changes" : "");

@@ -108,13 +108,13 @@ public final class PlanRun {
 			}
 			script.append(Journal.writeApplied(text));
 		}
+		ChangeSummary.Description described = ChangeSummary.describe(previous, proposal.design(),
+				new Draft(proposal.inputs()).isBuild(), proposal.plan().steps());
 		entry = new JournalEntry(JournalEntry.FORMAT_VERSION, last + 1, who, now(), "", JournalEntry.UNFINISHED,
-				proposal.design().cluster().version().value(), proposal.rollback(), proposal.id(),
-				ChangeSummary.of(previous, proposal.design(), new Draft(proposal.inputs()).isBuild(),
-						proposal.plan().steps()),
+				proposal.design().cluster().version().value(), proposal.rollback(), proposal.id(), described.line(),
 				proposal.plan().steps().stream()
 						.map(step -> new JournalEntry.StepRecord(step.title(), step.effect().id(), step.services(),
-						false)).toList(), proposal.plan().summary());
+						false)).toList(), proposal.plan().summary(), described.changes());
 		script.append(Journal.writeDesign(entry, proposal.design().textWithoutPasswords()))
 				.append(Journal.writeEntry(entry));
 		Map<String, String> uploads = proposal.plan().steps().isEmpty() ? Map.of() : uploads();

@@ -22,9 +22,11 @@ import org.clusterwright.apply.nodes.Refusal;
  * @param plan     the ID of the plan
  * @param summary  what changes. In an entry without {@code impact}, it is that instead.
  * @param impact   what the change does to services, in a sentence; or empty
+ * @param changes  every change as a phrase, also those that the summary only counts; empty in older entries
  */
 public record JournalEntry(int formatVersion, int number, String who, String started, String ended, String outcome,
-		long designVersion, int rollback, String plan, String summary, List<StepRecord> steps, String impact) {
+		long designVersion, int rollback, String plan, String summary, List<StepRecord> steps, String impact,
+		List<String> changes) {
 
 	public static final int FORMAT_VERSION = 1;
 	/** It runs, or has died. */
@@ -44,6 +46,13 @@ public record JournalEntry(int formatVersion, int number, String who, String sta
 
 	public JournalEntry {
 		impact = Objects.requireNonNullElse(impact, "");
+		changes = changes == null ? List.of() : changes.stream().filter(Objects::nonNull).toList();
+	}
+
+	public JournalEntry(int formatVersion, int number, String who, String started, String ended, String outcome,
+			long designVersion, int rollback, String plan, String summary, List<StepRecord> steps, String impact) {
+		this(formatVersion, number, who, started, ended, outcome, designVersion, rollback, plan, summary, steps, impact,
+				List.of());
 	}
 
 	public JournalEntry(int formatVersion, int number, String who, String started, String ended, String outcome,
@@ -72,6 +81,12 @@ public record JournalEntry(int formatVersion, int number, String who, String sta
 		return new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create().toJson(this) + "\n";
 	}
 
+	/** The changes that the summary only counts. */
+	public List<String> moreChanges() {
+		List<String> named = List.of(summary.split("; "));
+		return changes.stream().filter(change -> named.stream().noneMatch(change::equalsIgnoreCase)).toList();
+	}
+
 	public long stepsDone() {
 		return steps.stream().filter(StepRecord::done).count();
 	}
@@ -86,11 +101,11 @@ public record JournalEntry(int formatVersion, int number, String who, String sta
 		StepRecord step = steps.get(index);
 		next.set(index, new StepRecord(step.title(), step.effect(), step.services(), true));
 		return new JournalEntry(formatVersion, number, who, started, ended, outcome, designVersion, rollback, plan,
-				summary, next, impact);
+				summary, next, impact, changes);
 	}
 
 	public JournalEntry endedAs(String how, String when) {
 		return new JournalEntry(formatVersion, number, who, started, when, how, designVersion, rollback, plan, summary,
-				steps, impact);
+				steps, impact, changes);
 	}
 }

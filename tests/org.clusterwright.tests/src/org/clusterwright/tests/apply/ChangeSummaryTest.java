@@ -46,6 +46,20 @@ class ChangeSummaryTest {
 	}
 
 	@Test
+	void theJournalKeepsTheChangesThatAreOnlyCounted() throws Refusal {
+		Design next = design(edited(edited(TEXT, "10.60/24", "10.61/24"), "service web",
+				"totem { token 5s } service www { start ip 192.168.10.70/24 } service web"));
+		ChangeSummary.Description described = ChangeSummary.describe(Optional.of(OLD), next, false, List.of());
+		JournalEntry entry = new JournalEntry(JournalEntry.FORMAT_VERSION, 2, "root@desk", "", "",
+				JournalEntry.UNFINISHED, 1, 0, "", described.line(),
+				List.of(new JournalEntry.StepRecord("Reload corosync", "reload", List.of(), false)), "",
+				described.changes()).withStepDone(0).endedAs(JournalEntry.DONE, "");
+		assertEquals("Add service www; and 2 more changes", entry.summary());
+		assertEquals(List.of("set token in totem", "change service mail"),
+				JournalEntry.parse(entry.json()).orElseThrow().moreChanges());
+	}
+
+	@Test
 	void aPasswordThatTheJournalLacksIsNoChange() {
 		String literal = edited(TEXT, "secret bmc", "hunter2");
 		assertEquals("Change service mail", summary(design(design(literal).textWithoutPasswords()),
@@ -59,5 +73,6 @@ class ChangeSummaryTest {
 				"outcome": "done", "designVersion": 1, "rollback": 0, "plan": "p", "steps": [],
 				"summary": "This change to shop interrupts web."}""").orElseThrow();
 		assertEquals(List.of("This change to shop interrupts web.", ""), List.of(entry.summary(), entry.impact()));
+		assertEquals(List.of(), entry.moreChanges());
 	}
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
+import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.core.extension.Baseline;
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.core.live.Place;
@@ -21,6 +22,7 @@ import org.clusterwright.ui.WrappedCells;
 import org.clusterwright.ui.design.Baselines;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.custom.CTabFolder;
 import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Event;
@@ -91,6 +93,19 @@ class ChangesViewTest {
 		assertEquals("done", row("changes.progress.steps").get(1));
 		assertTrue(text("changes.log").contains("installing /etc/cluster/cluster.conf"), text("changes.log"));
 		assertEquals(List.of(new Baseline("the last apply", changed)), Baselines.of(editor, "as opened").get());
+		assertHistoryListsWhatItCounts();
+	}
+
+	private void assertHistoryListsWhatItCounts() {
+		nodes.entry = new JournalEntry(JournalEntry.FORMAT_VERSION, 1, "root@desk", "", "", JournalEntry.DONE, 9, 0, "",
+				"Add node n3; and 2 more changes", List.of(), "",
+				List.of("add node n3", "change node n1", "unset quorum")).json();
+		CTabFolder tabs = Workbench.find(CTabFolder.class, "changes.tabs");
+		tabs.setSelection(tabs.getItemCount() - 1);
+		tabs.notifyListeners(SWT.Selection, new Event());
+		press("changes.refresh");
+		await("changes.history.detail", "and 2 more changes\n\u2022 change node n1\n\u2022 unset quorum\n");
+		assertEquals(SWT.NONE, Workbench.find(Table.class, "changes.history.entries").getScrollbarsMode());
 	}
 
 	@Test

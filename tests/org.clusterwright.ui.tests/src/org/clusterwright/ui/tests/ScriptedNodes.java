@@ -28,6 +28,8 @@ final class ScriptedNodes implements Shells.Login {
 	final List<String> scripts = new CopyOnWriteArrayList<>();
 	/** By heading; they are answered in addition, on every node. */
 	final Map<String, String> more = new ConcurrentHashMap<>();
+	/** The JSON of the one entry of their history; empty for none. */
+	volatile String entry = "";
 	private volatile Map<String, Map<String, String>> answers;
 	private volatile Reaction reaction = script -> 0;
 
@@ -80,6 +82,9 @@ final class ScriptedNodes implements Shells.Login {
 				Matcher mark = MARK.matcher(script);
 				if (mark.find() && script.endsWith("section end")) {
 					return new Result(0, survey(node.name(), mark.group()), "");
+				}
+				if (mark.find(0) && script.contains("/*/entry.json") && !entry.isEmpty()) {
+					return new Result(0, "\n" + mark.group() + " entry.json\n" + entry, "");
 				}
 				scripts.add(script);
 				try {

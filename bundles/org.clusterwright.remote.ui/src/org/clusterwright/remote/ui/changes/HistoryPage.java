@@ -117,6 +117,7 @@ final class HistoryPage extends ChangesPage {
 
 	private static void describe(JournalEntry entry, StyledLines lines) {
 		lines.heading(entry.summary());
+		entry.moreChanges().forEach(change -> lines.plain("\u2022 " + change));
 		if (!entry.impact().isEmpty()) {
 			lines.plain(entry.impact());
 		}
