@@ -8,6 +8,7 @@ import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.diagram.Shape.Link;
 import org.clusterwright.core.diagram.Shape.LinkKind;
 import org.clusterwright.core.diagram.Shape.Mark;
+import org.clusterwright.core.diagram.Shape.Point;
 import org.clusterwright.model.effective.EffectiveNetwork;
 
 /** The replication network between two nodes, four rows high, at the foot of the gap. */
@@ -37,6 +38,16 @@ final class NetworkBox {
 		List<String> tip = new ArrayList<>(List.of("the network that DRBD replicates over"));
 		network.subnet().ifPresent(s -> tip.add(s.value().toString()));
 		return List.of(Grid.area(left, bottom - 3, width(), 4, Kind.NETWORK, lines, Mark.NONE, Optional.of(network.design()), tip), link(column - 1, left, bottom), link(left + width() - 1, column + gap(), bottom));
+	}
+
+	/** To the right of two nodes that end before this column, one with its foot in each of the rows. */
+	List<Shape> besideBoth(int column, int upperBottom, int lowerBottom) {
+		int middle = column + LEAD + width() / 2;
+		List<Shape> shapes = new ArrayList<>(shapes(column, upperBottom));
+		List<Point> down = List.of(Grid.middle(middle, upperBottom - 2), Grid.middle(middle, lowerBottom - 2),
+				Grid.middle(column - 1, lowerBottom - 2));
+		shapes.set(shapes.size() - 1, new Link(down, LinkKind.REPLICATION, Optional.of(network.design()), List.of()));
+		return shapes;
 	}
 
 	private Link link(int from, int to, int bottom) {

@@ -19,6 +19,11 @@ public record Room(int width, int height, double fullSize) {
 				(double) height / Math.max(1, scene.height())));
 	}
 
+	/** Whether all of a scene fits at a zoom at which its labels can be read. */
+	public boolean isLegible(Scene scene) {
+		return zoom(scene) >= LEGIBLE * fullSize;
+	}
+
 	/** Of several arrangements of one diagram, the one that can be shown largest. */
 	public Scene choose(List<Scene> arrangements) {
 		return arrangements.stream().reduce((best, next) -> zoom(next) > BETTER * zoom(best) ? next : best)

@@ -26,6 +26,7 @@ public final class StorageScene {
 	private static final int LANE = 3;
 	private static final int FIRST_LINE = 4;
 	private static final int MOST_NAMED = 2;
+	private static final int MOST_UPRIGHT = 4;
 
 	private final EffectiveCluster cluster;
 	private final List<Shape> shapes = new ArrayList<>();
@@ -50,10 +51,23 @@ public final class StorageScene {
 		return appendix.isEmpty() ? List.of(nodes) : List.of(appendix.below(nodes), appendix.beside(nodes));
 	}
 
+	/** For a narrow window: each node is below the one before it. Absent for a single node, and for many. */
+	public static Optional<Scene> upright(EffectiveCluster cluster, DiagramOptions options) {
+		int nodes = options.nodes(cluster).size();
+		return nodes < 2 || nodes > MOST_UPRIGHT ? Optional.empty()
+				: Optional.of(new StorageAppendix(cluster, options)
+						.below(new StorageScene(cluster).build(options, true)));
+	}
+
 	private Scene build(DiagramOptions options) {
+		return build(options, false);
+	}
+
+	private Scene build(DiagramOptions options, boolean isUpright) {
 		List<StorageStack> stacks = options.nodes(cluster).stream().map(new StorageStacks(cluster, options)::of).toList();
 		int rows = cluster.networks().replicationNetwork().filter(n -> !cluster.replication().resources().isEmpty() && stacks.size() == 2 && cluster.nodes().size() == 2)
-				.map(network -> pair(stacks, network)).orElseGet(() -> rows(stacks));
+				.map(network -> isUpright ? uprightPair(stacks, network) : pair(stacks, network))
+				.orElseGet(() -> rows(stacks, isUpright));
 		int width = shapes.stream().mapToInt(s -> s instanceof Box b ? b.x() + b.width() : 0).max().orElse(0);
 		return new Scene("Storage of " + cluster.name().value(), width, rows * Grid.ROW + Grid.ROW / 2, true, shapes);
 	}
@@ -70,14 +84,31 @@ public final class StorageScene {
 		return bottom + 1;
 	}
 
-	private int rows(List<StorageStack> stacks) {
+	private int uprightPair(List<StorageStack> stacks, EffectiveNetwork network) {
+		NodeFigure.Port port = new NodeFigure.Port(network.linkTitle(), network.design());
+		List<NodeFigure> nodes = stacks.stream().map(s -> new NodeFigure(s, Optional.of(port.name()))).toList();
+		int bottom = nodes.stream().mapToInt(n -> n.lastRow() + n.rowsOfPort(port.name())).max().orElseThrow();
+		int width = nodes.stream().mapToInt(NodeFigure::width).max().orElseThrow();
+		int pitch = bottom + 2;
+		for (int i = 0; i < nodes.size(); i++) {
+			int first = shapes.size();
+			shapes.addAll(nodes.get(i).shapes(width - nodes.get(i).width(), false, bottom, Optional.of(port)));
+			Rows.lower(shapes.subList(first, shapes.size()), i * pitch);
+		}
+		shapes.addAll(new NetworkBox(network).besideBoth(width, bottom, pitch + bottom));
+		return pitch + bottom + 1;
+	}
+
+	private int rows(List<StorageStack> stacks, boolean isUpright) {
 		List<NodeFigure> nodes = stacks.stream().map(s -> new NodeFigure(s, Optional.empty())).toList();
 		int columns = GAP + (int) nodes.stream().mapToInt(NodeFigure::width).average().orElse(0);
 		int rows = 2 * GAP + nodes.stream().mapToInt(NodeFigure::lastRow).max().orElse(0);
 		// Hosts that replicate to each other are usually neighbors in the design.
 		int together = cluster.replication().resources().stream().mapToInt(r -> r.hosts().size()).filter(n -> n == 2 || n == 3).findFirst().orElse(1);
 		int top = 0;
-		for (List<NodeFigure> row : Rows.wrap(nodes, columns, rows, together)) {
+		List<List<NodeFigure>> wrapped = isUpright ? nodes.stream().map(List::of).toList()
+				: Rows.wrap(nodes, columns, rows, together);
+		for (List<NodeFigure> row : wrapped) {
 			int first = shapes.size();
 			int height = row(row);
 			Rows.lower(shapes.subList(first, shapes.size()), top);

@@ -31,6 +31,11 @@ public final class StorageSummary {
 		return of(storage, 2);
 	}
 
+	/** The same for a view that is only as wide as one node. */
+	public static Scene inColumn(Scene storage) {
+		return of(storage, 1);
+	}
+
 	private static Scene of(Scene storage, int inARow) {
 		List<Box> frames = storage.boxes().stream().filter(b -> b.kind() == Kind.NODE).toList();
 		int width = Math.max(LEAST_WIDTH, storage.boxes().stream().mapToInt(b -> width(b) + 2 * GAP).max().orElse(0));

@@ -112,7 +112,10 @@ final class DiagramCanvas extends Canvas {
 	}
 
 	void keepLegible(boolean wanted) {
-		keepsLegible = wanted;
+		if (keepsLegible != wanted) {
+			keepsLegible = wanted;
+			resized();
+		}
 	}
 
 	/** What a screen reader says: the selected box, else what the diagram is of. */

@@ -79,6 +79,7 @@ public final class DiagramPanel extends Composite {
 	private DiagramSnapshot whole;
 	/** Which of its arrangements is shown. It stays while the user has zoomed or moved the diagram. */
 	private int arrangement;
+	private boolean isOverview;
 	private int caret = -1;
 	private Box clicked;
 	private Job drawing;
@@ -259,7 +260,7 @@ public final class DiagramPanel extends Composite {
 		if (drawn != null && canvas.scene().isPresent()) {
 			DiagramSnapshot arranged = arranged();
 			DiagramSnapshot fitting = whole.summary().filter(s -> over.isPresent())
-					.map(s -> s.arrangements().get(s.bestFor(canvas.room())))
+					.map(s -> s.arrangements().get(s.bestFor(canvas.room(), false)))
 					.filter(s -> canvas.isTooShortFor(arranged.scene()) || canvas.readsBetter(s.scene(), arranged.scene()))
 					.orElse(arranged);
 			if (fitting != drawn) {
@@ -275,9 +276,22 @@ public final class DiagramPanel extends Composite {
 		}
 	}
 
+	/** Whether all nodes must be in sight from now on, even if the labels are then too small to read. */
+	void setOverview(boolean wanted) {
+		isOverview = wanted;
+		overlay();
+	}
+
+	/** A node that is out of sight would hide its state. */
+	private boolean mayScroll() {
+		return !isOverview && !liveLine.getVisible();
+	}
+
 	private DiagramSnapshot arranged() {
-		if (canvas.viewport().isEmpty() || canvas.scene().isEmpty() || arrangement > whole.others().size()) {
-			arrangement = whole.bestFor(canvas.room());
+		canvas.keepLegible(mayScroll() && kind != Kind.CONSTRAINTS
+				&& whole.scene().boxes().stream().filter(b -> b.kind() == Shape.Kind.NODE).count() <= 2);
+		if (canvas.viewport().isEmpty() || canvas.scene().isEmpty() || arrangement >= whole.arrangements().size()) {
+			arrangement = whole.bestFor(canvas.room(), mayScroll());
 		}
 		return whole.arrangements().get(arrangement);
 	}
@@ -435,8 +449,6 @@ public final class DiagramPanel extends Composite {
 					if (!isDisposed() && shown == snapshot && kind == what && options.equals(wanted)) {
 						whole = next;
 						drawn = arranged();
-						canvas.keepLegible(what != Kind.CONSTRAINTS && next.scene().boxes().stream()
-								.filter(b -> b.kind() == Shape.Kind.NODE).count() <= 2);
 						canvas.show(drawn.scene(), drawn.signs());
 						if (live != null || failures.state().isPresent()) {
 							overlay();

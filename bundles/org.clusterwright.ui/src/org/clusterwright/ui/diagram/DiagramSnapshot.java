@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.diagram.ConstraintScene;
@@ -25,9 +26,10 @@ import org.clusterwright.model.stack.Stacks;
 /**
  * A diagram of a state of the text, with where in the text its boxes are written and what is laid over them.
  * {@code others} are the same diagram, arranged for windows that this one does not fit.
+ * {@code upright} has one node below the other, for windows in which none of those can be read.
  */
 record DiagramSnapshot(Scene scene, TextPlaces places, Map<Box, List<Sign>> signs, Optional<DiagramSnapshot> summary,
-		List<DiagramSnapshot> others) {
+		List<DiagramSnapshot> others, Optional<DiagramSnapshot> upright) {
 	/** With effective values of its own: those of the snapshot are for the UI thread, and this is not. */
 	static DiagramSnapshot of(ClusterSnapshot snapshot, DiagramPanel.Kind kind, DiagramOptions options) {
 		EffectiveCluster cluster = Stacks.effective(snapshot.root().orElseThrow());
@@ -37,29 +39,40 @@ record DiagramSnapshot(Scene scene, TextPlaces places, Map<Box, List<Sign>> sign
 			case CONSTRAINTS -> List.of(ConstraintScene.of(cluster, options));
 		};
 		Scene scene = scenes.getFirst();
-		Optional<Scene> summary = kind == DiagramPanel.Kind.STORAGE ? Optional.of(StorageSummary.of(scene)) : Optional.empty();
-		return of(snapshot, scene, summary.map(s -> of(snapshot, s, Optional.empty(),
-						List.of(of(snapshot, StorageSummary.inPairs(scene), Optional.empty(), List.of())))),
-				scenes.stream().skip(1).map(s -> of(snapshot, s, Optional.empty(), List.of())).toList());
+		if (kind != DiagramPanel.Kind.STORAGE) {
+			return of(snapshot, scenes, Optional.empty(), Optional.empty());
+		}
+		DiagramSnapshot summary = of(snapshot, List.of(StorageSummary.of(scene), StorageSummary.inPairs(scene)),
+				Optional.empty(), Optional.of(StorageSummary.inColumn(scene)));
+		return of(snapshot, scenes, Optional.of(summary), StorageScene.upright(cluster, options));
 	}
 
-	private static DiagramSnapshot of(ClusterSnapshot snapshot, Scene scene, Optional<DiagramSnapshot> summary,
-			List<DiagramSnapshot> others) {
+	private static DiagramSnapshot of(ClusterSnapshot snapshot, List<Scene> scenes, Optional<DiagramSnapshot> summary,
+			Optional<Scene> upright) {
+		Function<Scene, DiagramSnapshot> alone =
+				other -> of(snapshot, List.of(other), Optional.empty(), Optional.empty());
+		Scene scene = scenes.getFirst();
 		TextPlaces places = new TextPlaces(scene, snapshot.design().text());
-		return new DiagramSnapshot(scene, places, new ProblemSigns(snapshot.findings(), places).signs(scene), summary, others);
+		return new DiagramSnapshot(scene, places, new ProblemSigns(snapshot.findings(), places).signs(scene), summary,
+				scenes.stream().skip(1).map(alone).toList(), upright.map(alone));
 	}
 
 	/** This and the other arrangements. */
 	List<DiagramSnapshot> arrangements() {
-		return Stream.concat(Stream.of(this), others.stream()).toList();
+		return Stream.of(Stream.of(this), others.stream(), upright.stream()).flatMap(Function.identity()).toList();
 	}
 
-	/** The place in {@link #arrangements} of the one that can be shown largest. */
-	int bestFor(Room room) {
+	/**
+	 * The place in {@link #arrangements} of the one that can be shown largest.
+	 *
+	 * @param mayScroll whether one that is too large to be read as a whole is scrolled instead of shrunk
+	 */
+	int bestFor(Room room, boolean mayScroll) {
 		List<Scene> scenes = arrangements().stream().map(DiagramSnapshot::scene).toList();
-		Scene best = room.choose(scenes);
+		Scene best = room.choose(scenes.subList(0, 1 + others.size()));
+		best = room.isLegible(best) ? best : room.choose(scenes);
 		// Storage that is too large to be read as a whole is scrolled, and downward is the easier way.
-		return summary.isPresent() && room.zoom(best) < Room.LEGIBLE * room.fullSize() ? 0 : scenes.indexOf(best);
+		return mayScroll && summary.isPresent() && !room.isLegible(best) ? 0 : scenes.indexOf(best);
 	}
 
 	/** The boxes of what stands at an offset of the text. A volume comes before its place in a strip. */

@@ -4,6 +4,10 @@ import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.DesignBar;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.swt.widgets.Composite;
+import org.eclipse.ui.IPerspectiveDescriptor;
+import org.eclipse.ui.IPerspectiveListener;
+import org.eclipse.ui.IWorkbenchPage;
+import org.eclipse.ui.PerspectiveAdapter;
 import org.eclipse.ui.part.ViewPart;
 
 /** The diagram of the active design: storage, or network and fencing. */
@@ -11,7 +15,15 @@ public final class DiagramView extends ViewPart {
 	public static final String ID = "org.clusterwright.ui.diagram";
 	/** The secondary ID of a view that has its own state, and starts with the network diagram. */
 	public static final String CABLING = "cabling";
+	/** The perspective that watches all nodes. */
+	private static final String OPERATE = "org.clusterwright.rcp.operate";
 
+	private final IPerspectiveListener perspectives = new PerspectiveAdapter() {
+		@Override
+		public void perspectiveActivated(IWorkbenchPage page, IPerspectiveDescriptor perspective) {
+			followPerspective();
+		}
+	};
 	private DiagramPanel panel;
 	private Runnable leave = () -> {
 	};
@@ -25,6 +37,15 @@ public final class DiagramView extends ViewPart {
 			bar.show(design);
 			panel.follow(design);
 		});
+		getSite().getWorkbenchWindow().addPerspectiveListener(perspectives);
+		followPerspective();
+	}
+
+	private void followPerspective() {
+		IPerspectiveDescriptor perspective = getSite().getPage().getPerspective();
+		if (!panel.isDisposed()) {
+			panel.setOverview(perspective != null && perspective.getId().equals(OPERATE));
+		}
 	}
 
 	@Override
@@ -34,6 +55,7 @@ public final class DiagramView extends ViewPart {
 
 	@Override
 	public void dispose() {
+		getSite().getWorkbenchWindow().removePerspectiveListener(perspectives);
 		leave.run();
 		super.dispose();
 	}
