@@ -145,7 +145,7 @@ final class SupportPage {
 		out.text(status.summary());
 		out.table(List.of("Severity", "Problem", "Meaning, and what to do"), status.judgements().stream()
 				.map(j -> List.of(j.severity().label(), j.says(), j.means() + " " + j.look())).toList());
-		StatusTable table = StatusTable.of(status);
+		StatusTable table = StatusTable.withCommas(status);
 		out.table(Stream.concat(Stream.of(""), table.nodes().stream()).toList(), table.rows().stream()
 				.map(row -> Stream.concat(Stream.of(row.label()), row.cells().stream().map(SupportPage::cell))
 						.toList()).toList());

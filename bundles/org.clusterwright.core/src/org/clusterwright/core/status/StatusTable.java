@@ -39,15 +39,25 @@ public record StatusTable(List<String> nodes, List<Row> rows) {
 		rows = List.copyOf(rows);
 	}
 
+	/** Spaces separate the services of a node, which is what scripts that read the command line's table expect. */
 	public static StatusTable of(ClusterStatus status) {
+		return of(status, " ");
+	}
+
+	/** Commas separate the services of a node. */
+	public static StatusTable withCommas(ClusterStatus status) {
+		return of(status, ", ");
+	}
+
+	private static StatusTable of(ClusterStatus status, String separator) {
 		List<Row> rows = new ArrayList<>();
 		PlannedCluster design = status.design();
 		rows.add(row(status, "Cluster", Thing.NODE, "", n -> member(status, n)));
 		if (status.services().stream().anyMatch(s -> s.planned().filter(PlannedCluster.Service::guest).isPresent())) {
-			rows.add(row(status, "Guests", Thing.SERVICE, "", n -> running(status, n, true)));
+			rows.add(row(status, "Guests", Thing.SERVICE, "", n -> running(status, n, true, separator)));
 		}
 		if (status.services().stream().anyMatch(s -> s.planned().filter(p -> !p.guest()).isPresent() || s.planned().isEmpty())) {
-			rows.add(row(status, "Services", Thing.SERVICE, "", n -> running(status, n, false)));
+			rows.add(row(status, "Services", Thing.SERVICE, "", n -> running(status, n, false, separator)));
 		}
 		for (Replica replica : design.replicas()) {
 			rows.add(row(status, replica.name(), Thing.REPLICA, replica.name(), n -> replica(n, replica)));
@@ -103,7 +113,7 @@ public record StatusTable(List<String> nodes, List<Row> rows) {
 		};
 	}
 
-	private static String running(ClusterStatus status, NodeState node, boolean guests) {
+	private static String running(ClusterStatus status, NodeState node, boolean guests, String separator) {
 		List<Placed> here = status.services().stream().filter(s -> s.nodes().contains(node.name()) && s.planned().filter(PlannedCluster.Service::guest).isPresent() == guests).toList();
 		List<String> names = new ArrayList<>(here.stream().filter(s -> s.planned().isPresent()).map(Placed::name).toList());
 		// Pacemaker counts each part of a service.
@@ -111,7 +121,7 @@ public record StatusTable(List<String> nodes, List<Row> rows) {
 		if (others > 0) {
 			names.add(others + (others == 1 ? " resource" : " resources"));
 		}
-		return names.isEmpty() ? NOTHING : String.join(" ", names);
+		return names.isEmpty() ? NOTHING : String.join(separator, names);
 	}
 
 	private static String replica(NodeState node, Replica replica) {

@@ -70,10 +70,14 @@ class StatusViewTest {
 			Workbench.open(Workbench.tutorial("status"));
 			PlatformUI.getWorkbench().showPerspective(OperatePerspective.ID, Workbench.window());
 			assertTrue(Workbench.until(() -> Workbench.find(Link.class, "status.empty").getText().endsWith("<a>Connect</a>")));
+			Pictures.choose("STORAGE");
+			Pictures.box("an-node02");
+			Workbench.await(() -> !Pictures.canvas().getHorizontalBar().isEnabled(),
+					"a node is cut off before connecting");
 			Workbench.find(Link.class, "status.empty").notifyListeners(SWT.Selection, new Event());
 			assertTrue(Workbench.until(() -> judged().equals("Everything matches the design.")), StatusViewTest::judged);
 			assertTrue(headline().contains("come back? Yes."), headline());
-			assertEquals("vm1 vm2", Workbench.find(Table.class, "status.table").getItem(1).getText(1));
+			assertEquals("vm1, vm2", Workbench.find(Table.class, "status.table").getItem(1).getText(1));
 			assertResourcesAreListed();
 			Clicks.run("org.clusterwright.remote.ui.openLog");
 			server.stop("an-node02");
@@ -92,7 +96,7 @@ class StatusViewTest {
 			StyledText story = Workbench.find(StyledText.class, "logs.story");
 			assertTrue(Workbench.until(() -> story.getText().matches("(?s)an-node02 stopped answering and was fenced.*\\nan-node02 lost.*fencing took 14 s.*vm3 on an-node01.*")), story::getText);
 			Table table = Workbench.find(Table.class, "status.table");
-			assertTrue(Workbench.until(() -> table.getItem(1).getText(1).equals("vm1 vm2 vm3 vm4")), () -> table.getItem(1).getText(1));
+			assertTrue(Workbench.until(() -> table.getItem(1).getText(1).equals("vm1, vm2, vm3, vm4")), () -> table.getItem(1).getText(1));
 			assertTrue(Workbench.until(() -> !Pictures.canvas().getVerticalBar().isEnabled()), "the picture is cropped");
 			Composite filter = Workbench.find(Control.class, "logs.filter").getParent();
 			assertEquals(filter.getClientArea(), filter.getClientArea().union(Workbench.find(Control.class, "logs.found").getBounds()));

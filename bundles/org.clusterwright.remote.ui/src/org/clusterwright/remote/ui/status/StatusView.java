@@ -96,7 +96,7 @@ public final class StatusView extends ViewPart {
 			line.show(next);
 			headline.show(now.failover());
 			judgements.show(now);
-			nodes.show(StatusTable.of(now));
+			nodes.show(StatusTable.withCommas(now));
 		} else {
 			empty.setText(next == null ? Messages.empty_design : next.cluster().nodes().isEmpty() ? Messages.empty_nodes
 					: NLS.bind(Messages.empty_off, next.cluster().name().replace("&", "&&").replace("<", "\u2039")) + " <a>" + Messages.empty_connect + "</a>");
