@@ -8,9 +8,11 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 import org.clusterwright.core.practice.PracticePlan;
+import org.clusterwright.core.practice.PracticeState;
 import org.clusterwright.core.practice.PracticeState.Power;
 import org.clusterwright.model.failure.Part;
 import org.clusterwright.model.failure.Part.Kind;
+import org.clusterwright.model.failure.Parts;
 import org.eclipse.jface.action.Action;
 import org.eclipse.jface.action.ActionContributionItem;
 import org.eclipse.jface.action.IAction;
@@ -25,13 +27,13 @@ public final class FaultMenu {
 	private static final Set<Kind> OF_WHOLE_NODE = Set.of(Kind.NODE, Kind.POWER, Kind.NODE_NETWORK);
 
 	private final Practice practice;
-	private final Practice.Phase.Running running;
+	private final PracticeState state;
 	private final List<Part> parts;
 
-	private FaultMenu(Practice practice, Practice.Phase.Running running) {
+	private FaultMenu(Practice practice, Parts designed, PracticeState state) {
 		this.practice = practice;
-		this.running = running;
-		parts = running.cluster().parts().all().stream().filter(PracticePlan::canFail).toList();
+		this.state = state;
+		parts = designed.all().stream().filter(PracticePlan::canFail).toList();
 	}
 
 	/**
@@ -41,7 +43,15 @@ public final class FaultMenu {
 	 * @param selected the names of the parts that the user is at
 	 */
 	public static List<IContributionItem> items(Practice practice, Optional<String> node, List<String> selected) {
-		return practice.running().map(running -> new FaultMenu(practice, running).items(node.filter(running.state().nodes()::containsKey), selected)).orElse(List.of());
+		return practice.running()
+				.map(running -> items(practice, running.cluster().parts(), running.state(), node, selected))
+				.orElse(List.of());
+	}
+
+	/** The same for a cluster in this state, whose design has these parts. */
+	public static List<IContributionItem> items(Practice practice, Parts parts, PracticeState state,
+			Optional<String> node, List<String> selected) {
+		return new FaultMenu(practice, parts, state).items(node, selected);
 	}
 
 	private List<IContributionItem> items(Optional<String> node, List<String> selected) {
@@ -50,15 +60,16 @@ public final class FaultMenu {
 				p -> items.add(item(NLS.bind(isBroken(p) ? Messages.menu_heal : Messages.menu_fail, label(p.name())), true, () -> toggle(p))));
 		items.add(new Separator());
 		// A node that an apply has removed still runs, but has no parts.
-		List<String> nodes = running.state().nodes().keySet().stream()
+		List<String> nodes = state.nodes().keySet().stream()
 				.filter(n -> parts.stream().flatMap(p -> p.node().stream()).anyMatch(owner -> owner.name().value().equals(n))).toList();
 		node.filter(nodes::contains).ifPresentOrElse(n -> items.addAll(ofNode(n)), () -> nodes.forEach(n -> items.add(menu(label(n), ofNode(n)))));
 		items.add(new Separator());
 		items.add(toggles(Messages.menu_shared, p -> p.node().isEmpty(), Part::name));
-		items.add(item(Messages.menu_healAll, !running.state().isWhole(), practice::healAll));
+		items.add(item(Messages.menu_healAll, !state.isWhole(), practice::healAll));
 		items.add(new Separator());
 		items.add(item(Messages.menu_journal, true, () -> practice.change(PracticeDialogs::journal)));
-		items.add(item(Messages.menu_simulated, true, () -> PracticeDialogs.simulated(running.cluster())));
+		items.add(item(Messages.menu_simulated, true,
+				() -> practice.running().ifPresent(running -> PracticeDialogs.simulated(running.cluster()))));
 		items.add(item(Messages.menu_stop, true, practice::stop));
 		return items;
 	}
@@ -67,7 +78,7 @@ public final class FaultMenu {
 		Predicate<Part> own = p -> p.node().filter(n -> n.name().value().equals(node)).isPresent();
 		Function<Kind, Part> whole = kind -> parts.stream().filter(own.and(p -> p.kind() == kind)).findFirst().orElseThrow();
 		Function<Part, String> shortName = p -> p.name().substring(node.length() + 1);
-		boolean runs = running.state().nodes().get(node) == Power.RUNNING;
+		boolean runs = state.nodes().get(node) == Power.RUNNING;
 		return List.of(item(NLS.bind(Messages.menu_crash, label(node)), runs, () -> toggle(whole.apply(Kind.NODE))),
 				item(NLS.bind(Messages.menu_unplug, label(node)), !isBroken(whole.apply(Kind.POWER)), () -> toggle(whole.apply(Kind.POWER))),
 				toggles(Messages.menu_cut, own.and(p -> p.kind() == Kind.NODE_NETWORK), shortName),
@@ -88,7 +99,7 @@ public final class FaultMenu {
 	}
 
 	private boolean isBroken(Part part) {
-		return running.state().failed().contains(part.name());
+		return state.failed().contains(part.name());
 	}
 
 	private static IContributionItem menu(String title, List<IContributionItem> items) {
