@@ -1,5 +1,6 @@
 package org.clusterwright.model.edit;
 
+
 import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.Host;
 import org.clusterwright.model.design.ResourceDefinition;
