@@ -86,7 +86,8 @@ class PicturePanningTest {
 		for (String id : new String[] { "STORAGE", "NETWORK" }) {
 			assertTrue(Workbench.until(() -> Pictures.look().isPresent()), "no picture");
 			Pictures.choose(id);
-			assertTrue(Workbench.until(() -> canvas().getData("org.clusterwright.place") instanceof Point), "nothing is shown");
+			assertTrue(Workbench.until(() -> Pictures.look()
+					.filter(seen -> seen.getData("org.clusterwright.place") instanceof Point).isPresent()), "nothing is shown");
 			settle.run();
 			String what = id.toLowerCase(Locale.ROOT);
 			Pictures.key('f');
