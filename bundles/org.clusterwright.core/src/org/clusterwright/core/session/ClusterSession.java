@@ -40,6 +40,8 @@ public final class ClusterSession implements AutoCloseable {
 	public static final long PAUSE = 120;
 	/** When the work on it begins, so that the pause is not spent idle. By then the key has been painted. */
 	public static final long HEAD_START = 10;
+	/** Above so many characters, only the first of several quick keys gets it: parsing after each would stall typing. */
+	private static final int SMALL = 16_000;
 
 	/** A state of the text to be read. */
 	private record Request(long stamp, String text) {
@@ -267,9 +269,10 @@ public final class ClusterSession implements AutoCloseable {
 
 	private void request(long pause) {
 		Request request = new Request(stamp(), document.get());
+		boolean startsEarly = pause > HEAD_START && (!isBehind() || request.text().length() <= SMALL);
 		latest = request;
 		ParallelTask<ClusterSnapshot> analysis = ParallelTask.of(() -> analyse(request));
-		if (pause > HEAD_START) {
+		if (startsEarly) {
 			background.after(HEAD_START, () -> {
 				if (!isStale(request)) {
 					analysis.run();

@@ -127,6 +127,20 @@ class ClusterSessionTest {
 	}
 
 	@Test
+	void aLargeDesignIsNotParsedAfterEachOfSeveralQuickKeys() {
+		settle();
+		pauses.clear();
+		String large = TEXT + "// padding\n".repeat(2000);
+		for (int key = 1; key <= 3; key++) {
+			document.set(large + " ".repeat(key));
+		}
+		assertEquals(List.of(ClusterSession.HEAD_START, ClusterSession.PAUSE, ClusterSession.PAUSE,
+				ClusterSession.PAUSE), pauses);
+		settle();
+		assertTrue(session.isUpToDate(seen.getLast()));
+	}
+
+	@Test
 	void dropsAResultThatBecameStaleOnItsWay() {
 		settle();
 		document.set(TEXT.replace("version 8", "version 2"));
