@@ -17,11 +17,14 @@ import org.objectweb.asm.tree.ClassNode;
 
 /**
  * Turns what our classes leave to be linked at run time into ordinary code: lambdas, joined strings, switches over
- * types and the equality of records. Each would spin a class at its first use, and is slow until it has run thousands
- * of times. {@code OwnClasses BUNDLE...} rewrites jars or folders in place. Doing it twice changes nothing more.
+ * types, the equality of records and the calls of rules. Each would spin a class at its first use, and is slow until it
+ * has run thousands of times. {@code OwnClasses BUNDLE...} rewrites jars or folders in place. Doing it twice changes
+ * nothing more.
  */
 public final class OwnClasses {
 	private static final String OWN = "org/clusterwright/";
+	/** The only class of Xtext whose lambdas every parse needs and no archive keeps. */
+	private static final String INTERNER = "org/eclipse/xtext/nodemodel/impl/GrammarElementsInterner.class";
 	private static final String CLASS = ".class";
 
 	private OwnClasses() {
@@ -57,13 +60,14 @@ public final class OwnClasses {
 	static void rewrite(Map<String, byte[]> files) {
 		Map<String, ClassNode> own = new LinkedHashMap<>();
 		files.forEach((name, content) -> {
-			if (name.startsWith(OWN) && name.endsWith(CLASS)) {
+			if (name.startsWith(OWN) && name.endsWith(CLASS) || name.equals(INTERNER)) {
 				ClassNode type = new ClassNode();
 				new ClassReader(content).accept(type, 0);
 				PlainConcatenation.replace(type);
 				own.put(type.name, type);
 			}
 		});
+		PlainRules.add(own);
 		List<ClassNode> types = new ArrayList<>(PlainLambdas.replace(own));
 		types.addAll(own.values());
 		for (ClassNode type : types) {

@@ -18,12 +18,14 @@ import org.eclipse.xtext.linking.ILinkingDiagnosticMessageProvider;
 import org.eclipse.xtext.linking.impl.DefaultLinkingService;
 import org.eclipse.xtext.naming.IQualifiedNameConverter;
 import org.eclipse.xtext.parser.antlr.ISyntaxErrorMessageProvider;
+import org.eclipse.xtext.parser.antlr.ITokenDefProvider;
 import org.eclipse.xtext.parser.antlr.Lexer;
 import org.eclipse.xtext.parser.antlr.LexerBindings;
 import org.eclipse.xtext.resource.XtextResource;
 import org.eclipse.xtext.resource.impl.DefaultResourceServiceProvider;
 import org.eclipse.xtext.resource.impl.IsAffectedExtension;
 import org.eclipse.xtext.serializer.impl.Serializer;
+import org.eclipse.xtext.service.GrammarProvider;
 import org.eclipse.xtext.service.SingletonBinding;
 import org.eclipse.xtext.validation.CompositeEValidator;
 import org.eclipse.xtext.validation.IDiagnosticConverter;
@@ -46,6 +48,15 @@ public class ClusterDslRuntimeModule extends AbstractClusterDslRuntimeModule {
 	@Override
 	public Class<? extends ILinker> bindILinker() {
 		return ClusterLinker.class;
+	}
+
+	public Class<? extends GrammarProvider> bindGrammarProvider() {
+		return ClusterGrammarProvider.class;
+	}
+
+	@Override
+	public Class<? extends ITokenDefProvider> bindITokenDefProvider() {
+		return ClusterTokens.class;
 	}
 
 	/** Every parse makes a resource, which would otherwise get a hundred new objects that keep no state. */

@@ -1,8 +1,12 @@
 package org.clusterwright.dsl;
 
+import com.google.common.base.Suppliers;
+import com.google.common.collect.Sets;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 import org.clusterwright.model.text.LineEnds;
@@ -19,7 +23,6 @@ import org.eclipse.xtext.IGrammarAccess;
 import org.eclipse.xtext.ParserRule;
 import org.eclipse.xtext.RuleCall;
 import org.eclipse.xtext.conversion.IValueConverter;
-import org.eclipse.xtext.conversion.ValueConverter;
 import org.eclipse.xtext.conversion.ValueConverterException;
 import org.eclipse.xtext.conversion.impl.AbstractDeclarativeValueConverterService;
 import org.eclipse.xtext.nodemodel.INode;
@@ -48,137 +51,158 @@ public class ClusterValueConverters extends AbstractDeclarativeValueConverterSer
 		ValueConverterException of(String message, INode node, Exception cause);
 	}
 
-	private final Set<String> keywords;
 	private final Grammar grammar;
 
 	@Inject
 	public ClusterValueConverters(IGrammarAccess access) {
 		grammar = access.getGrammar();
-		keywords = Set.copyOf(GrammarUtil.getAllKeywords(grammar));
 	}
 
-	@ValueConverter(rule = "Name")
+	/** Xtext's search for annotated methods would take a noticeable part of a command's run. */
+	@Override
+	@SuppressWarnings("unchecked")
+	protected void recursiveRegisterForClass(Class<?> type, Map<String, IValueConverter<Object>> converters) {
+		if (type != ClusterValueConverters.class) {
+			super.recursiveRegisterForClass(type, converters);
+			return;
+		}
+		for (AbstractRule rule : grammar.getRules()) {
+			IValueConverter<Object> own = (IValueConverter<Object>) converterOf(rule.getName());
+			if (own != null) {
+				converters.putIfAbsent(rule.getName(), own);
+				converters.putIfAbsent(grammar.getName() + "." + rule.getName(), own);
+			}
+		}
+	}
+
+	private IValueConverter<?> converterOf(String rule) {
+		return switch (rule) {
+			case "Name" -> name();
+			case "SectionName" -> sectionName();
+			case "Key" -> key();
+			case "SettingKey" -> settingKey();
+			case "OptionKey" -> optionKey();
+			case "ConfigKey" -> configKey();
+			case "ConfigWord" -> configWord();
+			case "LooseKey" -> looseKey();
+			case "ResourceType" -> resourceType();
+			case "AgentKey" -> agentKey();
+			case "DiskKey" -> diskKey();
+			case "PlainText" -> plainText();
+			case "PathText" -> pathText();
+			case "PathOnly" -> pathOnly();
+			case "DevicePath" -> devicePath();
+			case "Quoted" -> quoted();
+			case "Verbatim" -> verbatim();
+			case "Count" -> count();
+			case "Size" -> size();
+			case "Mac" -> mac();
+			case "Cidr" -> cidr();
+			case "Address" -> address();
+			case "Percent" -> percent();
+			default -> null;
+		};
+	}
+
 	public IValueConverter<String> name() {
 		return text(false, "Name");
 	}
 
-	@ValueConverter(rule = "SectionName")
 	public IValueConverter<String> sectionName() {
 		return text(false, "SectionName");
 	}
 
-	@ValueConverter(rule = "Key")
 	public IValueConverter<String> key() {
 		return text(false, "Key");
 	}
 
-	@ValueConverter(rule = "SettingKey")
 	public IValueConverter<String> settingKey() {
 		return text(false, "SettingKey");
 	}
 
-	@ValueConverter(rule = "OptionKey")
 	public IValueConverter<String> optionKey() {
 		return text(false, "OptionKey");
 	}
 
-	@ValueConverter(rule = "ConfigKey")
 	public IValueConverter<String> configKey() {
 		return text(false, "ConfigKey");
 	}
 
-	@ValueConverter(rule = "ConfigWord")
 	public IValueConverter<String> configWord() {
 		return text(true, "ConfigWord");
 	}
 
-	@ValueConverter(rule = "LooseKey")
 	public IValueConverter<String> looseKey() {
 		return text(false, "LooseKey");
 	}
 
-	@ValueConverter(rule = "ResourceType")
 	public IValueConverter<String> resourceType() {
 		return text(false, "ResourceType");
 	}
 
-	@ValueConverter(rule = "AgentKey")
 	public IValueConverter<String> agentKey() {
 		return text(false, "AgentKey");
 	}
 
-	@ValueConverter(rule = "DiskKey")
 	public IValueConverter<String> diskKey() {
 		return text(false, "DiskKey");
 	}
 
-	@ValueConverter(rule = "PlainText")
 	public IValueConverter<String> plainText() {
 		return text(true, "PlainText");
 	}
 
-	@ValueConverter(rule = "PathText")
 	public IValueConverter<String> pathText() {
 		return text(true, "PathText");
 	}
 
-	@ValueConverter(rule = "PathOnly")
 	public IValueConverter<String> pathOnly() {
 		return text(true, "PathOnly");
 	}
 
-	@ValueConverter(rule = "DevicePath")
 	public IValueConverter<String> devicePath() {
 		return text(true, "DevicePath");
 	}
 
-	@ValueConverter(rule = "Quoted")
 	public IValueConverter<String> quoted() {
 		return converter(ClusterValueConverters::unquote, ClusterValueConverters::quote);
 	}
 
-	@ValueConverter(rule = "Verbatim")
 	public IValueConverter<String> verbatim() {
 		return converter(t -> t.startsWith("'''") ? LineEnds.plain(t.substring(3, t.length() - 3)) : unquote(t),
 				t -> t.contains("'''") || t.endsWith("'") || t.contains("\r") ? quote(t) : "'''" + t + "'''");
 	}
 
-	@ValueConverter(rule = "Count")
 	public IValueConverter<Long> count() {
 		return value(Counts::parse, Object::toString);
 	}
 
-	@ValueConverter(rule = "Size")
 	public IValueConverter<Size> size() {
 		return value(Size::parse, Size::text);
 	}
 
-	@ValueConverter(rule = "Mac")
 	public IValueConverter<Mac> mac() {
 		return value(Mac::parse, Mac::text);
 	}
 
-	@ValueConverter(rule = "Cidr")
 	public IValueConverter<Cidr> cidr() {
 		return value(Cidr::parseAny, ClusterValueConverters::addressWord);
 	}
 
-	@ValueConverter(rule = "Address")
 	public IValueConverter<Address> address() {
 		return value(Address::parseAny, ClusterValueConverters::addressWord);
 	}
 
-	@ValueConverter(rule = "Percent")
 	public IValueConverter<Percent> percent() {
 		return value(Percent::parse, Percent::toString);
 	}
 
 	/** Converts one of the rules of words; a keyword needs quotes unless the rule itself lists it. */
 	private IValueConverter<String> text(boolean pathAllowed, String rule) {
-		Set<String> quoted = new HashSet<>(keywords);
-		listed(GrammarUtil.findRuleForName(grammar, rule)).forEach(quoted::remove);
+		Supplier<Set<String>> quoted = Suppliers.memoize(() -> Set.copyOf(
+				Sets.difference(GrammarUtil.getAllKeywords(grammar), listed(GrammarUtil.findRuleForName(grammar, rule)))));
 		return converter(ClusterValueConverters::unquote,
-				t -> (WORD.matcher(t).matches() || pathAllowed && PATH.matcher(t).matches()) && !quoted.contains(t) ? t : quote(t));
+				t -> (WORD.matcher(t).matches() || pathAllowed && PATH.matcher(t).matches()) && !quoted.get().contains(t) ? t : quote(t));
 	}
 
 	/** The keywords that a rule of words lists, itself or by another such rule. */

@@ -1,7 +1,6 @@
 package org.clusterwright.dsl.ide;
 
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -10,14 +9,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
 import org.antlr.runtime.ANTLRStringStream;
 import org.antlr.runtime.Token;
-import org.clusterwright.dsl.ClusterValueConverters;
 import org.clusterwright.dsl.parser.antlr.internal.InternalClusterDslLexer;
 import org.clusterwright.dsl.parser.antlr.internal.InternalClusterDslParser;
-import org.clusterwright.dsl.stacks.StackRules;
 import org.clusterwright.dsl.validation.ClusterDslValidator;
 import org.clusterwright.dsl.validation.ResourceElements;
 import org.clusterwright.model.catalog.StackName;
@@ -43,7 +39,6 @@ import org.eclipse.xtext.service.OperationCanceledError;
 import org.eclipse.xtext.util.CancelIndicator;
 import org.eclipse.xtext.util.LazyStringInputStream;
 import org.eclipse.xtext.validation.CheckMode;
-import org.eclipse.xtext.validation.ComposedChecks;
 import org.eclipse.xtext.validation.IResourceValidator;
 import org.eclipse.xtext.validation.Issue;
 
@@ -81,14 +76,6 @@ public final class ClusterLanguage {
 			Thread.onSpinWait();
 		}
 		Objects.requireNonNull(InternalClusterDslParser.tokenNames);
-		// Xtext finds converters and rules by annotation, and the first annotation of each kind spins a proxy class.
-		Stream.of(ClusterValueConverters.class.getDeclaredMethods()).forEach(Method::getAnnotations);
-		for (Class<?> composed : List.of(ClusterDslValidator.class, StackRules.class)) {
-			for (Class<?> rules : composed.getAnnotation(ComposedChecks.class).validators()) {
-				rules.getAnnotations();
-				Stream.of(rules.getDeclaredMethods()).forEach(Method::getAnnotations);
-			}
-		}
 		Stacks.usual().catalog();
 		FindingTexts.message(Code.SYNTAX, List.of("text"));
 	}

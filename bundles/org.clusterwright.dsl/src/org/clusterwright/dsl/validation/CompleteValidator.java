@@ -4,10 +4,11 @@ import com.google.inject.Inject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FindingTexts;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.common.util.BasicDiagnostic;
-import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.resource.Resource;
 import org.eclipse.xtext.diagnostics.Severity;
 import org.eclipse.xtext.resource.XtextResource;
@@ -50,9 +51,9 @@ public class CompleteValidator extends ResourceValidatorImpl {
 		context.put(CheckMode.KEY, mode);
 		context.put(CancelableDiagnostician.CANCEL_INDICATOR, monitor);
 		BasicDiagnostic found = new BasicDiagnostic();
-		for (EObject element : ResourceElements.of(resource)) {
-			getOperationCanceledManager().checkCanceled(monitor);
-			rules.validate(element, found, context);
+		if (!resource.getContents().isEmpty() && resource.getContents().getFirst() instanceof Cluster design) {
+			rules.runner().run(Stacks.of(design).name(), ResourceElements.of(resource), found, context,
+					() -> getOperationCanceledManager().checkCanceled(monitor));
 		}
 		found.getChildren().forEach(diagnostic -> issueFromEValidatorDiagnostic(diagnostic, acceptor));
 	}
