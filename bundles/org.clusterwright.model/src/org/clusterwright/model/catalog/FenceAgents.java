@@ -10,13 +10,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /** The fence agents that are known, from {@code fence-agents.txt} beside this class, and which of them and of their parameters a stack has. */
 public final class FenceAgents {
 	private static final long YEAR = 366L * 86_400;
 
-	private final Map<String, FenceAgent> agents = new LinkedHashMap<>();
+	/** A design uses few of the agents, so the lines of each, and of each parameter, are parsed on demand. */
+	private final Map<String, List<String>> agentLines = new HashMap<>();
+	private final Map<String, String> parameterLines = new HashMap<>();
+	private final Map<String, FenceAgent> agents = new ConcurrentHashMap<>();
+	private final Set<String> releases;
 	private final FenceWords words;
 	private final List<FenceAgent.Parameter> common;
 
@@ -24,19 +29,19 @@ public final class FenceAgents {
 	public FenceAgents(Set<String> releases, FenceWords words, List<FenceAgent.Parameter> common) {
 		this.common = List.copyOf(common);
 		this.words = words;
-		Map<String, FenceAgent.Parameter> definitions = new HashMap<>();
-		Draft draft = null;
+		this.releases = Set.copyOf(releases);
+		List<String> ofAgent = new ArrayList<>();
 		for (String line : DataLines.of(FenceAgents.class, "fence-agents.txt")) {
 			if (line.startsWith("parameter ")) {
-				define(definitions, line);
+				int start = "parameter ".length();
+				parameterLines.put(line.substring(start, line.indexOf(' ', start)), line);
 			} else if (line.startsWith("agent ")) {
-				add(draft);
-				draft = new Draft(line.substring("agent ".length()));
-			} else if (draft != null) {
-				draft.take(line.trim().split(" "), definitions, releases);
+				ofAgent = new ArrayList<>();
+				agentLines.put(line.substring("agent ".length()), ofAgent);
+			} else {
+				ofAgent.add(line);
 			}
 		}
-		add(draft);
 	}
 
 	public FenceWords words() {
@@ -44,37 +49,37 @@ public final class FenceAgents {
 	}
 
 	public Optional<FenceAgent> of(String name) {
-		return Optional.ofNullable(agents.get(name));
+		return agentLines.containsKey(name) ? Optional.of(agents.computeIfAbsent(name, this::read)) : Optional.empty();
 	}
 
 	/** The names of the agents that the stack has, sorted. */
 	public Set<String> names() {
-		return names(FenceAgent::supported);
+		return names(lines -> lines.stream().anyMatch(line -> releases.contains(line.trim().split(" ", 2)[0])));
 	}
 
 	/** The names of all agents, also of those that the stack lacks. */
 	public Set<String> allNames() {
-		return names(a -> true);
+		return names(lines -> true);
 	}
 
-	private Set<String> names(Predicate<FenceAgent> which) {
+	private Set<String> names(Predicate<List<String>> which) {
 		Set<String> names = new TreeSet<>();
-		agents.values().stream().filter(which).forEach(a -> names.add(a.name()));
+		agentLines.keySet().stream().filter(name -> which.test(agentLines.get(name))).forEach(names::add);
 		return Collections.unmodifiableSet(names);
 	}
 
-	private void add(Draft draft) {
-		if (draft != null) {
-			common.forEach(p -> draft.parameters.put(p.name(), p));
-			// The lists of fence_xvm and fence_virt come from old man pages.
-			draft.parameters.values().stream().filter(p -> words.isPlug(p.name())).findFirst().ifPresent(p -> draft.parameters.putIfAbsent(words.plug(),
-					new FenceAgent.Parameter(words.plug(), p.type(), p.required(), Optional.of(p.name()), p.defaultText(), p.supported())));
-			draft.needs.replaceAll(n -> n.stream().map(p -> draft.parameters.containsKey(words.current(p)) ? words.current(p) : p).toList());
-			agents.put(draft.name, new FenceAgent(draft.name, draft.supported, draft.actions, draft.needs, Collections.unmodifiableMap(draft.parameters), words));
-		}
+	private FenceAgent read(String name) {
+		Draft draft = new Draft(name);
+		agentLines.get(name).forEach(line -> draft.take(line.trim().split(" "), parameterLines, releases));
+		common.forEach(p -> draft.parameters.put(p.name(), p));
+		// The lists of fence_xvm and fence_virt come from old man pages.
+		draft.parameters.values().stream().filter(p -> words.isPlug(p.name())).findFirst().ifPresent(p -> draft.parameters.putIfAbsent(words.plug(),
+				new FenceAgent.Parameter(words.plug(), p.type(), p.required(), Optional.of(p.name()), p.defaultText(), p.supported())));
+		draft.needs.replaceAll(n -> n.stream().map(p -> draft.parameters.containsKey(words.current(p)) ? words.current(p) : p).toList());
+		return new FenceAgent(draft.name, draft.supported, draft.actions, draft.needs, Collections.unmodifiableMap(draft.parameters), words);
 	}
 
-	private static void define(Map<String, FenceAgent.Parameter> definitions, String line) {
+	private static FenceAgent.Parameter parameter(String line, boolean known) {
 		int at = line.indexOf(" default=");
 		Optional<String> byDefault = at < 0 ? Optional.empty() : Optional.of(line.substring(at + " default=".length()));
 		String[] words = (at < 0 ? line : line.substring(0, at)).split(" ");
@@ -87,9 +92,9 @@ public final class FenceAgents {
 				options = word.substring(3).split("\\|");
 			}
 		}
-		String name = words[1].replaceFirst("/.*", "");
+		String name = words[1].split("/")[0];
 		boolean required = Arrays.asList(words).contains("required");
-		definitions.put(words[1], new FenceAgent.Parameter(name, type(words[2], options), required, was, byDefault, false));
+		return new FenceAgent.Parameter(name, type(words[2], options), required, was, byDefault, known);
 	}
 
 	private static ValueType type(String type, String[] options) {
@@ -113,20 +118,20 @@ public final class FenceAgents {
 			this.name = name;
 		}
 
-		void take(String[] words, Map<String, FenceAgent.Parameter> definitions, Set<String> releases) {
+		void take(String[] words, Map<String, String> definitions, Set<String> releases) {
 			List<String> rest = List.of(words).subList(1, words.length);
 			switch (words[0]) {
 				case "actions" -> actions = rest;
 				case "needs" -> rest.forEach(n -> needs.add(List.of(n.split("\\|"))));
 				default -> {
 					supported |= releases.contains(words[0]);
-					rest.forEach(p -> put(definitions.get(p), releases.contains(words[0])));
+					rest.forEach(p -> put(parameter(definitions.get(p), releases.contains(words[0]))));
 				}
 			}
 		}
 
-		private void put(FenceAgent.Parameter p, boolean known) {
-			parameters.put(p.name(), new FenceAgent.Parameter(p.name(), p.type(), p.required(), p.was(), p.defaultText(), known));
+		private void put(FenceAgent.Parameter p) {
+			parameters.put(p.name(), p);
 		}
 	}
 }

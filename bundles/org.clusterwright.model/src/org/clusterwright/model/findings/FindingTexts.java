@@ -1,15 +1,22 @@
 package org.clusterwright.model.findings;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.text.MessageFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.ResourceBundle;
+import java.util.MissingResourceException;
+import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The messages of the findings, from {@code messages.properties} beside this class, keyed by code. */
 public final class FindingTexts {
-	private static final ResourceBundle TEXTS = ResourceBundle.getBundle("org.clusterwright.model.findings.messages", Locale.ROOT, FindingTexts.class.getClassLoader());
+	/** A run needs few of them, so each line is parsed when it is first asked for. */
+	private static final String TEXTS = read();
 
 	private static final Map<Code, MessageFormat> FORMATS = new ConcurrentHashMap<>();
 
@@ -17,7 +24,7 @@ public final class FindingTexts {
 	}
 
 	public static String message(Code code, List<String> args) {
-		MessageFormat format = FORMATS.computeIfAbsent(code, any -> new MessageFormat(TEXTS.getString(code.id()), Locale.ROOT));
+		MessageFormat format = FORMATS.computeIfAbsent(code, any -> new MessageFormat(pattern(code.id()), Locale.ROOT));
 		synchronized (format) {
 			return format.format(args.toArray());
 		}
@@ -25,6 +32,32 @@ public final class FindingTexts {
 
 	/** All codes that have a text; for the test that compares both ways. */
 	public static java.util.Set<String> keys() {
-		return TEXTS.keySet();
+		return parse(TEXTS).stringPropertyNames();
+	}
+
+	private static String pattern(String key) {
+		int start = TEXTS.indexOf("\n" + key + "=");
+		if (start < 0) {
+			throw new MissingResourceException("there is no message for " + key, FindingTexts.class.getName(), key);
+		}
+		return parse(TEXTS.substring(start, TEXTS.indexOf('\n', start + 1))).getProperty(key);
+	}
+
+	private static Properties parse(String lines) {
+		Properties texts = new Properties();
+		try {
+			texts.load(new StringReader(lines));
+		} catch (IOException e) {
+			throw new UncheckedIOException(e);
+		}
+		return texts;
+	}
+
+	private static String read() {
+		try (InputStream in = FindingTexts.class.getResourceAsStream("messages.properties")) {
+			return new String(in.readAllBytes(), StandardCharsets.UTF_8) + "\n";
+		} catch (IOException e) {
+			throw new UncheckedIOException(e);
+		}
 	}
 }

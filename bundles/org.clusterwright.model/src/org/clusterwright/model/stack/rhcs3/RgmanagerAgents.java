@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.clusterwright.model.catalog.DataLines;
 import org.clusterwright.model.catalog.ResourceAgents;
@@ -27,17 +28,20 @@ final class RgmanagerAgents implements ResourceAgents {
 
 	private static final SettingSpec INLINE = SettingSpec.of(ResourceAgents.INLINE, ValueType.FLAG, "Define it inline in the service instead of as a shared resource", "rgmanager").orElse("no");
 
-	private final Map<String, ResourceAgent> agents = read(DataLines.of(RgmanagerAgents.class, "resource-agents.txt"));
-	private final List<ServiceProgram> programs = DataLines.of(RgmanagerAgents.class, "service-programs.txt").stream().map(ServiceProgram::read).toList();
+	/** By their first word. A design uses few of them, so they are parsed on demand. */
+	private final Map<String, String> agentLines = byFirstWord("resource-agents.txt");
+	private final Map<String, String> programLines = byFirstWord("service-programs.txt");
+	private final Map<String, ResourceAgent> agents = new ConcurrentHashMap<>();
+	private final Map<String, ServiceProgram> programs = new ConcurrentHashMap<>();
 
 	@Override
 	public Optional<ResourceAgent> of(String type) {
-		return Optional.ofNullable(agents.get(type));
+		return Optional.ofNullable(agentLines.get(type)).map(line -> agents.computeIfAbsent(line, RgmanagerAgents::read));
 	}
 
 	@Override
 	public Set<String> types() {
-		return Collections.unmodifiableSet(agents.keySet());
+		return Collections.unmodifiableSet(agentLines.keySet());
 	}
 
 	@Override
@@ -67,32 +71,31 @@ final class RgmanagerAgents implements ResourceAgents {
 
 	@Override
 	public ServiceProgram program(String script) {
-		for (ServiceProgram program : programs) {
-			if (program.script().equals(script)) {
-				return program;
-			}
-		}
-		return ServiceProgram.unknown(script);
+		String line = programLines.get(script);
+		return line == null ? ServiceProgram.unknown(script) : programs.computeIfAbsent(line, ServiceProgram::read);
 	}
 
 	@Override
 	public Optional<ServiceProgram> programOf(String type) {
-		return programs.stream().filter(p -> p.startedBy().contains(type) || p.neededBy().contains(type)).findFirst();
+		return programLines.keySet().stream().filter(script -> programLines.get(script).contains(type)).map(this::program)
+				.filter(p -> p.startedBy().contains(type) || p.neededBy().contains(type)).findFirst();
 	}
 
-	private static Map<String, ResourceAgent> read(List<String> lines) {
-		Map<String, ResourceAgent> agents = new LinkedHashMap<>();
-		for (String line : lines) {
-			List<String> words = List.of(line.split(" "));
-			String type = words.get(0);
-			Map<String, SettingSpec> parameters = new LinkedHashMap<>();
-			words.stream().skip(2).map(w -> w.replace("!", "")).forEach(a -> parameters.put(key(a), SettingSpec.of(key(a), type(type, a), "The agent's parameter " + a, "rgmanager's " + type + ".sh")));
-			ServiceSettings.EVERYWHERE.forEach(s -> parameters.put(s.key(), s));
-			parameters.put(ResourceAgents.INLINE, INLINE);
-			List<String> required = words.stream().skip(2).filter(w -> w.endsWith("!")).map(w -> key(w.replace("!", ""))).toList();
-			agents.put(type, new ResourceAgent(type, words.get(1).replace("!", ""), required, Collections.unmodifiableMap(parameters)));
-		}
-		return agents;
+	private static Map<String, String> byFirstWord(String file) {
+		Map<String, String> lines = new LinkedHashMap<>();
+		DataLines.of(RgmanagerAgents.class, file).forEach(line -> lines.put(line.split(" ", 2)[0], line));
+		return lines;
+	}
+
+	private static ResourceAgent read(String line) {
+		List<String> words = List.of(line.split(" "));
+		String type = words.get(0);
+		Map<String, SettingSpec> parameters = new LinkedHashMap<>();
+		words.stream().skip(2).map(w -> w.replace("!", "")).forEach(a -> parameters.put(key(a), SettingSpec.of(key(a), type(type, a), "The agent's parameter " + a, "rgmanager's " + type + ".sh")));
+		ServiceSettings.EVERYWHERE.forEach(s -> parameters.put(s.key(), s));
+		parameters.put(ResourceAgents.INLINE, INLINE);
+		List<String> required = words.stream().skip(2).filter(w -> w.endsWith("!")).map(w -> key(w.replace("!", ""))).toList();
+		return new ResourceAgent(type, words.get(1).replace("!", ""), required, Collections.unmodifiableMap(parameters));
 	}
 
 	private static String key(String attribute) {
