@@ -59,7 +59,14 @@ public final class Passwords {
 
 	/** A text as everybody may read it: passwords that are written out are hidden, placeholders stay. */
 	public static String masked(String text) {
-		return masked(STANZA, masked(VALUE, text));
+		// Neither pattern looks beyond a line, and both are slow.
+		String[] lines = text.split("\n", -1);
+		for (int i = 0; i < lines.length; i++) {
+			if (Secrets.passwordWord(lines[i], 0) >= 0) {
+				lines[i] = masked(STANZA, masked(VALUE, lines[i]));
+			}
+		}
+		return String.join("\n", lines);
 	}
 
 	private static String masked(Pattern password, String text) {

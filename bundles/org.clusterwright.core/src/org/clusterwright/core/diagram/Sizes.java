@@ -1,7 +1,6 @@
 package org.clusterwright.core.diagram;
 
 import java.util.List;
-import java.util.Locale;
 import org.clusterwright.model.values.Size;
 
 /** Amounts of bytes for people: in powers of 1024. */
@@ -19,7 +18,7 @@ final class Sizes {
 			amount /= 1024;
 			unit++;
 		}
-		String text = String.format(Locale.ROOT, "%.1f", amount);
+		String text = Decimals.of(amount, 1);
 		return (text.endsWith(".0") ? text.substring(0, text.length() - 2) : text) + UNITS.get(unit);
 	}
 

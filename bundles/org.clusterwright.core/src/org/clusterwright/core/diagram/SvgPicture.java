@@ -1,7 +1,7 @@
 package org.clusterwright.core.diagram;
 
+import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.diagram.Shape.Link;
@@ -136,11 +136,11 @@ public final class SvgPicture {
 	}
 
 	private static String number(double value) {
-		return value == Math.rint(value) ? String.valueOf((long) value) : String.format(Locale.ROOT, "%.2f", value);
+		return value == Math.rint(value) ? String.valueOf((long) value) : Decimals.of(value, 2);
 	}
 
 	private static String hex(int colour) {
-		return String.format(Locale.ROOT, "#%06X", colour);
+		return "#" + HexFormat.of().withUpperCase().toHexDigits(colour, 6);
 	}
 
 	/** Text of XML; characters that XML cannot hold become a question mark. */

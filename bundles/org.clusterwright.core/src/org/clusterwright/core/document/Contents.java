@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.clusterwright.core.document.Block.Heading;
 
 /** The numbered headings of a document and their anchors, which are those that Markdown readers make. */
@@ -12,6 +13,8 @@ final class Contents {
 	/** {@code title} has the number before it. */
 	record Entry(Heading heading, String title, String anchor) {
 	}
+
+	private static final Pattern NOT_IN_ANCHOR = Pattern.compile("[^\\p{L}\\p{N} _-]");
 
 	private final List<Entry> entries = new ArrayList<>();
 
@@ -34,7 +37,7 @@ final class Contents {
 	}
 
 	private static String anchor(String title) {
-		return title.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N} _-]", "").replace(' ', '-');
+		return NOT_IN_ANCHOR.matcher(title.toLowerCase(Locale.ROOT)).replaceAll("").replace(' ', '-');
 	}
 
 	List<Entry> entries() {

@@ -12,12 +12,24 @@ final class Escapes {
 
 	/** Without what no document can hold: control characters become visible, line ends LF. */
 	static String visible(String text) {
+		if (isPlainAscii(text)) {
+			return text;
+		}
 		StringBuilder visible = new StringBuilder();
 		text.replace("\r\n", "\n").codePoints().forEach(c -> {
 			boolean control = c < ' ' && c != '\n' && c != '\t' || c >= 0x7f && c < 0xa0 || c >= 0xd800 && c < 0xe000 || (c & 0xfffe) == 0xfffe;
 			visible.appendCodePoint(control ? 0xfffd : c);
 		});
 		return visible.toString();
+	}
+
+	private static boolean isPlainAscii(String text) {
+		for (char c : text.toCharArray()) {
+			if (c >= 0x7f || c < ' ' && c != '\n' && c != '\t') {
+				return false;
+			}
+		}
+		return true;
 	}
 
 	/** Text and attribute values of HTML and XML. */
@@ -41,20 +53,30 @@ final class Escapes {
 	/** Plain text of Markdown; what only means something at the beginning of a line is left to {@link #opensBlock}. */
 	static String markdown(String text) {
 		StringBuilder escaped = new StringBuilder();
+		int copied = 0;
 		for (int i = 0; i < text.length(); i++) {
-			char c = text.charAt(i);
-			boolean within = i > 0 && i + 1 < text.length() && Character.isLetterOrDigit(text.charAt(i - 1)) && Character.isLetterOrDigit(text.charAt(i + 1));
-			boolean alone = (i == 0 || text.charAt(i - 1) == ' ') && (i + 1 == text.length() || text.charAt(i + 1) == ' ');
-			boolean meaning = switch (c) {
+			boolean meaning = switch (text.charAt(i)) {
 				case '\\', '`', '[', ']', '<', '~' -> true;
-				case '*' -> !alone;
-				case '_' -> !within && !alone;
+				case '*' -> !isAlone(text, i);
+				case '_' -> !isWithinWord(text, i) && !isAlone(text, i);
 				case '&' -> i + 1 < text.length() && (Character.isLetterOrDigit(text.charAt(i + 1)) || text.charAt(i + 1) == '#');
 				default -> false;
 			};
-			escaped.append(meaning ? "\\" : "").append(c);
+			if (meaning) {
+				escaped.append(text.substring(copied, i)).append('\\');
+				copied = i;
+			}
 		}
-		return escaped.toString();
+		return escaped.append(text.substring(copied)).toString();
+	}
+
+	private static boolean isWithinWord(String text, int at) {
+		return at > 0 && at + 1 < text.length() && Character.isLetterOrDigit(text.charAt(at - 1))
+				&& Character.isLetterOrDigit(text.charAt(at + 1));
+	}
+
+	private static boolean isAlone(String text, int at) {
+		return (at == 0 || text.charAt(at - 1) == ' ') && (at + 1 == text.length() || text.charAt(at + 1) == ' ');
 	}
 
 	/** A span of code: as many backticks around it as it needs. */
@@ -69,7 +91,7 @@ final class Escapes {
 
 	/** Whether a line of Markdown that began with this word would begin a list, a heading, a quotation or a rule. */
 	static boolean opensBlock(String word) {
-		return BLOCK.matcher(word).matches();
+		return !word.isEmpty() && !Character.isLetter(word.charAt(0)) && BLOCK.matcher(word).matches();
 	}
 
 	/** A fence that the text does not close. */

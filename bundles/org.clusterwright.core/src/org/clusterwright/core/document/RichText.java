@@ -40,7 +40,7 @@ public record RichText(List<Run> runs) {
 		String line = withSingleSpaces(markup.strip());
 		Matcher m = MARKUP.matcher(line);
 		int from = 0;
-		while (m.find()) {
+		while (m.find(markupFrom(line, from))) {
 			add(runs, Style.PLAIN, line.substring(from, m.start()));
 			add(runs, Style.CODE, m.group(1));
 			add(runs, Style.STRONG, m.group(2));
@@ -49,6 +49,18 @@ public record RichText(List<Run> runs) {
 		}
 		add(runs, Style.PLAIN, line.substring(from));
 		return new RichText(runs);
+	}
+
+	/** Where the next markup may start; skipping to there is much quicker than letting the pattern search. */
+	private static int markupFrom(String line, int from) {
+		int at = from;
+		for (; at < line.length(); at++) {
+			char c = line.charAt(at);
+			if (c == '`' || c == '*' || c == '[') {
+				break;
+			}
+		}
+		return at;
 	}
 
 	private static String withSingleSpaces(String text) {

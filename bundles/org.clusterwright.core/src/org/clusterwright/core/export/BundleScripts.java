@@ -14,7 +14,7 @@ import org.clusterwright.model.stack.Stacks;
 /** The scripts of a bundle. Each stands alone on the node: shared code from {@code parts} and the stack's file from {@code platforms} are inlined. */
 public final class BundleScripts {
 	public static final List<String> NAMES = List.of("install.sh", "verify.sh", "rollback.sh");
-	private static final Pattern INCLUDE = Pattern.compile("(?m)^# include ([a-z]+)$");
+	private static final Pattern INCLUDE = Pattern.compile("# include ([a-z]+)");
 
 	private BundleScripts() {
 	}
@@ -24,15 +24,25 @@ public final class BundleScripts {
 		if (name.equals("parts/secretlines.sh")) {
 			return SecretLines.shell(); // shared with the step that loads the CIB
 		}
-		return INCLUDE.matcher(resource(name))
-				.replaceAll(m -> Matcher.quoteReplacement(text(stack, m.group(1).equals("platform") ? platform(stack) : "parts/" + m.group(1) + ".sh").stripTrailing()))
-				.replace("@RELEASE@", Stacks.named(stack).packaging().release());
+		String[] parts = resource(name).replace("@RELEASE@", Stacks.named(stack).packaging().release()).split("\n", -1);
+		for (int i = 0; i < parts.length; i++) {
+			Matcher include = parts[i].startsWith("# include ") ? INCLUDE.matcher(parts[i]) : null;
+			if (include != null && include.matches()) {
+				String part = include.group(1);
+				parts[i] = text(stack, part.equals("platform") ? platform(stack) : "parts/" + part + ".sh").stripTrailing();
+			}
+		}
+		return String.join("\n", parts);
 	}
 
 	/** The releases of one vendor share a file, which is named like their stacks without the number. */
 	private static String platform(StackName stack) {
 		String own = "platforms/" + stack + ".sh";
-		return BundleScripts.class.getResource("scripts/" + own) != null ? own : own.replaceAll("[0-9]", "");
+		try (InputStream in = BundleScripts.class.getResourceAsStream("scripts/" + own)) {
+			return in != null ? own : own.replaceAll("[0-9]", "");
+		} catch (IOException e) {
+			throw new UncheckedIOException(e);
+		}
 	}
 
 	private static String resource(String name) {

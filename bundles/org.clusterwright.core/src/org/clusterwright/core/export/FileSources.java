@@ -2,24 +2,36 @@ package org.clusterwright.core.export;
 
 import java.util.IdentityHashMap;
 import java.util.Map;
-import org.clusterwright.dsl.ide.ElementsInText;
+import java.util.regex.Pattern;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.formats.DesignWords;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.TracedSpan;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.findings.Lines;
 import org.eclipse.emf.ecore.EObject;
+import org.eclipse.xtext.nodemodel.INode;
+import org.eclipse.xtext.nodemodel.util.NodeModelUtils;
 
 /** Which element of the design a file comes from: the innermost one that more than half of what is not fixed in the file was made by, itself or by what is in it. */
 final class FileSources {
+	private static final Pattern CONTROL = Pattern.compile("[\\x00-\\x1f\\x7f]");
+
 	private final ParsedDesign design;
+	private final Lines lines;
+	private final Map<NativeFile, String> known = new IdentityHashMap<>();
 
 	FileSources(ParsedDesign design) {
 		this.design = design;
+		lines = new Lines(design.text());
 	}
 
 	/** "NIC eth0 of node an-node01, line 39". */
 	String of(NativeFile file) {
+		return known.computeIfAbsent(file, this::find);
+	}
+
+	private String find(NativeFile file) {
 		Map<EObject, Integer> shares = new IdentityHashMap<>();
 		int whole = 0;
 		for (TracedSpan span : file.content().spans()) {
@@ -37,8 +49,9 @@ final class FileSources {
 		for (EObject inner = found; inner != null; inner = mainChild(found, shares, whole)) {
 			found = inner;
 		}
-		String text = DesignWords.title(found) + ElementsInText.place(found, design.text()).map(p -> ", line " + p.line()).orElse("");
-		return text.replaceAll("[\\x00-\\x1f\\x7f]", " ");
+		INode node = NodeModelUtils.getNode(found);
+		String line = node == null ? "" : ", line " + lines.place(node.getOffset(), 0).line();
+		return CONTROL.matcher(DesignWords.title(found)).replaceAll(" ") + line;
 	}
 
 	private static EObject mainChild(EObject element, Map<EObject, Integer> shares, int whole) {

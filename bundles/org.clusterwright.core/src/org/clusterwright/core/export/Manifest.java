@@ -54,7 +54,7 @@ final class Manifest {
 	}
 
 	private static String mode(BundleEntry entry) {
-		return String.format(Locale.ROOT, "%04o", entry.mode());
+		return Integer.toOctalString(010000 | entry.mode()).substring(1);
 	}
 
 	private void line(String... fields) {

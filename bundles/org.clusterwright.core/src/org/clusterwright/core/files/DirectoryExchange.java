@@ -32,9 +32,9 @@ public final class DirectoryExchange {
 			}
 			Class<?> arenas = Class.forName(FOREIGN + "Arena");
 			try (AutoCloseable arena = (AutoCloseable) arenas.getMethod("ofConfined").invoke(null)) {
-				Object from = text(arenas, arena, one);
-				Object to = text(arenas, arena, other);
-				return (int) renameat2().invokeWithArguments(CURRENT_DIRECTORY, from, CURRENT_DIRECTORY, to, RENAME_EXCHANGE) == 0;
+				long from = text(arenas, arena, one);
+				long to = text(arenas, arena, other);
+				return (int) renameat2().invokeExact(CURRENT_DIRECTORY, from, CURRENT_DIRECTORY, to, RENAME_EXCHANGE) == 0;
 			}
 		} catch (Error e) {
 			throw e;
@@ -63,7 +63,8 @@ public final class DirectoryExchange {
 		Class<?> descriptors = Class.forName(FOREIGN + "FunctionDescriptor");
 		Class<?> values = Class.forName(FOREIGN + "ValueLayout");
 		Object number = values.getField("JAVA_INT").get(null);
-		Object address = values.getField("ADDRESS").get(null);
+		// As plain numbers, the addresses need no adapters. The product is for 64 bits only.
+		Object address = values.getField("JAVA_LONG").get(null);
 		Object parameters = Array.newInstance(layouts, 5);
 		Object[] types = {number, address, number, address, number};
 		System.arraycopy(types, 0, parameters, 0, types.length);
@@ -75,11 +76,12 @@ public final class DirectoryExchange {
 		return (MethodHandle) linkers.getMethod("downcallHandle", Class.forName(FOREIGN + "MemorySegment"), descriptors, options.getClass()).invoke(linker, function.orElseThrow(), descriptor, options);
 	}
 
-	/** The path as the system takes it: its bytes and a zero. */
-	private static Object text(Class<?> arenas, Object arena, Path path) throws ReflectiveOperationException {
+	/** The address of the path as the system takes it: its bytes and a zero. */
+	private static long text(Class<?> arenas, Object arena, Path path) throws ReflectiveOperationException {
 		byte[] bytes = path.toString().getBytes(Charset.forName(System.getProperty("sun.jnu.encoding")));
 		Object segment = arenas.getMethod("allocate", long.class).invoke(arena, bytes.length + 1L);
-		((ByteBuffer) Class.forName(FOREIGN + "MemorySegment").getMethod("asByteBuffer").invoke(segment)).put(bytes);
-		return segment;
+		Class<?> segments = Class.forName(FOREIGN + "MemorySegment");
+		((ByteBuffer) segments.getMethod("asByteBuffer").invoke(segment)).put(bytes);
+		return (long) segments.getMethod("address").invoke(segment);
 	}
 }

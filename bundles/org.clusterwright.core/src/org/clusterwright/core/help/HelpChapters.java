@@ -161,7 +161,8 @@ public final class HelpChapters {
 	/** A text in the directory named after the stack's resource manager replaces the general one. */
 	static String source(String directory, String id, Stack stack) {
 		String own = directory + "/" + stack.programs().services().toLowerCase(Locale.ROOT) + "/" + id + ".md";
-		try (InputStream in = HelpChapters.class.getResourceAsStream(HelpChapters.class.getResource(own) != null ? own : directory + "/" + id + ".md")) {
+		try (InputStream in = Optional.ofNullable(HelpChapters.class.getResourceAsStream(own))
+				.orElseGet(() -> HelpChapters.class.getResourceAsStream(directory + "/" + id + ".md"))) {
 			return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().collect(Collectors.joining("\n"));
 		} catch (IOException e) {
 			throw new UncheckedIOException(e);

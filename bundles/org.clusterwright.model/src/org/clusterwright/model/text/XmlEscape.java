@@ -11,10 +11,15 @@ public enum XmlEscape {
 	/** Only what would break a double-quoted attribute value, for XML that the user types. */
 	MINIMAL("&<\"");
 
-	private final String replaced;
+	/** One bit for each; all of them are below 64. */
+	private final long replaced;
 
 	XmlEscape(String replaced) {
-		this.replaced = replaced;
+		long bits = 0;
+		for (char c : replaced.toCharArray()) {
+			bits |= 1L << c;
+		}
+		this.replaced = bits;
 	}
 
 	/** Characters that XML cannot hold at all are passed through; the caller decides what becomes of them. */
@@ -23,15 +28,15 @@ public enum XmlEscape {
 			return text;
 		}
 		StringBuilder escaped = new StringBuilder(text.length());
+		int copied = 0;
 		for (int i = 0; i < text.length(); i++) {
 			char c = text.charAt(i);
-			if (replaced.indexOf(c) < 0) {
-				escaped.append(c);
-			} else {
-				escaped.append(reference(c));
+			if (c <= '>' && (replaced >>> c & 1) != 0) {
+				escaped.append(text.substring(copied, i)).append(reference(c));
+				copied = i + 1;
 			}
 		}
-		return escaped.toString();
+		return escaped.append(text.substring(copied)).toString();
 	}
 
 	private static String reference(char c) {
