@@ -58,12 +58,15 @@ public final class Flatten {
 		if (REWRITE) {
 			new QuickStart(flatten.files, flatten).prepare();
 			OwnClasses.rewrite(flatten.files);
+			QuickCallSites.redirect(flatten.files);
 		}
 		// Xtext's own configuration is slow to set up, and would log into the verbs' standard output.
 		flatten.files.put("log4j.properties", "log4j.rootLogger=OFF\n".getBytes(StandardCharsets.ISO_8859_1));
 		Path directory = Path.of(args[0]);
 		flatten.write(directory.resolve("clusterwright.jar"), manifest, name -> !name.startsWith(OPENPGP));
 		flatten.write(directory.resolve("openpgp.jar"), manifest, name -> name.startsWith(OPENPGP));
+		flatten.write(directory.resolve(QuickCalls.RESOURCES), manifest,
+				name -> !name.endsWith(CLASS) && name.startsWith(QuickCalls.OWN) || name.equals(RecordedInjector.TABLE));
 	}
 
 	/** Reads all before anything is written: stack maps need to know who inherits from whom. */

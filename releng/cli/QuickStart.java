@@ -9,15 +9,24 @@ import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.ClassNode;
 
-/** Removes work that two libraries repeat at every start: Guice resolving bindings, and EMF formatting dates, which no design has. */
+/**
+ * Removes work that libraries repeat at every start: Guice resolving bindings, EMF formatting dates, which no design
+ * has, and searches for what is not there.
+ */
 final class QuickStart {
 	private static final String CLASS = ".class";
 	private static final String INJECTOR = "RecordedInjector";
 	private static final String SETUP = "org/clusterwright/dsl/ide/ClusterDslIdeSetup";
 	private static final String FACTORY = "org/eclipse/emf/ecore/impl/EFactoryImpl";
 	private static final String READER = "org/eclipse/emf/ecore/resource/impl/URIHandlerImpl";
+	private static final String PLUGIN = "org/eclipse/emf/common/EMFPlugin";
+	private static final String POOLS = "org/eclipse/emf/common/util/CommonUtil";
+	private static final String REGISTRY = "org/eclipse/emf/ecore/impl/EPackageRegistryImpl";
+	private static final String LOGGERS = "org/apache/log4j/LogManager";
+	private static final int PLACES = 11;
 	private static final String DATE_FORMAT = "java/text/DateFormat";
 
 	private final Map<String, byte[]> files;
@@ -33,7 +42,7 @@ final class QuickStart {
 	void prepare() throws IOException, ReflectiveOperationException {
 		List<String> language = files.keySet().stream().filter(n -> n.matches("org/(eclipse/xtext|clusterwright/dsl)/.*\\.class")).map(QuickStart::typeOf).toList();
 		files.put(RecordedInjector.TABLE, new Bindings().record(language).getBytes(StandardCharsets.ISO_8859_1));
-		for (String name : List.of(INJECTOR, FieldSetters.INJECTABLE)) {
+		for (String name : List.of(INJECTOR, FieldSetters.INJECTABLE, "QuickCalls", "QuickCalls$Copies")) {
 			try (InputStream in = QuickStart.class.getResourceAsStream(name + CLASS)) {
 				files.put(name + CLASS, in.readAllBytes());
 			}
@@ -42,8 +51,12 @@ final class QuickStart {
 		change(SETUP, (method, next) -> method.equals("createInjector") ? recordedInjector(next) : next);
 		change(FACTORY, (method, next) -> method.equals("<clinit>") ? withoutFormats(next) : next);
 		change(READER, (method, next) -> method.equals("createInputStream") ? withoutDate(next) : next);
-		if (changes != 3) {
-			throw new IllegalStateException("the language setup or EMF has changed: " + changes + " of 3 places found");
+		change(PLUGIN, (method, next) -> method.equals("<clinit>") ? outsideEclipse(next) : next);
+		change(POOLS, (method, next) -> method.equals("<clinit>") ? answeringNull("invoke", next) : next);
+		change(REGISTRY, (method, next) -> method.equals("createGlobalRegistry") ? answeringNull("invoke", next) : next);
+		change(LOGGERS, (method, next) -> method.equals("<clinit>") ? silent(answeringNull("getResource", next)) : next);
+		if (changes != PLACES) {
+			throw new IllegalStateException("a library has changed: " + changes + " of " + PLACES + " places found");
 		}
 	}
 
@@ -96,6 +109,45 @@ final class QuickStart {
 		next.visitEnd();
 		changes++;
 		return null;
+	}
+
+	/** The initializer only sets flags for OSGi and Eclipse, which stay false. */
+	private MethodVisitor outsideEclipse(MethodVisitor next) {
+		next.visitCode();
+		next.visitInsn(Opcodes.RETURN);
+		next.visitMaxs(0, 0);
+		next.visitEnd();
+		changes++;
+		return null;
+	}
+
+	/** For EMF's question about a security manager, and log4j's about its configuration files. */
+	private MethodVisitor answeringNull(String called, MethodVisitor next) {
+		return new MethodVisitor(Opcodes.ASM9, next) {
+			@Override
+			public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+				if (!name.equals(called)) {
+					super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+					return;
+				}
+				for (int i = Type.getArgumentCount(descriptor) + (opcode == Opcodes.INVOKESTATIC ? 0 : 1); i > 0; i--) {
+					super.visitInsn(Opcodes.POP);
+				}
+				super.visitInsn(Opcodes.ACONST_NULL);
+				changes++;
+			}
+		};
+	}
+
+	/** The root logger starts as Flatten's log4j.properties would leave it. */
+	private MethodVisitor silent(MethodVisitor next) {
+		return new MethodVisitor(Opcodes.ASM9, next) {
+			@Override
+			public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
+				changes += name.equals("DEBUG") ? 1 : 0;
+				super.visitFieldInsn(opcode, owner, name.equals("DEBUG") ? "OFF" : name, descriptor);
+			}
+		};
 	}
 
 	/** The formats are the last that the class makes: an empty array of them ends it. */

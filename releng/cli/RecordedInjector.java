@@ -53,7 +53,7 @@ public final class RecordedInjector implements Injector {
 	}
 
 	public static Injector create() throws IOException {
-		try (InputStream in = RecordedInjector.class.getResourceAsStream(TABLE)) {
+		try (InputStream in = QuickCalls.getResourceAsStream(RecordedInjector.class.getClassLoader(), TABLE)) {
 			return new RecordedInjector(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1));
 		}
 	}

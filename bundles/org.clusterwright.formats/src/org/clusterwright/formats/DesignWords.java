@@ -45,7 +45,7 @@ public final class DesignWords {
 		return switch (element.eClass().getName()) {
 			case "Nic", "Pdu", "Bmc", "Drbd" -> element.eClass().getName().toUpperCase(Locale.ROOT);
 			case "DrbdResource" -> "resource";
-			case String name -> name.replaceAll("([a-z])([A-Z])", "$1 $2").toLowerCase(Locale.ROOT);
+			default -> element.eClass().getName().replaceAll("([a-z])([A-Z])", "$1 $2").toLowerCase(Locale.ROOT);
 		};
 	}
 }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 import org.clusterwright.core.files.IoMessages;
+import org.clusterwright.core.files.Sha256;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.model.catalog.StackName;
 
@@ -47,8 +48,24 @@ public final class Main {
 		Output err = new Output(new FileOutputStream(FileDescriptor.err));
 		// What a library prints must not end up in JSON or in the language server's protocol.
 		System.setOut(System.err);
-		Thread.ofPlatform().daemon().name("prepare").start(ClusterLanguage::prepare);
-		System.exit(run(args, new Streams(System.in, out, err, System.getenv(), Boolean.getBoolean("clusterwright.progress")), new Once()));
+		Thread.ofPlatform().daemon().name("prepare").start(Main::prepare);
+		int exit = run(args, new Streams(System.in, out, err, System.getenv(), Boolean.getBoolean("clusterwright.progress")), new Once());
+		// System.exit first searches the class path for a logger, which takes a twentieth of a run.
+		if (exit != Verb.OK || isAnotherThreadAwaited()) {
+			System.exit(exit);
+		}
+	}
+
+	private static void prepare() {
+		ClusterLanguage.prepare();
+		// The first digest of any kind reads the JDK's security settings.
+		Sha256.digest();
+	}
+
+	/** Whether the JVM would go on after this thread has ended. */
+	private static boolean isAnotherThreadAwaited() {
+		return Thread.getAllStackTraces().keySet().stream()
+				.anyMatch(thread -> !thread.isDaemon() && thread != Thread.currentThread());
 	}
 
 	/** Runs one command line in this process, without secrets from the environment and without progress. */

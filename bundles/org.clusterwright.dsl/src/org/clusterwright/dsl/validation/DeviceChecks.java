@@ -1,6 +1,7 @@
 package org.clusterwright.dsl.validation;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -9,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.LongStream;
 
 import org.clusterwright.dsl.validation.DeviceUses.Kind;
 import org.clusterwright.dsl.validation.DeviceUses.Use;
@@ -153,10 +153,10 @@ public class DeviceChecks extends DslChecks {
 					return;
 				}
 			}
-			long[] sizes = v.disks().stream().flatMap(d -> d.device().flatMap(BlockDevice::bytes).stream()).mapToLong(Effective::value).distinct().toArray();
-			if (sizes.length > 1 && LongStream.of(sizes).max().getAsLong() - LongStream.of(sizes).min().getAsLong() > LongStream.of(sizes).max().getAsLong() / 1000) {
+			List<Long> sizes = v.disks().stream().flatMap(d -> d.device().flatMap(BlockDevice::bytes).stream()).map(Effective::value).distinct().toList();
+			if (sizes.size() > 1 && Collections.max(sizes) - Collections.min(sizes) > Collections.max(sizes) / 1000) {
 				// What rounding of partitions leaves over is not worth a word.
-				report(Code.DRBD_SIZES_DIFFER, design, Literals.NAMED__NAME, r.name().value(), sizes[0], sizes[1]);
+				report(Code.DRBD_SIZES_DIFFER, design, Literals.NAMED__NAME, r.name().value(), sizes.get(0), sizes.get(1));
 			}
 		}));
 	}

@@ -184,9 +184,10 @@ public final class ProvisionScripts implements NativeFormat {
 		String text = switch (install.value()) {
 			case "import" -> "--import";
 			case "pxe" -> "--pxe";
-			case String path when path.startsWith("/") && IMAGE.matcher(path).matches() -> "--cdrom " + ShellWords.quote(path);
-			case String tree -> "--location " + ShellWords.quote(tree)
-					+ guest.setting("install-args").map(a -> " --extra-args " + ShellWords.quote(a.value())).orElse("");
+			default -> install.value().startsWith("/") && IMAGE.matcher(install.value()).matches()
+					? "--cdrom " + ShellWords.quote(install.value())
+					: "--location " + ShellWords.quote(install.value())
+							+ guest.setting("install-args").map(a -> " --extra-args " + ShellWords.quote(a.value())).orElse("");
 		};
 		out.line(install.origin(), "\t" + text);
 	}
