@@ -1,6 +1,7 @@
 package org.clusterwright.formats;
 
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.DrbdPeer;
@@ -14,6 +15,9 @@ import org.eclipse.emf.ecore.EObject;
 
 /** Elements of a design as an author speaks of them. */
 public final class DesignWords {
+
+	private static final Pattern WORD_START = Pattern.compile("(?<=[a-z])(?=[A-Z])");
+
 	private DesignWords() {
 	}
 
@@ -45,7 +49,7 @@ public final class DesignWords {
 		return switch (element.eClass().getName()) {
 			case "Nic", "Pdu", "Bmc", "Drbd" -> element.eClass().getName().toUpperCase(Locale.ROOT);
 			case "DrbdResource" -> "resource";
-			default -> element.eClass().getName().replaceAll("([a-z])([A-Z])", "$1 $2").toLowerCase(Locale.ROOT);
+			default -> WORD_START.matcher(element.eClass().getName()).replaceAll(" ").toLowerCase(Locale.ROOT);
 		};
 	}
 }

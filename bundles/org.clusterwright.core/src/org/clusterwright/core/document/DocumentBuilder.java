@@ -1,8 +1,8 @@
 package org.clusterwright.core.document;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.clusterwright.core.document.Block.Check;
 import org.clusterwright.core.document.Block.Checks;
 import org.clusterwright.core.document.Block.Commands;
@@ -19,6 +19,10 @@ import org.clusterwright.core.document.Block.Weight;
 
 /** Writes a document from the top to the bottom. Texts are the mark-up of {@link RichText}, but for commands, listings and figures, which are taken as they are. */
 public final class DocumentBuilder {
+
+	private static final Pattern BLANK_LINE = Pattern.compile("\\n\\s*\\n");
+	private static final Pattern ITEM = Pattern.compile("\\n- ");
+
 	private final List<Block> blocks = new ArrayList<>();
 
 	public DocumentBuilder chapter(String title) {
@@ -31,14 +35,24 @@ public final class DocumentBuilder {
 
 	/** Paragraphs, apart from each other by an empty line; one whose lines begin with a hyphen is a list. */
 	public DocumentBuilder text(String markup) {
-		for (String part : markup.strip().split("\\n\\s*\\n")) {
+		for (String part : paragraphs(markup.strip())) {
 			if (part.startsWith("- ")) {
-				items(Arrays.stream(part.substring(2).split("\\n- ")).toList());
+				items(List.of(ITEM.split(part.substring(2))));
 			} else {
 				add(new Paragraph(RichText.of(part)));
 			}
 		}
 		return this;
+	}
+
+	private static String[] paragraphs(String text) {
+		// Most texts have no line that starts with white space, and the pattern is slow to find that out.
+		for (int at = text.indexOf('\n'); at >= 0 && at + 1 < text.length(); at = text.indexOf('\n', at + 1)) {
+			if (text.charAt(at + 1) <= ' ') {
+				return BLANK_LINE.split(text);
+			}
+		}
+		return new String[] { text };
 	}
 
 	public DocumentBuilder items(List<String> markup) {

@@ -91,7 +91,7 @@ final class Escapes {
 
 	/** Whether a line of Markdown that began with this word would begin a list, a heading, a quotation or a rule. */
 	static boolean opensBlock(String word) {
-		return !word.isEmpty() && !Character.isLetter(word.charAt(0)) && BLOCK.matcher(word).matches();
+		return !word.isEmpty() && "#-+*>|=0123456789".indexOf(word.charAt(0)) >= 0 && BLOCK.matcher(word).matches();
 	}
 
 	/** A fence that the text does not close. */

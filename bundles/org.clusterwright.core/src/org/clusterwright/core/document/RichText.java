@@ -25,7 +25,6 @@ public record RichText(List<Run> runs) {
 	public static final RichText NONE = new RichText(List.of());
 	static final String GOOD = "\u2713\u00a0";
 	static final String BAD = "\u2717\u00a0";
-	private static final Pattern SPACES = Pattern.compile("\\s+");
 	private static final Pattern MARKUP = Pattern.compile("`([^`]+)`|\\*\\*([^*]+)\\*\\*|\\[\\[([^\\[\\]]+)]]");
 	/** What mark-up is made of (that of the help's chapters too), and the characters for private use that stand for it in values. */
 	private static final String MEANING = "`*[]|#>-";
@@ -64,12 +63,21 @@ public record RichText(List<Run> runs) {
 	}
 
 	private static String withSingleSpaces(String text) {
-		for (int i = 0; i < text.length(); i++) {
-			if (text.charAt(i) < ' ' || text.charAt(i) == ' ' && i > 0 && text.charAt(i - 1) == ' ') {
-				return SPACES.matcher(text).replaceAll(" ");
+		StringBuilder spaced = new StringBuilder(text.length());
+		char[] all = text.toCharArray();
+		int copied = 0;
+		for (int i = 0; i < all.length; i++) {
+			if (isSpace(all[i]) && (all[i] != ' ' || i > 0 && isSpace(all[i - 1]))) {
+				spaced.append(all, copied, i - copied).append(i > 0 && isSpace(all[i - 1]) ? "" : " ");
+				copied = i + 1;
 			}
 		}
-		return text;
+		return copied == 0 ? text : spaced.append(all, copied, all.length - copied).toString();
+	}
+
+	/** What a pattern's {@code \s} matches. */
+	private static boolean isSpace(char c) {
+		return c == ' ' || c >= '\t' && c <= '\r';
 	}
 
 	private static void add(List<Run> runs, Style style, String text) {

@@ -82,7 +82,7 @@ final class ExportMarker {
 
 	/** The names in the directory that are the cluster's. */
 	List<String> of(String cluster) {
-		return new ArrayList<>(files.entrySet().stream().filter(e -> e.getValue().cluster().equals(cluster)).map(e -> top(e.getKey())).distinct().toList());
+		return new ArrayList<>(files.keySet().stream().filter(path -> files.get(path).cluster().equals(cluster)).map(ExportMarker::top).distinct().toList());
 	}
 
 	/** {@code sums} are those of the new files, by their paths below the directory. */

@@ -157,13 +157,20 @@ public final class WorkDirectory implements AutoCloseable {
 
 	private boolean isOurs() throws IOException {
 		Path self = Path.of("/proc/self");
-		String type = fileSystemType();
-		if (!Files.exists(self) || WITHOUT_OWNERS.matcher(type).matches()) {
-			return true;
-		}
+		// The type is asked for last, because finding it reads the whole mount table.
+		return !Files.exists(self) || isPrivate() && Files.getOwner(path).equals(Files.getOwner(self))
+				|| isOursByType(fileSystemType(), self);
+	}
+
+	private boolean isOursByType(String type, Path self) throws IOException {
+		// An NFS server takes root for nobody.
+		return WITHOUT_OWNERS.matcher(type).matches()
+				|| isPrivate() && type.startsWith("nfs") && Files.getAttribute(self, "unix:uid").equals(0);
+	}
+
+	private boolean isPrivate() throws IOException {
 		Set<PosixFilePermission> mode = Files.getPosixFilePermissions(path);
-		boolean mine = Files.getOwner(path).equals(Files.getOwner(self)) || type.startsWith("nfs") && Files.getAttribute(self, "unix:uid").equals(0); // whom the server takes for nobody
-		return mine && (mode.equals(OWNER_ONLY) || mode.equals(TO_PASS_THROUGH));
+		return mode.equals(OWNER_ONLY) || mode.equals(TO_PASS_THROUGH);
 	}
 
 	private List<String> contents() throws IOException {

@@ -33,11 +33,13 @@ final class HelpMarkup {
 
 	/** A value as it can stand in mark-up without being read as such. */
 	static String escape(String value) {
-		StringBuilder escaped = new StringBuilder(value.replaceAll("[\\x00-\\x1f]", " "));
+		StringBuilder escaped = new StringBuilder(value);
 		for (int i = 0; i < escaped.length(); i++) {
 			int meaning = MEANING.indexOf(escaped.charAt(i));
 			if (meaning >= 0) {
 				escaped.setCharAt(i, (char) (STANDING + meaning));
+			} else if (escaped.charAt(i) < ' ') {
+				escaped.setCharAt(i, ' ');
 			}
 		}
 		return escaped.toString();

@@ -93,6 +93,9 @@ final class HelpTemplate {
 	}
 
 	private String fill(String line, Map<String, String> row) {
+		if (line.indexOf('{') < 0) {
+			return line;
+		}
 		String chosen = OPTIONAL.matcher(line).replaceAll(m -> Matcher.quoteReplacement(row.containsKey(m.group(1)) || values.has(m.group(1)) ? m.group(2) : ""));
 		return VALUE.matcher(chosen).replaceAll(m -> {
 			String key = m.group(1);

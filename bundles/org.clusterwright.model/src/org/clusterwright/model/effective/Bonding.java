@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.design.Bond;
@@ -19,6 +20,9 @@ import org.clusterwright.model.values.YesNo;
 
 /** Bonds and the options that the bonding driver gets for them, in the tutorial's order. */
 public final class Bonding {
+
+	private static final Pattern DIGITS = Pattern.compile("[0-9]+");
+
 	/** The modes of the driver, by their numbers. */
 	public static final List<String> MODES = List.of("balance-rr", "active-backup", "balance-xor", "broadcast", "802.3ad", "balance-tlb", "balance-alb");
 
@@ -124,7 +128,7 @@ public final class Bonding {
 	}
 
 	private long millisOf(EffectiveBond bond, String key, boolean defaults) {
-		Optional<Effective<Duration>> written = Settings.parsed(bond.block(), key, t -> Duration.parse(t.matches("[0-9]+") ? t + "ms" : t));
+		Optional<Effective<Duration>> written = Settings.parsed(bond.block(), key, t -> Duration.parse(DIGITS.matcher(t).matches() ? t + "ms" : t));
 		return written.map(d -> d.value().millis())
 				.orElseGet(() -> defaults ? cluster.catalog().spec(bond.block(), key).flatMap(SettingSpec::defaultText).map(t -> Duration.parse(t).millis()).orElse(0L) : 0L);
 	}

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.PartitionKind;
@@ -22,6 +23,10 @@ import org.eclipse.emf.ecore.EStructuralFeature;
 
 /** What makes the partitions of one disk impossible: the rules of the two kinds of partition table. */
 final class PartitionRules {
+
+	private static final Pattern GPT_TYPE = Pattern.compile("[0-9a-f]{2}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+	private static final Pattern MSDOS_TYPE = Pattern.compile("(?!0+$)[0-9a-f]{1,2}");
+
 	/** msdos counts sectors in 32 bits. */
 	private static final long MSDOS_LAST = 0xFFFFFFFFL;
 
@@ -92,9 +97,8 @@ final class PartitionRules {
 			add(Code.PARTITION_ALIGN, p, Literals.PARTITION__ALIGNMENT, align, facts.sectorSize().value());
 		}
 		String type = p.typeCode().value();
-		boolean possible = gpt ? type.matches("[0-9a-f]{2}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}") : type.matches("[0-9a-f]{1,2}") && !type.matches("0+");
 		// One that is not written follows from the kind, which is judged by itself.
-		if (!possible && p.design().getTypeCode() != null) {
+		if (p.design().getTypeCode() != null && !(gpt ? GPT_TYPE : MSDOS_TYPE).matcher(type).matches()) {
 			add(Code.PARTITION_TYPE, p, Literals.PARTITION__TYPE_CODE, type);
 		}
 		if (!p.isPlaced()) {

@@ -125,8 +125,11 @@ final class ResourcePlanner {
 
 	/** The path may be followed by an index. */
 	private static String stableMetaDisk(StorageLayout layout, String metaDisk) {
+		if (!metaDisk.startsWith("/")) {
+			return metaDisk;
+		}
 		String path = metaDisk.replaceFirst("(?s)[\\[ ].*", "");
-		return path.startsWith("/") ? layout.path(path) + metaDisk.substring(path.length()) : metaDisk;
+		return layout.path(path) + metaDisk.substring(path.length());
 	}
 
 	/** Without an index the flexible kind takes the whole device, as a path of meta-disk does. */

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.design.Amount;
@@ -34,6 +35,9 @@ import org.eclipse.emf.ecore.EObject;
 
 /** Volume groups, logical volumes and the file systems on them. */
 public final class Volumes {
+
+	private static final Pattern VOLUME_PATH = Pattern.compile("/dev/(?!(disk|mapper|md|drbd|cciss|zvol|rbd)/)[^/]+/[^/]+");
+
 	/** The options of the tutorial's fstab line. */
 	private static final String MOUNT_OPTIONS = "rw,suid,dev,exec,nouser,async";
 
@@ -154,7 +158,7 @@ public final class Volumes {
 
 	/** Whether a path has the form /dev/GROUP/VOLUME, but the design has no such volume: the administrator creates it. */
 	public boolean isUndeclared(String device) {
-		return device.matches("/dev/(?!(disk|mapper|md|drbd|cciss|zvol|rbd)/)[^/]+/[^/]+") && at(device).isEmpty();
+		return VOLUME_PATH.matcher(device).matches() && at(device).isEmpty();
 	}
 
 	/** The undeclared volumes that DRBD or a service's file system lies on. */

@@ -43,6 +43,9 @@ final class ChapterText {
 	}
 
 	private static String own(String line) {
+		if (!line.contains("ersion")) {
+			return line;
+		}
 		return VERSION.matcher(line).replaceAll(m -> m.group(1) == null ? "" : m.group(1).toUpperCase(Locale.ROOT));
 	}
 
@@ -73,6 +76,7 @@ final class ChapterText {
 	}
 
 	private static String markup(String text) {
-		return RunbookCluster.shown(LINK.matcher(text).replaceAll("\u201c$1\u201d in Clusterwright's help"));
+		return RunbookCluster.shown(!text.contains("](") ? text
+				: LINK.matcher(text).replaceAll("\u201c$1\u201d in Clusterwright's help"));
 	}
 }
