@@ -21,11 +21,11 @@ cli_run() {
   exec "$JAVA_HOME/bin/java" $cli_flags ${cli_archive:+"$cli_archive"} -Dclusterwright.progress=$cli_progress -cp "$cli_path" org.clusterwright.core.cli.Main "$@"
 }
 
-# cli_use_archive VERB   sets cli_archive to the option that names the archive. The JVM loads all of an archive at start, so the everyday verbs have a smaller one.
+# cli_use_archive VERB   sets cli_archive to the option that names the archive. The JVM loads all of an archive at start, so the everyday verbs have smaller ones.
 cli_archive=
 cli_use_archive() {
   [ "${CLUSTERWRIGHT_ARCHIVE-}" != off ] || return 0
-  case ${1-} in export|import|runbook|migrate|new|format) cli_kind=full ;; *) cli_kind=small ;; esac
+  case ${1-} in export|runbook) cli_kind=documents ;; import|migrate|new|format) cli_kind=full ;; *) cli_kind=small ;; esac
   cli_file=$cli_dir/archive-$cli_kind-$(echo "$JAVA_HOME${cli_build-}" | cat - "$JAVA_HOME/release" | cksum | tr ' ' -).jsa
   # What could not be made is tried again after a day.
   [ -s "$cli_file" ] || [ ! -w "$cli_dir" ] || [ -n "$(find "$cli_dir" -name failed -mmin -1440)" ] || cli_start_archive "${1-}"
@@ -68,6 +68,7 @@ cli_make_archive() {
 cli_main_job() {
   cli_example=$root/examples/an-clusterA.cluster
   set -- "$@" org.clusterwright.core.cli.StartupTraining generate "$cli_example" -o "$cli_work/out" then generate "$cli_example" --stack el9 -o "$cli_work/el9"
-  [ $cli_kind = small ] || set -- "$@" then export "$cli_example" -o "$cli_work/bundles" then import "$cli_work/out"
+  [ $cli_kind = small ] || set -- "$@" then export "$cli_example" -o "$cli_work/bundles"
+  [ $cli_kind != full ] || set -- "$@" then import "$cli_work/out"
   cli_java -XX:-CreateCoredumpOnCrash "-XX:ErrorFile=$cli_work/error.log" "$@" then generate "$cli_example" -o "$cli_work/out" >/dev/null 2>&1 </dev/null
 }
