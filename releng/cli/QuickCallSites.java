@@ -15,7 +15,7 @@ import org.objectweb.asm.Type;
 final class QuickCallSites extends ClassVisitor {
 
 	private static final Set<String> OWNERS = Set.of("java/util/Comparator", "java/lang/Class",
-			"java/lang/ClassLoader");
+			"java/lang/ClassLoader", "java/lang/String");
 	private static final Set<String> OFFERED = Stream.of(QuickCalls.class.getDeclaredMethods())
 			.filter(method -> Modifier.isPublic(method.getModifiers()))
 			.map(method -> method.getName() + Type.getMethodDescriptor(method)).collect(Collectors.toSet());

@@ -5,22 +5,28 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.util.Comparator;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
  * What the command line calls instead of the JDK's methods of the same names. Those make serializable comparators,
- * which no archive keeps, and find a resource by searching every module and then indexing all of our jar.
+ * which no archive keeps, compile a pattern at each call, and find a resource by searching every module and then
+ * indexing all of our jar.
  */
 public final class QuickCalls {
 
 	/** Copies of our own resources, beside the main jar. */
 	static final String RESOURCES = "resources.jar";
 	static final String OWN = "org/clusterwright/";
+	private static final int MOST_PATTERNS = 1000;
+	private static final Map<String, Pattern> PATTERNS = new ConcurrentHashMap<>();
 
 	private QuickCalls() {
 	}
@@ -67,6 +73,31 @@ public final class QuickCalls {
 
 	public static <T> Comparator<T> thenComparingLong(Comparator<T> first, ToLongFunction<T> key) {
 		return thenComparing(first, comparingLong(key));
+	}
+
+	public static boolean matches(String text, String regex) {
+		return pattern(regex).matcher(text).matches();
+	}
+
+	public static String replaceAll(String text, String regex, String replacement) {
+		return pattern(regex).matcher(text).replaceAll(replacement);
+	}
+
+	public static String replaceFirst(String text, String regex, String replacement) {
+		return pattern(regex).matcher(text).replaceFirst(replacement);
+	}
+
+	private static Pattern pattern(String regex) {
+		Pattern pattern = PATTERNS.get(regex);
+		if (pattern == null) {
+			pattern = Pattern.compile(regex);
+			// Some are made of a design's names, and the language server runs for days.
+			if (PATTERNS.size() >= MOST_PATTERNS) {
+				PATTERNS.clear();
+			}
+			PATTERNS.put(regex, pattern);
+		}
+		return pattern;
 	}
 
 	public static InputStream getResourceAsStream(Class<?> beside, String name) {

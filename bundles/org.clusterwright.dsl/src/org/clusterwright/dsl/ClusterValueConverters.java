@@ -52,10 +52,13 @@ public class ClusterValueConverters extends AbstractDeclarativeValueConverterSer
 	}
 
 	private final Grammar grammar;
+	/** Only printing needs them. */
+	private final Supplier<Set<String>> keywords;
 
 	@Inject
 	public ClusterValueConverters(IGrammarAccess access) {
 		grammar = access.getGrammar();
+		keywords = Suppliers.memoize(() -> GrammarUtil.getAllKeywords(grammar));
 	}
 
 	/** Xtext's search for annotated methods would take a noticeable part of a command's run. */
@@ -200,7 +203,7 @@ public class ClusterValueConverters extends AbstractDeclarativeValueConverterSer
 	/** Converts one of the rules of words; a keyword needs quotes unless the rule itself lists it. */
 	private IValueConverter<String> text(boolean pathAllowed, String rule) {
 		Supplier<Set<String>> quoted = Suppliers.memoize(() -> Set.copyOf(
-				Sets.difference(GrammarUtil.getAllKeywords(grammar), listed(GrammarUtil.findRuleForName(grammar, rule)))));
+				Sets.difference(keywords.get(), listed(GrammarUtil.findRuleForName(grammar, rule)))));
 		return converter(ClusterValueConverters::unquote,
 				t -> (WORD.matcher(t).matches() || pathAllowed && PATH.matcher(t).matches()) && !quoted.get().contains(t) ? t : quote(t));
 	}

@@ -41,6 +41,9 @@ final class PastedLines {
 
 	/** A prompt, or the heading that head and tail print above each file. The line is stripped. */
 	static Optional<Boundary> boundary(String line) {
+		if (!hasPromptSign(line) && !line.startsWith("==>")) {
+			return Optional.empty();
+		}
 		Matcher prompt = PROMPT.matcher(line);
 		if (prompt.matches()) {
 			Optional<String> host = group(prompt, "a").or(() -> group(prompt, "b")).or(() -> group(prompt, "c"));
@@ -57,6 +60,9 @@ final class PastedLines {
 
 	/** Whether a prompt is followed by a pcs or crm command that changes something: such a line is configuration. */
 	static boolean configures(String line) {
+		if (!hasPromptSign(line) && !line.startsWith("crm(")) {
+			return false;
+		}
 		Matcher prompt = PROMPT.matcher(line);
 		String command = prompt.matches() ? group(prompt, "command").orElse("")
 				: line.startsWith("$ ") ? line.substring(2) : "";
@@ -82,5 +88,10 @@ final class PastedLines {
 
 	private static Optional<String> group(Matcher matcher, String name) {
 		return Optional.ofNullable(matcher.group(name));
+	}
+
+	/** Every prompt has one. Most lines have none, and are spared the patterns. */
+	private static boolean hasPromptSign(String line) {
+		return line.indexOf('#') >= 0 || line.indexOf('$') >= 0 || line.indexOf('%') >= 0;
 	}
 }

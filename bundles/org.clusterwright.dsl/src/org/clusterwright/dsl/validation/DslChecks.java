@@ -13,6 +13,7 @@ import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FindingTexts;
+import org.clusterwright.model.findings.FixArg;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
@@ -89,7 +90,7 @@ public class DslChecks extends AbstractDeclarativeValidator {
 		String[] texts = new String[args.length];
 		String[] data = new String[args.length];
 		for (int i = 0; i < args.length; i++) {
-			texts[i] = String.valueOf(args[i]);
+			texts[i] = args[i] instanceof FixArg ? "" : String.valueOf(args[i]);
 			data[i] = Arg.packed(args[i]);
 		}
 		String message = FindingTexts.message(code, java.util.List.of(texts));

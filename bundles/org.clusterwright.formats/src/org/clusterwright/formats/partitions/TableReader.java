@@ -90,6 +90,9 @@ final class TableReader {
 			announcedGpt = text.endsWith("gpt");
 			return;
 		}
+		if (disk == null) {
+			return;
+		}
 		PROPERTIES.forEach(rule -> applies(rule, text));
 		for (Rule rule : PARTITIONS) {
 			if (applies(rule, text)) {
@@ -100,7 +103,7 @@ final class TableReader {
 
 	private boolean applies(Rule rule, String text) {
 		Matcher match = rule.pattern.matcher(text);
-		boolean matches = disk != null && match.lookingAt();
+		boolean matches = match.lookingAt();
 		if (matches) {
 			rule.action.accept(this, match);
 		}

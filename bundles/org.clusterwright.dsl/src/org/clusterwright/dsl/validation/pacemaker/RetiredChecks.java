@@ -25,8 +25,9 @@ import org.eclipse.xtext.validation.Check;
 public class RetiredChecks extends DslChecks {
 	@Check
 	public void parameterHasAnEquivalent(Setting setting) {
-		if (setting.getKey() != null && setting.eContainer() instanceof Block block && catalog(block).spec(block, setting.getKey()).isEmpty()) {
-			ownAdvice(block, setting.getKey()).ifPresent(advice -> report(Code.NO_EQUIVALENT, setting, Literals.SETTING__KEY, "'" + setting.getKey() + "'", advice));
+		if (setting.getKey() != null && setting.eContainer() instanceof Block block) {
+			ownAdvice(block, setting.getKey()).filter(advice -> catalog(block).spec(block, setting.getKey()).isEmpty())
+					.ifPresent(advice -> report(Code.NO_EQUIVALENT, setting, Literals.SETTING__KEY, "'" + setting.getKey() + "'", advice));
 		}
 	}
 

@@ -54,9 +54,18 @@ public final class CibTree {
 
 	/** A fresh tree, from {@code <cib>} down. */
 	public static ConfigElement of(EffectiveCluster cluster) {
-		ConfigElement tree = derived(cluster);
+		ConfigElement tree = copy(cached(cluster).root);
 		Overrides.apply(ConfigFile.CIB, cluster.design(), tree);
 		return tree;
+	}
+
+	private static ConfigElement copy(ConfigElement element) {
+		ConfigElement copy = new ConfigElement(element.tag(), element.origin());
+		copy.attributes().putAll(element.attributes());
+		for (ConfigElement child : element.children()) {
+			copy.children().add(copy(child));
+		}
+		return copy;
 	}
 
 	/** The same, shared by all who only read it. */

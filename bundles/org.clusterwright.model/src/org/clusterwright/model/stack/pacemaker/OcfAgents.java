@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,7 +40,9 @@ public final class OcfAgents implements ResourceAgents {
 	private static final SettingSpec ID = SettingSpec.of("id", ValueType.TEXT, "Its ID in the CIB; by default its name and type", "Clusterwright");
 	private static final SettingSpec IN_PLACE = SettingSpec.of(INLINE, ValueType.FLAG, "Defined where the service starts it", "Clusterwright").orElse("no");
 
-	private final Map<String, ResourceType> types = new LinkedHashMap<>();
+	/** A design uses few of them, so each is made on demand. */
+	private final Map<String, Supplier<ResourceType>> makers = new LinkedHashMap<>();
+	private final Map<String, ResourceType> types = new ConcurrentHashMap<>();
 	private final Map<String, ServiceProgram> programs = new LinkedHashMap<>();
 
 	private OcfAgents(StackName stack) {
@@ -53,7 +57,11 @@ public final class OcfAgents implements ResourceAgents {
 		}
 		Map<String, List<String>> metadata = new HashMap<>();
 		words("ocf-agents.txt").forEach(w -> metadata.put(w.get(0), w));
-		words("resource-types.txt").forEach(w -> types.put(w.get(0), read(distribution, w, metadata.getOrDefault(w.get(1), List.of()))));
+		words("resource-types.txt").forEach(w -> makers.put(w.get(0), () -> read(distribution, w, metadata.getOrDefault(w.get(1), List.of()))));
+	}
+
+	private Optional<ResourceType> find(String type) {
+		return Optional.ofNullable(makers.get(type)).map(maker -> types.computeIfAbsent(type, name -> maker.get()));
 	}
 
 	static synchronized OcfAgents on(StackName stack) {
@@ -62,7 +70,7 @@ public final class OcfAgents implements ResourceAgents {
 
 	/** How a resource type runs on the cluster's distribution. */
 	public static Optional<ResourceType> type(EffectiveCluster cluster, String type) {
-		return Optional.ofNullable(on(cluster.stack().name()).types.get(type));
+		return on(cluster.stack().name()).find(type);
 	}
 
 	/** The parameters of each agent that has a resource type, without those that are named like a keyword. A required one ends in {@code !}. */
@@ -72,12 +80,12 @@ public final class OcfAgents implements ResourceAgents {
 
 	@Override
 	public Optional<ResourceAgent> of(String type) {
-		return Optional.ofNullable(types.get(type)).map(ResourceType::language);
+		return find(type).map(ResourceType::language);
 	}
 
 	@Override
 	public Set<String> types() {
-		return Collections.unmodifiableSet(types.keySet());
+		return Collections.unmodifiableSet(makers.keySet());
 	}
 
 	@Override
@@ -179,6 +187,6 @@ public final class OcfAgents implements ResourceAgents {
 
 	@Override
 	public Optional<String> agentName(String type) {
-		return Optional.ofNullable(types.get(type)).flatMap(ResourceType::agent);
+		return find(type).flatMap(ResourceType::agent);
 	}
 }
