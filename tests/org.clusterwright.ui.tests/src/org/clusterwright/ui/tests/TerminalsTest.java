@@ -105,6 +105,10 @@ class TerminalsTest {
 		Clicks.dialogs(Clicks.button("End Programs"));
 		Clicks.run(Terminals.COMMAND + "close");
 		assertTrue(Workbench.until(() -> Terminals.shown().isEmpty()));
+		// The closed terminal must not have taken the view's menu with it.
+		Terminals.follow("an-node01");
+		assertTrue(Workbench.until(() -> Terminals.shown().size() == 1));
+		Terminals.shows("$");
 	}
 
 	@Test

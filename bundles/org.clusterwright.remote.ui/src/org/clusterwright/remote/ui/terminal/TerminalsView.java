@@ -22,6 +22,7 @@ import org.eclipse.swt.custom.CTabFolderEvent;
 import org.eclipse.swt.custom.CTabItem;
 import org.eclipse.swt.custom.StackLayout;
 import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Menu;
 import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.PartInitException;
@@ -232,7 +233,10 @@ public final class TerminalsView extends ViewPart {
 
 	private void prepare(TerminalPane pane) {
 		pane.canvas().zoom(zoom);
-		pane.canvas().control().setMenu(menu);
+		Control control = pane.canvas().control();
+		control.setMenu(menu);
+		// A control takes its menu with it, and this one is shared.
+		control.addListener(SWT.Dispose, e -> control.setMenu(null));
 	}
 
 	private void changed(CTabItem item) {
