@@ -110,7 +110,8 @@ public final class LiveCluster implements Closeable {
 		List<LiveNode> now = new ArrayList<>();
 		for (DesignNode node : wanted) {
 			boolean designed = now.size() < next.size();
-			LiveNode live = before.stream().filter(n -> n.name().equals(node.name())).findFirst().or(() -> renamed(node, before, wanted)).orElse(null);
+			LiveNode live = before.stream().filter(n -> n.name().equals(node.name())).findFirst()
+					.or(() -> place == Place.PRACTICE ? Optional.empty() : renamed(node, before, wanted)).orElse(null);
 			if (live == null) {
 				live = new LiveNode(this, node, designed, answers);
 				live.shells().addListener(l -> changed());
@@ -141,7 +142,7 @@ public final class LiveCluster implements Closeable {
 				});
 	}
 
-	/** A node that has left with the same address. */
+	/** A node that has left with the same address. A practice cluster boots another machine for another name. */
 	private static Optional<LiveNode> renamed(DesignNode node, List<LiveNode> before, List<DesignNode> wanted) {
 		return before.stream().filter(n -> node.address().isPresent() && node.address().equals(n.node().address()) && wanted.stream().noneMatch(w -> w.name().equals(n.name()))).findFirst();
 	}

@@ -81,6 +81,17 @@ class LiveClusterTest {
 	}
 
 	@Test
+	void aRenamedPracticeNodeIsAnotherMachine() throws Exception {
+		ClusterLogin login = new ClusterLogin(Place.PRACTICE, SshConfig.of(directory.resolve("config"), directory));
+		try (LiveCluster cluster = new LiveCluster("a", login, SshQuestions.NOBODY)) {
+			cluster.follow(List.of(node("node4", "10.20.0.4")));
+			LiveNode before = cluster.node("node4").orElseThrow();
+			cluster.follow(List.of(node("arbiter", "10.20.0.4")));
+			assertNotSame(before, cluster.node("arbiter").orElseThrow());
+		}
+	}
+
+	@Test
 	void thePracticeClusterIsNeverTheSite() throws Exception {
 		Files.createDirectories(directory.resolve(".ssh"));
 		for (String key : List.of("id_ed25519", ".ssh/id_ed25519", "known_hosts")) {
