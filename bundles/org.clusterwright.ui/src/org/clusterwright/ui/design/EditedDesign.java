@@ -1,6 +1,7 @@
 package org.clusterwright.ui.design;
 
 import java.util.Optional;
+import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.model.findings.Place;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.jface.text.IDocument;
@@ -28,6 +29,11 @@ public interface EditedDesign extends OpenDesign {
 
 	/** Selects a place of the text; the page in front stays. */
 	void selectText(Place place);
+
+	/** Brings what is typed in a form's field into the text. A toolbar button or a key leaves the focus there. */
+	default void commitTyping() {
+		session().ifPresent(ClusterSession::finishEdits);
+	}
 
 	/** Takes back the last change of the text. */
 	void undo();

@@ -460,8 +460,8 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 		showName();
 	}
 
-	/** What is typed in fields comes into the text before that is saved. */
-	private void commitTyping() {
+	@Override
+	public void commitTyping() {
 		pages.stream().filter(DesignFormPage.class::isInstance).forEach(p -> ((DesignFormPage) p).commitTyping());
 		session().ifPresent(ClusterSession::finishEdits);
 	}

@@ -9,6 +9,7 @@ import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.Waiting;
+import org.clusterwright.ui.design.EditedDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.clusterwright.ui.design.SnapshotFeed;
 import org.eclipse.core.resources.IFile;
@@ -60,12 +61,13 @@ public sealed interface ReadyDesign {
 		};
 	}
 
-	/** Waits until the text has been checked; false if the user gave up. */
-	private static boolean awaitCheck(OpenDesign design) {
+	/** Waits until the text, with what is typed in a form, has been checked; false if the user gave up. */
+	static boolean awaitCheck(OpenDesign design) {
 		if (design.edited().isPresent() && design.session().isEmpty()) {
 			// The editor could not read the file, so no check is coming.
 			return true;
 		}
+		design.edited().ifPresent(EditedDesign::commitTyping);
 		design.session().ifPresent(ClusterSession::finishEdits);
 		CompletableFuture<ClusterSnapshot> checked = new CompletableFuture<>();
 		SnapshotFeed feed = SnapshotFeed.whenChecked(design, checked::complete);

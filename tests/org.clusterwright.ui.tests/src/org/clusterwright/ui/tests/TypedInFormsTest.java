@@ -15,8 +15,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.design.DesignHistory;
+import org.clusterwright.ui.generate.ReadyDesign;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.runtime.NullProgressMonitor;
 import org.eclipse.jface.text.IDocument;
@@ -44,6 +49,30 @@ class TypedInFormsTest {
 
 	private static void answer(Button button) {
 		NativeEditingTest.press(button);
+	}
+
+	/** A toolbar button or a key leaves the focus in the field. */
+	@Test
+	void commandsThatUseTheDesignTakeWhatIsTyped() throws Exception {
+		editor = FormPagesTest.opened(OVERVIEW);
+		type(field("overview.token"), "12s");
+		assertTrue(ReadyDesign.awaitCheck(editor));
+		assertTrue(editor.session().orElseThrow().current().orElseThrow().design().text().contains("token 12s"));
+	}
+
+	@Test
+	void aMissingMacIsTypedIntoItsOwnCell() throws Exception {
+		editor = FormPagesTest.opened(NETWORK);
+		document().set(TEXT.replace(" mac 00:00:5E:00:53:11", ""));
+		Supplier<Optional<Finding>> missing = () -> editor.forms().state().flatMap(state -> state.findings().all()
+				.stream().filter(problem -> problem.code() == Code.NIC_WITHOUT_MAC).findFirst());
+		Workbench.await(() -> missing.get().isPresent(), "the MAC address is not reported as missing");
+		editor.showProblem(missing.get().orElseThrow());
+		Tree nics = Workbench.find(Tree.class, "network.nics");
+		Workbench.all(Text.class, nics).stream().filter(Text::getVisible).findFirst().orElseThrow()
+				.setText("00:00:5E:00:53:11");
+		editor.commitTyping();
+		assertTrue(document().get().contains("nic eth1 mac 00:00:5E:00:53:11"), document().get());
 	}
 
 	@Test

@@ -15,6 +15,7 @@ import org.clusterwright.model.effective.Stack;
 import org.clusterwright.ui.DecisionDialog;
 import org.clusterwright.ui.DecisionDialog.Answer;
 import org.clusterwright.ui.design.OpenDesign;
+import org.clusterwright.ui.generate.ReadyDesign;
 import org.eclipse.core.commands.common.CommandException;
 import org.eclipse.core.runtime.ILog;
 import org.eclipse.jface.dialogs.IDialogConstants;
@@ -44,6 +45,9 @@ public final class PracticeStart {
 	public static void begin(IWorkbenchWindow window, OpenDesign design, Runnable show) {
 		if (design.file().isEmpty()) {
 			MessageDialog.openInformation(window.getShell(), Messages.title, Messages.start_unsaved);
+			return;
+		}
+		if (!ReadyDesign.awaitCheck(design)) {
 			return;
 		}
 		Practice practice = Practice.of(design.file().get());

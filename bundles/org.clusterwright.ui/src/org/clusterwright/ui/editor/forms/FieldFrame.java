@@ -217,7 +217,7 @@ final class FieldFrame {
 		image(reset, resettable ? "reset" : null);
 		String why = effective.map(e -> ElementsInText.why(e.origin(), state.snapshot().design().text())).orElse("");
 		tip(mark, resettable ? why : null);
-		tip(reset, resettable ? NLS.bind(FormMessages.forms_resetTip, section.page().resetKey()) : null);
+		tip(reset, resettable ? NLS.bind(FormMessages.forms_resetTip, section.page().resetKey()).replace(" ()", "") : null);
 		String tip = help();
 		tip(control, hushed ? null : tip);
 		tip(label, tip);

@@ -33,6 +33,7 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.findings.Code;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.ElementActions;
 import org.clusterwright.ui.editor.forms.ElementColumn;
@@ -71,7 +72,8 @@ final class NetworkSections {
 	}
 
 	private static Property subnet() {
-		return FeatureProperty.of(NETWORK__SUBNET).derivedBy((c, o) -> Optional.of(o instanceof Network n && n.getSubnet() != null ? Effective.set(n.getSubnet(), o, NETWORK__SUBNET)
+		return FeatureProperty.of(NETWORK__SUBNET).about(Code.NETWORK_WITHOUT_SUBNET)
+				.derivedBy((c, o) -> Optional.of(o instanceof Network n && n.getSubnet() != null ? Effective.set(n.getSubnet(), o, NETWORK__SUBNET)
 				: Effective.derived(FormMessages.network_unnumbered, o, "a network without a subnet")));
 	}
 

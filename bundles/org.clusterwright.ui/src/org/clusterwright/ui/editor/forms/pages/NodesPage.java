@@ -35,6 +35,7 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.values.IpVersion;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.ElementActions;
@@ -113,7 +114,8 @@ public final class NodesPage extends DesignFormPage {
 
 	private ElementTree nics(FormSection section) {
 		ElementTree nics = ElementTree.table(section, "nics", 7, s -> nicsOfSelected(), ElementColumn.of(FormMessages.forms_columnName, 8, FeatureProperty.name()),
-				ElementColumn.of(FormMessages.network_columnMac, 18, FeatureProperty.of(NIC__MAC)), ElementColumn.of(FormMessages.network_columnBond, 9, ReferenceProperty.of(NIC__BOND)),
+				ElementColumn.of(FormMessages.network_columnMac, 18, FeatureProperty.of(NIC__MAC).about(Code.NIC_WITHOUT_MAC)),
+				ElementColumn.of(FormMessages.network_columnBond, 9, ReferenceProperty.of(NIC__BOND)),
 				ElementColumn.of(FormMessages.network_columnLink, 5, FeatureProperty.of(NIC__LINK).derivedBy(NodesPage::link)),
 				ElementColumn.of(FormMessages.network_columnSwitch, 10, ReferenceProperty.of(PLUGGED__SWITCH)),
 				ElementColumn.of(FormMessages.network_columnPort, 6, FeatureProperty.of(PLUGGED__SWITCH_PORT)));
