@@ -89,6 +89,23 @@ public final class Outlook {
 						.map(Stacks::effective).map(AffectedSpace::names).filter(untouched::containsAll).isPresent());
 	}
 
+	/**
+	 * Whether no cluster that runs one of the earlier designs would lose data: for each of them, the affected storage
+	 * is {@linkplain #isAllNew new}, or stays in its place and at least as large as it is there.
+	 */
+	public static boolean endangersNone(ClusterLanguage language, List<AffectedSpace> affected, String text,
+			List<String> earlier) {
+		return earlier.stream().distinct().allMatch(one -> isAllNew(language, affected, text, List.of(one))
+				|| keepsAllOf(language.validate(one), affected));
+	}
+
+	private static boolean keepsAllOf(ParsedDesign earlier, List<AffectedSpace> affected) {
+		Map<String, Long> sizes = earlier.root().filter(root -> !earlier.hasSyntaxErrors()).map(Stacks::effective)
+				.map(AffectedSpace::sizes).orElse(Map.of());
+		return affected.stream().allMatch(
+				space -> !space.isMoved() && sizes.getOrDefault(space.name(), Long.MAX_VALUE) <= space.after());
+	}
+
 	private static String effects(ClusterLanguage language, Baseline baseline, Resizes.Comparison size, String after,
 			EffectiveCluster later) {
 		if (size.kind() == Resizes.Kind.NEW || size.kind() == Resizes.Kind.SAME) {

@@ -21,7 +21,6 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.values.Counts;
 import org.clusterwright.model.values.Percent;
-import org.clusterwright.model.values.Size;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EReference;
 
@@ -109,7 +108,7 @@ public record AmountProperty(EReference feature, List<PercentBase> bases, Set<Co
 		}
 		try {
 			SizeAmount amount = MAKE.createSizeAmount();
-			amount.setSize(Size.parse(text));
+			amount.setSize(SizeInput.parse(text));
 			return amount;
 		} catch (IllegalArgumentException e) {
 			throw new IllegalArgumentException(e.getMessage() + "; or use a percentage such as 50% of " + words().get(0) + ", rest, or 2048 sectors", e);

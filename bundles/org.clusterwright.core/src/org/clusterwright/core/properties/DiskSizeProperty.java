@@ -20,6 +20,8 @@ import org.eclipse.emf.ecore.EObject;
 /** The size of a disk: a number of sectors as fdisk tells it, or a size as it is sold. A node's own disk that says nothing has the cluster's. */
 public record DiskSizeProperty() implements Property {
 	private static final String SECTORS = "\\s+sectors?$";
+	/** 10 MiB, as for SBD. A smaller number was meant as gigabytes. */
+	private static final long FEWEST_BARE_SECTORS = 20_480;
 
 	@Override
 	public Optional<String> written(EObject owner) {
@@ -40,7 +42,7 @@ public record DiskSizeProperty() implements Property {
 		Disk disk = (Disk) owner;
 		boolean sectors = isSectors(text.strip());
 		disk.setSectors(sectors ? Counts.parse(text.strip().replaceFirst(SECTORS, "")) : null);
-		disk.setSize(sectors ? null : Size.parse(text.strip()));
+		disk.setSize(sectors ? null : SizeInput.parse(text.strip()));
 	}
 
 	private static boolean isSectors(String text) {
@@ -59,7 +61,10 @@ public record DiskSizeProperty() implements Property {
 	public Optional<String> complaint(EObject owner, String text) {
 		try {
 			String typed = text.strip();
-			Object parsed = isSectors(typed) ? Counts.parse(typed.replaceFirst(SECTORS, "")) : Size.parse(typed);
+			Object parsed = isSectors(typed) ? Counts.parse(typed.replaceFirst(SECTORS, "")) : SizeInput.parse(typed);
+			if (parsed instanceof Long count && count > 0 && count < FEWEST_BARE_SECTORS && typed.matches("[0-9]+")) {
+				return Optional.of("Add a unit, such as " + typed + "GB. A number alone counts sectors.");
+			}
 			return parsed.equals(0L) ? Optional.of("A disk must have at least one sector.") : Optional.empty();
 		} catch (IllegalArgumentException e) {
 			return Optional.of(e.getMessage() + "; or enter the number of sectors");

@@ -104,7 +104,7 @@ public record FeatureProperty(EAttribute feature, boolean isOptional, Optional<D
 			case "Address" -> Address.parseAny(text);
 			case "Mac" -> Mac.parse(text);
 			case "Cidr" -> Cidr.parseAny(text);
-			case "Size" -> Size.parse(text);
+			case "Size" -> SizeInput.parse(text);
 			case "Percent" -> Percent.parse(text);
 			case "EBoolean" -> YesNo.parse(text);
 			default -> plain(text);

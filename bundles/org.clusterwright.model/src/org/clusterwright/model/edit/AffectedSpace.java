@@ -1,5 +1,6 @@
 package org.clusterwright.model.edit;
 
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
@@ -21,6 +22,11 @@ public record AffectedSpace(String name, long movedBy, long before, long after) 
 	/** The {@link #name}s that the storage of a design would have here. */
 	public static Set<String> names(EffectiveCluster cluster) {
 		return Spaces.names(cluster);
+	}
+
+	/** The bytes that the storage of a design has under each {@link #name}, where they are known. */
+	public static Map<String, Long> sizes(EffectiveCluster cluster) {
+		return new Spaces(cluster).bytesByName();
 	}
 
 	public boolean isMoved() {

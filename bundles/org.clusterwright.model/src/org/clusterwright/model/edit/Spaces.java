@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 
+import java.util.stream.Collectors;
 import org.clusterwright.model.design.PartitionKind;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveVolume;
@@ -33,6 +34,11 @@ final class Spaces {
 			put(g.design(), name(g), s.bytes());
 			g.volumes().forEach(v -> put(v.design(), name(g, v), s.bytes(v.design())));
 		}));
+	}
+
+	/** The largest of each name, since nodes may have disks of their own. */
+	Map<String, Long> bytesByName() {
+		return spaces.values().stream().collect(Collectors.toMap(Space::name, Space::bytes, Math::max));
 	}
 
 	/** Also of those whose size is unknown. */

@@ -45,8 +45,9 @@ public final class Baselines {
 	}
 
 	/**
-	 * Lets an edit go without the question about endangered data if that is all on storage which was added since the
-	 * design was opened, and has not been saved, exported or practiced. As for {@link #of}, the result reads files.
+	 * Lets an edit go without the question about endangered data if that is all on storage which was added or grown
+	 * since the design was opened, and has not been saved, exported or practiced. As for {@link #of}, the result reads
+	 * files.
 	 */
 	public static BiFunction<String, EditResult, EditResult> sparingNewStorage(OpenDesign design, String opened) {
 		Supplier<List<Baseline>> baselines = of(design, opened);
@@ -58,7 +59,7 @@ public final class Baselines {
 			try {
 				List<String> earlier = Stream.concat(Stream.of(opened, Files.readString(file.get())),
 						baselines.get().stream().map(Baseline::text)).toList();
-				return Outlook.isAllNew(DesignServices.language(), edited.affected(), text, earlier)
+				return Outlook.endangersNone(DesignServices.language(), edited.affected(), text, earlier)
 						? new EditResult.Edited(edited.replacements()) : result;
 			} catch (IOException unknown) {
 				return result;

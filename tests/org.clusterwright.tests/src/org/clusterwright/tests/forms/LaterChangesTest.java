@@ -3,6 +3,7 @@ package org.clusterwright.tests.forms;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -32,6 +33,7 @@ import org.clusterwright.core.facts.UndescribedGroups;
 import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.core.start.DiskService;
 import org.clusterwright.dsl.ide.EditResult;
+import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Named;
@@ -176,6 +178,34 @@ class LaterChangesTest {
 		String added = edited(TWO, CACHE::addTo);
 		assertEquals("Compared with the last export, /dev/sdc is new, so nothing grows or shrinks.",
 				resizing(added, added.replace("300GB", "20GB"), exported));
+	}
+
+	@Test
+	void takingBackGrowthEndangersNothing() {
+		String running = edited(TWO, CACHE::addTo);
+		String grown = running.replace("300GB", "500GB");
+		long bytes = AffectedSpace.sizes(Designs.effective(running)).get("DRBD resource cache");
+		List<String> earlier = List.of(TWO, running);
+		List<AffectedSpace> back = List.of(new AffectedSpace("DRBD resource cache", 0, 2 * bytes, bytes));
+		assertTrue(Outlook.endangersNone(Designs.LANGUAGE, back, grown, earlier));
+		assertFalse(Outlook.endangersNone(Designs.LANGUAGE, back, grown, List.of(running, grown)));
+		for (AffectedSpace harmed : List.of(new AffectedSpace("DRBD resource cache", 0, 2 * bytes, bytes - 1),
+				new AffectedSpace("DRBD resource cache", 512, bytes, bytes))) {
+			assertFalse(Outlook.endangersNone(Designs.LANGUAGE, List.of(harmed), grown, earlier), harmed.toString());
+		}
+	}
+
+	@Test
+	void aTypedSizeMayHaveASpaceAndNeedsAUnit() {
+		assertEquals(edited(TWO, CACHE::addTo), edited(TWO, cacheOfSize("300 GB")::addTo));
+		Cluster design = Designs.LANGUAGE.parse(TWO).root().orElseThrow();
+		assertEquals("Size: Add a unit, such as 100GB. A number alone counts sectors.",
+				assertThrows(RefusedEdit.class, () -> cacheOfSize("100").addTo(design)).getMessage());
+	}
+
+	private static DiskService cacheOfSize(String size) {
+		return new DiskService(CACHE.name(), CACHE.disk(), size, CACHE.mountPoint(), CACHE.fileSystem(),
+				CACHE.address(), CACHE.server());
 	}
 
 	@Test
