@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.run.ChangeSummary;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
@@ -24,10 +25,11 @@ import org.clusterwright.model.effective.Stack;
  * @param secretNames all that the design uses
  * @param unfinished  the latest apply, if it has not come to its end
  * @param isRecorded  whether the history ends with this design
+ * @param changes     in one line, as the history will say it; empty without steps
  */
 public record PlanReport(Place place, Proposal proposal, String text, Optional<String> previous, Stack stack,
 		List<String> secretNames, Optional<Lock> lock, Optional<JournalEntry> unfinished, boolean isRecorded,
-		AffectedServices affected) {
+		AffectedServices affected, String changes) {
 
 	static PlanReport of(Place place, Proposal proposal) throws Refusal {
 		Design design = proposal.design();
@@ -36,7 +38,8 @@ public record PlanReport(Place place, Proposal proposal, String text, Optional<S
 				design.cluster().stack(), Secrets.usedIn(design.cluster().design()).keySet().stream().sorted().toList(),
 				proposal.state().lock(), proposal.state().lastEntry().filter(entry -> !entry.isComplete()),
 				ClusterChanges.isRecorded(proposal), AffectedServices.of(proposal.plan(),
-						Stream.concat(previous.stream(), Stream.of(design)).map(Design::cluster).toList()));
+						Stream.concat(previous.stream(), Stream.of(design)).map(Design::cluster).toList()),
+				proposal.plan().steps().isEmpty() ? "" : ChangeSummary.of(proposal));
 	}
 
 	public ChangePlan plan() {

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.storage.DesignedSize;
 import org.clusterwright.core.edits.ElementNames;
@@ -54,6 +55,12 @@ public final class ChangeSummary {
 	 * @param changes all of them, as phrases
 	 */
 	public record Description(String line, List<String> changes) {
+	}
+
+	/** The line that the history will have for a plan. */
+	public static String of(Proposal proposal) {
+		return of(proposal.inputs().previous(), proposal.design(), new Draft(proposal.inputs()).isBuild(),
+				proposal.plan().steps());
 	}
 
 	/** @param previous what the nodes had, if they know it */

@@ -93,6 +93,9 @@ class ChangesViewTest {
 		assertEquals("done", row("changes.progress.steps").get(1));
 		assertTrue(text("changes.log").contains("installing /etc/cluster/cluster.conf"), text("changes.log"));
 		assertEquals(List.of(new Baseline("the last apply", changed)), Baselines.of(editor, "as opened").get());
+		editor.document().replace(0, 0, "\n");
+		await("changes.progress.summary", "The design has changed since.");
+		editor.document().replace(0, 1, "");
 		assertHistoryListsWhatItCounts();
 	}
 

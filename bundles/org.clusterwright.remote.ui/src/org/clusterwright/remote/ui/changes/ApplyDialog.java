@@ -51,6 +51,9 @@ final class ApplyDialog extends Dialog {
 		plan.practiceWarning().ifPresent(warning -> label(area, warning)
 				.setFont(JFaceResources.getFontRegistry().getBold(JFaceResources.DIALOG_FONT)));
 		label(area, plan.summary()).setFont(JFaceResources.getFontRegistry().getBold(JFaceResources.DIALOG_FONT));
+		if (!report.changes().isEmpty()) {
+			label(area, report.changes() + ".");
+		}
 		label(area, plan.steps().isEmpty() ? Messages.planUnrecorded : plan.undoSentence());
 		if (report.rollback() > 0) {
 			label(area, NLS.bind(Messages.planRollback, report.rollback()));

@@ -103,6 +103,7 @@ public final class Messages extends NLS {
 	public static String runCanceled;
 	public static String runCanceling;
 	public static String runDone;
+	public static String runOutdated;
 	public static String runFailed;
 	public static String runNoStep;
 	public static String runNone;

@@ -78,6 +78,9 @@ final class ProgressPage extends ChangesPage {
 			if (rehearsal.isEmpty() || run.isRunning()) {
 				describe(lines);
 			}
+			if (rehearsal.isEmpty() && run.hasSucceeded() && !run.report().isCurrent(designText)) {
+				lines.warning(Messages.runOutdated);
+			}
 			run.outcome().ifPresent(outcome -> outcome.warnings().forEach(lines::warning));
 		} else if (rehearsal.isEmpty()) {
 			lines.plain(Messages.runNone);

@@ -13,6 +13,7 @@ import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.graphics.Color;
 import org.eclipse.swt.graphics.RGB;
 import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Event;
 
 /** Collects lines for a read-only text. They may quote a node, so control characters are made visible. */
 public final class StyledLines {
@@ -34,8 +35,25 @@ public final class StyledLines {
 		text.setAlwaysShowScrollBars(false);
 		// An overlay scroll bar would hide that the text goes on.
 		text.setScrollbarsMode(SWT.NONE);
+		wrapAroundScrollBar(text);
 		Widgets.identify(text, id, name);
 		return text;
+	}
+
+	/** GTK sends no resize when the scroll bar appears, so the ends of the lines would stay under it. */
+	private static void wrapAroundScrollBar(StyledText text) {
+		int[] wrappedAt = { 0 };
+		text.addListener(SWT.Paint, event -> {
+			if (wrappedAt[0] != text.getClientArea().width) {
+				wrappedAt[0] = text.getClientArea().width;
+				event.display.asyncExec(() -> {
+					if (!text.isDisposed()) {
+						text.notifyListeners(SWT.Resize, new Event());
+						text.redraw();
+					}
+				});
+			}
+		});
 	}
 
 	public StyledLines plain(String text) {
