@@ -23,7 +23,8 @@ import org.objectweb.asm.Opcodes;
 
 /**
  * Makes two jars of many for the flat class path of the headless verbs, since each jar is opened and checked at each start: {@code Flatten DIR JAR...}. One is
- * OpenPGP, which few verbs need and which is as large as all else. Lists of services and the texts of EMF's bundles are joined; of other files with the same name
+ * OpenPGP, which few verbs need and which is as large as all else. A third has copies of our resources, for
+ * {@link QuickCalls}. Lists of services and the texts of EMF's bundles are joined; of other files with the same name
  * the first counts. Signatures are left out, since the JVM keeps no
  * signed class in its archives; so are the digests of the manifest, which are read at each start; and nothing is compressed. Classes older than
  * Java 6 get stack maps: the JVM archives no class without them, nor what inherits from one, which would be our whole parser. Switches over types and the

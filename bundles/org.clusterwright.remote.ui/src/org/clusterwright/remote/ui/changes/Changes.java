@@ -257,6 +257,10 @@ public final class Changes {
 				// The change may have added a node.
 				connect();
 				report.proposal().state().nodes().forEach(node -> cluster.dismiss(node.name()));
+				if (cluster.place() == Place.PRACTICE) {
+					// Planning boots a new node, which may have been renamed or removed before it ever joined.
+					cluster.nodes().forEach(node -> cluster.dismiss(node.name()));
+				}
 			}
 			then.run();
 		});
