@@ -82,10 +82,12 @@ final class NodeColumns {
 		}
 		GC gc = new GC(table);
 		int label = shown.rows().stream().mapToInt(r -> gc.textExtent(r.label()).x).max().orElse(0) + MARGIN / 2;
-		int least = (int) (gc.getFontMetrics().getAverageCharacterWidth() * LEAST_CHARACTERS);
+		int least = least(gc, Stream.concat(shown.nodes().stream(),
+				shown.rows().stream().flatMap(row -> row.cells().stream()).map(Cell::text)), MARGIN);
+		int besideNodes = table.getClientArea().width - least * shown.nodes().size();
 		// If the nodes cannot all be in sight anyway, scrolling is better than cutting every cell.
-		boolean scrolls = least * (shown.nodes().size() + 1) > table.getClientArea().width;
-		label = scrolls ? label : Math.min(label, table.getClientArea().width / 3);
+		boolean scrolls = besideNodes < least(gc, shown.rows().stream().map(Row::label), MARGIN / 2);
+		label = scrolls ? label : Math.min(label, Math.min(besideNodes, table.getClientArea().width / 3));
 		set(table.getColumn(0), label);
 		wrap(0, label - MARGIN / 2, Row::label);
 		int[] wanted = IntStream.range(0, shown.nodes().size()).map(node -> widest(gc, node) + MARGIN).toArray();
@@ -99,6 +101,13 @@ final class NodeColumns {
 			wrap(node + 1, width - MARGIN, row -> row.cells().get(node).text());
 			room -= width;
 		}
+	}
+
+	/** Texts wrap between words, so a column needs no more than its longest one. */
+	private static int least(GC gc, Stream<String> texts, int margin) {
+		int word = texts.flatMap(text -> Stream.of(text.split(" "))).distinct().mapToInt(w -> gc.textExtent(w).x).max()
+				.orElse(0);
+		return Math.min(word + margin, (int) (gc.getFontMetrics().getAverageCharacterWidth() * LEAST_CHARACTERS));
 	}
 
 	private void wrap(int column, int width, Function<Row, String> texts) {
