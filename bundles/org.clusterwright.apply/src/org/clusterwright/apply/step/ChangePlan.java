@@ -98,11 +98,19 @@ public record ChangePlan(String cluster, List<Step> steps, List<String> obstacle
 	}
 
 	public String undoSentence() {
-		if (irreversible().isEmpty() && !siteWork.isEmpty()) {
+		if (!irreversible().isEmpty()) {
+			return "This cannot be undone: " + WordList.of(irreversible()) + ".";
+		}
+		if (!siteWork.isEmpty()) {
 			return "On real nodes, the change to the storage cannot be undone.";
 		}
-		return irreversible().isEmpty() ? "Every step can be undone."
-				: "This cannot be undone: " + WordList.of(irreversible()) + ".";
+		return siteObstacles.isEmpty() ? "Every step can be undone."
+				: "It can be undone on a practice cluster, which says nothing about real nodes.";
+	}
+
+	/** Whether it can be undone, also on real nodes. */
+	public boolean isReversible() {
+		return irreversible().isEmpty() && siteWork.isEmpty() && siteObstacles.isEmpty();
 	}
 
 	private boolean has(Effect effect) {

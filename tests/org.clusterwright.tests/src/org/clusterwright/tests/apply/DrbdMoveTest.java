@@ -197,6 +197,18 @@ class DrbdMoveTest {
 	}
 
 	@Test
+	void aPracticeClusterNeverCallsAMoveReversible() throws IOException {
+		ChangePlan refused = whole(OLD.simulated(),
+				StoragePlan.design(edited(LEAVES, "partition 1 rest", "partition 1 500MiB")).simulated());
+		ChangePlan back = whole(NEW.simulated(), OLD.simulated());
+		for (ChangePlan plan : List.of(whole(OLD.simulated(), NEW.simulated()), back, refused)) {
+			assertFalse(plan.isReversible(), plan.toString());
+			assertFalse(plan.undoSentence().startsWith("Every step"), plan.undoSentence());
+		}
+		assertTrue(whole(OLD.simulated(), OLD.simulated()).isReversible());
+	}
+
+	@Test
 	void aPracticeClusterSaysApartWhatRealNodesWouldRefuse() throws IOException {
 		assertEquals(Optional.empty(), whole(OLD.simulated(), NEW.simulated()).practiceWarning());
 		ChangePlan plan = whole(OLD.simulated(),

@@ -115,7 +115,7 @@ final class PlanPage extends ChangesPage {
 	}
 
 	private static void describeUndo(ChangePlan change, StyledLines lines) {
-		if (!change.irreversible().isEmpty()) {
+		if (!change.isReversible()) {
 			lines.warning(change.undoSentence());
 		} else if (!change.steps().isEmpty()) {
 			lines.plain(change.undoSentence());
