@@ -65,6 +65,7 @@
         <separator name="additions" visible="true"/>
         <separator name="practice" visible="true"/>
         <command commandId="org.clusterwright.remote.ui.practice.start"/>
+        <command commandId="org.clusterwright.remote.ui.practice.stop"/>
         <separator name="place" visible="true"/>
         <command commandId="org.clusterwright.remote.ui.site" style="radio"/>
         <command commandId="org.clusterwright.remote.ui.practice" style="radio"/>
@@ -126,6 +127,9 @@
   <extension point="org.eclipse.ui.commands">
     <command id="org.clusterwright.remote.ui.practice.start" name="%command.practiceStart" description="%command.practiceStart.description" categoryId="org.clusterwright.remote.ui.operate"
         defaultHandler="org.clusterwright.remote.ui.cluster.ClusterCommand:PRACTICE_START"/>
+    <command id="org.clusterwright.remote.ui.practice.stop" name="%command.practiceStop"
+        description="%command.practiceStop.description" categoryId="org.clusterwright.remote.ui.operate"
+        defaultHandler="org.clusterwright.remote.ui.practice.StopPracticeHandler"/>
   </extension>
   <extension point="org.eclipse.ui.commandImages">
     <image commandId="org.clusterwright.remote.ui.practice.start" icon="icons/practice.svg"/>

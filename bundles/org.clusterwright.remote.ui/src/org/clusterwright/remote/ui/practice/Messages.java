@@ -53,6 +53,9 @@ public final class Messages extends NLS {
 	public static String started_troubles;
 	public static String step_checking;
 	public static String step_stopping;
+	public static String stopAsk;
+	public static String stopNoDesign;
+	public static String stopNotRunning;
 	public static String title;
 
 	static {
