@@ -6,6 +6,8 @@ import java.util.stream.Stream;
 import org.eclipse.jface.layout.TreeColumnLayout;
 import org.eclipse.jface.viewers.ColumnWeightData;
 import org.eclipse.swt.graphics.GC;
+import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeItem;
 
@@ -18,20 +20,38 @@ final class ColumnWidths {
 	private static final int INDENT = 18;
 	/** Longer texts are cut; their tooltips show them in full. */
 	private static final int MOST_CHARACTERS = 48;
+	private static final String NEEDED = "org.clusterwright.neededWidth";
 
 	private ColumnWidths() {
 	}
 
-	static void fit(Tree tree, List<ElementColumn> columns, TreeColumnLayout layout) {
+	/** True if the table needs more room than before. */
+	static boolean fit(Tree tree, List<ElementColumn> columns, TreeColumnLayout layout) {
 		GC gc = new GC(tree);
 		double character = gc.getFontMetrics().getAverageCharacterWidth();
+		int needed = 0;
 		for (int i = 0; i < columns.size(); i++) {
 			ElementColumn column = columns.get(i);
 			int text = widest(tree.getItems(), i, gc);
 			double least = Math.max(Math.min(text, MOST_CHARACTERS * character), (column.title().length() + 3) * character);
-			layout.setColumnData(tree.getColumn(i), new ColumnWeightData(column.characters(), (int) least + PADDING + (i == 0 ? ICON_ROOM : 0), true));
+			int width = (int) least + PADDING + (i == 0 ? ICON_ROOM : 0);
+			layout.setColumnData(tree.getColumn(i), new ColumnWeightData(column.characters(), width, true));
+			needed += width;
 		}
 		gc.dispose();
+		// It never shrinks, so that the page does not change back and forth with the selection.
+		int before = needed(tree);
+		tree.setData(NEEDED, Math.max(needed, before));
+		return needed > before;
+	}
+
+	/** The width at which no table in this control cuts off a column; 0 if it has none. */
+	static int needed(Control control) {
+		if (control.getData(NEEDED) instanceof Integer width) {
+			return width;
+		}
+		return control instanceof Composite parent
+				? Stream.of(parent.getChildren()).mapToInt(ColumnWidths::needed).max().orElse(0) : 0;
 	}
 
 	private static int widest(TreeItem[] items, int column, GC gc) {

@@ -24,6 +24,8 @@ final class Columns extends Layout implements ILayoutExtension {
 
 	private static final int MARGIN = 10;
 	private static final int GAP = 16;
+	/** What a section and a table's border take from the width of a column. */
+	private static final int TABLE_TRIM = 20;
 	private static final int LEAST_PERCENT = 76;
 
 	@Override
@@ -56,7 +58,7 @@ final class Columns extends Layout implements ILayoutExtension {
 		int weights = columns.stream().mapToInt(column -> weight(column.getFirst())).sum();
 		int x = MARGIN;
 		for (List<Control> column : columns) {
-			int share = preferred(column, false) + spare * weight(column.getFirst()) / Math.max(1, weights);
+			int share = wanted(column, false) + spare * weight(column.getFirst()) / Math.max(1, weights);
 			stack(column, x, share, flush, places);
 			x += share + GAP;
 		}
@@ -85,7 +87,13 @@ final class Columns extends Layout implements ILayoutExtension {
 	}
 
 	private static int total(List<List<Control>> columns, boolean flush) {
-		return GAP * Math.max(0, columns.size() - 1) + columns.stream().mapToInt(column -> preferred(column, flush)).sum();
+		return GAP * Math.max(0, columns.size() - 1) + columns.stream().mapToInt(column -> wanted(column, flush)).sum();
+	}
+
+	/** Columns are rather stacked than a table is cut off. */
+	private static int wanted(List<Control> column, boolean flush) {
+		int tables = column.stream().mapToInt(ColumnWidths::needed).max().orElse(0);
+		return Math.max(preferred(column, flush), tables + TABLE_TRIM);
 	}
 
 	/** Hidden sections count too, and titles, which may name the selected row, do not: selecting a row must not rearrange the page. */

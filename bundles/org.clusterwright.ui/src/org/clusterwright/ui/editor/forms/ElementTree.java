@@ -387,9 +387,9 @@ public final class ElementTree implements Field {
 			viewer.setInput(rows);
 			viewer.expandAll();
 			closed.forEach(row -> viewer.setExpandedState(row, false));
-			ColumnWidths.fit(viewer.getTree(), columns, layout);
+			boolean isWider = ColumnWidths.fit(viewer.getTree(), columns, layout);
 			frame.layout();
-			if (height.fit(order(rows, new ArrayList<>()).size())) {
+			if (height.fit(order(rows, new ArrayList<>()).size()) || isWider) {
 				page().rowsChanged();
 			}
 		} finally {
