@@ -17,7 +17,6 @@ import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.model.effective.EffectiveCluster;
-import org.clusterwright.model.text.WordList;
 
 /** A plan in the making, and all that it is made from. For one thread. */
 public final class Draft {
@@ -155,7 +154,7 @@ public final class Draft {
 	/** For what a practice cluster leaves out, because it has no disks. */
 	public void noteWorkOnRealNodes(List<String> phrases) {
 		siteWork.addAll(phrases);
-		note("A practice cluster has no disks. On real nodes, this change also takes " + WordList.of(phrases) + ".");
+		note("A practice cluster has no disks, so it leaves out this work: " + String.join("; ", phrases) + ".");
 	}
 
 	/** For what a practice cluster can do only because it simulates it. */

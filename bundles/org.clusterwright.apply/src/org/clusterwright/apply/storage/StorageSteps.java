@@ -122,8 +122,9 @@ public final class StorageSteps {
 			real.changes().refusals().forEach(draft::refuseOnRealNodes);
 			moves = List.of();
 		} else if (!work.isEmpty()) {
-			draft.noteWorkOnRealNodes(work);
+			// What the user has to do comes before the list of what apply does, which can fill the screen.
 			real.changes().notes().forEach(note -> draft.note("On real nodes: " + note));
+			draft.noteWorkOnRealNodes(work);
 		}
 	}
 

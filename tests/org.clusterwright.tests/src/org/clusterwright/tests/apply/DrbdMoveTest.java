@@ -187,7 +187,7 @@ class DrbdMoveTest {
 		ChangePlan moved = whole(OLD.simulated(), NEW.simulated());
 		assertTrue(moved.undoSentence().contains("cannot be undone"), moved.undoSentence());
 		assertTrue(moved.notes().toString().contains("giving up the copy of files on node2"), moved.notes().toString());
-		assertTrue(moved.notes().toString().contains("Make a backup first"), moved.notes().toString());
+		assertTrue(moved.notes().getFirst().contains("Make a backup first"), moved.notes().toString());
 		ChangePlan grown = whole(StoragePlan.design(NFS).simulated(),
 				StoragePlan.design(edited(NFS, "size 1GiB", "size 2GiB")).simulated());
 		// A live practice cluster needs no step for it.
