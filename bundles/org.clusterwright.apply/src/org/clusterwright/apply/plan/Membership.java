@@ -145,7 +145,8 @@ public final class Membership {
 		if (!joining.isEmpty() && !cib.operatorHas(Hold.Kind.MAINTENANCE, "cluster")) {
 			draft.step("Turn on maintenance mode", Effect.NONE).add(Marks.set(draft.members(), Marks.MAINTENANCE))
 					.run(draft.members().subList(0, 1), "crm_attribute --name maintenance-mode --update true")
-					.note("Nothing fails over until the new node has its fence devices.");
+					.note("Nothing fails over until the new node has its fence devices. The step that adds them turns "
+							+ "maintenance mode off again.");
 			forecast.setOwnProperty(LiveCib.MAINTENANCE_MODE, Marks.MAINTENANCE);
 		}
 	}

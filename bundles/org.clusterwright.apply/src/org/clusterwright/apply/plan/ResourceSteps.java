@@ -117,6 +117,9 @@ final class ResourceSteps {
 				.map(name -> "\ncrm_attribute --name " + name + " --delete").collect(Collectors.joining());
 		changes.addAll(push(step, load, manual, false));
 		own.values().forEach(mark -> step.add(Marks.clear(nodes, mark)));
+		if (own.containsKey(LiveCib.MAINTENANCE_MODE)) {
+			step.note("This turns maintenance mode off again.");
+		}
 		step.activated(copies);
 		if (forecast.isPossible()) {
 			judge(step, joined(changes), differences);
