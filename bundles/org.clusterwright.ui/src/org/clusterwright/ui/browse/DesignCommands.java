@@ -1,6 +1,7 @@
 package org.clusterwright.ui.browse;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 import org.clusterwright.ui.design.DesignFiles;
 import org.clusterwright.ui.design.EditedDesign;
@@ -38,7 +39,7 @@ final class DesignCommands {
 				menu.add(new Action(command.getName()) {
 					@Override
 					public void run() {
-						openAndRun(id, file, page);
+						openAndRun(file, page, editor -> execute(id, editor, page));
 					}
 				});
 			} catch (NotDefinedException absent) {
@@ -48,13 +49,13 @@ final class DesignCommands {
 		menu.add(new Separator());
 	}
 
-	private static void openAndRun(String id, IFile file, IWorkbenchPage page) {
+	static void openAndRun(IFile file, IWorkbenchPage page, Consumer<EditedDesign> command) {
 		DesignFiles.edit(file, page).ifPresent(editor -> {
 			page.activate(editor.part());
 			// Later, so that the other listeners have seen the design before a command asks them.
 			SnapshotFeed.whenChecked(editor, snapshot -> Display.getCurrent().asyncExec(() -> {
 				if (page.getActiveEditor() == editor.part()) {
-					execute(id, editor, page);
+					command.accept(editor);
 				}
 			}));
 		});

@@ -153,6 +153,10 @@ public final class DesignsView extends ViewPart {
 		}
 		// The rows below a design offer its commands too.
 		IFile file = selected() instanceof IFile own ? own : selected() == null ? null : file().orElse(null);
+		if (file != null && selected() instanceof DesignContents.Entry entry && entry.key().matches("Nodes(/[^/]*)?")) {
+			menu.add(action(Messages.designs_addNode,
+					() -> DesignCommands.openAndRun(file, getSite().getPage(), EditedDesign::addNode)));
+		}
 		if (file != null) {
 			DesignCommands.addTo(menu, file, getSite().getPage());
 		}

@@ -4,6 +4,7 @@ import org.eclipse.osgi.util.NLS;
 
 /** The texts of this package. */
 public final class Messages extends NLS {
+	public static String designs_addNode;
 	public static String designs_delete;
 	public static String designs_deleteAsk;
 	public static String designs_folder;

@@ -35,6 +35,11 @@ public interface EditedDesign extends OpenDesign {
 		session().ifPresent(ClusterSession::finishEdits);
 	}
 
+	/** Turns to the form with the nodes, and adds one there. */
+	default void addNode() {
+		// An editor without forms has no such page.
+	}
+
 	/** Takes back the last change of the text. */
 	void undo();
 

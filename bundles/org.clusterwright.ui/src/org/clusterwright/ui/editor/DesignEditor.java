@@ -376,6 +376,11 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 	}
 
 	@Override
+	public void addNode() {
+		navigation().addNode();
+	}
+
+	@Override
 	public void showField(TypedValues.Spot spot) {
 		navigation().showField(spot);
 	}

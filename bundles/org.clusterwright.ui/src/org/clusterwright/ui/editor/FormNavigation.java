@@ -13,6 +13,7 @@ import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.FormState;
 import org.clusterwright.ui.editor.forms.ProblemField;
+import org.clusterwright.ui.editor.forms.pages.NodesPage;
 import org.eclipse.core.resources.IMarker;
 import org.eclipse.emf.ecore.EObject;
 
@@ -25,6 +26,10 @@ record FormNavigation(DesignEditor editor, List<Object> pages) {
 			page.select(path);
 			page.scrollTo(path);
 		});
+	}
+
+	void addNode() {
+		open(NodesPage.class::isInstance).map(NodesPage.class::cast).ifPresent(NodesPage::addNode);
 	}
 
 	void showField(TypedValues.Spot spot) {

@@ -121,6 +121,21 @@ class DeskTest {
 	}
 
 	@Test
+	void theMenuOfTheNodesAddsOne() throws Exception {
+		open(Workbench.tutorialText());
+		Workbench.page().showView(DesignsView.ID);
+		Tree tree = Workbench.find(Tree.class, "designs.tree");
+		assertTrue(Workbench.until(() -> row(tree.getItems(), "Nodes").isPresent()));
+		tree.setSelection(row(tree.getItems(), "Nodes").orElseThrow());
+		tree.getMenu().notifyListeners(SWT.Show, new Event());
+		Clicks.dialogs(Clicks.button("Add"));
+		Stream.of(tree.getMenu().getItems()).filter(item -> item.getText().startsWith("Add &Node")).findFirst()
+				.orElseThrow().notifyListeners(SWT.Selection, new Event());
+		assertTrue(Workbench.until(() -> editor.document().get().contains("node an-node03")));
+		assertEquals(FormArea.NETWORK, editor.formPage().orElseThrow().area());
+	}
+
+	@Test
 	void searchLeadsToAGeneratedLine() throws Exception {
 		open(TEXT);
 		Clicks.dialogs(Clicks.type("127.0.0.1"), Clicks.button("Go to Line"));

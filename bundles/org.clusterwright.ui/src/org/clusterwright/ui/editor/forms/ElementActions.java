@@ -171,6 +171,13 @@ public final class ElementActions {
 		}));
 	}
 
+	/** Does what the Insert key does. */
+	public void insert() {
+		if (isWritable()) {
+			onInsert.getFirst().run();
+		}
+	}
+
 	private void editRows() {
 		if (!tree.control().isDisposed() && isWritable() && !tree.selectedElements().isEmpty() && !RowsDialog.sharedColumns(tree).isEmpty()) {
 			new RowsDialog(tree).open();

@@ -50,6 +50,7 @@ import org.eclipse.swt.widgets.Composite;
 /** Nodes with their NICs and addresses, the networks, and what is plugged where. */
 public final class NodesPage extends DesignFormPage {
 	private ElementTree nodes;
+	private ElementActions nodeActions;
 
 	public NodesPage(FormHost editor) {
 		super(editor, FormArea.NETWORK, FormMessages.network_title);
@@ -78,7 +79,12 @@ public final class NodesPage extends DesignFormPage {
 		nodes = ElementTree.table(section, "nodes", 4, s -> Statements.all(s.cluster(), Node.class), ElementColumn.of(FormMessages.forms_columnName, 16, FeatureProperty.name()),
 				ElementColumn.of(FormMessages.network_columnId, 5, id()), ElementColumn.of(FormMessages.network_columnVotes, 6, votes()),
 				ElementColumn.of(FormMessages.network_columnShort, 10, shortName()));
-		new ElementActions(nodes).addGuided("add", FormMessages.forms_add, FormMessages.network_addNodeAsk, NodeEdits::add).removable().movable();
+		nodeActions = new ElementActions(nodes).addGuided("add", FormMessages.forms_add, FormMessages.network_addNodeAsk, NodeEdits::add).removable().movable();
+	}
+
+	/** As the Add button above the nodes. */
+	public void addNode() {
+		nodeActions.insert();
 	}
 
 	private static Property id() {
