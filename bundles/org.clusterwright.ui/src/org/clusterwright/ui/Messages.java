@@ -216,6 +216,7 @@ public final class Messages extends NLS {
 	public static String generated_titlePatch;
 	public static String generated_widen;
 	public static String generated_wrap;
+	public static String generated_fromSelection;
 	public static String generated_madeLine;
 	public static String generated_madeLines;
 	public static String generated_new;

@@ -167,7 +167,7 @@ final class GeneratedTree extends LabelProvider implements ITreeContentProvider,
 		List<GeneratedEntry.File> own = files(node.node());
 		int lines = marks.made().isEmpty() ? 0 : trees.getOrDefault(node.node(), List.of()).stream().mapToInt(f -> marks.made().lines(f).size()).sum();
 		if (lines > 0) {
-			label.append(" ").append(lines(lines), MADE);
+			label.append(" ").append(NLS.bind(Messages.generated_fromSelection, lines(lines)), MADE);
 		}
 		if (marks.export().isEmpty()) {
 			return label;
