@@ -6,7 +6,6 @@ import java.util.List;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.PlannedDisk;
-import org.clusterwright.model.effective.StorageLayout;
 import org.eclipse.emf.ecore.EObject;
 
 /**
@@ -20,9 +19,8 @@ public record DesignedSize(String key, String name, long bytes, EObject element,
 	public static List<DesignedSize> all(EffectiveCluster cluster) {
 		List<DesignedSize> sizes = new ArrayList<>();
 		for (EffectiveNode node : cluster.nodes()) {
-			StorageLayout layout = cluster.partitions().of(node);
-			layout.partitioned().filter(PlannedDisk::isPlanned).forEach(disk -> {
-				String name = layout.stableName(disk).map(stable -> stable.name().value()).orElse(disk.name());
+			cluster.partitions().of(node).partitioned().filter(PlannedDisk::isPlanned).forEach(disk -> {
+				String name = disk.name();
 				disk.partitions().forEach(partition -> sizes.add(new DesignedSize(
 						node.name().value() + " " + disk.name() + " " + partition.number(),
 						disk.partitions().size() == 1 ? name : "partition " + partition.number() + " of " + name,

@@ -26,7 +26,7 @@ class ChangeSummaryTest {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			10GiB }      | 20GiB } service www { start ip 192.168.10.70/24 } | Add service www; grow data to 20 GiB
+			10GiB }      | 20GiB } service www { start ip 192.168.10.70/24 } | Add service www; grow sdb to 20 GiB
 			10GiB }      | 10GiB  partition 2 1GiB }                         | Add partition 2 of sdb
 			service mail | service post                        | Add service post; remove service mail
 			10.60/24     | 10.61/24                            | Change service mail
