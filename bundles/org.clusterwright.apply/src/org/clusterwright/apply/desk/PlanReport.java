@@ -25,11 +25,11 @@ import org.clusterwright.model.effective.Stack;
  * @param secretNames all that the design uses
  * @param unfinished  the latest apply, if it has not come to its end
  * @param isRecorded  whether the history ends with this design
- * @param changes     in one line, as the history will say it; empty without steps
+ * @param changes     as the history will say them; empty without steps
  */
 public record PlanReport(Place place, Proposal proposal, String text, Optional<String> previous, Stack stack,
 		List<String> secretNames, Optional<Lock> lock, Optional<JournalEntry> unfinished, boolean isRecorded,
-		AffectedServices affected, String changes) {
+		AffectedServices affected, Optional<ChangeSummary.Description> changes) {
 
 	static PlanReport of(Place place, Proposal proposal) throws Refusal {
 		Design design = proposal.design();
@@ -39,7 +39,7 @@ public record PlanReport(Place place, Proposal proposal, String text, Optional<S
 				proposal.state().lock(), proposal.state().lastEntry().filter(entry -> !entry.isComplete()),
 				ClusterChanges.isRecorded(proposal), AffectedServices.of(proposal.plan(),
 						Stream.concat(previous.stream(), Stream.of(design)).map(Design::cluster).toList()),
-				proposal.plan().steps().isEmpty() ? "" : ChangeSummary.of(proposal));
+				proposal.plan().steps().isEmpty() ? Optional.empty() : Optional.of(ChangeSummary.of(proposal)));
 	}
 
 	public ChangePlan plan() {

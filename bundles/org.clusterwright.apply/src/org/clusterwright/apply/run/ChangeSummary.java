@@ -35,7 +35,7 @@ import org.clusterwright.model.text.WordList;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EReference;
 
-/** What an apply changes, in one line for the history: "Add service www; grow data to 20 GiB". */
+/** What an apply changes, in one line for the history: "Add service www; grow sdb to 20 GiB". */
 public final class ChangeSummary {
 	private static final int MOST_PHRASES = 4;
 
@@ -57,9 +57,9 @@ public final class ChangeSummary {
 	public record Description(String line, List<String> changes) {
 	}
 
-	/** The line that the history will have for a plan. */
-	public static String of(Proposal proposal) {
-		return of(proposal.inputs().previous(), proposal.design(), new Draft(proposal.inputs()).isBuild(),
+	/** What the history will say of a plan. */
+	public static Description of(Proposal proposal) {
+		return describe(proposal.inputs().previous(), proposal.design(), new Draft(proposal.inputs()).isBuild(),
 				proposal.plan().steps());
 	}
 

@@ -24,7 +24,9 @@ import org.clusterwright.ui.editor.DesignEditor;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.CTabFolder;
 import org.eclipse.swt.custom.StyledText;
+import org.eclipse.swt.graphics.Rectangle;
 import org.eclipse.swt.widgets.Button;
+import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.TableItem;
@@ -95,6 +97,7 @@ class ChangesViewTest {
 		assertEquals(List.of(new Baseline("the last apply", changed)), Baselines.of(editor, "as opened").get());
 		editor.document().replace(0, 0, "\n");
 		await("changes.progress.summary", "The design has changed since.");
+		assertTrue(button("changes.planAgain").isVisible());
 		editor.document().replace(0, 1, "");
 		assertHistoryListsWhatItCounts();
 	}
@@ -175,6 +178,39 @@ class ChangesViewTest {
 		assertEquals(List.of(false, false, true), enabled);
 		await("changes.plan.summary", "the value that you typed for bmc");
 		assertEquals(List.of(), nodes.scripts);
+	}
+
+	@Test
+	void theConfirmationListsEveryChange() throws Exception {
+		String before = Workbench.tutorialText();
+		nodes.have(before);
+		plan("changes-many", before.replace("version 8 {", "version 9 {").replace("recovery restart",
+				"recovery relocate"));
+		List<String> shown = new ArrayList<>();
+		Clicks.dialogs(shells -> Workbench.look(StyledText.class, "changes.confirm.details")
+				.map(details -> shown.add(details.getText())).isPresent(), Clicks.button("Cancel"));
+		press("changes.apply");
+		Idle.await();
+		for (String guest : List.of("vm1", "vm2", "vm3", "vm4")) {
+			assertTrue(shown.getFirst().lines().anyMatch(line -> line.matches("\u2022 change .*" + guest)),
+					shown::toString);
+		}
+	}
+
+	@Test
+	void noButtonIsCutOffInANarrowView() throws Exception {
+		planChangeOfGuest("changes-narrow");
+		Workbench.settle();
+		Composite content = Workbench.find(Composite.class, "changes.tabs").getParent();
+		for (int width : List.of(button("changes.rehearse").getSize().x * 2, 300, 900)) {
+			content.setSize(width, content.getSize().y);
+			int tabs = Workbench.find(Composite.class, "changes.tabs").getLocation().y;
+			for (String id : List.of("changes.plan", "changes.secrets", "changes.rehearse", "changes.apply")) {
+				Rectangle bounds = content.getDisplay().map(button(id).getParent(), content, button(id).getBounds());
+				assertTrue(bounds.x >= 0 && bounds.x + bounds.width <= width && bounds.y + bounds.height <= tabs,
+						id + " is at " + bounds + " in a width of " + width);
+			}
+		}
 	}
 
 	private void planChangeOfGuest(String project) throws Exception {

@@ -1,8 +1,10 @@
 package org.clusterwright.remote.ui.changes;
 
+import java.util.List;
 import java.util.Set;
 import org.clusterwright.apply.ClusterChanges.Consent;
 import org.clusterwright.apply.desk.PlanReport;
+import org.clusterwright.apply.run.ChangeSummary.Description;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.remote.ui.cluster.PlaceBadge;
@@ -14,6 +16,7 @@ import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
@@ -24,6 +27,7 @@ import org.eclipse.swt.widgets.Text;
 /** The question before an apply. An outage, or destroying data, needs the cluster's name typed. */
 final class ApplyDialog extends Dialog {
 	private static final int COLUMNS = 64;
+	private static final int MOST_LINES = 12;
 
 	private final PlanReport report;
 	private final boolean isUnsaved;
@@ -51,9 +55,7 @@ final class ApplyDialog extends Dialog {
 		plan.practiceWarning().ifPresent(warning -> label(area, warning)
 				.setFont(JFaceResources.getFontRegistry().getBold(JFaceResources.DIALOG_FONT)));
 		label(area, plan.summary()).setFont(JFaceResources.getFontRegistry().getBold(JFaceResources.DIALOG_FONT));
-		if (!report.changes().isEmpty()) {
-			label(area, report.changes() + ".");
-		}
+		report.changes().ifPresent(changes -> label(area, changes.line() + "."));
 		label(area, plan.steps().isEmpty() ? Messages.planUnrecorded : plan.undoSentence());
 		if (report.rollback() > 0) {
 			label(area, NLS.bind(Messages.planRollback, report.rollback()));
@@ -61,6 +63,7 @@ final class ApplyDialog extends Dialog {
 		if (isUnsaved) {
 			label(area, Messages.applyUnsaved);
 		}
+		createDetails(area);
 		if (!consents.isEmpty()) {
 			String risk = consents.size() > 1 ? Messages.applyOutageAndData
 					: consents.contains(Consent.OUTAGE) ? Messages.applyOutage : Messages.applyData;
@@ -72,6 +75,33 @@ final class ApplyDialog extends Dialog {
 			name.addModifyListener(e -> getButton(IDialogConstants.OK_ID).setEnabled(isConfirmed()));
 		}
 		return area;
+	}
+
+	/** The plan's notes may ask for a backup, and the line above may only count some of the changes. */
+	private void createDetails(Composite area) {
+		List<String> notes = report.plan().notes();
+		List<String> changes = report.changes().map(Description::changes).filter(all -> all.size() > 1)
+				.orElse(List.of());
+		if (notes.isEmpty() && changes.isEmpty()) {
+			return;
+		}
+		StyledLines lines = new StyledLines();
+		notes.forEach(lines::plain);
+		if (!changes.isEmpty()) {
+			lines.heading(Messages.applyChanges);
+			changes.forEach(change -> lines.plain("\u2022 " + change));
+		}
+		StyledText details = StyledLines.createText(area, "changes.confirm.details", Messages.nameSummary);
+		lines.showIn(details);
+		int width = convertWidthInCharsToPixels(COLUMNS);
+		int most = Math.min(convertHeightInCharsToPixels(MOST_LINES), area.getMonitor().getClientArea().height / 4);
+		GridDataFactory.fillDefaults().grab(true, true)
+				.hint(width, Math.min(most, details.computeSize(width, SWT.DEFAULT).y)).applyTo(details);
+	}
+
+	@Override
+	protected boolean isResizable() {
+		return true;
 	}
 
 	private Label label(Composite area, String text) {

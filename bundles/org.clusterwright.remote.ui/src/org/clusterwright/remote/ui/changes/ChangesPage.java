@@ -25,7 +25,7 @@ abstract class ChangesPage {
 		this.view = view;
 		buttons = new Composite(buttonArea, SWT.NONE);
 		buttons.setLayoutData(new RowData());
-		RowLayoutFactory.fillDefaults().wrap(false).spacing(ChangesView.SPACING).applyTo(buttons);
+		RowLayoutFactory.fillDefaults().spacing(ChangesView.SPACING).applyTo(buttons);
 		control = new Composite(tabs, SWT.NONE);
 		summary = StyledLines.createText(control, id + ".summary", Messages.nameSummary);
 		body = new SashForm(control, SWT.VERTICAL);

@@ -67,13 +67,12 @@ public final class ChangesView extends ViewPart {
 		GridLayoutFactory.fillDefaults().spacing(0, 0).applyTo(content);
 		Composite header = new Composite(content, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(header);
-		GridLayoutFactory.fillDefaults().numColumns(3).margins(SPACING, SPACING / 2).applyTo(header);
 		badge = new PlaceBadge(header);
 		badge.setData("org.clusterwright.id", "changes.place");
 		title = new CLabel(header, SWT.NONE);
-		GridDataFactory.fillDefaults().grab(true, false).hint(0, SWT.DEFAULT).applyTo(title);
 		Composite buttons = new Composite(header, SWT.NONE);
-		RowLayoutFactory.fillDefaults().wrap(false).spacing(SPACING).applyTo(buttons);
+		RowLayoutFactory.fillDefaults().spacing(SPACING).applyTo(buttons);
+		header.setLayout(new HeaderLayout(badge, title, buttons));
 		tabs = new CTabFolder(content, SWT.BOTTOM | SWT.FLAT);
 		tabs.setData("org.clusterwright.id", "changes.tabs");
 		GridDataFactory.fillDefaults().grab(true, true).applyTo(tabs);

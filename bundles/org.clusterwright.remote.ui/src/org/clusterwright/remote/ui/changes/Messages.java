@@ -7,6 +7,7 @@ public final class Messages extends NLS {
 	public static String adoptDone;
 	public static String adoptNothing;
 	public static String applyButton;
+	public static String applyChanges;
 	public static String applyData;
 	public static String applyOutage;
 	public static String applyOutageAndData;

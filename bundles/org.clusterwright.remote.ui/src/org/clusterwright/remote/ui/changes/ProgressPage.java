@@ -66,7 +66,9 @@ final class ProgressPage extends ChangesPage {
 		}
 		Optional<Rehearsal> rehearsal = changes.rehearsal().filter(any -> changes.cluster().place() == Place.PRACTICE);
 		boolean hasFailed = run != null && run.failure().isPresent();
-		Widgets.setShown(planAgain, hasFailed);
+		boolean isOutdated = rehearsal.isEmpty() && run != null && run.hasSucceeded()
+				&& !run.report().isCurrent(designText);
+		Widgets.setShown(planAgain, hasFailed || isOutdated);
 		planAgain.setEnabled(!changes.isBusy());
 		Widgets.setShown(rollBack, hasFailed && run.stepsStarted() > 0);
 		Widgets.setShown(showSite, rehearsal.filter(Rehearsal::isOver).isPresent());
@@ -78,7 +80,7 @@ final class ProgressPage extends ChangesPage {
 			if (rehearsal.isEmpty() || run.isRunning()) {
 				describe(lines);
 			}
-			if (rehearsal.isEmpty() && run.hasSucceeded() && !run.report().isCurrent(designText)) {
+			if (isOutdated) {
 				lines.warning(Messages.runOutdated);
 			}
 			run.outcome().ifPresent(outcome -> outcome.warnings().forEach(lines::warning));

@@ -52,11 +52,16 @@ final class StepDetail {
 
 	void show(Step step) {
 		StyledLines text = new StyledLines();
+		// The table may have cut the title off, but a diff needs the first lines more.
+		if (step.diff().isEmpty()) {
+			text.heading(step.title());
+		}
 		step.irreversible().forEach(what -> text.warning(NLS.bind(Messages.stepIrreversible, what)));
 		step.notes().forEach(text::plain);
-		text.diff(step.diff());
-		// The table may have cut these off.
-		text.heading(step.title()).plain(NLS.bind(Messages.stepEffect, effect(step)));
+		if (!step.diff().isEmpty()) {
+			text.diff(step.diff()).heading(step.title());
+		}
+		text.plain(NLS.bind(Messages.stepEffect, effect(step)));
 		step.changes().forEach(change -> text.plain(NLS.bind(Messages.stepChange, change.text())));
 		text.showIn(diff);
 		lines.removeAll();
