@@ -17,6 +17,7 @@ from system import Refused, background, lock, run, serve, unix_listener
 
 LAB = pathlib.Path("/run/lab")
 MAX_OUTPUT = 4 << 20
+SSHD_START_SECONDS = 10
 boots = itertools.count(1)
 
 
@@ -53,6 +54,7 @@ class Node:
         self.process = None
         self.cgroup = None
         self.firmware = None
+        self.booted_at = 0.0
 
     def install(self, files):
         """Gives it a disk of limited size on top of the image. The node unpacks the files itself, in node.sh."""
@@ -177,6 +179,7 @@ class Node:
             if not process.stdout.readline():
                 raise Refused(f"{self.name} does not boot: {self.console()}")
         self.state = "RUNNING"
+        self.booted_at = time.monotonic()
         self.update_ports()
         journal.note("BOOTED", f"{self.name} booted", self.name)
 
@@ -241,6 +244,9 @@ class Node:
             if self.state not in ("RUNNING", "HUNG"):
                 return
             network = f"--net=/proc/{self.process.pid}/ns/net"
+            # A node counts as running before its sshd listens. Whoever logs in right then should not be turned away.
+            retries = max(0, int(5 * (self.booted_at + SSHD_START_SECONDS - time.monotonic())))
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        subprocess.run(["nsenter", network, "--setuid=65534", "--setgid=65534", "socat", "STDIO", "TCP:127.0.0.1:22,nodelay"],
+        subprocess.run(["nsenter", network, "--setuid=65534", "--setgid=65534", "socat", "STDIO",
+                        f"TCP:127.0.0.1:22,nodelay,retry={retries},interval=0.2"],
                        stdin=connection, stdout=connection, stderr=subprocess.DEVNULL)
