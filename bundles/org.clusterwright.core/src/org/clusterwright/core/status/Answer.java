@@ -2,10 +2,13 @@ package org.clusterwright.core.status;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
+import org.clusterwright.formats.xml.XmlParser;
 
 /** What a probe said: the program's exit code, and its output with what it wrote to standard error. */
 public record Answer(int code, String text) {
 	private static final int NOT_INSTALLED = 127;
+	private static final Pattern XML_ERROR = Pattern.compile("<error>([^<]+)</error>");
 
 	public Answer {
 		Objects.requireNonNull(text);
@@ -21,8 +24,12 @@ public record Answer(int code, String text) {
 		return code != NOT_INSTALLED;
 	}
 
-	/** The first line that says something. */
+	/** The first line that says something. Pacemaker's tools report errors inside their XML, the conclusion last. */
 	String complaint() {
+		List<String> errors = XML_ERROR.matcher(text).results().map(error -> error.group(1)).toList();
+		if (!errors.isEmpty()) {
+			return XmlParser.value(errors.getLast()).strip();
+		}
 		return text.lines().map(String::strip).filter(l -> !l.isEmpty()).findFirst().orElse("exit code " + code);
 	}
 }
