@@ -1,13 +1,11 @@
 package org.clusterwright.apply.run;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,11 +24,9 @@ import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.core.bundle.Bundle;
-import org.clusterwright.core.bundle.Tarball;
 import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.model.text.WordList;
-import org.eclipse.core.runtime.NullProgressMonitor;
 
 /** One apply, from taking the lock to giving it up. */
 public final class PlanRun {
@@ -128,11 +124,7 @@ public final class PlanRun {
 		Design design = proposal.design();
 		Map<String, String> scripts = new HashMap<>();
 		for (Bundle bundle : BundleExport.installers(design.parsed(), design.plan())) {
-			ByteArrayOutputStream archive = new ByteArrayOutputStream();
-			Tarball.write(archive, new Bundle("bundle", bundle.entries()), 0, new NullProgressMonitor());
-			scripts.put(bundle.top(), "cd /; rm -rf " + Scripts.STATE + "/bundle\n"
-					+ Scripts.print(Base64.getEncoder().encodeToString(archive.toByteArray()))
-					+ " | base64 -d | tar -C " + Scripts.STATE + " -xzmf -\n"
+			scripts.put(bundle.top(), BundleUpload.script(bundle, Scripts.STATE + "/bundle")
 					+ design.practice().map(p -> Scripts.print(p.preparation(bundle.top())) + " | sh\n").orElse(""));
 		}
 		return scripts;
