@@ -13,19 +13,30 @@ import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 
 /**
- * Lets Pacemaker stop Debian's NFS server.
+ * Lets Pacemaker stop the NFS server.
  * <p>
- * Debian ships an init script, so the agent ocf:heartbeat:nfsserver stops only the unit nfs-server and then unmounts
- * /var/lib/nfs. nfsdcld keeps running there, the stop fails, and the node is fenced. PartOf= would end the daemon only
- * after the agent's call has returned, so the unit waits for it instead.
+ * The agent ocf:heartbeat:nfsserver stops the unit nfs-server and the daemons that it knows, and then unmounts
+ * /var/lib/nfs. If another one has a file open there, the stop fails and the node is fenced. Which ones are left
+ * depends on the versions of the agent and nfs-utils, so they are found by their open files. PartOf= would end them
+ * only after the agent's call has returned, so the unit waits for them instead.
  */
 public final class NfsServerDropIn implements NativeFormat {
 	private static final NativePath PATH = new NativePath("/etc/systemd/system/nfs-server.service.d/cluster-stop.conf");
 	private static final String TEXT = """
-			# These daemons keep /var/lib/nfs busy. If Pacemaker cannot unmount it, the node is fenced.
+			# If Pacemaker cannot unmount /var/lib/nfs, the node is fenced. So a stop, but not a restart, ends the
+			# daemons that still use it, such as nfsdcld and fsidd. While it is mounted, other programs are ended too.
 			[Service]
-			ExecStopPost=/sbin/start-stop-daemon --stop --oknodo --retry 5 --name nfsdcld --user root
-			ExecStopPost=/sbin/start-stop-daemon --stop --oknodo --retry 5 --name rpc.mountd --user root
+			ExecStopPost=/bin/sh -c 'systemctl list-jobs nfs-server.service | grep -qw restart && exit; \\
+			    for signal in TERM 0 0 0 0 KILL KILL KILL; do \\
+			        busy=; \\
+			        for pid in $$(find /proc/[0-9]*/cwd /proc/[0-9]*/fd -maxdepth 1 \\
+			                -lname /var/lib/nfs -o -lname "/var/lib/nfs/*" 2> /dev/null | cut -d/ -f3 | sort -u); do \\
+			            grep -qs /system.slice/ /proc/$$pid/cgroup || mountpoint -q /var/lib/nfs || continue; \\
+			            kill -s $$signal $$pid; busy=yes; \\
+			        done; \\
+			        [ -n "$$busy" ] || break; \\
+			        sleep 1; \\
+			    done'
 			""";
 
 	@Override

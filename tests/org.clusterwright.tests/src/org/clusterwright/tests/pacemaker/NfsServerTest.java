@@ -16,6 +16,7 @@ import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Golden;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,33 +54,61 @@ class NfsServerTest {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "debian12", "debian13" })
-	void debianStopsTheDaemonsThatHoldTheStateDirectory(String stack) {
-		String text = dropIn(DESIGN.replace("stack debian12", "stack " + stack)).orElseThrow();
-		assertTrue(text.contains("--name nfsdcld") && text.contains("--name rpc.mountd"), text);
+	@ValueSource(strings = { "debian13", "ubuntu2404", "el9", "el10" })
+	void everyStackHasTheSameDropIn(String stack) {
+		assertEquals(dropIn(DESIGN).orElseThrow(),
+				dropIn(DESIGN.replace("stack debian12", "stack " + stack)).orElseThrow());
 	}
 
 	@Test
-	void othersNeedNoDropIn() {
-		assertFalse(dropIn(DESIGN.replace("stack debian12", "stack el9")).isPresent());
+	void otherServicesNeedNoDropIn() {
 		assertFalse(dropIn(Designs.read("examples/postgresql.cluster")).isPresent());
 	}
 
-	/** The daemon here has a name that no real one has, and takes its time to end. */
 	@Test
 	@StartsPrograms
-	void stopReturnsOnlyOnceTheDaemonHasEnded(@TempDir Path directory) throws IOException {
-		Tool.require("start-stop-daemon");
-		String name = "cld" + ProcessHandle.current().pid();
-		String stop = dropIn(DESIGN).orElseThrow().lines().filter(line -> line.contains("nfsdcld")).findFirst()
-				.orElseThrow().replace("ExecStopPost=", "").replace("nfsdcld", name).replace("root", "\"$(id -un)\"");
-		Files.writeString(directory.resolve(name), """
-				#!/bin/sh
-				trap 'sleep 0.3; : > ended; exit' TERM
-				: > ready
-				while [ -e ready ]; do sleep 0.1; done
-				""").toFile().setExecutable(true);
-		Tool.run(directory, "sh", "-c", "./" + name + " & until [ -e ready ]; do sleep 0.1; done; (" + stop
-				+ ") && [ -e ended ] && " + stop).assertOk();
+	void stopEndsWhateverUsesTheStateDirectory(@TempDir Path directory) throws IOException {
+		runOnServer(directory, "stop", """
+				start slow 'exec 3> /var/lib/nfs/db; trap "sleep 0.3; : > ended; exit" TERM'
+				start stubborn 'cd /var/lib/nfs; trap "" TERM'
+				start neighbor 'exec 3> /var/lib/nfs-export; trap ": > hit" TERM'
+				if umount /var/lib/nfs; then exit 1; fi
+				sh stop
+				umount /var/lib/nfs
+				sh stop
+				""");
+		assertTrue(Files.exists(directory.resolve("ended")));
+		assertFalse(Files.exists(directory.resolve("hit")));
+	}
+
+	/** A package update restarts the unit, and systemd would not start the daemons again. */
+	@Test
+	@StartsPrograms
+	void restartEndsNothing(@TempDir Path directory) throws IOException {
+		runOnServer(directory, "restart", """
+				start daemon 'exec 3> /var/lib/nfs/db; trap ": > hit" TERM'
+				sh stop
+				""");
+		assertFalse(Files.exists(directory.resolve("hit")));
+	}
+
+	/** The script has mounts and processes of its own. The file "stop" holds the drop-in's command. */
+	private static void runOnServer(Path directory, String job, String script) throws IOException {
+		Tool.require("unshare");
+		Assumptions.assumeTrue(Tool.run(directory, "unshare", "-m", "true").exit() == 0, "only root can mount");
+		Files.writeString(directory.resolve("stop"),
+				dropIn(DESIGN).orElseThrow().split("ExecStopPost=")[1].replace("\\\n", " ").replace("$$", "$"));
+		Files.writeString(directory.resolve("systemctl"), "#!/bin/sh\necho 7 nfs-server.service " + job + " running\n")
+				.toFile().setExecutable(true);
+		Tool.run(directory, "unshare", "--pid", "--fork", "--kill-child", "--mount-proc", "sh", "-ec", """
+				export PATH="$PWD:$PATH" TOP="$PWD"
+				mount -t tmpfs none /var/lib
+				mkdir /var/lib/nfs /var/lib/shared
+				mount --bind /var/lib/shared /var/lib/nfs
+				start() {
+					sh -c "$2"'; : > "$TOP/$0"; while :; do sleep 0.1; done' "$1" &
+					until [ -e "$1" ]; do sleep 0.1; done
+				}
+				""" + script).assertOk();
 	}
 }
