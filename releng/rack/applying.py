@@ -1,4 +1,4 @@
-"""Runs "clusterwright apply" and "clusterwright plan" against the nodes, through their consoles."""
+"""Runs "clusterwright apply" and "clusterwright plan" against the nodes."""
 import re
 import shlex
 import subprocess
@@ -7,19 +7,27 @@ from pathlib import Path
 
 from design import PASSWORD, Design, java_command, read_bundle
 from host import Failure, say
-from rack import Rack
+from rack import Rack, installer_network
+from stock import USER, Site
 
 MAIN = "org.clusterwright.core.cli.Main"
-APPLY_SECONDS = 1500
+APPLY_SECONDS = 3000
 
 
 class Applier:
-    def __init__(self, rack: Rack, stack: str | None, may_resume: bool) -> None:
+    """Logs in as root through the consoles; or, on stock machines, as a user over the design's network."""
+
+    def __init__(self, rack: Rack, stack: str | None, may_resume: bool, site: Site | None) -> None:
         self.rack = rack
         self.stack = ["--stack", stack] if stack else []
         self.may_resume = may_resume
         self.config = rack.work / "ssh_config"
         self.secrets = rack.work / "secrets"
+        self.site = site
+        self.password = rack.work / "password"
+        self.login = ["-F", str(self.config)]
+        if site:
+            self.login += ["--user", USER, "--network", site.network.name, "--password-file", str(self.password)]
         self.resumes = 0
 
     def converge(self, file: Path, design: Design, folder: Path) -> None:
@@ -39,15 +47,21 @@ class Applier:
     def write_login(self) -> None:
         known_hosts = self.rack.work / "known_hosts"
         hosts, keys = [], []
-        for name in self.rack.nodes:
-            port = self.rack.machines[name].hardware.console_port
-            hosts.append(f"Host {name}\n    Port {port}\n")
-            for key in self.rack.consoles[name].run("cat /etc/ssh/ssh_host_*_key.pub").splitlines():
-                keys.append(f"[127.0.0.1]:{port} {' '.join(key.split()[:2])}\n")
+        for node in self.rack.design.nodes:
+            if self.site:
+                host = installer_network(self.rack.design, node)[1]
+            else:
+                port = self.rack.machines[node.name].hardware.console_port
+                host = f"[127.0.0.1]:{port}"
+                hosts.append(f"Host {node.name}\n    HostName 127.0.0.1\n    Port {port}\n    User root\n")
+            for key in self.rack.consoles[node.name].run("cat /etc/ssh/ssh_host_*_key.pub").splitlines():
+                keys.append(f"{host} {' '.join(key.split()[:2])}\n")
         known_hosts.write_text("".join(keys))
-        self.config.write_text("".join(hosts) + "Host *\n    HostName 127.0.0.1\n    User root\n"
+        self.config.write_text("".join(hosts) + "Host *\n"
                                f'    IdentityFile "{self.rack.image.key}"\n    UserKnownHostsFile "{known_hosts}"\n'
                                "    StrictHostKeyChecking yes\n    ConnectTimeout 60\n")
+        self.password.touch(0o600)
+        self.password.write_text(f"{PASSWORD}\n")
 
     def write_secrets(self, design: Design) -> None:
         names = {name.decode() for bundle in design.bundles.values() for path, text in read_bundle(bundle).items()
@@ -56,7 +70,7 @@ class Applier:
         self.secrets.write_text("".join(f"{name}={PASSWORD}\n" for name in sorted(names)))
 
     def run(self, verb: str, file: Path, folder: Path, *options: str) -> None:
-        words = [verb, str(file), *options, *self.stack, "--secrets", str(self.secrets), "-F", str(self.config)]
+        words = [verb, str(file), *options, *self.stack, "--secrets", str(self.secrets), *self.login]
         log = folder / f"{verb}.log"
         self.rack.note(f"{verb} {file.name}; see {log}")
         with log.open("a") as output:

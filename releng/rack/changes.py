@@ -9,8 +9,8 @@ from design import Design, read_bundle
 from host import Failure
 from rack import Rack
 
-# What the metadata step expects of each DRBD volume: the usable KiB, the backing disk, and its bytes.
-PLANNED_VOLUME = re.compile(r"oos of the new device: (\d+)\nwant (\S+) (\S+) (\d+)$", re.M)
+# What the metadata step expects of each DRBD volume: the usable KiB, the backing disk, and its bytes if fixed.
+PLANNED_VOLUME = re.compile(r"oos of the new device: (\d+)\nwant (\S+) (\S+) (\d+|-)$", re.M)
 # A file system keeps some of its device for its journal and its tables.
 LEAST_USABLE_SHARE = 0.85
 
@@ -45,7 +45,7 @@ class Change:
             for kib, volume, disk, planned in volumes:
                 found = rack.consoles[node].run(
                     f'blockdev --getsize64 {disk}; cat "/sys/block/drbd$(drbdadm sh-minor {volume})/size"').split()
-                if found != [planned, str(int(kib) * 2)]:
+                if planned not in ("-", found[0]) or int(found[1]) != int(kib) * 2:
                     raise Failure(f"on {node}, {volume} has {found[1]} sectors on a disk of {found[0]} bytes, "
                                   f"instead of {int(kib) * 2} on {planned}")
                 rack.note(f"on {node}, {volume} has {kib} KiB, as designed")

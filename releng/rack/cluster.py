@@ -3,8 +3,9 @@ import re
 from dataclasses import dataclass
 from xml.etree import ElementTree
 
+from copies import are_equal, find_volumes
 from design import Design, read_bundle
-from host import Failure, run
+from host import Failure
 from rack import Rack
 
 METADATA_STEP = "steps/30-drbd-create-md.sh"
@@ -85,7 +86,7 @@ class Cluster:
 
     def differing_replicas(self) -> list[str]:
         """The DRBD volumes whose copies differ, byte for byte. The host compares the disks, not the nodes."""
-        copies = {node: self.backing_areas(node) for node in self.holders}
+        copies = {node: find_volumes(self.rack.consoles[node]) for node in self.holders}
         differing = sorted({volume for areas in copies.values() for volume in areas})
         # A write that is on its way to the peer makes a difference too, but not the same one for long.
         for _ in range(5):
@@ -95,38 +96,8 @@ class Cluster:
             for node in self.rack.nodes:
                 self.rack.machines[node].pause()
             differing = [volume for volume in differing
-                         if not are_equal([areas[volume] for areas in copies.values() if volume in areas])]
+                         if not are_equal([areas[volume] for areas in copies.values() if volume in areas],
+                                          self.rack.work)]
             for node in self.rack.nodes:
                 self.rack.machines[node].resume()
         return differing
-
-    def backing_areas(self, node: str) -> dict[str, str]:
-        """For each DRBD volume, the part of a disk file that holds its data, in qemu-img's words."""
-        script = r"""sync; for device in $(drbdadm sh-dev all); do
-            name=$(basename "$(readlink -f "$device")")
-            below=$(ls "/sys/class/block/$name/slaves")
-            disk=$(lsblk -ndo PKNAME "/dev/$below")
-            echo "$name $(cat "/sys/class/block/$below/start" 2> /dev/null || echo 0) $(cat "/sys/block/$name/size")" \
-                "$(tail -c +5 "/sys/block/${disk:-$below}/device/vpd_pg80")"
-        done"""
-        drives = {drive.serial: drive for drive in self.rack.machines[node].hardware.drives}
-        areas = {}
-        for line in self.rack.consoles[node].run(script).splitlines():
-            words = line.split()
-            if len(words) != 4 or words[3] not in drives:
-                raise Failure(f"the copies cannot be compared, because DRBD on {node} is on no plain disk: {line}")
-            drive = drives[words[3]]
-            areas[words[0]] = (f"driver=raw,offset={int(words[1]) * 512},size={int(words[2]) * 512},"
-                               f"file.driver={drive.format},file.file.filename={drive.file}")
-        return areas
-
-
-def are_equal(areas: list[str]) -> bool:
-    try:
-        for other in areas[1:]:
-            run("qemu-img", "compare", "--force-share", "--image-opts", areas[0], other)
-    except Failure as failure:
-        if "Content mismatch" in str(failure):
-            return False
-        raise
-    return True

@@ -12,7 +12,9 @@ from host import Failure, run, say
 GUEST_FILES = Path(__file__).with_name("guest")
 SUITES = {"debian12": "bookworm", "debian13": "trixie"}
 SIZE = 6 << 30
-BASE_PACKAGES = "dbus,openssh-server,initramfs-tools,zstd,python3,ifupdown,less,fdisk,e2fsprogs"
+BASE_PACKAGES = "dbus,openssh-server,initramfs-tools,zstd,ifupdown,less,fdisk,e2fsprogs"
+# What Debian's installer adds to that if it is given no root password, and no task but "SSH server".
+STOCK_PACKAGES = ["sudo", "apparmor", "systemd-timesyncd"]
 
 # Runs in the new system. Installing under emulation would take longer than all the rest of a build.
 SETUP = """
@@ -41,6 +43,16 @@ class Image:
     def key(self) -> Path:
         """Root's SSH key on every machine."""
         return self.folder / "key"
+
+    @property
+    def installed(self) -> Path:
+        """A copy of dpkg's status file."""
+        return self.folder / "status"
+
+    @property
+    def keyring(self) -> Path:
+        """The keys of the release's archives."""
+        return self.folder / "keyring.gpg"
 
 
 def cache() -> Path:
@@ -75,6 +87,8 @@ def build(stack: str, packages: list[str]) -> Image:
         # The machines have no way out, so apt must not look for a mirror there, or for this host's proxy.
         (work / "root/etc/apt/sources.list").write_text("")
         (work / "root/etc/apt/apt.conf.d/99mmdebstrap").unlink(missing_ok=True)
+        shutil.copy(work / "root/var/lib/dpkg/status", Image(work).installed)
+        shutil.copy(work / "root/usr/share/keyrings/debian-archive-keyring.gpg", Image(work).keyring)
         # Debian 12's GRUB and kernel do not know the features that a newer mke2fs turns on.
         run("mke2fs", "-q", "-t", "ext4", "-L", "root", "-O", "^orphan_file,^metadata_csum_seed",
             "-E", "assume_storage_prezeroed=1", "-d", work / "root", work / "root.ext4", f"{SIZE >> 20}M")

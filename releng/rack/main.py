@@ -12,6 +12,7 @@ from pathlib import Path
 
 import design as designs
 import image as images
+import repository as repositories
 import verdict
 import workloads
 from applying import Applier
@@ -24,6 +25,7 @@ from report import Report, Result
 from runbook import Administrator, build_sections, is_optional, targets
 from scenarios import SCENARIOS, obstacle
 from snapshots import Snapshots, is_complete
+from stock import Site, login_network
 from trial import Trial
 
 
@@ -39,6 +41,8 @@ def parse_arguments() -> argparse.Namespace:
                         help="a new or empty folder for the report and the logs (default: in .build/machines)")
     parser.add_argument("--list", action="store_true", help="only print the commands that the build would type")
     parser.add_argument("--by-apply", action="store_true", help="build with one apply instead of the runbook")
+    parser.add_argument("--stock", action="store_true",
+                        help="like --by-apply, but from a minimal Debian, through sudo and the design's own network")
     parser.add_argument("--change", type=Path, action="append", default=[], metavar="FILE",
                         help="a changed design for the scenario change; several are applied in turn")
     parser.add_argument("--build-only", action="store_true", help="run no scenario")
@@ -49,6 +53,7 @@ def parse_arguments() -> argparse.Namespace:
                         default=1 if has_kvm() else EMULATED_STRETCH,
                         help=f"slow the machines' clocks N times (default: 1 with KVM, otherwise {EMULATED_STRETCH})")
     arguments = parser.parse_intermixed_args()
+    arguments.by_apply |= arguments.stock
     if unknown := [name for name in arguments.scenarios if name not in SCENARIOS]:
         parser.error(f"there is no scenario {unknown[0]}; there are {', '.join(SCENARIOS)}")
     if "change" in arguments.scenarios and not arguments.change:
@@ -71,6 +76,8 @@ def build(rack: Rack, workload: workloads.Workload, snapshots: Snapshots, applie
     if not is_complete(snapshots.blank):
         snapshots.clear(snapshots.blank)
         rack.install(snapshots.blank)
+        if applier.site:
+            applier.site.finish_installation(workload.packages())
         rack.save(snapshots.blank)
     snapshots.clear(snapshots.built)
     rack.restore(snapshots.blank)
@@ -110,11 +117,12 @@ def try_scenario(name: str, trial: Trial, snapshot: Path) -> Result:
                   round(time.monotonic() - began))
 
 
-def run_all(rack: Rack, workload: workloads.Workload, changes: list[Change], arguments: argparse.Namespace) -> Report:
+def run_all(rack: Rack, workload: workloads.Workload, changes: list[Change], site: Site | None,
+            arguments: argparse.Namespace) -> Report:
     report = Report(rack.design.name, rack.design.stack, workload.title, has_kvm(), rack.clock.stretch,
-                    arguments.without_fencing, by_apply=arguments.by_apply)
-    snapshots = Snapshots(rack, arguments.by_apply)
-    applier = Applier(rack, arguments.stack, arguments.hold)
+                    arguments.without_fencing, by_apply=arguments.by_apply, stock=arguments.stock)
+    snapshots = Snapshots(rack, arguments.by_apply, site)
+    applier = Applier(rack, arguments.stack, arguments.hold, site)
     try:
         if arguments.rebuild:
             snapshots.clear(snapshots.blank)
@@ -126,7 +134,7 @@ def run_all(rack: Rack, workload: workloads.Workload, changes: list[Change], arg
                 report.build_real_seconds = round(time.monotonic() - began)
                 report.resumes = applier.resumes
     except Failure as failure:
-        report.results.append(Result("build", "FAILED", [str(failure)]))
+        report.results.append(Result("build", "FAILED", [*verdict.describe_panics(rack.panics()), str(failure)]))
         return report
     for name in [] if arguments.build_only else dict.fromkeys(arguments.scenarios or SCENARIOS):
         trial = Trial(rack, workload, arguments.output / name, arguments.without_fencing, applier, changes)
@@ -175,14 +183,20 @@ def start(arguments: argparse.Namespace, work: Path) -> int:
     changes = [Change(file, designs.load(file, arguments.stack, work / f"bundles-{number}"))
                for number, file in enumerate(arguments.change)]
     workload = workloads.choose(design)
-    image = images.build(design.stack, design.packages + workload.packages())
+    if arguments.stock and workload.client_network() not in (login_network(design), None):
+        raise Failure("for --stock, the floating address must be on the design's first network")
+    packages = design.packages + workload.packages()
+    image = images.build(design.stack, images.STOCK_PACKAGES if arguments.stock else packages)
+    added = [package for change in changes for package in change.design.packages]
+    repository = repositories.build(image, design.stack, packages + added) if arguments.stock else None
     arguments.output = arguments.output or Path(os.environ["RACK_REPORTS"], time.strftime("%Y%m%d-%H%M%S"))
     arguments.output = arguments.output.resolve()
     arguments.output.mkdir(parents=True, exist_ok=True)
     start_ssh_agent(image.key, work)
     rack = Rack(design, image, Clock(arguments.stretch), work, arguments.output, workload.client_network())
     try:
-        report = run_all(rack, workload, changes, arguments)
+        site = Site(rack, repository, arguments.output) if repository else None
+        report = run_all(rack, workload, changes, site, arguments)
         report.write(arguments.output)
         print(f"\n{report.text()}\nThe report and the logs are in {arguments.output}.", flush=True)
         if arguments.hold and report.has_failed:

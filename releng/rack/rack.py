@@ -1,6 +1,7 @@
 """The machines, switches, BMCs and PDUs of a design, wired together, and snapshots of it all."""
 import ipaddress
 import json
+import re
 import threading
 from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
@@ -48,6 +49,7 @@ class Rack:
         self.unplugged: set[str] = set()
         self.fed: set[str] = set()
         self.dead_switches: set[str] = set()
+        self.log_starts: dict[str, int] = {}
         self.lock = threading.RLock()
         self.switches = Switches(design)
         self.nodes = [node.name for node in design.nodes]
@@ -70,8 +72,7 @@ class Rack:
     def hardware(self, node: Node, number: int) -> Hardware:
         if not node.nics or not all(nic.mac for nic in node.nics):
             raise Failure(f"every NIC of {node.name} needs a MAC address")
-        network, address = next((network, address) for network, address in zip(self.design.networks, node.addresses)
-                                if address and any(nic.link == network.link for nic in node.nics))
+        network, address = installer_network(self.design, node)
         nic = next(nic for nic in node.nics if nic.link == network.link)
         installer = f"{node.host_name} {address}/{network.subnet.partition('/')[2]} {nic.mac.lower()}"
         is_client = node.name == CLIENT
@@ -82,6 +83,13 @@ class Rack:
     def note(self, text: str) -> None:
         self.events.append(f"{self.clock.text()} {text}")
         say(text)
+
+    def panics(self) -> dict[str, str]:
+        """Why kernels have crashed since the last restore. Only the serial consoles have that."""
+        logs = {name: machine.log.read_bytes()[self.log_starts.get(name, 0):].decode(errors="replace")
+                for name, machine in self.machines.items() if machine.log.exists()}
+        return {name: panic[1].strip() for name, log in logs.items()
+                if (panic := re.search(r"(?:PANIC|Kernel panic - not syncing): (.*)", log))}
 
     def install(self, bases: Path) -> None:
         """Boots machines on which only the operating system is installed."""
@@ -185,12 +193,19 @@ class Rack:
         self.clock.set(state["time"])
         self.events.clear()
         self.fenced.clear()
+        self.log_starts = {name: machine.log.stat().st_size for name, machine in self.machines.items()}
         for machine in self.machines.values():
             machine.resume()
 
     def switch_off(self) -> None:
         for machine in self.machines.values():
             machine.power_off()
+
+
+def installer_network(design: Design, node: Node) -> tuple[Network, str]:
+    """Where the operating system's installer has given the node an address, and which."""
+    return next((network, address) for network, address in zip(design.networks, node.addresses)
+                if address and any(nic.link == network.link for nic in node.nics))
 
 
 def client_node(design: Design, network: Network) -> Node:

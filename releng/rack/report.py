@@ -35,6 +35,7 @@ class Report:
     # None if an earlier run's snapshot was used.
     build_real_seconds: int | None = None
     by_apply: bool = False
+    stock: bool = False
     # How often an apply had failed and was run again, which --hold allows.
     resumes: int = 0
     results: list[Result] = field(default_factory=list)
@@ -51,6 +52,8 @@ class Report:
                  f"- Clients: {self.clients or 'none; there is no client for this kind of service'}."]
         if self.by_apply:
             lines.append("- The cluster was built by `clusterwright apply`.")
+        if self.stock:
+            lines.append("- It began with a minimal Debian, and logged in over the design's network, with sudo.")
         if self.resumes:
             lines.append(f"- **An apply failed and was run again, {self.resumes} times in all.**")
         if self.without_fencing:

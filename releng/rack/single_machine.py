@@ -88,7 +88,7 @@ def prepare(system: System, work: Path, output: Path) -> Checks:
     say("exporting the bundles")
     design = system.export(work)
     node = design.nodes[0]
-    image = images.build("debian13", system.packages)
+    image = images.build("debian13", ["python3", *system.packages])
     drives = disks.drives(node, work)
     for drive in drives:
         disks.create(drive, image, work)

@@ -8,6 +8,7 @@ from design import read_bundle
 from host import digest
 from rack import Rack
 from runbook import build_sections
+from stock import INSTALLER, LOCK_ROOT, Site
 
 
 def is_complete(snapshot: Path) -> bool:
@@ -17,12 +18,13 @@ def is_complete(snapshot: Path) -> bool:
 class Snapshots:
     """One of the blank machines and one of the built cluster. Each takes gigabytes, so older ones are deleted."""
 
-    def __init__(self, rack: Rack, by_apply: bool) -> None:
+    def __init__(self, rack: Rack, by_apply: bool, site: Site | None) -> None:
         # These files decide what QEMU's devices look like, and a snapshot only loads into the same ones.
         code = [Path(__file__).with_name(name).read_bytes() for name in ("machine.py", "disks.py")]
         hardware = [machine.hardware for machine in rack.machines.values()]
-        folder = image.cache() / f"snapshots-{rack.design.name}-{rack.design.stack}"
-        self.blank = folder / digest(code, hardware, rack.image, rack.clock.stretch, has_kvm()) / "blank"
+        folder = image.cache() / f"snapshots-{rack.design.name}-{rack.design.stack}{'-stock' if site else ''}"
+        system = (rack.image, site.repository, INSTALLER, LOCK_ROOT) if site else rack.image
+        self.blank = folder / digest(code, hardware, system, rack.clock.stretch, has_kvm()) / "blank"
         # The built machines depend on what is installed, run and typed, not on the prose of the manuals.
         files = [(name, text) for bundle in rack.design.bundles.values() for name, text in read_bundle(bundle).items()
                  if "/" in name or name.endswith(".sh")]

@@ -36,6 +36,11 @@ class VerdictTest(unittest.TestCase):
     def test_diverged_copies(self):
         self.assert_faults(["the copies of drbd0 have diverged"], differing_replicas=["drbd0"])
 
+    def test_crashed_node_fails_the_run_but_is_rightly_fenced(self) -> None:
+        found = faults(replace(SOUND, fenced=["a", "b"], panics={"a": "double fault"}))
+        self.assertIn("the kernel of a has crashed (double fault)", found[0])
+        self.assertEqual(["a healthy node was fenced: b"], found[1:])
+
     def test_split_brain(self):
         self.assert_faults(["DRBD has detected a split brain"],
                            log="block drbd0: Split-Brain detected but unresolved, dropping connection!")

@@ -57,6 +57,7 @@ class Trial:
             self.workload.stop(0)
             self.administrator.leave()
         self.evidence.fenced = list(self.rack.fenced)
+        self.evidence.panics = self.rack.panics()
 
     def attempt(self, work: Callable[[], None]) -> None:
         try:

@@ -32,6 +32,13 @@ class Evidence:
     obstacles: list[str] = field(default_factory=list)
     restarted_guests: list[str] = field(default_factory=list)
     has_lost_power: bool = False
+    # The machines whose kernel has panicked, with its reason.
+    panics: dict[str, str] = field(default_factory=dict)
+
+
+def describe_panics(panics: dict[str, str]) -> list[str]:
+    return [f"the kernel of {name} has crashed ({reason}), which emulation can cause; see {name}.console and run again"
+            for name, reason in panics.items()]
 
 
 def lost_records(evidence: Evidence) -> list[str]:
@@ -41,7 +48,7 @@ def lost_records(evidence: Evidence) -> list[str]:
 
 def faults(evidence: Evidence) -> list[str]:
     """Empty if the scenario has passed."""
-    found = []
+    found = describe_panics(evidence.panics)
     writes = evidence.writes
     if lost := lost_records(evidence):
         found.append(f"{len(lost)} acknowledged writes are lost, from {lost[0]} to {lost[-1]}")
@@ -51,7 +58,7 @@ def faults(evidence: Evidence) -> list[str]:
         found.append(f"the copies of {', '.join(evidence.differing_replicas)} have diverged")
     if "split-brain detected" in (evidence.log or "").lower():
         found.append("DRBD has detected a split brain")
-    if wrongly := sorted(set(evidence.fenced) - set(evidence.may_be_fenced)):
+    if wrongly := sorted(set(evidence.fenced) - set(evidence.may_be_fenced) - set(evidence.panics)):
         found.append(f"a healthy node was fenced: {', '.join(wrongly)}")
     if evidence.restarted_guests and not evidence.may_be_fenced and not evidence.has_lost_power:
         found.append(f"a guest was restarted although no node had failed: {', '.join(evidence.restarted_guests)}")

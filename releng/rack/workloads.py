@@ -61,7 +61,8 @@ class Workload:
         self.started = 0
 
     def packages(self) -> list[str]:
-        return []
+        """What a machine needs to write."""
+        return ["python3"]
 
     def client_network(self) -> Network | None:
         """None if the nodes themselves write, or nobody does."""
@@ -110,6 +111,9 @@ def read_files(console: Console, folder: str) -> list[str]:
 class Nfs(Workload):
     title = "an NFS client that writes under a lock"
 
+    def packages(self) -> list[str]:
+        return [*super().packages(), "nfs-common"]
+
     def folder(self) -> str:
         return self.design.of_type("exportfs")[0].parameters["directory"]
 
@@ -130,7 +134,7 @@ class Postgresql(Workload):
     transparent = False
 
     def packages(self) -> list[str]:
-        return ["python3-psycopg2"]
+        return [*super().packages(), "python3-psycopg2"]
 
     def query(self, cluster: Cluster, sql: str) -> str:
         return cluster.rack.consoles[self.active_node(cluster)].run(

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.clusterwright.formats.stacks.NativeFormats;
@@ -52,6 +53,23 @@ class MachinesTest {
 		assertEquals(milestones, typed.stream().filter(milestones::contains).toList());
 		assertEquals(List.of(), typed.stream()
 				.filter(line -> line.matches(".*\t(editor |dd |journalctl -f|pcs cluster stop).*|.*\\.deb")).toList());
+	}
+
+	@Test
+	void stockDesignIsWhatTheReadmesCommandWrites() throws IOException {
+		String command = "new nfs --stack debian13 -o files.cluster";
+		assertTrue(Designs.read("README.md").contains(command));
+		List<String> words = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-cp",
+				FlatJava.classPath(), "org.clusterwright.core.cli.Main"));
+		words.addAll(List.of((command + " size=512MiB").split(" ")));
+		List<String> nics = List.of("lan1", "lan2", "cluster1", "cluster2", "storage1", "storage2");
+		for (String node : List.of("1", "2")) {
+			nics.forEach(nic ->
+					words.add("nic." + nic + "." + node + ".mac=00:00:5E:00:53:" + node + nics.indexOf(nic)));
+		}
+		Tool.run(directory, words.toArray(String[]::new)).assertOk();
+		assertEquals(Designs.read("testdata/machines/files.cluster"),
+				Files.readString(directory.resolve("files.cluster")));
 	}
 
 	/** Debian's installer sets only the first part of the name, and the full one comes with the reboot. */

@@ -1,0 +1,57 @@
+"""Builds an apt repository with what a list of packages adds to an image, recommended packages included."""
+import os
+import re
+import shutil
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import image as images
+from host import digest, run, say
+
+# An emulated machine would spend minutes on xz. The files and the maintainer scripts stay as they are.
+RECOMPRESS = """
+mkdir "$1.d"; cd "$1.d"
+echo 2.0 > debian-binary
+dpkg-deb --ctrl-tarfile "$1" > control.tar
+dpkg-deb --fsys-tarfile "$1" | zstd -q > data.tar.zst
+ar rcS "$2" debian-binary control.tar data.tar.zst
+"""
+
+
+def build(image: images.Image, stack: str, packages: list[str]) -> Path:
+    folder = images.cache() / f"repository-{digest(image, sorted(set(packages)))}"
+    if folder.exists():
+        return folder
+    say("downloading the packages for the rack's repository")
+    work = folder.with_suffix(".part")
+    pool = work / "pool"
+    shutil.rmtree(work, ignore_errors=True)
+    pool.mkdir(parents=True)
+
+    def recompress(file: Path) -> None:
+        run("bash", "-eo", "pipefail", "-c", RECOMPRESS, "-", file, pool / file.name.replace("%3a", "."))
+
+    try:
+        with ThreadPoolExecutor(os.cpu_count()) as threads:
+            list(threads.map(recompress, download(image, stack, packages, work)))
+        for index in ("Packages", "Release"):
+            text = run("apt-ftparchive", "--no-md5", "--no-sha1", "--no-sha512", index.lower(), ".", cwd=pool)
+            # The machines' clocks lag behind, and apt refuses an index from the future.
+            (pool / index).write_text(re.sub(r"(?m)^Date: .*", "Date: Sat, 01 Jan 2000 00:00:00 UTC", text))
+        pool.rename(folder)
+    finally:
+        shutil.rmtree(work, ignore_errors=True)
+    return folder
+
+
+def download(image: images.Image, stack: str, packages: list[str], work: Path) -> list[Path]:
+    for name in ("lists", "archives"):
+        (work / name / "partial").mkdir(parents=True)
+    (work / "sources.list").write_text("\n".join(images.apt_sources(images.SUITES[stack])) + "\n")
+    settings = {"Dir::Etc::SourceList": work / "sources.list", "Dir::Etc::SourceParts": "-",
+                "Dir::Etc::Trusted": image.keyring, "Dir::State": work, "Dir::State::status": image.installed,
+                "Dir::Cache": work, "APT::Install-Recommends": "true", "Acquire::Languages": "none"}
+    apt = ["apt-get", "-qy", *(f"--option={name}={value}" for name, value in settings.items())]
+    run(*apt, "update", "--error-on=any")
+    run(*apt, "install", "--download-only", *packages)
+    return sorted((work / "archives").glob("*.deb"))
