@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.plan.ChangePlanner;
@@ -22,6 +23,7 @@ import org.clusterwright.apply.run.ClusterLock;
 import org.clusterwright.apply.run.Journal;
 import org.clusterwright.apply.run.Outcome;
 import org.clusterwright.apply.run.PlanRun;
+import org.clusterwright.apply.run.Preconditions;
 import org.clusterwright.apply.run.Progress;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.ClusterState;
@@ -97,8 +99,7 @@ public final class ClusterChanges implements AutoCloseable {
 
 	private Draft.Inputs survey(Design given, SecretSource secrets, boolean isRollback, Optional<Design> known)
 			throws IOException {
-		Survey survey = new Survey(shells, node -> Skip.asSection(skipped)
-				+ (skipped.contains(Skip.STORAGE) ? "" : StorageSteps.questions(given, node)));
+		Survey survey = survey(given);
 		List<DesignNode> nodes = new ArrayList<>(DesignNode.of(given.cluster()));
 		if (nodes.isEmpty()) {
 			throw new IOException("the design has no nodes");
@@ -120,6 +121,11 @@ public final class ClusterChanges implements AutoCloseable {
 			state = survey.of(given, nodes, oldPaths);
 		}
 		return new Draft.Inputs(design, previous, state, secrets, false, isRollback);
+	}
+
+	private Survey survey(Design design) {
+		return new Survey(shells, place, node -> Skip.asSection(skipped)
+				+ Survey.onRealNodes(skipped.contains(Skip.STORAGE) ? "" : StorageSteps.questions(design, node)));
 	}
 
 	/** A design that an earlier version accepted may break a newer rule, and is still what the nodes have. */
@@ -192,16 +198,15 @@ public final class ClusterChanges implements AutoCloseable {
 		if (!plan.steps().isEmpty() && !plan.secrets().isEmpty()) {
 			throw new Refusal("the cluster has no value for the secret " + WordList.of(plan.secrets()));
 		}
-		if (proposal.state().nodes().stream().anyMatch(node -> node.isSimulated() && node.fact("stack").isEmpty())) {
-			throw new Refusal("an older Clusterwright has started this practice cluster; start it again");
-		}
 		Design design = proposal.design();
 		SecretSource secrets = proposal.inputs().secrets();
 		Optional<PracticeCluster> practice = practice(design);
 		PlanRun.Planning again = () -> plan(survey(design, secrets, proposal.rollback() > 0, proposal.inputs()
 				.previous()),
 				proposal.rollback());
-		Outcome outcome = new PlanRun(shells, proposal, progress, again).run(() -> {
+		Preconditions checks = new Preconditions(design.nodeNames(),
+				() -> survey(design).of(design, DesignNode.of(design.cluster()), List.of()));
+		Outcome outcome = new PlanRun(shells, proposal, progress, again, checks).run(() -> {
 			// The user may have taken a while to answer.
 			Proposal now = again.again();
 			SavedPlan.of(proposal, place, designFile).check(now);

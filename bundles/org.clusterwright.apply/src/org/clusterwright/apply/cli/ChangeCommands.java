@@ -18,6 +18,7 @@ import org.clusterwright.core.extension.ChangeProcedure;
 import org.clusterwright.core.extension.Command;
 import org.clusterwright.core.extension.DriftVerdict;
 import org.clusterwright.core.extension.Extension;
+import org.clusterwright.core.live.Place;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
@@ -35,9 +36,9 @@ public final class ChangeCommands implements Extension {
 	}
 
 	@Override
-	public DriftVerdict drift(ClusterLanguage language, ParsedDesign design, Map<String, DriftVerdict.Node> nodes)
-			throws IOException {
-		return StatusVerdict.of(language, design, nodes);
+	public DriftVerdict drift(ClusterLanguage language, ParsedDesign design, Place place,
+			Map<String, DriftVerdict.Node> nodes) throws IOException {
+		return StatusVerdict.of(language, design, place, nodes);
 	}
 
 	@Override

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.drift.Drift;
 import org.clusterwright.apply.drift.Drift.Item;
@@ -26,14 +27,13 @@ final class StatusVerdict {
 	private StatusVerdict() {
 	}
 
-	static DriftVerdict of(ClusterLanguage language, ParsedDesign parsed, Map<String, DriftVerdict.Node> nodes)
-			throws IOException {
+	static DriftVerdict of(ClusterLanguage language, ParsedDesign parsed, Place place,
+			Map<String, DriftVerdict.Node> nodes) throws IOException {
 		Design design = Design.of(parsed).orElseThrow(() -> new IOException("the design has errors"));
 		Shells.Login login = node -> Optional.ofNullable(nodes.get(node.name()))
 				.map(known -> new SshShell(known.host(), known.link()))
 				.orElseThrow(() -> new IOException("status has no connection to it"));
-		// The place matters only to an apply.
-		try (ClusterChanges changes = new ClusterChanges(language, login, Place.SITE, Optional.empty())) {
+		try (ClusterChanges changes = new ClusterChanges(language, login, place, Optional.empty())) {
 			return of(Drift.of(changes, design), design.name());
 		}
 	}

@@ -3,6 +3,7 @@ package org.clusterwright.apply.drift;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+
 import org.clusterwright.apply.drift.Drift.Cause;
 import org.clusterwright.apply.drift.Drift.Item;
 import org.clusterwright.apply.drift.Drift.Kind;
@@ -19,7 +20,8 @@ record CmanDrift(Draft draft, List<NodeState> nodes, Findings findings) {
 	private static final Pattern VERSION = Pattern.compile("(?m)^Config Version: (\\d{1,18})");
 
 	static Optional<Long> version(NodeState node) {
-		return VERSION.matcher(node.section(NAME)).results().map(m -> Long.valueOf(m.group(1))).findFirst();
+		return VERSION.matcher(node.answer(NAME).ifKnown().orElse("")).results()
+				.map(m -> Long.valueOf(m.group(1))).findFirst();
 	}
 
 	void compareVersion() {

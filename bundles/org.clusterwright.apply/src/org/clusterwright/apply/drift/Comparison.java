@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.apply.drift.Drift.Cause;
 import org.clusterwright.apply.drift.Drift.Item;
 import org.clusterwright.apply.drift.Drift.Kind;
@@ -30,8 +31,10 @@ final class Comparison {
 		checkIdentity(inputs.state());
 		members = draft.members().stream().map(draft::node).toList();
 		inputs.state().unreachable().forEach((name, why) -> findings.unchecked(name + " does not answer: " + why));
+		inputs.state().nodes().forEach(node -> node.unknowns().values()
+				.forEach(reason -> findings.unchecked("Not everything was compared: " + reason + ".")));
 		for (String name : draft.newNodes()) {
-			if (inputs.state().node(name).isPresent()) {
+			if (inputs.state().node(name).filter(node -> node.unknowns().isEmpty()).isPresent()) {
 				findings.add(new Item(Kind.FILE, "node:" + name, name + " has not joined the cluster", "", false,
 						Cause.UNKNOWN, "Apply sets it up."));
 			}

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+
 import org.clusterwright.apply.drift.Drift.Cause;
 import org.clusterwright.apply.drift.Drift.Item;
 import org.clusterwright.apply.drift.Drift.Kind;
@@ -52,7 +53,8 @@ final class NodeDifferences {
 
 	/** The texts may hold passwords, so the diff is left to the comparison with the design. */
 	private void compareFile(String path) {
-		Map<Optional<String>, List<String>> versions = group(nodes, node -> node.file(path));
+		Map<Optional<String>, List<String>> versions = group(nodes.stream().filter(node -> node.hasSeen(path)).toList(),
+				node -> node.file(path));
 		if (versions.size() > 1) {
 			add("nodes:" + path, path + " differs " + between(versions), "", false, "");
 		}
@@ -72,7 +74,8 @@ final class NodeDifferences {
 	}
 
 	private void comparePackage(String name) {
-		Map<String, List<String>> versions = group(nodes, node -> node.pairs("packages").getOrDefault(name, ""));
+		Map<String, List<String>> versions = group(nodes,
+				node -> node.packages().ifKnown().map(installed -> installed.get(name)).orElse(""));
 		versions.remove("");
 		if (versions.size() > 1) {
 			add("nodes:package:" + name, "The version of " + name + " differs " + between(versions),

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+
 import org.clusterwright.apply.cib.CibSecrets;
 import org.clusterwright.apply.drift.Drift.Cause;
 import org.clusterwright.apply.drift.Drift.Item;
@@ -25,7 +25,6 @@ import org.clusterwright.model.text.WordList;
 /** Compares corosync, cman, DRBD, the packages and what starts at boot with the design. */
 final class RunningDrift {
 	static final String COROSYNC = "corosync";
-
 
 	private final Draft draft;
 	private final List<NodeState> nodes;
@@ -75,8 +74,8 @@ final class RunningDrift {
 	}
 
 	private void compareDrbd() {
-		List<String> silent = nodes.stream().filter(node -> node.section("storage").isBlank()).map(NodeState::name)
-				.toList();
+		List<String> silent = nodes.stream().filter(node -> node.answer("storage").ifKnown().isEmpty())
+				.map(NodeState::name).toList();
 		if (!silent.isEmpty() && !draft.cluster().replication().resources().isEmpty()) {
 			findings.unchecked("The running DRBD of " + WordList.of(silent) + " was not compared with its files.");
 		}
@@ -135,7 +134,8 @@ final class RunningDrift {
 	}
 
 	private void findPackage(String name) {
-		List<String> lacking = nodes.stream().filter(node -> !node.pairs("packages").containsKey(name))
+		List<String> lacking = nodes.stream()
+				.filter(node -> node.packages().ifKnown().filter(installed -> !installed.containsKey(name)).isPresent())
 				.map(NodeState::name).toList();
 		if (!lacking.isEmpty()) {
 			boolean isNew = draft.previous()
@@ -147,11 +147,7 @@ final class RunningDrift {
 
 	/** A unit that is masked or missing does not start. One that only other units start cannot be switched. */
 	private static Optional<Boolean> unitStartsAtBoot(NodeState node, String unit) {
-		String full = unit.contains(".") ? unit : unit + ".service";
-		return node.startsAtBoot(unit).or(() -> Stream.of(node.section("units").split("\n\n"))
-				.filter(block -> List.of(block.split("[\\s=]+")).contains(full))
-				.filter(block -> block.lines().anyMatch(line -> line.matches("UnitFileState=(masked)?")))
-				.findFirst().map(block -> false));
+		return node.unitState(unit).filter(state -> state.matches("enabled|disabled|masked|")).map("enabled"::equals);
 	}
 
 	@FunctionalInterface
@@ -165,7 +161,7 @@ final class RunningDrift {
 		Map<List<String>, List<String>> wrong = new LinkedHashMap<>();
 		for (NodeState node : nodes) {
 			List<BootServices.Service> services = bootServices(draft, node.name());
-			if (!services.isEmpty() && node.section(section).isBlank()) {
+			if (!services.isEmpty() && node.answer(section).ifKnown().orElse("").isBlank()) {
 				findings.unchecked(node.name() + " does not say what it starts at boot.");
 			}
 			services.stream().filter(s -> state.isOn(node, s.name()).equals(Optional.of(!s.on().value())))

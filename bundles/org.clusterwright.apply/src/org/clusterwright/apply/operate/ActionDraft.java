@@ -77,7 +77,7 @@ final class ActionDraft {
 	/** The live CIB. It holds passwords. */
 	CibElement cib() throws Refusal {
 		String speaker = speaker();
-		return CibElement.parse(state.node(speaker).orElseThrow().section("cib"))
+		return state.node(speaker).orElseThrow().cib().ifKnown()
 				.orElseThrow(() -> new Refusal("The CIB on " + speaker + " cannot be read."));
 	}
 

@@ -78,7 +78,7 @@ public final class ClusterActions {
 		// No question about storage: LVM's commands hang on a suspended DRBD device.
 		String more = Skip.asSection(skipped) + DrbdCopy.SCRIPT
 				+ (design.software().hasCib() ? "" : ResourceList.SCRIPT);
-		ClusterState state = new Survey(shells, node -> more).of(design,
+		ClusterState state = new Survey(shells, mark.place(), node -> more).of(design,
 				DesignNode.of(design.cluster()).stream().filter(node -> nodes.contains(node.name())).toList(),
 				List.of());
 		if (state.nodes().isEmpty()) {

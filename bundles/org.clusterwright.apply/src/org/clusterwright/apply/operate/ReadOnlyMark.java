@@ -31,6 +31,10 @@ public final class ReadOnlyMark {
 						+ place.name().toLowerCase(Locale.ROOT));
 	}
 
+	Place place() {
+		return place;
+	}
+
 	private static Optional<Path> directory(Map<String, String> environment, String variable) {
 		return Optional.ofNullable(environment.get(variable)).map(Path::of).filter(Path::isAbsolute);
 	}

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
@@ -47,13 +48,17 @@ public final class ChangePlanner {
 	public static Result plan(Draft.Inputs inputs, Optional<Shells> shells) throws IOException {
 		Draft draft = new Draft(inputs);
 		new IdentityCheck(draft).run();
+		if (!draft.isRefused()) {
+			new KnowledgeCheck(draft).run();
+		}
 		if (!draft.isRefused() && draft.design().software().hasCib()) {
 			return new ChangePlanner(draft, shells).plan();
 		}
 		if (!draft.isRefused()) {
 			new CmanSteps(draft).add();
 		}
-		return new Result(draft.build(List.of()), Fingerprint.of(inputs.state(), Optional.empty()), Set.of(), false);
+		return new Result(draft.build(List.of()), Fingerprint.of(inputs.state(), Optional.empty()), Set.of(),
+				draft.isSettling());
 	}
 
 	private Result plan() throws IOException {
@@ -68,7 +73,7 @@ public final class ChangePlanner {
 			}
 		}
 		return new Result(draft.build(cib.holds()), Fingerprint.of(draft.state(), Optional.of(cib.secrets())),
-				cib.secretValues(), health.isSettling());
+				cib.secretValues(), draft.isSettling());
 	}
 
 	private void addSteps() throws IOException {

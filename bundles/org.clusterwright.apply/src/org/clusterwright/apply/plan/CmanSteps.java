@@ -9,13 +9,14 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.runbook.Headings;
 import org.clusterwright.model.text.WordList;
 
@@ -48,7 +49,8 @@ final class CmanSteps {
 		List<FileChange> configuration = draft.take(file -> file.kind() == FileKind.CLUSTER_CONF);
 		List<FileChange> files = draft.take(file -> file.kind() != FileKind.LVM);
 		if (!files.isEmpty()) {
-			StepBuilder step = draft.step("Install files", Effect.NONE).install(files, "--live-drbd").activated(files);
+			StepBuilder step = draft.step(StepKind.FILES, "Install files").install(files, "--live-drbd")
+					.activated(files);
 			List<String> later = files.stream().filter(file -> !file.isCosmetic() && file.kind() != FileKind.HOSTS)
 					.map(FileChange::path).distinct().toList();
 			if (!later.isEmpty()) {
@@ -73,7 +75,7 @@ final class CmanSteps {
 	}
 
 	private void addConfiguration(List<FileChange> files, long running) {
-		StepBuilder step = draft.step("Load version " + version + " of cluster.conf", Effect.RELOAD);
+		StepBuilder step = draft.step(StepKind.RESOURCES, "Load version " + version + " of cluster.conf");
 		if (running >= version && files.stream().anyMatch(file -> !draft.node(file.node()).isPending(path))
 				&& !draft.isOffline()) {
 			draft.refuse("cluster.conf changes, and cman has version " + running
@@ -81,11 +83,11 @@ final class CmanSteps {
 		}
 		if (files.isEmpty()) {
 			step.show("the version that cman runs", String.valueOf(running), String.valueOf(version));
-			step.atLeast(Effect.RESTARTS).note("The nodes have the file already, so what it changes is not known.");
+			step.mayRestart().note("The nodes have the file already, so what it changes is not known.");
 		}
 		files.forEach(file -> judge(step, file));
 		// Every node has the file, so -S leaves out ccs_sync, which would need ricci's password.
-		step.install(files).run(nodes.subList(0, 1), "cman_tool version -r -S").await(nodes,
+		step.install(files).reload(nodes.subList(0, 1), "cman_tool version -r -S").await(nodes,
 				"cman_tool status | grep -x 'Config Version: " + version + "'", "cman has the new version",
 				Duration.ofMinutes(1)).activated(files);
 	}

@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.model.text.WordList;
@@ -101,8 +102,9 @@ final class CorosyncChange {
 			draft.requireFullStop("an interrupted apply has left its nodes with settings that do not fit together");
 		}
 		running.keySet().forEach(this::check);
-		Set<String> versions = draft.members().stream().map(name -> draft.node(name).pairs("packages").get("corosync"))
-				.filter(Objects::nonNull).map(version -> version.replaceFirst("-[^-]*$", ""))
+		Set<String> versions = draft.members().stream().flatMap(name -> draft.node(name).packages().ifKnown().stream())
+				.map(packages -> packages.get("corosync")).filter(Objects::nonNull)
+				.map(version -> version.replaceFirst("-[^-]*$", ""))
 				.collect(Collectors.toSet());
 		if (!keys.isEmpty() && versions.size() > 1 && draft.fullStopReasons().isEmpty()) {
 			draft.refuse("The nodes have corosync " + WordList.of(new TreeSet<>(versions))

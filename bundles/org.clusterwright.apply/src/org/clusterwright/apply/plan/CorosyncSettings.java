@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.FileChange;
 
@@ -76,7 +77,7 @@ public record CorosyncSettings(SortedMap<String, String> values) {
 				values.put("nodelist.node." + id + "." + match.group(2), value);
 			}
 		});
-		node.lines("quorum").stream().filter(line -> line.startsWith("Flags:")).findFirst().ifPresent(flags -> Map
+		node.quorum("Flags").ifPresent(flags -> Map
 				.of("quorum.wait_for_all", "WaitForAll", "quorum.last_man_standing", "LastManStanding")
 				.forEach((key, flag) -> values.computeIfPresent(key, (k, old) -> flags.contains(flag) ? "1" : "0")));
 		return new CorosyncSettings(values);

@@ -6,12 +6,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.model.stack.pacemaker.Totem;
 import org.clusterwright.model.text.ShellQuote;
 
@@ -36,14 +37,14 @@ final class CorosyncSteps {
 				|| files.stream().anyMatch(file -> !file.isCosmetic() && draft.node(file.node())
 				.isPending(file.path())));
 		if (needsReload) {
-			StepBuilder step = draft.step("Reload corosync", Effect.RELOAD);
+			StepBuilder step = draft.step(StepKind.COROSYNC, "Reload corosync");
 			if (files.isEmpty()) {
 				change.running().forEach((node, old) -> old.keysThatDiffer(change.wanted()).forEach(key -> step
 						.show(key + " in the corosync that runs on " + node, old.get(key), change.wanted().get(key))));
 			}
 			// One reload makes every node read its own copy, and its exit code says nothing about the others.
 			step.run(members.subList(0, 1), "corosync -t -c files" + CorosyncSettings.PATH).install(files)
-					.run(members.subList(0, 1), "corosync-cfgtool -R")
+					.reload(members.subList(0, 1), "corosync-cfgtool -R")
 					.await(members, readBack(), "corosync has the new settings", PATIENCE);
 			addQuorumDevice(() -> step, change.keys().stream().anyMatch(key -> key.startsWith("quorum.device.")));
 			if (change.addsLink() && draft.newNodes().isEmpty()) {
@@ -52,10 +53,10 @@ final class CorosyncSteps {
 			step.activated(files);
 		} else {
 			if (!files.isEmpty()) {
-				draft.step("Install corosync.conf", Effect.NONE).install(files).activated(files)
+				draft.step(StepKind.COROSYNC, "Install corosync.conf").install(files).activated(files)
 						.note("corosync runs with these settings already.");
 			}
-			addQuorumDevice(() -> draft.step("Start or stop the quorum device's client", Effect.RELOAD), false);
+			addQuorumDevice(() -> draft.step(StepKind.COROSYNC, "Start or stop the quorum device's client"), false);
 		}
 	}
 
@@ -89,11 +90,11 @@ final class CorosyncSteps {
 		}
 		StepBuilder step = steps.get();
 		if (!isWanted) {
-			step.run(nodes, "systemctl disable --now " + DEVICE);
+			step.reload(nodes, "systemctl disable --now " + DEVICE);
 			return;
 		}
 		for (String node : nodes) {
-			step.run(List.of(node), "systemctl restart " + DEVICE).await(List.of(node),
+			step.reload(List.of(node), "systemctl restart " + DEVICE).await(List.of(node),
 					"corosync-qdevice-tool -s | grep '^State:.*Connected'", "the quorum device answers", PATIENCE);
 		}
 	}

@@ -13,12 +13,13 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.StepKind;
 
 /** Checks that the fence devices answer, as the design has them. A device that the change removes need not. */
 final class FenceSteps {
@@ -112,7 +113,7 @@ final class FenceSteps {
 
 	void addLateCheck() {
 		if (!late.isEmpty() && !draft.isOffline()) {
-			draft.step(early.isEmpty() ? TITLE : "Check that the new fence devices answer", Effect.NONE)
+			draft.step(StepKind.CHECK, early.isEmpty() ? TITLE : "Check that the new fence devices answer")
 					.add(new FenceCheck(late));
 			if (!draft.newNodes().isEmpty()) {
 				draft.note("A device that answers may still fence the wrong machine. Run the fence tests of the test "
@@ -124,7 +125,7 @@ final class FenceSteps {
 	/** Called last, when it is known whether there is anything to do. */
 	void addFirstCheck() {
 		if (draft.stepCount() > 0 && !early.isEmpty() && !draft.isOffline()) {
-			draft.insert(0, TITLE, Effect.NONE).add(new FenceCheck(early));
+			draft.insert(0, StepKind.CHECK, TITLE).add(new FenceCheck(early));
 		}
 	}
 }

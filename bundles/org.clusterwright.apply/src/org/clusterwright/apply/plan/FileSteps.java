@@ -14,15 +14,16 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibMerge;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.text.WordList;
@@ -56,7 +57,7 @@ final class FileSteps {
 			default -> true;
 		});
 		if (!files.isEmpty()) {
-			activate(draft.step("Install files", Effect.NONE), files);
+			activate(draft.step(StepKind.FILES, "Install files"), files);
 		}
 	}
 
@@ -64,9 +65,9 @@ final class FileSteps {
 	void addRest() {
 		List<FileChange> files = draft.take(file -> true);
 		if (!files.isEmpty() && (draft.stepCount() > 0 || !files.stream().allMatch(this::isIdleCopy))) {
-			activate(draft.step(files.stream().anyMatch(FileChange::isRemoved)
+			activate(draft.step(StepKind.FILES, files.stream().anyMatch(FileChange::isRemoved)
 					? "Remove files that have left the design"
-					: "Install the nodes' copy of the CIB", Effect.NONE), files);
+					: "Install the nodes' copy of the CIB"), files);
 		}
 	}
 
@@ -90,14 +91,15 @@ final class FileSteps {
 		step.install(files);
 		Function<FileKind, List<String>> nodes = kind -> FileChange
 				.nodes(files.stream().filter(file -> file.kind() == kind && !file.isCosmetic()).toList());
-		step.run(FileChange.nodes(files.stream().filter(file -> file.kind() == FileKind.UNIT).toList()),
-				"systemctl daemon-reload");
-		if (!draft.isSimulated()) {
-			step.run(nodes.apply(FileKind.SYSCTL), "sysctl --quiet --system");
-			step.run(nodes.apply(FileKind.CHRONY), "systemctl restart chronyd");
+		List<String> withUnits = FileChange.nodes(files.stream().filter(file -> file.kind() == FileKind.UNIT).toList());
+		if (nodes.apply(FileKind.UNIT).isEmpty()) {
+			step.run(withUnits, "systemctl daemon-reload");
+		} else {
+			step.reload(withUnits, "systemctl daemon-reload");
 		}
-		if (Stream.of(FileKind.UNIT, FileKind.SYSCTL, FileKind.CHRONY).anyMatch(kind -> !nodes.apply(kind).isEmpty())) {
-			step.atLeast(Effect.RELOAD);
+		if (!draft.isSimulated()) {
+			step.reload(nodes.apply(FileKind.SYSCTL), "sysctl --quiet --system");
+			step.reload(nodes.apply(FileKind.CHRONY), "systemctl restart chronyd");
 		}
 		List<String> later = files.stream().filter(file -> file.before().isPresent() && !file.isRemoved()
 				&& !file.isCosmetic() && (file.kind() == FileKind.OTHER || file.kind() == FileKind.UNIT))
@@ -126,7 +128,7 @@ final class FileSteps {
 			}
 		}
 		if (!nodes.isEmpty()) {
-			StepBuilder step = draft.step("Set what starts at boot", Effect.NONE)
+			StepBuilder step = draft.step(StepKind.SYSTEM, "Set what starts at boot")
 					.run(nodes, "sh steps/" + Procedure.BOOT_SERVICES);
 			wrong.forEach((unit, isOn) -> step.show(unit + " at boot", isOn ? "off" : "on", isOn ? "on" : "off"));
 		}
@@ -146,9 +148,10 @@ final class FileSteps {
 		if (rules.isEmpty()) {
 			return;
 		} else if (closes && areRules) {
-			StepBuilder step = draft.step("Open the new ports", Effect.RELOAD);
+			StepBuilder step = draft.step(StepKind.FIREWALL, "Open the new ports");
 			rules.forEach((node, added) -> step.show("the running firewall of " + node, "", String.join("\n+", added))
-					.run(List.of(node), added.stream().map(rule -> "nft " + quote("add rule inet filter input " + rule))
+					.reload(List.of(node), added.stream()
+							.map(rule -> "nft " + quote("add rule inet filter input " + rule))
 							.toArray(String[]::new)));
 		} else {
 			reload("Reload the firewall");
@@ -158,11 +161,12 @@ final class FileSteps {
 	void closeFirewall() {
 		reload("Close the old ports");
 		List<String> edited = draft.members().stream().filter(name -> !reloaded.contains(name)
-				&& draft.design().file(name, NFTABLES).isPresent() && !draft.node(name).lines("firewall-file").isEmpty()
+				&& draft.design().file(name, NFTABLES).isPresent() && Stream.of("firewall", "firewall-file")
+						.allMatch(heading -> draft.node(name).answer(heading).ifKnown().isPresent())
 				&& !ownRules(name, "firewall").equals(ownRules(name, "firewall-file"))).toList();
 		if (!edited.isEmpty()) {
-			StepBuilder step = draft.step("Put the running firewall back to its file", Effect.RELOAD)
-					.run(edited, "nft -f " + NFTABLES);
+			StepBuilder step = draft.step(StepKind.FIREWALL, "Put the running firewall back to its file")
+					.reload(edited, "nft -f " + NFTABLES);
 			for (String node : edited) {
 				Optional<String> running = Optional.of(ownRules(node, "firewall"));
 				Optional<String> written = Optional.of(ownRules(node, "firewall-file"));
@@ -185,11 +189,11 @@ final class FileSteps {
 		if (files.isEmpty()) {
 			return;
 		}
-		StepBuilder step = draft.step(title, Effect.RELOAD);
+		StepBuilder step = draft.step(StepKind.FIREWALL, title);
 		List<String> nftables = FileChange.nodes(files.stream().filter(file -> file.path().equals(NFTABLES)).toList());
-		step.run(nftables, "nft -c -f files" + NFTABLES).install(files).run(nftables, "nft -f " + NFTABLES);
+		step.run(nftables, "nft -c -f files" + NFTABLES).install(files).reload(nftables, "nft -f " + NFTABLES);
 		if (!draft.isSimulated()) {
-			step.run(FileChange.nodes(files.stream().filter(file -> file.path().contains("firewalld")).toList()),
+			step.reload(FileChange.nodes(files.stream().filter(file -> file.path().contains("firewalld")).toList()),
 					"firewall-cmd --reload");
 		}
 		reloaded.addAll(nftables);
@@ -198,7 +202,8 @@ final class FileSteps {
 	}
 
 	private void noteForeignRules(StepBuilder step, List<String> nodes) {
-		List<String> foreign = nodes.stream().flatMap(node -> draft.node(node).lines("firewall").stream())
+		List<String> foreign = nodes.stream().flatMap(node -> draft.node(node).answer("firewall").ifKnown().stream())
+				.flatMap(String::lines)
 				.filter(line -> line.startsWith("table ") && !line.startsWith("table inet filter "))
 				.map(line -> line.replace(" {", "")).distinct().toList();
 		if (!foreign.isEmpty()) {

@@ -1,7 +1,6 @@
 package org.clusterwright.apply.plan;
 
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+
 import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibMerge;
@@ -31,15 +31,12 @@ public record Fingerprint(Map<String, String> parts, String epoch, String ownNot
 		Map<String, String> parts = new TreeMap<>();
 		for (NodeState node : state.nodes()) {
 			parts.put("the machine behind the name " + node.name(), sum(node.fact("machine-id") + node.fact("uname")));
-			Map<String, String> times = new HashMap<>();
-			node.lines("modes").stream().map(line -> line.split(" ", 3))
-					.forEach(words -> times.put(words[2], words[1]));
 			for (String path : node.paths()) {
 				// A checksum of a private file would let somebody guess the password in it.
 				String text = node.file(path).orElseThrow();
 				boolean isPublic = node.mode(path).filter(mode -> (mode & 04) != 0).isPresent();
-				parts.put(path + " on " + node.name(), sum(isPublic ? text : times.get(path) + " " + text.lines()
-						.count()));
+				parts.put(path + " on " + node.name(),
+						sum(isPublic ? text : node.modified(path).orElse(null) + " " + text.lines().count()));
 			}
 		}
 		Optional<CibElement> cib = secrets.flatMap(s -> state.cib());

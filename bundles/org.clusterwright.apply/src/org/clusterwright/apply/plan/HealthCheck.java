@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.state.ClusterState;
@@ -22,17 +23,12 @@ final class HealthCheck {
 	private final Membership membership;
 	private final Forecast forecast;
 	private final StorageSteps storage;
-	private boolean isSettling;
 
 	HealthCheck(Draft draft, Membership membership, Forecast forecast, StorageSteps storage) {
 		this.draft = draft;
 		this.membership = membership;
 		this.forecast = forecast;
 		this.storage = storage;
-	}
-
-	boolean isSettling() {
-		return isSettling;
 	}
 
 	void run() throws IOException {
@@ -75,7 +71,7 @@ final class HealthCheck {
 		List<NodeState> running = state.nodes().stream().filter(node -> node.runs("corosync")).toList();
 		return state.nodes().stream().anyMatch(node -> node.hasMark(Marks.OUT) && !running.contains(node))
 				&& state.speaker().isPresent() && !running.isEmpty() && running.stream()
-						.allMatch(node -> node.lines("quorum").stream().anyMatch(l -> l.matches("Quorate:\\s+No")));
+						.allMatch(node -> node.quorum("Quorate").equals(Optional.of("No")));
 	}
 
 	private void checkReplication() {
@@ -88,7 +84,7 @@ final class HealthCheck {
 	}
 
 	private void wait(String sentence) {
-		isSettling = true;
+		draft.expectSettling();
 		draft.refuse(sentence + " See \"clusterwright status\".");
 	}
 }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
@@ -73,7 +74,8 @@ public final class IdentityCheck {
 
 	private boolean checkStack(NodeState state) {
 		String wanted = draft.cluster().stack().name().toString();
-		String found = state.fact("stack").isEmpty() ? stackOf(state) : state.fact("stack");
+		String found = draft.isOffline() ? draft.previous().orElseThrow().cluster().stack().name().toString()
+				: state.practiceStack().orElseGet(() -> stackOf(state));
 		if (found.equals(wanted)) {
 			return true;
 		}
@@ -85,15 +87,13 @@ public final class IdentityCheck {
 	}
 
 	private static String stackOf(NodeState state) {
-		String system = state.fact("system");
-		Matcher known = Pattern.compile("(debian) (\\d+).*|(?=.*\\brhel\\b)\\S+ (\\d+).*").matcher(system);
-		if (known.matches()) {
-			return known.group(1) == null ? "el" + known.group(3) : "debian" + known.group(2);
+		String text = state.osRelease().value().orElse("").replace("\"", "");
+		Matcher id = Pattern.compile("(?m)^ID=(debian|ubuntu)$").matcher(text);
+		Matcher version = Pattern.compile("(?m)^VERSION_ID=(\\d+)\\.?(\\d*)").matcher(text);
+		if (version.find()) {
+			return id.find() ? id.group(1) + version.group(1) + version.group(2) : "el" + version.group(1);
 		}
-		if (state.fact("redhat-release").contains("release 6")) {
-			return "rhcs3";
-		}
-		return system.isEmpty() ? "an unknown system" : system;
+		return state.redhatRelease().value().orElse("").contains("release 6") ? "rhcs3" : "an unknown system";
 	}
 
 	private void checkCluster(NodeState state) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+
 import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.Hold;
@@ -16,9 +17,9 @@ import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.edits.RenamedNics;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -72,6 +73,7 @@ public final class Membership {
 	}
 
 	void check() {
+		draft.newNodes().forEach(name -> draft.check(new NodeIsBlank(name, draft.isBuild())));
 		if (joining.size() + leaving.size() > 1) {
 			draft.refuse("Add or remove one node at a time, so that the others keep quorum. This design adds "
 					+ (joining.isEmpty() ? "none" : WordList.of(joining)) + " and removes "
@@ -130,20 +132,22 @@ public final class Membership {
 
 	private void addLeave(String name, String uname, boolean isOnline, NodeOutages outages) throws IOException {
 		List<String> node = List.of(name);
-		StepBuilder step = draft.step("Take " + name + " out of the cluster for good", Effect.NONE);
+		StepBuilder step = draft.step(StepKind.REMOVE_NODE, "Take " + name + " out of the cluster for good");
 		if (isOnline) {
 			outages.empty(step, name, uname);
 		}
-		step.run(node, NodeOutages.STOP_PACEMAKER, NodeOutages.STOP_COROSYNC,
-				"systemctl --quiet disable pacemaker corosync",
+		ClusterStop.onOneNode(step, name, List.of());
+		step.run(node, "systemctl --quiet disable pacemaker corosync",
 				"mv --backup=numbered " + CorosyncSettings.PATH + " " + CorosyncSettings.PATH + ".removed")
-				.add(Marks.clear(node, Marks.STANDBY)).note("Its disks and its other files are left as they are.");
+				.add(Marks.clear(node, Marks.STANDBY)).add(Marks.clear(node, Marks.OUT))
+				.note("Its disks and its other files are left as they are.");
 	}
 
 	/** Pacemaker would fence a node that it knows of and has not seen, and use one that has no fence device yet. */
 	void addMaintenance(LiveCib cib, Forecast forecast) {
 		if (!joining.isEmpty() && !cib.operatorHas(Hold.Kind.MAINTENANCE, "cluster")) {
-			draft.step("Turn on maintenance mode", Effect.NONE).add(Marks.set(draft.members(), Marks.MAINTENANCE))
+			draft.step(StepKind.RESOURCES, "Turn on maintenance mode")
+					.add(Marks.set(draft.members(), Marks.MAINTENANCE))
 					.run(draft.members().subList(0, 1), "crm_attribute --name maintenance-mode --update true")
 					.note("Nothing fails over until the new node has its fence devices. The step that adds them turns "
 							+ "maintenance mode off again.");
@@ -153,7 +157,7 @@ public final class Membership {
 
 	void addJoin(Forecast forecast) throws IOException {
 		for (String name : joining) {
-			StepBuilder step = draft.step("Start the cluster on " + name, Effect.NONE)
+			StepBuilder step = draft.step(StepKind.ADD_NODE, "Start the cluster on " + name)
 					.because(draft.design().node(name).orElseThrow().design());
 			NodeOutages.start(draft, step, List.of(name), unames.size());
 			step.add(Marks.clear(joining, Marks.NEW));
@@ -169,8 +173,8 @@ public final class Membership {
 
 	void addForget(Forecast forecast) {
 		for (String uname : leaving.values()) {
-			draft.step("Make Pacemaker forget " + uname, Effect.NONE).run(draft.members().subList(0, 1),
-					"crm_node --force --remove " + quote(uname));
+			draft.step(StepKind.REMOVE_NODE, "Make Pacemaker forget " + uname).about(List.of(uname))
+					.run(draft.members().subList(0, 1), "crm_node --force --remove " + quote(uname));
 			forecast.note(cib -> CibEdits.withoutNode(cib, uname));
 		}
 	}

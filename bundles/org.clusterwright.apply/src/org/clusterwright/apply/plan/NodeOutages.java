@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ClusterMonitor;
@@ -18,20 +19,17 @@ import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.apply.storage.StorageSteps;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 import org.clusterwright.model.text.WordList;
 
 /** The steps for which the cluster stops: on one node at a time, or on all. */
 final class NodeOutages {
-	static final String STOP_PACEMAKER = "systemctl stop pacemaker";
-	/** This also stops corosync-qdevice and sbd, whose units require it. */
-	static final String STOP_COROSYNC = "systemctl stop corosync";
 	private static final Duration JOIN = Duration.ofMinutes(5);
 
 	private final Draft draft;
@@ -61,12 +59,12 @@ final class NodeOutages {
 
 	void addStart() {
 		List<String> nodes = draft.design().nodeNames();
-		start(draft, draft.step("Start the cluster", Effect.NONE), nodes, nodes.size());
+		start(draft, draft.step(StepKind.ADD_NODE, "Start the cluster"), nodes, nodes.size());
 	}
 
 	void addFullStop(List<FileChange> files) throws IOException {
 		List<String> nodes = draft.design().nodeNames();
-		StepBuilder step = draft.step("Stop the cluster, change it, and start it again", Effect.FULL_STOP);
+		StepBuilder step = draft.step(StepKind.RESTART_CLUSTER, "Stop the cluster, change it, and start it again");
 		draft.fullStopReasons().forEach(reason -> step.note("The cluster must stop because " + reason + "."));
 		refuseIfFrozen("stop the cluster");
 		Map<String, CibElement> resources = forecast.cib().byId();
@@ -83,7 +81,7 @@ final class NodeOutages {
 			forecast.setOwnProperty(LiveCib.STOP_ALL, Marks.HELD);
 		}
 		forecast.stopCluster();
-		step.add(Marks.set(nodes, Marks.STOPPED)).run(nodes, STOP_PACEMAKER).run(nodes, STOP_COROSYNC);
+		ClusterStop.everywhere(step, nodes);
 		change(step, files);
 		start(draft, step, nodes, nodes.size());
 		for (String node : nodes.stream().filter(name -> draft.node(name).hasMark(Marks.STANDBY)).toList()) {
@@ -108,14 +106,14 @@ final class NodeOutages {
 	private void addRolling(String name, List<FileChange> files) throws IOException {
 		List<String> node = List.of(name);
 		String uname = draft.design().node(name).orElseThrow().uname().value();
-		StepBuilder step = draft.step(files.isEmpty() ? "Bring " + name + " back"
-				: "Take " + name + " out, change it, and bring it back", Effect.ONE_NODE_AT_A_TIME);
+		StepBuilder step = draft.step(StepKind.RESTART_NODE, files.isEmpty() ? "Bring " + name + " back"
+				: "Take " + name + " out, change it, and bring it back");
 		boolean isOperators = cib.operatorHas(Hold.Kind.STANDBY, uname);
 		if (!files.isEmpty()) {
 			if (!isOperators && !draft.node(name).hasMark(Marks.OUT)) {
 				empty(step, name, uname);
 			}
-			step.add(Marks.set(node, Marks.OUT)).run(node, STOP_PACEMAKER, STOP_COROSYNC);
+			ClusterStop.onOneNode(step, name, List.of());
 			change(step, files);
 		}
 		start(draft, step, node, draft.members().size());

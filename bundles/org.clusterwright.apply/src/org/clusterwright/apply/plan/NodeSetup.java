@@ -14,10 +14,9 @@ import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.FileChange;
-import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.runbook.Headings;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.netplan.NetplanFile;
@@ -52,7 +51,7 @@ final class NodeSetup {
 	}
 
 	static List<String> missingPackages(Draft draft, String node) {
-		Set<String> installed = draft.node(node).pairs("packages").keySet();
+		Set<String> installed = draft.node(node).packages().ifKnown().orElse(Map.of()).keySet();
 		return draft.cluster().packages().stream().map(RequiredPackage::name)
 				.filter(name -> !draft.isSimulated() && !draft.state().skips(Skip.PACKAGES))
 				.filter(name -> !installed.contains(name)).toList();
@@ -65,7 +64,7 @@ final class NodeSetup {
 		if (nodes.isEmpty()) {
 			return;
 		}
-		StepBuilder step = draft.step("Install packages", Effect.NONE);
+		StepBuilder step = draft.step(StepKind.PACKAGES, "Install packages");
 		nodes.forEach((packages, where) -> {
 			step.show("packages on " + WordList.of(where), "", String.join(" ", packages));
 			if (isDebian) {
@@ -84,14 +83,14 @@ final class NodeSetup {
 		List<FileChange> files = draft.take(file -> added.contains(file.node()) && !file.isOnSharedStorage());
 		List<String> nodes = FileChange.nodes(files);
 		if (!nodes.isEmpty()) {
-			StepBuilder step = draft.step("Set up " + WordList.of(nodes), Effect.NONE).add(Marks.set(nodes, Marks.NEW));
+			StepBuilder step = draft.step(StepKind.ADD_NODE, "Set up " + WordList.of(nodes));
+			ClusterStop.onBlankNodes(draft, step, nodes);
 			if (isDebian && !draft.isSimulated()) {
 				step.run(nodes, "! { grep -qs 'cluster_name: debian' " + CorosyncSettings.PATH + " && grep -q "
 						+ "'ring0_addr: 127.0.0.1' " + CorosyncSettings.PATH + "; } || pcs cluster destroy");
 			}
 			// The newest CIB wins when a node joins, even one from another cluster.
-			step.run(nodes, NodeOutages.STOP_PACEMAKER, NodeOutages.STOP_COROSYNC,
-					"for file in /var/lib/pacemaker/cib/cib*; "
+			step.run(nodes, "for file in /var/lib/pacemaker/cib/cib*; "
 					+ "do [ ! -f \"$file\" ] || mv --backup=numbered \"$file\" /var/lib/pacemaker/; done");
 			if (draft.cluster().packages().stream().anyMatch(p -> p.name().equals("lvm2-lockd"))
 					&& !draft.isSimulated()) {
@@ -106,7 +105,7 @@ final class NodeSetup {
 			step.activated(files);
 		}
 		if (!added.isEmpty() && !draft.isSimulated() && draft.cluster().bootServices().startsAtBoot("pcsd")) {
-			draft.step("Authenticate pcs", Effect.NONE).add(new PcsAuthentication(added, all, unames(added)))
+			draft.step(StepKind.SYSTEM, "Authenticate pcs").add(new PcsAuthentication(added, all, unames(added)))
 					.note(draft.isOffline() ? "Use the same password everywhere."
 							: "The user hacluster gets a random password on " + WordList.of(added)
 							+ ", which is not kept.");
@@ -164,7 +163,7 @@ final class NodeSetup {
 			}
 			if (holders.size() < all.size()) {
 				String source = holders.isEmpty() ? all.getFirst() : holders.getFirst();
-				StepBuilder step = draft.step((holders.isEmpty() ? "Create " : "Copy ") + path, Effect.NONE);
+				StepBuilder step = draft.step(StepKind.SYSTEM, (holders.isEmpty() ? "Create " : "Copy ") + path);
 				if (holders.isEmpty()) {
 					String file = quote(path);
 					step.run(List.of(source), "[ -s " + file + " ] || (mkdir -p \"$(dirname " + file
@@ -207,7 +206,7 @@ final class NodeSetup {
 			}
 		}
 		if (!checks.isEmpty()) {
-			checks.forEach(draft.step("Check what is set up by hand", Effect.NONE)::add);
+			checks.forEach(draft.step(StepKind.CHECK, "Check what is set up by hand")::add);
 		}
 	}
 

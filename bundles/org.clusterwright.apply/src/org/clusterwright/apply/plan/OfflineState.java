@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
@@ -33,8 +34,8 @@ public final class OfflineState {
 		Optional<EffectiveNode> old = earlier.node(name);
 		boolean hasDevice = old.isPresent() && earlier.software().hasCib()
 				&& CorosyncSettings.parse(earlier.text(name, CorosyncSettings.PATH)).hasQuorumDevice();
-		sections.put("facts", "uname " + old.or(() -> later.node(name)).orElseThrow().uname().value() + "\nstack "
-				+ cluster.stack().name() + (hasDevice ? "\nqdevice-certificates yes" : "") + "\ntimezone "
+		sections.put("facts", "uname " + old.or(() -> later.node(name)).orElseThrow().uname().value()
+				+ (hasDevice ? "\nqdevice-certificates yes" : "") + "\ntimezone "
 				+ old.flatMap(node -> TimeZoneChange.wanted(cluster)).orElse(""));
 		// A patch stands for the file that it edits.
 		earlier.files(name).forEach(file -> sections.put("file " + Design.target(file), file.content().text()));

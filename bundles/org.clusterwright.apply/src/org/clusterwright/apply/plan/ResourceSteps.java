@@ -11,17 +11,18 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+
 import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.text.WordList;
@@ -49,7 +50,7 @@ final class ResourceSteps {
 		Optional<String> locking = CibTree.lockingId(draft.cluster());
 		CibElement foundation = CibEdits.foundation(cib.design(), locking);
 		if (draft.isBuild()) {
-			StepBuilder step = draft.step("Load the fencing configuration", Effect.NONE);
+			StepBuilder step = draft.step(StepKind.RESOURCES, "Load the fencing configuration");
 			// After an interrupted build, the cluster may have more than this already.
 			push(step, live -> CibEdits.removedResources(live, foundation).isEmpty()
 					? cib.merge(live, foundation).result() : live, LOAD + " fencing");
@@ -60,7 +61,8 @@ final class ResourceSteps {
 				draft.refuse("The cluster has no lock manager yet. Add its first shared volume group with apply, in a "
 						+ "change that neither adds a node nor stops the cluster.");
 			}
-			push(draft.step("Start the lock manager", Effect.NONE), live -> CibEdits.withResource(live, clone), "");
+			push(draft.step(StepKind.RESOURCES, "Start the lock manager"), live -> CibEdits.withResource(live, clone),
+					"");
 		}
 	}
 
@@ -77,14 +79,16 @@ final class ResourceSteps {
 		}
 		cib.holds().stream().filter(Hold::freezes).findFirst().ifPresent(hold -> draft.refuse("This change has to stop "
 				+ resource + " on " + node + ", which is not safe while " + hold.sentence() + ". End that first."));
-		StepBuilder step = draft.step("Stop the DRBD resource " + resource + " on " + node,
-				forecast.isPossible() ? Effect.NONE : Effect.RESTARTS);
+		StepBuilder step = draft.step(StepKind.DRBD_COPIES, "Stop the DRBD resource " + resource + " on " + node)
+				.about(List.of(node)).aboutReplicas(List.of(resource));
 		List<ResourceChange> changes = push(step, live -> CibEdits.withBan(live, clone.get(), uname),
 				"pcs constraint location " + quote(clone.get()) + " avoids " + quote(uname), true);
 		if (forecast.isPossible()) {
 			// The copy on this node is not a service that clients would miss.
 			judge(step, changes.stream().filter(change -> !change.resource().equals(agent.get().id())).toList(),
 					List.of());
+		} else {
+			step.mayRestart();
 		}
 	}
 
@@ -102,8 +106,8 @@ final class ResourceSteps {
 		if (differences.isEmpty() && own.isEmpty()) {
 			return;
 		}
-		StepBuilder step = draft.step(forecast.isStopped() ? "Start the services" : "Change the cluster's resources",
-				Effect.NONE);
+		StepBuilder step = draft.step(StepKind.RESOURCES, forecast.isStopped() ? "Start the services"
+				: "Change the cluster's resources");
 		step.show(differences.stream().filter(difference -> own.keySet().stream()
 				.noneMatch(name -> difference.before().contains(" name=\"" + name + "\""))).toList(), LiveCib.PATH);
 		cib.merge(before, cib.design()).lostHolds().forEach(hold -> draft.refuse(hold.sentence()
@@ -226,8 +230,9 @@ final class ResourceSteps {
 				.equals(parameters.apply(old)))).map(old -> cib.serviceName(old.topResource().id())).toList());
 		List<String> joining = draft.newNodes().stream()
 				.map(name -> draft.design().node(name).orElseThrow().uname().value()).toList();
-		boolean mayMove = new MoveEstimate(before, cib.design(), joining).mayMove(differences);
-		step.atLeast(mayMove ? Effect.RESTARTS : Effect.NONE)
-				.note("The script shows exactly what will restart or move, and asks before it interrupts a service.");
+		if (new MoveEstimate(before, cib.design(), joining).mayMove(differences)) {
+			step.mayRestart();
+		}
+		step.note("The script shows exactly what will restart or move, and asks before it interrupts a service.");
 	}
 }

@@ -2,10 +2,11 @@ package org.clusterwright.apply.plan;
 
 import java.util.List;
 import java.util.Optional;
+
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.services.TimeZoneStep;
 import org.clusterwright.model.effective.Effective;
@@ -32,7 +33,8 @@ public final class TimeZoneChange {
 		if (nodes.isEmpty()) {
 			return;
 		}
-		StepBuilder step = draft.step("Set the time zone", Effect.NONE).run(nodes, "sh steps/" + Procedure.TIME_ZONE)
+		StepBuilder step = draft.step(StepKind.SYSTEM, "Set the time zone")
+				.run(nodes, "sh steps/" + Procedure.TIME_ZONE)
 				.note("Programs that run now may keep the old time zone until they next start.");
 		if (!draft.isBuild() && draft.previous().flatMap(old -> wanted(old.cluster())).isEmpty()) {
 			step.note("The earlier design sets no time zone, so a rollback keeps the new one.");

@@ -1,6 +1,7 @@
 package org.clusterwright.apply.plan;
 
 import java.util.Optional;
+
 import org.clusterwright.apply.state.NodeState;
 
 /**
@@ -20,7 +21,7 @@ record WaitForAll(NodeState node, CorosyncSettings file, CorosyncSettings wanted
 	}
 
 	private Optional<Boolean> reported() {
-		return node.lines("quorum").stream().filter(line -> line.startsWith("Flags:")).findFirst()
+		return node.quorum("Flags")
 				.map(flags -> flags.contains("WaitForAll"));
 	}
 

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.cib.CibSecrets;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
@@ -23,6 +24,7 @@ import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.FileChange;
+import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.core.write.SecretSource;
@@ -45,6 +47,7 @@ final class LockedSite implements Site {
 	private final Shells shells;
 	private final ClusterLock lock;
 	private final Progress progress;
+	private final Preconditions checks;
 	private final SecretSource given;
 	private final boolean isSimulated;
 	private final String environment;
@@ -53,7 +56,8 @@ final class LockedSite implements Site {
 	private final List<String> warnings = new CopyOnWriteArrayList<>();
 	private final Set<String> lost = ConcurrentHashMap.newKeySet();
 
-	LockedSite(Shells shells, ClusterLock lock, Proposal proposal, Progress progress) {
+	LockedSite(Shells shells, ClusterLock lock, Proposal proposal, Progress progress, Preconditions checks) {
+		this.checks = checks;
 		this.shells = shells;
 		this.lock = lock;
 		this.progress = progress;
@@ -108,6 +112,11 @@ final class LockedSite implements Site {
 	/** The nodes whose last command ended with the connection. */
 	Set<String> lostNodes() {
 		return Set.copyOf(lost);
+	}
+
+	@Override
+	public void require(List<Precondition> preconditions) throws IOException {
+		checks.require(this, preconditions);
 	}
 
 	@Override

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
@@ -45,12 +46,12 @@ public final class PlanRun {
 	private final String who = who();
 	private JournalEntry entry;
 
-	public PlanRun(Shells shells, Proposal proposal, Progress progress, Planning planning) {
+	public PlanRun(Shells shells, Proposal proposal, Progress progress, Planning planning, Preconditions checks) {
 		this.proposal = proposal;
 		this.progress = progress;
 		this.planning = planning;
 		lock = new ClusterLock(shells);
-		site = new LockedSite(shells, lock, proposal, progress);
+		site = new LockedSite(shells, lock, proposal, progress, checks);
 		nodes = proposal.state().nodes().stream().map(NodeState::name).toList();
 	}
 

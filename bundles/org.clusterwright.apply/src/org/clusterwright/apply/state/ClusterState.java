@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.nodes.Refusal;
@@ -43,13 +44,13 @@ public record ClusterState(List<NodeState> nodes, Map<String, String> unreachabl
 	/** A node where Pacemaker answers, with quorum if there is one. */
 	public Optional<NodeState> speaker() {
 		return nodes.stream().filter(node -> node.monitor().filter(ClusterMonitor::hasQuorum).isPresent()).findFirst()
-				.or(() -> nodes.stream().filter(node -> !node.section("cib").isBlank()).findFirst());
+				.or(() -> nodes.stream().filter(node -> node.answer("cib").ifKnown().isPresent()).findFirst());
 	}
 
 	/** The live CIB; of a stopped cluster, the newest on the nodes' disks. It holds passwords. */
 	public Optional<CibElement> cib() {
-		return speaker().flatMap(node -> CibElement.parse(node.section("cib")))
-				.or(() -> nodes.stream().flatMap(node -> CibElement.parse(node.section("stored-cib")).stream())
+		return speaker().flatMap(node -> node.cib().ifKnown())
+				.or(() -> nodes.stream().flatMap(node -> node.storedCib().ifKnown().stream())
 						.max(Comparator.comparing((CibElement cib) -> number(cib, "admin_epoch"))
 								.thenComparing(cib -> number(cib, "epoch"))));
 	}

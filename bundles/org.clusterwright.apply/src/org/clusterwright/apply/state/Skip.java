@@ -2,7 +2,8 @@ package org.clusterwright.apply.state;
 
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Collectors;
+
+import org.clusterwright.apply.nodes.Scripts;
 
 /** What the user wants left as it is, and unchecked: on a test cluster of other machines, for example. */
 public enum Skip {
@@ -22,7 +23,6 @@ public enum Skip {
 
 	/** Shell commands that put them into a node's answer. */
 	public static String asSection(Set<Skip> skipped) {
-		return "section " + SECTION + "\n" + skipped.stream().map(skip -> "echo " + skip.word() + "\n")
-				.collect(Collectors.joining());
+		return "ask " + SECTION + " printf '%s\\n' " + Scripts.words(skipped.stream().map(Skip::word).toList()) + "\n";
 	}
 }

@@ -4,6 +4,7 @@ import static org.clusterwright.formats.ShellWords.quote;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,11 +15,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.core.live.DesignNode;
+import org.clusterwright.core.live.Place;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -27,12 +30,24 @@ import org.clusterwright.model.text.ShellQuote;
 
 /** Asks all nodes at once what they have. */
 public final class Survey {
+	/** Without these, nothing can be said of a node, so it counts as not having answered. */
+	private static final List<String> BASICS = List.of("facts", "os-release", "redhat-release", "macs", "processes",
+			"mounts", "keys", "installed", "links", "modes", "marks", "pending", "released", "entry", "lock", "design",
+			"practice", Skip.SECTION);
+
+	private static final String ASK_PRACTICE = """
+			ask practice show_file /etc/practice/stack
+			[ $ask_status != 0 ] || simulated=yes
+			""";
+
 	private final Shells shells;
+	private final Place place;
 	private final Function<String, String> moreQuestions;
 
-	/** @param moreQuestions for a node's name, shell commands that only read and that print further sections */
-	public Survey(Shells shells, Function<String, String> moreQuestions) {
+	/** @param moreQuestions for a node's name, shell commands that only read and that {@code ask} further questions */
+	public Survey(Shells shells, Place place, Function<String, String> moreQuestions) {
 		this.shells = shells;
+		this.place = place;
 		this.moreQuestions = moreQuestions;
 	}
 
@@ -48,11 +63,7 @@ public final class Survey {
 			try {
 				shells.add(node);
 				NodeShell.Result result = shells.query(node.name(), scripts.get(node));
-				Map<String, String> read = sections.read(result.output());
-				if (read.containsKey("end")) {
-					return Optional.of(new NodeState(node.name(), read));
-				}
-				failures.put(node.name(), "its answer is incomplete: " + result.errors().strip());
+				return Optional.of(read(node.name(), sections, result));
 			} catch (InterruptedIOException e) {
 				throw e;
 			} catch (IOException e) {
@@ -61,6 +72,17 @@ public final class Survey {
 			return Optional.empty();
 		});
 		return new ClusterState(answers.values().stream().flatMap(Optional::stream).toList(), new TreeMap<>(failures));
+	}
+
+	private static NodeState read(String node, Sections sections, NodeShell.Result result) throws IOException {
+		NodeState state = NodeState.of(node, sections.facts(node, result.output())
+				.orElseThrow(() -> new IOException("its answer is incomplete: " + result.errors().strip())));
+		Optional<String> gap = BASICS.stream().flatMap(heading -> state.answer(heading).whyUnknown().stream())
+				.findFirst();
+		if (gap.isPresent()) {
+			throw new IOException(gap.get());
+		}
+		return state;
 	}
 
 	private String script(Design design, String node, Collection<String> extraPaths) {
@@ -74,13 +96,34 @@ public final class Survey {
 				patches.append(patched(patch));
 			}
 		}
+		List<String> designs = new ArrayList<>(List.of(Scripts.STATE + "/applied.cluster"));
+		if (place == Place.PRACTICE) {
+			designs.add("/etc/practice/design.cluster");
+		}
+		return variable("state", List.of(Scripts.STATE)) + variable("node", List.of(node)) + variable("paths", paths)
+				+ variable("cluster_file", List.of(cluster.stack().configuration().path()))
+				+ variable("keys", cluster.keyFiles().stream().map(key -> key.path().value()).toList())
+				+ variable("designs", designs) + Scripts.resource(Survey.class, "survey.sh")
+				+ (place == Place.PRACTICE ? ASK_PRACTICE : "")
+				+ onRealNodes(software(design, node))
+				+ (design.software().hasCib() ? "ask_pacemaker\n" : "ask_cman\n")
+				+ (paths.contains("/etc/nftables.conf") ? "ask_nftables\n" : "") + patches + moreQuestions.apply(node)
+				+ "\n" + Sections.END;
+	}
+
+	/** For questions that a practice node would answer with the workstation's packages or disks. */
+	public static String onRealNodes(String questions) {
+		return "if [ -z \"$simulated\" ]; then :\n" + questions + "\nfi\n";
+	}
+
+	private static String software(Design design, String node) {
+		EffectiveCluster cluster = design.cluster();
 		List<String> units = design.node(node).stream().flatMap(n -> cluster.bootServices().of(n).stream())
 				.map(BootServices.Service::name).toList();
-		return variable("state", List.of(Scripts.STATE)) + variable("node", List.of(node)) + variable("paths", paths)
-				+ variable("cluster_file", List.of(cluster.stack().configuration().path())) + variable("units", units)
-				+ variable("packages", cluster.packages().stream().map(RequiredPackage::name).toList())
-				+ variable("keys", cluster.keyFiles().stream().map(key -> key.path().value()).toList())
-				+ Scripts.resource(Survey.class, "survey.sh") + patches + moreQuestions.apply(node) + "\nsection end";
+		return "ask packages show_packages "
+				+ Scripts.words(cluster.packages().stream().map(RequiredPackage::name).toList()) + "\n"
+				+ (units.isEmpty() || !design.software().hasUnits() ? ""
+						: "ask units limited systemctl show -p Names -p UnitFileState " + Scripts.words(units) + "\n");
 	}
 
 	private static String variable(String name, Collection<String> lines) {
@@ -90,9 +133,9 @@ public final class Survey {
 	/** What the patch would make of the file. The program comes through a pipe, since it may hold a password. */
 	private static String patched(NativeFile.Patch patch) {
 		String path = quote(patch.target().text());
-		String absent = patch.modeOfNewTarget().isPresent() ? "/dev/null" : "";
-		return "from=" + path + "; [ -f \"$from\" ] || from=" + absent + "\n[ -z \"$from\" ] || { section patched "
-				+ path + "; " + Scripts.print(patch.content().text())
-				+ " | awk -f /dev/fd/3 3<&0 < \"$from\" || exit 1; }\n";
+		String ifMissing = patch.modeOfNewTarget().isPresent() ? "from=/dev/null" : "absent";
+		return "show_patched() { from=" + path + "; [ -f \"$from\" ] || " + ifMissing + "; "
+				+ Scripts.print(patch.content().text()) + " | awk -f /dev/fd/3 3<&0 < \"$from\"; }\nask "
+				+ quote("patched " + patch.target().text()) + " show_patched\n";
 	}
 }

@@ -2,6 +2,7 @@ package org.clusterwright.apply.step;
 
 import java.io.IOException;
 import java.util.List;
+
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
@@ -11,6 +12,16 @@ import org.clusterwright.model.text.WordList;
 public interface Action {
 	/** @throws Refusal if it fails on a node */
 	void perform(Site site) throws IOException;
+
+	/** Those on which it works. */
+	default List<String> nodes() {
+		return List.of();
+	}
+
+	/** What it does to the cluster, apart from what Pacemaker then does to the resources. */
+	default Effect effect() {
+		return Effect.NONE;
+	}
 
 	/** Tells a person how to do the same, in the directory of the new bundle. */
 	void describe(DocumentBuilder out);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+
 import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.model.text.WordList;
@@ -19,13 +20,14 @@ import org.clusterwright.model.text.WordList;
  * @param secrets       the names of those that apply needs values for
  * @param siteObstacles on a practice cluster, why real nodes would refuse it
  * @param siteWork      on a practice cluster, what real nodes would also do to their storage, in phrases
+ * @param warnings      those of the notes that say what is not in order, or was not checked
  */
 public record ChangePlan(String cluster, List<Step> steps, List<String> obstacles, List<Hold> holds, List<String> notes,
-		List<String> secrets, List<String> siteObstacles, List<String> siteWork) {
+		List<String> secrets, List<String> siteObstacles, List<String> siteWork, List<String> warnings) {
 
 	public ChangePlan(String cluster, List<Step> steps, List<String> obstacles, List<Hold> holds, List<String> notes,
 			List<String> secrets) {
-		this(cluster, steps, obstacles, holds, notes, secrets, List.of(), List.of());
+		this(cluster, steps, obstacles, holds, notes, secrets, List.of(), List.of(), List.of());
 	}
 
 	/** That real nodes would refuse what this practice cluster takes, with the first reason. It is shown first. */
@@ -59,6 +61,9 @@ public record ChangePlan(String cluster, List<Step> steps, List<String> obstacle
 	public String summary() {
 		if (!obstacles.isEmpty()) {
 			return "The change to " + cluster + " cannot be made now.";
+		}
+		if (steps.isEmpty() && !warnings.isEmpty() && siteWork.isEmpty() && siteObstacles.isEmpty()) {
+			return "Nothing to change, but not everything in " + cluster + " is known to be in order; see the notes.";
 		}
 		if (steps.isEmpty()) {
 			return siteWork.isEmpty() && siteObstacles.isEmpty() ? "Nothing to change: " + cluster + " is as designed."

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
+
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Shells;
@@ -17,7 +18,12 @@ public final class Commands {
 	}
 
 	/** Runs commands, a complete one on each line, and stops at the first that fails. Standard input is empty. */
-	public record Run(List<String> nodes, String commands) implements Action {
+	public record Run(List<String> nodes, String commands, Effect effect) implements Action {
+		/** For commands that touch nothing that runs. */
+		public Run(List<String> nodes, String commands) {
+			this(nodes, commands, Effect.NONE);
+		}
+
 		@Override
 		public void perform(Site site) throws IOException {
 			Shells.inParallel(nodes, node -> {

@@ -10,7 +10,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+
 import org.clusterwright.apply.cib.Hold;
+import org.clusterwright.apply.nodes.Fact;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
@@ -40,6 +42,8 @@ public final class Draft {
 	private final Set<String> notes = new LinkedHashSet<>();
 	private final Set<String> secrets = new TreeSet<>();
 	private final Set<String> fullStopReasons = new LinkedHashSet<>();
+	private final Set<String> warnings = new LinkedHashSet<>();
+	private boolean isSettling;
 
 	public Draft(Inputs inputs) {
 		this.inputs = inputs;
@@ -132,12 +136,12 @@ public final class Draft {
 	}
 
 	/** Appends a step. */
-	public StepBuilder step(String title, Effect effect) {
-		return insert(steps.size(), title, effect);
+	public StepBuilder step(StepKind kind, String title) {
+		return insert(steps.size(), kind, title);
 	}
 
-	public StepBuilder insert(int index, String title, Effect effect) {
-		StepBuilder step = new StepBuilder(this, title, effect);
+	public StepBuilder insert(int index, StepKind kind, String title) {
+		StepBuilder step = new StepBuilder(this, kind, title);
 		steps.add(index, step);
 		return step;
 	}
@@ -149,6 +153,35 @@ public final class Draft {
 	/** @param sentences what is wrong, then what to do */
 	public void refuse(String sentences) {
 		obstacles.add(sentences);
+	}
+
+	/** Empty if the fact is absent, or after refusing because it is unknown. */
+	public <T> Optional<T> known(Fact<T> fact) {
+		fact.whyUnknown().ifPresent(reason -> refuse("Apply acts only on what it has seen, and " + reason
+				+ ". Correct that, and plan again."));
+		return fact.ifKnown();
+	}
+
+	/** Refuses now what a step would refuse later. Only for a precondition that no earlier step brings about. */
+	public void check(Precondition precondition) {
+		if (!isOffline()) {
+			precondition.violation(state()).ifPresent(this::refuse);
+		}
+	}
+
+	/** Notes that the cluster is busy, so that a later plan may not be refused. */
+	public void expectSettling() {
+		isSettling = true;
+	}
+
+	public boolean isSettling() {
+		return isSettling;
+	}
+
+	/** A note that keeps the cluster from being called "as designed". */
+	public void warn(String sentences) {
+		warnings.add(sentences);
+		note(sentences);
 	}
 
 	/** For what a practice cluster leaves out, because it has no disks. */
@@ -201,6 +234,6 @@ public final class Draft {
 	public ChangePlan build(List<Hold> holds) {
 		return new ChangePlan(design().name(), steps.stream().map(StepBuilder::build).toList(), List.copyOf(obstacles),
 				holds, List.copyOf(notes), List.copyOf(secrets), List.copyOf(siteObstacles),
-				List.copyOf(siteWork));
+				List.copyOf(siteWork), List.copyOf(warnings));
 	}
 }

@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.cib.CibSecrets;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
@@ -34,7 +35,7 @@ public final class FileComparison {
 		this.given = given;
 	}
 
-	/** Files on a file system that the node has not mounted are left out. */
+	/** Files on a file system that the node has not mounted are left out, and so are unreadable ones. */
 	public List<FileChange> of(NodeState node) {
 		List<FileChange> changes = new ArrayList<>();
 		for (NativeFile file : design.files(node.name())) {
@@ -75,8 +76,11 @@ public final class FileComparison {
 
 	private Optional<FileChange> compare(NodeState node, NativeFile file) {
 		String path = Design.target(file);
+		if (!node.hasSeen(path)) {
+			return Optional.empty();
+		}
 		boolean isPatch = file instanceof NativeFile.Patch;
-		String wanted = isPatch ? node.sections().get("patched " + path) : file.content().text();
+		String wanted = isPatch ? node.answer("patched " + path).value().orElse(null) : file.content().text();
 		if (wanted == null) {
 			// Its package is not installed yet.
 			return Optional.of(new FileChange(node.name(), path, Optional.empty(), Optional.of(""),

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.core.document.DocumentBuilder;
@@ -49,6 +50,11 @@ public record Install(List<FileChange> files, List<String> options) implements A
 				mv %2$s/copy "$copy"
 			done
 			""";
+
+	@Override
+	public List<String> nodes() {
+		return FileChange.nodes(files);
+	}
 
 	@Override
 	public void perform(Site site) throws IOException {

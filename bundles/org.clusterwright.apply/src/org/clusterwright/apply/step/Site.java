@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
+
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Shells;
@@ -20,6 +21,9 @@ public interface Site {
 
 	/** Runs a script that changes nothing in the node's bundle, without logging. */
 	NodeShell.Result query(String node, String script) throws IOException;
+
+	/** @throws Refusal unless fresh answers of the nodes show that all of them hold */
+	void require(List<Precondition> preconditions) throws IOException;
 
 	Shells shells();
 

@@ -3,6 +3,7 @@ package org.clusterwright.apply.step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+
 import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.model.text.WordList;
@@ -21,7 +23,11 @@ public final class StepBuilder {
 
 	private final Draft draft;
 	private final String title;
-	private Effect effect;
+	private final StepKind kind;
+	private final Set<String> subjects = new LinkedHashSet<>();
+	private final Set<String> replicas = new LinkedHashSet<>();
+	private final Map<String, String> edits = new LinkedHashMap<>();
+	private Effect effect = Effect.NONE;
 	private boolean isOutage;
 	private final Set<String> services = new LinkedHashSet<>();
 	private final List<ResourceChange> changes = new ArrayList<>();
@@ -31,15 +37,42 @@ public final class StepBuilder {
 	private final List<String> irreversible = new ArrayList<>();
 	private final List<Action> actions = new ArrayList<>();
 
-	StepBuilder(Draft draft, String title, Effect effect) {
+	StepBuilder(Draft draft, StepKind kind, String title) {
 		this.draft = draft;
 		this.title = title;
-		this.effect = effect;
+		this.kind = kind;
 	}
 
 	public StepBuilder add(Action action) {
 		actions.add(action);
+		return atLeast(action.effect());
+	}
+
+	/** Names the nodes that it is about, where they are not those of its actions. */
+	public StepBuilder about(Collection<String> nodes) {
+		subjects.addAll(nodes);
 		return this;
+	}
+
+	public StepBuilder aboutReplicas(Collection<String> resources) {
+		replicas.addAll(resources);
+		return this;
+	}
+
+	/** Has the actions that follow wait for a {@link Check}. */
+	public StepBuilder requires(Precondition precondition) {
+		List<Precondition> all = new ArrayList<>();
+		if (!actions.isEmpty() && actions.getLast() instanceof Check earlier) {
+			all.addAll(earlier.preconditions());
+			actions.removeLast();
+		}
+		all.add(precondition);
+		return add(new Check(List.copyOf(all)));
+	}
+
+	/** Runs commands that make a daemon or the kernel take new settings. */
+	public StepBuilder reload(List<String> nodes, String... commands) {
+		return nodes.isEmpty() ? this : add(new Commands.Run(nodes, String.join("\n", commands), Effect.RELOAD));
 	}
 
 	/** See {@link Commands.Run}. */
@@ -114,7 +147,12 @@ public final class StepBuilder {
 		return atLeast(more.isEmpty() ? Effect.NONE : Effect.RESTARTS);
 	}
 
-	public StepBuilder atLeast(Effect least) {
+	/** For a change whose effect on the services cannot be predicted. */
+	public StepBuilder mayRestart() {
+		return atLeast(Effect.RESTARTS);
+	}
+
+	private StepBuilder atLeast(Effect least) {
 		effect = least.compareTo(effect) > 0 ? least : effect;
 		return this;
 	}
@@ -136,8 +174,12 @@ public final class StepBuilder {
 	}
 
 	Step build() {
-		return new Step(title, effect, List.copyOf(services), List.copyOf(changes),
-				isOutage || effect == Effect.FULL_STOP, diff.toString(), lines.stream().limit(MOST_LINES).toList(),
-				List.copyOf(notes), List.copyOf(irreversible), List.copyOf(actions));
+		List<String> nodes = subjects.isEmpty()
+				? actions.stream().flatMap(action -> action.nodes().stream()).distinct().toList()
+				: List.copyOf(subjects);
+		return new Step(kind, title, nodes, List.copyOf(replicas), effect, List.copyOf(services), List.copyOf(changes),
+				isOutage || effect == Effect.FULL_STOP, diff.toString(), Collections.unmodifiableMap(edits),
+				lines.stream().limit(MOST_LINES).toList(), List.copyOf(notes), List.copyOf(irreversible),
+				List.copyOf(actions));
 	}
 }

@@ -8,9 +8,9 @@ import java.util.List;
 
 import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.ReplicaHost;
@@ -44,7 +44,7 @@ record DrbdMoveWork(StorageSite site, DrbdMove move) {
 			boolean hasPeerIds = site.cluster().replication().dialect().hasMesh();
 			String peer = " conn-name:" + (hasPeerIds ? gone : "peer") + " ";
 			String old = DrbdMove.shortName(gone);
-			StepBuilder step = draft.step("Give up the copy of " + move.name() + " on " + old, Effect.NONE)
+			StepBuilder step = draft.step(StepKind.DRBD_COPIES, "Give up the copy of " + move.name() + " on " + old)
 					.because(move.resource().design()).note("The disk of " + old + " is left as it is.")
 					.irreversible("giving up the copy of " + move.name() + " on " + old);
 			step.await(DrbdMove.names(knowing), "now=$(" + events() + ") && ! echo \"$now\" | grep -F "

@@ -1,11 +1,10 @@
 package org.clusterwright.apply.storage;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
-import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.model.text.WordList;
@@ -16,19 +15,13 @@ public final class FormattedNodes {
 	}
 
 	/**
-	 * Empty if the plan formats nothing, or if that is on every node or on unknown ones.
+	 * Empty if the plan formats nothing, or if that is on every node.
 	 *
 	 * @param nodes those of the design
 	 */
 	public static Optional<String> sentence(ChangePlan plan, List<String> nodes) {
-		Set<String> formatted = new HashSet<>();
-		for (Action action : plan.steps().stream().filter(step -> step.effect() == Effect.DESTROYS_DATA)
-				.flatMap(step -> step.actions().stream()).toList()) {
-			if (!(action instanceof RunTogether run)) {
-				return Optional.empty();
-			}
-			formatted.addAll(run.commands().keySet());
-		}
+		Set<String> formatted = plan.steps().stream().filter(step -> step.effect() == Effect.DESTROYS_DATA)
+				.flatMap(step -> step.nodes().stream()).collect(Collectors.toSet());
 		List<String> others = nodes.stream().filter(node -> !formatted.contains(node)).toList();
 		return formatted.isEmpty() || others.isEmpty() ? Optional.empty()
 				: Optional.of("Storage is formatted only on "

@@ -9,11 +9,17 @@ import java.util.Map;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Commands;
+import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 
 /** Runs each node's own commands, all at the same time: DRBD's first start waits for the peers. */
-record RunTogether(Map<String, String> commands) implements Action {
+record RunTogether(Map<String, String> commands, Effect effect) implements Action {
+	@Override
+	public List<String> nodes() {
+		return List.copyOf(commands.keySet());
+	}
+
 	@Override
 	public void perform(Site site) throws IOException {
 		Shells.inParallel(commands.keySet(), node -> {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 import org.clusterwright.apply.step.Action;
+import org.clusterwright.apply.step.Effect;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Origin;
 
@@ -17,13 +18,19 @@ import org.clusterwright.model.effective.Origin;
 final class StorageChanges {
 	enum Kind {
 		/** Interrupts nothing, and leaves nothing behind that matters. */
-		PLAIN,
+		PLAIN(Effect.NONE),
 		/** A running resource takes new settings. */
-		RELOAD,
-		/** Writes to blank space, which cannot be undone. */
-		CREATE,
+		RELOAD(Effect.RELOAD),
+		/** Writes to space on which blkid knows nothing, which does not prove that it holds nothing. */
+		CREATE(Effect.DESTROYS_DATA),
 		/** Enlarges something that is in use, which cannot be undone. */
-		GROW
+		GROW(Effect.NONE);
+
+		private final Effect effect;
+
+		Kind(Effect effect) {
+			this.effect = effect;
+		}
 	}
 
 	record Work(String title, Kind kind, Origin origin, Action action) {
@@ -42,7 +49,7 @@ final class StorageChanges {
 		nodes.forEach(node -> byNode.put(node.name().value(), String.join("\n", commands.apply(node))));
 		byNode.values().removeIf(String::isEmpty);
 		if (!byNode.isEmpty()) {
-			work.add(new Work(title, kind, origin, new RunTogether(byNode)));
+			work.add(new Work(title, kind, origin, new RunTogether(byNode, kind.effect)));
 		}
 	}
 

@@ -10,14 +10,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
 import org.clusterwright.apply.storage.StorageChanges.Work;
 import org.clusterwright.core.export.Manuals;
@@ -68,16 +69,15 @@ public final class StorageSteps {
 			answers.put(name, new NodeStorage(isAsDesigned
 					? DesignedStorage.answer(runbook(draft.previous().orElseThrow()), name,
 							draft.cluster().partitions().of(node))
-					: draft.state().node(name).map(state -> state.section(SECTION)).orElse("")));
+					: draft.state().node(name).flatMap(state -> state.answer(SECTION).ifKnown()).orElse("")));
 		}
 		return answers;
 	}
 
-	/** Shell commands that change nothing, and print what the planner must know with {@code section NAME}. */
+	/** Shell commands that change nothing, and print what the planner must know with {@code ask}. */
 	public static String questions(Design design, String node) {
-		// The disks that a practice node sees are those of the workstation.
-		return design.node(node).filter(known -> isPlanned(design)).map(known -> "section " + SECTION
-				+ "\n[ -e /etc/practice/stack ] || " + StorageProbe.script(design.cluster(), known)).orElse("");
+		return design.node(node).filter(known -> isPlanned(design)).map(known -> "show_storage() "
+				+ StorageProbe.script(design.cluster(), known) + "ask " + SECTION + " show_storage\n").orElse("");
 	}
 
 	/**
@@ -187,7 +187,7 @@ public final class StorageSteps {
 				&& (file.kind() == FileKind.DRBD || file.kind() == FileKind.LVM));
 		if (!files.isEmpty()) {
 			// They count as in effect at once, because a later plan asks DRBD itself whether it agrees with them.
-			draft.step("Install the storage's files", Effect.NONE).install(files, "--live-drbd").activated(files);
+			draft.step(StepKind.FILES, "Install the storage's files").install(files, "--live-drbd").activated(files);
 		}
 		List<Work> all = site.map(known -> known.changes().work()).orElse(List.of());
 		boolean isStopped = !draft.fullStopReasons().isEmpty();
@@ -201,10 +201,8 @@ public final class StorageSteps {
 	}
 
 	private void add(Work work) {
-		StepBuilder step = draft.step(work.title(), work.kind() == Kind.RELOAD ? Effect.RELOAD : Effect.NONE)
+		StepBuilder step = draft.step(StepKind.STORAGE, work.title())
 				.add(work.action()).because(work.origin().element());
-		// Space counts as blank if blkid knows nothing on it, which does not prove that it holds nothing.
-		step.atLeast(work.kind() == Kind.CREATE ? Effect.DESTROYS_DATA : Effect.NONE);
 		if (work.kind() == Kind.GROW || work.kind() == Kind.CREATE) {
 			step.irreversible(ShellLines.asPhrase(work.title()));
 		}
@@ -214,7 +212,8 @@ public final class StorageSteps {
 	public void addRemovals() {
 		for (DrbdMove move : site.isPresent() ? moves : List.<DrbdMove>of()) {
 			for (String node : DrbdMove.names(move.coming())) {
-				StepBuilder step = draft.step("Check the new copy of " + move.name() + " on " + node, Effect.NONE);
+				StepBuilder step = draft.step(StepKind.DRBD_COPIES,
+						"Check the new copy of " + move.name() + " on " + node);
 				awaitSync(step, node, move.resource());
 				step.add(Marks.clear(List.of(node), DrbdMove.mark(move.resource())));
 			}
@@ -228,9 +227,8 @@ public final class StorageSteps {
 		if (files.isEmpty() && leaving.isEmpty()) {
 			return;
 		}
-		StepBuilder step = draft.step(leaving.isEmpty() ? "Remove files of DRBD"
-				: "Take down the DRBD resource" + (leaving.size() == 1 ? " " : "s ") + WordList.of(leaving),
-				Effect.NONE);
+		StepBuilder step = draft.step(StepKind.DRBD_COPIES, leaving.isEmpty() ? "Remove files of DRBD"
+				: "Take down the DRBD resource" + (leaving.size() == 1 ? " " : "s ") + WordList.of(leaving));
 		for (String name : site.isPresent() ? leaving : List.<String>of()) {
 			// drbdsetup needs no file, and refuses a device that is in use.
 			step.run(FileChange.nodes(drbdFiles), "if [ -e /proc/drbd ] && drbdsetup events2 --now | grep -Fq "

@@ -14,6 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+
 import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.drift.Drift;
@@ -162,7 +164,9 @@ final class NodeEvidence {
 		}
 		state.nodes().forEach(node -> {
 			// A node that was away may still have older passwords, and its log with it.
-			evidence.mask.learn(CibText.withoutStatus(node.section("cib") + node.section("stored-cib")));
+			Stream.of("cib", "stored-cib").flatMap(heading -> node.answer(heading).ifKnown().stream())
+					.map(CibText::withoutStatus).forEach(evidence.mask::learn);
+			node.unknowns().values().forEach(reason -> evidence.missing(reason, Part.LIVE));
 			node.paths().forEach(path -> evidence.live.add(new ConfigFile(path, node.name(), node.file(path).get())));
 		});
 	}

@@ -8,8 +8,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+
 import org.clusterwright.core.extension.DriftVerdict;
 import org.clusterwright.core.extension.Extension;
+import org.clusterwright.core.live.Place;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 
 /** Checks for drift beside {@code status}, over its connections. Whatever goes wrong only makes it "not checked". */
@@ -23,9 +25,9 @@ final class DriftCheck implements AutoCloseable {
 	private DriftVerdict last;
 
 	/** The check reads the design anew, because a model is for one thread. */
-	DriftCheck(ClusterLanguage language, String design, Map<String, DriftVerdict.Node> nodes) {
+	DriftCheck(ClusterLanguage language, String design, Place place, Map<String, DriftVerdict.Node> nodes) {
 		check = () -> Extension.find().orElseThrow(() -> new IOException("this installation cannot"))
-				.drift(language, language.validate(design), nodes);
+				.drift(language, language.validate(design), place, nodes);
 	}
 
 	void start() {

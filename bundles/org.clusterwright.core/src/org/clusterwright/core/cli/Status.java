@@ -12,6 +12,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.clusterwright.core.extension.DriftVerdict;
+import org.clusterwright.core.live.Place;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.NodeState;
 import org.clusterwright.core.status.NodeState.Contact;
@@ -85,7 +86,8 @@ final class Status implements Verb {
 		List<HostLink> links = new ArrayList<>();
 		List<NodeWatch> watches = new ArrayList<>();
 		Map<String, DriftVerdict.Node> nodes = new HashMap<>();
-		try (DriftCheck drift = new DriftCheck(read.language(), read.text(), nodes)) {
+		Place place = practice ? Place.PRACTICE : Place.SITE;
+		try (DriftCheck drift = new DriftCheck(read.language(), read.text(), place, nodes)) {
 			for (SshHost host : NodeLogin.hosts(arguments.operands().get(0), cluster, arguments)) {
 				HostLink link = new HostLink(() -> host.givenUpAfter(SshHost.SHORT_SILENCE), questions);
 				links.add(link);

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+
+import org.clusterwright.core.live.Place;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
 
@@ -24,8 +26,8 @@ public interface Extension {
 	 * @param nodes  by their names in the design
 	 * @throws IOException if nothing could be compared
 	 */
-	DriftVerdict drift(ClusterLanguage language, ParsedDesign design, Map<String, DriftVerdict.Node> nodes)
-			throws IOException;
+	DriftVerdict drift(ClusterLanguage language, ParsedDesign design, Place place,
+			Map<String, DriftVerdict.Node> nodes) throws IOException;
 
 	/** The steps that take a cluster built from one design to another. Neither design may have errors. */
 	ChangeProcedure changeProcedure(ParsedDesign earlier, ParsedDesign design) throws IOException;

@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.desk.AffectedServices;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Step;
+import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.diagram.LiveState;
 import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.diagram.Sign;
@@ -47,9 +49,9 @@ class AffectedServicesTest {
 	/** For a plan that restarts the service on the first node. */
 	private static Set<String> marks(EffectiveCluster cluster, String service, LiveState reported) {
 		List<String> host = List.of(cluster.nodes().getFirst().uname().value());
-		Step step = new Step("Restart", Effect.RESTARTS, List.of(service),
+		Step step = new Step(StepKind.RESOURCES, "Restart", host, List.of(), Effect.RESTARTS, List.of(service),
 				List.of(new ResourceChange(ResourceChange.Kind.RESTART, service, service, false, host, host)), false,
-				"", List.of(), List.of(), List.of(), List.of());
+				"", Map.of(), List.of(), List.of(), List.of(), List.of());
 		ChangePlan plan = new ChangePlan("any", List.of(step), List.of(), List.of(), List.of(), List.of());
 		return AffectedServices.of(plan, List.of(cluster)).over(reported).signs(StorageScene.of(cluster, false))
 				.entrySet().stream().map(each -> each.getKey().text() + ": " + each.getValue().getFirst().word())

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+
 import org.clusterwright.apply.PlanJson;
 import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.OfflineState;
@@ -192,7 +193,7 @@ class DrbdMoveTest {
 				StoragePlan.design(edited(NFS, "size 1GiB", "size 2GiB")).simulated());
 		// A live practice cluster needs no step for it.
 		String summary = new ChangePlan("nfs", List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
-				grown.siteWork()).summary();
+				grown.siteWork(), List.of()).summary();
 		assertTrue(summary.contains("concerns only real nodes"), summary);
 	}
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.drift.Adoption;
 import org.clusterwright.apply.drift.Drift;
@@ -104,7 +105,7 @@ class DriftTest {
 		String text = DESIGN.replace("stack el9", "stack el9  timezone Asia/Tokyo");
 		build(text);
 		assertEquals(List.of(), drift(text).items());
-		cluster.answer("two", "facts", "uname two\nstack el9\ntimezone UTC");
+		cluster.answer("two", "facts", "uname two\ntimezone UTC");
 		assertEquals("@@ two\n-UTC\n+Asia/Tokyo\n", item(drift(text), "timezone").diff());
 		assertEquals(List.of(), drift(DESIGN).items());
 	}
@@ -124,7 +125,7 @@ class DriftTest {
 
 		cluster.answer("two", "cmap", null);
 		assertEquals("not fully checked", drift(DESIGN).verdict());
-		cluster.answer("two", "facts", "uname three\nstack el9");
+		cluster.answer("two", "facts", "uname three");
 		assertThrows(Refusal.class, () -> drift(DESIGN));
 	}
 

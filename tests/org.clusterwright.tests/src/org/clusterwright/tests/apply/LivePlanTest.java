@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+
 import org.clusterwright.apply.SavedPlan;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.Hold;
@@ -215,7 +216,7 @@ class LivePlanTest {
 		assertRefused(cluster.plan(edited(DESIGN, "cluster shop", "cluster mall")).plan(),
 				"belongs to the cluster shop");
 		assertRefused(cluster.plan(edited(DESIGN, "debian12", "debian13")).plan(), "never upgraded in place");
-		cluster.answer("two", "facts", "uname one.example.com\nsystem debian 12");
+		cluster.answer("two", "facts", "uname one.example.com");
 		assertRefused(cluster.plan(DESIGN).plan(), "answers for two is one.example.com");
 	}
 

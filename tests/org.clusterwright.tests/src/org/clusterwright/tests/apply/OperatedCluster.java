@@ -150,7 +150,8 @@ final class OperatedCluster {
 				sections.put("cib", Files.readString(cib));
 				sections.put("monitor", remembered(Files.readString(cib), ClusterMonitor.COMMAND).output());
 			}
-			sections.putAll(Map.of("skipped", "macs\n", "end", ""));
+			sections.putAll(Map.of("skipped", "macs\n", "asked", ".", "end", ""));
+			sections.putAll(SimulatedCluster.system(design));
 			Matcher mark = MARK.matcher(script);
 			mark.find();
 			StringBuilder output = new StringBuilder();

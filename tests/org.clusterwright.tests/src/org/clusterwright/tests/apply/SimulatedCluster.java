@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibSecrets;
 import org.clusterwright.apply.cib.ClusterMonitor;
@@ -82,6 +83,12 @@ final class SimulatedCluster {
 				.filter(Finding::isError).map(Finding::message).toList()));
 	}
 
+	/** What a machine of the design's stack says of its system. */
+	static Map<String, String> system(Design design) {
+		return Map.of(design.software().hasCib() ? "os-release" : "redhat-release",
+				Designs.read("testdata/systems/" + design.cluster().stack().name()));
+	}
+
 	/** The text with one passage replaced, which must be there. */
 	static String edited(String text, String passage, String replacement) {
 		assertTrue(text.contains(passage), passage);
@@ -124,7 +131,7 @@ final class SimulatedCluster {
 	Proposal planWithoutStorage(String text) throws IOException {
 		Design next = design(text);
 		OfflineState.of(design, next).nodes()
-				.forEach(node -> answer(node.name(), "facts", node.section("facts") + "\nsimulated yes"));
+				.forEach(node -> answer(node.name(), "practice", design.cluster().stack().name().toString()));
 		return plan(next.simulated(), SecretSource.NONE);
 	}
 
@@ -160,6 +167,7 @@ final class SimulatedCluster {
 					.flatMap(nic -> nic.mac().stream()).map(mac -> mac.value().lowerCase() + "\n")
 					.collect(Collectors.joining())));
 			sections.put("storage", "end\n");
+			sections.putAll(system(design));
 			sections.putAll(more.getOrDefault(node.name(), Map.of()));
 			sections.values().removeIf(Objects::isNull);
 			nodes.add(new NodeState(node.name(), sections));

@@ -21,6 +21,7 @@ import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
+import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.storage.StorageSteps;
@@ -133,6 +134,11 @@ record StoragePlan(ChangePlan plan, StorageSteps steps, List<String> fullStop, L
 		public NodeShell.Result query(String node, String script) {
 			run(node, script);
 			return new NodeShell.Result(0, "", "");
+		}
+
+		@Override
+		public void require(List<Precondition> preconditions) {
+			// They are no scripts.
 		}
 
 		@Override

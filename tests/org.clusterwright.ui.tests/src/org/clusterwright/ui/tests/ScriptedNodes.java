@@ -2,6 +2,9 @@ package org.clusterwright.ui.tests;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.plan.OfflineState;
@@ -50,6 +54,7 @@ final class ScriptedNodes implements Shells.Login {
 			Map<String, String> sections = new HashMap<>(node.sections());
 			sections.replaceAll((heading, answer) -> Secrets.PLACEHOLDER.matcher(answer).replaceAll("s3cret"));
 			sections.put("macs", macs(design, node.name()));
+			sections.put("redhat-release", system(design));
 			sections.put("design", text);
 			sections.put("cman", "Config Version: " + design.cluster().version().value() + "\n");
 			return sections;
@@ -60,12 +65,21 @@ final class ScriptedNodes implements Shells.Login {
 	void beBlank(String text) {
 		Design design = design(text);
 		answers = design.nodeNames().stream().collect(Collectors.toMap(name -> name, name -> Map.of(
-				"facts", "uname " + name + "\nstack " + design.cluster().stack().name(), "macs", macs(design, name),
+				"facts", "uname " + name, "os-release", system(design), "macs", macs(design, name),
 				"storage", "disk /dev/sdb 1000000000000 512 free - - -\nend\n")));
 	}
 
 	private static Design design(String text) {
 		return Design.of(DesignServices.language().validate(text)).orElseThrow();
+	}
+
+	private static String system(Design design) {
+		try {
+			return Files.readString(Path.of(System.getProperty("clusterwright.root"), "testdata/systems",
+					design.cluster().stack().name().toString()));
+		} catch (IOException e) {
+			throw new UncheckedIOException(e);
+		}
 	}
 
 	private static String macs(Design design, String node) {
@@ -105,6 +119,7 @@ final class ScriptedNodes implements Shells.Login {
 	private String survey(String node, String mark) {
 		Map<String, String> sections = new HashMap<>(answers.get(node));
 		sections.putAll(more);
+		sections.put("asked", ".");
 		sections.put("end", "");
 		return sections.entrySet().stream().map(each -> "\n" + mark + " " + each.getKey() + "\n" + each.getValue())
 				.collect(Collectors.joining());

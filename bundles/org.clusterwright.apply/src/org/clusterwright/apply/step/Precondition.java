@@ -1,0 +1,18 @@
+package org.clusterwright.apply.step;
+
+import java.util.Optional;
+
+import org.clusterwright.apply.state.ClusterState;
+
+/** What must be true of the nodes for a step to go on. */
+public interface Precondition {
+	/** A clause, such as "node1 runs no service". */
+	String text();
+
+	/**
+	 * Why it does not hold and what to do, in sentences. Empty only if the state shows that it holds.
+	 *
+	 * @param state has every node of the design
+	 */
+	Optional<String> violation(ClusterState state);
+}

@@ -1,0 +1,32 @@
+package org.clusterwright.apply.step;
+
+import java.util.Locale;
+
+/** What a step is about. Programs go by this, and never by a step's title. */
+public enum StepKind {
+	/** Changes nothing. */
+	CHECK,
+	PACKAGES,
+	/** Settings of the operating system, keys and logins. */
+	SYSTEM,
+	FILES,
+	FIREWALL,
+	/** Sets up its nodes, or starts the cluster on them for the first time. */
+	ADD_NODE,
+	REMOVE_NODE,
+	/** Takes its node out of the cluster for a while, or brings it back. */
+	RESTART_NODE,
+	RESTART_CLUSTER,
+	COROSYNC,
+	/** Changes the CIB or cluster.conf. */
+	RESOURCES,
+	/** Sets up, moves or removes copies of its DRBD resources, which are disconnected meanwhile. */
+	DRBD_COPIES,
+	/** Other work on disks, DRBD, volumes and file systems. */
+	STORAGE;
+
+	/** As in JSON. */
+	public String id() {
+		return name().toLowerCase(Locale.ROOT).replace('_', '-');
+	}
+}
