@@ -43,7 +43,7 @@ public final class Simulation {
 				+ Scripts.resource(Simulation.class, "simulate.sh"));
 		Map<String, String> answers = sections.read(result.output());
 		Optional<CibElement> after = CibElement.parse(answers.getOrDefault("after", ""));
-		Optional<CibElement> monitor = CibElement.parse(answers.getOrDefault("monitor", ""));
+		Optional<ClusterMonitor> monitor = ClusterMonitor.parse(answers.getOrDefault("monitor", ""));
 		if (!result.isOk() || after.isEmpty() || monitor.isEmpty()) {
 			throw new Refusal("crm_simulate on " + node + " fails on this configuration, so its effects are unknown: "
 					+ Passwords.masked(result.lastWords()));
@@ -63,7 +63,7 @@ public final class Simulation {
 			change(primitive.id(), primitive, operations.remove(primitive.id())).ifPresent(changes::add);
 		}
 		operations.forEach((id, done) -> change(id, resources.get(id), done).ifPresent(changes::add));
-		return new Outcome(List.copyOf(changes), after.get(), ClusterMonitor.of(monitor.get()).running());
+		return new Outcome(List.copyOf(changes), after.get(), monitor.get().running());
 	}
 
 	private static void read(CibElement graph, int round, Map<String, List<Operation>> operations,

@@ -3,8 +3,8 @@ package org.clusterwright.apply.operate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-
 import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.core.readers.CrmMon;
 
 /** Does to a copy of the CIB what a cleanup does. "crm_resource --cleanup" itself needs the running daemons. */
 final class FailureHistory {
@@ -20,11 +20,11 @@ final class FailureHistory {
 		for (CibElement node : cib.all("node_state").filter(n -> uname.orElse(n.get("uname")).equals(n.get("uname")))
 				.toList()) {
 			List<CibElement> counts = node.all("nvpair").filter(pair -> pair.get("name").startsWith("fail-count-")
-					&& primitives.contains(MonitorReader.withoutInstance(pair.get("name")
+					&& primitives.contains(CrmMon.withoutNumber(pair.get("name")
 							.replaceAll("^fail-count-|#.*", "")))).toList();
 			counts.forEach(CibElement::remove);
 			hasCounts |= !counts.isEmpty();
-			node.all("lrm_resource").filter(r -> primitives.contains(MonitorReader.withoutInstance(r.id())))
+			node.all("lrm_resource").filter(r -> primitives.contains(CrmMon.withoutNumber(r.id())))
 					.forEach(FailureHistory::forget);
 		}
 		return hasCounts;

@@ -41,7 +41,7 @@ record Prediction(CibElement cib, List<ResourceChange> changes, ResourceList bef
 	Prediction then(ActionDraft draft, CibElement edited) throws IOException {
 		Simulation.Outcome outcome = new Simulation(draft.shells, draft.speaker(),
 				id -> ResourceList.nameOf(id, draft.planned)).of(edited);
-		ResourceList list = MonitorReader.read(onCopy(draft, outcome.after(), ClusterMonitor.COMMAND),
+		ResourceList list = PacemakerResources.read(onCopy(draft, outcome.after(), ClusterMonitor.COMMAND),
 				outcome.after().xml(), draft.planned)
 				.orElseThrow(() -> new Refusal("The result of crm_simulate cannot be read."));
 		return new Prediction(outcome.after(), outcome.changes().stream().map(c -> named(draft, c)).toList(), after,

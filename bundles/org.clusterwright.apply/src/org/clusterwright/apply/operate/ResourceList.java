@@ -98,7 +98,7 @@ public record ResourceList(boolean hasCib, boolean hasQuorum, boolean isInMainte
 
 	/** @param sections as {@link #SCRIPT} prints them. The result is empty if the manager does not answer there. */
 	public static Optional<ResourceList> of(Map<String, String> sections, PlannedCluster design) {
-		return MonitorReader.read(sections.getOrDefault("monitor", ""),
+		return PacemakerResources.read(sections.getOrDefault("monitor", ""),
 				sections.getOrDefault("constraints", sections.getOrDefault("cib", "")), design)
 				.or(() -> ClustatReader.read(sections.getOrDefault("clustat", ""), design));
 	}

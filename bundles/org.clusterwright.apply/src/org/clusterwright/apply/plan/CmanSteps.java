@@ -17,6 +17,7 @@ import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.core.readers.DrbdState;
 import org.clusterwright.core.runbook.Headings;
 import org.clusterwright.model.text.WordList;
 
@@ -148,8 +149,12 @@ final class CmanSteps {
 		} else if (node.lines("cman-nodes").stream().anyMatch(line -> line.matches("\\s*\\d+\\s+[Xd]\\s.*"))) {
 			draft.refuse("Not every node is a member, as " + node.name() + " sees it. See \"clusterwright status\".");
 		}
-		if (node.lines("drbd").stream().anyMatch(line -> line.contains(" cs:") && !line.contains("cs:Unconfigured")
-				&& !line.contains("ds:UpToDate/UpToDate"))) {
+		String drbd = node.section("drbd");
+		Optional<DrbdState> state = drbd.isBlank() ? Optional.of(DrbdState.NONE) : DrbdState.read(drbd);
+		if (state.isEmpty()) {
+			draft.refuse("The state of DRBD on " + node.name() + " cannot be read. See /proc/drbd there.");
+		} else if (state.get().resources().stream().flatMap(resource -> resource.volumes().stream())
+				.anyMatch(own -> own.peers().stream().anyMatch(peer -> !own.isUpToDate() || !peer.isUpToDate()))) {
 			draft.refuse("DRBD is not in sync on " + node.name()
 					+ ". Wait for the resync, or see \"clusterwright status\".");
 		}

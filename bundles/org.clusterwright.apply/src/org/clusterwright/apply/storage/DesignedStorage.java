@@ -74,6 +74,7 @@ final class DesignedStorage {
 			bytes(path).ifPresent(bytes -> lines.add(words("device", path, kernelPath(path), bytes, content(path))));
 		}
 		old.replication().resources().stream().filter(resource -> resource.isOn(node)).forEach(this::drbd);
+		lines.add("exists -");
 		old.volumes().groups().stream().filter(group -> group.nodes().contains(node)).forEach(this::group);
 		Mount.all(old).stream().filter(mount -> mount.nodes().contains(node))
 				.forEach(mount -> lines.add(words("mounted", 0, kernelPath(mount.device()), mount.point())));

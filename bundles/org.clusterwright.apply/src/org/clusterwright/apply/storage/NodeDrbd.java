@@ -7,9 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.clusterwright.core.readers.DrbdState;
+import org.clusterwright.core.readers.DrbdState.Resource;
 
 /** The DRBD resources of one node: what its files say, and what "drbdsetup events2 --now" says. */
 final class NodeDrbd {
@@ -17,9 +21,10 @@ final class NodeDrbd {
 	private final Map<String, Map<String, Map<String, String>>> configured = new LinkedHashMap<>();
 	/** By resource, with "" for the common section. */
 	private final Map<String, Map<String, String>> connectionOptions = new HashMap<>();
-	private final List<Map<String, String>> events = new ArrayList<>();
+	private final List<String> events = new ArrayList<>();
 	private final Map<String, List<String>> adjustments = new HashMap<>();
 	private final Set<String> externalMetadata = new HashSet<>();
+	private DrbdState state = DrbdState.NONE;
 	private String currentResource = "";
 	private Map<String, String> currentHost = new HashMap<>();
 	private String currentVolume = "0";
@@ -34,7 +39,7 @@ final class NodeDrbd {
 			case "address" -> currentHost.putIfAbsent("address", words[1] + " " + words[2]);
 			case "connection-option" ->
 				connectionOptions.computeIfAbsent(currentResource, name -> new HashMap<>()).put(words[1], words[2]);
-			case "exists" -> events.add(fields(words));
+			case "exists" -> events.add(String.join(" ", words));
 			case "adjust" -> adjustments.computeIfAbsent(words[1], name -> new ArrayList<>()).add(words[2]);
 			case "metadata" -> externalMetadata.add(words[1]);
 			default -> {
@@ -43,11 +48,11 @@ final class NodeDrbd {
 		}
 	}
 
-	private static Map<String, String> fields(String[] words) {
-		Map<String, String> fields = new HashMap<>(Map.of("object", words[1]));
-		Stream.of(words).map(word -> word.split(":", 2)).filter(pair -> pair.length == 2)
-				.forEach(pair -> fields.put(pair[0], pair[1]));
-		return fields;
+	/** To be called after the last line. False if DRBD's state is cut off. Without the module there is none. */
+	boolean finish() {
+		Optional<DrbdState> read = DrbdState.read(String.join("\n", events));
+		state = read.orElse(DrbdState.NONE);
+		return read.isPresent() || events.isEmpty();
 	}
 
 	Set<String> configuredResources() {
@@ -64,44 +69,40 @@ final class NodeDrbd {
 				.filter(options -> options.containsKey(name)).map(options -> options.get(name)).findFirst();
 	}
 
-	private List<String> values(String resource, String object, String field) {
-		return events.stream().filter(event -> object.equals(event.get("object")) && resource.equals(event.get("name")))
-				.map(event -> event.getOrDefault(field, "")).toList();
+	private boolean is(String resource, Predicate<Resource> condition) {
+		return state.resource(resource).filter(condition).isPresent();
 	}
 
 	boolean isUp(String resource) {
-		return !values(resource, "resource", "role").isEmpty();
+		return state.resource(resource).isPresent();
 	}
 
 	boolean isPrimary(String resource) {
-		return values(resource, "resource", "role").contains("Primary");
+		return is(resource, Resource::isPrimary);
 	}
 
 	/** A peer's role is only known while it is connected. */
 	boolean seesPrimary(String resource) {
-		return values(resource, "connection", "role").contains("Primary");
+		return is(resource, r -> r.connections().stream().anyMatch(peer -> peer.role().equals("Primary")));
 	}
 
 	/** DRBD 8.4 lists no connection for a resource that has none. */
 	boolean isStandAlone(String resource) {
-		List<String> states = values(resource, "connection", "connection");
-		return isUp(resource) && (states.isEmpty() || states.contains("StandAlone"));
+		return is(resource, r -> r.connections().isEmpty()
+				|| r.connections().stream().anyMatch(connection -> connection.state().equals("StandAlone")));
 	}
 
 	boolean isConnected(String resource) {
-		List<String> states = values(resource, "connection", "connection");
-		return !states.isEmpty() && states.stream().allMatch("Connected"::equals);
+		return is(resource, Resource::isConnected);
 	}
 
 	boolean isAttached(String resource, long volume) {
-		return events.stream().anyMatch(event -> "device".equals(event.get("object"))
-				&& resource.equals(event.get("name")) && String.valueOf(volume).equals(event.get("volume"))
-				&& !"Diskless".equals(event.get("disk")));
+		return is(resource, r -> r.volumes().stream()
+				.anyMatch(v -> v.number().equals(OptionalLong.of(volume)) && !v.disk().equals("Diskless")));
 	}
 
 	boolean isUpToDate(String resource) {
-		List<String> states = values(resource, "device", "disk");
-		return !states.isEmpty() && states.stream().allMatch("UpToDate"::equals);
+		return is(resource, Resource::isUpToDate);
 	}
 
 	/** The calls of drbdsetup that "drbdadm adjust" would make with the node's present files. */

@@ -63,7 +63,7 @@ final class NodeStorage {
 				failures.add("cannot read \"" + line + "\"");
 			}
 		}
-		if (answer.lines().noneMatch(END::equals)) {
+		if (!drbd.finish() || answer.lines().noneMatch(END::equals)) {
 			failures.add("the answer is incomplete");
 		}
 	}

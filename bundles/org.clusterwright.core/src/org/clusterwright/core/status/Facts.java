@@ -11,6 +11,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.core.readers.DrbdState;
 
 /**
  * What a node has said last, read. What is absent was not said yet, or its program did not know; then {@code problems} says why.
@@ -49,7 +51,9 @@ public record Facts(Optional<Membership> membership, Optional<List<ServiceState>
 	/** From the last answer of each probe. */
 	public static Facts of(Map<Probe, Answer> answers) {
 		Optional<Membership> membership = text(answers, Probe.MEMBERS).flatMap(Membership::of);
-		Optional<List<ServiceState>> services = text(answers, Probe.SERVICES).flatMap(ServiceState::of);
+		Optional<CrmMon> report = text(answers, Probe.SERVICES).flatMap(CrmMon::read);
+		Optional<List<ServiceState>> services = report.map(ServiceState::of)
+				.or(() -> text(answers, Probe.SERVICES).flatMap(ServiceState::ofClustat));
 		Map<Probe, Answer> problems = new EnumMap<>(Probe.class);
 		if (membership.isEmpty() && answers.containsKey(Probe.MEMBERS)) {
 			problems.put(Probe.MEMBERS, answers.get(Probe.MEMBERS));
@@ -58,11 +62,13 @@ public record Facts(Optional<Membership> membership, Optional<List<ServiceState>
 			problems.put(Probe.SERVICES, answers.get(Probe.SERVICES));
 		}
 		Map<String, List<String>> files = files(text(answers, Probe.KERNEL).orElse(""));
-		List<ReplicaState> replicas = text(answers, Probe.DRBD).filter(t -> !t.isEmpty()).map(t -> new DrbdEvents(t).replicas()).orElseGet(() -> ReplicaState.ofProc(files.getOrDefault(DRBD, List.of())));
+		String drbd = text(answers, Probe.DRBD).filter(t -> !t.isEmpty())
+				.orElseGet(() -> String.join("\n", files.getOrDefault(DRBD, List.of())));
+		List<ReplicaState> replicas = DrbdState.read(drbd).map(ReplicaState::of).orElse(List.of());
 		Map<String, Boolean> carriers = carriers(text(answers, Probe.KERNEL).orElse(""));
 		List<BondState> bonds = files.entrySet().stream().filter(f -> !f.getKey().equals(DRBD)).map(f -> BondState.of(f.getKey(), f.getValue(), carriers)).toList();
-		return new Facts(membership, services, replicas, bonds, carriers, text(answers, Probe.GUESTS).map(Facts::guests), victim(text(answers, Probe.FENCING).orElse(""), text(answers, Probe.SERVICES).orElse("")),
-				text(answers, Probe.SYSTEM).map(SystemState::of), text(answers, Probe.SERVICES).flatMap(PacemakerState::of), problems, answers.keySet(), new FailoverFacts(answers));
+		return new Facts(membership, services, replicas, bonds, carriers, text(answers, Probe.GUESTS).map(Facts::guests), victim(text(answers, Probe.FENCING).orElse(""), report),
+				text(answers, Probe.SYSTEM).map(SystemState::of), report.map(PacemakerState::of), problems, answers.keySet(), new FailoverFacts(answers, report));
 	}
 
 	private static Optional<String> text(Map<Probe, Answer> answers, Probe probe) {
@@ -96,9 +102,10 @@ public record Facts(Optional<Membership> membership, Optional<List<ServiceState>
 	}
 
 	/** From {@code fence_tool ls} ("victim now 2"; 0 is nobody), or the node that Pacemaker calls unclean. */
-	private static OptionalLong victim(String fenced, String pacemaker) {
+	private static OptionalLong victim(String fenced, Optional<CrmMon> report) {
 		OptionalLong now = fenced.lines().map(String::strip).filter(l -> l.matches("victim now\\s+[1-9][0-9]{0,8}")).mapToLong(l -> Long.parseLong(l.substring(l.lastIndexOf(' ') + 1))).findFirst();
 		return now.isPresent() ? now
-				: Tags.of(pacemaker).stream().filter(t -> t.name().equals("node") && t.is("unclean") && t.get("id").matches("[0-9]{1,9}")).mapToLong(t -> Long.parseLong(t.get("id"))).findFirst();
+				: report.stream().flatMap(r -> r.nodes().stream()).filter(n -> n.isUnclean() && n.id().matches("[0-9]{1,9}"))
+						.mapToLong(n -> Long.parseLong(n.id())).findFirst();
 	}
 }

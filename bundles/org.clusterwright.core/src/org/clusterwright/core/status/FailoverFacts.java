@@ -6,11 +6,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.status.Tags.Tag;
 
 /** What a node has said that bears on failover. Only this package reads it. */
 public final class FailoverFacts {
-	static final FailoverFacts NONE = new FailoverFacts(Map.of());
+	static final FailoverFacts NONE = new FailoverFacts(Map.of(), Optional.empty());
 
 	final Optional<MonitorReport> monitor;
 	final Optional<VoteCount> votes;
@@ -29,13 +30,13 @@ public final class FailoverFacts {
 
 	private final List<Answer> source;
 
-	FailoverFacts(Map<Probe, Answer> answers) {
+	FailoverFacts(Map<Probe, Answer> answers, Optional<CrmMon> report) {
 		Answer nothing = new Answer(0, "");
 		source = Stream.of(Probe.SERVICES, Probe.MEMBERS, Probe.FAILOVER, Probe.FENCING, Probe.ALERTS, Probe.APPLY)
 				.map(probe -> answers.getOrDefault(probe, nothing)).toList();
 		String services = answers.getOrDefault(Probe.SERVICES, nothing).text();
 		Answer simulation = answers.getOrDefault(Probe.FAILOVER, nothing);
-		monitor = MonitorReport.of(services);
+		monitor = report.map(MonitorReport::new);
 		votes = VoteCount.of(answers.getOrDefault(Probe.MEMBERS, nothing).text());
 		death = SimulatedDeath.of(simulation);
 		deathProblem = death.isPresent() || simulation.equals(nothing) ? ""

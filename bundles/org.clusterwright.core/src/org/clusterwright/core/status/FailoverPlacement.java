@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.clusterwright.core.readers.CrmMon.Ban;
 import org.clusterwright.core.status.ClusterStatus.Placed;
-import org.clusterwright.core.status.MonitorReport.Ban;
 import org.clusterwright.core.status.MonitorReport.Resource;
 import org.clusterwright.core.status.PlannedCluster.Service;
 

@@ -2,7 +2,7 @@ package org.clusterwright.core.status;
 
 import java.util.List;
 import java.util.function.UnaryOperator;
-import org.clusterwright.core.status.Tags.Tag;
+import org.clusterwright.core.readers.CrmMon;
 
 /**
  * An entry in the history of Pacemaker's fencer.
@@ -14,9 +14,9 @@ import org.clusterwright.core.status.Tags.Tag;
  * @param reason    why it failed; may be empty
  */
 public record FenceEvent(String target, String action, String state, String by, String completed, String reason) {
-	static FenceEvent of(Tag tag) {
-		return new FenceEvent(tag.get("target"), tag.get("action"), tag.get("status"), tag.get("delegate"),
-				tag.get("completed"), tag.get("exit-reason"));
+	static FenceEvent of(CrmMon.Fencing event) {
+		return new FenceEvent(event.target(), event.action(), event.status(), event.delegate(), event.completed(),
+				event.reason());
 	}
 
 	FenceEvent named(UnaryOperator<String> called) {

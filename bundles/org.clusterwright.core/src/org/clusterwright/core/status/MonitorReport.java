@@ -1,6 +1,5 @@
 package org.clusterwright.core.status;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -8,15 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.clusterwright.core.status.Tags.Tag;
+import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.core.readers.CrmMon.Ban;
+import org.clusterwright.core.readers.CrmMon.FailCount;
+import org.clusterwright.core.readers.CrmMon.Instance;
 
-/** The parts of crm_mon's XML that decide about failover. Nodes have the cluster's names. */
+/** crm_mon's report, arranged for the questions about failover. Nodes have the cluster's names. */
 final class MonitorReport {
-	/** Pacemaker's INFINITY. */
-	static final long INFINITY = 1_000_000;
-
-	private static final Set<String> PROMOTED = Set.of("Promoted", "Master");
-
 	/** A primitive; the instances of a clone are one. */
 	static final class Member {
 		final String id;
@@ -41,25 +38,38 @@ final class MonitorReport {
 		final String id;
 		final Map<String, Member> members = new LinkedHashMap<>();
 		final Set<String> promoted = new LinkedHashSet<>();
-		private final Tag tag;
-		private final Set<String> ids = new LinkedHashSet<>();
+		private final CrmMon.Resource source;
 
-		private Resource(Tag tag) {
-			this.id = tag.get("id");
-			this.tag = tag;
+		private Resource(CrmMon.Resource source) {
+			this.id = source.id();
+			this.source = source;
+			source.instances().forEach(this::add);
+		}
+
+		private void add(Instance instance) {
+			Member member = members.computeIfAbsent(instance.id(), key -> new Member(key, instance.agent()));
+			member.failed |= instance.isFailed() && !instance.isFailureIgnored();
+			member.unmanaged |= !instance.isManaged();
+			member.disabled |= instance.isDisabled() || instance.isOrphaned();
+			if (instance.isActive()) {
+				member.nodes.addAll(instance.nodes());
+				if (instance.isPromoted()) {
+					promoted.addAll(instance.nodes());
+				}
+			}
 		}
 
 		boolean isCloned() {
-			return tag.name().equals("clone");
+			return source.kind() == CrmMon.Kind.CLONE;
 		}
 
 		boolean isBundle() {
-			return tag.name().equals("bundle");
+			return source.kind() == CrmMon.Kind.BUNDLE;
 		}
 
 		/** Its own ID, and those of all that is inside. */
 		Set<String> ids() {
-			return ids;
+			return source.ids();
 		}
 
 		/** The members that run and are meant to. */
@@ -75,127 +85,38 @@ final class MonitorReport {
 		}
 	}
 
-	/** A location constraint with a negative score. */
-	record Ban(String id, String resource, String node, boolean promotedOnly) {
-		boolean isDrbds() {
-			return id.startsWith("drbd-fence-by-handler");
-		}
-	}
-
-	/** How often a primitive has failed on a node, and after how many failures it may no longer run there. */
-	record FailCount(String resource, String node, long count, long threshold) {
-		boolean isAtThreshold() {
-			return threshold > 0 && count >= threshold;
-		}
-	}
-
-	private final Map<String, Tag> nodes = new LinkedHashMap<>();
+	private final CrmMon report;
 	private final Map<String, Resource> resources = new LinkedHashMap<>();
 	private final Map<String, Member> members = new LinkedHashMap<>();
-	private final List<Ban> bans = new ArrayList<>();
-	private final List<FailCount> failCounts = new ArrayList<>();
-	private final List<FenceEvent> fencings = new ArrayList<>();
-	private Map<String, String> options = Map.of();
-	private boolean elected;
 
-	private MonitorReport() {
+	MonitorReport(CrmMon report) {
+		this.report = report;
+		report.resources().forEach(resource -> resources.put(resource.id(), new Resource(resource)));
+		resources.values().forEach(resource -> members.putAll(resource.members));
 	}
 
-	/** Absent if the text is not from crm_mon. */
-	static Optional<MonitorReport> of(String text) {
-		List<Tag> tags = Tags.of(text);
-		int section = tags.stream().map(Tag::name).toList().indexOf("resources");
-		if (section < 0 || text.contains("<clustat")) {
-			return Optional.empty();
-		}
-		MonitorReport report = new MonitorReport();
-		int depth = tags.get(section).depth();
-		report.readResources(tags.stream().skip(section + 1).takeWhile(tag -> tag.depth() > depth).toList());
-		report.readRest(tags);
-		return Optional.of(report);
-	}
-
-	private void readResources(List<Tag> tags) {
-		Resource top = null;
-		Tag instance = null;
-		Member member = null;
-		for (Tag tag : tags) {
-			if (top == null || tag.depth() <= top.tag.depth()) {
-				top = resources.computeIfAbsent(tag.get("id"), id -> new Resource(tag));
-				instance = null;
-			}
-			if (tag.name().equals("resource")) {
-				instance = tag;
-				member = top.members.computeIfAbsent(plain(tag), id -> new Member(id, tag.get("resource_agent")));
-				members.put(member.id, member);
-				member.failed |= tag.is("failed") && !tag.is("failure_ignored");
-				member.unmanaged |= tag.get("managed").equals("false");
-				member.disabled |= top.tag.is("disabled") || tag.is("orphaned")
-						|| tag.get("target_role").equalsIgnoreCase("stopped");
-			}
-			if (!tag.name().equals("node")) {
-				top.ids.add(plain(tag));
-			} else if (instance != null && instance.is("active")) {
-				member.nodes.add(tag.get("name"));
-				if (PROMOTED.contains(instance.get("role"))) {
-					top.promoted.add(tag.get("name"));
-				}
-			}
-		}
-	}
-
-	private void readRest(List<Tag> tags) {
-		String node = "";
-		for (Tag tag : tags) {
-			if (tag.name().equals("node")) {
-				node = tag.get("name");
-				if (!tag.get("online").isEmpty() || tag.is("unclean")) {
-					nodes.put(node, tag);
-				}
-			} else if (tag.name().equals("cluster_options")) {
-				options = tag.attributes();
-			} else if (tag.name().equals("current_dc")) {
-				elected = tag.is("present");
-			} else if (tag.name().equals("ban") && score(tag.get("weight")) <= -INFINITY) {
-				bans.add(new Ban(tag.get("id"), tag.get("resource"), tag.get("node"),
-						tag.is("promoted-only") || tag.is("master_only")));
-			} else if (tag.name().equals("resource_history") && score(tag.get("fail-count")) > 0) {
-				failCounts.add(new FailCount(plain(tag), node, score(tag.get("fail-count")),
-						score(tag.get("migration-threshold"))));
-			} else if (tag.name().equals("fence_event")) {
-				fencings.add(FenceEvent.of(tag));
-			}
-		}
-	}
-
-	/** Without the number of a clone's instance. */
-	private static String plain(Tag tag) {
-		return tag.get("id").replaceFirst(":\\d+$", "");
-	}
-
-	private static long score(String text) {
-		if (text.endsWith("INFINITY")) {
-			return text.startsWith("-") ? -INFINITY : INFINITY;
-		}
-		return text.matches("-?[0-9]{1,18}") ? Long.parseLong(text) : 0;
+	/** Of a simulation, which sends only the resources. */
+	static Optional<MonitorReport> ofResources(String text) {
+		return CrmMon.readResources(text).map(resources -> new MonitorReport(
+				new CrmMon(false, false, Map.of(), List.of(), resources, List.of(), List.of(), List.of(), List.of())));
 	}
 
 	/** Whether a controller has been elected. Until then the rest may be out of date. */
 	boolean isElected() {
-		return elected;
+		return report.hasController();
 	}
 
 	String option(String name) {
-		return options.getOrDefault(name, "");
+		return report.options().getOrDefault(name, "");
 	}
 
 	List<String> nodes() {
-		return List.copyOf(nodes.keySet());
+		return report.nodes().stream().map(CrmMon.Node::name).toList();
 	}
 
 	/** A flag of a node: {@code online}, {@code standby}, {@code maintenance}, {@code unclean} and so on. */
 	boolean is(String node, String flag) {
-		return nodes.containsKey(node) && nodes.get(node).is(flag);
+		return report.node(node).filter(found -> found.flags().contains(flag)).isPresent();
 	}
 
 	List<Resource> resources() {
@@ -215,14 +136,14 @@ final class MonitorReport {
 	}
 
 	List<Ban> bans() {
-		return bans;
+		return report.bans().stream().filter(ban -> ban.score() <= -CrmMon.INFINITY).toList();
 	}
 
 	List<FailCount> failCounts() {
-		return failCounts;
+		return report.failCounts();
 	}
 
 	List<FenceEvent> fencings() {
-		return fencings;
+		return report.fencings().stream().map(FenceEvent::of).toList();
 	}
 }

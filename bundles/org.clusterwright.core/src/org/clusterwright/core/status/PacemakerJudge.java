@@ -3,9 +3,10 @@ package org.clusterwright.core.status;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.core.readers.CrmMon.Ban;
+import org.clusterwright.core.readers.CrmMon.FailCount;
 import org.clusterwright.core.status.Judgement.Thing;
-import org.clusterwright.core.status.MonitorReport.Ban;
-import org.clusterwright.core.status.MonitorReport.FailCount;
 import org.clusterwright.core.status.PlannedCluster.Replica;
 
 /** Judges what stays hidden while all services run: the fencer's history, fail counts, DRBD's bans, and alerts. */
@@ -52,7 +53,7 @@ final class PacemakerJudge {
 
 	private void failures(FailCount count) {
 		long left = count.threshold() - count.count();
-		String limit = count.threshold() <= 0 || count.threshold() >= MonitorReport.INFINITY ? ""
+		String limit = count.threshold() <= 0 || count.threshold() >= CrmMon.INFINITY ? ""
 				: " After " + left + " more, it can no longer run there.";
 		found.add(Concern.FAIL_COUNT, Thing.SERVICE, count.resource(),
 				Optional.of(status.design().called(count.node())), "service", count.resource(), "limit", limit,

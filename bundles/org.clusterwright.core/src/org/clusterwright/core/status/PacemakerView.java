@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-
-import org.clusterwright.core.status.Tags.Tag;
+import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.core.readers.CrmMon.Instance;
 
 /**
  * The cluster as Pacemaker on one node sees it.
@@ -35,52 +35,33 @@ public record PacemakerView(boolean elected, boolean quorate, List<String> onlin
 	 * @param called turns the cluster's name for a node into the one to use
 	 */
 	public static Optional<PacemakerView> of(String text, UnaryOperator<String> called) {
-		List<Tag> tags = Tags.of(text);
-		Optional<Tag> controller = tags.stream().filter(t -> t.name().equals("current_dc")).findFirst();
-		List<Tag> nodes = tags.stream().filter(t -> t.name().equals("node")).toList();
-		return controller.map(dc -> new PacemakerView(dc.is("present"), dc.is("with_quorum"),
-				nodes.stream().filter(n -> n.is("online") && !n.is("pending")).map(n -> called.apply(n.get("name"))).toList(),
-				nodes.stream().filter(n -> n.is("unclean")).map(n -> called.apply(n.get("name"))).toList(), resources(tags, called)));
+		return CrmMon.read(text).map(report -> new PacemakerView(report.hasController(), report.hasQuorum(),
+				report.nodes().stream().filter(n -> n.isOnline() && !n.isJoining()).map(n -> called.apply(n.name())).toList(),
+				report.nodes().stream().filter(CrmMon.Node::isUnclean).map(n -> called.apply(n.name())).toList(),
+				report.resources().stream()
+						.filter(top -> top.kind() != CrmMon.Kind.PRIMITIVE || !top.instances().getFirst().isFenceDevice())
+						.map(top -> resource(top, report, called)).toList()));
 	}
 
 	public Optional<Resource> resource(String id) {
 		return resources.stream().filter(r -> r.id().equals(id)).findFirst();
 	}
 
-	private static List<Resource> resources(List<Tag> tags, UnaryOperator<String> called) {
-		List<Resource> found = new ArrayList<>();
-		int section = tags.stream().map(Tag::name).toList().indexOf("resources");
-		List<Tag> all = section < 0 ? List.of() : inside(tags, section);
-		for (int i = 0; i < all.size(); i++) {
-			Tag top = all.get(i);
-			if (top.depth() == all.getFirst().depth() && !top.get("resource_agent").startsWith("stonith:")) {
-				List<Tag> tree = all.subList(i, i + 1 + inside(all, i).size());
-				Map<String, List<String>> members = members(tree, called);
-				List<String> nodes = members.values().stream().flatMap(List::stream).distinct().filter(n -> members.values().stream().allMatch(on -> on.contains(n))).toList();
-				List<String> banned = tags.stream().filter(t -> t.name().equals("ban") && t.get("resource").equals(top.get("id"))).map(t -> called.apply(t.get("node"))).toList();
-				boolean disabled = tree.stream().anyMatch(t -> t.is("disabled") || t.get("target_role").equalsIgnoreCase("stopped"));
-				found.add(new Resource(top.get("id"), top.name().equals("clone"), disabled, List.copyOf(members.keySet()), nodes, banned));
-			}
-		}
-		return found;
-	}
-
-	/** Where each primitive runs. The instances of a clone are one. */
-	private static Map<String, List<String>> members(List<Tag> tree, UnaryOperator<String> called) {
+	private static Resource resource(CrmMon.Resource top, CrmMon report, UnaryOperator<String> called) {
 		Map<String, List<String>> members = new LinkedHashMap<>();
-		for (int i = 0; i < tree.size(); i++) {
-			Tag tag = tree.get(i);
-			if (tag.name().equals("resource")) {
-				List<String> nodes = members.computeIfAbsent(tag.get("id").replaceFirst(":\\d+$", ""), id -> new ArrayList<>());
-				if (tag.is("active") && !tag.is("failed") && ACTIVE.contains(tag.get("role")) && !tag.get("pending").equals("Starting")) {
-					inside(tree, i).forEach(node -> nodes.add(called.apply(node.get("name"))));
-				}
+		for (Instance instance : top.instances()) {
+			List<String> nodes = members.computeIfAbsent(instance.id(), id -> new ArrayList<>());
+			if (instance.isActive() && !instance.isFailed() && ACTIVE.contains(instance.role())
+					&& !instance.pending().equals("Starting")) {
+				instance.nodes().forEach(node -> nodes.add(called.apply(node)));
 			}
 		}
-		return members;
-	}
-
-	private static List<Tag> inside(List<Tag> tags, int parent) {
-		return tags.stream().skip(parent + 1).takeWhile(t -> t.depth() > tags.get(parent).depth()).toList();
+		List<String> nodes = members.values().stream().flatMap(List::stream).distinct()
+				.filter(n -> members.values().stream().allMatch(on -> on.contains(n))).toList();
+		List<String> banned = report.bans().stream().filter(ban -> ban.resource().equals(top.id()))
+				.map(ban -> called.apply(ban.node())).toList();
+		return new Resource(top.id(), top.kind() == CrmMon.Kind.CLONE,
+				top.isDisabled() || top.instances().stream().anyMatch(Instance::isDisabled),
+				List.copyOf(members.keySet()), nodes, banned);
 	}
 }

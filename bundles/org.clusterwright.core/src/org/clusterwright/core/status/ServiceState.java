@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-
+import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.core.readers.CrmMon.Instance;
 import org.clusterwright.core.status.Tags.Tag;
 
 /**
@@ -43,15 +44,12 @@ public record ServiceState(String name, Phase phase, String word, List<String> n
 		return name.substring(name.indexOf(':') + 1);
 	}
 
-	/** Everything that {@code clustat -x} or {@code crm_mon} lists; nothing where the text is neither, because the manager does not run. */
-	static Optional<List<ServiceState>> of(String text) {
-		List<Tag> tags = Tags.of(text);
-		if (tags.stream().anyMatch(t -> t.name().equals("clustat"))) {
-			// Without rgmanager on this node clustat knows the members, and no services.
-			boolean manager = tags.stream().anyMatch(t -> t.name().equals("node") && t.is("local") && t.is("rgmanager"));
-			return manager ? Optional.of(tags.stream().filter(t -> t.name().equals("group")).map(ServiceState::rgmanager).toList()) : Optional.empty();
-		}
-		return tags.stream().anyMatch(t -> t.name().equals("resources")) ? Optional.of(pacemaker(tags)) : Optional.empty();
+	/** Everything that {@code clustat -x} lists; nothing if it is cut off, or rgmanager does not run. */
+	static Optional<List<ServiceState>> ofClustat(String text) {
+		List<Tag> tags = text.contains("</clustat>") ? Tags.of(text) : List.of();
+		// Without rgmanager on this node clustat knows the members, and no services.
+		boolean manager = tags.stream().anyMatch(t -> t.name().equals("node") && t.is("local") && t.is("rgmanager"));
+		return manager ? Optional.of(tags.stream().filter(t -> t.name().equals("group")).map(ServiceState::rgmanager).toList()) : Optional.empty();
 	}
 
 	private static ServiceState rgmanager(Tag group) {
@@ -67,22 +65,13 @@ public record ServiceState(String name, Phase phase, String word, List<String> n
 	}
 
 	/** Instances of a clone are one. */
-	private static List<ServiceState> pacemaker(List<Tag> tags) {
+	static List<ServiceState> of(CrmMon report) {
 		Map<String, ServiceState> found = new LinkedHashMap<>();
-		Optional<Tag> group = Optional.empty();
-		for (int i = 0; i < tags.size(); i++) {
-			Tag tag = tags.get(i);
-			group = tag.name().equals("group") ? Optional.of(tag) : group.filter(g -> g.depth() < tag.depth());
-			if (!tag.name().equals("resource") || tag.get("id").isEmpty() || tag.get("role").isEmpty()) {
-				continue;
-			}
-			List<String> nodes = new ArrayList<>();
-			for (int j = i + 1; j < tags.size() && tags.get(j).depth() > tag.depth(); j++) {
-				nodes.add(tags.get(j).get("name"));
-			}
-			Phase phase = tag.is("failed") || tag.is("blocked") ? Phase.FAILED : tag.is("active") ? tag.get("pending").isEmpty() ? Phase.RUNNING : Phase.MOVING : Phase.STOPPED;
-			found.merge(tag.get("id"), new ServiceState(tag.get("id"), phase, tag.get("role").toLowerCase(Locale.ROOT), nodes,
-					group.map(g -> g.get("id").replaceFirst(":\\d+$", "")).orElse("")), ServiceState::with);
+		for (Instance instance : report.instances()) {
+			Phase phase = instance.isFailed() || instance.isBlocked() ? Phase.FAILED
+					: !instance.isActive() ? Phase.STOPPED : instance.isChanging() ? Phase.MOVING : Phase.RUNNING;
+			found.merge(instance.numberedId(), new ServiceState(instance.numberedId(), phase,
+					instance.role().toLowerCase(Locale.ROOT), instance.nodes(), instance.group()), ServiceState::with);
 		}
 		return List.copyOf(found.values());
 	}

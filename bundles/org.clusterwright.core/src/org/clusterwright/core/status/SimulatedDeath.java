@@ -17,7 +17,7 @@ record SimulatedDeath(MonitorReport before, MonitorReport after, FenceSetup fenc
 		}
 		String tieBreaker = parts.get(0).lines().filter(line -> line.startsWith("quorum.auto_tie_breaker_node "))
 				.map(line -> line.substring(line.indexOf('=') + 1).strip()).findFirst().orElse("");
-		return MonitorReport.of(parts.get(2)).flatMap(before -> MonitorReport.of(parts.get(3))
+		return MonitorReport.ofResources(parts.get(2)).flatMap(before -> MonitorReport.ofResources(parts.get(3))
 				.map(after -> new SimulatedDeath(before, after, FenceSetup.of(parts.get(1)), tieBreaker)));
 	}
 }

@@ -146,7 +146,8 @@ class FailoverTest {
 	}
 
 	private static ClusterStatus withHistory(String events) {
-		return healthy().change(Probe.SERVICES, "<status ", events.replace('\'', '"') + "<status ").status();
+		return healthy().change(Probe.SERVICES, "<status ",
+				"<fence_history>" + events.replace('\'', '"') + "</fence_history><status ").status();
 	}
 
 	@Test
@@ -171,6 +172,7 @@ class FailoverTest {
 				exists device name:vm1 volume:0 minor:0 disk:UpToDate client:no quorum:yes
 				exists peer-device name:vm1 conn-name:node2.example.com volume:0 peer-disk:UpToDate
 				exists peer-device name:vm1 conn-name:node3.example.com volume:0 peer-disk:DUnknown
+				exists -
 				"""));
 		assertEquals(
 				List.of("If node1 or node2 dies, vm1 loses DRBD quorum: only 1 of its 3 nodes would be connected."),

@@ -58,8 +58,9 @@ class ResourceListTest {
 	void theDiagramShowsAServiceAtItsNodeAndMountPoint() {
 		EffectiveCluster design = Designs.effective(Designs.read("examples/apache.cluster"));
 		Facts facts = Facts.of(Map.of(Probe.SERVICES, new Answer(0, """
+				<crm_mon><summary><current_dc/></summary>
 				<resources><group id="web"><resource id="web_fs" role="Started" active="true">
-				<node name="node2.example.com"/></resource></group></resources>""")));
+				<node name="node2.example.com"/></resource></group></resources></crm_mon>""")));
 		List<NodeState> nodes = List.of("node1", "node2").stream().map(name -> new NodeState(name,
 				NodeState.Contact.ANSWERS, Optional.empty(), "", facts, Map.of(), Optional.empty())).toList();
 		LiveState live = new RunningServices(scene -> Map.of(),
