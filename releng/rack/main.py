@@ -10,6 +10,7 @@ import tempfile
 import time
 from pathlib import Path
 
+import answers
 import design as designs
 import image as images
 import repository as repositories
@@ -46,6 +47,8 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--change", type=Path, action="append", default=[], metavar="FILE",
                         help="a changed design for the scenario change; several are applied in turn")
     parser.add_argument("--build-only", action="store_true", help="run no scenario")
+    parser.add_argument("--record-answers", type=Path, metavar="DIR",
+                        help="save what the nodes tell a plan: blank, built, with the last in standby, and stopped")
     parser.add_argument("--rebuild", action="store_true", help="discard the snapshots first")
     parser.add_argument("--without-fencing", action="store_true", help="remove fencing first, to see the checks fail")
     parser.add_argument("--hold", action="store_true", help="after a failure, keep the machines running until Ctrl+C")
@@ -58,6 +61,8 @@ def parse_arguments() -> argparse.Namespace:
         parser.error(f"there is no scenario {unknown[0]}; there are {', '.join(SCENARIOS)}")
     if "change" in arguments.scenarios and not arguments.change:
         parser.error("the scenario change needs --change FILE")
+    if arguments.record_answers and arguments.stack:
+        parser.error("--record-answers takes the stack from the design; leave out --stack")
     if arguments.output and arguments.output.exists() and any(arguments.output.iterdir()):
         parser.error(f"{arguments.output} is not empty")
     return arguments
@@ -133,6 +138,8 @@ def run_all(rack: Rack, workload: workloads.Workload, changes: list[Change], sit
             finally:
                 report.build_real_seconds = round(time.monotonic() - began)
                 report.resumes = applier.resumes
+        if arguments.record_answers:
+            answers.record_all(rack, arguments.design, arguments.record_answers, snapshots.blank, snapshots.built)
     except Failure as failure:
         report.results.append(Result("build", "FAILED", [*verdict.describe_panics(rack.panics()), str(failure)]))
         return report
