@@ -131,8 +131,7 @@ public final class ClusterChanges implements AutoCloseable {
 	/** A design that an earlier version accepted may break a newer rule, and is still what the nodes have. */
 	private Optional<Design> previous(Design design, ClusterState state) throws IOException {
 		Optional<String> text = state.appliedDesign();
-		if (text.isEmpty() || text.get().equals(design.parsed().text()) || text.get()
-				.equals(design.textWithoutPasswords())) {
+		if (text.isEmpty() || design.isStoredAs(text.get())) {
 			return text.map(same -> design);
 		}
 		Optional<Design> previous = Design.despiteErrors(language.validate(text.get()))

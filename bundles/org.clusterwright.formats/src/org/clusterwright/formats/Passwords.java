@@ -4,6 +4,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.secrets.StandIns;
 
 /** Tells whether a generated text holds a password, so that it is for its owner's eyes only, and hides it in documents: a placeholder of one, or a literal one that the author wrote. */
 public final class Passwords {
@@ -24,7 +25,7 @@ public final class Passwords {
 	}
 
 	static boolean in(TracedText content, NativeSyntax syntax) {
-		return !Secrets.namesIn(content.text()).isEmpty() || literalIn(content, syntax);
+		return !Secrets.namesIn(StandIns.asWritten(content.text())).isEmpty() || literalIn(content, syntax);
 	}
 
 	/** Whether the author wrote one as it is. */
@@ -41,7 +42,7 @@ public final class Passwords {
 				int start = Math.max(seen, text.lastIndexOf('\n', span.start() - 1) + 1);
 				int feed = text.indexOf('\n', span.end() - 1);
 				seen = feed < 0 ? text.length() : feed + 1;
-				if (hasNamingLine(text.substring(start, seen))) {
+				if (hasNamingLine(StandIns.asWritten(text.substring(start, seen)))) {
 					return true;
 				}
 			}

@@ -15,13 +15,12 @@ import java.util.stream.Stream;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.formats.Passwords;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.secrets.PasswordFinder;
+import org.clusterwright.model.secrets.StandIns;
 
 /** Gives the placeholders in a design's CIB their values, and knows which values of a CIB must not be shown. */
 public final class CibSecrets {
 	public static final String HIDDEN = "(hidden)";
-	/** The design cannot say which values of a removed resource are secret, so the usual names count too. */
-	private static final Pattern USUAL_NAME = Pattern
-			.compile("(?i).*(passw|passphrase|secret|community|credential|token|api_?key).*(?<!script|file)");
 
 	private final CibElement template;
 	private final Optional<CibElement> base;
@@ -37,17 +36,22 @@ public final class CibSecrets {
 
 	private void notePlaces(CibElement element) {
 		element.attributes().forEach((attribute, value) -> {
-			if (value.contains(Secrets.MARK)) {
+			if (StandIns.asWritten(value).contains(Secrets.MARK)) {
 				secretPlaces.add(place(element, attribute));
 				secretNames.add(element.get("name"));
 			}
 		});
 	}
 
-	/** An nvpair's ID differs between tools, so it is known by its owner and name. */
+	/** An nvpair's ID differs between tools, so it is known by its owner, its name and the rule of its set. */
 	private static String place(CibElement element, String attribute) {
 		return (element.tag().equals("nvpair") ? element.parent().parent().id() + " " + element.get("name")
-				: element.id()) + " " + attribute;
+				+ condition(element.parent()) : element.id()) + " " + attribute;
+	}
+
+	private static List<String> condition(CibElement set) {
+		return set.children("rule").flatMap(rule -> rule.all("expression"))
+				.map(test -> test.get("attribute") + " " + test.get("operation") + " " + test.get("value")).toList();
 	}
 
 	private static Map<String, String> valuesByPlace(Optional<CibElement> cib) {
@@ -66,14 +70,18 @@ public final class CibSecrets {
 		Map<String, String> baseValues = valuesByPlace(base);
 		Map<String, Map<String, String>> found = new HashMap<>();
 		Map<String, String> elsewhere = new HashMap<>();
-		// Where the last design names another secret, the cluster has the value of that one.
-		for (Map<String, String> patterns : List.of(valuesByPlace(Optional.of(template)), baseValues)) {
-			patterns.forEach((place, pattern) -> {
-				if (pattern.contains(Secrets.MARK) && liveValues.containsKey(place)) {
-					found.put(place, valuesIn(pattern, liveValues.get(place)));
-				}
-			});
-		}
+		Map<String, String> patterns = valuesByPlace(Optional.of(template));
+		// Where the last design names another secret, the cluster has the value of that one. Stand-ins go by place.
+		baseValues.forEach((place, pattern) -> {
+			if (pattern.contains(Secrets.MARK) && !StandIns.areIn(pattern + patterns.get(place))) {
+				patterns.put(place, pattern);
+			}
+		});
+		patterns.forEach((place, pattern) -> {
+			if (pattern.contains(Secrets.MARK) && liveValues.containsKey(place)) {
+				found.put(place, passwordsIn(pattern, liveValues.get(place)));
+			}
+		});
 		new TreeMap<>(found).values().forEach(values -> values.forEach(elsewhere::putIfAbsent));
 		CibElement filled = template.copy();
 		for (CibElement element : filled.all()) {
@@ -88,6 +96,19 @@ public final class CibSecrets {
 			});
 		}
 		return filled;
+	}
+
+	/** The options around a single password may have changed. */
+	private static Map<String, String> passwordsIn(String pattern, String value) {
+		List<String> names = List.copyOf(Secrets.namesIn(pattern));
+		List<String> parts = parts("", value);
+		return names.size() == 1 && names.getFirst().startsWith(StandIns.IN_TEXT) && parts.size() == 1
+				? Map.of(names.getFirst(), parts.getFirst()) : valuesIn(pattern, value);
+	}
+
+	private static List<String> parts(String name, String value) {
+		return PasswordFinder.inValue(name, value).stream().map(part -> value.substring(part.start(), part.end()))
+				.toList();
 	}
 
 	/** What a text has where the pattern has placeholders, by the secrets' names; empty if they do not match. */
@@ -108,16 +129,25 @@ public final class CibSecrets {
 		String name = element.get("name");
 		return secretPlaces.contains(place(element, attribute))
 				|| element.tag().equals("nvpair") && attribute.equals("value") && (secretNames.contains(name)
-						|| Secrets.isPassword(name) || USUAL_NAME.matcher(name).matches());
+						|| Secrets.isPassword(name, element.get(attribute)));
 	}
 
 	/** The element's start tag, fit to be shown. */
 	String shown(CibElement element) {
 		CibElement shown = element.withoutChildren();
 		element.attributes().forEach((attribute, value) -> shown.set(attribute,
-				isSecret(element, attribute) ? HIDDEN : Passwords.masked(value)));
+				isSecret(element, attribute) ? HIDDEN
+						: withoutParts(parameter(element, attribute), Passwords.masked(value))));
 		String head = shown.head();
 		return element.children().isEmpty() ? head : head.substring(0, head.length() - 2) + ">";
+	}
+
+	private static String parameter(CibElement element, String attribute) {
+		return attribute.equals("value") ? element.get("name") : attribute;
+	}
+
+	private static String withoutParts(String name, String value) {
+		return PasswordFinder.replaced(value, PasswordFinder.inValue(name, value), part -> HIDDEN);
 	}
 
 	/** All secret values of a CIB, to keep them out of logs. */
@@ -127,6 +157,7 @@ public final class CibSecrets {
 			if (isSecret(element, attribute) && !value.isEmpty()) {
 				values.add(value);
 			}
+			values.addAll(parts(parameter(element, attribute), value));
 		}));
 		return values;
 	}

@@ -74,7 +74,7 @@ final class ApplyCommand implements Command {
 		if (Design.standsInForPasswords(saved.design()) && Files.isRegularFile(file)
 				&& TextLimits.decode(Files.readAllBytes(file)) instanceof TextLimits.Decoded.Text text) {
 			Optional<Design> whole = Design.of(language.validate(text.text()))
-					.filter(design -> design.textWithoutPasswords().equals(saved.design()));
+					.filter(design -> design.isStoredAs(saved.design()));
 			if (whole.isPresent()) {
 				return whole.get();
 			}

@@ -71,7 +71,7 @@ final class RollbackCommand implements Command {
 				return PlanCommand.show(session, session.changes().plan(earlier, session.secrets(), number), output);
 			}
 			int exit = new Application(session).run(earlier, number, Optional.empty());
-			if (exit == ChangeCommands.OK && !earlier.parsed().text().equals(session.design().textWithoutPasswords())) {
+			if (exit == ChangeCommands.OK && !session.design().isStoredAs(earlier.parsed().text())) {
 				session.say("Your file is unchanged. \"clusterwright history --design " + number
 						+ "\" prints what runs now.");
 			}

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.clusterwright.apply.cib.CibSecrets;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Step;
@@ -31,6 +32,7 @@ import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.model.secrets.StandIns;
 import org.clusterwright.model.text.WordList;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EReference;
@@ -197,7 +199,8 @@ public final class ChangeSummary {
 					&& IntStream.range(0, one.size()).allMatch(i -> isSame(one.get(i), other.get(i)));
 		}
 		if (!(old instanceof EObject one && next instanceof EObject other)) {
-			return Objects.equals(old, next);
+			return Objects.equals(old, next) || old instanceof String masked && next instanceof String text
+					&& StandIns.areIn(masked) && !CibSecrets.valuesIn(masked, text).isEmpty();
 		}
 		// The journal has a stand-in for each password that was written out.
 		return one instanceof SecretValue secret && Design.standsInForPasswords("secret " + secret.getSecret())

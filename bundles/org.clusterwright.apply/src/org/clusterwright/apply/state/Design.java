@@ -1,10 +1,11 @@
 package org.clusterwright.apply.state;
 
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.plan.Planner;
@@ -14,20 +15,20 @@ import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
-import org.clusterwright.model.findings.Code;
-import org.clusterwright.model.findings.Finding;
-import org.clusterwright.model.findings.Place;
+import org.clusterwright.model.secrets.StandIns;
 import org.clusterwright.model.stack.Stacks;
 
 /** A design without errors, with the files that it gives each node. For one thread. */
 public final class Design {
-	private static final String STAND_IN = "literal-password-";
+	private static final Pattern NUMBERED_STAND_IN = Pattern.compile("secret " + StandIns.PREFIX + "\\d+(?![\\w.-])");
+	private static final String VALUE = "(?:\"(?:[^\"\\\\]++|\\\\.)*+\"|[\\w.:%+@/-]+)";
 
 	private final ParsedDesign parsed;
 	private final EffectiveCluster cluster;
 	private final Plan generated;
 	private final Optional<PracticePlan> practice;
 	private final Plan plan;
+	private String masked;
 
 	private Design(ParsedDesign parsed, EffectiveCluster cluster, Plan generated, Optional<PracticePlan> practice) {
 		this.parsed = parsed;
@@ -59,7 +60,7 @@ public final class Design {
 
 	/** Whether {@link #textWithoutPasswords} has replaced any in this text. */
 	public static boolean standsInForPasswords(String text) {
-		return text.contains("secret " + STAND_IN);
+		return text.contains(StandIns.PREFIX);
 	}
 
 	/** The same design, with its files as the nodes of a practice cluster have them. */
@@ -138,14 +139,16 @@ public final class Design {
 	 * Applied again, it leaves those passwords as the cluster has them.
 	 */
 	public String textWithoutPasswords() {
-		StringBuilder text = new StringBuilder(parsed.text());
-		List<Place> places = Stream.concat(parsed.findings().stream(), parsed.silenced().stream())
-				.filter(f -> f.code() == Code.LITERAL_PASSWORD || f.code() == Code.DRBD_SECRET_LITERAL)
-				.map(Finding::place).distinct().sorted(Comparator.comparing(Place::offset)).toList();
-		for (int i = places.size() - 1; i >= 0; i--) {
-			Place place = places.get(i);
-			text.replace(place.offset(), place.offset() + place.length(), "secret " + STAND_IN + (i + 1));
+		if (masked == null) {
+			masked = new WrittenPasswords(parsed).maskedText();
 		}
-		return text.toString();
+		return masked;
+	}
+
+	/** Whether a plan file or the journal has this design, but for its passwords. Older ones number their stand-ins. */
+	public boolean isStoredAs(String stored) {
+		return stored.equals(parsed.text()) || stored.equals(textWithoutPasswords())
+				|| parsed.text().matches(Stream.of(NUMBERED_STAND_IN.split(stored, -1)).map(Pattern::quote)
+						.collect(Collectors.joining(VALUE)));
 	}
 }

@@ -2,7 +2,10 @@ package org.clusterwright.apply.step;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,6 +21,8 @@ import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Passwords;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.secrets.PasswordFinder;
+import org.clusterwright.model.secrets.StandIns;
 
 /** Compares the files on the nodes with those of a design. */
 public final class FileComparison {
@@ -69,7 +74,7 @@ public final class FileComparison {
 		}
 		String text = node.file(path).orElseThrow();
 		Optional<NativeFile> earlier = previous.flatMap(p -> p.file(node.name(), path));
-		return earlier.filter(f -> f instanceof NativeFile.Whole && withPlaceholders(text, f)
+		return earlier.filter(f -> f instanceof NativeFile.Whole && withPlaceholders(text, f.content().text())
 				.equals(f.content().text())).isPresent() || node.isFromBundle(path)
 				&& !(earlier.orElse(null) instanceof NativeFile.Patch);
 	}
@@ -86,8 +91,9 @@ public final class FileComparison {
 			return Optional.of(new FileChange(node.name(), path, Optional.empty(), Optional.of(""),
 					"@@ edited once its package is installed\n", Set.of(), false, false));
 		}
-		Optional<String> current = node.file(path).map(text -> withPlaceholders(text, file));
-		Optional<String> active = node.activeFile(path).map(text -> withPlaceholders(text, file));
+		String template = StandIns.areIn(wanted) ? wanted : file.content().text();
+		Optional<String> current = node.file(path).map(text -> withPlaceholders(text, template));
+		Optional<String> active = node.activeFile(path).map(text -> withPlaceholders(text, template));
 		boolean hasNewSecret = Stream.of(node.file(path), node.activeFile(path)).flatMap(Optional::stream)
 				.anyMatch(text -> hasOtherSecret(text, file));
 		Optional<Integer> otherMode = node.mode(path).filter(mode -> !isPatch && mode != file.mode());
@@ -102,25 +108,48 @@ public final class FileComparison {
 		wanted.lines().filter(line -> node.file(path).stream().flatMap(String::lines)
 				.allMatch(own -> !line.contains(Secrets.MARK) || CibSecrets.valuesIn(line, own).isEmpty()))
 				.forEach(line -> missing.addAll(Secrets.namesIn(line)));
+		if (isPatch || !current.equals(Optional.of(wanted))) {
+			missing.addAll(doubtfulStandIns(node, file, wanted));
+		}
 		missing.retainAll(file.secrets());
 		return Optional.of(new FileChange(node.name(), path, before, Optional.of(wanted), diff, missing, hasNewSecret,
 				mountPoint(path).isPresent()));
 	}
 
-	private static List<String> secretLines(NativeFile file) {
-		return file.content().text().lines().filter(line -> line.contains(Secrets.MARK)).toList();
+	/** In a file that changes, a password is kept only if one line fits it alone, and is not another owner's. */
+	private List<String> doubtfulStandIns(NodeState node, NativeFile file, String wanted) {
+		String path = Design.target(file);
+		String earlier = previous.map(old -> old.text(node.name(), path)).orElse("");
+		List<String> patterns = secretLines(wanted).stream().distinct().toList();
+		return patterns.stream().filter(StandIns::areIn).filter(pattern -> {
+			List<String> fitting = node.file(path).stream().flatMap(String::lines).distinct()
+					.filter(line -> fits(pattern, line)).toList();
+			return file instanceof NativeFile.Patch || fitting.size() != 1
+					|| patterns.stream().filter(other -> fits(other, fitting.getFirst())).count() > 1
+					|| pattern.contains(StandIns.IN_TEXT) && earlier.contains(StandIns.IN_TEXT)
+							&& !earlier.contains(pattern);
+		}).flatMap(pattern -> Secrets.namesIn(pattern).stream()).toList();
+	}
+
+	private static boolean fits(String pattern, String line) {
+		return !CibSecrets.valuesIn(pattern, line).isEmpty();
+	}
+
+	private static List<String> secretLines(String template) {
+		return template.lines().filter(line -> line.contains(Secrets.MARK)).toList();
 	}
 
 	/** Lines that are the design's but for the values of secrets become the design's. */
-	private static String withPlaceholders(String text, NativeFile file) {
-		List<String> patterns = secretLines(file);
+	private static String withPlaceholders(String text, String template) {
+		List<String> patterns = secretLines(template);
 		if (patterns.isEmpty()) {
 			return text;
 		}
 		// Lines that differ only in the secret's name are told apart by their order.
 		List<String> unused = new ArrayList<>(patterns);
+		Set<String> plain = template.lines().collect(Collectors.toSet());
 		return Arrays.stream(text.split("\n", -1)).map(line -> Stream.concat(unused.stream(), patterns.stream())
-				.filter(pattern -> !CibSecrets.valuesIn(pattern, line).isEmpty()).findFirst().map(pattern -> {
+				.filter(pattern -> !plain.contains(line) && fits(pattern, line)).findFirst().map(pattern -> {
 					unused.remove(pattern);
 					return pattern;
 				}).orElse(line)).collect(Collectors.joining("\n"));
@@ -128,7 +157,7 @@ public final class FileComparison {
 
 	private boolean hasOtherSecret(String text, NativeFile file) {
 		List<String> lines = List.of(text.split("\n", -1));
-		List<String> patterns = List.of(withPlaceholders(text, file).split("\n", -1));
+		List<String> patterns = List.of(withPlaceholders(text, file.content().text()).split("\n", -1));
 		return !file.secrets().isEmpty() && IntStream.range(0, lines.size())
 				.filter(i -> patterns.get(i).contains(Secrets.MARK)).anyMatch(i -> CibSecrets.valuesIn(patterns.get(i),
 				lines.get(i)).entrySet().stream().anyMatch(
@@ -152,20 +181,33 @@ public final class FileComparison {
 		boolean isPrivate = node.mode(path).filter(mode -> (mode & READABLE_BY_ALL) == 0).isPresent();
 		Set<String> known = previous.stream().flatMap(old -> old.text(node.name(), path).lines()).map(Passwords::masked)
 				.collect(Collectors.toSet());
+		Map<String, String> masked = maskedLines(path, before + "\n" + after);
 		StringBuilder diff = new StringBuilder();
 		for (List<TextLines.Line> hunk : TextLines.hunks(TextLines.compare(before, after), CONTEXT_LINES)) {
 			diff.append("@@ line ").append(hunk.getFirst().number()).append('\n');
 			for (TextLines.Line line : hunk) {
 				String text = Passwords.masked(line.text().replaceFirst("\r?\n$", ""));
+				String shown = masked.getOrDefault(text, text);
 				diff.append(switch (line.kind()) {
-					case SAME -> " " + text;
-					case ADDED -> "+" + text;
+					case SAME -> " " + shown;
+					case ADDED -> "+" + shown;
 					case REMOVED -> "-" + (isPrivate && !known.contains(text) && !isHarmless(path, text)
-							? "(a line that is not shown)" : text);
+							? "(a line that is not shown)" : shown);
 				}).append('\n');
 			}
 		}
 		return diff.toString();
+	}
+
+	/** Some lines, such as those of a private key, are known as secret only by the lines before them. */
+	private static Map<String, String> maskedLines(String path, String file) {
+		String text = Passwords.masked(file);
+		Iterator<String> shown = PasswordFinder.replaced(text, PasswordFinder.inFile(path, text),
+				found -> "\u2026" + text.substring(found.start(), found.end()).replaceAll("[^\r\n]", "")).lines()
+				.iterator();
+		Map<String, String> masked = new HashMap<>();
+		text.lines().forEach(line -> masked.merge(line, shown.next(), (one, other) -> one.equals(line) ? other : one));
+		return masked;
 	}
 
 	/** NetworkManager and netplan demand mode 0600 of every file. */

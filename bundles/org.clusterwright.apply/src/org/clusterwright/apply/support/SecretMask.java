@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -30,10 +29,6 @@ public final class SecretMask {
 	private static final int DISTINCT = 8;
 	private static final int MOST_LOGGED = 1000;
 
-	private static final Pattern USUAL_NAME = Pattern.compile(
-			".*(passw|passphrase|secret|community|credential|api_?key|auth_?key|private_?key|[_-]token$|pwd$).*");
-	private static final Pattern HARMLESS_NAME = Pattern
-			.compile(".*(script|file|path|passwords)|(operation|transition)[_-]key");
 	private static final Pattern WORD = Pattern.compile("[\\w.-]++");
 	private static final Pattern NAME = Pattern.compile("(?<![\\w.-])[\\w.-]{3,80}+");
 	private static final String QUOTED = "\\\\\"(?<escaped>(?:[^\\\\\\n]++|\\\\(?!\"))*+)"
@@ -129,18 +124,21 @@ public final class SecretMask {
 	}
 
 	private boolean isSecret(String name) {
-		String lower = name.toLowerCase(Locale.ROOT);
-		return names.contains(name) || !HARMLESS_NAME.matcher(lower).matches()
-				&& (Secrets.mayNamePassword(name) && Secrets.isPassword(name) || USUAL_NAME.matcher(lower).matches());
+		return names.contains(name) || Secrets.isPassword(name);
+	}
+
+	private boolean isSecret(String name, String value) {
+		return !isPlaceholder(value)
+				&& (Secrets.isPassword(name) ? Secrets.isPassword(name, value) : names.contains(name));
 	}
 
 	private String maskPairs(String text, Consumer<String> found) {
 		return PAIR.matcher(text).replaceAll(pair -> {
 			String tag = pair.group();
-			boolean isSecret = ATTRIBUTE.matcher(tag).results().anyMatch(a -> a.group(1).equals("name")
-					&& (isSecret(a.group(3)) || a.group(3).equals("token")));
-			for (Matcher value = ATTRIBUTE.matcher(tag); isSecret && value.find();) {
-				if (value.group(1).equals("value") && !isPlaceholder(value.group(3))) {
+			String name = ATTRIBUTE.matcher(tag).results().filter(a -> a.group(1).equals("name")).map(a -> a.group(3))
+					.findFirst().orElse("");
+			for (Matcher value = ATTRIBUTE.matcher(tag); value.find();) {
+				if (value.group(1).equals("value") && isSecret(name, value.group(3))) {
 					found.accept(value.group(3));
 					return Matcher.quoteReplacement(
 							tag.substring(0, value.start(3)) + HIDDEN + tag.substring(value.end(3)));
@@ -163,8 +161,9 @@ public final class SecretMask {
 			String form = FORMS.stream().filter(group -> value.group(group) != null).findFirst().orElseThrow();
 			int start = value.start(form);
 			int end = form.equals("bare") ? endOfBare(text, name, value.end(form)) : value.end(form);
-			if (end > start && !isPlaceholder(text.substring(start, end))) {
-				found.accept(text.substring(start, end));
+			String written = text.substring(start, end);
+			if (end > start && isSecret(name.group(), written)) {
+				found.accept(written);
 				masked.append(text, done, start).append(HIDDEN);
 				done = end;
 			}

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.state.WrittenPasswords;
 import org.clusterwright.apply.support.Evidence.ConfigFile;
 import org.clusterwright.apply.support.Evidence.Part;
 import org.clusterwright.core.incidents.Configuration;
@@ -112,7 +113,7 @@ public record SupportCase(ClusterLanguage language, Optional<String> design, Per
 		evidence.attempt(() -> evidence.logs.ifPresent(logs -> judge(evidence, logs)), Part.LOGS);
 		// Generated files come first: they tell which parameters are given a secret.
 		evidence.generated.stream().map(ConfigFile::text).distinct().forEach(evidence.mask::learn);
-		evidence.parsed.ifPresent(parsed -> DesignPasswords.of(parsed).forEach(evidence.mask::add));
+		evidence.parsed.ifPresent(parsed -> new WrittenPasswords(parsed).values().forEach(evidence.mask::add));
 		design.ifPresent(evidence.mask::learn);
 		evidence.live.stream().map(ConfigFile::text).distinct().forEach(evidence.mask::learn);
 		evidence.logs.filter(logs -> logs.extents().isEmpty())

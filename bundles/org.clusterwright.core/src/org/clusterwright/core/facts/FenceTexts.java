@@ -18,6 +18,7 @@ import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.FenceTargets;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.secrets.PasswordFinder;
 import org.clusterwright.model.text.ShellQuote;
 
 /**
@@ -59,7 +60,7 @@ public final class FenceTexts {
 	}
 
 	private static String shown(String key, Effective<String> value) {
-		return Secrets.isPassword(key) && Secrets.namesIn(value.value()).isEmpty() ? HIDDEN : value.value();
+		return PasswordFinder.holds(key, value.value()) && Secrets.namesIn(value.value()).isEmpty() ? HIDDEN : value.value();
 	}
 
 	private static String agent(EffectiveFenceCall call) {

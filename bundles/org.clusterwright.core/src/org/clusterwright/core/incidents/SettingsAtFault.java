@@ -14,7 +14,7 @@ import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Origin;
-import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.secrets.PasswordFinder;
 import org.clusterwright.model.text.WordList;
 
 /** Finds the settings behind one verdict. Each is a sentence that ends in its place. */
@@ -62,8 +62,8 @@ final class SettingsAtFault {
 		}
 		String id = resource.get().id();
 		resource.get().parameters().forEach((name, value) -> {
-			if (value.value().length() >= SHORTEST_VALUE && !Secrets.isPassword(name) && !value.value().equals(id)
-					&& verdict.cause().contains(value.value())) {
+			if (value.value().length() >= SHORTEST_VALUE && !PasswordFinder.holds(name, value.value())
+					&& !value.value().equals(id) && verdict.cause().contains(value.value())) {
 				add("The agent names the " + name + " of " + id + ": " + value.value(), value.origin());
 			}
 		});

@@ -4,20 +4,28 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.secrets.PasswordFinder;
+
 /** Hides passwords and keys that programs log, as fence agents do with their options, before a log is given to others. */
 public final class LogSecrets {
 	public static final String HIDDEN = "*****";
 	private static final String VALUE = "(\"[^\"]*\"|'[^']*'|[^\\s,;&\"'<>]+)";
+	private static final String NAME = "(?<![\\w.-])(?<name>[\\w.-]{3,240}+)";
+	private static final String NAMED_VALUE = "(?<value>" + VALUE + ")";
+	/** The value is hidden if the name is that of a password. */
+	private static final List<Pattern> NAMED = List.of(
+			// passwd="x", --password=x, "secret": "x", SOME_SECRET_KEY=x
+			Pattern.compile(NAME + "(?=\"?\\s{0,3}[=:]\\s{0,3}" + NAMED_VALUE + ")"),
+			// The nvpairs of a CIB
+			Pattern.compile("name=\"" + NAME + "\"\\s{1,3}value=" + NAMED_VALUE),
+			Pattern.compile("value=" + NAMED_VALUE + "\\s{1,3}name=\"" + NAME),
+			// Changes to them, as Pacemaker logs them and as they are typed
+			Pattern.compile("nvpair\\[@id='" + NAME + "'].{0,300}?@value=(?<value>.+)"),
+			Pattern.compile("\\bcrm_(?:resource|attribute)\\b(?=.{0,500}?\\s(?:--set-parameter|--name|-[pn])[ =]?[\"']?"
+					+ "(?<name>[\\w.-]++)).{0,500}?\\s(?:--parameter-value|--update|-v)[ =]" + NAMED_VALUE));
 	/** What each finds first stays, what it finds second is hidden. */
 	private static final List<Pattern> PATTERNS = List.of(
-			// passwd="x", --password=x, "secret": "x", SOME_SECRET_KEY=x
-			Pattern.compile("(?i)((?:[\\w-]{0,40}(?:pass(?:word|wd|phrase|_?key)|secret|api[-_]?key|auth[-_]?key|private[-_]?key)[\\w-]{0,40}|pass|community|psk)\"?\\s{0,3}[=:]\\s{0,3})" + VALUE),
-			// The nvpairs of a CIB
-			Pattern.compile("(?i)(name=\"[^\"]{0,40}(?:pass|secret|community|token|auth_?key)[^\"]{0,40}\"\\s{1,3}value=)" + VALUE),
-			Pattern.compile("(?i)(value=)" + VALUE + "(?=\\s{1,3}name=\"[^\"]{0,40}(?:pass|secret|community|token|auth_?key))"),
-			// Changes to them, as Pacemaker logs them and as they are typed
-			Pattern.compile("(?i)(nvpair\\[@id='[^']{0,200}(?:pass|secret|community|token|auth_?key)[^']{0,40}'].{0,300}?@value=)(.+)"),
-			Pattern.compile("(?i)(\\bcrm_(?:resource|attribute)\\b(?=.{0,500}?(?:pass|secret|community)).{0,500}?\\s(?:--parameter-value|--update|-v)[ =])" + VALUE),
 			// Password x as an option, or said in words
 			Pattern.compile("(?i)(--?(?:password|passwd|passphrase|secret|community)[ =])" + VALUE),
 			Pattern.compile("(?i)((?:password|passphrase) (?:is|was) |auth[-_]key )" + VALUE),
@@ -25,13 +33,9 @@ public final class LogSecrets {
 			// fence_ipmilan -a 10.0.0.1 -l admin -p x, ipmitool -P x
 			Pattern.compile("((?:fence_\\w+|ipmitool|snmp\\w+)\\b[^|]*?\\s-[pPAX] ?)" + VALUE),
 			Pattern.compile("((?:\\bpcs|\\bsshpass|\\bmysql\\w*)\\b[^|]*?\\s-p ?)" + VALUE),
-			Pattern.compile("(\\w{2,20}://[^\\s:/@]{1,100}:)([^\\s/@]{1,200})(?=@)"),
 			// As in /etc/shadow
-			Pattern.compile("(\\$[0-9a-z]{1,3}\\$)([./\\w=,$-]{8,})"),
-			Pattern.compile("(?i)(authorization\"?[=:] ?(?:bearer |basic ))(\\S+)"),
-			// Corosync's token is a time
-			Pattern.compile("(?i)(token\"?\\s?[=:]\\s?)(?!\"?\\d+\\b)" + VALUE));
-	private static final Pattern CHANCE = Pattern.compile("(?i)pass|secret|key|psk|community|://|fence_|ipmitool|snmp|token|authorization|mysql|\\bpcs|\\$");
+			Pattern.compile("(\\$[0-9a-z]{1,3}\\$)([./\\w=,$-]{8,})"));
+	private static final Pattern CHANCE = Pattern.compile("(?i)://|%| -[AXu]|curl|fence_|ipmitool|snmp|authorization|mysql|\\bpcs|\\$");
 	private static final Pattern KEY_BEGIN = Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY");
 	private static final Pattern KEY_END = Pattern.compile("-----END [A-Z ]*PRIVATE KEY");
 	private static final int LONGEST_KEY = 200;
@@ -49,13 +53,28 @@ public final class LogSecrets {
 			key = KEY_END.matcher(line).find() ? 0 : LONGEST_KEY;
 			return HIDDEN;
 		}
-		if (!CHANCE.matcher(line).find()) {
+		if (!Secrets.mayNamePassword(line) && !CHANCE.matcher(line).find()) {
 			return line;
 		}
-		String hidden = line;
+		String hidden = PasswordFinder.replaced(line, PasswordFinder.inValue("", line), found -> HIDDEN);
+		for (Pattern pattern : NAMED) {
+			hidden = hideNamed(pattern, hidden);
+		}
 		for (Pattern pattern : PATTERNS) {
 			hidden = pattern.matcher(hidden).replaceAll(m -> Matcher.quoteReplacement(m.group(1) + HIDDEN));
 		}
 		return hidden;
+	}
+
+	private static String hideNamed(Pattern pattern, String line) {
+		StringBuilder hidden = new StringBuilder();
+		int done = 0;
+		for (Matcher m = pattern.matcher(line); m.find();) {
+			if (m.start() >= done && Secrets.isPassword(m.group("name"), m.group("value").replace("\"", ""))) {
+				hidden.append(line, done, m.start("value")).append(HIDDEN);
+				done = m.end("value");
+			}
+		}
+		return hidden.append(line, done, line.length()).toString();
 	}
 }

@@ -15,7 +15,8 @@ import org.clusterwright.model.effective.Secrets;
 public record Mismatch(FoundFile file, String key, Optional<String> design, Optional<String> found) {
 
 	public Mismatch {
-		UnaryOperator<String> mask = Secrets.isPassword(key.substring(key.lastIndexOf(' ') + 1)) ? value -> "***" : NativePasswords::masked;
+		String name = key.substring(key.lastIndexOf(' ') + 1);
+		UnaryOperator<String> mask = value -> Secrets.isPassword(name, value) ? "***" : NativePasswords.masked(value);
 		key = NativePasswords.masked(key);
 		design = design.map(mask);
 		found = found.map(mask);

@@ -160,11 +160,12 @@ final class WordSlips {
 	private boolean isValue() {
 		Word before = near(-1);
 		return !near(0).first() && !before.text().matches("option|\\{")
-				&& (before.first() || before.text().matches(".*(?:options|args)") || Secrets.isPassword(before.text()));
+				&& (before.first() || before.text().matches(".*(?:options|args)")
+						|| Secrets.isPassword(before.text(), near(0).text()));
 	}
 
 	private static String separator(String key, String mark, String value) {
-		boolean shown = value.matches("[\\w./:-]{1,40}") && !Secrets.isPassword(key);
+		boolean shown = value.matches("[\\w./:-]{1,40}") && !Secrets.isPassword(key, value);
 		return "A parameter has no '" + mark + "'; write '" + key + " " + (shown ? value : "VALUE") + "'";
 	}
 

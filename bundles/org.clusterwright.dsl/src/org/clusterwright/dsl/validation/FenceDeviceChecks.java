@@ -15,7 +15,8 @@ import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.Option;
-import org.clusterwright.model.design.SecretValue;
+import org.clusterwright.model.design.ResourceDefinition;
+import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.design.Value;
@@ -24,10 +25,10 @@ import org.clusterwright.model.effective.EffectiveFenceCall;
 import org.clusterwright.model.effective.EffectiveFenceDevice;
 import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNode;
-import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.secrets.PasswordFinder;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
 
@@ -118,7 +119,7 @@ public class FenceDeviceChecks extends DslChecks {
 
 	@Check
 	public void passwordIsASecret(Option option) {
-		if (option.eContainer() instanceof FenceDevice && option.getKey() != null) {
+		if ((option.eContainer() instanceof FenceDevice || isResource(option.eContainer())) && option.getKey() != null) {
 			literal(option, option.getKey(), option.getValues());
 		}
 	}
@@ -161,9 +162,22 @@ public class FenceDeviceChecks extends DslChecks {
 		}
 	}
 
+	@Check
+	public void resourcePasswordIsASecret(Setting setting) {
+		if (isResource(setting.eContainer()) && setting.getKey() != null) {
+			literal(setting, setting.getKey(), setting.getValues());
+		}
+	}
+
+	private static boolean isResource(EObject block) {
+		return block instanceof ServiceResource || block instanceof ResourceDefinition;
+	}
+
 	private void literal(EObject statement, String key, List<Value> values) {
-		if (values.stream().anyMatch(v -> !(v instanceof SecretValue)) && Secrets.isPassword(key)) {
-			report(Code.LITERAL_PASSWORD, statement, DesignPackage.Literals.SETTING__VALUES, key);
+		if (values.stream().anyMatch(v -> v instanceof TextValue text && text.getText() != null
+				&& PasswordFinder.holds(key, text.getText()))) {
+			report(Code.LITERAL_PASSWORD, statement, statement instanceof Option ? DesignPackage.Literals.OPTION__VALUES
+					: DesignPackage.Literals.SETTING__VALUES, key);
 		}
 	}
 

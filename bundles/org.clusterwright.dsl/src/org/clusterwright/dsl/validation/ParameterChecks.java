@@ -20,6 +20,7 @@ import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.netplan.NetplanDevice;
 import org.clusterwright.model.netplan.NetplanText;
+import org.clusterwright.model.secrets.StandIns;
 import org.eclipse.emf.ecore.EAttribute;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
@@ -75,7 +76,7 @@ public class ParameterChecks extends DslChecks {
 				reportAt(Code.URL_WITHOUT_QUOTES, setting, DesignPackage.Literals.SETTING__VALUES, i, Settings.text(setting.getValues().get(i)));
 			} else if (setting.getValues().get(i) instanceof TextValue value && value.getText() != null) {
 				try {
-					spec.type().check(value.getText());
+					spec.type().check(StandIns.asWritten(value.getText()));
 				} catch (IllegalArgumentException e) {
 					reportAt(Code.BAD_VALUE, setting, DesignPackage.Literals.SETTING__VALUES, i, Arg.of("parameter", setting.getKey()), e.getMessage());
 				}
@@ -98,7 +99,7 @@ public class ParameterChecks extends DslChecks {
 			}
 			List<?> values = attribute.isMany() ? (List<?>) element.eGet(attribute) : List.of(element.eGet(attribute));
 			for (Object value : values) {
-				if (value instanceof String text && text.contains(Secrets.MARK) && !isRawWithPasswords(element, attribute)) {
+				if (value instanceof String text && StandIns.asWritten(text).contains(Secrets.MARK) && !isRawWithPasswords(element, attribute)) {
 					report(Code.SECRET_AS_TEXT, element, attribute);
 					break;
 				}
@@ -109,9 +110,9 @@ public class ParameterChecks extends DslChecks {
 	/** A file with a secret is readable only by root, which /etc/hosts must not be. */
 	private static boolean isRawWithPasswords(EObject element, EAttribute attribute) {
 		if (element instanceof Raw raw && attribute == DesignPackage.Literals.RAW__TEXT && String.valueOf(raw.getPath()).startsWith(NetplanDevice.DIRECTORY)) {
-			return NetplanText.hasSecretsOnlyAsPasswords(raw.getText());
+			return NetplanText.hasSecretsOnlyAsPasswords(StandIns.asWritten(raw.getText()));
 		}
-		return element instanceof Raw raw && attribute == DesignPackage.Literals.RAW__TEXT && !"/etc/hosts".equals(raw.getPath()) && Secrets.onlyAsPasswords(quoted(raw));
+		return element instanceof Raw raw && attribute == DesignPackage.Literals.RAW__TEXT && !"/etc/hosts".equals(raw.getPath()) && Secrets.onlyAsPasswords(StandIns.asWritten(quoted(raw)));
 	}
 
 	/** Values in a keyfile have no quotes. */

@@ -14,6 +14,7 @@ import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.StepScript;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 
 /** The step that fills the secrets into cib.xml and hands it to Pacemaker. */
@@ -34,7 +35,9 @@ final class LoadStep {
 		script.line("locking=" + ShellWords.quote(CibTree.lockingId(cluster).orElse("")));
 		script.out().put(fixed, SecretLines.shell());
 		script.line("# shellcheck disable=SC2016 # an awk program");
-		script.out().put(fixed, "merge='\n" + resource("merge-cib.awk") + "'\n").put(fixed, resource("load-cib.sh"));
+		String merge = "BEGIN {\n\tPASSWORD_NAMES = \"" + Secrets.PASSWORD_NAMES + "\"\n\tHARMLESS_NAMES = \""
+				+ Secrets.HARMLESS_NAMES + "\"\n}\n" + resource("merge-cib.awk");
+		script.out().put(fixed, "merge='\n" + merge + "'\n").put(fixed, resource("load-cib.sh"));
 		return script.finish(Procedure.LOAD_CIB);
 	}
 

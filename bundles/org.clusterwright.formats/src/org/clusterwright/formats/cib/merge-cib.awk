@@ -2,6 +2,7 @@
 # The variable "template" names the second with its placeholders, and "task" is one of:
 #   current, stopping, merged   print the configuration as it is, with removed resources stopped, or as it will be
 #   plan                        write those, with the secrets hidden, and the lists for the user into "work"
+# LoadStep puts PASSWORD_NAMES and HARMLESS_NAMES in front, from Secrets.java.
 # This text ends up between single quotes, so it must not contain one.
 
 # Elements are numbered. A comment is an element without a tag.
@@ -196,12 +197,22 @@ function noteSecrets(element,    rest, name) {
 		if (tag[element] == "nvpair") secretName[get(element, "name")] = 1
 	}
 }
+function isPassword(name) { return tolower(name) ~ PASSWORD_NAMES && tolower(name) !~ HARMLESS_NAMES }
+# In mount options, a URL or a command line. Hiding too much does no harm here.
+function hasPassword(value) {
+	if (value ~ /:\/\/[^\/ ]*:[^\/ ]*@|user(name)?=[^ ,]*%|(^| )-([pPAXcu]|-user)|(echo|printf|Bearer|Basic) /) return 1
+	while (match(value, /[A-Za-z0-9_.-]+[= ]/)) {
+		if (isPassword(substr(value, RSTART, RLENGTH - 1))) return 1
+		value = substr(value, RSTART + RLENGTH)
+	}
+	return 0
+}
 # The design cannot say which values of a removed resource are secret, so the usual names count too.
 function isHidden(element, attribute,    name) {
 	if ((get(element, "id"), attribute) in secretAt) return 1
 	if (attribute != "value" || tag[element] != "nvpair") return 0
 	name = get(element, "name")
-	return name in secretName || tolower(name) ~ /passw|passphrase|secret|community|credential|token|api_?key/
+	return name in secretName || isPassword(name) || hasPassword(get(element, "value"))
 }
 function plain(value) {
 	gsub(/&apos;/, "\047", value)

@@ -223,7 +223,7 @@ final class Candidates {
 
 	private void parameter(String title, Optional<? extends Block> block, SettingSpec spec, Function<Candidate.Model, Block> target) {
 		List<Value> written = block.flatMap(b -> Settings.find(b, spec.key())).<List<Value>>map(Setting::getValues).orElse(List.of());
-		if (written.size() > 1 || Secrets.isPassword(spec.key()) || written.stream().anyMatch(SecretValue.class::isInstance)) {
+		if (written.size() > 1 || spec.type() instanceof ValueType.Text && Secrets.isPassword(spec.key()) || written.stream().anyMatch(SecretValue.class::isInstance)) {
 			return;
 		}
 		Stream<String> values = spec.type() instanceof ValueType.Flag ? Stream.of("yes", "no")

@@ -32,6 +32,7 @@ import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.effective.WholeTexts;
 import org.clusterwright.model.findings.Place;
+import org.clusterwright.model.secrets.PasswordFinder;
 import org.clusterwright.model.stack.Stacks;
 
 /** A design that is made from files, with what is not part of it: the comments above its statements, the values of its secrets, and notes for the user. */
@@ -166,8 +167,9 @@ public final class DesignDraft {
 	/** Native text with placeholders for its passwords. One inside a longer value cannot be filled in, so the design has an error there until the user resolves it. */
 	public String withPlaceholders(String text) {
 		String settings = NativePasswords.replaced(text, (name, value) -> Secrets.placeholder(secret(name.toLowerCase(Locale.ROOT), value)));
-		String masked = COMMENT.matcher(settings).replaceAll(comment -> Matcher.quoteReplacement(EmbeddedPasswords.masked(comment.group())));
-		return EmbeddedPasswords.replaced(masked, value -> Secrets.placeholder(secret("password", value)));
+		String masked = COMMENT.matcher(settings).replaceAll(comment -> Matcher.quoteReplacement(NativePasswords.maskedProse(comment.group())));
+		return PasswordFinder.replaced(masked, PasswordFinder.inCommands(masked),
+				found -> Secrets.placeholder(secret("password", masked.substring(found.start(), found.end()))));
 	}
 
 	/** Adds comment lines above a statement. Commented-out settings often contain passwords, which are masked. */

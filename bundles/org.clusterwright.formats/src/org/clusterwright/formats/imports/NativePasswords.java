@@ -6,6 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.clusterwright.formats.xml.XmlParser;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.secrets.PasswordFinder;
 
 /** Finds the passwords in native text that goes into a design verbatim: raw blocks and comments. */
 public final class NativePasswords {
@@ -24,13 +25,16 @@ public final class NativePasswords {
 
 	/** The text with asterisks in place of its passwords. */
 	public static String masked(String text) {
-		return EmbeddedPasswords.masked(COROSYNC_KEY.matcher(replaced(text, (name, value) -> MASK)).replaceAll("$1" + MASK));
+		return maskedProse(COROSYNC_KEY.matcher(replaced(text, (name, value) -> MASK)).replaceAll("$1" + MASK));
 	}
 
 	/** Whether the value of a setting is a password or contains one. */
 	public static boolean in(String name, String value) {
-		String setting = name + "=" + value;
-		return Secrets.isPassword(name) || !EmbeddedPasswords.replaced(setting, password -> MASK).equals(setting);
+		return PasswordFinder.holds(name, value);
+	}
+
+	static String maskedProse(String text) {
+		return PasswordFinder.replaced(text, PasswordFinder.inProse(text), found -> MASK);
 	}
 
 	/** Replaces each password with what {@code replacement} makes of its name and plain value, in double quotes. */
@@ -54,7 +58,7 @@ public final class NativePasswords {
 
 	/** A key that is a path names a key file. */
 	private static boolean isSecret(String name, String value) {
-		return !value.isEmpty() && !value.contains(Secrets.MARK) && !(value.startsWith("/") && name.toLowerCase(Locale.ROOT).endsWith("key"));
+		return Secrets.isPassword(name, value) && !value.isEmpty() && !value.contains(Secrets.MARK) && !(value.startsWith("/") && name.toLowerCase(Locale.ROOT).endsWith("key"));
 	}
 
 	private static String plain(String written, boolean xml, boolean assignment) {

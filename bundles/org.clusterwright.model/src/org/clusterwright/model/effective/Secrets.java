@@ -20,16 +20,35 @@ public final class Secrets {
 	/** What every placeholder begins with. In a design only raw text may contain it, as the value of a password. */
 	public static final String MARK = "@SECRET(";
 
+	/** These make a name that of a password wherever they stand in it. */
+	private static final String PARTS = "pas+w(or)?d|passw|passphrase|passcode|secret|community|credential"
+			+ "|(api|auth|private|pass)key|(api|auth|access)[_-]?token";
+	/** These do so only as whole words. */
+	private static final String WORDS = "pass|psk|rootpw|bindpw|requirepass|masterauth|session[_-]auth"
+			+ "|erlang[_-]cookie|hexadecimal[_-]kg";
+	/** Found in the name of a password, in lowercase. Both Java and awk read this regular expression. */
+	public static final String PASSWORD_NAMES = PARTS + "|(^|[^a-z0-9])(" + WORDS + "|key[0-9])($|[_-])"
+			+ "|[_-]key($|[_-])|(pwd|token)$";
+	/** Found in a name that only goes with a password, or only looks like one. Also for Java and awk. */
+	public static final String HARMLESS_NAMES = "(script|file|path|dir|mgmt|flags|type|use[_-]empty|passwords"
+			+ "|authentication|method|totem[.]token|(operation|transition|task|^op)[_-]key)$";
 	/**
 	 * What programs call their passwords, as a word or a part of one: {@code shared-secret}, {@code WPA_PSK}, {@code KEY_PASSPHRASE_work}; not what only goes with them. A fence agent's {@code key} is the
 	 * name under which a node has reserved a disk, and no secret. A regular expression.
 	 */
-	public static final String PASSWORD = "(?i:(?<![a-z0-9])(?:pass|passwd|password|passphrase|secret|community|session_auth|apikey|(?:api|auth|access)[_-]?token|psk|rootpw|bindpw|requirepass|masterauth|(?-i:KEY|key(?=[0-9])|(?<=[_-])key)[0-9]?)(?:[_-](?!script|file|mgmt)[\\w-]*)?)";
+	public static final String PASSWORD = "(?i:(?:" + PARTS.replace("(", "(?:") + "|(?<![a-z0-9])(?:" + WORDS
+			+ "|token(?=\" value=|=\"?+(?![0-9]++\\b))|(?-i:KEY|key(?=[0-9])|(?<=[_-])key)[0-9]?))"
+			+ "(?:[_-](?!script|file|mgmt|method|use[_-]empty)[\\w-]*)?)";
 	/** Every match of {@link #PASSWORD} contains one of these. */
 	private static final String[] PASSWORD_WORDS = { "pass", "secret", "community", "session_auth", "psk", "rootpw",
-			"bindpw", "masterauth", "key", "token" };
+			"bindpw", "masterauth", "key", "token", "pasw", "pwd", "credential", "erlang", "hexadecimal" };
 	private static final boolean[] WORD_STARTS = wordStarts();
-	private static final Pattern PASSWORD_NAME = Pattern.compile("(?:.*[^A-Za-z0-9])?" + PASSWORD);
+	private static final Pattern PASSWORD_NAME = Pattern
+			.compile("(?i:" + PASSWORD_NAMES + ")|(?<![A-Za-z0-9])KEY($|[_-])");
+	private static final Pattern HARMLESS_NAME = Pattern.compile(HARMLESS_NAMES, Pattern.CASE_INSENSITIVE);
+	/** As NAME=VALUE: corosync's token is a time, and keys can be files. A key in base64 may begin with a slash too. */
+	private static final Pattern HARMLESS_VALUE = Pattern.compile("(?i)[^=]*token=-?[0-9.]{1,9} ?(ms|s|sec|m|min|h)?\\W*"
+			+ "|([^=]*credentials|pwd)=/.*|[^=]*(key|secret|token)=@?/(etc|home|mnt|opt|root|run|srv|usr|var)/.*");
 
 	private static final Pattern AS_PASSWORD = Pattern.compile("(?<![\\w-])([\\w-]{3,60}+)\\s*+=?\\s*+\"" + PLACEHOLDER + "\"");
 
@@ -38,7 +57,12 @@ public final class Secrets {
 
 	/** Whether a parameter of this name holds a password. */
 	public static boolean isPassword(String name) {
-		return mayNamePassword(name) && PASSWORD_NAME.matcher(name).matches();
+		return mayNamePassword(name) && PASSWORD_NAME.matcher(name).find() && !HARMLESS_NAME.matcher(name).find();
+	}
+
+	/** The same where the value is known, which tells a cloud's token from corosync's, and a key from its file. */
+	public static boolean isPassword(String name, String value) {
+		return isPassword(name) && !HARMLESS_VALUE.matcher(name + "=" + value).matches();
 	}
 
 	public static String placeholder(String name) {

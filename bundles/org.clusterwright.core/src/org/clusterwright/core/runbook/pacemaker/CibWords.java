@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.secrets.PasswordFinder;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.model.text.XmlEscape;
 
@@ -25,7 +26,7 @@ final class CibWords {
 	}
 
 	static boolean isPassword(ConfigElement pair) {
-		return pair.tag().equals("nvpair") && (Secrets.isPassword(pair.value("name").orElse("")) || !Secrets.namesIn(pair.value("value").orElse("")).isEmpty());
+		return pair.tag().equals("nvpair") && (PasswordFinder.holds(pair.value("name").orElse(""), pair.value("value").orElse("")) || !Secrets.namesIn(pair.value("value").orElse("")).isEmpty());
 	}
 
 	/** {@code " name=value"}. */

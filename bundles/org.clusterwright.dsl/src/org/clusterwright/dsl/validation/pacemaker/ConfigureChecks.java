@@ -30,6 +30,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.secrets.PasswordFinder;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.CorosyncTree;
 import org.clusterwright.model.values.Spelling;
@@ -187,7 +188,8 @@ public class ConfigureChecks extends DslChecks {
 	private void literalPassword(ConfigElement pair) {
 		Effective<String> value = pair.attributes().get("value");
 		if (value != null && isWritten(value.origin()) && !value.value().isEmpty() && !value.value().contains(Secrets.MARK)) {
-			pair.value("name").filter(Secrets::isPassword).ifPresent(name -> at(Code.CONFIG_PASSWORD, value.origin(), name));
+			pair.value("name").filter(name -> PasswordFinder.holds(name, value.value()))
+					.ifPresent(name -> at(Code.CONFIG_PASSWORD, value.origin(), name));
 		}
 	}
 

@@ -1,9 +1,11 @@
 # What a dry run prints of a file. A line that differs from the new file's only in a secret's value looks like its placeholder; whatever else may be a password, in this file or in the
 # one that is there now, is blanked: after each name that speaks of one, with any quotes or none, on the same line or the next.
 mask_program='
-function secretive(word) {
+function secretive(word, text) {
+	# In corosync.conf and cluster.conf, a token is a time.
+	if (word ~ /token$/ && text !~ /^[=: \t"]*[0-9]+([^A-Za-z0-9_-]|$)/) return 1
 	return word ~ /passw|passphrase|passcode|secret|community|identity|credential|psk|pwd|pw$|(^|[_.-])pass([0-9]*$|[_.-])/ || word ~ /(^|[_.-]|auth|api|enc|wep|private)key([0-9]*$|[_.-])/ \
-		|| word ~ /(^|[_.-])pin$|(auth|api|access)[_.-]?token/
+		|| word ~ /(^|[_.-])pin$|(auth|api|access)[_.-]?token|pasw|requirepass|masterauth|session_auth|erlang_cookie|hexadecimal_kg/
 }
 function blanked(value,    quote) {
 	if (index(value, "@SECRET(")) return value
@@ -82,7 +84,7 @@ function hidden(text, word,    end, close_mark, apart, gap, rest, quote, value) 
 }
 function mask(    text, word, from, to) {
 	while ((text = more(text, 2000)) != "") {
-		if (!match(tolower(text), /pass|pw|psk|secret|community|identity|credential|key|pin|token/)) {
+		if (!match(tolower(text), /pass|pw|psk|secret|community|identity|credential|key|pin|token|pasw|auth|cookie|_kg/)) {
 			printf "%s", text
 			text = ""
 			continue
@@ -94,7 +96,7 @@ function mask(    text, word, from, to) {
 		word = tolower(substr(text, from, to - from))
 		printf "%s", substr(text, 1, to - 1)
 		text = more(substr(text, to), 2000)
-		if (secretive(word)) text = hidden(text, word)
+		if (secretive(word, text)) text = hidden(text, word)
 	}
 }
 pass == 1 { if (index($0, "@SECRET(")) template[++templates] = $0; next }

@@ -1,0 +1,27 @@
+package org.clusterwright.tests.apply;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+import org.clusterwright.apply.state.Design;
+import org.clusterwright.formats.Procedure;
+import org.clusterwright.tests.Tool;
+
+/** Runs merge-cib.awk as a bundle's step has it. */
+final class AwkMerge {
+	private AwkMerge() {
+	}
+
+	/** Returns what it prints. The task "plan" writes its files into the directory. */
+	static String run(Path directory, String task, Design design, String live) throws IOException {
+		String node = design.nodeNames().getFirst();
+		String step = design.step(node, Procedure.LOAD_CIB).orElseThrow().content().text();
+		String program = step.split("\nmerge='", 2)[1].split("'", 2)[0];
+		String cib = design.text(node, SimulatedCluster.CIB);
+		Files.writeString(directory.resolve("template"), cib);
+		return Tool.run(directory, Map.of(), live + "\n" + cib, "awk", "-v", "task=" + task, "-v", "template=template",
+				"-v", "work=.", program).assertOk().output();
+	}
+}
