@@ -77,12 +77,24 @@ public final class StepScript {
 	 * as install.sh: installers often set only the first part.
 	 */
 	public static StepScript beforeRenaming(EffectiveNode node, Origin fixed, List<String> what) {
-		String host = node.uname().value();
-		String others = Stream.of(host.replaceFirst("\\..*", ""), node.name().value()).filter(n -> !n.equals(host))
-				.distinct().map(n -> " " + n).collect(Collectors.joining());
-		StepScript script = new StepScript(Optional.of(node), List.of(node), fixed, what, "");
-		if (!others.isEmpty()) {
-			script.line(node.name().origin(), "hosts=$hosts" + ShellWords.quote(others));
+		return beforeRenaming(Optional.of(node), List.of(node), fixed, what);
+	}
+
+	/** The same for a script that several nodes share. */
+	public static StepScript beforeRenaming(List<EffectiveNode> nodes, Origin fixed, List<String> what) {
+		return beforeRenaming(Optional.empty(), nodes, fixed, what);
+	}
+
+	private static StepScript beforeRenaming(Optional<EffectiveNode> owner, List<EffectiveNode> nodes, Origin fixed,
+			List<String> what) {
+		StepScript script = new StepScript(owner, nodes, fixed, what, "");
+		for (EffectiveNode node : nodes) {
+			String host = node.uname().value();
+			String others = Stream.of(host.split("\\.", 2)[0], node.name().value()).filter(n -> !n.equals(host))
+					.distinct().map(n -> " " + n).collect(Collectors.joining());
+			if (!others.isEmpty()) {
+				script.line(node.name().origin(), "hosts=$hosts" + ShellWords.quote(others));
+			}
 		}
 		return script.line("here");
 	}

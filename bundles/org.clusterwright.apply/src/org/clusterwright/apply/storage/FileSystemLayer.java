@@ -11,6 +11,7 @@ import org.clusterwright.apply.storage.StorageChanges.Kind;
 import org.clusterwright.core.runbook.Storage;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.lvm.LvmSteps;
+import org.clusterwright.formats.setup.WorkloadSteps;
 import org.clusterwright.model.effective.EffectiveMount;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveVolume;
@@ -95,6 +96,10 @@ final class FileSystemLayer {
 					return !mounts ? List.of(prepare)
 							: List.of(prepare, "mountpoint -q " + quote(point) + " || " + Storage.mountCommand(volume));
 				});
+		boolean isForGuests = mounts && WorkloadSteps.guestMounts(site.cluster()).contains(mount);
+		site.changes().add("Label " + point + " for the guests", Kind.PLAIN, mount.point().origin(),
+				nodes.stream().filter(node -> isForGuests).limit(1).toList(),
+				node -> site.runbook().system().relabel(quote(point)));
 		// Until now, these files would have been hidden under the mount.
 		site.changes().add("Install the files on " + point, Kind.PLAIN, mount.point().origin(),
 				nodes.stream().filter(node -> mounts).limit(1).toList(), node -> {

@@ -11,6 +11,7 @@ import java.util.Set;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
+import org.clusterwright.core.runbook.DiskCommands;
 import org.clusterwright.core.runbook.NodeDatabase;
 import org.clusterwright.core.runbook.Placement;
 import org.clusterwright.core.runbook.RunbookStep;
@@ -30,9 +31,6 @@ import org.clusterwright.model.effective.Settings;
 
 /** What a new service or guest needs on its storage before Pacemaker starts it for the first time. */
 record FirstData(StorageSite site) {
-	/** A disk's commands begin with one that makes the mount point, one that mounts, and one that checks it. */
-	private static final int MOUNT_COMMANDS = 3;
-
 	private EffectiveCluster cluster() {
 		return site.cluster();
 	}
@@ -79,7 +77,7 @@ record FirstData(StorageSite site) {
 			site.requireBlank(node, disk.device(), disk.type(), "a file system of the type " + disk.type());
 			commands.add(ShellLines.confirmed(Procedure.OTHER_FILE_SYSTEM, disk.device()));
 		}
-		commands.addAll(contents(disk));
+		commands.addAll(contents(service, disk));
 		use.ifPresent(u -> commands.addAll(u.giveBack()));
 		drbd.ifPresent(name -> commands.addAll(List.of("udevadm settle || true", "drbdadm secondary " + name)));
 		site.changes().add("Put the first data of " + service.name().value() + " on " + disk.mountPoint(),
@@ -87,16 +85,16 @@ record FirstData(StorageSite site) {
 	}
 
 	/** A file system that has data keeps it. The mark tells such data from that of an interrupted run. */
-	private List<String> contents(ServiceDisk disk) {
+	private List<String> contents(EffectiveService service, ServiceDisk disk) {
 		String point = quote(disk.mountPoint());
-		List<String> all = disk.commands();
-		List<String> commands = new ArrayList<>(List.of(all.get(0),
+		DiskCommands runbook = ServiceData.commands(site.runbook(), service, disk);
+		List<String> commands = new ArrayList<>(List.of(runbook.makeMountPoint(),
 				"findmnt --source " + quote(disk.device()) + " --mountpoint " + point + " >/dev/null || "
-						+ all.get(1)));
-		if (all.size() > MOUNT_COMMANDS) {
+						+ runbook.mount()));
+		if (!runbook.fill().isEmpty()) {
 			String mark = quote(Scripts.STATE + "/filling" + disk.device().replace('/', '-'));
 			List<String> filling = new ArrayList<>(List.of("mkdir -p " + Scripts.STATE, "touch " + mark, "sync"));
-			filling.addAll(all.subList(MOUNT_COMMANDS, all.size()));
+			filling.addAll(runbook.fill());
 			filling.addAll(List.of("sync", "rm " + mark));
 			commands.addAll(ShellLines.onlyIf("! ls -A " + point + " | grep -qvx lost+found", filling));
 			commands.add(ShellLines.require("[ ! -e " + mark + " ]", "an interrupted run has left incomplete data in "

@@ -70,7 +70,7 @@ public final class GuestsChapter {
 		String share = mount.value("host") + ":" + mount.value("export");
 		String point = ShellWords.quote(mount.point().value());
 		out.text("The guests' disks are on " + RichText.value(share) + ". Export it to " + site.all() + " with `rw,sync,no_root_squash`: libvirt changes the owner of each image.");
-		List<String> lines = new ArrayList<>(site.system().allowGuestsOnNfs());
+		List<String> lines = new ArrayList<>();
 		lines.add("mkdir -p " + point);
 		lines.add("mount -t " + ShellWords.quote(mount.value("fstype").isEmpty() ? "nfs" : mount.value("fstype"))
 				+ (mount.value("options").isEmpty() ? "" : " -o " + ShellWords.quote(mount.value("options"))) + " " + ShellWords.quote(share) + " " + point);

@@ -78,7 +78,8 @@ public interface OperatingSystem {
 		return List.of();
 	}
 
-	/** The commands that let guests use image files on NFS. */
+	/** @deprecated a build step lets guests use image files on NFS, so no commands are left for this */
+	@Deprecated
 	default List<String> allowGuestsOnNfs() {
 		return List.of();
 	}

@@ -1,13 +1,17 @@
 package org.clusterwright.core.runbook;
 
 import java.util.List;
+import java.util.Optional;
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.formats.setup.BuildStep;
+import org.clusterwright.formats.setup.BuildSteps;
+import org.clusterwright.formats.setup.WorkloadSteps;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.ServicePrograms;
 
 /** What to do before the cluster first starts HAProxy or an iSCSI target. */
 record ProxiesAndTargets(RunbookCluster site) {
-	private static final String HAPROXY_CFG = "/etc/haproxy/haproxy.cfg";
+	private static final String HAPROXY_CFG = WorkloadSteps.HAPROXY_CFG;
 
 	/** Whether the design has all the configuration of a server. */
 	boolean configures(ServicePrograms.Used used) {
@@ -25,13 +29,14 @@ record ProxiesAndTargets(RunbookCluster site) {
 	void write(DocumentBuilder out) {
 		if (site.cluster().servicePrograms().all().stream()
 				.anyMatch(used -> used.program().script().equals("haproxy") && configures(used))) {
-			boolean selinux = site.system().hasSelinux();
+			Optional<BuildStep> ports = BuildSteps.of(site.cluster()).find(WorkloadSteps.HAPROXY_PORTS);
+			boolean selinux = ports.isPresent();
 			out.section("HAProxy");
 			out.text("The bundle has installed `" + HAPROXY_CFG + "`. Check it now and after every change: an error "
 					+ "there stops HAProxy on every node."
 					+ (selinux ? " SELinux allows HAProxy only the usual web ports unless you lift that limit." : ""));
-			out.run(site.onAll(), "haproxy -c -f " + HAPROXY_CFG
-					+ (selinux ? "\nsetsebool -P haproxy_connect_any on" : ""));
+			out.run(site.onAll(), WorkloadSteps.CHECK_HAPROXY
+					+ ports.map(step -> "\n" + RunbookCluster.lines(step.commands())).orElse(""));
 		}
 		if (hasTarget()) {
 			out.section("The iSCSI target");

@@ -1,5 +1,7 @@
 package org.clusterwright.core.runbook;
 
+import static org.clusterwright.formats.ShellWords.quote;
+
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,6 +14,7 @@ import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.lvm.SoleUse;
+import org.clusterwright.formats.setup.WorkloadSteps;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveResource;
@@ -51,8 +54,7 @@ public final class ServiceData {
 	private void begin() {
 		out.section("Service data");
 		out.text("The services' file systems are still empty. Populate each one before " + site.manager() + " uses it.");
-		List<String> owners = site.cluster().servicePrograms().all().stream().map(u -> u.program().script().replaceFirst("^postgresql.*", "postgres").replaceFirst("^mariadb|^mysqld", "mysql")
-				.replaceFirst("^redis.*", "redis")).filter(user -> user.matches("postgres|mysql|redis|valkey")).distinct().toList();
+		List<String> owners = WorkloadSteps.accounts(site.cluster().servicePrograms().all());
 		if (!owners.isEmpty() && site.nodes().size() > 1) {
 			out.run("A server can only read its data after a failover if its account has the same IDs everywhere. On " + site.all() + ", now and whenever you add a node:",
 					RunbookCluster.lines(owners.stream().map(user -> "id " + user).toList()));
@@ -83,6 +85,12 @@ public final class ServiceData {
 		return new ServiceData(site, new DocumentBuilder()).disks(service);
 	}
 
+	/** The commands of one of those file systems, by what they do. */
+	public static DiskCommands commands(RunbookCluster site, EffectiveService service, ServiceDisk disk) {
+		return new ServiceData(site, new DocumentBuilder()).commands(service, disk.device(), disk.mountPoint(),
+				disk.type());
+	}
+
 	private List<ServiceDisk> disks(EffectiveService service) {
 		List<ServiceDisk> disks = new ArrayList<>();
 		for (EffectiveResource resource : service.inStartOrder()) {
@@ -92,8 +100,7 @@ public final class ServiceData {
 			if (fs.type().equals("fs") && device.isPresent() && point.isPresent()) {
 				String type = text(fs, "fstype").or(() -> site.cluster().volumes().at(device.get())
 						.flatMap(EffectiveVolume::fileSystem).map(Effective::value)).orElse("ext4");
-				List<String> commands = new ArrayList<>(mount(service, device.get(), point.get(), type));
-				commands.addAll(contents(service, point.get(), type));
+				List<String> commands = commands(service, device.get(), point.get(), type).all();
 				boolean database = hasDatabase(service, point.get());
 				disks.add(new ServiceDisk(device.get(), point.get(), type, commands, database));
 			}
@@ -128,13 +135,14 @@ public final class ServiceData {
 		if (site.cluster().volumes().at(device).flatMap(v -> v.fileSystem()).isEmpty() && direct.stream().noneMatch(f -> f.device().value().equals(device))) {
 			lines.add("sh steps/" + Procedure.OTHER_FILE_SYSTEM + " " + ShellWords.quote(device));
 		}
-		lines.addAll(mount(service, device, point, type));
+		DiskCommands commands = commands(service, device, point, type);
+		lines.addAll(List.of(commands.makeMountPoint(), commands.mount()));
 		// A group with a system ID belongs to the node that created it until the service takes it over.
 		EffectiveNode node = site.cluster().volumes().at(device).flatMap(site.cluster().volumes()::groupOf)
 				.filter(g -> site.cluster().lvmConfiguration().failsOver(g) && !site.cluster().lvmConfiguration().isTagged(g)).map(g -> g.nodes().getFirst())
 				.or(() -> Placement.nodes(site, service).stream().findFirst()).orElse(site.first());
 		out.run("For " + RichText.value(site.manual().id(site, service)) + ", on " + RunbookCluster.code(node) + ":",
-				CommandChain.of(lines) + "\n" + CommandChain.of(contents(service, point, type)));
+				CommandChain.of(lines) + "\n" + CommandChain.of(commands.checkAndFill()));
 		new FileShares(site, service).ownership(out, point);
 		List<String> after = new ArrayList<>(site.system().relabel(ShellWords.quote(point)));
 		after.add("umount " + ShellWords.quote(point));
@@ -146,7 +154,7 @@ public final class ServiceData {
 		out.run(database ? "The database is empty; restore a dump once the cluster runs it. Now release the file system:" : "Copy the service's files to " + RichText.value(website ? WEB + "/html" : point) + ", then:", CommandChain.of(after));
 	}
 
-	private List<String> mount(EffectiveService service, String device, String point, String type) {
+	private DiskCommands commands(EffectiveService service, String device, String point, String type) {
 		String directory = ShellWords.quote(point);
 		String mount = "mount -t " + ShellWords.quote(type) + " " + ShellWords.quote(device) + " " + directory;
 		boolean otherServer = site.cluster().servicePrograms().of(service).stream()
@@ -158,13 +166,13 @@ public final class ServiceData {
 			mount = "(cd " + directory + " && " + mount + " && chown --reference=. " + directory
 					+ " && chmod --reference=. " + directory + ")";
 		}
-		return List.of("mkdir -p " + directory, mount);
+		return new DiskCommands("mkdir -p " + directory, mount, "mountpoint " + directory,
+				contents(service, point, type));
 	}
 
 	/** The commands that put a server's first data on the mounted file system. */
 	private List<String> contents(EffectiveService service, String point, String type) {
 		List<String> lines = new ArrayList<>();
-		lines.add("mountpoint " + ShellWords.quote(point));
 		List<String> programs = programs(service);
 		if (programs.stream().anyMatch(p -> p.startsWith("postgresql"))) {
 			postgresData(service, point).ifPresent(data -> {

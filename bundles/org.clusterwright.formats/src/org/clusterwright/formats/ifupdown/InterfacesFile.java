@@ -202,4 +202,9 @@ public final class InterfacesFile implements EditableFormat, ImportableFormat {
 		});
 		return Stream.concat(edits.option(option.key(), option.value()).stream(), Stream.of(keep)).toList();
 	}
+
+	/** Whether the design's stanzas go into /etc/network/interfaces itself, in place of the installer's. */
+	public static boolean replacesMainFile(EffectiveCluster cluster) {
+		return path(cluster).equals(MAIN);
+	}
 }

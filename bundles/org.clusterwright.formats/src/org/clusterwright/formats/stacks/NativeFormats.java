@@ -53,6 +53,7 @@ import org.clusterwright.formats.services.NfsPorts;
 import org.clusterwright.formats.services.ServiceSteps;
 import org.clusterwright.formats.services.TimeServers;
 import org.clusterwright.formats.services.TimeZoneStep;
+import org.clusterwright.formats.setup.BuildScripts;
 import org.clusterwright.formats.sysctl.RawSysctl;
 import org.clusterwright.formats.sysctl.SysctlPatch;
 import org.clusterwright.formats.systemd.HostnameFile;
@@ -164,6 +165,7 @@ public final class NativeFormats {
 				new LibvirtDomains(), new ProvisionScripts(RunningGuestCheck.CIBADMIN), new ServiceFileSystemStep(), new DlmConf(), new SctpStep(), new ReleaseStep()));
 		formats.add(new FencePeerWrapper());
 		formats.add(TimeZoneStep.SYSTEMD);
+		formats.add(new BuildScripts());
 		return withoutLinkFilesForNetplan(formats);
 	}
 }

@@ -166,7 +166,10 @@ public final class EffectiveCluster {
 	}
 
 	public List<RequiredPackage> packages() {
-		return stack.packages(this);
+		return theme(PackageList.class, () -> new PackageList(stack.packages(this))).all();
+	}
+
+	private record PackageList(List<RequiredPackage> all) {
 	}
 
 	public BootServices bootServices() {

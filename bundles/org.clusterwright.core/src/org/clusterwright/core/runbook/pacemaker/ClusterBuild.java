@@ -4,10 +4,8 @@ import static org.clusterwright.core.runbook.RunbookCluster.code;
 import static org.clusterwright.core.runbook.RunbookCluster.lines;
 import static org.clusterwright.formats.ShellWords.quote;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.core.runbook.BundleChapter;
@@ -18,13 +16,13 @@ import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.SharedDisks;
 import org.clusterwright.core.runbook.Software;
 import org.clusterwright.formats.Procedure;
+import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Quorum;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.Locking;
-import org.clusterwright.model.stack.pacemaker.MailAlerts;
 import org.clusterwright.model.stack.pacemaker.PackagedAgents;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 import org.clusterwright.model.stack.pacemaker.Sbd;
@@ -43,13 +41,16 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 			out.run("If the nodes can reach the repositories, on " + site.all() + ":",
 					system.update().replace("\n", " && ") + " && reboot");
 		}
-		system.install(site, out);
+		BuildStepText steps = new BuildStepText(site, out);
+		steps.write(BuildStep.Phase.REPOSITORIES);
+		steps.write(BuildStep.Phase.PACKAGES);
+		system.installOffline(site, out);
 		unpackagedAgents();
 		if (site.hasDrbd()) {
 			out.run("Check the DRBD module. " + site.onAll(), "modinfo -F version drbd");
 			out.check(site.boxes(), "the version begins with " + site.cluster().replication().dialect().version());
 		}
-		system.afterInstall(site, out);
+		steps.sections(BuildStep.Phase.BEFORE_FILES);
 	}
 
 	private void unpackagedAgents() {
@@ -69,12 +70,10 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 		sections.bootServices();
 		out.text(RunbookCluster.script(Procedure.BOOT_SERVICES) + " sets these.");
 		sections.verifySteps();
-		if (site.hasStep(Procedure.SCTP)) {
-			out.section("SCTP for the lock manager");
-			out.text("`dlm` uses SCTP in this cluster. Without that kernel module, no shared volume group or GFS2 file system starts.");
-			out.run(site.onAll(), "sh steps/" + Procedure.SCTP);
-			out.check(site.boxes(), "`lsmod` lists `sctp`, even after a reboot");
-		}
+		BuildStepText steps = new BuildStepText(site, out);
+		steps.sections(BuildStep.Phase.MODULES);
+		UbuntuText.kernelModules(site, out);
+		steps.sections(BuildStep.Phase.SYSTEM);
 		out.section("Authenticate pcs");
 		out.text("`pcs` controls the nodes through `pcsd`, as the user `hacluster`. Give that user the same password everywhere. Both commands prompt for it.");
 		out.run(site.onAll(), "systemctl start pcsd\npasswd hacluster");
@@ -95,47 +94,6 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 		}
 		if (site.cluster().fencing().devices().stream().anyMatch(d -> d.agent().value().equals("fence_kdump"))) {
 			kdump();
-		}
-		passwordScripts();
-		alerts();
-	}
-
-	private void passwordScripts() {
-		List<String> scripts = CibTree.view(site.cluster()).fenceDevices().stream()
-				.flatMap(d -> Stream.of("password_script", "passwd_script", "snmp_priv_passwd_script").flatMap(key -> CibView.parameter(d, key).stream()))
-				.map(command -> command.strip().split("\\s+")[0]).distinct().toList();
-		if (!scripts.isEmpty()) {
-			out.section("Password scripts");
-			out.text("The fence agents run these as root to get their passwords, and fencing fails if one is missing. Install them on " + site.all()
-					+ ", owned by root with mode 700. Each must print the password and nothing else.");
-			out.run(site.onAll(), lines(scripts.stream().map(s -> "test -x " + quote(s) + " && echo ok").toList()));
-			out.check(site.boxes(), "every script is `ok`");
-		}
-	}
-
-	private void mail(MailAlerts alerts) {
-		out.section("Email");
-		out.text("The nodes hand Pacemaker's alerts to a local Postfix, which accepts mail only from the node itself.");
-		List<String> commands = new ArrayList<>(List.of("postconf -e inet_interfaces=loopback-only mydestination="));
-		alerts.relay().ifPresent(relay -> commands.add("postconf -e " + quote("relayhost=" + relay.value().replaceFirst("^[^:]*", "[$0]"))));
-		commands.add("systemctl restart postfix");
-		commands.add("echo \"Subject: Test from $(hostname)\" | sendmail " + alerts.sender().map(s -> "-r " + quote(s.value()) + " ").orElse("")
-				+ alerts.recipients().stream().map(r -> quote(r.value())).collect(Collectors.joining(" ")));
-		out.run(site.onAll(), lines(commands));
-		out.check(site.boxes(), "the test message arrives. If not, `mailq` shows why");
-	}
-
-	private void alerts() {
-		MailAlerts.of(site.cluster()).ifPresent(this::mail);
-		List<String> agents = CibTree.view(site.cluster()).section("alerts").stream().flatMap(a -> a.value("path").stream()).distinct().toList();
-		if (!agents.isEmpty()) {
-			out.section("Alert agents");
-			out.text("Pacemaker runs these as `hacluster`, and sends nothing if one is missing. Install them on " + site.all()
-					+ "; samples are in `/usr/share/pacemaker/alerts`." + (MailAlerts.of(site.cluster()).isPresent() ? "" : " The mail agent needs a working `sendmail`."));
-			Stream<String> samples = agents.stream().filter(a -> a.matches("/var/lib/pacemaker/alert_(file|smtp|snmp)\\.sh"))
-					.map(a -> "install -m 755 /usr/share/pacemaker/alerts" + a.substring(a.lastIndexOf('/')) + ".sample " + a);
-			out.run(site.onAll(), lines(Stream.concat(samples, agents.stream().map(a -> "runuser -u hacluster -- test -x " + quote(a) + " && echo ok")).toList()));
-			out.check(site.boxes(), "every agent is `ok`. Look for its messages during the fence tests");
 		}
 	}
 

@@ -3,6 +3,7 @@ package org.clusterwright.core.runbook.pacemaker;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.formats.Procedure;
+import org.clusterwright.formats.setup.BuildStep;
 
 /** The runbook's text for NetworkManager. */
 final class NetworkManagerText implements NetworkText {
@@ -15,8 +16,7 @@ final class NetworkManagerText implements NetworkText {
 
 	@Override
 	public void restart(RunbookCluster site, DocumentBuilder out) {
-		out.text("The installer's connection profiles compete with the bundle's for the same NICs. `install.sh` has "
-				+ "listed them; remove each with `nmcli connection delete NAME`, then reboot.");
+		new BuildStepText(site, out).write(BuildStep.Phase.BEFORE_REBOOT);
 		out.run("At the console of each node in turn:", "sh steps/" + Procedure.BOOT_SERVICES + " && reboot");
 		out.run("After the reboot, on " + site.all() + ":", "ip addr");
 	}

@@ -1,9 +1,6 @@
 package org.clusterwright.core.runbook.pacemaker;
 
-import static org.clusterwright.formats.ShellWords.quote;
-
 import java.util.List;
-import java.util.stream.Collectors;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.runbook.NodeSections;
@@ -13,13 +10,8 @@ import org.clusterwright.formats.Procedure;
 
 /** A distribution that runs Pacemaker. */
 interface SystemdLinux extends OperatingSystem {
-	/** Writes how to enable the repositories and install the packages. */
-	void install(RunbookCluster site, DocumentBuilder out);
-
-	/** Writes the sections that follow the packages and their checks. */
-	default void afterInstall(RunbookCluster site, DocumentBuilder out) {
-		// Most packages start nothing.
-	}
+	/** Writes how to install the packages that a bundle brings. */
+	void installOffline(RunbookCluster site, DocumentBuilder out);
 
 	/** Writes what else the distribution needs before the cluster starts. */
 	void prepare(RunbookCluster site, DocumentBuilder out);
@@ -46,10 +38,6 @@ interface SystemdLinux extends OperatingSystem {
 	default BondMessages bondMessages() {
 		return new BondMessages("kernel: %s: (slave %s): link status definitely down, disabling slave",
 				"kernel: %s: (slave %s): making interface the new active one", "kernel: %s: (slave %s): link status definitely up");
-	}
-
-	static String packages(RunbookCluster site) {
-		return site.cluster().packages().stream().map(p -> quote(p.name())).collect(Collectors.joining(" "));
 	}
 
 	static void clocks(RunbookCluster site, DocumentBuilder out, String file, String unit) {

@@ -10,18 +10,12 @@ final class UbuntuText {
 	private UbuntuText() {
 	}
 
-	static void repositories(DocumentBuilder out) {
-		out.text("Some of the packages are in the `universe` component. It is enabled unless you have turned it off.");
-	}
-
 	static void kernelModules(RunbookCluster site, DocumentBuilder out) {
 		List<String> modules = KernelModules.optional(site.cluster());
 		if (modules.isEmpty()) {
 			return;
 		}
-		out.section(KernelModules.SECTION);
 		out.text("Images for virtual machines and clouds come without some of the kernel's modules.");
-		out.run(site.onAll(), KernelModules.check(modules));
 		out.text("If one is missing, install it for the running kernel and for every later one; otherwise the node "
 				+ "loses it at its next kernel update. With a cloud's own kernel, replace `linux-image-generic` "
 				+ "with the package that follows that kernel, such as `linux-modules-extra-aws`.");

@@ -13,7 +13,7 @@ public enum Distribution {
 	DEBIAN12(StackName.DEBIAN12, Vendor.DEBIAN, "12", "2.1.5", 15, DrbdDialect.V8_4, Trait.PGSQL_SCORE_BUG),
 	DEBIAN13(StackName.DEBIAN13, Vendor.DEBIAN, "13", "3.0.0", 17, DrbdDialect.V8_4, Trait.OLD_FENCE_PEER_HANDLER,
 			Trait.IGNORES_SYSCTL_CONF),
-	EL10(StackName.EL10, Vendor.EL, "10", "3.0.0", 16, DrbdDialect.V9, Trait.NO_LOCK_MANAGER),
+	EL10(StackName.EL10, Vendor.EL, "10", "3.0.0", 16, DrbdDialect.V9, Trait.NO_LOCK_MANAGER, Trait.CONFINED_KERNEL),
 	UBUNTU2404(StackName.UBUNTU2404, Vendor.UBUNTU, "24.04", "2.1.6", 16, DrbdDialect.V8_4, Trait.SPLIT_KERNEL_MODULES,
 			Trait.RESTARTS_AFTER_UPDATES);
 

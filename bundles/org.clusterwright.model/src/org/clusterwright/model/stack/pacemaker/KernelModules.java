@@ -2,7 +2,9 @@ package org.clusterwright.model.stack.pacemaker;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.RequiredPackage;
 
 /** The kernel modules that a design needs, and that a minimal installation of its distribution may lack. */
 public final class KernelModules {
@@ -13,10 +15,19 @@ public final class KernelModules {
 	}
 
 	public static List<String> optional(EffectiveCluster cluster) {
+		return Distribution.of(cluster.stack().name()).has(Trait.SPLIT_KERNEL_MODULES) ? needed(cluster) : List.of();
+	}
+
+	/** Whose key signs DRBD's module, unless it comes with the kernel. Secure Boot must know that key. */
+	public static Optional<String> drbdSigner(EffectiveCluster cluster) {
+		return cluster.packages().stream().map(RequiredPackage::name)
+				.filter(name -> name.startsWith("kmod-drbd") || name.equals("drbd-dkms")).findFirst()
+				.map(name -> name.equals("drbd-dkms") ? "DKMS" : "ELRepo");
+	}
+
+	/** Those of the design's storage, whether or not the distribution always has them. */
+	public static List<String> needed(EffectiveCluster cluster) {
 		List<String> modules = new ArrayList<>();
-		if (!Distribution.of(cluster.stack().name()).has(Trait.SPLIT_KERNEL_MODULES)) {
-			return modules;
-		}
 		cluster.replication().design().ifPresent(drbd -> modules.add("drbd"));
 		if (Locking.isNeeded(cluster)) {
 			modules.add("dlm");
@@ -24,7 +35,7 @@ public final class KernelModules {
 		if (cluster.packages().stream().anyMatch(required -> required.name().equals("gfs2-utils"))) {
 			modules.add("gfs2");
 		}
-		if (cluster.packages().stream().anyMatch(required -> required.name().equals("targetcli-fb"))) {
+		if (cluster.packages().stream().anyMatch(required -> required.name().startsWith("targetcli"))) {
 			modules.add("iscsi_target_mod");
 		}
 		return modules;

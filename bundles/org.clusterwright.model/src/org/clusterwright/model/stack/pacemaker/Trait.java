@@ -16,5 +16,7 @@ public enum Trait {
 	/** Its images for virtual machines lack modules that a cluster may need. */
 	SPLIT_KERNEL_MODULES,
 	/** By default it installs updates by itself, and restarts the services that they concern. */
-	RESTARTS_AFTER_UPDATES
+	RESTARTS_AFTER_UPDATES,
+	/** Its SELinux policy confines kernel_t, and has no rule that lets the kernel start drbdadm. */
+	CONFINED_KERNEL
 }

@@ -1,0 +1,42 @@
+package org.clusterwright.core.runbook.pacemaker;
+
+import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.formats.setup.BuildStep;
+import org.clusterwright.formats.setup.BuildStep.Handling;
+import org.clusterwright.formats.setup.BuildStep.Phase;
+import org.clusterwright.formats.setup.BuildSteps;
+
+/** Prints build steps in the runbook. */
+record BuildStepText(RunbookCluster site, DocumentBuilder out) {
+	/** The steps of a phase under their headings. */
+	void sections(Phase phase) {
+		String section = "";
+		for (BuildStep step : BuildSteps.of(site.cluster()).in(phase)) {
+			if (!step.section().equals(section)) {
+				section = step.section();
+				out.section(section);
+			}
+			write(step);
+			if (step.handling() != Handling.RUN) {
+				out.check(RunbookCluster.boxes(step.nodes()),
+						step.handling() == Handling.CHECK ? "every line prints `ok`" : "done");
+			}
+		}
+	}
+
+	/** The steps of a phase in the section that has begun. */
+	void write(Phase phase) {
+		BuildSteps.of(site.cluster()).in(phase).forEach(this::write);
+	}
+
+	void write(BuildStep step) {
+		if (!step.text().isEmpty()) {
+			out.text(step.text());
+		}
+		boolean isAtConsole = step.phase() == Phase.BEFORE_REBOOT && step.nodes().equals(site.nodes());
+		out.run(step.onlyWith().map(systems -> "Only with " + systems + ", on " + site.all() + ":")
+				.orElse(isAtConsole ? "At the console of each node in turn:" : site.on(step.nodes())),
+				RunbookCluster.lines(step.commands()));
+	}
+}

@@ -1,0 +1,101 @@
+package org.clusterwright.formats.setup;
+
+import static org.clusterwright.formats.ShellWords.quote;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterwright.formats.ShellWords;
+import org.clusterwright.formats.setup.BuildStep.Handling;
+import org.clusterwright.formats.setup.BuildStep.Phase;
+import org.clusterwright.model.config.CibView;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.clusterwright.model.stack.pacemaker.MailAlerts;
+import org.clusterwright.model.stack.pacemaker.Sbd;
+
+/** What fence agents and alert agents need on the nodes. */
+record AgentSteps(EffectiveCluster cluster, List<BuildStep> steps) {
+	private static final String POSTFIX = "/etc/postfix/main.cf";
+	private static final String ALERTS = "Alert agents";
+
+	void add() {
+		addPasswordScripts();
+		MailAlerts.of(cluster).ifPresent(this::addMail);
+		addAlertAgents();
+		if (Sbd.isUsed(cluster)) {
+			steps.add(new BuildStep("sbd", Phase.SERVICES, Handling.CHECK, cluster.nodes(), "SBD")
+					.withTest("systemctl --quiet is-enabled sbd 2> /dev/null || exit 1"));
+		}
+		if (cluster.fencing().devices().stream().anyMatch(device -> device.agent().value().equals("fence_kdump"))) {
+			steps.add(new BuildStep("kdump", Phase.SERVICES, Handling.NAME, cluster.nodes(), "Crash dumps"));
+		}
+	}
+
+	private BuildStep step(String id, Handling handling, String section) {
+		return new BuildStep(id, Phase.SYSTEM, handling, cluster.nodes(), section);
+	}
+
+	private void addCheck(BuildStep step, List<String> tests) {
+		if (!tests.isEmpty()) {
+			steps.add(step.withCommands(tests.stream().map(test -> test + " && echo ok").toArray(String[]::new))
+					.withTest(String.join(" && ", tests)));
+		}
+	}
+
+	private void addPasswordScripts() {
+		addCheck(step("password-scripts", Handling.CHECK, "Password scripts").withText("The fence agents run these as "
+				+ "root to get their passwords, and fencing fails if one is missing. Install them on every node, owned "
+				+ "by root with mode 700. Each must print the password and nothing else."),
+				CibTree.view(cluster).fenceDevices().stream()
+						.flatMap(device -> Stream.of("password_script", "passwd_script", "snmp_priv_passwd_script")
+								.flatMap(key -> CibView.parameter(device, key).stream()))
+						.map(command -> command.strip().split("\\s+")[0]).distinct()
+						.map(program -> (program.contains("/") ? "test -x " + quote(program)
+								: "test -x \"$(command -v " + quote(program) + ")\"")).toList());
+	}
+
+	private void addMail(MailAlerts alerts) {
+		List<String> settings = new ArrayList<>(List.of("inet_interfaces=loopback-only", "mydestination="));
+		alerts.relay().ifPresent(relay -> settings.add("relayhost=" + relay.value().replaceFirst("^[^:]*", "[$0]")));
+		String words = settings.stream().map(ShellWords::quote).collect(Collectors.joining(" "));
+		if (!BuildSteps.hasRaw(cluster, POSTFIX)) {
+			steps.add(step("mail", Handling.RUN, "Email")
+					.withText("The nodes hand Pacemaker's alerts to a local Postfix, which accepts mail only from the "
+							+ "node itself.")
+					.withCommands("postconf -e " + words, "systemctl restart postfix").withTest("""
+							command -v postconf > /dev/null || exit 1
+							differs=0
+							for wanted in %s; do
+								now=${wanted%%%%=*}=$(postconf -h "${wanted%%%%=*}") || exit 2
+								[ "$now" = "$wanted" ] || { printf '%%s\\n' "$now"; differs=1; }
+							done
+							exit "$differs"
+							""".formatted(words)));
+		}
+		steps.add(step("test-mail", Handling.NAME, "A test message")
+				.withText("This message must arrive. If it does not, `mailq` shows why.")
+				.withCommands("echo \"Subject: Test from $(hostname)\" | sendmail "
+						+ alerts.sender().map(sender -> "-r " + quote(sender.value()) + " ").orElse("")
+						+ alerts.recipients().stream().map(to -> quote(to.value())).collect(Collectors.joining(" "))));
+	}
+
+	private void addAlertAgents() {
+		List<String> agents = CibTree.view(cluster).section("alerts").stream()
+				.flatMap(alert -> alert.value("path").stream()).distinct().toList();
+		for (String kind : List.of("file", "smtp", "snmp")) {
+			String path = "/var/lib/pacemaker/alert_" + kind + ".sh";
+			if (agents.contains(path)) {
+				// A file that is there may be the site's own version.
+				steps.add(step("alert-" + kind, Handling.RUN, ALERTS).withTest("[ -s " + path + " ]").withCommands(
+						"install -m 755 /usr/share/pacemaker/alerts/alert_" + kind + ".sh.sample " + path));
+			}
+		}
+		addCheck(step("alerts-check", Handling.CHECK, ALERTS).withText("Pacemaker runs the agents as `hacluster`, and "
+				+ "sends nothing if one is missing; samples are in `/usr/share/pacemaker/alerts`. Look for their "
+				+ "messages during the fence tests."
+				+ (MailAlerts.of(cluster).isPresent() ? "" : " The mail agent needs a working `sendmail`.")),
+				agents.stream().map(path -> "runuser -u hacluster -- test -x " + quote(path)).toList());
+	}
+}

@@ -1,0 +1,104 @@
+package org.clusterwright.formats.setup;
+
+import static org.clusterwright.formats.ShellWords.quote;
+
+import java.util.List;
+import org.clusterwright.formats.setup.BuildStep.Handling;
+import org.clusterwright.formats.setup.BuildStep.Phase;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.stack.pacemaker.Distribution;
+import org.clusterwright.model.stack.pacemaker.Trait;
+
+/** Where EL's defaults do not suit a cluster: SELinux, the journal and Apache. */
+record ElSteps(EffectiveCluster cluster, Distribution distribution, List<BuildStep> steps) {
+	private static final String UNLESS_DISABLED = "[ \"$(getenforce 2> /dev/null)\" != Disabled ] || exit 0\n";
+	/** The tests read the policy store, since semanage takes a second to start. */
+	private static final String STORE = "/var/lib/selinux/*/active";
+	private static final String HANDLER_MODULE = "clusterwright_drbd";
+
+	void add() {
+		steps.add(step("journal", "Keep the journal").withCommands("mkdir -p /var/log/journal", "journalctl --flush")
+				.withText("By default " + distribution.title() + " discards the journal at every reboot. Keep it, so "
+						+ "that you can read what a node logged before it was fenced:")
+				.withTest("[ -d /var/log/journal ]"));
+		if (!cluster.replication().resources().isEmpty()) {
+			addDrbd();
+		}
+		if (BuildSteps.hasProgram(cluster, "smb")) {
+			steps.add(withBoolean(step("selinux-samba", "SELinux and Samba"), "samba_export_all_rw")
+					.withText("SELinux keeps Samba out of directories that are not labeled for it, although Pacemaker "
+							+ "reports it as started. Allow it to share them:"));
+		}
+		if (WorkloadSteps.configuresHaproxy(cluster)) {
+			steps.add(withBoolean(new BuildStep(WorkloadSteps.HAPROXY_PORTS, Phase.SERVICES, Handling.RUN,
+					cluster.nodes(), "HAProxy"), "haproxy_connect_any"));
+		}
+		addGuests();
+		if (cluster.services().defined().stream().anyMatch(resource -> resource.type().equals("apache"))) {
+			steps.add(step("apache-status", "Apache's status page")
+					.withText("The resource agent checks Apache through `/server-status`, and reports a failure if "
+							+ "that page is missing. Keep the rest of `/etc/httpd` the same on every node too.")
+					.withCommands("printf '%s\\n' '' '<Location /server-status>' 'SetHandler server-status' "
+							+ "'Require local' '</Location>' >> /etc/httpd/conf.d/status.conf")
+					.withTest("grep -rqsiE --include='*.conf' '^[^#]*SetHandler[[:space:]\"]+server-status' "
+							+ "/etc/httpd/ || exit 1"));
+		}
+	}
+
+	private BuildStep step(String id, String section) {
+		return new BuildStep(id, Phase.SYSTEM, Handling.RUN, cluster.nodes(), section);
+	}
+
+	/** A boolean that was set without -P is off again after a reboot. */
+	private static BuildStep withBoolean(BuildStep step, String name) {
+		return step.withCommands("setsebool -P " + name + " on").withTest(UNLESS_DISABLED + """
+				command -v getsebool > /dev/null || exit 1
+				now=$(getsebool %1$s) || exit 2
+				echo "$now"
+				[ "${now##* }" = on ] || exit 1
+				grep -qsx %1$s=1 %2$s/booleans.local || exit 1
+				""".formatted(name, STORE));
+	}
+
+	private static String hasModule(String name) {
+		return UNLESS_DISABLED + "ls -d " + STORE + "/modules/[0-9]*/" + name + " > /dev/null 2>&1 ||\n"
+				+ "\tsemodule -l 2> /dev/null | grep -qw " + name;
+	}
+
+	private void addDrbd() {
+		steps.add(step("selinux-drbd", "SELinux").withCommands("semanage permissive -a drbd_t")
+				.withText("Leave SELinux enforcing, but exempt DRBD. The policy keeps Pacemaker from starting it, and "
+						+ "if it blocks the fence-peer handler, DRBD can freeze I/O at the first failure.")
+				.withTest(hasModule("permissive_drbd_t")));
+		if (distribution.has(Trait.CONFINED_KERNEL)) {
+			String file = "/run/" + HANDLER_MODULE + ".cil";
+			steps.add(step("selinux-handlers", "SELinux").withTest(hasModule(HANDLER_MODULE))
+					.withText("It is the kernel that starts DRBD's handlers. Let it start them with that exemption:")
+					.withCommands("printf '%s\\n' '(typetransition kernel_t drbd_exec_t process drbd_t)' "
+							+ "'(allow kernel_t drbd_exec_t (file (getattr open read map execute)))' "
+							+ "'(allow kernel_t drbd_t (process (transition noatsecure rlimitinh siginh)))' > "
+							+ file, "semodule -i " + file));
+		}
+	}
+
+	private void addGuests() {
+		String section = "SELinux and the guests";
+		if (WorkloadSteps.hasGuestsOnNfs(cluster)) {
+			steps.add(withBoolean(step("selinux-guests-nfs", section), "virt_use_nfs")
+					.withText("Let the guests use disk images on NFS:"));
+		}
+		// The policy already has a rule for libvirt's own directory.
+		List<String> rules = WorkloadSteps.guestMounts(cluster).stream()
+				.map(mount -> mount.point().value().replaceFirst("/+$", ""))
+				.filter(point -> !(point + "/").startsWith("/var/lib/libvirt/images/")).map(point -> point + "(/.*)?")
+				.toList();
+		for (int i = 0; i < rules.size(); i++) {
+			// A rule that the site has for the same path stays, whatever its type.
+			steps.add(step("selinux-guests-" + (i + 1), section)
+					.withText(i > 0 ? "" : "Tell SELinux where the guests' files will be:")
+					.withCommands("semanage fcontext -a -t virt_image_t " + quote(rules.get(i)))
+					.withTest(UNLESS_DISABLED + "cut -d ' ' -f 1 /etc/selinux/*/contexts/files/file_contexts.local "
+							+ "2> /dev/null | grep -qxF " + quote(rules.get(i))));
+		}
+	}
+}

@@ -1,0 +1,140 @@
+package org.clusterwright.formats.setup;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.clusterwright.formats.Procedure;
+import org.clusterwright.formats.ShellWords;
+import org.clusterwright.formats.setup.BuildStep.Handling;
+import org.clusterwright.formats.setup.BuildStep.Phase;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.RequiredPackage;
+import org.clusterwright.model.stack.pacemaker.Distribution;
+import org.clusterwright.model.stack.pacemaker.KernelModules;
+import org.clusterwright.model.stack.pacemaker.Locking;
+import org.clusterwright.model.stack.pacemaker.PackageFamily;
+import org.clusterwright.model.stack.pacemaker.Vendor;
+import org.clusterwright.model.text.WordList;
+
+/** Repositories, packages and kernel modules. */
+public final class SoftwareSteps {
+	private static final String SECTION = "Packages";
+	/** Debian would start a package's services at once, beside Pacemaker. */
+	private static final String POLICY = "/usr/sbin/policy-rc.d";
+	/** DPkg::Lock::Timeout does not cover the lock on the lists, which the daily update takes. */
+	private static final String APT_UPDATE = "(tries=0; until said=$(apt-get -qq update 2>&1); do echo \"$said\"; "
+			+ "tries=$((tries + 1)); [ $tries -lt 120 ] && echo \"$said\" | grep -q lists/lock || exit 1; sleep 5; "
+			+ "done)";
+
+	private final EffectiveCluster cluster;
+	private final Distribution distribution;
+	private final List<BuildStep> steps;
+
+	SoftwareSteps(EffectiveCluster cluster, Distribution distribution, List<BuildStep> steps) {
+		this.cluster = cluster;
+		this.distribution = distribution;
+		this.steps = steps;
+	}
+
+	/** The step "packages" for a node that may be running: it takes only these, asks nothing and starts nothing. */
+	public static List<String> installUnattended(Distribution distribution, List<String> packages) {
+		return switch (distribution.family()) {
+			case EL -> List.of("dnf -y install " + words(packages));
+			case DEBIAN -> List.of(APT_UPDATE, "([ -e " + POLICY + " ] || { trap 'rm -f " + POLICY + "' EXIT; "
+					+ "printf '#!/bin/sh\\nexit 101\\n' > " + POLICY + "; chmod 755 " + POLICY + "; }; "
+					+ "DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get -qy -o DPkg::Lock::Timeout=600 -o "
+					+ "Dpkg::Options::=--force-confold install " + words(packages) + ")");
+		};
+	}
+
+	/** The command that enables add-ons of RHEL. */
+	public static String subscribe(Distribution distribution, List<String> repositories) {
+		return "subscription-manager repos" + repositories.stream()
+				.map(name -> " --enable=rhel-" + distribution.release() + "-for-x86_64-" + name + "-rpms")
+				.collect(Collectors.joining());
+	}
+
+	private static String words(List<String> names) {
+		return names.stream().map(ShellWords::quote).collect(Collectors.joining(" "));
+	}
+
+	void add() {
+		String names = words(cluster.packages().stream().map(RequiredPackage::name).toList());
+		BuildStep packages = new BuildStep("packages", Phase.PACKAGES, Handling.RUN, cluster.nodes(), SECTION);
+		if (distribution.family() == PackageFamily.EL) {
+			addElRepositories();
+			steps.add(packages.withCommands("dnf install " + names)
+					.withTest("rpm --quiet -q --whatprovides " + names + " || exit 1"));
+		} else {
+			addDebianRepositories();
+			steps.add(packages.withCommands("apt update && apt install " + names)
+					.withTest("! dpkg-query -W -f '${db:Status-Status}\\n' " + names + " 2>&1 | grep -vx installed"));
+		}
+		addModules();
+	}
+
+	/** Whose software a machine trusts is for its owner to say. Plan checks that the packages can be had. */
+	private BuildStep repository(String id) {
+		return new BuildStep(id, Phase.REPOSITORIES, Handling.CHECK, cluster.nodes(), SECTION);
+	}
+
+	private void addElRepositories() {
+		boolean locks = Locking.isNeeded(cluster);
+		List<String> addOns = locks ? List.of("highavailability", "resilientstorage") : List.of("highavailability");
+		steps.add(repository("add-ons").onlyWith("AlmaLinux or Rocky Linux")
+				.withText("The cluster packages are in " + (locks ? "two repositories that are"
+						: "a repository that is") + " disabled by default.")
+				.withCommands("dnf install dnf-plugins-core", "dnf config-manager --set-enabled " + words(addOns)));
+		steps.add(repository("add-ons-rhel").onlyWith("RHEL").withCommands(subscribe(distribution, addOns)));
+		if (cluster.replication().design().isPresent()) {
+			steps.add(repository("elrepo").withCommands("dnf install elrepo-release").withText(distribution.title()
+					+ " does not ship DRBD; it comes from ELRepo. On RHEL, download `elrepo-release` from the ELRepo "
+					+ "site first."));
+		}
+		List<String> fromEpel = cluster.packages().stream().filter(required -> required.source().equals("EPEL"))
+				.map(required -> "`" + required.name() + "`").toList();
+		if (!fromEpel.isEmpty()) {
+			steps.add(repository("epel").withCommands("dnf install epel-release").withText(distribution.title()
+					+ " does not ship " + WordList.of(fromEpel) + "; use EPEL. On RHEL, download `epel-release` from "
+					+ "the EPEL site first."));
+		}
+	}
+
+	private void addDebianRepositories() {
+		if (BuildSteps.hasPackage(cluster, "drbd-dkms")) {
+			steps.add(repository("linbit").withText(distribution.vendor().label() + "'s kernel only has DRBD 8.4. Add "
+					+ "LINBIT's repository for `drbd-dkms` first."));
+		}
+		if (distribution.vendor() == Vendor.UBUNTU) {
+			steps.add(repository("universe").withText("Some of the packages are in the `universe` component. If you "
+					+ "have turned it off, run `add-apt-repository universe`."));
+		}
+	}
+
+	private void addModules() {
+		List<String> modules = KernelModules.needed(cluster);
+		List<EffectiveNode> nodes = cluster.nodes().stream().filter(node -> modules.stream().anyMatch(module -> !module
+				.equals("drbd") || cluster.replication().resources().stream().anyMatch(r -> r.isOn(node)))).toList();
+		List<String> commands = new ArrayList<>(List.of(KernelModules.check(modules)));
+		if (BuildSteps.hasPackage(cluster, "drbd-dkms")) {
+			// If DKMS has built nothing, the kernel's own 8.4 would load.
+			commands.add("modinfo -F version drbd | grep '^9'");
+		}
+		commands.add("modprobe -a " + words(modules));
+		steps.add(new BuildStep("modules", Phase.MODULES, Handling.RUN, nodes, KernelModules.SECTION)
+				.withText("Try the modules before any disk is touched." + KernelModules.drbdSigner(cluster)
+						.map(signer -> " If DRBD's is missing, reboot into the newest kernel. If Secure Boot rejects "
+								+ "it, enroll the " + signer + " key with `mokutil --import`, and reboot.").orElse(""))
+				.withCommands(commands.toArray(String[]::new)).withTest(modules.stream()
+						.map(module -> "[ -d /sys/module/" + module + " ]").collect(Collectors.joining(" && "))));
+		if (Locking.usesSctp(cluster)) {
+			steps.add(new BuildStep("lock-manager", Phase.SYSTEM, Handling.RUN, cluster.nodes(),
+					"SCTP for the lock manager").withCommands("sh steps/" + Procedure.SCTP)
+					.withText("`dlm` uses SCTP in this cluster. Without that kernel module, no shared volume group or "
+							+ "GFS2 file system starts.")
+					.withTest("! grep -sHx 'blacklist sctp' /etc/modprobe.d/*.conf | grep . || exit 1\n"
+							+ "grep -qsx sctp /etc/modules-load.d/*.conf || exit 1\n[ -d /sys/module/sctp ]"));
+		}
+	}
+}

@@ -1,0 +1,126 @@
+package org.clusterwright.formats.setup;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.clusterwright.formats.setup.BuildStep.Handling;
+import org.clusterwright.formats.setup.BuildStep.Phase;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveMount;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.EffectiveVolume;
+import org.clusterwright.model.effective.NetworkMount;
+import org.clusterwright.model.effective.ServicePrograms;
+import org.clusterwright.model.stack.pacemaker.Distribution;
+import org.clusterwright.model.stack.pacemaker.Trait;
+
+/** What servers, guests and shared disks need on every distribution. */
+public final class WorkloadSteps {
+	// The IDs of the steps that the runbook prints among other text.
+	public static final String HAPROXY_PORTS = "selinux-haproxy";
+	public static final String PGSQL_AGENT = "pgsql-agent";
+
+	public static final String HAPROXY_CFG = "/etc/haproxy/haproxy.cfg";
+	public static final String CHECK_HAPROXY = "haproxy -c -f " + HAPROXY_CFG;
+	private static final String OCF_FUNCTIONS = "/usr/lib/ocf/lib/heartbeat/ocf-shellfuncs";
+
+	private final EffectiveCluster cluster;
+	private final Distribution distribution;
+	private final List<BuildStep> steps;
+
+	WorkloadSteps(EffectiveCluster cluster, Distribution distribution, List<BuildStep> steps) {
+		this.cluster = cluster;
+		this.distribution = distribution;
+		this.steps = steps;
+	}
+
+	public static String enableMultipath(Distribution distribution) {
+		return switch (distribution.family()) {
+			case EL -> "mpathconf --enable --with_multipathd y";
+			case DEBIAN -> "systemctl enable --now multipathd";
+		};
+	}
+
+	/** The accounts that own the data of these servers. */
+	public static List<String> accounts(List<ServicePrograms.Used> programs) {
+		return programs.stream().map(used -> used.program().script().replaceFirst("^postgresql.*", "postgres")
+				.replaceFirst("^mariadb|^mysqld", "mysql").replaceFirst("^redis.*", "redis"))
+				.filter(user -> user.matches("postgres|mysql|redis|valkey")).distinct().toList();
+	}
+
+	/** The file systems with guests' files that get no SELinux label from their mount options. */
+	public static List<EffectiveMount> guestMounts(EffectiveCluster cluster) {
+		Optional<EffectiveVolume> shared = cluster.volumes().shared();
+		return cluster.volumes().all().stream().filter(volume -> shared.isPresent() && cluster.guests().all().stream()
+				.anyMatch(guest -> volume == shared.get()
+						|| volume.gfs2().isPresent() && cluster.guests().volumesOf(guest).contains(volume)))
+				.flatMap(volume -> volume.mount().stream())
+				.filter(mount -> !mount.options().value().contains("context=") && !mount.nodes().isEmpty()).toList();
+	}
+
+	static boolean hasGuestsOnNfs(EffectiveCluster cluster) {
+		return cluster.guests().all().stream().flatMap(guest -> guest.diskPaths().stream())
+				.anyMatch(path -> NetworkMount.at(cluster, path.value()).isPresent());
+	}
+
+	static boolean configuresHaproxy(EffectiveCluster cluster) {
+		return BuildSteps.hasProgram(cluster, "haproxy") && BuildSteps.hasRaw(cluster, HAPROXY_CFG);
+	}
+
+	void add() {
+		if (cluster.bootServices().needsMultipath()) {
+			steps.add(step("multipath", Handling.RUN, "The shared disks").withCommands(enableMultipath(distribution))
+					.withTest("systemctl --quiet is-active multipathd || exit 1"));
+			steps.add(step("storage-paths", Handling.NAME, "The shared disks"));
+		}
+		if (configuresHaproxy(cluster)) {
+			steps.add(step("haproxy", Handling.CHECK, "HAProxy").withCommands(CHECK_HAPROXY)
+					.withTest(CHECK_HAPROXY + " > /dev/null 2>&1 || exit 1"));
+		}
+		if (cluster.services().all().stream().anyMatch(service -> service.isVm() && service.nodes().size() > 1)) {
+			steps.add(step("ssh", Handling.NAME, "SSH between the nodes"));
+		}
+		addAccounts();
+		addPgsqlAgent();
+	}
+
+	private BuildStep step(String id, Handling handling, String section) {
+		return new BuildStep(id, Phase.SERVICES, handling, cluster.nodes(), section);
+	}
+
+	private void addAccounts() {
+		Map<String, Set<EffectiveNode>> users = new TreeMap<>();
+		for (EffectiveService service : cluster.services().all()) {
+			if (service.nodes().size() > 1 && service.all().stream().anyMatch(r -> r.type().equals("fs"))) {
+				accounts(cluster.servicePrograms().of(service)).forEach(
+						user -> users.computeIfAbsent(user, key -> new LinkedHashSet<>()).addAll(service.nodes()));
+			}
+		}
+		users.forEach((user, nodes) -> steps.add(new BuildStep("ids-" + user, Phase.SERVICES, Handling.COMPARE,
+				List.copyOf(nodes), "Service data").withCommands("id " + user).withTest(
+						"uid=$(id -u %1$s 2> /dev/null) && echo \"%1$s has UID $uid and GID $(id -g %1$s)\""
+								.formatted(user))));
+	}
+
+	/**
+	 * With resource-agents 4.12.0, crm_attribute takes the agent's "-v -INFINITY" for other options, and the start
+	 * times out. Release 4.13.0 has this same change. No other agent sets a score of -INFINITY that way.
+	 */
+	private void addPgsqlAgent() {
+		cluster.services().defined().stream().filter(resource -> distribution.has(Trait.PGSQL_SCORE_BUG)
+				&& cluster.nodes().size() > 1 && resource.type().equals("pgsql")
+				&& resource.parameter("rep-mode").filter(mode -> mode.value().value().matches("a?sync")).isPresent())
+				.findFirst().ifPresent(database -> steps.add(
+						step(PGSQL_AGENT, Handling.RUN, "The PostgreSQL database " + database.name().value())
+						.withText("A bug in " + distribution.title() + "'s `resource-agents` keeps a replicated "
+								+ "database from starting. Correct it now, on every node that you add or reinstall, "
+								+ "and after every update of that package.")
+						.withCommands("sed -i \"s/crm_attribute -p [$]@/crm_attribute -p \\${OCF_RESOURCE_INSTANCE} "
+								+ "\\$@/\" " + OCF_FUNCTIONS)
+						.withTest("[ -f " + OCF_FUNCTIONS + " ] && ! grep 'crm_attribute -p [$]@' " + OCF_FUNCTIONS)));
+	}
+}
