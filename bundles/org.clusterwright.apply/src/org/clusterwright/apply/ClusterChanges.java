@@ -17,6 +17,7 @@ import java.util.UUID;
 
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.plan.BuildProbe;
 import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.Membership;
 import org.clusterwright.apply.run.ClusterLock;
@@ -125,6 +126,7 @@ public final class ClusterChanges implements AutoCloseable {
 
 	private Survey survey(Design design) {
 		return new Survey(shells, place, node -> Skip.asSection(skipped)
+				+ Survey.onRealNodes(BuildProbe.questions(design, node, skipped))
 				+ Survey.onRealNodes(skipped.contains(Skip.STORAGE) ? "" : StorageSteps.questions(design, node)));
 	}
 

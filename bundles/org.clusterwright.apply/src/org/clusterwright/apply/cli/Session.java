@@ -28,7 +28,7 @@ final class Session {
 	static final String SECRETS = "--secrets";
 	static final String SKIP = "--skip";
 	static final String PLANNING_HELP = """
-			  --skip LIST    neither check nor change these, separated by commas: macs, packages, storage
+			  --skip LIST    neither check nor change these, separated by commas: macs, packages, storage, system, dns
 			  --secrets F    new values for secrets, as NAME=VALUE lines (mode 0600); also CLUSTERWRIGHT_SECRET_NAME.
 			                 The others stay as the cluster has them.
 			""";
@@ -66,7 +66,8 @@ final class Session {
 		Set<Skip> skipped = EnumSet.noneOf(Skip.class);
 		for (String word : call.value(SKIP).map(list -> list.split(",")).orElse(new String[0])) {
 			skipped.add(Stream.of(Skip.values()).filter(skip -> skip.word().equals(word.strip())).findFirst()
-					.orElseThrow(() -> call.usageError(SKIP + " takes macs, packages and storage, not " + word)));
+					.orElseThrow(() -> call.usageError(SKIP + " takes macs, packages, storage, system and dns, not "
+							+ word)));
 		}
 		return skipped;
 	}

@@ -43,6 +43,7 @@ final class Comparison {
 		files = new FileDrift(draft, members, findings);
 		files.find();
 		new RunningDrift(draft, members, findings).find();
+		new BuildDrift(draft, members, findings).find();
 		cib = compareCib(inputs);
 		noteApply(inputs.state());
 	}

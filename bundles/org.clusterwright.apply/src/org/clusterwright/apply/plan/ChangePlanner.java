@@ -62,12 +62,14 @@ public final class ChangePlanner {
 	}
 
 	private Result plan() throws IOException {
+		NodeSetup setup = new NodeSetup(draft);
+		setup.check();
 		membership.check();
 		corosync.check();
 		storage.check();
 		HealthCheck health = new HealthCheck(draft, membership, forecast, storage);
 		if (!draft.isRefused()) {
-			addSteps();
+			addSteps(setup);
 			if (draft.stepCount() > 0 && !draft.isOffline()) {
 				health.run();
 			}
@@ -76,8 +78,7 @@ public final class ChangePlanner {
 				cib.secretValues(), draft.isSettling());
 	}
 
-	private void addSteps() throws IOException {
-		NodeSetup setup = new NodeSetup(draft);
+	private void addSteps(NodeSetup setup) throws IOException {
 		FileSteps files = new FileSteps(draft);
 		FenceSteps fencing = new FenceSteps(draft, cib);
 		CorosyncSteps corosyncSteps = new CorosyncSteps(draft, corosync);
@@ -85,8 +86,10 @@ public final class ChangePlanner {
 		setup.addPackages();
 		setup.addNewNodes();
 		setup.addKeys();
-		setup.addRequirements();
 		files.addPlainFiles();
+		// The members find a new node by their new /etc/hosts.
+		setup.addAuthentication();
+		setup.addBuildSteps();
 		files.addBootServices();
 		TimeZoneChange.add(draft);
 		files.openFirewall();

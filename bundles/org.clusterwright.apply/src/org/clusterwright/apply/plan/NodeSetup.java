@@ -6,10 +6,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
-import org.clusterwright.apply.nodes.Scripts;
-import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Commands;
@@ -17,37 +16,36 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.core.runbook.Headings;
 import org.clusterwright.formats.Procedure;
-import org.clusterwright.formats.netplan.NetplanFile;
-import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.formats.setup.BuildStep;
+import org.clusterwright.formats.setup.BuildSteps;
+import org.clusterwright.formats.setup.SoftwareSteps;
 import org.clusterwright.model.effective.KeyFile;
-import org.clusterwright.model.effective.NetworkOwner;
-import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.stack.pacemaker.Distribution;
-import org.clusterwright.model.stack.pacemaker.KernelModules;
-import org.clusterwright.model.stack.pacemaker.Netplan;
 import org.clusterwright.model.stack.pacemaker.Sbd;
 import org.clusterwright.model.text.WordList;
 
 /** The steps that take a freshly installed machine to where it can start the cluster; and packages and keys for all. */
 final class NodeSetup {
-	private static final String INTERFACES = "/etc/network/interfaces";
 	private static final String CERTIFICATES = "/etc/corosync/qdevice/net/nssdb";
-	/** Debian would start a package's services at once, beside Pacemaker. */
-	private static final String POLICY = "/usr/sbin/policy-rc.d";
+	private static final String QUORUM_DEVICE = "The quorum device";
 
 	private final Draft draft;
 	private final List<String> all;
 	private final List<String> added;
-	private final boolean isDebian;
+	private final BuildWork work;
 
 	NodeSetup(Draft draft) {
 		this.draft = draft;
 		all = draft.design().nodeNames();
 		added = draft.newNodes();
-		isDebian = draft.cluster().stack().packaging().format() == Packaging.Format.DEB;
+		work = new BuildWork(draft);
+	}
+
+	/** Refuses what would stop the build. */
+	void check() {
+		work.check();
 	}
 
 	static List<String> missingPackages(Draft draft, String node) {
@@ -67,16 +65,12 @@ final class NodeSetup {
 		StepBuilder step = draft.step(StepKind.PACKAGES, "Install packages");
 		nodes.forEach((packages, where) -> {
 			step.show("packages on " + WordList.of(where), "", String.join(" ", packages));
-			if (isDebian) {
-				step.run(where, "apt-get -qq update", "([ -e " + POLICY + " ] || { trap 'rm -f " + POLICY + "' EXIT; "
-						+ "printf '#!/bin/sh\\nexit 101\\n' > " + POLICY + "; chmod 755 " + POLICY + "; }; "
-						+ "DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get -qy -o "
-						+ "Dpkg::Options::=--force-confold install " + Scripts.words(packages) + ")");
-			} else {
-				step.run(where, "dnf -y install " + Scripts.words(packages));
-			}
+			step.run(where, SoftwareSteps.installUnattended(Distribution.of(draft.cluster().stack().name()), packages)
+					.toArray(String[]::new));
 		});
-		step.note("The nodes must reach the repositories that \"Packages\" in the runbook names.");
+		if (draft.isOffline()) {
+			step.note("The nodes must reach their repositories. " + BuildObstacles.repositoryAdvice(draft.cluster()));
+		}
 	}
 
 	void addNewNodes() {
@@ -85,17 +79,10 @@ final class NodeSetup {
 		if (!nodes.isEmpty()) {
 			StepBuilder step = draft.step(StepKind.ADD_NODE, "Set up " + WordList.of(nodes));
 			ClusterStop.onBlankNodes(draft, step, nodes);
-			if (isDebian && !draft.isSimulated()) {
-				step.run(nodes, "! { grep -qs 'cluster_name: debian' " + CorosyncSettings.PATH + " && grep -q "
-						+ "'ring0_addr: 127.0.0.1' " + CorosyncSettings.PATH + "; } || pcs cluster destroy");
-			}
+			work.addTo(step, BuildStep.Phase.BEFORE_FILES, nodes);
 			// The newest CIB wins when a node joins, even one from another cluster.
 			step.run(nodes, "for file in /var/lib/pacemaker/cib/cib*; "
 					+ "do [ ! -f \"$file\" ] || mv --backup=numbered \"$file\" /var/lib/pacemaker/; done");
-			if (draft.cluster().packages().stream().anyMatch(p -> p.name().equals("lvm2-lockd"))
-					&& !draft.isSimulated()) {
-				step.run(nodes, "systemctl stop lvmlocks lvmlockd");
-			}
 			step.install(files, "--older");
 			if (draft.isSimulated()) {
 				step.run(nodes, "systemctl daemon-reload", "[ ! -f /etc/nftables.conf ] || nft -f /etc/nftables.conf");
@@ -104,6 +91,9 @@ final class NodeSetup {
 			}
 			step.activated(files);
 		}
+	}
+
+	void addAuthentication() {
 		if (!added.isEmpty() && !draft.isSimulated() && draft.cluster().bootServices().startsAtBoot("pcsd")) {
 			draft.step(StepKind.SYSTEM, "Authenticate pcs").add(new PcsAuthentication(added, all, unames(added)))
 					.note(draft.isOffline() ? "Use the same password everywhere."
@@ -113,37 +103,15 @@ final class NodeSetup {
 	}
 
 	private void addFirstBoot(StepBuilder step, List<String> nodes) {
-		// What a node has is not set aside if it also configures a network that the design leaves alone.
-		boolean shared = draft.cluster().networks().all().stream().anyMatch(n -> NetworkOwner.isExternal(n.design()));
-		if (shared && !NetworkOwner.isAllExternal(draft.cluster().design())) {
-			step.note("The machine keeps its own network settings. They must not cover the NICs that the design "
-					+ "configures.");
-		}
-		List<String> managed = nodes.stream().filter(node -> !shared).filter(node -> draft.design().files(node).stream()
-				.anyMatch(file -> Design.target(file)
-						.matches("/etc/(network/interfaces\\.d|netplan|NetworkManager)/.*")))
-				.toList();
-		if (Distribution.of(draft.cluster().stack().name()).network() instanceof Netplan) {
-			step.run(managed, NetplanFile.SET_ASIDE);
-		} else if (isDebian) {
-			String own = "'source " + INTERFACES + ".d/*\\nauto lo\\niface lo inet loopback\\n'";
-			step.run(managed.stream().filter(node -> draft.design().file(node, INTERFACES).isEmpty()).toList(),
-					"printf " + own + " | cmp -s - " + INTERFACES + " || { mv --backup=numbered " + INTERFACES + " "
-							+ INTERFACES + ".before-cluster && printf " + own + " > " + INTERFACES + "; }");
-		} else {
-			String profiles = "/etc/NetworkManager/system-connections";
-			step.run(managed, "mkdir -p " + profiles + ".before-cluster", "for file in " + profiles
-					+ "/*; do [ -e \"files$file\" ] || mv --backup=numbered \"$file\" " + profiles
-					+ ".before-cluster; done");
-			step.run(nodes, "mkdir -p /var/log/journal");
-		}
-		if (!managed.isEmpty()) {
-			step.note("The installer's network settings are set aside, and the machine reboots with the design's. "
-					+ "You must be able to reach it then.");
+		work.addTo(step, BuildStep.Phase.BEFORE_REBOOT, nodes);
+		for (BuildStep network : BuildSteps.of(draft.cluster()).in(BuildStep.Phase.BEFORE_REBOOT)) {
+			step.note(network.handling() == BuildStep.Handling.RUN
+					? "The installer's network settings are set aside, and the machine reboots with the design's. "
+							+ "You must be able to reach it then."
+					: "The machine keeps its own network settings. They must not cover the NICs that the design "
+							+ "configures.");
 		}
 		step.run(nodes, "sh steps/" + Procedure.BOOT_SERVICES);
-		step.run(nodes.stream().filter(node -> draft.design().step(node, Procedure.SCTP).isPresent()).toList(),
-				"sh steps/" + Procedure.SCTP);
 		Reboot.add(draft, step, nodes);
 		step.run(nodes, "sh verify.sh --complete");
 	}
@@ -176,8 +144,8 @@ final class NodeSetup {
 		}
 	}
 
-	/** What needs a person, or a host that is no node. Apply checks that it has been done. */
-	void addRequirements() {
+	/** Runs what apply can, and then checks what needs a person, or a host that is no node. */
+	void addBuildSteps() {
 		boolean hadSbd = draft.previous().map(p -> Sbd.isUsed(p.cluster())).orElse(Sbd.isUsed(draft.cluster()));
 		if (!draft.isBuild() && hadSbd != Sbd.isUsed(draft.cluster())) {
 			draft.refuseOnRealNodes("SBD is not turned on or off by apply, since a mistake makes the nodes reset "
@@ -187,41 +155,29 @@ final class NodeSetup {
 		if (draft.isSimulated()) {
 			return;
 		}
-		List<Action> checks = new ArrayList<>();
-		addCertificates(checks);
-		List<String> modules = KernelModules.optional(draft.cluster());
-		boolean needsOthers = draft.previous().filter(p -> !KernelModules.optional(p.cluster()).containsAll(modules))
-				.isPresent();
-		if (!modules.isEmpty() && (needsOthers || !added.isEmpty())) {
-			checks.add(new Commands.Require(needsOthers ? all : added, KernelModules.check(modules),
-					runbook(KernelModules.SECTION)));
-		}
-		if (!added.isEmpty()) {
-			if (Sbd.isUsed(draft.cluster())) {
-				checks.add(new Commands.Require(added, "systemctl --quiet is-enabled sbd", runbook("SBD")));
-			}
-			if (all.size() > 1 && draft.cluster().services().all().stream().anyMatch(EffectiveService::isVm)) {
-				draft.note("Guests migrate only after \"" + Headings.SSH
-						+ "\" in the runbook; until then they restart.");
-			}
-		}
+		work.addSteps();
+		Map<Action, String> checks = work.checks();
+		certificates().ifPresent(action -> checks.put(action, QUORUM_DEVICE));
 		if (!checks.isEmpty()) {
-			checks.forEach(draft.step(StepKind.CHECK, "Check what is set up by hand")::add);
+			checks.keySet().forEach(draft.step(StepKind.CHECK, "Check what is set up by hand")
+					.note("Apply stops here unless this work in the runbook is done: " + WordList.of(checks.values()
+							.stream().distinct().map(section -> "\"" + section + "\"").toList()) + ".")::add);
 		}
 	}
 
-	private void addCertificates(List<Action> checks) {
+	private Optional<Action> certificates() {
 		CorosyncSettings wanted = CorosyncSettings.parse(draft.design().text(all.getFirst(), CorosyncSettings.PATH));
 		List<String> lacking = all.stream().filter(node -> draft.node(node).fact("qdevice-certificates").isEmpty())
 				.toList();
 		if (wanted.hasQuorumDevice() && !wanted.get("quorum.device.net.tls").equals("off") && !lacking.isEmpty()) {
-			checks.add(all.stream().filter(node -> !lacking.contains(node)).findFirst()
+			return Optional.of(all.stream().filter(node -> !lacking.contains(node)).findFirst()
 					.<Action>map(source -> new NodeCopy(CERTIFICATES, source, lacking))
-					.orElse(new Commands.Require(lacking, "test -d " + CERTIFICATES, runbook("The quorum device"))));
+					.orElse(new Commands.Require(lacking, "test -d " + CERTIFICATES, runbook(QUORUM_DEVICE))));
 		}
+		return Optional.empty();
 	}
 
-	private static String runbook(String section) {
+	static String runbook(String section) {
 		return "Follow \"" + section + "\" in the runbook, then apply again.";
 	}
 }

@@ -37,6 +37,9 @@ public final class OfflineState {
 		sections.put("facts", "uname " + old.or(() -> later.node(name)).orElseThrow().uname().value()
 				+ (hasDevice ? "\nqdevice-certificates yes" : "") + "\ntimezone "
 				+ old.flatMap(node -> TimeZoneChange.wanted(cluster)).orElse(""));
+		if (later.practice().isEmpty()) {
+			sections.putAll(BuildProbe.assumedAnswers(cluster, later.cluster(), name));
+		}
 		// A patch stands for the file that it edits.
 		earlier.files(name).forEach(file -> sections.put("file " + Design.target(file), file.content().text()));
 		later.files(name).forEach(file -> sections.put("patched " + Design.target(file), file.content().text()));

@@ -12,7 +12,11 @@ public enum Skip {
 	/** Installing packages, and setting what starts at boot. */
 	PACKAGES,
 	/** Disks, DRBD, volumes and file systems. */
-	STORAGE;
+	STORAGE,
+	/** The build steps that follow the packages and files: kernel modules, SELinux, mail and so on. */
+	SYSTEM,
+	/** That a new node keeps its name servers. */
+	DNS;
 
 	/** The heading under which a survey notes them. */
 	static final String SECTION = "skipped";

@@ -30,7 +30,9 @@ public record BuildStep(String id, Phase phase, Handling handling, List<Effectiv
 		MODULES("15"),
 		SYSTEM("16"),
 		/** The runbook has these in the section on their service or device. */
-		SERVICES("17");
+		SERVICES("17"),
+		/** For a new cluster only. */
+		HAND_OVER("70");
 
 		private final String number;
 

@@ -84,6 +84,12 @@ public final class WorkloadSteps {
 		if (cluster.services().all().stream().anyMatch(service -> service.isVm() && service.nodes().size() > 1)) {
 			steps.add(step("ssh", Handling.NAME, "SSH between the nodes"));
 		}
+		if (!cluster.guests().described().isEmpty()) {
+			steps.add(new BuildStep("guests", Phase.HAND_OVER, Handling.NAME, cluster.nodes(), "Install the guests"));
+		}
+		cluster.services().all().stream().filter(service -> service.nodes().size() > 1).findFirst()
+				.ifPresent(service -> steps.add(new BuildStep("move", Phase.HAND_OVER, Handling.NAME, cluster.nodes(),
+						service.isVm() ? "Move a running guest" : "Move a service")));
 		addAccounts();
 		addPgsqlAgent();
 	}

@@ -120,8 +120,8 @@ class ChangeProcedureTest {
 		List<Step> steps = plan(DESIGN, edited(DESIGN, "service web", THIRD)).steps();
 		assertTrue(steps.getLast().notes().contains("This turns maintenance mode off again."));
 		List<String> titles = steps.stream().map(Step::title).toList();
-		assertEquals(List.of("Install packages", "Set up three", "Authenticate pcs", "Copy /etc/corosync/authkey",
-				"Install files", "Turn on maintenance mode", "Reload corosync", "Start the cluster on three",
+		assertEquals(List.of("Install packages", "Set up three", "Copy /etc/corosync/authkey", "Install files",
+				"Authenticate pcs", "Turn on maintenance mode", "Reload corosync", "Start the cluster on three",
 				"Change the cluster's resources"), titles);
 	}
 

@@ -19,8 +19,7 @@ final class UbuntuText {
 		out.text("If one is missing, install it for the running kernel and for every later one; otherwise the node "
 				+ "loses it at its next kernel update. With a cloud's own kernel, replace `linux-image-generic` "
 				+ "with the package that follows that kernel, such as `linux-modules-extra-aws`.");
-		out.run("Only where a module is missing:",
-				"apt install \"linux-modules-extra-$(uname -r)\" && apt install linux-image-generic");
+		out.run("Only where a module is missing:", KernelModules.INSTALL_OPTIONAL);
 	}
 
 	static void updates(DocumentBuilder out) {

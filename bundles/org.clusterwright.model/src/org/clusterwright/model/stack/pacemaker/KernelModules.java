@@ -10,6 +10,9 @@ import org.clusterwright.model.effective.RequiredPackage;
 public final class KernelModules {
 	/** The section of the runbook that installs them. */
 	public static final String SECTION = "Kernel modules";
+	/** Installs the {@link #optional} modules for the running kernel and for every later one. */
+	public static final String INSTALL_OPTIONAL = "apt install \"linux-modules-extra-$(uname -r)\" && "
+			+ "apt install linux-image-generic";
 
 	private KernelModules() {
 	}

@@ -1,0 +1,137 @@
+package org.clusterwright.apply.plan;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.clusterwright.apply.plan.BuildState.ModuleState;
+import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.state.Skip;
+import org.clusterwright.apply.step.Draft;
+import org.clusterwright.formats.setup.BuildStep;
+import org.clusterwright.formats.setup.BuildStep.Handling;
+import org.clusterwright.formats.setup.BuildStep.Phase;
+import org.clusterwright.formats.setup.BuildSteps;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.Packaging;
+import org.clusterwright.model.stack.pacemaker.KernelModules;
+import org.clusterwright.model.text.WordList;
+
+/** Says before anything is changed what would stop the build halfway. */
+public final class BuildObstacles {
+	/** In the files of ifupdown, NetworkManager and netplan, so that native options and raw lines count too. */
+	private static final Pattern NAME_SERVERS = Pattern.compile("(?m)^\\s*(dns[-_]nameserver|dns=\\w|nameservers:"
+			+ "|nameserver |iface .* dhcp|method=auto|dhcp[46]: (true|yes))");
+
+	private final Draft draft;
+	private final BuildState state;
+	private final BuildSteps steps;
+
+	BuildObstacles(Draft draft, BuildState state) {
+		this.draft = draft;
+		this.state = state;
+		steps = BuildSteps.of(draft.cluster());
+	}
+
+	/** @param tryingModules the nodes on which this plan loads the modules */
+	void check(List<String> tryingModules) {
+		state.unknowns().forEach(draft::known);
+		List<String> all = draft.design().nodeNames();
+		report(all, this::packages, draft::refuse);
+		report(tryingModules, this::modules, draft::refuse);
+		report(all.stream().filter(node -> !tryingModules.contains(node)).toList(), this::modules, draft::warn);
+		report(draft.newNodes(), this::nameServers, draft::refuse);
+	}
+
+	private static void report(List<String> nodes, Function<String, List<String>> find, Consumer<String> to) {
+		Map<String, List<String>> found = new LinkedHashMap<>();
+		nodes.forEach(node -> find.apply(node)
+				.forEach(text -> found.computeIfAbsent(text, key -> new ArrayList<>()).add(node)));
+		found.forEach((text, where) -> to.accept("On " + WordList.of(where) + ", " + text));
+	}
+
+	private List<String> packages(String node) {
+		List<String> missing = NodeSetup.missingPackages(draft, node);
+		List<String> found = new ArrayList<>();
+		state.repositories(node).filter(answer -> !missing.isEmpty()).ifPresent(answer -> {
+			if (!answer.errors().isEmpty()) {
+				found.add("the package manager fails. Correct its repositories, or install the packages yourself. It "
+						+ "says: " + String.join(" ", answer.errors()));
+			}
+			List<String> lacking = missing.stream().filter(answer.lacking()::contains).toList();
+			if (!lacking.isEmpty()) {
+				found.add("no enabled repository has " + WordList.of(lacking) + ". "
+						+ repositoryAdvice(draft.cluster()));
+			}
+		});
+		return found;
+	}
+
+	static String repositoryAdvice(EffectiveCluster cluster) {
+		List<String> sentences = new ArrayList<>();
+		for (BuildStep step : BuildSteps.of(cluster).in(Phase.REPOSITORIES)) {
+			sentences.add(step.text().replace('`', '"'));
+			if (!step.commands().isEmpty()) {
+				sentences.add(step.onlyWith().map(systems -> "With " + systems + ", run").orElse("Run") + " \""
+						+ String.join(" && ", step.commands()) + "\".");
+			}
+		}
+		if (cluster.stack().packaging().format() == Packaging.Format.DEB) {
+			sentences.add("Check the names, and the sources in /etc/apt: \"apt update && apt policy NAME\" must show "
+					+ "a candidate.");
+		}
+		sentences.removeIf(String::isEmpty);
+		return String.join(" ", sentences);
+	}
+
+	private List<String> modules(String node) {
+		return state.modules(node).entrySet().stream()
+				.filter(module -> !mayCome(node, module.getKey(), module.getValue()))
+				.flatMap(module -> whyNot(draft.cluster(), module.getKey(), module.getValue()).stream()).toList();
+	}
+
+	/** With a package or a new node's reboot. On EL, packages pull in the modules that they need. */
+	private boolean mayCome(String node, String module, ModuleState found) {
+		boolean isRpm = draft.cluster().stack().packaging().format() != Packaging.Format.DEB;
+		boolean getsPackage = NodeSetup.missingPackages(draft, node).stream()
+				.anyMatch(name -> module.equals("drbd") ? name.matches("kmod-drbd.*|drbd-dkms") : isRpm);
+		boolean reboots = draft.newNodes().contains(node) && !draft.files(file -> file.node().equals(node)).isEmpty();
+		return found == ModuleState.MISSING && getsPackage
+				|| found == ModuleState.OTHER_KERNEL && (getsPackage || reboots);
+	}
+
+	/** Why a module cannot be loaded, and what to do. It completes "On this node,". */
+	public static Optional<String> whyNot(EffectiveCluster cluster, String module, ModuleState found) {
+		return Optional.ofNullable(switch (found) {
+			case LOADED, READY -> null;
+			case MISSING -> "the running kernel has no module " + module + ". "
+					+ (KernelModules.optional(cluster).isEmpty() ? "Install it, or boot a kernel that has it."
+							: "Run: " + KernelModules.INSTALL_OPTIONAL);
+			case OTHER_KERNEL -> "the module " + module + " is installed only for another kernel than the running "
+					+ "one. Reboot into that kernel, one node at a time, or install the module for this one.";
+			case FORBIDDEN -> "loading the module " + module + " is forbidden. Remove its \"install\" line from "
+					+ "/etc/modprobe.d, or boot without kernel.modules_disabled.";
+			case REJECTED -> "Secure Boot would reject the module " + module + ". Enroll the "
+					+ KernelModules.drbdSigner(cluster).orElse("signer's") + " key with \"mokutil --import FILE\", "
+					+ "reboot, and confirm it at the console; or turn Secure Boot off.";
+		});
+	}
+
+	private List<String> nameServers(String node) {
+		boolean isReplaced = steps.in(Phase.BEFORE_REBOOT).stream()
+				.anyMatch(step -> step.handling() == Handling.RUN && step.nodeNames().contains(node));
+		List<String> lost = state.nameServers(node);
+		if (!isReplaced || lost.isEmpty() || draft.design().files(node).stream()
+				.filter(file -> Design.target(file).matches("/etc/(network/|netplan/|NetworkManager/|resolv).*"))
+				.anyMatch(file -> NAME_SERVERS.matcher(file.content().text()).find())) {
+			return List.of();
+		}
+		return List.of("the name servers would be lost with the installer's network settings, and the design has "
+				+ "none. Add \"dns " + String.join(", ", lost) + "\" to a network, or go without them with --skip "
+				+ Skip.DNS.word() + ".");
+	}
+}

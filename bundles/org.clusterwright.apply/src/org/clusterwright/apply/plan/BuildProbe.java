@@ -1,0 +1,83 @@
+package org.clusterwright.apply.plan;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterwright.apply.nodes.Scripts;
+import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.state.Skip;
+import org.clusterwright.formats.setup.BuildStep;
+import org.clusterwright.formats.setup.BuildStep.Phase;
+import org.clusterwright.formats.setup.BuildSteps;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.Packaging;
+import org.clusterwright.model.effective.RequiredPackage;
+import org.clusterwright.model.stack.pacemaker.KernelModules;
+import org.clusterwright.model.text.ShellQuote;
+
+/** The questions about a node's build steps. {@link BuildState} reads the answers. */
+public final class BuildProbe {
+	static final String STEP = "build-step ";
+	static final String MODULE = "module ";
+	static final String REPOSITORIES = "repositories";
+	static final String NAME_SERVERS = "name-servers";
+
+	private BuildProbe() {
+	}
+
+	/** Shell commands for a survey. What is skipped is not asked, and so not planned. */
+	public static String questions(Design design, String node, Set<Skip> skipped) {
+		EffectiveCluster cluster = design.cluster();
+		if (!design.software().hasCib() || design.node(node).isEmpty()) {
+			return "";
+		}
+		StringBuilder script = new StringBuilder("\n" + Scripts.resource(BuildProbe.class, "build.sh"));
+		if (!skipped.contains(Skip.SYSTEM)) {
+			tested(cluster, node).forEach(step -> script.append(ask(STEP + step.id(), "show_step", step.test())));
+		}
+		if (Collections.disjoint(skipped, Set.of(Skip.SYSTEM, Skip.STORAGE))) {
+			modules(cluster, node).forEach(module -> script.append(ask(MODULE + module, "show_module", module,
+					KernelModules.drbdSigner(cluster).filter(signer -> module.equals("drbd")).orElse(""))));
+		}
+		if (!skipped.contains(Skip.DNS)) {
+			script.append(ask(NAME_SERVERS, "show_name_servers"));
+		}
+		if (!skipped.contains(Skip.PACKAGES)) {
+			String tool = cluster.stack().packaging().format() == Packaging.Format.DEB ? "apt" : "dnf";
+			String test = BuildSteps.of(cluster).in(Phase.PACKAGES).getFirst().test();
+			script.append(ask(REPOSITORIES, Stream.concat(Stream.of("show_repositories", tool, test),
+					cluster.packages().stream().map(RequiredPackage::name)).toArray(String[]::new)));
+		}
+		return script.toString();
+	}
+
+	private static String ask(String heading, String... command) {
+		return Stream.concat(Stream.of(heading), Stream.of(command)).map(ShellQuote::single)
+				.collect(Collectors.joining(" ", "ask ", "\n"));
+	}
+
+	/** Packages and modules have questions of their own, and a new node gets the steps between them in any case. */
+	static List<BuildStep> tested(EffectiveCluster cluster, String node) {
+		return BuildSteps.of(cluster).all().stream().filter(step -> step.phase().compareTo(Phase.MODULES) > 0
+				&& !step.test().isEmpty() && step.nodeNames().contains(node)).toList();
+	}
+
+	static List<String> modules(EffectiveCluster cluster, String node) {
+		return BuildSteps.of(cluster).in(Phase.MODULES).stream().anyMatch(step -> step.nodeNames().contains(node))
+				? KernelModules.needed(cluster) : List.of();
+	}
+
+	/** What a node would answer that is exactly as an earlier design has it. */
+	static Map<String, String> assumedAnswers(EffectiveCluster earlier, EffectiveCluster later, String node) {
+		Map<String, String> answers = new HashMap<>();
+		tested(later, node).forEach(step -> answers.put(STEP + step.id(),
+				BuildSteps.of(earlier).has(step, node) ? "done\n" : "undone\n"));
+		modules(later, node).forEach(module -> answers.put(MODULE + module,
+				modules(earlier, node).contains(module) ? "loaded\n" : "ready\n"));
+		return answers;
+	}
+}

@@ -1,0 +1,145 @@
+package org.clusterwright.apply.plan;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.clusterwright.apply.plan.BuildState.ModuleState;
+import org.clusterwright.apply.state.Skip;
+import org.clusterwright.apply.step.Action;
+import org.clusterwright.apply.step.Commands;
+import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.FileChange;
+import org.clusterwright.apply.step.FileKind;
+import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.formats.setup.BuildStep;
+import org.clusterwright.formats.setup.BuildStep.Handling;
+import org.clusterwright.formats.setup.BuildStep.Phase;
+import org.clusterwright.formats.setup.BuildSteps;
+import org.clusterwright.model.text.WordList;
+
+/** Plans the build steps that follow a node's packages and files: it runs them, checks them or names them. */
+final class BuildWork {
+	private final Draft draft;
+	private final BuildSteps steps;
+	private final BuildState state;
+	private final List<String> added;
+	private final List<FileChange> files;
+
+	/** Before any step has taken its files. */
+	BuildWork(Draft draft) {
+		this.draft = draft;
+		steps = draft.isSimulated() ? new BuildSteps(List.of()) : BuildSteps.of(draft.cluster());
+		state = new BuildState(draft.cluster(), draft.design().nodeNames().stream().map(draft::node).toList());
+		added = draft.newNodes();
+		files = draft.files(file -> !file.isCosmetic());
+	}
+
+	void check() {
+		new BuildObstacles(draft, state).check(tryingModules());
+		steps.all().stream().filter(step -> state.differs(step) && !newlyNeeding(step).isEmpty())
+				.forEach(step -> draft.refuse(SameOutput.complaint(state.undone(step)) + " " + advice(step)));
+	}
+
+	/** A node that has not needed a module since it booted has not loaded it, and lacks nothing. */
+	private List<String> tryingModules() {
+		return steps.in(Phase.MODULES).stream().flatMap(step -> step.nodeNames().stream()
+				.filter(node -> state.modules(node).values().stream().anyMatch(found -> found != ModuleState.LOADED))
+				.filter(node -> isNewOn(step, node)
+						|| files.stream().anyMatch(file -> file.node().equals(node) && file.kind() == FileKind.DRBD)))
+				.toList();
+	}
+
+	private boolean isNewOn(BuildStep step, String node) {
+		return added.contains(node)
+				|| draft.previous().filter(old -> !BuildSteps.of(old.cluster()).has(step, node)).isPresent();
+	}
+
+	private List<String> newlyNeeding(BuildStep step) {
+		return step.nodeNames().stream().filter(node -> isNewOn(step, node)).toList();
+	}
+
+	/** Adds the steps of a phase that only new nodes have to the step that sets those up. */
+	void addTo(StepBuilder setup, Phase phase, List<String> nodes) {
+		for (BuildStep step : steps.in(phase)) {
+			List<String> where = nodes.stream().filter(step.nodeNames()::contains).toList();
+			if (step.handling() == Handling.RUN && !step.commands().isEmpty() && !where.isEmpty()) {
+				show(setup, step, where, List.of()).run(where, step.call());
+			}
+		}
+	}
+
+	private static StepBuilder show(StepBuilder to, BuildStep step, List<String> nodes, List<String> found) {
+		return to.show(step.section() + ", on " + WordList.of(nodes), String.join("\n-", found),
+				String.join("\n+", step.commands()));
+	}
+
+	void addSteps() {
+		List<String> trying = tryingModules();
+		if (!trying.isEmpty()) {
+			addTo(draft.step(StepKind.SYSTEM, "Try the kernel modules"), Phase.MODULES, trying);
+		}
+		List<BuildStep> undone = steps.all().stream().filter(this::isToRun).toList();
+		if (!undone.isEmpty()) {
+			StepBuilder prepare = draft.step(StepKind.SYSTEM, "Prepare the system");
+			for (BuildStep step : undone) {
+				Map<List<String>, List<String>> nodes = new LinkedHashMap<>();
+				state.undone(step).forEach((node, found) -> nodes.computeIfAbsent(found, key -> new ArrayList<>())
+						.add(node));
+				nodes.forEach((found, where) -> show(prepare, step, where, found));
+				prepare.run(List.copyOf(state.undone(step).keySet()), step.call());
+			}
+			if (!draft.isBuild()) {
+				prepare.note("A rollback keeps these settings. To leave them as they are, use --skip "
+						+ Skip.SYSTEM.word() + ".");
+			}
+		}
+		List<String> named = steps.all().stream()
+				.filter(step -> step.handling() == Handling.NAME && !newlyNeeding(step).isEmpty())
+				.filter(step -> step.phase() != Phase.HAND_OVER || draft.isBuild())
+				.map(step -> "\"" + step.section() + "\"").distinct().toList();
+		if (!named.isEmpty()) {
+			draft.note("Apply leaves this work in the runbook to you: " + WordList.of(named) + ".");
+		}
+	}
+
+	private boolean isToRun(BuildStep step) {
+		return step.handling() == Handling.RUN && !state.undone(step).isEmpty();
+	}
+
+	/**
+	 * What stops the apply until a person has done it, with its section of the runbook. Work that was undone before,
+	 * and that this change does not touch, is only a warning: it must not keep a running cluster from being changed.
+	 */
+	Map<Action, String> checks() {
+		Map<Action, String> checks = new LinkedHashMap<>();
+		for (BuildStep step : steps.all()) {
+			// Setting up a node can undo a step: removing Debian's sample cluster disables SBD.
+			List<String> undone = step.nodeNames().stream().filter(node -> state.undone(step).containsKey(node)
+					|| added.contains(node) && state.hasAnswered(step, node)).toList();
+			if (step.handling() == Handling.RUN || undone.isEmpty()) {
+				continue;
+			}
+			if (undone.stream().noneMatch(node -> isTouched(step, node))) {
+				draft.warn((state.differs(step) ? SameOutput.complaint(state.undone(step))
+						: "A build step is not done on " + WordList.of(undone) + ".") + " " + advice(step));
+			} else if (step.handling() == Handling.COMPARE) {
+				checks.put(new SameOutput(step.nodeNames(), step.test(), advice(step)), step.section());
+			} else {
+				checks.put(new Commands.Require(undone, "(" + step.test() + ")", advice(step)), step.section());
+			}
+		}
+		return checks;
+	}
+
+	private boolean isTouched(BuildStep step, String node) {
+		return isNewOn(step, node) || !NodeSetup.missingPackages(draft, node).isEmpty()
+				|| files.stream().anyMatch(file -> step.test().contains(file.path()))
+				|| steps.all().stream().anyMatch(other -> other.section().equals(step.section()) && isToRun(other));
+	}
+
+	private static String advice(BuildStep step) {
+		return NodeSetup.runbook(step.section());
+	}
+}
