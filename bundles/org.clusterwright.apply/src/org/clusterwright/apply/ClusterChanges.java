@@ -210,10 +210,10 @@ public final class ClusterChanges implements AutoCloseable {
 		Outcome outcome = new PlanRun(shells, proposal, progress, again, checks).run(() -> {
 			// The user may have taken a while to answer.
 			Proposal now = again.again();
-			SavedPlan.of(proposal, place, designFile).check(now);
 			if (!now.plan().obstacles().isEmpty()) {
 				throw new Refusal(String.join(" ", now.plan().obstacles()));
 			}
+			SavedPlan.of(proposal, place, designFile).check(now);
 			if (practice.isPresent()) {
 				Map<String, String> values = new HashMap<>();
 				Secrets.usedIn(design.cluster().design()).keySet()

@@ -1,17 +1,20 @@
 package org.clusterwright.apply;
 
-import com.google.gson.Gson;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.step.ChangePlan;
+import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Step;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 
 /** A plan as JSON, for {@code --json} and plan files. docs/commands.md has the fields. */
 public final class PlanJson {
@@ -35,6 +38,7 @@ public final class PlanJson {
 		json.add("siteObstacles", GSON.toJsonTree(plan.siteObstacles()));
 		json.add("notes", GSON.toJsonTree(Stream.concat(plan.practiceWarning().stream(), plan.notes().stream())
 				.toList()));
+		json.add("warnings", GSON.toJsonTree(plan.warnings()));
 		json.add("missingSecrets", GSON.toJsonTree(plan.secrets()));
 		return json;
 	}
@@ -48,6 +52,11 @@ public final class PlanJson {
 	private static JsonObject of(Step step) {
 		JsonObject json = new JsonObject();
 		json.addProperty("title", step.title());
+		json.addProperty("kind", step.kind().id());
+		json.add("nodes", GSON.toJsonTree(step.nodes()));
+		json.add("drbdResources", GSON.toJsonTree(step.replicas()));
+		json.add("preconditions", GSON.toJsonTree(step.preconditions().stream().map(Precondition::text).toList()));
+		json.add("edits", GSON.toJsonTree(step.edits().keySet()));
 		json.addProperty("effect", step.effect().id());
 		json.addProperty("outage", step.isOutage());
 		json.add("services", GSON.toJsonTree(step.services()));

@@ -1,11 +1,5 @@
 package org.clusterwright.apply;
 
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,12 +9,20 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.plan.Fingerprint;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.text.WordList;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
 
 /**
  * A plan in a file. Applying it plans again, and goes on only if the cluster and the steps are still the same.
@@ -92,10 +94,11 @@ public record SavedPlan(String format, int formatVersion, String id, Place place
 				.isPresent();
 		JsonObject fresh = PlanJson.of(now.plan());
 		if (isResumed) {
-			// Its own steps have changed the cluster. What is left may not interrupt more than was agreed.
-			if (!plan.getAsJsonArray("services").asList().containsAll(fresh.getAsJsonArray("services").asList())) {
-				throw new Refusal("to finish this plan would now interrupt " + WordList.of(now.plan().services())
-						+ "; plan again");
+			// Its own steps have changed the cluster, so the fingerprint cannot tell.
+			List<String> excess = new Approval(plan).excess(now.plan());
+			if (!excess.isEmpty()) {
+				throw new Refusal("to finish this plan would now " + WordList.of(excess)
+						+ ", which it did not say. Plan again");
 			}
 			return;
 		}
@@ -118,7 +121,8 @@ public record SavedPlan(String format, int formatVersion, String id, Place place
 
 	private static List<String> outline(JsonObject plan) {
 		return plan.getAsJsonArray("steps").asList().stream().map(step -> step instanceof JsonObject object
-				? Stream.of("title", "effect", "services", "outage", "diff").map(object::get).toList().toString() : "")
+				? Stream.of("title", "irreversible", "services", "outage", "diff").map(object::get).toList().toString()
+						: "")
 				.toList();
 	}
 }

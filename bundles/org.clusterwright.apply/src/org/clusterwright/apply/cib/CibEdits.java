@@ -10,7 +10,14 @@ import java.util.stream.Stream;
 
 /** Changes to a whole CIB. Each returns a new one. */
 public final class CibEdits {
+	private static final String BAN_PREFIX = "apply-ban-";
+
 	private CibEdits() {
+	}
+
+	/** Whether apply adds the element with this ID itself, for the time of a change. */
+	public static boolean isTemporary(String id) {
+		return id.startsWith(BAN_PREFIX) || id.endsWith(CibMerge.STOP_SUFFIX);
 	}
 
 	static CibElement withConfiguration(CibElement cib, CibElement configuration) {
@@ -88,7 +95,7 @@ public final class CibEdits {
 		CibElement changed = cib.copy();
 		if (!isBanned(cib, resource, uname)) {
 			changed.configuration().section("constraints").add(new CibElement("rsc_location")
-					.set("id", "apply-ban-" + resource + "-on-" + uname).set("rsc", resource).set("node", uname)
+					.set("id", BAN_PREFIX + resource + "-on-" + uname).set("rsc", resource).set("node", uname)
 					.set("score", "-INFINITY"));
 		}
 		return changed;

@@ -5,7 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
 import org.clusterwright.core.readers.CrmMon;
 
 /**
@@ -17,7 +21,7 @@ import org.clusterwright.core.readers.CrmMon;
  * @param failures the failed actions, in sentences, by what tells each from earlier ones
  */
 public record ClusterMonitor(boolean hasQuorum, List<String> online, List<String> troubled,
-		Map<String, List<String>> running, Map<String, String> failures) {
+		Map<String, List<String>> running, Map<String, String> failures, CrmMon report) {
 
 	public static final String COMMAND = CrmMon.COMMAND;
 
@@ -34,6 +38,17 @@ public record ClusterMonitor(boolean hasQuorum, List<String> online, List<String
 				f.task() + " of " + f.resource() + " failed on " + f.node() + ": " + f.reason()));
 		return new ClusterMonitor(report.hasQuorum(), report.onlineNodes(), report.nodes().stream()
 				.filter(n -> n.isUnclean() || n.isJoining() || n.isLeaving()).map(CrmMon.Node::name).toList(),
-				running, failures);
+				running, failures, report);
+	}
+
+	/** The primitives that run, without those of a promotable clone that is promoted nowhere. */
+	public Set<String> inService() {
+		return report.resources().stream()
+				.filter(top -> !top.isPromotable() || top.instances().stream()
+						.anyMatch(instance -> instance.isPromoted() || instance.targetRole()
+						.matches("(?i)unpromoted|slave")))
+				.flatMap(top -> top.instances().stream())
+				.filter(instance -> instance.isActive() && (!instance.isFailed() || instance.isFailureIgnored()))
+				.map(CrmMon.Instance::id).collect(Collectors.toCollection(TreeSet::new));
 	}
 }

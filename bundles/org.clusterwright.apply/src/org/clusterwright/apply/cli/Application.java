@@ -1,11 +1,11 @@
 package org.clusterwright.apply.cli;
 
-import com.google.gson.Gson;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+
 import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.ClusterChanges.Consent;
 import org.clusterwright.apply.SavedPlan;
@@ -20,6 +20,8 @@ import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.core.extension.Invocation;
 import org.clusterwright.model.text.WordList;
+
+import com.google.gson.Gson;
 
 /** What apply and rollback do with a design: plan, show, ask, and carry out. */
 final class Application implements Progress {
@@ -55,7 +57,7 @@ final class Application implements Progress {
 			session.changes().breakLock(design, lockId.get());
 		}
 		Proposal proposal = plan(design, rollback);
-		if (saved.isPresent()) {
+		if (saved.isPresent() && proposal.plan().obstacles().isEmpty()) {
 			saved.get().check(proposal);
 			proposal = proposal.withId(saved.get().id());
 		}
@@ -122,11 +124,13 @@ final class Application implements Progress {
 		session.json().add("entry", new Gson().toJsonTree(entry));
 		outcome.warnings().forEach(call::warn);
 		if (outcome.failure().isPresent()) {
-			call.complain(outcome.failure().get() + "\n" + entry.stepsDone() + " of " + steps + " steps are done. "
-					+ "Run apply again to do the rest, or rollback to undo them.");
+			call.complain(outcome.failure().get() + "\n" + entry.stepsDone() + " of " + steps + " steps are done."
+					+ (outcome.isResumable() ? " Run apply again to do the rest, or rollback to undo them." : ""));
 			return ChangeCommands.REFUSED;
 		}
-		session.say((steps == 0 ? "The design is recorded" : "Done. The cluster is as designed; this is recorded")
+		String done = outcome.warnings().isEmpty() ? "Done. The cluster is as designed"
+				: "The design is applied, but see the warnings";
+		session.say((steps == 0 ? "The design is recorded" : done + "; this is recorded")
 				+ " as entry " + entry.number() + " of the history.");
 		return ChangeCommands.OK;
 	}

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+
 import org.clusterwright.apply.SavedPlan;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.core.extension.Command;
@@ -38,7 +39,8 @@ final class PlanCommand implements Command {
 				  -o PLAN        save the plan, for "apply PLAN"; it holds no passwords
 				  --json         print the plan as one JSON object
 				""" + Session.PLANNING_HELP
-				+ "Exit codes: 0 nothing to do; 3 there are changes; 1 refused; 2 usage or I/O error.\n"
+				+ "Exit codes: 0 nothing to do; 3 there are changes; 1 refused, or what should run does not;\n"
+				+ "2 usage or I/O error.\n"
 				+ Session.SUDO_HELP;
 	}
 

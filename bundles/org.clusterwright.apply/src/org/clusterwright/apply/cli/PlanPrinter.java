@@ -1,8 +1,8 @@
 package org.clusterwright.apply.cli;
 
-import com.google.gson.Gson;
 import java.util.Optional;
 import java.util.function.Consumer;
+
 import org.clusterwright.apply.PlanJson;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.run.Proposal;
@@ -12,6 +12,8 @@ import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.model.text.WordList;
+
+import com.google.gson.Gson;
 
 /** Shows a plan. */
 final class PlanPrinter {
@@ -45,7 +47,7 @@ final class PlanPrinter {
 		if (!plan.secrets().isEmpty() && !plan.steps().isEmpty()) {
 			out.accept("Note: Apply needs a value for the secret " + WordList.of(plan.secrets()) + ".");
 		}
-		plan.obstacles().forEach(obstacle -> out.accept("Refused: " + obstacle));
+		plan.obstacles().forEach(obstacle -> out.accept((plan.isOnlyUnwell() ? "Problem: " : "Refused: ") + obstacle));
 		out.accept(plan.summary());
 		if (plan.obstacles().isEmpty() && !plan.steps().isEmpty()) {
 			out.accept(plan.undoSentence());
@@ -60,6 +62,7 @@ final class PlanPrinter {
 				? " (an outage)" : ""));
 		step.lines().forEach(line -> out.accept(INDENT + "Design, line " + line.number() + ": " + line.text()));
 		step.changes().forEach(change -> out.accept(INDENT + "Pacemaker will " + change.text()));
+		step.preconditions().forEach(condition -> out.accept(INDENT + "Checks that " + condition.text()));
 		step.notes().forEach(note -> out.accept(INDENT + note));
 		step.diff().lines().forEach(line -> out.accept(INDENT + "| " + line));
 	}

@@ -79,7 +79,10 @@ final class RunningDrift {
 		if (!silent.isEmpty() && !draft.cluster().replication().resources().isEmpty()) {
 			findings.unchecked("The running DRBD of " + WordList.of(silent) + " was not compared with its files.");
 		}
-		List<String> storage = new StorageSteps(draft).runningDifferences();
+		StorageSteps steps = new StorageSteps(draft);
+		nodes.stream().map(NodeState::name).filter(name -> !silent.contains(name))
+				.forEach(name -> steps.whyUnknown(name).ifPresent(findings::unchecked));
+		List<String> storage = steps.runningDifferences();
 		if (!storage.isEmpty()) {
 			findings.add(new Item(Kind.RUNNING, "storage", "DRBD does not run as its files say",
 					storage.stream().map(sentence -> " " + sentence + "\n").collect(Collectors.joining()), false,

@@ -3,7 +3,7 @@ package org.clusterwright.apply.nodes;
 import java.io.IOException;
 
 /** The cluster was reached, and the work was refused or has failed there. The message says what to do. */
-public final class Refusal extends IOException {
+public class Refusal extends IOException {
 	private static final long serialVersionUID = 1L;
 
 	public Refusal(String message) {

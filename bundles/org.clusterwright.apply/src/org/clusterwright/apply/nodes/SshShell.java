@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+
 import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.SshConnection;
 import org.clusterwright.remote.SshHost;
@@ -66,21 +67,22 @@ public final class SshShell implements NodeShell {
 		if (start >= 0) {
 			return new Result(result.exit(), result.output().substring(start + STARTED.length() + 1), result.errors());
 		}
-		if (password == null && result.errors().contains("password is required")) {
-			password = checkedPassword(patience);
+		// sudo says why it refuses only in words, which are translated and differ in sudo-rs.
+		if (password == null && result.exit() == 1) {
+			password = checkedPassword(patience, result);
 			return run(script, patience, lines);
 		}
 		throw new IOException(host.user() + " cannot become root on " + host.name() + ": " + result.lastWords());
 	}
 
 	/** After a wrong password, sudo would take the lines of a script for further attempts. */
-	private String checkedPassword(Duration patience) throws IOException {
+	private String checkedPassword(Duration patience, Result without) throws IOException {
 		// A poll that kept trying a wrong password would lock the account.
 		if (refusal != null) {
 			throw refusal;
 		}
 		String given = sudoPassword.get().orElseThrow(() -> new IOException("sudo on " + host.name()
-				+ " wants a password for " + host.user() + ", and none was given"));
+				+ " wants a password for " + host.user() + ", and none was given (" + without.lastWords() + ")"));
 		Result result = execute(WITH_PASSWORD + "true", given + "\n", patience, line -> { });
 		if (!result.isOk()) {
 			refusal = new IOException("sudo on " + host.name() + " refuses " + host.user() + ": " + result.lastWords());

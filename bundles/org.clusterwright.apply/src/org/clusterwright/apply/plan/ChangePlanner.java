@@ -67,11 +67,11 @@ public final class ChangePlanner {
 		membership.check();
 		corosync.check();
 		storage.check();
-		HealthCheck health = new HealthCheck(draft, membership, forecast, storage);
 		if (!draft.isRefused()) {
 			addSteps(setup);
-			if (draft.stepCount() > 0 && !draft.isOffline()) {
-				health.run();
+			if (!draft.isOffline()) {
+				draft.markCompared();
+				new HealthCheck(draft, cib, membership, forecast, storage).run();
 			}
 		}
 		return new Result(draft.build(cib.holds()), Fingerprint.of(draft.state(), Optional.of(cib.secrets())),

@@ -10,16 +10,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+
 import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.cib.Simulation;
+import org.clusterwright.apply.nodes.CommandFailure;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.step.Action;
+import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.model.text.WordList;
@@ -35,7 +38,8 @@ record CibPush(String node, LiveCib cib, UnaryOperator<CibElement> edit, Expecte
 
 	static final String SETTLE = "crm_resource --quiet --wait --timeout=1800";
 	private static final int ATTEMPTS = 3;
-	private static final String CONFLICT = "the configuration has changed meanwhile";
+	/** The exit status of push.sh if somebody else has changed the CIB. Pacemaker's tools do not use it. */
+	private static final int CONFLICT = 223;
 	/** A promotable clone may wait for its peers before it has a score, and Pacemaker is idle meanwhile. */
 	private static final Duration PROMOTION = Duration.ofSeconds(90);
 
@@ -44,6 +48,11 @@ record CibPush(String node, LiveCib cib, UnaryOperator<CibElement> edit, Expecte
 	}
 
 	private record Snapshot(CibElement cib, ClusterMonitor monitor) {
+	}
+
+	@Override
+	public List<String> nodes() {
+		return List.of(node);
 	}
 
 	@Override
@@ -96,13 +105,13 @@ record CibPush(String node, LiveCib cib, UnaryOperator<CibElement> edit, Expecte
 		try {
 			site.run(node, Scripts.WORK_DIRECTORY + file(live, "before") + file(next, "after") + "admin_epoch="
 					+ quote(live.get("admin_epoch")) + " epoch=" + quote(live.get("epoch")) + " conflict="
-					+ quote(CONFLICT) + "\n" + Scripts.resource(CibPush.class, "push.sh"));
+					+ CONFLICT + "\n" + Scripts.resource(CibPush.class, "push.sh"));
 			return true;
-		} catch (Refusal refusal) {
-			if (refusal.getMessage().contains(CONFLICT)) {
+		} catch (CommandFailure failure) {
+			if (failure.exit() == CONFLICT) {
 				return false;
 			}
-			throw refusal;
+			throw failure;
 		}
 	}
 
@@ -137,7 +146,8 @@ record CibPush(String node, LiveCib cib, UnaryOperator<CibElement> edit, Expecte
 					.map(Map.Entry::getValue).toList();
 			List<String> idle = idle(before, now);
 			if (!failures.isEmpty() && !idle.isEmpty()) {
-				throw new Refusal("the cluster has the new configuration, but " + String.join("; ", failures));
+				throw new ServiceFailure("the cluster has the new configuration, but " + String.join("; ", failures)
+						+ ". Correct the design or roll back.");
 			}
 			List<String> active = expected.mustStop().stream().filter(now.monitor().running()::containsKey).toList();
 			if (!active.isEmpty()) {
@@ -145,9 +155,7 @@ record CibPush(String node, LiveCib cib, UnaryOperator<CibElement> edit, Expecte
 			}
 			if (idle.isEmpty() || !awaitsPromotion(before, now) || System.nanoTime() - deadline > 0) {
 				failures.forEach(failure -> site.warn("Everything runs, but " + failure + "."));
-				if (!idle.isEmpty()) {
-					site.warn("Pacemaker has not started " + WordList.of(idle) + ". See \"clusterwright status\".");
-				}
+				// What does not run is for the final check to judge.
 				return;
 			}
 			site.pause(Duration.ofSeconds(1));

@@ -65,7 +65,8 @@ final class CmanSteps {
 		if (!configuration.isEmpty() || running < version) {
 			addConfiguration(configuration, running);
 		}
-		if (draft.stepCount() > 0 && !draft.isOffline()) {
+		if (!draft.isOffline()) {
+			draft.markCompared();
 			nodes.forEach(node -> checkHealth(draft.node(node)));
 		}
 	}

@@ -42,6 +42,7 @@ final class CorosyncSteps {
 				change.running().forEach((node, old) -> old.keysThatDiffer(change.wanted()).forEach(key -> step
 						.show(key + " in the corosync that runs on " + node, old.get(key), change.wanted().get(key))));
 			}
+			step.requires(new NodesAreOnline(draft.unames(members), List.of()));
 			// One reload makes every node read its own copy, and its exit code says nothing about the others.
 			step.run(members.subList(0, 1), "corosync -t -c files" + CorosyncSettings.PATH).install(files)
 					.reload(members.subList(0, 1), "corosync-cfgtool -R")

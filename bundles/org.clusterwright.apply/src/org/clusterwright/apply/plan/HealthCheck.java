@@ -3,6 +3,7 @@ package org.clusterwright.apply.plan;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -15,17 +16,22 @@ import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.storage.StorageSteps;
 import org.clusterwright.model.text.WordList;
 
-/** Refuses to change a cluster that is not whole and at rest. What an interrupted apply has stopped is no obstacle. */
+/**
+ * Refuses to change a cluster that is not whole and at rest, and to call one "as designed" whose services do not run.
+ * What an interrupted apply has stopped is no obstacle.
+ */
 final class HealthCheck {
-	private static final Pattern FENCED = Pattern.compile(" id=\"drbd-fence-by-handler-?([^\"]*)");
+	private static final Pattern FENCED = Pattern.compile("drbd-fence-by-handler-?(.*)");
 
 	private final Draft draft;
+	private final LiveCib cib;
 	private final Membership membership;
 	private final Forecast forecast;
 	private final StorageSteps storage;
 
-	HealthCheck(Draft draft, Membership membership, Forecast forecast, StorageSteps storage) {
+	HealthCheck(Draft draft, LiveCib cib, Membership membership, Forecast forecast, StorageSteps storage) {
 		this.draft = draft;
+		this.cib = cib;
 		this.membership = membership;
 		this.forecast = forecast;
 		this.storage = storage;
@@ -43,22 +49,46 @@ final class HealthCheck {
 					+ ". Find out why, and start it there: pcs cluster start");
 			return;
 		}
-		Optional<ClusterMonitor> monitor = state.speaker().flatMap(NodeState::monitor)
-				.filter(ClusterMonitor::hasQuorum);
+		Optional<ClusterMonitor> monitor = state.quorateMonitor();
 		List<String> absent = expected.stream().filter(name -> monitor.isEmpty()
 				|| !monitor.get().online().contains(membership.uname(name))).toList();
 		if (expected.isEmpty()) {
 			return;
 		} else if (monitor.isEmpty()) {
-			wait("The cluster has no quorum, or Pacemaker does not answer.");
+			wait(NodesAreOnline.NO_ANSWER);
 		} else if (!absent.isEmpty()) {
 			wait(WordList.of(absent) + " has not joined the cluster.");
 		} else if (!monitor.get().troubled().isEmpty() && !state.hasMark(Marks.MAINTENANCE)) {
 			wait(WordList.of(monitor.get().troubled()) + " is joining, leaving, or waiting to be fenced.");
-		} else if (!forecast.pending().isEmpty()) {
+		} else {
+			checkResources(monitor.get());
+		}
+	}
+
+	private void checkResources(ClusterMonitor monitor) throws IOException {
+		List<IdleServices.Idle> idle = new IdleServices(cib, monitor).find();
+		boolean hasSteps = draft.stepCount() > 0;
+		// Where everything runs and nothing is to change, the simulator has nothing to add.
+		if ((hasSteps || !idle.isEmpty()) && !forecast.pending().isEmpty()) {
 			wait("The cluster has not settled. Even without this change, it is about to "
 					+ WordList.of(forecast.pending().stream().map(ResourceChange::text).toList()) + ".");
-		} else if (Stream.of(Marks.STANDBY, Marks.OUT, Marks.HELD).noneMatch(state::hasMark)) {
+			return;
+		}
+		for (IdleServices.Idle service : draft.state().hasMark(Marks.HELD) ? List.<IdleServices.Idle>of() : idle) {
+			// The steps may be the cure. If they are not, the plan after them is refused.
+			if (hasSteps || service.isExplained()) {
+				draft.warn(service.sentence());
+			} else {
+				draft.refuse(service.sentence());
+			}
+		}
+		monitor.report().failCounts().stream().filter(count -> count.isAtThreshold() && idle.isEmpty())
+				.forEach(count -> draft.warn(count.resource() + " has failed on " + count.node()
+						+ ", and does not start there until it is cleaned up."));
+		if (!hasSteps) {
+			storage.faults().forEach(draft::warn);
+		} else if (Stream.of(Marks.STANDBY, Marks.OUT).noneMatch(draft.state()::hasMark)) {
+			// With a node out, DRBD cannot be in sync. Each stop of a node has its own preconditions.
 			checkReplication();
 		}
 	}
@@ -75,7 +105,8 @@ final class HealthCheck {
 	}
 
 	private void checkReplication() {
-		if (FENCED.matcher(draft.state().speaker().orElseThrow().section("cib")).results()
+		if (!draft.state().hasMark(Marks.HELD) && cib.live().configuration().all("rsc_location")
+				.map(constraint -> FENCED.matcher(constraint.id())).filter(Matcher::matches)
 				.anyMatch(constraint -> !storage.isFenceOfMove(constraint.group(1)))) {
 			draft.refuse("DRBD has fenced a peer whose data is outdated. Wait until the resync has finished.");
 		} else {
@@ -85,6 +116,6 @@ final class HealthCheck {
 
 	private void wait(String sentence) {
 		draft.expectSettling();
-		draft.refuse(sentence + " See \"clusterwright status\".");
+		draft.refuse(sentence + NodesAreOnline.SEE_STATUS);
 	}
 }

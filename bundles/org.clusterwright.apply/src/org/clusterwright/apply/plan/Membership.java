@@ -133,10 +133,7 @@ public final class Membership {
 	private void addLeave(String name, String uname, boolean isOnline, NodeOutages outages) throws IOException {
 		List<String> node = List.of(name);
 		StepBuilder step = draft.step(StepKind.REMOVE_NODE, "Take " + name + " out of the cluster for good");
-		if (isOnline) {
-			outages.empty(step, name, uname);
-		}
-		ClusterStop.onOneNode(step, name, List.of());
+		outages.stop(step, name, uname, isOnline);
 		step.run(node, "systemctl --quiet disable pacemaker corosync",
 				"mv --backup=numbered " + CorosyncSettings.PATH + " " + CorosyncSettings.PATH + ".removed")
 				.add(Marks.clear(node, Marks.STANDBY)).add(Marks.clear(node, Marks.OUT))

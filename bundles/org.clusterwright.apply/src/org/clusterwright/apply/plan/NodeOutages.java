@@ -4,9 +4,13 @@ import static org.clusterwright.formats.ShellWords.quote;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,6 +26,7 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.apply.storage.StorageSteps;
@@ -36,6 +41,8 @@ final class NodeOutages {
 	private final LiveCib cib;
 	private final Forecast forecast;
 	private final StorageSteps storage;
+	/** Until then, the cluster is still as the survey saw it. */
+	private boolean hasTouchedNode;
 
 	NodeOutages(Draft draft, LiveCib cib, Forecast forecast, StorageSteps storage) {
 		this.draft = draft;
@@ -110,12 +117,10 @@ final class NodeOutages {
 				: "Take " + name + " out, change it, and bring it back");
 		boolean isOperators = cib.operatorHas(Hold.Kind.STANDBY, uname);
 		if (!files.isEmpty()) {
-			if (!isOperators && !draft.node(name).hasMark(Marks.OUT)) {
-				empty(step, name, uname);
-			}
-			ClusterStop.onOneNode(step, name, List.of());
+			stop(step, name, uname, draft.node(name).runs("pacemakerd"));
 			change(step, files);
 		}
+		hasTouchedNode = true;
 		start(draft, step, node, draft.members().size());
 		step.add(Marks.clear(node, Marks.OUT));
 		if (!isOperators) {
@@ -132,20 +137,62 @@ final class NodeOutages {
 		forecast.note(c -> CibEdits.withStandby(c, uname, false));
 	}
 
-	/** Moves everything off a node. */
-	void empty(StepBuilder step, String name, String uname) throws IOException {
-		refuseIfFrozen("take a node out");
-		checkQuorum(uname);
+	/** Empties a node, and stops the cluster there once the others have its services and its data. */
+	void stop(StepBuilder step, String name, String uname, boolean isRunning) throws IOException {
+		List<Precondition> conditions = new ArrayList<>(storage.otherCopiesAreCurrent(uname, isRunning));
+		if (!hasTouchedNode && Stream.of(Marks.STANDBY, Marks.OUT).anyMatch(draft.state()::hasMark)) {
+			conditions.forEach(draft::check);
+		}
+		hasTouchedNode = true;
+		List<String> moving = List.of();
+		if (isRunning) {
+			List<String> others = draft.unames(draft.members()).stream().filter(other -> !other.equals(uname)).toList();
+			if (!others.isEmpty()) {
+				conditions.add(new NodesAreOnline(others,
+						others.stream().filter(other -> !cib.operatorHas(Hold.Kind.STANDBY, other)).toList()));
+			}
+			refuseIfFrozen("take a node out");
+			checkQuorum(uname);
+			if (!cib.operatorHas(Hold.Kind.STANDBY, uname)) {
+				conditions.forEach(step::requires);
+				moving = empty(step, name, uname);
+			}
+		}
+		if (isRunning || draft.state().quorateMonitor().isPresent()) {
+			conditions.add(new NodeIsEmpty(uname, moving));
+		}
+		ClusterStop.onOneNode(step, name, conditions);
+	}
+
+	/** Moves everything off a node, and returns the primitives that are then to be in service on the others. */
+	private List<String> empty(StepBuilder step, String name, String uname) throws IOException {
 		step.add(Marks.set(List.of(name), Marks.STANDBY)).run(List.of(name), standby(uname, "--update on"),
 				CibPush.SETTLE);
 		List<ResourceChange> changes = withoutClones(forecast.after(c -> CibEdits.withStandby(c, uname, true)));
 		step.causes(changes);
-		List<String> stranded = ResourceChange
-				.interruptedServices(changes.stream().filter(change -> change.kind() == ResourceChange.Kind.STOP)
-				.toList());
+		if (!forecast.isPossible()) {
+			if (forecast.cib().configuration().all("primitive").anyMatch(r -> !r.isFenceDevice() && !isClone(r))) {
+				step.mayRestart();
+			}
+			return List.of();
+		}
+		Set<String> stranded = new LinkedHashSet<>(ResourceChange.interruptedServices(changes.stream()
+				.filter(change -> change.kind() == ResourceChange.Kind.STOP).toList()));
+		Optional<ClusterMonitor> now = draft.state().quorateMonitor();
+		if (draft.node(name).hasMark(Marks.STANDBY)) {
+			// The interrupted apply has emptied the node, so the simulator shows no stop for what has not arrived.
+			now.stream().flatMap(monitor -> new IdleServices(cib, monitor).find().stream())
+					.filter(idle -> !idle.isExplained()).forEach(idle -> stranded.add(idle.service()));
+			step.interrupts(stranded);
+		}
 		if (!stranded.isEmpty()) {
 			step.outage().note("No other node can run " + WordList.of(stranded) + " meanwhile.");
 		}
+		Map<String, CibElement> resources = forecast.cib().byId();
+		return now.stream().flatMap(monitor -> monitor.inService().stream()).filter(forecast::runs).map(resources::get)
+				.filter(resource -> resource != null && !resource.isFenceDevice() && !isClone(resource))
+				.filter(resource -> !stranded.contains(cib.serviceName(resource.topResource().id())))
+				.map(CibElement::id).toList();
 	}
 
 	private void checkQuorum(String uname) {

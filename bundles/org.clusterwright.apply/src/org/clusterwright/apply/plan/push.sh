@@ -3,8 +3,8 @@
 cd "$work" || exit 1
 require_unchanged() {
 	head=$(cibadmin --query --xpath /cib --no-children)
-	case $head in *" admin_epoch=\"$admin_epoch\""*) ;; *) echo "$conflict"; exit 1 ;; esac
-	case $head in *" epoch=\"$epoch\""*) ;; *) echo "$conflict"; exit 1 ;; esac
+	case $head in *" admin_epoch=\"$admin_epoch\""*) ;; *) exit "$conflict" ;; esac
+	case $head in *" epoch=\"$epoch\""*) ;; *) exit "$conflict" ;; esac
 }
 crm_diff --no-version --original before --new after > changes || [ -s changes ]
 # A patch may leave elements in another order, and in a group that is the order of starting.

@@ -3,7 +3,6 @@ package org.clusterwright.apply.run;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,13 +12,12 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.apply.cib.CibSecrets;
+import org.clusterwright.apply.cib.SecretValues;
+import org.clusterwright.apply.nodes.CommandFailure;
 import org.clusterwright.apply.nodes.NodeShell;
-import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.Design;
@@ -29,7 +27,6 @@ import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.model.effective.DrbdDialect;
-import org.clusterwright.model.text.XmlEscape;
 
 /** Runs a plan's commands under the lock, and keeps secrets out of what they print. */
 final class LockedSite implements Site {
@@ -51,7 +48,7 @@ final class LockedSite implements Site {
 	private final SecretSource given;
 	private final boolean isSimulated;
 	private final String environment;
-	private final List<String> hidden;
+	private final SecretValues hidden;
 	private final Map<String, Set<String>> secretsInFiles;
 	private final List<String> warnings = new CopyOnWriteArrayList<>();
 	private final Set<String> lost = ConcurrentHashMap.newKeySet();
@@ -72,9 +69,7 @@ final class LockedSite implements Site {
 				.forEach(file -> secretsInFiles.put(Design.target(file) + " " + node, file.secrets())));
 		Stream<String> inFiles = secretsInFiles.values().stream().flatMap(Set::stream)
 				.flatMap(n -> given.value(n).stream());
-		hidden = Stream.concat(proposal.result().secretValues().stream(), inFiles).filter(value -> !value.isBlank())
-				.flatMap(value -> Stream.of(value, XmlEscape.ATTRIBUTE.escape(value))).distinct()
-				.sorted(Comparator.comparing(String::length).reversed()).toList();
+		hidden = new SecretValues(Stream.concat(proposal.result().secretValues().stream(), inFiles));
 	}
 
 	@Override
@@ -87,7 +82,7 @@ final class LockedSite implements Site {
 					}
 				});
 		if (!result.isOk()) {
-			throw new Refusal("a command failed on " + node + ": " + result.lastWords());
+			throw new CommandFailure(node, result);
 		}
 	}
 
@@ -129,13 +124,8 @@ final class LockedSite implements Site {
 		progress.log(withoutSecrets(line));
 	}
 
-	/** A secret that is part of a longer word is left, since hiding it there would give it away. */
 	String withoutSecrets(String text) {
-		String shown = text;
-		for (String secret : hidden) {
-			shown = shown.replaceAll("(?<![A-Za-z0-9])" + Pattern.quote(secret) + "(?![A-Za-z0-9])", CibSecrets.HIDDEN);
-		}
-		return shown;
+		return hidden.hiddenIn(text);
 	}
 
 	@Override

@@ -2,6 +2,7 @@ package org.clusterwright.apply.run;
 
 import java.util.List;
 import java.util.Optional;
+
 import org.clusterwright.apply.state.JournalEntry;
 
 /**
@@ -10,6 +11,7 @@ import org.clusterwright.apply.state.JournalEntry;
  * @param entry    as it stands in the journal
  * @param failure  why it has not finished; empty if it has
  * @param warnings sentences about things that did not stop it
+ * @param isResumable after a failure, whether applying again may get further
  */
-public record Outcome(JournalEntry entry, Optional<String> failure, List<String> warnings) {
+public record Outcome(JournalEntry entry, Optional<String> failure, List<String> warnings, boolean isResumable) {
 }

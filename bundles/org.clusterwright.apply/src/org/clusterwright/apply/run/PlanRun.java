@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.core.bundle.Bundle;
 import org.clusterwright.core.export.BundleExport;
@@ -36,6 +38,9 @@ public final class PlanRun {
 	public interface Planning {
 		Proposal again() throws IOException;
 	}
+
+	/** How often the result is read back while the cluster is still busy. */
+	private static final int LOOKS = 20;
 
 	private final Proposal proposal;
 	private final Progress progress;
@@ -76,8 +81,7 @@ public final class PlanRun {
 		try {
 			lock.take(nodes, who, now(), proposal.state().releasedLocks());
 			begin(check.again().state());
-			Optional<String> failure = attempt();
-			return new Outcome(entry, failure, site.warnings());
+			return attempt();
 		} finally {
 			boolean isInterrupted = Thread.interrupted();
 			List<String> kept = lock.release(site.lostNodes());
@@ -111,7 +115,8 @@ public final class PlanRun {
 				proposal.design().cluster().version().value(), proposal.rollback(), proposal.id(), described.line(),
 				proposal.plan().steps().stream()
 						.map(step -> new JournalEntry.StepRecord(step.title(), step.effect().id(), step.services(),
-						false)).toList(), proposal.plan().summary(), described.changes());
+								false, step.kind().id(), step.nodes(), step.replicas())).toList(),
+				proposal.plan().summary(), described.changes());
 		script.append(Journal.writeDesign(entry, proposal.design().textWithoutPasswords()))
 				.append(Journal.writeEntry(entry));
 		Map<String, String> uploads = proposal.plan().steps().isEmpty() ? Map.of() : uploads();
@@ -131,8 +136,7 @@ public final class PlanRun {
 		return scripts;
 	}
 
-	/** Why it has stopped, if it has. */
-	private Optional<String> attempt() throws IOException {
+	private Outcome attempt() throws IOException {
 		try {
 			List<Step> steps = proposal.plan().steps();
 			for (int i = 0; i < steps.size(); i++) {
@@ -144,7 +148,7 @@ public final class PlanRun {
 			verify();
 			entry = entry.endedAs(JournalEntry.DONE, now());
 			record(Journal.writeApplied(proposal.design().textWithoutPasswords()));
-			return Optional.empty();
+			return new Outcome(entry, Optional.empty(), site.warnings(), false);
 		} catch (IOException e) {
 			boolean isCancelled = e instanceof InterruptedIOException;
 			Thread.interrupted();
@@ -154,7 +158,8 @@ public final class PlanRun {
 			} catch (IOException unrecorded) {
 				site.log("Not every node has the end of this apply in its journal: " + unrecorded.getMessage());
 			}
-			return Optional.of(site.withoutSecrets(e.getMessage()));
+			return new Outcome(entry, Optional.of(site.withoutSecrets(e.getMessage())), site.warnings(),
+					!(e instanceof ServiceFailure));
 		}
 	}
 
@@ -174,7 +179,19 @@ public final class PlanRun {
 			return;
 		}
 		site.log("Reading the result back");
-		ChangePlan rest = planning.again().plan();
+		Proposal after = planning.again();
+		for (int look = 1; look < LOOKS && after.result().isSettling(); look++) {
+			site.pause(Duration.ofSeconds(2));
+			after = planning.again();
+		}
+		ChangePlan rest = after.plan();
+		rest.warnings().forEach(site::warn);
+		if (rest.isOnlyUnwell()) {
+			// The next plan has to start from the design that the nodes have.
+			record(Journal.writeApplied(proposal.design().textWithoutPasswords()));
+			throw new ServiceFailure("the cluster has the new configuration, but does not run as it should. "
+					+ String.join(" ", rest.obstacles()));
+		}
 		if (!rest.steps().isEmpty() || !rest.obstacles().isEmpty()) {
 			throw new Refusal("all steps have run, but the cluster is not as designed: " + String.join("; ", Stream
 					.concat(rest.obstacles().stream(), rest.steps().stream().map(step -> "left to do: " + step.title()))

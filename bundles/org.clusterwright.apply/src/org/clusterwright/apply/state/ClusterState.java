@@ -47,6 +47,11 @@ public record ClusterState(List<NodeState> nodes, Map<String, String> unreachabl
 				.or(() -> nodes.stream().filter(node -> node.answer("cib").ifKnown().isPresent()).findFirst());
 	}
 
+	/** What crm_mon says on a node with quorum. Empty if there is none. */
+	public Optional<ClusterMonitor> quorateMonitor() {
+		return speaker().flatMap(NodeState::monitor).filter(ClusterMonitor::hasQuorum);
+	}
+
 	/** The live CIB; of a stopped cluster, the newest on the nodes' disks. It holds passwords. */
 	public Optional<CibElement> cib() {
 		return speaker().flatMap(node -> node.cib().ifKnown())

@@ -1,17 +1,19 @@
 package org.clusterwright.apply.state;
 
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.nodes.Refusal;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
 
 /**
  * One apply, as the nodes keep it in JSON. It holds no secrets.
@@ -41,7 +43,18 @@ public record JournalEntry(int formatVersion, int number, String who, String sta
 	public static final Comparator<JournalEntry> PROGRESS = Comparator.comparing(JournalEntry::number)
 			.thenComparing(JournalEntry::ended).thenComparing(JournalEntry::stepsDone);
 
-	public record StepRecord(String title, String effect, List<String> services, boolean done) {
+	/** The entries of release 14ae6c67 lack the last three, which are then empty. */
+	public record StepRecord(String title, String effect, List<String> services, boolean done, String kind,
+			List<String> nodes, List<String> drbdResources) {
+		public StepRecord {
+			kind = Objects.requireNonNullElse(kind, "");
+			nodes = Objects.requireNonNullElse(nodes, List.of());
+			drbdResources = Objects.requireNonNullElse(drbdResources, List.of());
+		}
+
+		public StepRecord(String title, String effect, List<String> services, boolean done) {
+			this(title, effect, services, done, "", List.of(), List.of());
+		}
 	}
 
 	public JournalEntry {
@@ -99,7 +112,8 @@ public record JournalEntry(int formatVersion, int number, String who, String sta
 	public JournalEntry withStepDone(int index) {
 		List<StepRecord> next = new ArrayList<>(steps);
 		StepRecord step = steps.get(index);
-		next.set(index, new StepRecord(step.title(), step.effect(), step.services(), true));
+		next.set(index, new StepRecord(step.title(), step.effect(), step.services(), true, step.kind(), step.nodes(),
+				step.drbdResources()));
 		return new JournalEntry(formatVersion, number, who, started, ended, outcome, designVersion, rollback, plan,
 				summary, next, impact, changes);
 	}

@@ -21,13 +21,15 @@ import org.clusterwright.model.text.WordList;
  * @param siteObstacles on a practice cluster, why real nodes would refuse it
  * @param siteWork      on a practice cluster, what real nodes would also do to their storage, in phrases
  * @param warnings      those of the notes that say what is not in order, or was not checked
+ * @param isOnlyUnwell  whether the nodes have the design, and the obstacles are what does not run
  */
 public record ChangePlan(String cluster, List<Step> steps, List<String> obstacles, List<Hold> holds, List<String> notes,
-		List<String> secrets, List<String> siteObstacles, List<String> siteWork, List<String> warnings) {
+		List<String> secrets, List<String> siteObstacles, List<String> siteWork, List<String> warnings,
+		boolean isOnlyUnwell) {
 
 	public ChangePlan(String cluster, List<Step> steps, List<String> obstacles, List<Hold> holds, List<String> notes,
 			List<String> secrets) {
-		this(cluster, steps, obstacles, holds, notes, secrets, List.of(), List.of(), List.of());
+		this(cluster, steps, obstacles, holds, notes, secrets, List.of(), List.of(), List.of(), false);
 	}
 
 	/** That real nodes would refuse what this practice cluster takes, with the first reason. It is shown first. */
@@ -59,6 +61,9 @@ public record ChangePlan(String cluster, List<Step> steps, List<String> obstacle
 
 	/** One sentence for somebody who does not run the cluster. */
 	public String summary() {
+		if (isOnlyUnwell) {
+			return cluster + " has the design's configuration, but does not run as it should.";
+		}
 		if (!obstacles.isEmpty()) {
 			return "The change to " + cluster + " cannot be made now.";
 		}
@@ -82,10 +87,12 @@ public record ChangePlan(String cluster, List<Step> steps, List<String> obstacle
 			return List.of("stops the whole cluster with all its services for a while");
 		}
 		List<String> impacts = new ArrayList<>();
-		if (has(Effect.ONE_NODE_AT_A_TIME)) {
-			impacts.add("takes one node at a time out of service");
-		}
-		if (services.isEmpty()) {
+		steps.stream().filter(step -> step.effect() == Effect.ONE_NODE_AT_A_TIME)
+				.map(step -> step.kind() == StepKind.REMOVE_NODE ? "removes " + WordList.of(step.nodes())
+						: "takes one node at a time out of service").distinct().forEach(impacts::add);
+		if (steps.stream().anyMatch(step -> step.isUnpredicted() && step.effect() == Effect.ONE_NODE_AT_A_TIME)) {
+			impacts.add("moves the services that run there");
+		} else if (services.isEmpty()) {
 			impacts.add(has(Effect.RESTARTS) ? "may restart services" : "interrupts no service");
 		}
 		// A service whose every interrupted resource only stops does not come back by itself.

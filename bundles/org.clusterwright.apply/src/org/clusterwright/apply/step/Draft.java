@@ -44,6 +44,7 @@ public final class Draft {
 	private final Set<String> fullStopReasons = new LinkedHashSet<>();
 	private final Set<String> warnings = new LinkedHashSet<>();
 	private boolean isSettling;
+	private boolean isConfigured;
 
 	public Draft(Inputs inputs) {
 		this.inputs = inputs;
@@ -107,6 +108,11 @@ public final class Draft {
 		return design().nodeNames().stream().filter(name -> !added.contains(name)).toList();
 	}
 
+	/** The names that the cluster has for these nodes of the design. */
+	public List<String> unames(List<String> nodes) {
+		return nodes.stream().map(name -> design().node(name).orElseThrow().uname().value()).toList();
+	}
+
 	/** Whether the whole cluster is still to be built. */
 	public boolean isBuild() {
 		return members().isEmpty();
@@ -167,6 +173,11 @@ public final class Draft {
 		if (!isOffline()) {
 			precondition.violation(state()).ifPresent(this::refuse);
 		}
+	}
+
+	/** Called once all steps are there. From then on, obstacles are about the cluster's health. */
+	public void markCompared() {
+		isConfigured = steps.isEmpty() && obstacles.isEmpty();
 	}
 
 	/** Notes that the cluster is busy, so that a later plan may not be refused. */
@@ -234,6 +245,6 @@ public final class Draft {
 	public ChangePlan build(List<Hold> holds) {
 		return new ChangePlan(design().name(), steps.stream().map(StepBuilder::build).toList(), List.copyOf(obstacles),
 				holds, List.copyOf(notes), List.copyOf(secrets), List.copyOf(siteObstacles),
-				List.copyOf(siteWork), List.copyOf(warnings));
+				List.copyOf(siteWork), List.copyOf(warnings), isConfigured && isRefused());
 	}
 }

@@ -5,6 +5,7 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
 
+import org.clusterwright.apply.nodes.CommandFailure;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Shells;
@@ -15,7 +16,7 @@ public interface Site {
 	 * Runs a script as root in the node's bundle, and logs what it prints. It stops at the first command that fails.
 	 * It does not start if the lock has been broken, and runs to its end even if the connection is lost.
 	 *
-	 * @throws Refusal if it fails
+	 * @throws CommandFailure if it fails
 	 */
 	void run(String node, String script) throws IOException;
 

@@ -16,6 +16,7 @@ import org.clusterwright.model.text.WordList;
  * @param services     the services and guests that it interrupts
  * @param changes      what Pacemaker does to each resource
  * @param isOutage     whether it stops the cluster, or leaves a service that the design keeps with nowhere to run
+ * @param isUnpredicted whether it may interrupt services that could not be named
  * @param diff         in the form of a unified diff, without line numbers
  * @param edits        a checksum for each thing that it changes, made of what is shown of it, with its name
  * @param lines        the lines of the design behind it
@@ -23,8 +24,9 @@ import org.clusterwright.model.text.WordList;
  * @param irreversible what of it cannot be undone, as phrases such as "growing /dev/drbd0"
  */
 public record Step(StepKind kind, String title, List<String> nodes, List<String> replicas, Effect effect,
-		List<String> services, List<ResourceChange> changes, boolean isOutage, String diff, Map<String, String> edits,
-		List<DesignLine> lines, List<String> notes, List<String> irreversible, List<Action> actions) {
+		List<String> services, List<ResourceChange> changes, boolean isOutage, boolean isUnpredicted, String diff,
+		Map<String, String> edits, List<DesignLine> lines, List<String> notes, List<String> irreversible,
+		List<Action> actions) {
 
 	/** @param number counts from 1 */
 	public record DesignLine(int number, String text) {
@@ -39,7 +41,8 @@ public record Step(StepKind kind, String title, List<String> nodes, List<String>
 	/** Such as "restarts web and db". */
 	public String effectText() {
 		if (services.isEmpty()) {
-			return effect == Effect.RESTARTS ? "may restart services" : effect.words();
+			return effect == Effect.RESTARTS ? "may restart services"
+					: effect.words() + (isUnpredicted ? "; services move" : "");
 		}
 		if (effect != Effect.RESTARTS) {
 			return effect.words() + "; interrupts " + WordList.of(services);

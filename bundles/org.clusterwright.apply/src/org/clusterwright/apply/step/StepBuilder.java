@@ -1,5 +1,6 @@
 package org.clusterwright.apply.step;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,7 +14,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import org.clusterwright.apply.cib.CibDifference;
+import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.ResourceChange;
+import org.clusterwright.core.files.Sha256;
 import org.clusterwright.model.text.WordList;
 import org.eclipse.emf.ecore.EObject;
 
@@ -29,6 +32,7 @@ public final class StepBuilder {
 	private final Map<String, String> edits = new LinkedHashMap<>();
 	private Effect effect = Effect.NONE;
 	private boolean isOutage;
+	private boolean isUnpredicted;
 	private final Set<String> services = new LinkedHashSet<>();
 	private final List<ResourceChange> changes = new ArrayList<>();
 	private final StringBuilder diff = new StringBuilder();
@@ -112,20 +116,32 @@ public final class StepBuilder {
 		nodes.forEach((file, where) -> diff.append("--- " + file.get(0) + " on " + WordList.of(where) + "\n"
 				+ file.get(1)));
 		files.forEach(file -> lines.addAll(draft.trace().of(file)));
+		// A new node gets all of its files, whatever its packages have put there meanwhile.
+		files.forEach(file -> edit(file.toString(), kind == StepKind.ADD_NODE ? "" : file.diff()));
 		return this;
 	}
 
 	public StepBuilder show(List<CibDifference> differences, String path) {
 		diff.append(CibDifference.text(differences));
+		differences.stream().filter(difference -> !CibEdits.isTemporary(difference.id())).forEach(
+				difference -> edit(difference.owner() + " in the CIB",
+						difference.before() + "\n" + difference.after()));
 		differences.forEach(difference -> draft.trace().of(difference, path).ifPresent(lines::add));
 		return this;
 	}
 
 	/** A change of something that is not a file, such as a size. Either text may be empty. */
 	public StepBuilder show(String what, String before, String after) {
+		if (!before.isEmpty()) {
+			edit(what, before + "\n" + after);
+		}
 		diff.append("--- " + what + "\n" + (before.isEmpty() ? "" : "-" + before + "\n")
 				+ (after.isEmpty() ? "" : "+" + after + "\n"));
 		return this;
+	}
+
+	private void edit(String subject, String shown) {
+		edits.put(Sha256.of((subject + "\n" + shown).getBytes(StandardCharsets.UTF_8)).substring(0, 16), subject);
 	}
 
 	/** Names the line of an element of the design as a reason for the step. */
@@ -149,6 +165,7 @@ public final class StepBuilder {
 
 	/** For a change whose effect on the services cannot be predicted. */
 	public StepBuilder mayRestart() {
+		isUnpredicted = true;
 		return atLeast(Effect.RESTARTS);
 	}
 
@@ -178,8 +195,8 @@ public final class StepBuilder {
 				? actions.stream().flatMap(action -> action.nodes().stream()).distinct().toList()
 				: List.copyOf(subjects);
 		return new Step(kind, title, nodes, List.copyOf(replicas), effect, List.copyOf(services), List.copyOf(changes),
-				isOutage || effect == Effect.FULL_STOP, diff.toString(), Collections.unmodifiableMap(edits),
-				lines.stream().limit(MOST_LINES).toList(), List.copyOf(notes), List.copyOf(irreversible),
-				List.copyOf(actions));
+				isOutage || effect == Effect.FULL_STOP, isUnpredicted, diff.toString(),
+				Collections.unmodifiableMap(edits), lines.stream().limit(MOST_LINES).toList(), List.copyOf(notes),
+				List.copyOf(irreversible), List.copyOf(actions));
 	}
 }

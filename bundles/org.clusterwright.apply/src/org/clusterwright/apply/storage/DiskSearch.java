@@ -105,6 +105,10 @@ record DiskSearch(StorageSite site, EffectiveNode node, PlannedDisk planned) {
 						.findFirst().map(p -> "lacks the operating system's partition " + p.number() + " as designed"));
 	}
 
+	boolean isTooSmall(Disk disk) {
+		return disk.bytes() / planned.sectorSize().value() < planned.sectors().orElseThrow().value();
+	}
+
 	private boolean isAsPlanned(Disk disk, PlannedPartition partition) {
 		NodeStorage.Entry entry = disk.entries().get(partition.number());
 		return entry != null && entry.start() * SECTOR == start(partition)

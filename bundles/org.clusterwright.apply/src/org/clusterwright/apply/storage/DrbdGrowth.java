@@ -90,9 +90,7 @@ record DrbdGrowth(StorageSite site, ReplicatedResource resource) {
 				"[ \"$(cat /sys/block/drbd" + volume.minor().value() + "/size)\" -ge "
 						+ least(bytes) / DiskSearch.SECTOR + " ]",
 				title + " has its new size", Duration.ofMinutes(2)));
-		// The new size is visible a moment before the resync starts.
-		site.changes().add("Sync the new space of " + title, resource.name().origin(), new Commands.Await(nodes,
-				"sleep 2 && " + DrbdHealth.isInSync(resource), title + " is in sync", DrbdHealth.LONGEST_RESYNC));
+		site.changes().add("Sync the new space of " + title, resource.name().origin(), AwaitSync.of(nodes, resource));
 		DrbdLayer.nodes(resource).forEach(node -> site.grow(node, volume.device().value(), bytes));
 		site.note("While the new space of " + title + " is synced, it cannot fail over.");
 	}

@@ -61,6 +61,7 @@ final class DrbdLayer {
 			if (!site.managed().hasDrbd(name) && (site.wanted().hasDrbd(name)
 					|| nodes(resource).stream().anyMatch(node -> lacksMetadata(resource, node)))) {
 				started.add(resource);
+				resource.volumes().forEach(volume -> site.refuseIfMounted(nodes(resource), volume.device().value()));
 			}
 		}
 		List<ReplicatedResource> blank = all.stream().filter(resource -> !site.isMoving(resource))
@@ -123,7 +124,7 @@ final class DrbdLayer {
 		site.changes().add(title, kind, resources.getFirst().name().origin(), site.cluster().nodes(), node -> {
 			List<String> here = names(resources, resource -> resource.isOn(node));
 			return here.isEmpty() ? List.of() : commands.of(here, node);
-		});
+		}).aboutCopiesOf(names(resources, resource -> true));
 	}
 
 	private static List<String> names(List<ReplicatedResource> resources, Predicate<ReplicatedResource> chosen) {

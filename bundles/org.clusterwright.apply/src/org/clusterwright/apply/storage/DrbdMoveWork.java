@@ -45,7 +45,8 @@ record DrbdMoveWork(StorageSite site, DrbdMove move) {
 			String peer = " conn-name:" + (hasPeerIds ? gone : "peer") + " ";
 			String old = DrbdMove.shortName(gone);
 			StepBuilder step = draft.step(StepKind.DRBD_COPIES, "Give up the copy of " + move.name() + " on " + old)
-					.because(move.resource().design()).note("The disk of " + old + " is left as it is.")
+					.aboutReplicas(List.of(move.name())).because(move.resource().design())
+					.note("The disk of " + old + " is left as it is.")
 					.irreversible("giving up the copy of " + move.name() + " on " + old);
 			step.await(DrbdMove.names(knowing), "now=$(" + events() + ") && ! echo \"$now\" | grep -F "
 					+ quote(peer + "connection:Connected") + " && echo \"$now\" | grep -F ' role:Primary'",
@@ -74,7 +75,8 @@ record DrbdMoveWork(StorageSite site, DrbdMove move) {
 		Origin origin = move.resource().name().origin();
 		String coming = WordList.of(DrbdMove.names(move.coming()));
 		site.changes().add("Start the DRBD resource " + move.name() + " on " + coming, Kind.PLAIN, origin,
-				DrbdMove.nodes(move.coming()), node -> List.of("modprobe drbd", "drbdadm adjust " + name()));
+				DrbdMove.nodes(move.coming()), node -> List.of("modprobe drbd", "drbdadm adjust " + name()))
+				.aboutCopiesOf(List.of(move.name()));
 		for (ReplicaHost host : move.staying()) {
 			site.changes().add("Give " + move.name() + " its new peers on " + StorageSite.name(host.node()), Kind.PLAIN,
 					origin, List.of(host.node()), node -> connect(host));
@@ -86,8 +88,8 @@ record DrbdMoveWork(StorageSite site, DrbdMove move) {
 		site.changes().add("Check that " + coming + " is connected to " + move.name(), origin, new Commands.Await(nodes,
 				"peers=$(" + events() + " | grep '^exists connection ') && ! echo \"$peers\" "
 						+ "| grep -v ' connection:Connected'", move.name() + " is connected", PATIENCE));
-		site.changes().add("Copy the data of " + move.name() + " to " + coming, origin, new Commands.Await(nodes,
-				DrbdHealth.isInSync(move.resource()), move.name() + " is in sync", DrbdHealth.LONGEST_RESYNC));
+		site.changes().add("Copy the data of " + move.name() + " to " + coming, origin,
+				AwaitSync.of(nodes, move.resource()));
 		site.note("Until " + coming + " has all the data of " + move.name() + ", what uses it cannot fail over there"
 				+ (move.staying().size() == 1 ? ", and only " + StorageSite.names(DrbdMove.nodes(move.staying()))
 						+ " has a current copy. Make a backup first." : "."));

@@ -3,10 +3,12 @@ package org.clusterwright.apply.storage;
 import static org.clusterwright.formats.ShellWords.quote;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
+import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
 import org.clusterwright.core.runbook.Storage;
 import org.clusterwright.formats.Procedure;
@@ -58,7 +60,7 @@ final class FileSystemLayer {
 	private boolean lacksFileSystem(EffectiveVolume volume, EffectiveNode node) {
 		String device = volume.device().value();
 		if (volume.fileSystem().isEmpty() || site.cluster().volumes().isInstalled(volume)
-				|| site.managed().hasFileSystem(device)) {
+				|| site.managed().hasFileSystem(device) || site.on(node).isInCib(device)) {
 			return false;
 		}
 		String type = volume.fileSystem().get().value();
@@ -77,7 +79,8 @@ final class FileSystemLayer {
 						+ " while it is primary on " + StorageSite.name(node) + ". Move it there, and plan again."));
 		site.changes().add("Create the " + fs.type().value() + " file system on " + device, Kind.CREATE,
 				fs.resource().name().origin(), List.of(node),
-				here -> List.of(ShellLines.confirmed(Procedure.SERVICE_FILE_SYSTEMS, device)));
+				here -> List.of(ShellLines.confirmed(Procedure.SERVICE_FILE_SYSTEMS, device)))
+				.requires(site.deviceIsUnused(device));
 	}
 
 	/** What a service mounts is mounted meanwhile only if guests are to be installed from it or on it. */
@@ -90,7 +93,8 @@ final class FileSystemLayer {
 		boolean mounts = atBoot || volume.gfs2().isPresent() && !site.cluster().guests().all().isEmpty();
 		List<EffectiveNode> nodes = mount.nodes().stream()
 				.filter(node -> !atBoot || !site.on(node).isMounted(point)).toList();
-		site.changes().add((mounts ? "Mount " : "Prepare the mount point ") + point, Kind.PLAIN, mount.point().origin(),
+		StorageChanges.Work work = site.changes()
+				.add((mounts ? "Mount " : "Prepare the mount point ") + point, Kind.PLAIN, mount.point().origin(),
 				nodes, node -> {
 					String prepare = ShellLines.script(Procedure.MOUNT_POINTS, List.of());
 					return !mounts ? List.of(prepare)
@@ -108,18 +112,28 @@ final class FileSystemLayer {
 					return only.isEmpty() ? List.of() : List.of("sh install.sh --live --yes" + only);
 				});
 		if (mounts && !atBoot) {
+			String device = volume.device().value();
+			work.requires(site.deviceIsUnused(device)).first(Marks.set(names(nodes), NodeStorage.mountMark(device)));
 			mountedByHand.add(volume);
 		}
 	}
 
 	/** Unmounts what the plan has mounted for Pacemaker's resources, the inner mount points first. */
 	void release() {
-		mountedByHand.stream().map(volume -> volume.mount().orElseThrow())
-				.sorted((a, b) -> b.point().value().compareTo(a.point().value())).forEach(mount -> {
-					String point = quote(mount.point().value());
-					site.changes().add("Unmount " + mount.point().value(), Kind.PLAIN, mount.point().origin(),
-							mount.nodes(), node -> List.of("! mountpoint -q " + point + " || umount " + point));
-				});
+		mountedByHand.sort(Comparator.comparing(volume -> volume.mount().orElseThrow().point().value()));
+		for (EffectiveVolume volume : mountedByHand.reversed()) {
+			EffectiveMount mount = volume.mount().orElseThrow();
+			String point = quote(mount.point().value());
+			String device = volume.device().value();
+			site.changes().add("Unmount " + mount.point().value(), Kind.PLAIN, mount.point().origin(), mount.nodes(),
+					node -> List.of("! mountpoint -q " + point + " || umount " + point))
+					.requires(site.deviceIsUnused(device))
+					.last(Marks.clear(names(mount.nodes()), NodeStorage.mountMark(device)));
+		}
+	}
+
+	private static List<String> names(List<EffectiveNode> nodes) {
+		return nodes.stream().map(StorageSite::name).toList();
 	}
 
 	private void grow(Mount mount) {

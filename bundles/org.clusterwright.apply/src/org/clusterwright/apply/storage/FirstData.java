@@ -10,6 +10,7 @@ import java.util.Set;
 
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Commands;
+import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
 import org.clusterwright.core.runbook.DiskCommands;
 import org.clusterwright.core.runbook.NodeDatabase;
@@ -80,8 +81,12 @@ record FirstData(StorageSite site) {
 		commands.addAll(contents(service, disk));
 		use.ifPresent(u -> commands.addAll(u.giveBack()));
 		drbd.ifPresent(name -> commands.addAll(List.of("udevadm settle || true", "drbdadm secondary " + name)));
+		List<String> mounting = List.of(StorageSite.name(node));
+		String mark = NodeStorage.mountMark(disk.device());
 		site.changes().add("Put the first data of " + service.name().value() + " on " + disk.mountPoint(),
-				Kind.CREATE, service.name().origin(), List.of(node), here -> commands);
+				Kind.CREATE, service.name().origin(), List.of(node), here -> commands)
+				.requires(site.deviceIsUnused(disk.device())).first(Marks.set(mounting, mark))
+				.last(Marks.clear(mounting, mark));
 	}
 
 	/** A file system that has data keeps it. The mark tells such data from that of an interrupted run. */

@@ -9,7 +9,6 @@ import java.util.Optional;
 import org.clusterwright.apply.storage.NodeStorage.PhysicalVolume;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
-import org.clusterwright.model.effective.EffectivePhysicalVolume;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.GroupSpace;
@@ -25,25 +24,35 @@ record GroupGrowth(StorageSite site, EffectiveVolumeGroup group, EffectiveNode n
 		return volume.group().value() + "/" + volume.name().value();
 	}
 
-	List<String> physicalVolumes() {
+	private List<String> devices() {
+		return group.physicalVolumes().stream().map(volume -> volume.device().value()).toList();
+	}
+
+	private Optional<PhysicalVolume> member(String device) {
+		return site.on(node).physicalVolume(device).filter(volume -> volume.group().equals(group.name().value()));
+	}
+
+	/** These are first writes to their devices. */
+	List<String> newPhysicalVolumes() {
 		List<String> commands = new ArrayList<>();
 		String name = group.name().value();
-		for (EffectivePhysicalVolume volume : group.physicalVolumes()) {
-			String device = volume.device().value();
-			Optional<PhysicalVolume> found = site.on(node).physicalVolume(device).filter(p -> p.group().equals(name));
-			if (found.isEmpty() && group.local()) {
+		for (String device : devices().stream().filter(path -> member(path).isEmpty()).toList()) {
+			if (group.local()) {
 				site.requireBlank(node, device, "", "a physical volume of " + name);
 				commands.add("vgs --noheadings -o pv_name " + quote(name) + " | xargs readlink -f | grep -Fqx "
 						+ "\"$(readlink -f " + quote(device) + ")\" || vgextend " + quote(name) + " " + quote(device));
-			} else if (found.isEmpty()) {
+			} else {
 				site.refuse("The volume group " + name + " is not on " + device + ". Apply adds no physical volume to "
 						+ "a group that several nodes use. Grow its device, or add another group.");
-			} else if (site.grows(node, device)
-					|| site.bytes(node, device).orElseThrow() - found.get().bytes() > 2 * extent()) {
-				commands.add("pvresize " + quote(device));
 			}
 		}
 		return commands;
+	}
+
+	List<String> physicalVolumes() {
+		return devices().stream().filter(device -> member(device).filter(found -> site.grows(node, device)
+				|| site.bytes(node, device).orElseThrow() - found.bytes() > 2 * extent()).isPresent())
+				.map(device -> "pvresize " + quote(device)).toList();
 	}
 
 	private long extent() {

@@ -136,6 +136,7 @@ final class LvmLayer {
 	private void start(EffectiveVolumeGroup group, boolean exists) {
 		String name = group.name().value();
 		started.add(group);
+		group.volumes().forEach(volume -> site.refuseIfMounted(group.nodes(), volume.device().value()));
 		if (group.clustered().value() && exists) {
 			add("Activate the group " + name, Kind.PLAIN, group, group.nodes().subList(0, 1),
 					node -> List.of("vgchange --lockstart " + quote(name), "vgchange -asy " + quote(name)));
@@ -149,6 +150,8 @@ final class LvmLayer {
 	}
 
 	private void grow(EffectiveVolumeGroup group, List<EffectiveNode> witnesses) {
+		add("Initialize new disks for the group " + group.name().value(), Kind.CREATE, group, witnesses,
+				node -> new GroupGrowth(site, group, node).newPhysicalVolumes());
 		addWhereOwned("Grow the group " + group.name().value(), group, witnesses,
 				node -> new GroupGrowth(site, group, node).physicalVolumes());
 		extend(group, witnesses, false);

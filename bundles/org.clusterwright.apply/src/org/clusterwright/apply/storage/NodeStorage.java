@@ -12,8 +12,13 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
+import org.clusterwright.apply.nodes.Fact;
+import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.model.text.WordList;
+
 /** What one node has of disks, volumes and file systems, read from the lines of probe.sh. Sizes are in bytes. */
 final class NodeStorage {
+	static final String SECTION = "storage";
 	/** In place of a value that blkid does not find. */
 	static final String NONE = "-";
 	static final String UNKNOWN = "unknown";
@@ -53,9 +58,13 @@ final class NodeStorage {
 	private final Map<String, Mounted> mounts = new HashMap<>();
 	private final Set<String> cibLines = new HashSet<>();
 	private final List<String> failures = new ArrayList<>();
+	private final Set<String> cibDevices = new HashSet<>();
+	private final Set<String> mountedDevices = new HashSet<>();
+	private final List<String> marks;
 	private final NodeDrbd drbd = new NodeDrbd();
 
-	NodeStorage(String answer) {
+	NodeStorage(String answer, List<String> marks) {
+		this.marks = marks;
 		for (String line : answer.lines().map(String::strip).toList()) {
 			try {
 				read(line, line.split(" +"));
@@ -66,6 +75,18 @@ final class NodeStorage {
 		if (!drbd.finish() || answer.lines().noneMatch(END::equals)) {
 			failures.add("the answer is incomplete");
 		}
+	}
+
+	static NodeStorage of(NodeState node) {
+		Fact<String> answer = node.answer(SECTION);
+		NodeStorage storage = new NodeStorage(answer.ifKnown().orElse(""), node.lines("marks"));
+		answer.whyUnknown().ifPresent(storage.failures::add);
+		return storage;
+	}
+
+	/** On a node while apply itself has the device mounted there. */
+	static String mountMark(String device) {
+		return "mounted" + device.replace('/', '-');
 	}
 
 	private void read(String line, String[] words) {
@@ -80,6 +101,8 @@ final class NodeStorage {
 					Long.parseLong(words[2]) + Long.parseLong(words[3]), words.length > 4 ? words[4] : ""));
 			case "mounted" -> mounts.put(line.split(" ", 4)[3], new Mounted(words[2],
 					words[1].equals(UNKNOWN) ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(words[1]))));
+			case "cib-device" -> cibDevices.add(words[1]);
+			case "in-use" -> mountedDevices.add(words[1]);
 			case "cib" -> cibLines.add(line);
 			case "failed" -> failures.add(line.substring("failed ".length()) + " has failed");
 			default -> drbd.read(words);
@@ -125,13 +148,26 @@ final class NodeStorage {
 		return Optional.ofNullable(mounts.get(point)).map(Mounted::kernelPath);
 	}
 
+	/** Whether the device is mounted anywhere on the node, and not by an apply. */
+	boolean isMountedByAnother(String path) {
+		return !marks.contains(mountMark(path)) && device(path).map(Device::kernelPath).filter(kernel -> mountedDevices
+				.contains(kernel) || mounts.values().stream().anyMatch(mount -> mount.kernelPath().equals(kernel)))
+				.isPresent();
+	}
+
+	/** Whether the CIB names the same kernel device, by whatever path, label or UUID. */
+	boolean isInCib(String path) {
+		return device(path).map(Device::kernelPath).filter(cibDevices::contains).isPresent();
+	}
+
 	Set<String> cibLines() {
 		return cibLines;
 	}
 
 	/** Why the description is incomplete; empty if it is not. */
-	List<String> failures() {
-		return failures;
+	Optional<String> whyUnknown(String node) {
+		return failures.isEmpty() ? Optional.empty()
+				: Optional.of("The storage of " + node + " is not known: " + WordList.of(failures) + ".");
 	}
 
 	NodeDrbd drbd() {

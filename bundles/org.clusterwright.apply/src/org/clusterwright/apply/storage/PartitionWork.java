@@ -43,7 +43,7 @@ final class PartitionWork {
 		if (needsScript || !growing.isEmpty()) {
 			disk.flatMap(search::unfit).ifPresent(reason -> site.refuse(disk.get().path() + " on "
 					+ StorageSite.name(node) + " " + reason + ", so its partitions cannot be changed."
-					+ (reason.contains("the design says") ? " If it has been enlarged, have the kernel look at it "
+					+ (search.isTooSmall(disk.get()) ? " If it has been enlarged, have the kernel look at it "
 							+ "again; for a SCSI disk: echo 1 > /sys/block/NAME/device/rescan" : "")));
 		}
 	}

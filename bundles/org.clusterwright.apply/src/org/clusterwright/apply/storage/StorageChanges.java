@@ -11,6 +11,7 @@ import java.util.function.Function;
 
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Effect;
+import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Origin;
 
@@ -33,24 +34,62 @@ final class StorageChanges {
 		}
 	}
 
-	record Work(String title, Kind kind, Origin origin, Action action) {
+	/** The making of one step. */
+	record Work(String title, Kind kind, Origin origin, List<Precondition> preconditions, List<Action> actions,
+			List<String> replicas) {
+		private Work(String title, Kind kind, Origin origin, Action action) {
+			this(title, kind, origin, new ArrayList<>(), new ArrayList<>(List.of(action)), new ArrayList<>());
+		}
+
+		/** For work during which these DRBD resources are disconnected. */
+		Work aboutCopiesOf(List<String> resources) {
+			replicas.addAll(resources);
+			return this;
+		}
+
+		Work requires(Precondition precondition) {
+			preconditions.add(precondition);
+			return this;
+		}
+
+		Work first(Action action) {
+			actions.addFirst(action);
+			return this;
+		}
+
+		Work last(Action action) {
+			actions.add(action);
+			return this;
+		}
 	}
 
 	private final List<Work> work = new ArrayList<>();
+	private final List<Precondition> beforeNextWrite = new ArrayList<>();
 	private final Set<String> refusals = new LinkedHashSet<>();
 	private final Set<String> notes = new LinkedHashSet<>();
 	private final Set<String> fullStop = new LinkedHashSet<>();
 	private final Set<String> nodeByNode = new LinkedHashSet<>();
 
 	/** Nodes without commands are left out, and so is work without nodes. */
-	void add(String title, Kind kind, Origin origin, Collection<EffectiveNode> nodes,
+	Work add(String title, Kind kind, Origin origin, Collection<EffectiveNode> nodes,
 			Function<EffectiveNode, List<String>> commands) {
 		Map<String, String> byNode = new LinkedHashMap<>();
 		nodes.forEach(node -> byNode.put(node.name().value(), String.join("\n", commands.apply(node))));
 		byNode.values().removeIf(String::isEmpty);
+		Work added = new Work(title, kind, origin, new RunTogether(byNode, kind.effect));
 		if (!byNode.isEmpty()) {
-			work.add(new Work(title, kind, origin, new RunTogether(byNode, kind.effect)));
+			work.add(added);
+			if (kind == Kind.CREATE) {
+				beforeNextWrite.forEach(added::requires);
+				beforeNextWrite.clear();
+			}
 		}
+		return added;
+	}
+
+	/** For the next work that writes to blank space. */
+	void requireBeforeWriting(Precondition precondition) {
+		beforeNextWrite.add(precondition);
 	}
 
 	/** Adds an action that changes nothing: a wait, or a check of what a person must do. */

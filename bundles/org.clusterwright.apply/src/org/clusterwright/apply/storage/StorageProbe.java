@@ -20,7 +20,7 @@ final class StorageProbe {
 	}
 
 	static String script(EffectiveCluster cluster, EffectiveNode node) {
-		Set<String> calls = new LinkedHashSet<>(List.of("managed", "drbd"));
+		Set<String> calls = new LinkedHashSet<>(List.of("managed", "drbd", "in_use"));
 		StorageLayout layout = cluster.partitions().of(node);
 		layout.partitioned().filter(PlannedDisk::isPlanned).forEach(
 				disk -> calls.add(layout.stableName(disk).isPresent() ? "all_disks" : "disk " + quote(disk.device())));

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
 
+import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -34,6 +37,7 @@ final class StorageSite {
 
 	private final RunbookCluster runbook;
 	private final Map<String, NodeStorage> nodes;
+	private final Map<String, List<String>> users = new HashMap<>();
 	private final ManagedStorage managed;
 	private final ManagedStorage wanted;
 	private final StorageChanges changes = new StorageChanges();
@@ -49,6 +53,8 @@ final class StorageSite {
 		this.managed = new ManagedStorage(cluster(),
 				nodes.values().stream().flatMap(node -> node.cibLines().stream()).toList());
 		this.wanted = new ManagedStorage(cluster(), cibLines(runbook));
+		Mount.all(cluster())
+				.forEach(mount -> users.put(mount.device(), mount.nodes().stream().map(StorageSite::name).toList()));
 	}
 
 	static List<String> cibLines(RunbookCluster runbook) {
@@ -80,7 +86,31 @@ final class StorageSite {
 
 	/** Whether the plan hands the file system on a device over to Pacemaker. */
 	boolean isHandedOver(String device) {
-		return wanted.hasFileSystem(device) && !managed.hasFileSystem(device);
+		return wanted.hasFileSystem(device) && !isInUse(device);
+	}
+
+	/** Whether Pacemaker or anybody else has a file system on the device. Apply then neither fills nor unmounts it. */
+	boolean isInUse(String device) {
+		return managed.hasFileSystem(device) || users(device).stream().map(nodes::get)
+				.anyMatch(storage -> storage.isInCib(device) || storage.isMountedByAnother(device));
+	}
+
+	/** On other nodes, the same path may be another disk. */
+	private List<String> users(String device) {
+		return users.getOrDefault(device, List.copyOf(new TreeSet<>(nodes.keySet())));
+	}
+
+	/** For a device that the plan would stop, so that Pacemaker can start it. */
+	void refuseIfMounted(List<EffectiveNode> hosts, String device) {
+		hosts.stream().filter(node -> on(node).isMountedByAnother(device)).forEach(node -> refuse(device
+				+ " is mounted on " + name(node) + ", and apply unmounts nothing that it has not mounted. Unmount it, "
+				+ "so that Pacemaker can take it over."));
+	}
+
+	Precondition deviceIsUnused(String device) {
+		return new StorageCondition("nobody else uses " + device, users(device), (node, storage) -> Optional
+				.of(device + " is now mounted on " + node.name() + ", or managed by Pacemaker. Plan again.")
+				.filter(sentence -> storage.isInCib(device) || storage.isMountedByAnother(device)));
 	}
 
 	StorageChanges changes() {
@@ -138,10 +168,18 @@ final class StorageSite {
 
 	/** Refuses a device that holds anything but what an interrupted run leaves on it, which is {@code own}. */
 	void requireBlank(EffectiveNode node, String path, String own, String use) {
-		on(node).device(path).filter(device -> !device.isBlank() && !device.content().equals(own))
+		String place = path + " on " + name(node);
+		Function<NodeStorage, Optional<String>> fault = storage -> storage.device(path)
+				.filter(device -> !device.isBlank() && !device.content().equals(own))
 				.filter(device -> !device.kernelPath().startsWith("/dev/drbd"))
-				.ifPresent(device -> refuse(path + " on " + name(node) + " is not blank (" + device.content()
-						+ "), so it cannot become " + use + ". If you no longer need its data: wipefs --all " + path));
+				.map(device -> place + " is not blank (" + device.content() + "), so it cannot become " + use
+						+ ". If you no longer need its data: wipefs --all " + path);
+		fault.apply(on(node)).ifPresent(this::refuse);
+		// Where something is allowed, the step's script tells it from the rest, and keeps it.
+		if (own.isEmpty() && !path.startsWith("/dev/drbd")) {
+			changes.requireBeforeWriting(new StorageCondition(place + " is blank", List.of(name(node)),
+					(state, storage) -> fault.apply(storage)));
+		}
 	}
 
 	static String name(EffectiveNode node) {

@@ -17,6 +17,7 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
@@ -32,7 +33,6 @@ public final class StorageSteps {
 	/** The options of install.sh for DRBD's files on a node where the cluster is stopped. */
 	public static final List<String> WHILE_STOPPED = List.of("--reassign-drbd");
 
-	private static final String SECTION = "storage";
 	private static final Pattern RESOURCE = Pattern.compile("(?m)^\\s*resource\\s+\"?([^\\s\"{]+)");
 
 	private final Draft draft;
@@ -66,10 +66,10 @@ public final class StorageSteps {
 		Map<String, NodeStorage> answers = new HashMap<>();
 		for (EffectiveNode node : draft.cluster().nodes()) {
 			String name = node.name().value();
-			answers.put(name, new NodeStorage(isAsDesigned
-					? DesignedStorage.answer(runbook(draft.previous().orElseThrow()), name,
-							draft.cluster().partitions().of(node))
-					: draft.state().node(name).flatMap(state -> state.answer(SECTION).ifKnown()).orElse("")));
+			answers.put(name, isAsDesigned
+					? new NodeStorage(DesignedStorage.answer(runbook(draft.previous().orElseThrow()), name,
+							draft.cluster().partitions().of(node)), List.of())
+					: NodeStorage.of(draft.node(name)));
 		}
 		return answers;
 	}
@@ -77,7 +77,8 @@ public final class StorageSteps {
 	/** Shell commands that change nothing, and print what the planner must know with {@code ask}. */
 	public static String questions(Design design, String node) {
 		return design.node(node).filter(known -> isPlanned(design)).map(known -> "show_storage() "
-				+ StorageProbe.script(design.cluster(), known) + "ask " + SECTION + " show_storage\n").orElse("");
+				+ StorageProbe.script(design.cluster(), known) + "ask " + NodeStorage.SECTION + " show_storage\n")
+				.orElse("");
 	}
 
 	/**
@@ -129,11 +130,10 @@ public final class StorageSteps {
 	}
 
 	private boolean isKnown(StorageSite known) {
-		List<EffectiveNode> silent = draft.cluster().nodes().stream()
-				.filter(node -> !known.on(node).failures().isEmpty()).toList();
-		silent.forEach(node -> draft.refuse("The storage of " + node.name().value() + " is not known: "
-				+ WordList.of(known.on(node).failures()) + "."));
-		return silent.isEmpty();
+		List<String> gaps = draft.cluster().nodes().stream()
+				.flatMap(node -> known.on(node).whyUnknown(node.name().value()).stream()).toList();
+		gaps.forEach(draft::refuse);
+		return gaps.isEmpty();
 	}
 
 	/** From the bottom up, and then back down for what had to be started by hand. */
@@ -201,8 +201,10 @@ public final class StorageSteps {
 	}
 
 	private void add(Work work) {
-		StepBuilder step = draft.step(StepKind.STORAGE, work.title())
-				.add(work.action()).because(work.origin().element());
+		StepBuilder step = draft.step(work.replicas().isEmpty() ? StepKind.STORAGE : StepKind.DRBD_COPIES, work.title())
+				.aboutReplicas(work.replicas()).because(work.origin().element());
+		work.preconditions().forEach(step::requires);
+		work.actions().forEach(step::add);
 		if (work.kind() == Kind.GROW || work.kind() == Kind.CREATE) {
 			step.irreversible(ShellLines.asPhrase(work.title()));
 		}
@@ -214,7 +216,7 @@ public final class StorageSteps {
 			for (String node : DrbdMove.names(move.coming())) {
 				StepBuilder step = draft.step(StepKind.DRBD_COPIES,
 						"Check the new copy of " + move.name() + " on " + node);
-				awaitSync(step, node, move.resource());
+				step.aboutReplicas(List.of(move.name())).add(AwaitSync.of(List.of(node), move.resource()));
 				step.add(Marks.clear(List.of(node), DrbdMove.mark(move.resource())));
 			}
 		}
@@ -235,13 +237,12 @@ public final class StorageSteps {
 					+ quote("exists resource name:" + name + " ") + "; then drbdsetup down " + quote(name) + "; fi")
 					.note("The data of " + name + " stays on its disks.");
 		}
-		step.install(files).activated(files);
+		step.aboutReplicas(leaving).install(files).activated(files);
 	}
 
 	/** Refuses unless DRBD is in sync. Called only if the plan has steps, and no node is out through an apply. */
 	public void checkHealth() {
-		site.map(DrbdHealth::new).map(DrbdHealth::faults).orElse(List.of())
-				.forEach(fault -> draft.refuse(fault + " Wait until it is in sync; see drbdadm status."));
+		faults().forEach(fault -> draft.refuse(fault + " Wait until it is in sync; see drbdadm status."));
 	}
 
 	/**
@@ -259,14 +260,24 @@ public final class StorageSteps {
 		for (ReplicatedResource resource : site.map(DrbdHealth::new).map(DrbdHealth::running).orElse(List.of())) {
 			if (draft.design().node(node).filter(resource::isOn).isPresent()
 					&& site.orElseThrow().wanted().hasDrbd(resource.name().value())) {
-				awaitSync(step, node, resource);
+				step.add(AwaitSync.of(List.of(node), resource));
 			}
 		}
 	}
 
-	private static void awaitSync(StepBuilder step, String node, ReplicatedResource resource) {
-		step.await(List.of(node), DrbdHealth.isInSync(resource),
-				"the DRBD resource " + resource.name().value() + " is in sync", DrbdHealth.LONGEST_RESYNC);
+	/** What must hold before the cluster stops on a node. */
+	public List<Precondition> otherCopiesAreCurrent(String uname, boolean runsCluster) {
+		return site.map(known -> new DrbdHealth(known).otherCopiesAreCurrent(uname, runsCluster)).orElse(List.of());
+	}
+
+	/** A sentence for each running DRBD resource that is not in sync. */
+	public List<String> faults() {
+		return site.map(DrbdHealth::new).map(DrbdHealth::faults).orElse(List.of());
+	}
+
+	/** Why a node's storage is not known, in a sentence. */
+	public Optional<String> whyUnknown(String node) {
+		return site.flatMap(known -> known.on(draft.design().node(node).orElseThrow()).whyUnknown(node));
 	}
 
 	/** Where the running DRBD differs from the files, for drift: sentences that name the node. */

@@ -27,7 +27,7 @@ has_metadata() { # device, its sectors
 device() { # path
 	[ -b "$1" ] || return 0
 	real=$(readlink -f "$1")
-	read -r sectors < "/sys/class/block/${real##*/}/size" || return 0
+	read -r sectors < "/sys/class/block/${real##*/}/size" || { echo "failed reading the size of $1"; return 0; }
 	case $real in
 	# A secondary cannot be read, and the attempt could make a promotion fail.
 	/dev/drbd*) content=unknown ;;
@@ -37,19 +37,28 @@ device() { # path
 }
 
 disk() { # path
-	[ -b "$1" ] && sizes=$(blockdev --getsize64 --getss "$1" 2>/dev/null) || return 0
+	[ -b "$1" ] || return 0
 	real=$(readlink -f "$1")
+	if ! sizes=$(blockdev --getsize64 --getss "$1" 2>/dev/null); then
+		# A card reader without a card, or a BMC's virtual drive, has no size.
+		read -r sectors < "/sys/class/block/${real##*/}/size" && [ "$sectors" = 0 ] || echo "failed blockdev $1"
+		return 0
+	fi
+	table=$(tag "$1" -s PTTYPE)
 	case " $(lsblk -snpro NAME "$(findmnt -nvo SOURCE /)" 2>/dev/null | tr '\n' ' ')" in
 	*" $real "*) use=root ;;
 	*) if [ -n "$(ls "/sys/class/block/${real##*/}/holders")" ]; then use=held; else use=free; fi ;;
 	esac
 	# shellcheck disable=SC2086  # two numbers, each on a line
-	echo disk "$1" $sizes "$use" "$(tag "$1" -s TYPE)" "$(tag "$1" -s PTTYPE)" "$(tag "$1" -s PTUUID)"
-	partx -gr -o NR,START,SECTORS,NAME - "$1" 2>/dev/null | while read -r entry; do echo "partition $1 $entry"; done
+	echo disk "$1" $sizes "$use" "$(tag "$1" -s TYPE)" "$table" "$(tag "$1" -s PTUUID)"
+	case $table in gpt | dos) ;; *) return 0 ;; esac
+	entries=$(partx -gr -o NR,START,SECTORS,NAME - "$1" 2>/dev/null) || echo "failed partx $1"
+	printf '%s\n' "$entries" | while read -r entry; do [ -z "$entry" ] || echo "partition $1 $entry"; done
 }
 
 all_disks() {
-	lsblk -dnpro NAME,TYPE | while read -r name type; do
+	disks=$(lsblk -dnpro NAME,TYPE) || echo failed lsblk
+	echo "$disks" | while read -r name type; do
 		case $type:$name in
 		disk:/dev/drbd* | disk:/dev/nbd* | disk:/dev/rbd* | disk:/dev/zd* | disk:/dev/zram*) ;;
 		disk:*) disk "$name" ;;
@@ -59,7 +68,10 @@ all_disks() {
 
 # Only these lines of the configuration leave the node, because its options may hold a shared secret.
 drbd() {
-	[ ! -e /proc/drbd ] || drbdsetup events2 --now || echo failed drbdsetup
+	events=
+	configuration=
+	[ ! -e /proc/drbd ] || { events=$(drbdsetup events2 --now) && [ -n "$events" ]; } || echo failed drbdsetup
+	echo "$events"
 	set -- /etc/drbd.d/*.res
 	[ -e "$1" ] && command -v drbdadm >/dev/null || return 0
 	if ! configuration=$(drbdadm dump-xml 2>/dev/null); then
@@ -80,8 +92,10 @@ drbd() {
 
 # The calls that would make a running resource agree with its file, without their arguments.
 adjustments() { # resource
-	[ -e /proc/drbd ] || return 0
-	drbdadm -d adjust "$1" 2>/dev/null | while read -r _ call _; do echo "adjust $1 $call"; done
+	case $events in *"exists resource name:$1 "*) ;; *) return 0 ;; esac
+	case $configuration in *"<resource name=\"$1\""*) ;; *) return 0 ;; esac
+	calls=$(drbdadm -d adjust "$1" 2>/dev/null) || echo "failed drbdadm -d adjust $1"
+	echo "$calls" | while read -r _ call _; do [ -z "$call" ] || echo "adjust $1 $call"; done
 }
 
 external_metadata() { # resource/volume
@@ -97,6 +111,12 @@ lvm_volumes() {
 	echo "$found" | while read -r name rest; do [ -z "$name" ] || echo "pv $(readlink -f "$name") $rest"; done
 }
 
+# The devices that are mounted, wherever that is.
+in_use() {
+	sources=$(findmnt -nrvo SOURCE) || echo failed findmnt
+	for source in $(echo "$sources" | grep '^/dev/' | sort -u); do echo "in-use $(readlink -f "$source")"; done
+}
+
 # Prints how many bytes of its device a mounted file system leaves unused.
 mounted() { # mount point
 	found=$(findmnt -nvo FSTYPE,SOURCE --mountpoint "$1") || return 0
@@ -109,17 +129,33 @@ mounted() { # mount point
 		bytes=$(xfs_info "$1" 2>/dev/null |
 			awk -F '[=, ]+' '$1 == "data" { printf "%.0f", $3 * $5 }') ;;
 	gfs2\ *) bytes=$(stat -f -c '%b %S' "$1" | awk '{ printf "%.0f", $1 * $2 }') ;;
-	*) bytes= ;;
+	*) bytes=unknown ;;
 	esac
 	unused=unknown
-	[ -z "$bytes" ] || unused=$(($(blockdev --getsize64 "$source") - bytes))
+	if [ "$bytes" != unknown ]; then
+		if [ -n "$bytes" ] && size=$(blockdev --getsize64 "$source"); then
+			unused=$((size - bytes))
+		else
+			echo "failed reading the size of the file system at $1"
+		fi
+	fi
 	echo "mounted $unused $(readlink -f "$source") $1"
 }
 
 # What Pacemaker manages. The rest of the CIB stays on the node, because it holds passwords.
 managed() {
-	command -v cibadmin >/dev/null || return 0
-	{ cibadmin --query --scope resources || cat /var/lib/pacemaker/cib/cib.xml; } 2>/dev/null |
+	stored=/var/lib/pacemaker/cib/cib.xml
+	found=$(timeout 60 cibadmin --query --scope resources 2>/dev/null) || found=$([ ! -e $stored ] || cat $stored) ||
+		echo "failed reading $stored"
+	printf '%s\n' "$found" |
 		grep -E '<primitive .*type="pgsql"|<nvpair .*name="(drbd_resource|device|vgname|config|pgdata)"' |
 		sed 's/^ */cib /'
+	# udev's links are used for labels and UUIDs, because a search would read every disk.
+	printf '%s\n' "$found" | sed -nE '/<nvpair .*name="device"/ {
+		s/.* value="([^"]*)".*/\1/
+		s/&quot;//g
+		s,^(UUID=|-U *|--uuid[= ]),/dev/disk/by-uuid/,
+		s,^(LABEL=|-L *|--label[= ]),/dev/disk/by-label/,
+		p
+	}' | while read -r path; do [ ! -b "$path" ] || echo "cib-device $(readlink -f "$path")"; done
 }

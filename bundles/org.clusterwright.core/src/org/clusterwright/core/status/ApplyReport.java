@@ -1,13 +1,14 @@
 package org.clusterwright.core.status;
 
-import com.google.gson.Gson;
-import com.google.gson.JsonParseException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonParseException;
 
 /**
  * What a node keeps of the latest apply, from {@code apply} in {@code probe.sh}.
@@ -44,7 +45,9 @@ record ApplyReport(boolean isLocked, boolean isActive, String who, String since,
 		}
 	}
 
-	record Step(String title, String effect, boolean done) {
+	/** The entries of release 14ae6c67 lack the last three. Then only the marks tell which nodes are out. */
+	record Step(String title, String effect, boolean done, String kind, List<String> nodes,
+			List<String> drbdResources) {
 	}
 
 	static ApplyReport of(String text) {

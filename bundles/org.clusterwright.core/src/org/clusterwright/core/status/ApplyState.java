@@ -4,23 +4,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.status.ApplyReport.Entry;
 import org.clusterwright.core.status.ApplyReport.Step;
 
 /** An apply that runs or has not finished, as the nodes' locks, marks and journals show it together. */
 final class ApplyState {
-	/** The journal names the nodes of a step only in its title. */
-	private static final Pattern JOINS_OR_LEAVES = Pattern.compile(
-			"(?:Set up|Take(?=.* for good$)|Make Pacemaker forget|Start the cluster on) (.+?)(?: out of .*)?");
-	private static final Pattern RESTARTS = Pattern.compile("(?:Take|Bring) (\\S+) (?:out, .*|back)");
-	/** A resource that only grows or gets other options stays connected. */
-	private static final Pattern CHANGES_REPLICA = Pattern.compile(
-			"(?!Grow|Adjust).* (?:DRBD resources?|copy of) (.+?)(?: on \\S+)?");
 	private static final Set<String> NODE_MARKS = Set.of("new", "standby", "out", "stopped");
 
 	private final Concern concern;
@@ -97,18 +91,22 @@ final class ApplyState {
 
 	/** Whether it adds or removes this node. The name may be a host name. */
 	boolean addsOrRemoves(String node) {
-		return names(entry.map(Entry::steps).orElse(List.of()), JOINS_OR_LEAVES, node);
+		return names(steps(), "add-node", node) || names(steps(), "remove-node", node);
 	}
 
 	/** Whether it may have stopped the cluster software on this node, or has not started it yet. */
 	boolean takesOut(String node) {
-		return stopsCluster() || addsOrRemoves(node) || names(recentSteps(), RESTARTS, node)
+		return stopsCluster() || addsOrRemoves(node) || names(recentSteps(), "restart-node", node)
 				|| marks.getOrDefault(node, Set.of()).stream().anyMatch(NODE_MARKS::contains);
 	}
 
 	/** Whether it sets up, moves or removes this DRBD resource. */
 	boolean changesReplica(String name) {
-		return names(entry.map(Entry::steps).orElse(List.of()), CHANGES_REPLICA, name);
+		return subjects(steps(), "drbd-copies", Step::drbdResources).anyMatch(name::equals);
+	}
+
+	private List<Step> steps() {
+		return entry.map(Entry::steps).orElse(List.of());
 	}
 
 	/** The step before counts too, since the other probes are asked less often than the journal. */
@@ -117,9 +115,13 @@ final class ApplyState {
 				Math.min(e.steps().size(), e.stepsDone() + 1))).orElse(List.of());
 	}
 
-	private static boolean names(List<Step> steps, Pattern title, String node) {
-		return steps.stream().map(step -> title.matcher(step.title())).filter(Matcher::matches)
-				.flatMap(matcher -> Stream.of(matcher.group(1).split(", | and ")))
+	private static Stream<String> subjects(List<Step> steps, String kind, Function<Step, List<String>> part) {
+		return steps.stream().filter(step -> kind.equals(step.kind())).map(part).filter(Objects::nonNull)
+				.flatMap(List::stream).filter(Objects::nonNull);
+	}
+
+	private static boolean names(List<Step> steps, String kind, String node) {
+		return subjects(steps, kind, Step::nodes)
 				.anyMatch(named -> named.equals(node) || node.startsWith(named + ".") || named.startsWith(node + "."));
 	}
 }

@@ -51,6 +51,7 @@ class AffectedServicesTest {
 		List<String> host = List.of(cluster.nodes().getFirst().uname().value());
 		Step step = new Step(StepKind.RESOURCES, "Restart", host, List.of(), Effect.RESTARTS, List.of(service),
 				List.of(new ResourceChange(ResourceChange.Kind.RESTART, service, service, false, host, host)), false,
+						false,
 				"", Map.of(), List.of(), List.of(), List.of(), List.of());
 		ChangePlan plan = new ChangePlan("any", List.of(step), List.of(), List.of(), List.of(), List.of());
 		return AffectedServices.of(plan, List.of(cluster)).over(reported).signs(StorageScene.of(cluster, false))

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.state.Design;
@@ -106,7 +107,8 @@ class ChangeProcedureTest {
 	void aNewLinkComesAfterItsNetworkAndGoesBeforeIt() throws IOException {
 		String linked = edited(edited(DESIGN, "{ nic eno1", "{ nic eno1  nic eno2"), "fence-device", LINK);
 		List<String> rolling = Stream.of("one", "two")
-				.map(node -> "Take " + node + " out, change it, and bring it back: one node at a time").toList();
+				.map(node -> "Take " + node + " out, change it, and bring it back: one node at a time; services move")
+				.toList();
 		List<String> added = steps(DESIGN, linked);
 		assertEquals(rolling, added.subList(added.size() - 3, added.size() - 1));
 		assertEquals("Reload corosync: reload", added.getLast());
@@ -125,21 +127,22 @@ class ChangeProcedureTest {
 				"Change the cluster's resources"), titles);
 	}
 
-	/** Status reads from the titles in the journal which node an apply works on. */
 	@Test
-	void statusKnowsTheNodeOfAStepByItsTitle() throws IOException {
+	void statusKnowsTheNodeOfAStep() throws IOException {
 		String larger = edited(DESIGN, "service web", THIRD);
 		String linked = edited(edited(DESIGN, "{ nic eno1", "{ nic eno1  nic eno2"), "fence-device", LINK);
-		List<String> titles = Stream.of(plan(DESIGN, larger), plan(larger, DESIGN), plan(DESIGN, linked))
-				.flatMap(plan -> plan.steps().stream()).map(step -> step.title().replaceAll("three|two", "node2"))
-				.filter(title -> title.contains("node2")).toList();
-		assertEquals(5, titles.size());
-		for (String title : titles) {
+		List<Step> steps = Stream.of(plan(DESIGN, larger), plan(larger, DESIGN), plan(DESIGN, linked))
+				.flatMap(plan -> plan.steps().stream()).filter(step -> step.title().matches(".*(three|two).*"))
+				.toList();
+		assertEquals(5, steps.size());
+		for (Step step : steps) {
+			List<String> nodes = step.nodes().stream().map(node -> node.replaceAll("three|two", "node2")).toList();
 			String entry = new JournalEntry(JournalEntry.FORMAT_VERSION, 1, "root", "", "", JournalEntry.UNFINISHED, 1,
-					0, "", "", List.of(new JournalEntry.StepRecord(title, "none", List.of(), false))).json();
+					0, "", "", List.of(new JournalEntry.StepRecord("", "none", List.of(), false, step.kind().id(),
+							nodes, List.of()))).json();
 			assertTrue(new RecordedMachines("move", "end", "node1", "node2").stopped("node2")
 					.applying("locked\nactive\n" + entry).status().judgements().stream()
-					.noneMatch(judgement -> judgement.concern() == Concern.NOT_MEMBER), title);
+					.noneMatch(judgement -> judgement.concern() == Concern.NOT_MEMBER), step.title());
 		}
 	}
 

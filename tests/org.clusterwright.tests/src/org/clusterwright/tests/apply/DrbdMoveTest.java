@@ -68,7 +68,7 @@ class DrbdMoveTest {
 	private static ChangePlan whole(Design before, Design after) throws IOException {
 		List<NodeState> nodes = OfflineState.of(before, after).nodes().stream().map(node -> {
 			Map<String, String> sections = new HashMap<>(node.sections());
-			after.practice().ifPresent(practice -> sections.merge("facts", "\nsimulated yes", String::concat));
+			after.practice().ifPresent(practice -> sections.put("practice", "debian12"));
 			return new NodeState(node.name(), sections);
 		}).toList();
 		return ChangePlanner.plan(new Draft.Inputs(after, Optional.of(before), new ClusterState(nodes, Map.of()),
@@ -193,7 +193,7 @@ class DrbdMoveTest {
 				StoragePlan.design(edited(NFS, "size 1GiB", "size 2GiB")).simulated());
 		// A live practice cluster needs no step for it.
 		String summary = new ChangePlan("nfs", List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
-				grown.siteWork(), List.of()).summary();
+				grown.siteWork(), List.of(), false).summary();
 		assertTrue(summary.contains("concerns only real nodes"), summary);
 	}
 

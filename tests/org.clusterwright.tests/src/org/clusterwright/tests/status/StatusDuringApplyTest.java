@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.state.JournalEntry.StepRecord;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.status.Answer;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.Concern;
@@ -36,14 +38,24 @@ class StatusDuringApplyTest {
 
 	/** An entry of three steps, of which the second has this title. */
 	private static String entry(String outcome, int done, String title, Effect effect) {
+		return entry(outcome, done, title, effect, StepKind.COROSYNC, List.of());
+	}
+
+	private static String entry(String outcome, int done, String title, Effect effect, StepKind kind,
+			List<String> subjects) {
 		List<StepRecord> steps = IntStream.range(0, 3).mapToObj(i -> new StepRecord(i == 1 ? title : "Install files",
-				(i == 1 ? effect : Effect.NONE).id(), List.of(), i < done)).toList();
+				(i == 1 ? effect : Effect.NONE).id(), List.of(), i < done,
+				(i == 1 ? kind : StepKind.FILES).id(), subjects, subjects)).toList();
 		return new JournalEntry(JournalEntry.FORMAT_VERSION, 4, "root@desk", "2026-01-01T10:00:05Z", "", outcome, 1, 0,
 				"", "", steps).json();
 	}
 
 	private static String at(String title, Effect effect) {
 		return entry(JournalEntry.UNFINISHED, 1, title, effect);
+	}
+
+	private static String at(StepKind kind, String... subjects) {
+		return entry(JournalEntry.UNFINISHED, 1, "Any title", Effect.NONE, kind, List.of(subjects));
 	}
 
 	private static ClusterStatus with(RecordedMachines machines, String apply) {
@@ -62,7 +74,7 @@ class StatusDuringApplyTest {
 	@Test
 	void itsOwnStandbyIsStillANoButIsNotToBeUndone() {
 		assertTrue(advice(inStandby().status()).contains("unstandby"));
-		ClusterStatus status = with(inStandby(), RUNNING + at("Take node2 out of the cluster for good", Effect.NONE));
+		ClusterStatus status = with(inStandby(), RUNNING + at(StepKind.REMOVE_NODE, "node2"));
 		assertEquals("applying a change, step 2 of 3", status.summary());
 		assertEquals(Reply.NO, status.failover().reply());
 		assertFalse(advice(status).contains("unstandby"), advice(status));
@@ -82,11 +94,10 @@ class StatusDuringApplyTest {
 	@Test
 	void onlyTheNodeThatItTakesOutMayBeOutside() {
 		RecordedMachines machines = healthy().stopped("node2");
-		String title = "Take %s out, change it, and bring it back";
-		ClusterStatus own = with(machines, RUNNING + at(title.formatted("node2"), Effect.ONE_NODE_AT_A_TIME));
+		ClusterStatus own = with(machines, RUNNING + at(StepKind.RESTART_NODE, "node2"));
 		assertFalse(concerns(own).contains(Concern.NOT_MEMBER));
 		assertTrue(own.judgements().stream().anyMatch(j -> j.means().contains("node2 is not in the cluster")));
-		assertTrue(concerns(with(machines, RUNNING + at(title.formatted("node1"), Effect.ONE_NODE_AT_A_TIME)))
+		assertTrue(concerns(with(machines, RUNNING + at(StepKind.RESTART_NODE, "node1")))
 				.contains(Concern.NOT_MEMBER));
 	}
 
@@ -101,9 +112,9 @@ class StatusDuringApplyTest {
 	@Test
 	void onlyTheDrbdResourceThatItSetsUpMayBeWaiting() {
 		RecordedMachines waiting = healthy().change(Probe.KERNEL, "cs:Connected", "cs:WFConnection");
-		assertTrue(concerns(with(waiting, RUNNING + at("Create the DRBD resource files2", Effect.NONE)))
+		assertTrue(concerns(with(waiting, RUNNING + at(StepKind.DRBD_COPIES, "files2")))
 				.contains(Concern.NO_CONNECTION));
-		assertFalse(concerns(with(waiting, RUNNING + at("Create the DRBD resources db and files", Effect.NONE)))
+		assertFalse(concerns(with(waiting, RUNNING + at(StepKind.DRBD_COPIES, "db", "files")))
 				.contains(Concern.NO_CONNECTION));
 	}
 

@@ -2,6 +2,7 @@ package org.clusterwright.remote.ui.changes;
 
 import java.util.List;
 import java.util.Optional;
+
 import org.clusterwright.apply.desk.PlanReport;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.core.live.Place;
@@ -168,7 +169,9 @@ final class ProgressPage extends ChangesPage {
 		} else {
 			lines.error(hasStarted ? Messages.runFailed : Messages.runRefused);
 		}
-		lines.plain(hasStarted ? NLS.bind(Messages.runAdvice, shown.stepsDone(), total) : Messages.runNoStep);
+		if (shown.outcome().map(outcome -> outcome.isResumable()).orElse(true)) {
+			lines.plain(hasStarted ? NLS.bind(Messages.runAdvice, shown.stepsDone(), total) : Messages.runNoStep);
+		}
 		if (!shown.endedByCancel()) {
 			lines.sentence(shown.failure().orElseThrow());
 		}

@@ -27,10 +27,10 @@ import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 
 /**
- * Status knows the nodes and DRBD resources of a step only by its title. Here the titles come from the planner, and
- * status sees one at a time, so that no title can stand in for another. If one is reworded, change ApplyState too.
+ * Status knows the nodes and DRBD resources of a step from the journal. Here the steps come from the planner, and
+ * status sees one at a time, so that none can stand in for another.
  */
-class PlannedTitlesTest {
+class PlannedStepsTest {
 	private static final String NFS = Designs.read("testdata/machines/nfs.cluster");
 	private static final String SECOND = NFS.substring(NFS.indexOf("    node node2"), NFS.indexOf("    disk sdb"));
 	private static final String THIRD = SECOND.replace("node2 id 2", "node3 id 3").replace(".112", ".113")
@@ -64,7 +64,8 @@ class PlannedTitlesTest {
 		assertTrue(has(machines, concern));
 		return steps.stream().filter(step -> !has(machines.applying("locked\nactive\n" + new JournalEntry(
 				JournalEntry.FORMAT_VERSION, 4, "root@desk", "2026-01-01T10:00:05Z", "", JournalEntry.UNFINISHED, 1, 0,
-				"", "", List.of(new StepRecord(step.title(), step.effect().id(), List.of(), false))).json()), concern))
+				"", "", List.of(new StepRecord("Any title", step.effect().id(), List.of(), false, step.kind().id(),
+						step.nodes(), step.replicas()))).json()), concern))
 				.map(Step::title).toList();
 	}
 

@@ -1,0 +1,128 @@
+package org.clusterwright.apply.plan;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.cib.ClusterMonitor;
+import org.clusterwright.apply.cib.Hold;
+import org.clusterwright.apply.cib.SecretValues;
+import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.formats.Passwords;
+
+/** Finds the services that are not disabled, and do not run all the same. */
+final class IdleServices {
+	/** @param isExplained whether nothing has failed, and an operator or a rule may be keeping it stopped */
+	record Idle(String service, String sentence, boolean isExplained) {
+	}
+
+	private final LiveCib cib;
+	private final ClusterMonitor monitor;
+	private final CibElement configuration;
+	private final Map<String, CibElement> elements;
+
+	IdleServices(LiveCib cib, ClusterMonitor monitor) {
+		this.cib = cib;
+		this.monitor = monitor;
+		configuration = cib.live().configuration();
+		elements = configuration.byId();
+	}
+
+	List<Idle> find() {
+		Set<String> serving = monitor.inService();
+		Map<String, List<String>> idle = monitor.report().instances().stream()
+				.filter(one -> !one.isFenceDevice() && !one.isDisabled() && !one.isOrphaned())
+				.filter(one -> !serving.contains(one.id())).collect(Collectors.groupingBy(CrmMon.Instance::top,
+						LinkedHashMap::new, Collectors.mapping(CrmMon.Instance::id, Collectors.toList())));
+		if (idle.isEmpty()) {
+			return List.of();
+		}
+		List<Hold> holds = cib.holds();
+		Map<String, Set<String>> needs = dependencies();
+		return idle.entrySet().stream()
+				.map(top -> judge(top.getKey(), top.getValue().getFirst(), closure(top.getKey(), needs), holds))
+				.toList();
+	}
+
+	/** @param needed the resource and those that it depends on */
+	private Idle judge(String top, String first, Set<String> needed, List<Hold> holds) {
+		String service = cib.serviceName(top);
+		String what = (service.equals(first) ? service : first + " of " + service)
+				+ (monitor.running().containsKey(first) ? " is promoted on no node" : " does not run");
+		Set<String> serving = monitor.inService();
+		List<String> failures = monitor.report().failures().stream()
+				.filter(failure -> needed.contains(top(failure.resource())) && !serving.contains(failure.resource()))
+				.map(failure -> withoutSecrets(monitor.failures().get(failure.key()))).toList();
+		if (!failures.isEmpty()) {
+			return new Idle(service, what + ": " + String.join("; ", failures)
+					+ ". Correct the design or roll back. If "
+					+ "the cause is on the node, remove it and use \"clusterwright operate FILE cleanup\".", false);
+		}
+		Optional<String> reason = explanation(needed, holds);
+		return new Idle(service, what + reason.map(text -> ", perhaps because " + text).orElse("") + "."
+				+ NodesAreOnline.SEE_STATUS, reason.isPresent());
+	}
+
+	/** An agent may quote its parameters, and the sentence goes into plan files. */
+	private String withoutSecrets(String text) {
+		return Passwords.masked(new SecretValues(cib.secretValues().stream()).hiddenIn(text));
+	}
+
+	private Optional<String> explanation(Set<String> needed, List<Hold> holds) {
+		Stream<String> disabled = monitor.report().instances().stream()
+				.filter(one -> one.isDisabled() && needed.contains(one.top())).map(one -> one.id() + " is disabled");
+		Stream<String> held = holds.stream().filter(hold -> hold.kind() != Hold.Kind.UNMONITORED
+				&& (!elements.containsKey(hold.subject()) || needed.contains(top(hold.subject())))).map(Hold::sentence);
+		Stream<String> ruled = configuration.section("constraints").children().stream()
+				.filter(rule -> rule.tag().equals("rsc_ticket") || rule.all("date_expression").findAny().isPresent())
+				.filter(rule -> named(rule, "rsc").anyMatch(needed::contains)).map(rule -> "of " + rule.id());
+		Stream<String> unmanaged = monitor.report().instances().stream()
+				.filter(one -> !one.isManaged() && needed.contains(one.top())).map(one -> one.id() + " is unmanaged");
+		return Stream.of(disabled, held, ruled, unmanaged).flatMap(Function.identity()).findFirst();
+	}
+
+	/** For each resource at the top, those that it comes after or goes with. The members of sets need each other. */
+	private Map<String, Set<String>> dependencies() {
+		Map<String, Set<String>> needs = new HashMap<>();
+		for (CibElement constraint : configuration.section("constraints").children()) {
+			boolean isOrder = constraint.tag().equals("rsc_order");
+			if (isOrder || constraint.tag().equals("rsc_colocation")) {
+				List<String> needed = named(constraint, isOrder ? "first" : "with-rsc").toList();
+				named(constraint, isOrder ? "then" : "rsc")
+						.forEach(id -> needs.computeIfAbsent(id, key -> new HashSet<>()).addAll(needed));
+			}
+		}
+		return needs;
+	}
+
+	private Stream<String> named(CibElement constraint, String attribute) {
+		return Stream.concat(Stream.of(constraint.get(attribute)), constraint.all("resource_ref").map(CibElement::id))
+				.filter(id -> !id.isEmpty()).map(this::top);
+	}
+
+	private String top(String id) {
+		return elements.containsKey(id) ? elements.get(id).topResource().id() : id;
+	}
+
+	private static Set<String> closure(String start, Map<String, Set<String>> needs) {
+		Set<String> found = new HashSet<>();
+		Deque<String> open = new ArrayDeque<>(List.of(start));
+		while (!open.isEmpty()) {
+			String next = open.pop();
+			if (found.add(next)) {
+				open.addAll(needs.getOrDefault(next, Set.of()));
+			}
+		}
+		return found;
+	}
+}

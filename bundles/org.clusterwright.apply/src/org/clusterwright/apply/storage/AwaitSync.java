@@ -1,0 +1,96 @@
+package org.clusterwright.apply.storage;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.step.Action;
+import org.clusterwright.apply.step.Commands;
+import org.clusterwright.apply.step.Site;
+import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.readers.DrbdState;
+import org.clusterwright.model.effective.ReplicatedResource;
+
+/**
+ * Waits until every host that the design gives a disk has a current copy, for as long as a resync takes.
+ *
+ * @param copies how many hosts have a disk; the others are tiebreakers or clients, and are never UpToDate
+ * @param byHand the same as a shell test
+ */
+record AwaitSync(List<String> nodes, String resource, long copies, String byHand) implements Action {
+	private static final Duration PAUSE = Duration.ofSeconds(2);
+	/** A resource that neither connects nor syncs for this long will not do so by itself. */
+	private static final Duration PATIENCE = Duration.ofMinutes(10);
+
+	static AwaitSync of(List<String> nodes, ReplicatedResource resource) {
+		return new AwaitSync(nodes, resource.name().value(), DrbdHealth.copies(resource),
+				DrbdHealth.isInSync(resource));
+	}
+
+	private String what() {
+		return "the DRBD resource " + resource + " is in sync";
+	}
+
+	@Override
+	public void perform(Site site) throws IOException {
+		site.log("Waiting until " + what());
+		for (String node : nodes) {
+			await(site, node);
+		}
+	}
+
+	private void await(Site site, String node) throws IOException {
+		String shown = "";
+		for (Duration idle = Duration.ZERO; idle.compareTo(PATIENCE) < 0; idle = idle.plus(PAUSE)) {
+			// First, because a resync starts a moment after the command that causes it.
+			site.pause(PAUSE);
+			Optional<DrbdState.Resource> state = DrbdState.read(site.query(node, DrbdState.COMMAND).output())
+					.flatMap(all -> all.resource(resource));
+			if (state.filter(this::isInSync).isPresent()) {
+				return;
+			}
+			String progress = state.map(AwaitSync::progress).orElse("it is down, or DRBD does not answer");
+			if (!progress.equals(shown)) {
+				shown = progress;
+				site.log(node + ": " + progress);
+			}
+			if (state.stream().flatMap(one -> one.volumes().stream()).flatMap(volume -> volume.peers().stream())
+					.anyMatch(peer -> peer.replication().contains("Sync"))) {
+				idle = Duration.ZERO;
+			}
+		}
+		throw new Refusal("the DRBD resource " + resource + " on " + node + " is not in sync, and has not been syncing "
+				+ "for " + PATIENCE.toMinutes() + " minutes (" + shown + "). See \"clusterwright status\"");
+	}
+
+	private boolean isInSync(DrbdState.Resource state) {
+		return state.isConnected() && !state.volumes().isEmpty() && state.volumes().stream().allMatch(volume -> copies
+				== (volume.isUpToDate() ? 1 : 0) + volume.peers().stream().filter(DrbdState.Peer::isUpToDate).count());
+	}
+
+	private static String progress(DrbdState.Resource state) {
+		return state.volumes().stream().map(volume -> volume.disk() + volume.peers().stream()
+				.map(peer -> ", peer " + peer.disk() + " (" + peer.state() + share(peer) + ")")
+				.collect(Collectors.joining())).collect(Collectors.joining("; "));
+	}
+
+	/** Rounded, so that a long resync does not fill the log. */
+	private static String share(DrbdState.Peer peer) {
+		if (peer.percentDone().isPresent()) {
+			return ", " + (int) peer.percentDone().getAsDouble() + "% done";
+		}
+		long mebibytes = peer.outOfSyncKiB().orElse(0) / 1024;
+		return mebibytes == 0 ? ""
+				: ", " + BigDecimal.valueOf(mebibytes).round(new MathContext(2)).toPlainString() + " MiB left";
+	}
+
+	@Override
+	public void describe(DocumentBuilder out) {
+		new Commands.Await(nodes, byHand, what(), PATIENCE).describe(out);
+	}
+}
