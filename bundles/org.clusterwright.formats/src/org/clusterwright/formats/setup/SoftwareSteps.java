@@ -14,6 +14,7 @@ import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.KernelModules;
 import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.model.stack.pacemaker.PackageFamily;
+import org.clusterwright.model.stack.pacemaker.Trait;
 import org.clusterwright.model.stack.pacemaker.Vendor;
 import org.clusterwright.model.text.WordList;
 
@@ -26,6 +27,8 @@ public final class SoftwareSteps {
 	private static final String APT_UPDATE = "(tries=0; until said=$(apt-get -qq update 2>&1); do echo \"$said\"; "
 			+ "tries=$((tries + 1)); [ $tries -lt 120 ] && echo \"$said\" | grep -q lists/lock || exit 1; sleep 5; "
 			+ "done)";
+	private static final String UNATTENDED_APT = "DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get -qy "
+			+ "-o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confold";
 
 	private final EffectiveCluster cluster;
 	private final Distribution distribution;
@@ -43,9 +46,19 @@ public final class SoftwareSteps {
 			case EL -> List.of("dnf -y install " + words(packages));
 			case DEBIAN -> List.of(APT_UPDATE, "([ -e " + POLICY + " ] || { trap 'rm -f " + POLICY + "' EXIT; "
 					+ "printf '#!/bin/sh\\nexit 101\\n' > " + POLICY + "; chmod 755 " + POLICY + "; }; "
-					+ "DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get -qy -o DPkg::Lock::Timeout=600 -o "
-					+ "Dpkg::Options::=--force-confold install " + words(packages) + ")");
+					+ aptInstall(UNATTENDED_APT, distribution, packages) + ")");
 		};
+	}
+
+	/** Servers and libvirt need what they recommend, so only the cluster's own packages go without. */
+	private static String aptInstall(String apt, Distribution distribution, List<String> packages) {
+		String all = apt + " install " + words(packages);
+		if (!distribution.has(Trait.RECOMMENDS_ALL_FENCE_AGENTS) || !packages.contains("pacemaker")) {
+			return all;
+		}
+		List<String> first = packages.stream().filter(List.of("pacemaker", "pcs", "crmsh")::contains).toList();
+		// Some resource agents run xmllint or netstat, which their package only recommends.
+		return apt + " install --no-install-recommends " + words(first) + " libxml2-utils net-tools && " + all;
 	}
 
 	/** The command that enables add-ons of RHEL. */
@@ -60,7 +73,8 @@ public final class SoftwareSteps {
 	}
 
 	void add() {
-		String names = words(cluster.packages().stream().map(RequiredPackage::name).toList());
+		List<String> required = cluster.packages().stream().map(RequiredPackage::name).toList();
+		String names = words(required);
 		BuildStep packages = new BuildStep("packages", Phase.PACKAGES, Handling.RUN, cluster.nodes(), SECTION);
 		if (distribution.family() == PackageFamily.EL) {
 			addElRepositories();
@@ -68,7 +82,7 @@ public final class SoftwareSteps {
 					.withTest("rpm --quiet -q --whatprovides " + names + " || exit 1"));
 		} else {
 			addDebianRepositories();
-			steps.add(packages.withCommands("apt update && apt install " + names)
+			steps.add(packages.withCommands("apt update && " + aptInstall("apt", distribution, required))
 					.withTest("! dpkg-query -W -f '${db:Status-Status}\\n' " + names + " 2>&1 | grep -vx installed"));
 		}
 		addModules();

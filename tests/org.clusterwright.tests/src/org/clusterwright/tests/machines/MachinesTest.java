@@ -10,8 +10,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.clusterwright.formats.setup.SoftwareSteps;
 import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.FlatJava;
 import org.clusterwright.tests.Golden;
@@ -70,6 +72,14 @@ class MachinesTest {
 		Tool.run(directory, words.toArray(String[]::new)).assertOk();
 		assertEquals(Designs.read("testdata/machines/files.cluster"),
 				Files.readString(directory.resolve("files.cluster")));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "DEBIAN13, pacemaker, true", "DEBIAN13, chrony, false", "DEBIAN12, pacemaker, false" })
+	void pacemakerDoesNotBringEveryFenceAgent(Distribution distribution, String missing, boolean isFirst) {
+		String command = SoftwareSteps.installUnattended(distribution, List.of(missing, "virtinst")).getLast();
+		assertEquals(isFirst, command.contains("--no-install-recommends " + missing + " libxml2-utils"), command);
+		assertTrue(command.contains(" install " + missing + " virtinst"), command);
 	}
 
 	/** Debian's installer sets only the first part of the name, and the full one comes with the reboot. */

@@ -18,5 +18,7 @@ public enum Trait {
 	/** By default it installs updates by itself, and restarts the services that they concern. */
 	RESTARTS_AFTER_UPDATES,
 	/** Its SELinux policy confines kernel_t, and has no rule that lets the kernel start drbdadm. */
-	CONFINED_KERNEL
+	CONFINED_KERNEL,
+	/** Pacemaker recommends every fence agent, and with their cloud libraries come over 2 GB of other packages. */
+	RECOMMENDS_ALL_FENCE_AGENTS
 }
