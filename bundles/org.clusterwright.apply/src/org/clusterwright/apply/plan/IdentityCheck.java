@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.core.export.BundleExport;
+import org.clusterwright.formats.osrelease.OsRelease;
 import org.clusterwright.model.effective.EffectiveNode;
 
 /** Refuses unless each name leads to the right machine, and the design is the right one for it. */
@@ -74,26 +74,41 @@ public final class IdentityCheck {
 
 	private boolean checkStack(NodeState state) {
 		String wanted = draft.cluster().stack().name().toString();
-		String found = draft.isOffline() ? draft.previous().orElseThrow().cluster().stack().name().toString()
-				: state.practiceStack().orElseGet(() -> stackOf(state));
+		Optional<String> stack = draft.isOffline()
+				? draft.previous().map(previous -> previous.cluster().stack().name().toString())
+				: state.practiceStack().or(() -> stackOf(state, wanted));
+		if (stack.isEmpty()) {
+			return false;
+		}
+		String found = stack.get();
 		if (found.equals(wanted)) {
 			return true;
 		}
 		draft.refuse(state.name() + " runs " + found + ", and the design is for " + wanted + ". " + (state.isSimulated()
 				? "Add --stack " + found + ", as when the practice cluster was started."
-				: "A stack is never upgraded in place, because a failed upgrade has no way back. "
+				: "If the design is wrong, correct its stack. "
+						+ "A stack is never upgraded in place, because a failed upgrade has no way back. "
 						+ "Build a new cluster and move the services; \"clusterwright migrate\" converts the design."));
 		return false;
 	}
 
-	private static String stackOf(NodeState state) {
-		String text = state.osRelease().value().orElse("").replace("\"", "");
-		Matcher id = Pattern.compile("(?m)^ID=(debian|ubuntu)$").matcher(text);
-		Matcher version = Pattern.compile("(?m)^VERSION_ID=(\\d+)\\.?(\\d*)").matcher(text);
-		if (version.find()) {
-			return id.find() ? id.group(1) + version.group(1) + version.group(2) : "el" + version.group(1);
+	/** If there is none, the draft is refused. */
+	private Optional<String> stackOf(NodeState state, String wanted) {
+		Optional<String> unknown = state.osRelease().whyUnknown().or(state.redhatRelease()::whyUnknown);
+		if (unknown.isPresent()) {
+			draft.refuse("The system of " + state.name() + " is not known: " + unknown.get() + ". Correct that there.");
+			return Optional.empty();
 		}
-		return state.redhatRelease().value().orElse("").contains("release 6") ? "rhcs3" : "an unknown system";
+		OsRelease system = OsRelease.read(state.osRelease().value().orElse(""));
+		String redhat = state.redhatRelease().value().orElse("").strip();
+		Optional<String> stack = system.stack(redhat).map(Object::toString);
+		if (stack.isEmpty()) {
+			String title = Stream.of(system.title(), redhat).flatMap(String::lines).findFirst()
+					.orElse("an unknown system");
+			draft.refuse(state.name() + " runs " + title + ", and the design is for " + wanted
+					+ ". No stack is made for that system. Check that it is the right machine, or reinstall it.");
+		}
+		return stack;
 	}
 
 	private void checkCluster(NodeState state) {

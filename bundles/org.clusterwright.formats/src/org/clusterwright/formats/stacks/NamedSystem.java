@@ -1,11 +1,13 @@
 package org.clusterwright.formats.stacks;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.formats.osrelease.OsRelease;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.Vendor;
 
@@ -18,38 +20,49 @@ record NamedSystem(FoundFile file, Vendor vendor, Optional<String> release) {
 	/** Most reliable first. Ubuntu has a debian_version too, with a Debian code name in it. */
 	static final List<String> FILES = List.of("/etc/os-release", "/etc/sysinfo.txt", "/etc/debian_version");
 
-	private static final String NAMES = "(?im)^(?:ID=|ID_LIKE=|Distribution:).{0,80}";
-	private static final Pattern DEBIAN = Pattern.compile(NAMES + "debian");
-	private static final Pattern UBUNTU = Pattern.compile(NAMES + "ubuntu");
-	private static final Pattern RED_HAT = Pattern.compile(NAMES + "(?:rhel|red ?hat|fedora|centos|alma|rocky)");
-	private static final Pattern RELEASE = Pattern.compile("(?im)(?:\\A|^VERSION_ID=[\"']?|^PLATFORM_ID=.{0,12}el"
-			+ "|^Distribution:\\D{0,80})([0-9]{1,2})(?![0-9])(\\.[0-9]{1,2})?");
+	private static final Pattern RED_HAT = Pattern.compile("rhel|red ?hat|fedora|centos|alma|rocky");
+	private static final Pattern RELEASE = Pattern.compile("\\A\\D{0,80}([0-9]{1,2})(?![0-9])(\\.[0-9]{1,2})?");
 	/** lsb_release prints no number for a release that is still being tested. */
 	private static final Map<String, String> CODE_NAMES = Map.of("bookworm", "12", "trixie", "13", "noble", "24.04");
 
 	static Optional<NamedSystem> in(List<FoundFile> files) {
 		return FILES.stream().flatMap(path -> files.stream().filter(file -> file.path().equals(path)))
-				.flatMap(file -> vendor(file).map(v -> new NamedSystem(file, v, release(file, v))).stream())
-				.findFirst();
+				.flatMap(file -> of(file).stream()).findFirst();
 	}
 
-	private static Optional<Vendor> vendor(FoundFile file) {
-		if (UBUNTU.matcher(file.text()).find()) {
+	private static Optional<NamedSystem> of(FoundFile file) {
+		if (file.fileName().equals("os-release")) {
+			OsRelease system = OsRelease.read(file.text());
+			return system.distribution().map(own -> new NamedSystem(file, own.vendor(), Optional.of(own.release())))
+					.or(() -> of(file, system.get("ID") + " " + system.get("ID_LIKE"), system.get("VERSION_ID")));
+		}
+		if (file.fileName().equals("debian_version")) {
+			// A code name here is that of testing, from which Ubuntu is made.
+			return of(file, "debian", file.text().replaceFirst("(?s)\\A\\D.*", ""));
+		}
+		return file.text().lines().filter(line -> line.startsWith("Distribution:"))
+				.flatMap(line -> of(file, line, line).stream()).findFirst();
+	}
+
+	private static Optional<NamedSystem> of(FoundFile file, String names, String version) {
+		return vendor(names.toLowerCase(Locale.ROOT)).map(v -> new NamedSystem(file, v, release(version, v)));
+	}
+
+	private static Optional<Vendor> vendor(String names) {
+		if (names.contains("ubuntu")) {
 			return Optional.of(Vendor.UBUNTU);
 		}
-		if (file.fileName().equals("debian_version") || DEBIAN.matcher(file.text()).find()) {
+		if (names.contains("debian")) {
 			return Optional.of(Vendor.DEBIAN);
 		}
-		return Optional.of(Vendor.EL).filter(vendor -> RED_HAT.matcher(file.text()).find());
+		return Optional.of(Vendor.EL).filter(vendor -> RED_HAT.matcher(names).find());
 	}
 
-	private static Optional<String> release(FoundFile file, Vendor vendor) {
-		return RELEASE.matcher(file.text()).results()
+	private static Optional<String> release(String version, Vendor vendor) {
+		return RELEASE.matcher(version).results()
 				.map(match -> match.group(1) + (vendor == Vendor.UBUNTU ? Objects.toString(match.group(2), "") : ""))
 				.findFirst()
-				.or(() -> file.text().lines().filter(line -> line.startsWith("Distribution:"))
-						.flatMap(line -> CODE_NAMES.keySet().stream().filter(line::contains)).map(CODE_NAMES::get)
-						.findFirst());
+				.or(() -> CODE_NAMES.keySet().stream().filter(version::contains).map(CODE_NAMES::get).findFirst());
 	}
 
 	/** The vendor's newest release that is not newer than the named one, or else its oldest. */

@@ -1,0 +1,2 @@
+/** The only reader of os-release. Import and apply share it. */
+package org.clusterwright.formats.osrelease;
