@@ -10,27 +10,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibSecrets;
+import org.clusterwright.apply.cib.FenceDevice;
+import org.clusterwright.apply.cib.FenceQuery;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Scripts;
-import org.clusterwright.apply.operate.ActionPlan.Step;
 import org.clusterwright.apply.operate.ResourceList.Mark;
+import org.clusterwright.apply.operate.ResourceList.Node;
 import org.clusterwright.apply.operate.ResourceList.Resource;
 import org.clusterwright.formats.Passwords;
 
-/**
- * Asks each fence device from each node that may use it. Nothing is switched. It runs the agent itself, because
- * "stonith_admin --query" falls back on "list" when the monitor fails, and then succeeds for a BMC that is dead.
- */
+/** Asks each fence device from each node that may use it. Nothing is switched. */
 final class FenceDeviceCheck {
 	private static final Duration PATIENCE = Duration.ofMinutes(3);
 
+	private record Question(FenceQuery query, String node, boolean isFirst) {
+	}
+
 	private final ActionDraft draft;
-	private final List<String> devices = new ArrayList<>();
+	private final List<Question> questions = new ArrayList<>();
 	private final List<String> passwords = new ArrayList<>();
 	private final List<String> unchecked = new ArrayList<>();
 
@@ -57,45 +57,41 @@ final class FenceDeviceCheck {
 			List<String> users = draft.speakers().stream().filter(node -> bans.stream()
 					.noneMatch(ban -> ban.get("rsc").equals(device.id())
 							&& draft.planned.called(ban.get("node")).equals(node))).toList();
-			add(device, users, Stream.ofNullable(ids.get(device.id()))
-					.flatMap(own -> Stream.concat(Stream.of(own), Stream.ofNullable(ids.get(own.get("template")))))
-					.flatMap(owner -> owner.pairs("instance_attributes")).toList());
+			if (device.is(Mark.DISABLED) || !ids.containsKey(device.id())) {
+				unchecked.add(device.id() + " is disabled, so it is never used.");
+			} else {
+				add(new FenceDevice(ids.get(device.id()), ids), users, list);
+			}
 		}
-		(devices.isEmpty() ? draft.obstacles : draft.warnings).addAll(unchecked);
-		draft.effects.add("Each device is asked for its status. Nothing is switched, so this does not show that a "
-				+ "device switches the right machine.");
+		(questions.isEmpty() ? draft.obstacles : draft.warnings).addAll(unchecked);
+		draft.effects.add("Each device must report the running nodes as on. Nothing is switched, so this does not "
+				+ "show that a device switches the right machine.");
 	}
 
-	private void add(Resource device, List<String> users, List<CibElement> pairs) {
-		String agent = device.agent().replaceFirst("^stonith:", "");
-		if (device.is(Mark.DISABLED)) {
-			unchecked.add(device.id() + " is disabled, so it is never used.");
-		} else if (users.isEmpty()) {
+	private void add(FenceDevice device, List<String> users, ResourceList list) {
+		if (users.isEmpty()) {
 			unchecked.add(device.id() + " cannot be checked: no node that may use it answers.");
-		} else if (!agent.matches("fence_(?!watchdog$)\\w+")
-				|| pairs.stream().anyMatch(pair -> pair.get("value").equals("lrm://"))) {
+		} else if (device.needsFencer()) {
 			unchecked.add(device.id() + " cannot be checked: only Pacemaker can run its agent, or has its secret.");
 		} else {
-			pairs.stream().filter(pair -> pair.get("name").matches(".*pass.*|community"))
-					.map(pair -> pair.get("value")).filter(value -> !value.isEmpty()).forEach(passwords::add);
+			device.options().entrySet().stream().filter(option -> option.getKey().matches(".*pass.*|community"))
+					.map(Map.Entry::getValue).filter(value -> !value.isEmpty()).forEach(passwords::add);
+			FenceQuery query = new FenceQuery(device, printOptions(device),
+					list.nodes().stream().filter(node -> node.isOnline() || draft.state.node(node.name()).isPresent())
+							.map(Node::uname).toList(),
+					list.nodes().stream().filter(Node::isOnline).map(Node::uname).toList());
 			for (String node : users) {
-				devices.add(device.id());
-				draft.run(node, List.of(command(device.id(), agent, pairs)));
+				boolean isFirst = node.equals(users.getFirst());
+				questions.add(new Question(query, node, isFirst));
+				draft.run(node, query.commands(isFirst));
 			}
 		}
 	}
 
 	/** The options go from the CIB to the agent's standard input, so no password is shown or is an argument. */
-	private static String command(String id, String agent, List<CibElement> pairs) {
-		List<String> names = pairs.stream().map(pair -> pair.get("name"))
-				.filter(name -> name.matches("(?!pcmk_|(action|option|provides)$)[\\w-]+")).distinct().toList();
-		// Whatever the CIB says, only an action that switches nothing is run.
-		String action = pairs.stream().filter(pair -> pair.get("name").equals("pcmk_monitor_action"))
-				.map(pair -> pair.get("value")).filter(value -> value.matches("status|list|metadata")).findFirst()
-				.orElse("monitor");
-		// Without an action, an agent reboots. So it comes first, in case the input is cut short, and last, to win.
-		return "{ echo action=" + action + "; for p in " + Scripts.words(names) + "; do printf '%s=%s\\n' $p "
-				+ "\"$(crm_resource -r " + quote(id) + " -g $p)\"; done; echo action=" + action + "; } | " + agent;
+	private static String printOptions(FenceDevice device) {
+		return "for p in " + Scripts.words(List.copyOf(device.options().keySet())) + "; do printf '%s=%s\\n' $p "
+				+ "\"$(crm_resource -r " + quote(device.id()) + " -g $p)\"; done";
 	}
 
 	private String withoutPasswords(String text) {
@@ -103,22 +99,19 @@ final class FenceDeviceCheck {
 				.replaceAll("(?<![A-Za-z0-9])" + Pattern.quote(secret) + "(?![A-Za-z0-9])", CibSecrets.HIDDEN));
 	}
 
-	/** One at a time, and twice, since many PDUs take only one login and the cluster's own monitor may be in. */
+	/** One at a time, since many PDUs take only one login. */
 	ActionResult run(Consumer<String> log) throws IOException {
 		List<String> found = new ArrayList<>();
 		List<String> problems = new ArrayList<>(unchecked);
-		for (int i = 0; i < devices.size(); i++) {
-			Step step = draft.steps.get(i);
-			String command = step.commands().getFirst();
-			log.accept(step.node() + "# " + command);
-			NodeShell.Result result = draft.shells.of(step.node()).run("export PYTHONWARNINGS=ignore\n" + command
-					+ " > /dev/null 2>&1 || { sleep 2; " + command + "; }", PATIENCE, line -> { });
-			if (result.isOk()) {
-				found.add(devices.get(i) + " answers " + step.node() + ".");
-			} else {
-				problems.add(devices.get(i) + " does not answer " + step.node() + " ("
-						+ withoutPasswords(result.lastWords()) + "). Check its address, password and network.");
-			}
+		for (Question question : questions) {
+			String node = question.node();
+			log.accept("Asking " + question.query() + " from " + node);
+			FenceQuery.Verdict verdict = question.query().ask(node, question.isFirst(), script -> {
+				NodeShell.Result result = draft.shells.of(node).run(script, PATIENCE, line -> { });
+				return result.isOk() ? result : new NodeShell.Result(result.exit(), withoutPasswords(result.output()),
+						withoutPasswords(result.errors()));
+			});
+			(verdict.result() == FenceQuery.Result.FAILED ? problems : found).add(verdict.text() + ".");
 		}
 		return new ActionResult(found, problems, Optional.of(draft.list()));
 	}

@@ -1,28 +1,21 @@
 package org.clusterwright.apply.plan;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
-import org.clusterwright.apply.nodes.NodeShell;
+import org.clusterwright.apply.cib.FenceQuery;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 
-/** Asks fence devices whether they are there. Nothing is switched. */
+/** Asks fence devices whether the running nodes are on. Nothing is switched. */
 record FenceCheck(List<Query> queries) implements Action {
-	private static final int ATTEMPTS = 2;
-
-	/** @param script it may hold a password */
-	record Query(String device, List<String> nodes, String script) {
-		@Override
-		public String toString() {
-			return device;
-		}
+	/** @param nodes those that ask */
+	record Query(FenceQuery device, List<String> nodes) {
 	}
 
-	/** Many PDUs take one login at a time, so the nodes ask in turn, and again if the cluster's monitor was in. */
+	/** Many PDUs take one login at a time, so the nodes ask in turn. */
 	@Override
 	public void perform(Site site) throws IOException {
 		// A connection has room for ten commands.
@@ -31,21 +24,21 @@ record FenceCheck(List<Query> queries) implements Action {
 				for (String node : query.nodes()) {
 					ask(site, query, node);
 				}
-				site.log(query.device() + " answers");
 				return query;
 			});
 		}
 	}
 
 	private static void ask(Site site, Query query, String node) throws IOException {
-		NodeShell.Result result = site.query(node, query.script());
-		for (int attempt = 1; !result.isOk(); attempt++) {
-			if (attempt == ATTEMPTS) {
-				throw new Refusal("the fence device " + query.device() + " does not answer " + node + " ("
-						+ result.lastWords() + "). Check its address, password and network");
-			}
-			site.pause(Duration.ofSeconds(2));
-			result = site.query(node, query.script());
+		boolean isFirst = node.equals(query.nodes().getFirst());
+		FenceQuery.Verdict verdict = query.device().ask(node, isFirst, script -> site.query(node, script));
+		if (verdict.result() == FenceQuery.Result.FAILED) {
+			throw new Refusal("the fence device " + verdict.text());
+		}
+		if (verdict.result() == FenceQuery.Result.UNKNOWN && isFirst) {
+			site.warn("The fence device " + verdict.text() + ".");
+		} else {
+			site.log(verdict.text());
 		}
 	}
 

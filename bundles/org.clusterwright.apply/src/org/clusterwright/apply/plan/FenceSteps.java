@@ -1,7 +1,5 @@
 package org.clusterwright.apply.plan;
 
-import static org.clusterwright.formats.ShellWords.quote;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -9,49 +7,58 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.cib.FenceDevice;
+import org.clusterwright.apply.cib.FenceQuery;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.model.text.WordList;
 
-/** Checks that the fence devices answer, as the design has them. A device that the change removes need not. */
+/** Checks the fence devices, as the design has them. A device that the change removes need not answer. */
 final class FenceSteps {
 	private static final String TITLE = "Check that the fence devices answer";
 	/** Their monitor fails until the cluster has used or started them. */
-	private static final Pattern NOT_ASKED_DIRECTLY = Pattern.compile(
-			"fence_(scsi|mpath|sbd|watchdog|kdump)|(?!fence_).*");
+	private static final Pattern NEEDS_CLUSTER = Pattern.compile("fence_(scsi|mpath|sbd|kdump)");
 
 	private final Draft draft;
 	private final List<FenceCheck.Query> early = new ArrayList<>();
 	private final List<FenceCheck.Query> late = new ArrayList<>();
+	private final List<String> unchecked = new ArrayList<>();
 
 	FenceSteps(Draft draft, LiveCib cib) {
 		this.draft = draft;
 		Map<String, CibElement> live = cib.live().configuration().byId();
+		Map<String, CibElement> designed = cib.design().configuration().byId();
 		// A new device may need a package, a network or a node that is not there yet.
 		boolean isReady = draft.newNodes().isEmpty() && !draft.state().hasMark(Marks.STOPPED)
 				&& draft.files(FileSteps::isReadAtBoot).isEmpty()
 				&& draft.members().stream().allMatch(node -> NodeSetup.missingPackages(draft, node).isEmpty());
-		for (CibElement device : cib.design().configuration().all("primitive").filter(CibElement::isFenceDevice)
+		for (CibElement primitive : cib.design().configuration().all("primitive").filter(CibElement::isFenceDevice)
 				.filter(this::canAnswer).toList()) {
-			List<String> users = users(device, cib.design());
-			Optional<String> asker = users.stream().filter(node -> draft.node(node).runs("pacemakerd")
-					&& draft.members().contains(node) && !draft.state().hasMark(Marks.STOPPED)).findFirst();
-			CibElement old = live.get(device.id());
-			if (asker.isPresent() && old != null && old.get("type").equals(device.get("type"))
-					&& options(device, hosts(asker.get(), true)).equals(options(old, hosts(asker.get(), false)))) {
-				early.add(unchanged(device, asker.get()));
-			} else if (!users.isEmpty() && !NOT_ASKED_DIRECTLY.matcher(device.get("type")).matches()) {
-				(isReady ? early : late).add(direct(device, users));
+			FenceDevice device = new FenceDevice(primitive, designed);
+			List<String> users = users(primitive, cib.design());
+			Optional<String> asker = users.stream().filter(this::hasJoined).findFirst();
+			Optional<FenceDevice> old = Optional.ofNullable(live.get(device.id())).map(e -> new FenceDevice(e, live));
+			if (asker.isPresent() && old.isPresent() && old.get().agent().equals(device.agent()) && options(device,
+					hosts(asker.get(), true)).equals(options(old.get(), hosts(asker.get(), false)))) {
+				early.add(query(device, old, List.of(asker.get())));
+			} else if (users.isEmpty() || device.needsFencer() || NEEDS_CLUSTER.matcher(device.agent()).matches()) {
+				unchecked.add(device.id());
+			} else {
+				(isReady ? early : late).add(query(device, Optional.empty(), users));
 			}
 		}
+	}
+
+	private boolean hasJoined(String node) {
+		return draft.node(node).runs("pacemakerd") && draft.members().contains(node)
+				&& !draft.state().hasMark(Marks.STOPPED);
 	}
 
 	private boolean canAnswer(CibElement device) {
@@ -68,31 +75,24 @@ final class FenceSteps {
 				.map(node -> node.name().value()).toList();
 	}
 
-	/** The fencer is asked only if nothing else works: when the monitor fails it tries "list", which needs no BMC. */
-	private FenceCheck.Query unchanged(CibElement device, String node) {
-		boolean needsFencer = NOT_ASKED_DIRECTLY.matcher(device.get("type")).matches()
-				|| device.pairs("instance_attributes").anyMatch(pair -> pair.get("value").equals("lrm://"));
-		return needsFencer
-				? new FenceCheck.Query(device.id(), List.of(node), "stonith_admin --query " + quote(device.id()))
-				: direct(device, List.of(node));
-	}
-
-	/** The agent reads its options from standard input, as when Pacemaker calls it. */
-	private FenceCheck.Query direct(CibElement device, List<String> users) {
-		String action = device.pair("instance_attributes", "pcmk_monitor_action").map(p -> p.get("value"))
-				.filter(value -> value.matches("status|list|metadata")).orElse("monitor");
+	/**
+	 * Every node of the design has answered, so each is running.
+	 *
+	 * @param live the same device as the cluster has it now
+	 */
+	private FenceCheck.Query query(FenceDevice device, Optional<FenceDevice> live, List<String> users) {
 		String input = options(device, hosts(users.getFirst(), true)).entrySet().stream()
 				.map(option -> option.getKey() + "=" + option.getValue() + "\n").collect(Collectors.joining());
-		return new FenceCheck.Query(device.id(), users,
-				Scripts.print(input + "action=" + action + "\n") + " | PYTHONWARNINGS=ignore timeout 60 "
-				+ quote(device.get("type")));
+		List<String> running = draft.cluster().nodes().stream().map(node -> node.uname().value()).toList();
+		List<String> joined = draft.cluster().nodes().stream().filter(node -> hasJoined(node.name().value()))
+				.map(node -> node.uname().value())
+				.filter(uname -> live.filter(old -> old.plugs(uname).equals(device.plugs(uname))).isPresent()).toList();
+		return new FenceCheck.Query(new FenceQuery(device, Scripts.print(input), running, joined), users);
 	}
 
 	/** With addresses for names, since a change to the hosts file is a change to fencing. */
-	private static Map<String, String> options(CibElement device, Map<String, String> hosts) {
-		Map<String, String> options = new TreeMap<>();
-		device.pairs("instance_attributes").filter(pair -> !pair.get("name").startsWith("pcmk_"))
-				.forEach(pair -> options.put(pair.get("name"), pair.get("value")));
+	private static Map<String, String> options(FenceDevice device, Map<String, String> hosts) {
+		Map<String, String> options = device.options();
 		// A certificate is checked against the name.
 		if (options.keySet().stream().noneMatch(name -> name.startsWith("ssl"))) {
 			Stream.of("ip", "ipaddr")
@@ -124,6 +124,10 @@ final class FenceSteps {
 
 	/** Called last, when it is known whether there is anything to do. */
 	void addFirstCheck() {
+		if (draft.stepCount() > 0 && !unchecked.isEmpty() && !draft.isOffline()) {
+			draft.note("These fence devices cannot be checked before the cluster uses them: " + WordList.of(unchecked)
+					+ ". Afterward, run the action check-fencing of \"clusterwright operate\".");
+		}
 		if (draft.stepCount() > 0 && !early.isEmpty() && !draft.isOffline()) {
 			draft.insert(0, StepKind.CHECK, TITLE).add(new FenceCheck(early));
 		}

@@ -172,16 +172,15 @@ class PacemakerActionsTest {
 	@Test
 	void aFenceDeviceThatFailsFromOneNodeFailsTheCheck() throws IOException {
 		cluster.program("sleep", "");
-		cluster.program("fence_ipmilan", "grep -qx action=monitor");
-		cluster.program("fence_apc", """
-				options=$(cat)
+		cluster.program("fence_ipmilan", FenceQueryTest.WITH_STATUS + "echo \"$options\" | grep -qx action=status");
+		cluster.program("fence_apc", FenceQueryTest.WITH_STATUS + """
 				[ "$NODE" = node2 ] && echo "$options" | grep -Eq '=(pdu1|10.20.0.201)' || exit 0
 				echo "Refused $(echo "$options" | sed -n 's/^password=//p')"; exit 1
 				""");
 		ActionPlan plan = cluster.plan(Kind.CHECK_FENCING, "", "");
 		assertFalse(plan.toString().contains("s3cr3t"));
 		ActionResult result = cluster.run(plan);
-		assertSays("pdu1 answers node1", result.found());
+		assertSays("pdu1 answers node1, and reports node1.example.com and node2.example.com as on", result.found());
 		assertEquals(1, result.problems().size());
 		assertSays("pdu1 does not answer node2 (Refused (hidden))", result.problems());
 	}
@@ -189,9 +188,9 @@ class PacemakerActionsTest {
 	@Test
 	void aFenceAgentGetsItsActionEvenIfTheOptionsCannotBeRead() throws IOException {
 		cluster.program("crm_resource", "exit 102");
-		cluster.program("fence_apc", "sed -n '1p;$p' >> calls");
+		cluster.program("fence_apc", FenceQueryTest.WITH_STATUS + "echo \"$options\" | sed -n '1p;$p' >> calls");
 		cluster.run(cluster.plan(Kind.CHECK_FENCING, "pdu1", ""));
-		assertEquals(List.of("action=monitor"), cluster.calls().stream().distinct().toList());
+		assertEquals(List.of("action=status"), cluster.calls().stream().distinct().toList());
 	}
 
 	@Test
