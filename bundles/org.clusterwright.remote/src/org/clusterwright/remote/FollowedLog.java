@@ -12,6 +12,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.clusterwright.model.text.ShellQuote;
+import org.clusterwright.remote.sudo.RootCommand;
 
 /**
  * A host's log as one stream that never ends: it goes on over rotations and lost connections, behind the byte that was read last. Nothing is installed on the host; {@code follow.sh} is
@@ -274,7 +275,7 @@ public final class FollowedLog extends InputStream {
 		if (link == null) {
 			made.connect();
 		}
-		String command = "exec sh -c " + ShellQuote.single(script()) + " follow " + word + " " + inode + " "
+		String command = RootCommand.of(script()) + " follow " + word + " " + inode + " "
 				+ (journal && cursor.isEmpty() ? lines : offset) + " " + ShellQuote.single(cursor) + " "
 				+ files.stream().map(ShellQuote::single).collect(Collectors.joining(" "));
 		// A log may be quiet for hours.

@@ -14,10 +14,10 @@ import java.util.function.Supplier;
 import org.clusterwright.core.extension.DriftVerdict;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.core.status.ClusterStatus;
-import org.clusterwright.core.status.NodeState;
 import org.clusterwright.core.status.NodeState.Contact;
 import org.clusterwright.core.status.NodeWatch;
 import org.clusterwright.core.status.PlannedCluster;
+import org.clusterwright.core.status.Probe;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Severity;
@@ -57,7 +57,7 @@ final class Status implements Verb {
 				Queries all nodes of a design over SSH: membership and quorum, services and guests, DRBD, bonds. The answers are compared with each other and with the design. The report says what is
 				wrong, what it means and what to do. Nothing is installed or changed on the nodes.
 				Its first line answers whether a node's services would come back if it died now: yes, no or unknown, with the reasons.
-				It includes the verdict of "drift", which needs root, or sudo without a password.
+				It includes the verdict of "drift". It needs root, or sudo without a password; what it may not read is unknown.
 				  --watch        keep running and print the status whenever it changes, until Ctrl+C
 				  --json         one JSON object: that answer, nodes, services and judgements, each with its severity, summary, meaning and what to do
 				The exit code is 1 if there is an error, and 2 if no node could be queried.
@@ -114,7 +114,9 @@ final class Status implements Verb {
 			}
 			boolean hasError = StatusPrinter.judgements(first, verdict).stream()
 					.anyMatch(judgement -> judgement.severity() == Severity.ERROR);
-			return first.nodes().stream().noneMatch(NodeState::answers) ? FAILED : hasError ? FINDINGS : OK;
+			boolean isBlind = first.nodes().stream().noneMatch(node -> node.answers()
+					&& (node.facts().knows(Probe.MEMBERS) || node.facts().knows(Probe.SERVICES)));
+			return isBlind ? FAILED : hasError ? FINDINGS : OK;
 		} catch (InterruptedException e) {
 			throw new IOException("cancelled", e);
 		} finally {

@@ -76,7 +76,8 @@ final class StatusPrinter {
 			}
 		}
 		if (judgements.isEmpty() && status.isCertain() && status.failover().reply() != Reply.NO) {
-			lines.add("Everything matches the design.");
+			lines.add(drift.state() == DriftVerdict.State.NONE ? "Everything matches the design."
+					: "No problem was found, but not everything was compared with the design.");
 		}
 		lines.addAll(judgements.isEmpty() ? List.of() : List.of(""));
 		lines.add("Drift: " + VisibleText.of(drift.summary()));

@@ -15,7 +15,6 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.Probe;
@@ -23,6 +22,7 @@ import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.remote.SshConfig;
 import org.clusterwright.remote.SshConnection;
 import org.clusterwright.remote.SshHost;
+import org.clusterwright.remote.sudo.RootCommand;
 
 /** Reads a running node with one read-only command. Nothing is written on either side. */
 public final class SshSource {
@@ -74,7 +74,7 @@ public final class SshSource {
 		String marker = UUID.randomUUID().toString();
 		String source = ImportSources.location(operand).replaceFirst("/$", "");
 		String answer;
-		try (InputStream in = connection.read("sh -c " + ShellWords.quote(script(marker)), SILENCE)) {
+		try (InputStream in = connection.read(RootCommand.of(script(marker)), SILENCE)) {
 			answer = answer(in);
 		} catch (IOException e) {
 			throw new IOException(source + ": " + e.getMessage(), e);
@@ -110,7 +110,7 @@ public final class SshSource {
 		String head = part.substring(0, body).strip();
 		String path = head.substring(head.indexOf(' ') + 1);
 		if (head.startsWith("denied ")) {
-			tree.skip(path, "permission denied; log in as root to import it");
+			tree.skip(path, "permission denied; log in as root, or allow sudo without a password, to import it");
 		} else if (head.startsWith("failed ")) {
 			tree.skip(path, "reading it failed or timed out");
 		} else if (tree.wants(path)) {

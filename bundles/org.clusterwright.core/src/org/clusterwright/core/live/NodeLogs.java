@@ -19,6 +19,7 @@ import org.clusterwright.remote.FollowedLog;
 import org.clusterwright.remote.SshConnection;
 import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.SshQuestions;
+import org.clusterwright.remote.sudo.RootCommand;
 
 /** The system logs of running nodes. */
 public final class NodeLogs implements AutoCloseable {
@@ -46,7 +47,7 @@ public final class NodeLogs implements AutoCloseable {
 	 * @param failed told of hosts that cannot be reached; the others go on
 	 */
 	public List<LogFile> since(Duration back, List<SshHost> hosts, SshQuestions questions, BiConsumer<SshHost, IOException> failed) throws InterruptedException {
-		String command = "exec sh -c '" + READ.formatted(back.plus(SLACK).toMinutes()) + "'";
+		String command = RootCommand.of(READ.formatted(back.plus(SLACK).toMinutes()));
 		List<LogFile> logs = Collections.synchronizedList(new ArrayList<>());
 		List<Thread> asking = new ArrayList<>();
 		for (SshHost host : hosts) {

@@ -7,8 +7,13 @@ import org.clusterwright.formats.xml.XmlParser;
 
 /** What a probe said: the program's exit code, and its output with what it wrote to standard error. */
 public record Answer(int code, String text) {
+	/** From here on, an exit code is that of timeout, the shell or a signal, and not the program's verdict. */
+	private static final int BROKEN_OFF = 124;
+	private static final int DENIED = 126;
 	private static final int NOT_INSTALLED = 127;
 	private static final Pattern XML_ERROR = Pattern.compile("<error>([^<]+)</error>");
+
+	static final Answer TOO_LONG = new Answer(BROKEN_OFF, "its answer is too long");
 
 	public Answer {
 		Objects.requireNonNull(text);
@@ -22,6 +27,15 @@ public record Answer(int code, String text) {
 
 	boolean isInstalled() {
 		return code != NOT_INSTALLED;
+	}
+
+	/** The program failed for a user who is not root. */
+	boolean isDenied() {
+		return code == DENIED;
+	}
+
+	boolean isBrokenOff() {
+		return code >= BROKEN_OFF && isInstalled();
 	}
 
 	/** The first line that says something. Pacemaker's tools report errors inside their XML, the conclusion last. */

@@ -28,7 +28,7 @@ final class BondJudge {
 	void judge() {
 		switches();
 		for (Node node : status.design().nodes()) {
-			Optional<NodeState> state = status.node(node.name()).filter(n -> n.answers() && n.facts().answered().contains(Probe.KERNEL));
+			Optional<NodeState> state = status.node(node.name()).filter(n -> n.answers() && n.facts().knows(Probe.KERNEL));
 			// A practice cluster has plain interfaces in place of bonds.
 			if (state.isPresent() && !(status.isPractice() && state.get().facts().bonds().isEmpty())) {
 				node.bonds().forEach(b -> judge(node.name(), b, state.get().facts().bonds().stream().filter(s -> s.name().equals(b.name())).findFirst()));

@@ -200,7 +200,7 @@ public final class ClusterStatus {
 
 	/** Each node has said all, and just now: where there are no judgements, all is well. */
 	public boolean isCertain() {
-		return nodes.stream().allMatch(n -> n.answers() && n.isComplete() && !isStale(n));
+		return nodes.stream().allMatch(n -> n.answers() && n.hasSaidAll() && n.facts().unreadable().isEmpty() && !isStale(n));
 	}
 
 	public Health health(NodeState node) {
@@ -210,7 +210,7 @@ public final class ClusterStatus {
 		// The others know first that a node is dead: what it said last is not true any more.
 		boolean late = asked && !seen && node.lastHeard().filter(h -> Duration.between(h, time).compareTo(LATE) > 0).isPresent();
 		if (node.answers() && !late) {
-			return node.facts().membership().isPresent() ? Health.MEMBER : node.facts().answered().contains(Probe.MEMBERS) ? Health.OUTSIDE : seen ? Health.MEMBER : Health.UNKNOWN;
+			return node.facts().membership().isPresent() ? Health.MEMBER : node.facts().knows(Probe.MEMBERS) ? Health.OUTSIDE : seen ? Health.MEMBER : Health.UNKNOWN;
 		}
 		return seen ? Health.MEMBER : asked && node.obstacle().filter(Obstacle::isUnreached).isPresent() ? Health.DOWN : Health.UNKNOWN;
 	}
@@ -277,7 +277,8 @@ public final class ClusterStatus {
 		long running = services.stream().filter(s -> s.planned().filter(Service::guest).isPresent() && s.isRunning() && s.state().filter(t -> t.phase() == Phase.FAILED).isEmpty()).count();
 		List<String> unknown = nodes.stream().filter(n -> health(n) == Health.UNKNOWN && isSeen(n.name()).isEmpty()).map(NodeState::name).toList();
 		if (sight.isEmpty() && !unknown.isEmpty()) {
-			return "no answer yet from " + Judgements.listed(unknown);
+			boolean unreadable = nodes.stream().anyMatch(n -> n.answers() && n.facts().unreadable().contains(Probe.MEMBERS));
+			return (unreadable ? "membership is unknown for " : "no answer yet from ") + Judgements.listed(unknown);
 		}
 		return members + " of " + nodes.size() + (nodes.size() == 1 ? " node" : " nodes") + " in the cluster" + (guests == 0 || sight.isEmpty() ? "" : ", " + running + " of " + guests + (guests == 1 ? " guest running" : " guests running"));
 	}

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.readers.DrbdState;
 
@@ -62,13 +63,41 @@ public record Facts(Optional<Membership> membership, Optional<List<ServiceState>
 			problems.put(Probe.SERVICES, answers.get(Probe.SERVICES));
 		}
 		Map<String, List<String>> files = files(text(answers, Probe.KERNEL).orElse(""));
-		String drbd = text(answers, Probe.DRBD).filter(t -> !t.isEmpty())
-				.orElseGet(() -> String.join("\n", files.getOrDefault(DRBD, List.of())));
-		List<ReplicaState> replicas = DrbdState.read(drbd).map(ReplicaState::of).orElse(List.of());
+		Stream.of(Probe.KERNEL, Probe.DRBD, Probe.GUESTS, Probe.SYSTEM, Probe.FENCING, Probe.ALERTS, Probe.APPLY)
+				.filter(probe -> answers.containsKey(probe) && answers.get(probe).code() != 0)
+				.forEach(probe -> problems.put(probe, answers.get(probe)));
+		String proc = String.join("\n", files.getOrDefault(DRBD, List.of()));
+		String drbd = text(answers, Probe.DRBD).filter(t -> !t.isEmpty()).orElse(proc);
+		Optional<DrbdState> state = drbd.isEmpty() ? Optional.of(DrbdState.NONE) : DrbdState.read(drbd);
+		if (state.isEmpty() && answers.containsKey(Probe.DRBD)) {
+			problems.putIfAbsent(Probe.DRBD, new Answer(0, drbd));
+		}
+		List<ReplicaState> replicas = state.map(ReplicaState::of).orElse(List.of());
 		Map<String, Boolean> carriers = carriers(text(answers, Probe.KERNEL).orElse(""));
 		List<BondState> bonds = files.entrySet().stream().filter(f -> !f.getKey().equals(DRBD)).map(f -> BondState.of(f.getKey(), f.getValue(), carriers)).toList();
-		return new Facts(membership, services, replicas, bonds, carriers, text(answers, Probe.GUESTS).map(Facts::guests), victim(text(answers, Probe.FENCING).orElse(""), report),
-				text(answers, Probe.SYSTEM).map(SystemState::of), report.map(PacemakerState::of), problems, answers.keySet(), new FailoverFacts(answers, report));
+		return new Facts(membership, services, replicas, bonds, carriers, text(answers, Probe.GUESTS).filter(t -> !problems.containsKey(Probe.GUESTS)).map(Facts::guests), victim(text(answers, Probe.FENCING).orElse(""), report),
+				text(answers, Probe.SYSTEM).filter(t -> !problems.containsKey(Probe.SYSTEM)).map(SystemState::of), report.map(PacemakerState::of), problems, answers.keySet(), new FailoverFacts(answers, report));
+	}
+
+	/** Whether the probe has told how things are, even if only that its daemon does not run. */
+	public boolean knows(Probe probe) {
+		Answer problem = problems.get(probe);
+		if (problem == null) {
+			return answered.contains(probe);
+		}
+		return !problem.isBrokenOff() && switch (probe) {
+			// cman_tool also succeeds on a node that is joining or leaving.
+			case MEMBERS -> problem.code() != 0 || problem.text().matches("(?s).*Membership state: [^C].*");
+			case SERVICES -> !problem.text().contains("<summary")
+					&& problem.text().contains("<clustat") == problem.text().contains("</clustat>");
+			case FENCING -> true;
+			default -> false;
+		};
+	}
+
+	/** The probes that have answered, but were refused, failed or were cut off. */
+	List<Probe> unreadable() {
+		return problems.keySet().stream().filter(probe -> !knows(probe)).sorted().toList();
 	}
 
 	private static Optional<String> text(Map<Probe, Answer> answers, Probe probe) {

@@ -44,7 +44,7 @@ public final class FailoverFacts {
 		List<Tag> clustat = services.contains("<clustat") ? Tags.of(services) : List.of();
 		frozen = names(clustat.stream().filter(tag -> tag.get("flags_str").contains("frozen")));
 		rgmanagers = names(clustat.stream().filter(tag -> tag.is("rgmanager") && tag.is("state")));
-		outsideFenceDomain = answers.containsKey(Probe.FENCING)
+		outsideFenceDomain = answers.containsKey(Probe.FENCING) && !answers.get(Probe.FENCING).isBrokenOff()
 				&& !answers.get(Probe.FENCING).text().contains("member count");
 		alerts = answers.getOrDefault(Probe.ALERTS, nothing).text().lines().toList();
 		apply = ApplyReport.of(answers.getOrDefault(Probe.APPLY, nothing).text());

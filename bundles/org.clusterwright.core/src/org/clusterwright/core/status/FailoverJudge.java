@@ -59,8 +59,21 @@ final class FailoverJudge {
 							.allMatch(probe -> node.hanging(probe, status.time()).isEmpty());
 			if (!current && !lost) {
 				reasons.always(FailoverObstacle.NO_ANSWER, "node", node.name());
+			} else if (!lost && (hasGap(node) || reasons.isEmpty() && isContradicted(node))) {
+				reasons.always(FailoverObstacle.PARTLY_KNOWN, "node", node.name());
 			}
 		}
+	}
+
+	private static boolean hasGap(NodeState node) {
+		return node.facts().unreadable().stream().anyMatch(probe -> probe != Probe.ALERTS && probe != Probe.APPLY);
+	}
+
+	/** A query of its own has failed, although the others count on that very daemon. */
+	private boolean isContradicted(NodeState node) {
+		return node.facts().membership().isEmpty() && status.isSeen(node.name()).orElse(false)
+				|| node.facts().services().isEmpty()
+						&& status.monitor().filter(m -> m.is(status.uname(node.name()), "online")).isPresent();
 	}
 
 	private void wholeCluster() {

@@ -66,7 +66,8 @@ public enum FailoverObstacle {
 	// --- what is missing ---
 	NO_ANSWER(Reply.UNKNOWN, "{node} has not answered.", "Wait, or check the connection to it."),
 	NOT_READABLE(Reply.UNKNOWN, "The resource manager runs on {node}, but does not tell this login its state.",
-			"Wait if it is starting. Otherwise log in as root."),
+			"Wait if it is starting. Otherwise log in as root, or allow sudo without a password."),
+	PARTLY_KNOWN(Reply.UNKNOWN, "Part of the state of {node} could not be read.", "See the problem about that node."),
 	STRANGER(Reply.UNKNOWN, "{node} is not in the design, so it was not asked.", "Add it to the design."),
 	STARTING(Reply.UNKNOWN, "Pacemaker has not elected a controller yet.", "Wait a minute."),
 	APPLYING(Reply.UNKNOWN, "The answer can change with each step of the apply.", "Wait for the change to end."),
@@ -78,7 +79,7 @@ public enum FailoverObstacle {
 			"Repair and test its fence devices. Then run \"stonith_admin --cleanup --history {uname}\"."),
 	FENCE_LEVELS_UNKNOWN(Reply.UNKNOWN, "Fencing {dead} may depend on {devices}.",
 			"Repair the device, or check which fencing levels match that node."),
-	DRBD_UNKNOWN(Reply.UNKNOWN, "No node reports the state of {replica}.", "Check that DRBD is up on its nodes."),
+	DRBD_UNKNOWN(Reply.UNKNOWN, "Not every node reports the state of {replica}.", "Check that DRBD is up on its nodes."),
 	DRBD_QUORUM_UNKNOWN(Reply.UNKNOWN, "If {dead} dies, {replica} may lose DRBD quorum: only {left} of its {all} "
 			+ "nodes would be connected.", "Reconnect the other nodes of {replica}."),
 	NO_PROMOTION_SCORE(Reply.UNKNOWN, "If {dead} dies, {services} may stay down: no other copy of {resource} can be "

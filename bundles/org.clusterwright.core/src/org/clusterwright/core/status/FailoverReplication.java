@@ -42,13 +42,21 @@ final class FailoverReplication {
 				.toList();
 		if (ends.isEmpty() && status.isPractice()) {
 			reasons.note("DRBD is not checked: a practice cluster only simulates it.");
-		} else if (status.nodes().stream().allMatch(node -> node.facts().replicas().isEmpty())) {
+		} else if (status.nodes().stream().allMatch(node -> node.facts().replicas().isEmpty())
+				|| mayHidePrimary(replica, ends)) {
 			reasons.always(FailoverObstacle.DRBD_UNKNOWN, "replica", replica.name());
 		}
 		ends.stream().filter(end -> end.getValue().role().equals("Primary")).forEach(end -> {
 			copies(replica, end.getKey(), end.getValue());
 			quorum(replica, end.getKey(), end.getValue());
 		});
+	}
+
+	/** Only Secondaries have told of it, and a member that should have it has not. */
+	private boolean mayHidePrimary(Replica replica, List<Map.Entry<String, ReplicaState>> ends) {
+		return !ends.isEmpty() && ends.stream().allMatch(end -> end.getValue().role().equals("Secondary"))
+				&& replica.nodes().stream().filter(status.sight()::containsKey)
+						.anyMatch(node -> ends.stream().noneMatch(end -> end.getKey().equals(node)));
 	}
 
 	private void copies(Replica replica, String primary, ReplicaState state) {

@@ -28,7 +28,7 @@ public record Membership(String cluster, OptionalLong version, boolean quorate, 
 		members = List.copyOf(members);
 	}
 
-	/** Nothing where this is no status of a cluster: its programs do not run. */
+	/** Nothing where this is no status of a cluster: its programs do not run, or it is cut off. */
 	static Optional<Membership> of(String text) {
 		Map<String, String> fields = new HashMap<>();
 		List<Member> members = new ArrayList<>();
@@ -46,6 +46,9 @@ public record Membership(String cluster, OptionalLong version, boolean quorate, 
 			}
 		}
 		if (!corosync && !fields.containsKey("cluster name") || fields.containsKey("membership state") && !fields.get("membership state").equals("Cluster-Member")) {
+			return Optional.empty();
+		}
+		if (members.size() < number(fields.getOrDefault("nodes", "")).orElse(1)) {
 			return Optional.empty();
 		}
 		boolean quorate = corosync ? fields.getOrDefault("quorate", "").equals("Yes") : !fields.getOrDefault("quorum", "").contains("blocked");

@@ -18,7 +18,7 @@ final class NetworkJudge {
 	}
 
 	void judge() {
-		List<NodeState> asked = status.nodes().stream().filter(n -> n.answers() && n.facts().answered().contains(Probe.KERNEL)).toList();
+		List<NodeState> asked = status.nodes().stream().filter(n -> n.answers() && n.facts().knows(Probe.KERNEL)).toList();
 		for (NodeState state : asked) {
 			List<Network> networks = status.design().node(state.name()).map(Node::networks).orElse(List.of());
 			networks.stream().filter(n -> state.facts().bonds().stream().noneMatch(b -> b.name().equals(n.link()))).forEach(n -> judge(state, n));

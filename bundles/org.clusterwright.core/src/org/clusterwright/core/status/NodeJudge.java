@@ -69,12 +69,15 @@ final class NodeJudge {
 	private void answering(NodeState node) {
 		Facts facts = node.facts();
 		facts.membership().ifPresent(m -> member(node, m));
+		unreadable(node);
 		Answer members = facts.problems().get(Probe.MEMBERS);
-		if (members != null) {
+		if (members != null && facts.knows(Probe.MEMBERS)) {
 			node(members.isInstalled() ? Concern.NOT_MEMBER : Concern.NOT_INSTALLED, node.name(), "why", sentence(members.complaint()), "program", "The cluster software (cman or corosync)");
 		}
 		Answer services = facts.problems().get(Probe.SERVICES);
-		if (services != null && facts.membership().isPresent() && !status.design().services().isEmpty()) {
+		// Pacemaker also does the fencing, so it is needed even without services.
+		boolean needsManager = !status.design().services().isEmpty() || status.design().manager().equals("Pacemaker");
+		if (services != null && facts.knows(Probe.SERVICES) && facts.membership().isPresent() && needsManager) {
 			boolean rgmanager = services.text().contains("<clustat") || services.text().contains("esource Group Manager");
 			node(services.isInstalled() ? Concern.NOT_RUNNING : Concern.NOT_INSTALLED, node.name(), "why", rgmanager ? "the resource group manager is not running" : sentence(services.complaint()), "program",
 					rgmanager ? "rgmanager" : services.isInstalled() ? "The resource manager" : "The resource manager (rgmanager or Pacemaker)");
@@ -87,6 +90,18 @@ final class NodeJudge {
 				default -> "The DRBD status query";
 			}));
 		}
+	}
+
+	private void unreadable(NodeState node) {
+		List<Probe> probes = node.facts().unreadable();
+		if (probes.isEmpty()) {
+			return;
+		}
+		Answer first = node.facts().problems().get(probes.getFirst());
+		node(Concern.UNREADABLE, node.name(), "things", Judgements.listed(probes.stream().map(Probe::subject).toList()),
+				"why", first.code() == 0 ? "the answer is incomplete" : sentence(first.complaint()), "advice",
+				first.isDenied() ? "Log in as root, or as a user who may use sudo without a password."
+						: "If it lasts, read the node's log.");
 	}
 
 	private void member(NodeState node, Membership membership) {

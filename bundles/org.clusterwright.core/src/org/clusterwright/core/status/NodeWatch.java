@@ -12,11 +12,11 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.clusterwright.core.status.NodeState.Contact;
-import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.LinkState;
 import org.clusterwright.remote.Obstacle;
 import org.clusterwright.remote.SshProcess;
+import org.clusterwright.remote.sudo.RootCommand;
 
 /**
  * Asks a node how it is for as long as its link is up. {@code probe.sh} is sent with the command; nothing is installed on the node or left there, and what runs there ends with the connection. Whether the node is
@@ -63,7 +63,7 @@ public final class NodeWatch implements Closeable {
 	private static String command() {
 		try (InputStream in = NodeWatch.class.getResourceAsStream("probe.sh")) {
 			String script = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-			return "exec sh -c " + ShellQuote.single(script) + " probe";
+			return RootCommand.of(script) + " probe";
 		} catch (IOException e) {
 			throw new UncheckedIOException(e);
 		}

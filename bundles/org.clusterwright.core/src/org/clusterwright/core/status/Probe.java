@@ -22,6 +22,18 @@ public enum Probe {
 		return Duration.ofSeconds(seconds + PATIENCE);
 	}
 
+	/** What it asks about, in a sentence. */
+	String subject() {
+		return switch (this) {
+			case KERNEL -> "network links";
+			case MEMBERS -> "membership";
+			case DRBD -> "DRBD";
+			case SYSTEM -> "mounts";
+			case APPLY -> "the state of apply";
+			default -> name().toLowerCase(Locale.ROOT);
+		};
+	}
+
 	static Optional<Probe> named(String name) {
 		for (Probe probe : values()) {
 			if (probe.name().toLowerCase(Locale.ROOT).equals(name)) {

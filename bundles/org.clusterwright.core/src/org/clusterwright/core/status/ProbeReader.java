@@ -91,7 +91,8 @@ final class ProbeReader extends OutputStream {
 
 	private synchronized void answered(Probe probe) {
 		List<String> lines = coming.remove(probe);
-		answers.put(probe, Answer.of(lines == null ? List.of() : lines));
+		answers.put(probe, lines == null ? Answer.of(List.of())
+				: lines.size() < MOST_LINES ? Answer.of(lines) : Answer.TOO_LONG);
 		facts = Facts.of(answers);
 		heard(probe);
 	}

@@ -26,16 +26,16 @@ final class ReplicaJudge {
 	void judge() {
 		for (NodeState node : status.nodes()) {
 			boolean planned = status.design().replicas().stream().anyMatch(r -> r.nodes().contains(node.name()));
-			if (planned && !status.isPractice() && node.facts().answered().contains(Probe.KERNEL) && node.facts().replicas().isEmpty() && status.health(node) == ClusterStatus.Health.MEMBER && node.answers()) {
+			if (planned && !status.isPractice() && node.facts().knows(Probe.KERNEL) && node.facts().knows(Probe.DRBD) && node.facts().replicas().isEmpty() && status.health(node) == ClusterStatus.Health.MEMBER && node.answers()) {
 				found.add(Concern.DRBD_DOWN, Thing.NODE, node.name(), Optional.of(node.name()));
 			}
 		}
 		status.design().replicas().forEach(this::judge);
 	}
 
-	/** What a node says of a resource. */
+	/** What a node says of a resource. In /proc/drbd each volume stands alone, so the worst one counts. */
 	static Optional<ReplicaState> state(NodeState node, Replica replica) {
-		return node.facts().replicas().stream().filter(r -> isOf(r, replica)).findFirst();
+		return node.facts().replicas().stream().filter(r -> isOf(r, replica)).max(ReplicaState.BY_TROUBLE);
 	}
 
 	static boolean isOf(ReplicaState state, Replica replica) {

@@ -30,6 +30,10 @@ public record ReplicaState(Optional<String> resource, OptionalLong minor, String
 		}
 	}
 
+	static final Comparator<ReplicaState> BY_TROUBLE = Comparator
+			.comparing((ReplicaState r) -> !r.disk().equals("UpToDate")).thenComparing(ReplicaState::blocked)
+			.thenComparing(r -> r.peers().stream().anyMatch(p -> !p.disk().equals("UpToDate")));
+
 	public ReplicaState {
 		peers = List.copyOf(peers);
 	}
@@ -41,11 +45,8 @@ public record ReplicaState(Optional<String> resource, OptionalLong minor, String
 
 	/** One for each resource. Of several volumes, the one in the worst state stands for it. */
 	static List<ReplicaState> of(DrbdState state) {
-		Comparator<ReplicaState> trouble = Comparator.comparing((ReplicaState r) -> !r.disk().equals("UpToDate"))
-				.thenComparing(ReplicaState::blocked)
-				.thenComparing(r -> r.peers().stream().anyMatch(p -> !p.disk().equals("UpToDate")));
 		return state.resources().stream().flatMap(resource -> resource.volumes().stream()
-				.map(volume -> of(resource, volume)).max(trouble).stream()).toList();
+				.map(volume -> of(resource, volume)).max(BY_TROUBLE).stream()).toList();
 	}
 
 	private static ReplicaState of(DrbdState.Resource resource, DrbdState.Volume volume) {

@@ -107,7 +107,7 @@ public record StatusTable(List<String> nodes, List<Row> rows) {
 			case UNKNOWN -> switch (node.contact()) {
 				case OFF -> "not connected";
 				case CONNECTING -> "connecting";
-				case ANSWERS -> "querying";
+				case ANSWERS -> node.facts().answered().contains(Probe.MEMBERS) ? "unknown" : "querying";
 				case LOST -> node.isSilent() ? "no response" : "not connected";
 			};
 		};

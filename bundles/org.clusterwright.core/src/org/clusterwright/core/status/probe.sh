@@ -1,13 +1,17 @@
 # probe.sh: says what the cluster's programs say on this node, again and again, until its standard input ends. Each line begins with the name of its probe:
-#   NAME:TEXT  a line of what it says now, the first of them its exit code (127: not installed)      NAME.  that was all      NAME~  it still says the same
+#   NAME:TEXT  a line of what it says now, the first of them its exit code (126: failed without root, 127: not installed)      NAME.  that was all      NAME~  it still says the same
 # Each probe has a loop of its own: one that hangs holds up no other.
 PATH=$PATH:/usr/sbin:/sbin LC_ALL=C; export PATH LC_ALL
 # Without a terminal nobody ends what runs here when the connection is gone; the end of standard input does.
 exec 4<&0; (cat <&4 > /dev/null; kill 0) &
 IFS='
 '; set -f
+user=$(id -u)
 tell() {
-  new=$("$1" 2>&1); new=$?$IFS$new
+  new=$("$1" 2>&1); code=$?
+  # corosync refuses another user in the same words as when it does not run.
+  case $user:$code in 0:* | *:0 | *:127) ;; *) code=126 ;; esac
+  new=$code$IFS$new
   eval "old=\$said_$1"
   if [ "$new" = "$old" ]; then echo "$1~"; return; fi
   eval "said_$1=\$new"
@@ -23,11 +27,13 @@ services() {
   # Pacemaker 1.1 knows only the older option. The time of the answer would make each one new.
   has crm_mon || { crm_mon; return; }
   # With operations, it leaves out the fail count of a resource that was only probed on that node.
-  x=$(crm_mon -1 --output-as=xml --exclude=operations 2>&1) || { [ $? -ne 64 ] || x=$(crm_mon -1 --as-xml 2>&1); }
+  x=$(crm_mon -1 --output-as=xml --exclude=operations 2>&1); code=$?
+  [ $code -ne 64 ] || { x=$(crm_mon -1 --as-xml 2>&1); code=$?; }
   printf '%s\n' "$x" | grep -v -e '<last_update' -e '<pacemakerd '
+  return $code
 }
 # Without the counters of DRBD, which never stand still.
-kernel() { set +f; grep -Hsv '^ *ns:' /proc/drbd /proc/net/bonding/* /sys/class/net/*/carrier /sys/class/net/*/operstate; :; }
+kernel() { set +f; grep -Hsv '^ *ns:' /proc/drbd /proc/net/bonding/* /sys/class/net/*/carrier /sys/class/net/*/operstate; [ $? -le 2 ]; }
 # DRBD 9 says nothing in /proc. Asked without the module, drbdsetup would load it.
 drbd9() { v=; [ ! -r /proc/drbd ] || read -r v < /proc/drbd; [ "${v#version: 9}" != "$v" ]; }
 drbd() {
@@ -40,7 +46,7 @@ drbd_events() {
   while :; do ! drbd9 || drbdsetup events2; sleep 15; done &
   while echo tick; do sleep 5; done
 }
-guests() { set +f; for f in /var/run/libvirt/qemu/*.pid; do [ ! -r "$f" ] || { read -r p < "$f"; [ ! -d "/proc/$p" ] || echo "$f"; }; done; }
+guests() { set +f; for f in /var/run/libvirt/qemu/*.pid; do [ ! -e "$f" ] || { [ -r "$f" ] || return; read -r p < "$f"; [ ! -d "/proc/$p" ] || echo "$f"; }; done; }
 system() {
   IFS=' '; read -r up _ < /proc/uptime; read -r load _ < /proc/loadavg; echo "up $((${up%.*} / 60))"; echo "load ${load%?}"
   grep -hso -e ' /[^ ]* gfs2 ' -e 'config_version="[0-9]*"' /proc/mounts /etc/cluster/cluster.conf
@@ -82,7 +88,9 @@ alerts() {
 }
 # The lock, the marks and the last journal entry of apply. Its holder touches the lock with each command, and holds "busy" during one.
 apply() {
-  cd /var/lib/clusterwright-apply 2> /dev/null || return 0
+  set -- /var/lib/clusterwright-apply
+  [ -d "$1" ] || return 0
+  cd "$1" || return
   set +f
   if [ -f lock ]; then
     echo locked; sed -n '2s/^/who /p; 3s/^/since /p' lock

@@ -20,6 +20,7 @@ import org.clusterwright.core.logs.LogMoment;
 import org.clusterwright.core.logs.MergedLogs;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.remote.LinkState;
+import org.clusterwright.remote.sudo.RootCommand;
 
 /** What the nodes log about the cluster during a test. It goes by the size that their logs had at its beginning, or for a journal by the node's own time, since clocks differ. */
 public final class TestLog {
@@ -50,10 +51,10 @@ public final class TestLog {
 	}
 
 	private static Optional<String> command(LiveNode node) throws IOException {
-		try (InputStream answer = node.watch().connection().read("exec sh -c '" + SIZE + "'")) {
+		try (InputStream answer = node.watch().connection().read(RootCommand.of(SIZE))) {
 			String text = new String(answer.readNBytes(100), StandardCharsets.US_ASCII).strip();
 			return Optional.of(text).filter(t -> t.matches("@?[0-9]{1,18}"))
-					.map(t -> t.startsWith("@") ? JOURNAL + t : "exec sh -c '" + REST.formatted(Long.parseLong(t)) + "'");
+					.map(t -> t.startsWith("@") ? RootCommand.of(JOURNAL + t) : RootCommand.of(REST.formatted(Long.parseLong(t))));
 		}
 	}
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
+import org.clusterwright.tests.Wait;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -160,6 +161,25 @@ class ApplyOverSshTest {
 				.forEach(node -> hosts.run(node,
 				"echo 'administrator ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/administrator"));
 		run("plan", "--user", "administrator").assertExit(0);
+	}
+
+	@Test
+	void statusLogsAndImportUseSudo() {
+		Stream.of("one", "two").forEach(node -> hosts.run(node, """
+				chmod 600 /etc/cluster/cman_tool-* /etc/cluster/cluster.conf
+				mount -t tmpfs -o mode=700 tmpfs /var/log
+				echo "$(LC_ALL=C date '+%b %e %T') $(hostname) fenced[1]: for root only" > /var/log/messages
+				"""));
+		Cli denied = run("status", "--user", "administrator").assertSays("membership is unknown for one and two")
+				.assertSays("sudo without a password").assertExit(2);
+		assertFalse(denied.out().contains("not in the cluster"), denied.out());
+
+		Stream.of("one", "two").forEach(node -> hosts.run(node,
+				"echo 'administrator ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/administrator"));
+		run("status", "--user", "administrator").assertSays("2 of 2 nodes in the cluster");
+		run("logs", "--user", "administrator").assertSays("for root only");
+		Cli.run("import", "ssh://administrator@one", "-F", hosts.config().toString()).assertSays("service mail");
+		Wait.until("the probe has ended", () -> hosts.run("one", "pgrep --ns $$ --nslist mnt -x sudo || :").isBlank());
 	}
 
 	@Test

@@ -45,7 +45,7 @@ class StatusTest {
 			Map<String, ReplayedNode> both = Map.of("an-node01", one, "an-node02", two);
 			CommandLine usual = status(both);
 			assertEquals(0, usual.exit(), usual.out() + usual.err());
-			assertTrue(usual.out().contains("2 of 2 nodes in the cluster, 4 of 4 guests running\nEverything matches the design.\n"), usual.out());
+			assertTrue(usual.out().contains("2 of 2 nodes in the cluster, 4 of 4 guests running\nNo problem was found, but not everything was compared with the design.\nDrift: not checked"), usual.out());
 			assertTrue(usual.out().startsWith("If a node died now, would its services come back? Yes.\n"), usual.out());
 			two.close();
 			one.says("2-fencing");

@@ -15,6 +15,7 @@ public final class ReplayedNode implements AutoCloseable {
 			"cman_tool", "cat \"$NOW/cman_tool-$1\"",
 			"clustat", "cat \"$NOW/clustat\"",
 			"fence_tool", "cat \"$NOW/fence_tool\"",
+			"sudo", "shift; exec \"$@\"",
 			"ps", "cat \"$NOW/ps\"",
 			"grep", "case \"$*\" in *proc/drbd*) cat \"$NOW/kernel\" ;; *proc/mounts*) cat \"$NOW/disk\" ;; *) exec /bin/grep \"$@\" ;; esac");
 

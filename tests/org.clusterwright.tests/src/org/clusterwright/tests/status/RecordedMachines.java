@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Assertions;
 /** The NFS cluster on virtual machines, at a moment of {@code testdata/machines/recorded/nfs-debian12}. */
 public final class RecordedMachines {
 	private static final Instant NOW = Instant.parse("2011-09-15T16:13:28Z");
-	private static final PlannedCluster NFS = PlannedCluster
+	static final PlannedCluster NFS = PlannedCluster
 			.of(Designs.effective(Designs.read("testdata/machines/nfs.cluster")));
 
 	final Map<String, Map<Probe, Answer>> answers = new LinkedHashMap<>();

@@ -75,7 +75,7 @@ class StatusViewTest {
 			Workbench.await(() -> !Pictures.canvas().getHorizontalBar().isEnabled(),
 					"a node is cut off before connecting");
 			Workbench.find(Link.class, "status.empty").notifyListeners(SWT.Selection, new Event());
-			assertTrue(Workbench.until(() -> judged().equals("Everything matches the design.")), StatusViewTest::judged);
+			assertTrue(Workbench.until(() -> judged().equals("No problem was found in the running cluster.")), StatusViewTest::judged);
 			assertTrue(headline().contains("come back? Yes."), headline());
 			assertEquals("vm1, vm2", Workbench.find(Table.class, "status.table").getItem(1).getText(1));
 			assertResourcesAreListed();

@@ -1,0 +1,17 @@
+package org.clusterwright.remote.sudo;
+
+import org.clusterwright.model.text.ShellQuote;
+
+/** Runs a script as root if sudo allows that without a password, and otherwise as the user who has logged in. */
+public final class RootCommand {
+	private static final String LAUNCHER = "if [ \"$(id -u)\" != 0 ] && sudo -n sh -c : < /dev/null > /dev/null 2>&1; "
+			+ "then exec sudo -n sh -c \"$@\"; fi; exec sh -c \"$@\"";
+
+	private RootCommand() {
+	}
+
+	/** A command for the login shell. Words appended to it become the script's $0 and arguments. */
+	public static String of(String script) {
+		return "exec sh -c " + ShellQuote.single(LAUNCHER) + " sh " + ShellQuote.single(script);
+	}
+}
