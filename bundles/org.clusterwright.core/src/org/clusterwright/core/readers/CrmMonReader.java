@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterwright.core.readers.CrmMon.Ban;
@@ -84,7 +86,8 @@ final class CrmMonReader {
 
 	private static Optional<Element> element(String text, String name) {
 		String endTag = "</" + name + ">";
-		int start = text.indexOf("<" + name);
+		int start = Pattern.compile("<" + name + "[\\s>]").matcher(text).results().mapToInt(MatchResult::start)
+				.findFirst().orElse(-1);
 		int end = text.indexOf(endTag);
 		if (start < 0 || end < start) {
 			return Optional.empty();
