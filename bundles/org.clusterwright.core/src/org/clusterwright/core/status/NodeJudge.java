@@ -75,10 +75,10 @@ final class NodeJudge {
 			node(members.isInstalled() ? Concern.NOT_MEMBER : Concern.NOT_INSTALLED, node.name(), "why", sentence(members.complaint()), "program", "The cluster software (cman or corosync)");
 		}
 		Answer services = facts.problems().get(Probe.SERVICES);
+		boolean rgmanager = services != null && (services.text().contains("<clustat") || services.text().contains("esource Group Manager"));
 		// Pacemaker also does the fencing, so it is needed even without services.
-		boolean needsManager = !status.design().services().isEmpty() || status.design().manager().equals("Pacemaker");
-		if (services != null && facts.knows(Probe.SERVICES) && facts.membership().isPresent() && needsManager) {
-			boolean rgmanager = services.text().contains("<clustat") || services.text().contains("esource Group Manager");
+		if (services != null && facts.knows(Probe.SERVICES) && facts.membership().isPresent()
+				&& (!status.design().services().isEmpty() || !rgmanager && services.isInstalled())) {
 			node(services.isInstalled() ? Concern.NOT_RUNNING : Concern.NOT_INSTALLED, node.name(), "why", rgmanager ? "the resource group manager is not running" : sentence(services.complaint()), "program",
 					rgmanager ? "rgmanager" : services.isInstalled() ? "The resource manager" : "The resource manager (rgmanager or Pacemaker)");
 		}

@@ -11,7 +11,7 @@ import org.clusterwright.model.stack.pacemaker.Distribution;
 /** What /etc/os-release says. */
 public record OsRelease(Map<String, String> fields) {
 	private static final Pattern FIELD = Pattern.compile("(?m)^([A-Z_]+)=(.*)$");
-	private static final Pattern EL6 = Pattern.compile("[A-Za-z ]{1,60} release 6\\b");
+	private static final Pattern RELEASE_6 = Pattern.compile("[A-Za-z ]{1,60} release 6\\b");
 
 	public static OsRelease read(String text) {
 		Map<String, String> fields = new HashMap<>();
@@ -31,7 +31,7 @@ public record OsRelease(Map<String, String> fields) {
 	 * @param redhatRelease the text of /etc/redhat-release, since most of EL6 has no os-release; may be empty
 	 */
 	public Optional<StackName> stack(String redhatRelease) {
-		if (get("VERSION_ID").matches("|6(\\..*)?") && EL6.matcher(redhatRelease).lookingAt()) {
+		if (get("VERSION_ID").matches("|6(\\..*)?") && RELEASE_6.matcher(redhatRelease).lookingAt()) {
 			return Optional.of(StackName.RHCS3);
 		}
 		return distribution().map(Distribution::stack);

@@ -49,7 +49,7 @@ class StackRoomsTest {
 			"remote.Algorithms", "remote.ConnectFailure", "remote.ui.cluster", "core.live.ClusterLogin", "core.live.LoginChoices", "core.cli.NodeLogin", "core.cli.Ssh");
 	private static final Pattern PROGRAMS = Pattern.compile("(?i)(?<![a-z_])(cman|rgmanager|clvmd|ricci|modclusterd|chkconfig|el6)(?![a-z])|/etc/(rc\\.d/)?init\\.d|cluster\\.conf|obliterate-peer");
 	/** They map a stack's name to its parts. */
-	private static final List<String> REGISTRIES = List.of("model.stack", "formats.stacks", "core.export.Manuals", "core.migrate.Departure");
+	private static final List<String> REGISTRIES = List.of("model.stack", "formats.stacks", "formats.osrelease", "core.export.Manuals", "core.migrate.Departure");
 	/** Beside the packages that are named after a stack: the formats that only it has, and the way from one to the other. */
 	private static final List<String> OF_ONE_STACK = List.of("formats.clusterconf", "formats.fencepeer", "formats.cib", "formats.corosync", "formats.gfs2.DlmConf", "core.migrate.LeavingRhcs3",
 			"formats.systemd.NfsServerDropIn", "formats.systemd.UpdateGuards", "formats.netplan",
