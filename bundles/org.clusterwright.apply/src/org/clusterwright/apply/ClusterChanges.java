@@ -100,7 +100,8 @@ public final class ClusterChanges implements AutoCloseable {
 
 	private Draft.Inputs survey(Design given, SecretSource secrets, boolean isRollback, Optional<Design> known)
 			throws IOException {
-		Survey survey = survey(given);
+		Survey survey = new Survey(shells, place,
+				node -> Survey.onRealNodes(BuildProbe.questions(given, node, skipped)) + storageQuestions(given, node));
 		List<DesignNode> nodes = new ArrayList<>(DesignNode.of(given.cluster()));
 		if (nodes.isEmpty()) {
 			throw new IOException("the design has no nodes");
@@ -124,10 +125,10 @@ public final class ClusterChanges implements AutoCloseable {
 		return new Draft.Inputs(design, previous, state, secrets, false, isRollback);
 	}
 
-	private Survey survey(Design design) {
-		return new Survey(shells, place, node -> Skip.asSection(skipped)
-				+ Survey.onRealNodes(BuildProbe.questions(design, node, skipped))
-				+ Survey.onRealNodes(skipped.contains(Skip.STORAGE) ? "" : StorageSteps.questions(design, node)));
+	/** All that a precondition looks at, beside the basics. */
+	private String storageQuestions(Design design, String node) {
+		return Skip.asSection(skipped)
+				+ Survey.onRealNodes(skipped.contains(Skip.STORAGE) ? "" : StorageSteps.questions(design, node));
 	}
 
 	/** A design that an earlier version accepted may break a newer rule, and is still what the nodes have. */
@@ -205,8 +206,9 @@ public final class ClusterChanges implements AutoCloseable {
 		PlanRun.Planning again = () -> plan(survey(design, secrets, proposal.rollback() > 0, proposal.inputs()
 				.previous()),
 				proposal.rollback());
+		Survey fresh = new Survey(shells, place, node -> storageQuestions(design, node));
 		Preconditions checks = new Preconditions(design.nodeNames(),
-				() -> survey(design).of(design, DesignNode.of(design.cluster()), List.of()));
+				() -> fresh.of(design, DesignNode.of(design.cluster()), List.of()));
 		Outcome outcome = new PlanRun(shells, proposal, progress, again, checks).run(() -> {
 			// The user may have taken a while to answer.
 			Proposal now = again.again();

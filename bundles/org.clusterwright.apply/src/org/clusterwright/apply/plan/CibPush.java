@@ -138,7 +138,7 @@ record CibPush(String node, LiveCib cib, UnaryOperator<CibElement> edit, Expecte
 	}
 
 	private void verify(Site site, Snapshot before) throws IOException {
-		long deadline = System.nanoTime() + PROMOTION.toNanos();
+		long deadline = site.nanoTime() + PROMOTION.toNanos();
 		while (true) {
 			Snapshot now = read(site);
 			List<String> failures = now.monitor().failures().entrySet().stream()
@@ -153,7 +153,7 @@ record CibPush(String node, LiveCib cib, UnaryOperator<CibElement> edit, Expecte
 			if (!active.isEmpty()) {
 				throw new Refusal(WordList.of(active) + " did not stop, and was not removed");
 			}
-			if (idle.isEmpty() || !awaitsPromotion(before, now) || System.nanoTime() - deadline > 0) {
+			if (idle.isEmpty() || !awaitsPromotion(before, now) || site.nanoTime() - deadline > 0) {
 				failures.forEach(failure -> site.warn("Everything runs, but " + failure + "."));
 				// What does not run is for the final check to judge.
 				return;

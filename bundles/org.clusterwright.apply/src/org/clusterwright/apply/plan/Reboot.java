@@ -5,6 +5,7 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Shells;
@@ -40,9 +41,9 @@ record Reboot(List<String> nodes) implements Action {
 			site.run(node, ": > " + NOT_YET + "; sync");
 			// It may end the connection before it answers.
 			attempt(site, node, "systemctl --no-block reboot");
-			long deadline = System.nanoTime() + PATIENCE.toNanos();
+			long deadline = site.nanoTime() + PATIENCE.toNanos();
 			for (Optional<String> failure = Optional.of(""); failure.isPresent();) {
-				if (System.nanoTime() - deadline > 0) {
+				if (site.nanoTime() - deadline > 0) {
 					throw new Refusal(node + " is not back " + PATIENCE.toMinutes() + " minutes after its reboot: "
 							+ failure.get() + ". If its address has changed, correct your SSH configuration");
 				}

@@ -68,12 +68,12 @@ public final class Commands {
 		@Override
 		public void perform(Site site) throws IOException {
 			site.log("Waiting until " + what);
-			long deadline = System.nanoTime() + patience.toNanos();
+			long deadline = site.nanoTime() + patience.toNanos();
 			Shells.inParallel(nodes, node -> {
 				Duration pause = Duration.ofMillis(100);
 				for (NodeShell.Result result = site.query(node, test); !result.isOk(); result = site.query(node,
 						test)) {
-					if (System.nanoTime() - deadline > 0) {
+					if (site.nanoTime() - deadline > 0) {
 						throw new Refusal("on " + node + ", it is not true after " + patience.toSeconds() + " s that "
 								+ what + " (" + result.lastWords() + ")");
 					}

@@ -37,6 +37,11 @@ public interface Site {
 	/** The values for placeholders in files, as lines of NAME=VALUE. */
 	String secretsFor(List<FileChange> files);
 
+	/** The clock that {@link #pause} advances, for deadlines. */
+	default long nanoTime() {
+		return System.nanoTime();
+	}
+
 	/** Waits a little before something is tried again. */
 	default void pause(Duration time) throws InterruptedIOException {
 		try {

@@ -5,15 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
+
 import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Wait;
@@ -21,6 +19,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
 
 /** plan, apply, history and rollback from the command line, on rhcs3, with real SSH, sudo and install.sh. */
 @StartsPrograms
@@ -134,6 +136,19 @@ class ApplyOverSshTest {
 		run("apply", "--yes", "--break-lock", "1234abcd").assertExit(0);
 		assertTrue(hosts.run("one", "cat " + CONF).contains("s3cond&lt;value"));
 		run("plan", "--secrets", secrets).assertExit(0);
+	}
+
+	@Test
+	void aLinkIsReadAndAFailedQueryIsNamed() throws IOException {
+		hosts.run("one", "mv " + CONF + " /etc/kept.conf; ln -s ../kept.conf " + CONF
+				+ "; mkdir /etc/practice; echo el9 > /etc/practice/stack");
+		run("plan").assertExit(0).assertSays("is as designed");
+		Files.writeString(design, CHANGED);
+		run("plan").assertExit(1).assertSays(CONF + " has to change on one, but it is a symbolic link");
+		hosts.run("one", "rm /etc/kept.conf");
+		run("plan").assertExit(1).assertSays("failed on one (" + CONF + " is not a regular file");
+		hosts.run("two", "ln -s /bin/false /usr/local/bin/stat");
+		run("plan").assertExit(1).assertSays("the query \"modes\" failed on two (exit code 1)");
 	}
 
 	@Test

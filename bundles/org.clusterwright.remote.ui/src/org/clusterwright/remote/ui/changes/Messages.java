@@ -129,6 +129,7 @@ public final class Messages extends NLS {
 	public static String stateRunning;
 	public static String stateWaiting;
 	public static String stepChange;
+	public static String stepCheck;
 	public static String stepEffect;
 	public static String stepIrreversible;
 	public static String stepLine;

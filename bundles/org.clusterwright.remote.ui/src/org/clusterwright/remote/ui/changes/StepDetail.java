@@ -1,6 +1,7 @@
 package org.clusterwright.remote.ui.changes;
 
 import java.util.function.IntConsumer;
+
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.ui.WrappedCells;
@@ -63,6 +64,7 @@ final class StepDetail {
 		}
 		text.plain(NLS.bind(Messages.stepEffect, effect(step)));
 		step.changes().forEach(change -> text.plain(NLS.bind(Messages.stepChange, change.text())));
+		step.preconditions().forEach(condition -> text.plain(NLS.bind(Messages.stepCheck, condition.text())));
 		text.showIn(diff);
 		lines.removeAll();
 		for (Step.DesignLine line : step.lines()) {
