@@ -3,6 +3,6 @@
 in_workbench() {
   flags=$1; shift
   . features/org.clusterwright.feature/rootfiles/desktop.sh
-  AS_PRODUCT=1 JAVA_FLAGS="$desktop_flags ${JAVA_FLAGS-} $flags" releng/ui-loop "$@" > "$work/log" 2>&1 || { cat "$work/log" >&2; exit 1; }
+  JAVA_FLAGS="$desktop_flags ${JAVA_FLAGS-} $flags" releng/ui-loop "$@" > "$work/log" 2>&1 || { cat "$work/log" >&2; exit 1; }
   sed -n '/longest stall was in/d; s/^latency: //p' "$work/log"
 }

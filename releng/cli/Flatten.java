@@ -18,18 +18,20 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.commons.JSRInlinerAdapter;
 
 /**
  * Makes two jars of many for the flat class path of the headless verbs, since each jar is opened and checked at each start: {@code Flatten DIR JAR...}. One is
- * OpenPGP, which few verbs need and which is as large as all else. A third has copies of our resources, for
- * {@link QuickCalls}. Lists of services and the texts of EMF's bundles are joined; of other files with the same name
+ * OpenPGP, which few verbs need and which is as large as all else. Lists of services and the texts of EMF's bundles are joined; of other files with the same name
  * the first counts. Signatures are left out, since the JVM keeps no
  * signed class in its archives; so are the digests of the manifest, which are read at each start; and nothing is compressed. Classes older than
- * Java 6 get stack maps: the JVM archives no class without them, nor what inherits from one, which would be our whole parser. Switches over types and the
- * equality of records become plain code, since each would spin a class at run time, which no archive keeps. Needs ASM and the jars on its class path.
- * With {@code -Drewrite=off} the jars are only joined, and every class stays as the compiler wrote it.
+ * Java 6 get stack maps: the JVM archives no class without them, nor what inherits from one, which would be our whole parser.
+ * Our own classes stay as the compiler wrote them; with {@code -Drewrite=off} those of the libraries do too.
+ * Needs ASM and the jars on its class path.
  */
 public final class Flatten {
 	private static final long TIME = 1_000_000_000_000L;
@@ -58,16 +60,12 @@ public final class Flatten {
 		}
 		if (REWRITE) {
 			new QuickStart(flatten.files, flatten).prepare();
-			OwnClasses.rewrite(flatten.files);
-			QuickCallSites.redirect(flatten.files);
 		}
 		// Xtext's own configuration is slow to set up, and would log into the verbs' standard output.
 		flatten.files.put("log4j.properties", "log4j.rootLogger=OFF\n".getBytes(StandardCharsets.ISO_8859_1));
 		Path directory = Path.of(args[0]);
 		flatten.write(directory.resolve("clusterwright.jar"), manifest, name -> !name.startsWith(OPENPGP));
 		flatten.write(directory.resolve("openpgp.jar"), manifest, name -> name.startsWith(OPENPGP));
-		flatten.write(directory.resolve(QuickCalls.RESOURCES), manifest,
-				name -> !name.endsWith(CLASS) && name.startsWith(QuickCalls.OWN) || name.equals(RecordedInjector.TABLE));
 	}
 
 	/** Reads all before anything is written: stack maps need to know who inherits from whom. */
@@ -108,11 +106,23 @@ public final class Flatten {
 
 	private byte[] quicker(byte[] content) {
 		int version = (content[6] & 0xff) << 8 | content[7] & 0xff;
-		boolean old = version < Opcodes.V1_6;
+		if (version >= Opcodes.V1_6) {
+			return content;
+		}
 		ClassWriter writer = writer();
-		PlainCode plain = new PlainCode(writer, old);
-		new ClassReader(content).accept(plain, ClassReader.SKIP_FRAMES);
-		return old || plain.changed() ? writer.toByteArray() : content;
+		new ClassReader(content).accept(new ClassVisitor(Opcodes.ASM9, writer) {
+			@Override
+			public void visit(int old, int access, String name, String signature, String parent, String[] interfaces) {
+				super.visit(Opcodes.V1_8, access, name, signature, parent, interfaces);
+			}
+
+			@Override
+			public MethodVisitor visitMethod(int access, String name, String type, String signature, String[] thrown) {
+				MethodVisitor next = super.visitMethod(access, name, type, signature, thrown);
+				return new JSRInlinerAdapter(next, access, name, type, signature, thrown);
+			}
+		}, ClassReader.SKIP_FRAMES);
+		return writer.toByteArray();
 	}
 
 	/** One that makes stack maps. */

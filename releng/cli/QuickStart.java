@@ -19,14 +19,13 @@ import org.objectweb.asm.tree.ClassNode;
 final class QuickStart {
 	private static final String CLASS = ".class";
 	private static final String INJECTOR = "RecordedInjector";
-	private static final String SETUP = "org/clusterwright/dsl/ide/ClusterDslIdeSetup";
 	private static final String FACTORY = "org/eclipse/emf/ecore/impl/EFactoryImpl";
 	private static final String READER = "org/eclipse/emf/ecore/resource/impl/URIHandlerImpl";
 	private static final String PLUGIN = "org/eclipse/emf/common/EMFPlugin";
 	private static final String POOLS = "org/eclipse/emf/common/util/CommonUtil";
 	private static final String REGISTRY = "org/eclipse/emf/ecore/impl/EPackageRegistryImpl";
 	private static final String LOGGERS = "org/apache/log4j/LogManager";
-	private static final int PLACES = 11;
+	private static final int PLACES = 10;
 	private static final String DATE_FORMAT = "java/text/DateFormat";
 
 	private final Map<String, byte[]> files;
@@ -42,13 +41,12 @@ final class QuickStart {
 	void prepare() throws IOException, ReflectiveOperationException {
 		List<String> language = files.keySet().stream().filter(n -> n.matches("org/(eclipse/xtext|clusterwright/dsl)/.*\\.class")).map(QuickStart::typeOf).toList();
 		files.put(RecordedInjector.TABLE, new Bindings().record(language).getBytes(StandardCharsets.ISO_8859_1));
-		for (String name : List.of(INJECTOR, FieldSetters.INJECTABLE, "QuickCalls", "QuickCalls$Copies")) {
+		for (String name : List.of(INJECTOR, FieldSetters.INJECTABLE)) {
 			try (InputStream in = QuickStart.class.getResourceAsStream(name + CLASS)) {
 				files.put(name + CLASS, in.readAllBytes());
 			}
 		}
-		addSetters(language);
-		change(SETUP, (method, next) -> method.equals("createInjector") ? recordedInjector(next) : next);
+		addSetters(language.stream().filter(name -> !name.startsWith("org.clusterwright.")).toList());
 		change(FACTORY, (method, next) -> method.equals("<clinit>") ? withoutFormats(next) : next);
 		change(READER, (method, next) -> method.equals("createInputStream") ? withoutDate(next) : next);
 		change(PLUGIN, (method, next) -> method.equals("<clinit>") ? outsideEclipse(next) : next);
@@ -98,17 +96,6 @@ final class QuickStart {
 			}
 		}, ClassReader.SKIP_FRAMES);
 		files.put(type + CLASS, writer.toByteArray());
-	}
-
-	/** Writes a new body and drops the old one. */
-	private MethodVisitor recordedInjector(MethodVisitor next) {
-		next.visitCode();
-		next.visitMethodInsn(Opcodes.INVOKESTATIC, INJECTOR, "create", "()Lcom/google/inject/Injector;", false);
-		next.visitInsn(Opcodes.ARETURN);
-		next.visitMaxs(0, 0);
-		next.visitEnd();
-		changes++;
-		return null;
 	}
 
 	/** The initializer only sets flags for OSGi and Eclipse, which stay false. */

@@ -25,7 +25,7 @@ import java.util.Set;
  * class follows the resulting table.
  */
 public final class RecordedInjector implements Injector {
-	static final String TABLE = "bindings.txt";
+	static final String TABLE = "org/clusterwright/dsl/ide/bindings.txt";
 	static final String EAGER = "!eager";
 	static final String BOUND = "?";
 	static final String MEMBERS = "#";
@@ -52,10 +52,9 @@ public final class RecordedInjector implements Injector {
 		}
 	}
 
-	public static Injector create() throws IOException {
-		try (InputStream in = QuickCalls.getResourceAsStream(RecordedInjector.class.getClassLoader(), TABLE)) {
-			return new RecordedInjector(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1));
-		}
+	/** Called by ClusterDslIdeSetup. */
+	public static Injector create(InputStream table) throws IOException {
+		return new RecordedInjector(new String(table.readAllBytes(), StandardCharsets.ISO_8859_1));
 	}
 
 	static String name(Key<?> key) {

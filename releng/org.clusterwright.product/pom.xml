@@ -18,11 +18,6 @@
     <plugin>
       <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version>
       <executions><execution><id>repack-plugins</id><phase>package</phase><goals><goal>run</goal></goals><configuration><target>
-        <exec executable="${project.basedir}/../cli/rewrite-bundles" failonerror="true">
-          <env key="JAVA_HOME" value="${java.home}"/>
-          <env key="MAVEN_REPO_LOCAL" value="${settings.localRepository}"/>
-          <arg file="${project.build.directory}/products/org.clusterwright.product/linux/gtk/x86_64/plugins"/>
-        </exec>
         <exec executable="${java.home}/bin/java" failonerror="true">
           <arg value="-XX:TieredStopAtLevel=1"/>
           <arg file="${project.basedir}/RepackPlugins.java"/>

@@ -4,13 +4,15 @@ import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.catalog.StackName;
 import org.eclipse.emf.ecore.EObject;
 
-/**
- * A class of rules that needs no reflection. No source file implements this: the build adds it to the classes that it
- * ships, from their annotations ({@code releng/cli/PlainRules}).
- */
+/** The rules of one class, called by their numbers. */
 public interface DirectRules {
 
-	/** A validator that knows the classes that it is composed of. */
+	/**
+	 * A validator that knows the classes that it is composed of.
+	 *
+	 * @deprecated they are always found by their annotations
+	 */
+	@Deprecated
 	interface Composed {
 
 		/** Adds each of them, in the order of the annotations. */

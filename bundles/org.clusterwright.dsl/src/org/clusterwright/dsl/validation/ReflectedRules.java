@@ -15,7 +15,7 @@ import org.eclipse.xtext.validation.Check;
 import org.eclipse.xtext.validation.ComposedChecks;
 import org.eclipse.xtext.xbase.lib.Exceptions;
 
-/** Finds and runs rules by their annotations, for classes that the build has not made {@link DirectRules}. */
+/** Finds and runs rules by their annotations. */
 final class ReflectedRules implements DirectRules {
 
 	private final Object instance;

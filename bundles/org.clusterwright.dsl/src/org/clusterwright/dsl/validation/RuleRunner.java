@@ -35,16 +35,7 @@ final class RuleRunner {
 	RuleRunner(ClusterDslValidator validator, Injector injector) {
 		this.validator = validator;
 		this.injector = injector;
-		if (declares(validator, DirectRules.Composed.class)) {
-			((DirectRules.Composed) validator).listRules(this::add);
-		} else {
-			ReflectedRules.list(validator.getClass(), new HashSet<>(), this::add);
-		}
-	}
-
-	/** What a class only inherits does not know the rules that it adds. */
-	private static boolean declares(Object rules, Class<?> marker) {
-		return List.of(rules.getClass().getInterfaces()).contains(marker);
+		ReflectedRules.list(validator.getClass(), new HashSet<>(), this::add);
 	}
 
 	private void add(Class<?> rules, StackName[] stacks, StackFamily[] families) {
@@ -153,7 +144,7 @@ final class RuleRunner {
 		Theme(AbstractDeclarativeValidator instance) {
 			this.instance = instance;
 			states = instance.setMessageAcceptor(instance.getMessageAcceptor());
-			calls = declares(instance, DirectRules.class) ? (DirectRules) instance : new ReflectedRules(instance);
+			calls = new ReflectedRules(instance);
 			judged = calls.judgedTypes();
 		}
 
