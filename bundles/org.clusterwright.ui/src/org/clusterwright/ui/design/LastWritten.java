@@ -42,7 +42,7 @@ public final class LastWritten {
 
 	/** Where the files were written last, generated or bundled: what the files are compared with. Packages of RPM are not looked into. */
 	public static Optional<WrittenPlace> latest(IFile design) {
-		boolean bundles = settings(design).get(LATEST + name(design), "").equals(WrittenPlace.Shape.BUNDLES.name());
+		boolean bundles = get(design, LATEST).equals(WrittenPlace.Shape.BUNDLES.name());
 		return bundles ? bundles(design).map(d -> new WrittenPlace(d, WrittenPlace.Shape.BUNDLES)) : directory(design).map(d -> new WrittenPlace(d, WrittenPlace.Shape.TREES));
 	}
 
@@ -52,7 +52,7 @@ public final class LastWritten {
 	}
 
 	public static Optional<BundleFormat> bundleFormat(IFile design) {
-		return BundleFormat.of(settings(design).get(FORMAT + name(design), ""));
+		return BundleFormat.of(get(design, FORMAT));
 	}
 
 	/** The folder of RPM files that went into the bundles. */
@@ -60,8 +60,18 @@ public final class LastWritten {
 		return path(design, PACKAGES);
 	}
 
+	/** Empty if nothing is remembered. Background checks hold no lock, so the project may go at any moment. */
+	private static String get(IFile design, String key) {
+		try {
+			return design.getProject().isAccessible() ? settings(design).get(key + name(design), "") : "";
+		} catch (IllegalStateException e) {
+			// The node was removed with its project or its settings file.
+			return "";
+		}
+	}
+
 	private static Optional<Path> path(IFile design, String key) {
-		String text = settings(design).get(key + name(design), "");
+		String text = get(design, key);
 		IPath project = design.getProject().getLocation();
 		return text.isEmpty() || project == null ? Optional.empty() : Optional.of(project.toPath().resolve(text).normalize());
 	}
@@ -111,7 +121,7 @@ public final class LastWritten {
 			put(to, key, path(from, key));
 		}
 		for (String key : both ? List.of(FORMAT) : List.of(FORMAT, LATEST)) {
-			settings(to).put(key + name(to), settings(from).get(key + name(from), ""));
+			settings(to).put(key + name(to), get(from, key));
 		}
 		// An editor hears of a move while the workspace is locked.
 		Job job = Job.createSystem(to.getName(), (ICoreRunnable) monitor -> {
