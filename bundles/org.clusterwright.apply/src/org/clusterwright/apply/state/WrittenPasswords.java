@@ -54,7 +54,8 @@ public final class WrittenPasswords {
 		}
 		EObject element = NodeModelUtils.findActualSemanticObjectFor(leaf);
 		Unquoted word = Unquoted.of(token);
-		if (element instanceof TextValue) {
+		// A design that is read for another stack has lost the value that names its own.
+		if (element instanceof TextValue && element.eContainer() != null) {
 			String key = parameter(element.eContainer());
 			if (!word.text.isEmpty() && (Secrets.isPassword(key, word.text) || isCorosyncKey(element.eContainer()))) {
 				values.add(word.text);
@@ -70,10 +71,10 @@ public final class WrittenPasswords {
 				: element instanceof Heuristic ? PasswordFinder.inCommands(word.text) : List.of());
 	}
 
-	/** Comments reach no node, so they need no stand-ins. One may be a statement that was commented out. */
+	/** Comments reach no node, so they need no stand-ins. */
 	private static String maskComment(String comment) {
 		String text = comment.substring(0, comment.length() - (comment.endsWith("*/") ? 2 : 0));
-		return PasswordFinder.replaced(comment, PasswordFinder.inFile("", text), found -> "\u2026");
+		return PasswordFinder.replaced(comment, PasswordFinder.inComment(text), found -> "\u2026");
 	}
 
 	private String maskParts(String token, Unquoted word, EObject element, List<Found> passwords) {
@@ -84,8 +85,9 @@ public final class WrittenPasswords {
 			String before = word.text.substring(0, found.start());
 			String section = before.lines().map(String::strip).filter(line -> line.matches("\\[[\\w. -]+]"))
 					.reduce("", (first, last) -> last + ".");
-			// No plain value of YAML begins with @.
+			// No plain value of YAML begins with @. Whole files are not parsed.
 			boolean needsQuotes = element instanceof Raw raw && before.endsWith(": ")
+					&& !"file".equals(raw.getAnchor())
 					&& String.valueOf(raw.getPath()).startsWith(NetplanDevice.DIRECTORY);
 			String quote = !needsQuotes ? "" : token.startsWith("\"") ? "\\\"" : "\"";
 			String name = name(StandIns.IN_TEXT, path(element) + "." + section + found.name());

@@ -186,8 +186,9 @@ public final class FileComparison {
 		for (List<TextLines.Line> hunk : TextLines.hunks(TextLines.compare(before, after), CONTEXT_LINES)) {
 			diff.append("@@ line ").append(hunk.getFirst().number()).append('\n');
 			for (TextLines.Line line : hunk) {
-				String text = Passwords.masked(line.text().replaceFirst("\r?\n$", ""));
-				String shown = masked.getOrDefault(text, text);
+				String written = line.text().replaceFirst("\r?\n$", "");
+				String text = Passwords.masked(written);
+				String shown = Passwords.masked(masked.getOrDefault(written, written));
 				diff.append(switch (line.kind()) {
 					case SAME -> " " + shown;
 					case ADDED -> "+" + shown;
@@ -200,8 +201,7 @@ public final class FileComparison {
 	}
 
 	/** Some lines, such as those of a private key, are known as secret only by the lines before them. */
-	private static Map<String, String> maskedLines(String path, String file) {
-		String text = Passwords.masked(file);
+	private static Map<String, String> maskedLines(String path, String text) {
 		Iterator<String> shown = PasswordFinder.replaced(text, PasswordFinder.inFile(path, text),
 				found -> "\u2026" + text.substring(found.start(), found.end()).replaceAll("[^\r\n]", "")).lines()
 				.iterator();

@@ -41,8 +41,8 @@ public final class PasswordFinder {
 
 	/** After "password is", an ordinary word is taken for the rest of the sentence. */
 	private static final List<Pattern> IN_PROSE = patterns(IN_VALUES,
-			"(?i)\\b(?<name>passw(?:or)?d|passphrase|secret)(?: ?[:=] *+| (?:is|was):? (?![a-z-]++[.,;:]?(?!\\S)))"
-					+ "(?!files\\b|compat\\b)" + VALUE);
+			"(?i)\\b(?<name>passw(?:or)?d|passphrase|secret)(?: ?[:=] *+| (?:is|was):? "
+					+ "(?!(?-i:[a-z-]++)[.,;:]?(?!\\S)))(?!files\\b|compat\\b)" + VALUE);
 
 	private static final List<Pattern> IN_FILES = patterns(IN_PROSE,
 			// A line with one setting, whose value may have spaces; not those of nsswitch.conf and PAM.
@@ -58,6 +58,10 @@ public final class PasswordFinder {
 			// Each line of a private key.
 			"(?:PRIVATE KEY-----(?<!END[A-Z ]{1,30}-----)(?:\\s++[\\w-]++: .*+)*+|\\G(?!\\A))\\s++"
 					+ "(?<value>[A-Za-z0-9+/=]++)");
+
+	/** Unlike a word in a sentence, a statement's value is the last one, or has more than lowercase letters. */
+	private static final List<Pattern> IN_COMMENTS = patterns(IN_FILES, "(?!secret )(?<! secret )" + NAME
+			+ " ++(?![a-z-]++(?:[.,:;]| \\w))(?=(?<value>\\w[\\w.:%+@/-]*+))");
 
 	/** A password without its quotes. {@code name} is "password" if the text gives it none. */
 	public record Found(String name, int start, int end) {
@@ -98,6 +102,11 @@ public final class PasswordFinder {
 		return find(IN_FILES, text, (name, value) -> Secrets.isPassword(name, value)
 				|| path.startsWith(NetplanDevice.DIRECTORY) && NetplanKeys.isSecret(name, value)
 				|| path.endsWith("/corosync.conf") && name.equals("key"), false);
+	}
+
+	/** Those, and the ones in statements of a design that were commented out. */
+	public static List<Found> inComment(String text) {
+		return find(IN_COMMENTS, text, Secrets::isPassword, false);
 	}
 
 	/** In the order of the text; those that overlap become one. */

@@ -41,6 +41,7 @@ import org.clusterwright.model.netplan.NetplanDevice;
 import org.clusterwright.model.netplan.NetplanKeys;
 import org.clusterwright.model.netplan.NetplanKeys.Shape;
 import org.clusterwright.model.netplan.NetplanText;
+import org.clusterwright.model.secrets.StandIns;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.FloatingNetworks;
 import org.clusterwright.model.stack.pacemaker.Netplan;
@@ -176,7 +177,7 @@ public class NetplanChecks extends DslChecks {
 				|| !usesNetplan(raw)) {
 			return;
 		} else if (WholeTexts.isWhole(effective(raw).files(), raw)) {
-			check(raw, NetplanText.ofFile(raw.getText()));
+			check(raw, NetplanText.ofFile(StandIns.asWritten(raw.getText())));
 		} else if (raw.getAnchor() == null) {
 			check(raw, NetplanText.below(List.of(), raw.getText()));
 		} else {
