@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.remote.ReplayedNode;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The commands, options, exit codes and JSON fields of release 1.0.0 keep working. */
+/** The commands, options, exit codes and JSON fields of the releases keep working. */
 @StartsPrograms
 class ReleasedCommandsTest {
 	private static final String UNKNOWN = "--no-such-option";
@@ -35,7 +36,8 @@ class ReleasedCommandsTest {
 	Path directory;
 
 	static List<String> commands() throws IOException {
-		return Released.lines("options.txt");
+		return Stream.concat(Released.lines("options.txt").stream(), Released.lines("14ae6c67/options.txt").stream())
+				.distinct().toList();
 	}
 
 	static List<RecordedRun> runs() throws IOException {
