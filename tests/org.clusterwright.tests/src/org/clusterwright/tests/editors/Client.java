@@ -44,6 +44,8 @@ final class Client implements AutoCloseable {
 	private final List<JsonObject> unread = new ArrayList<>();
 	private final List<String> complaints = new CopyOnWriteArrayList<>();
 	private final Map<String, String> texts = new HashMap<>();
+	/** What the server says that it can do. */
+	final JsonObject offered;
 	private int lastId;
 	private int version;
 
@@ -68,7 +70,8 @@ final class Client implements AutoCloseable {
 				complaints.add(e.toString());
 			}
 		});
-		result("initialize", Map.of("capabilities", JsonParser.parseString(capabilities)));
+		offered = result("initialize", Map.of("capabilities", JsonParser.parseString(capabilities))).getAsJsonObject()
+				.getAsJsonObject("capabilities");
 	}
 
 	/** Reads messages to the end of the stream, which may hold nothing else. */

@@ -26,7 +26,8 @@ class LanguageServerTest {
 	private static final String RICH = """
 			{workspace: {workspaceEdit: {documentChanges: true}},
 			 textDocument: {completion: {completionItem: {snippetSupport: true}}, hover: {contentFormat: [markdown]},
-			  codeAction: {resolveSupport: {properties: [edit]}},
+			  codeAction: {resolveSupport: {properties: [edit]},
+			   codeActionLiteralSupport: {codeActionKind: {valueSet: [quickfix]}}},
 			  documentSymbol: {hierarchicalDocumentSymbolSupport: true}}}""";
 	/** With a character of two UTF-16 units in front of a name. */
 	private static final String DESIGN = Designs.read("examples/nfs.cluster").replace("service files in",
@@ -56,6 +57,14 @@ class LanguageServerTest {
 	private static JsonArray complete(Client client, String place) {
 		return client.result("textDocument/completion", client.at(URI, place)).getAsJsonObject()
 				.getAsJsonArray("items");
+	}
+
+	@Test
+	void optionsOfCodeActionsGoOnlyToEditorsThatTakeThem() throws IOException {
+		try (Client plain = new Client(PLAIN); Client rich = new Client(RICH)) {
+			assertEquals("true", plain.offered.get("codeActionProvider").toString());
+			assertEquals("true", text(rich.offered.get("codeActionProvider"), "resolveProvider"));
+		}
 	}
 
 	@Test

@@ -71,6 +71,10 @@ final class Editor {
 				.orElse(List.of()).contains("edit");
 	}
 
+	boolean takesCodeActions() {
+		return documents().map(d -> d.getCodeAction()).map(a -> a.getCodeActionLiteralSupport()).isPresent();
+	}
+
 	boolean showsSymbolTrees() {
 		return documents().map(d -> d.getDocumentSymbol()).map(s -> s.getHierarchicalDocumentSymbolSupport())
 				.orElse(false);

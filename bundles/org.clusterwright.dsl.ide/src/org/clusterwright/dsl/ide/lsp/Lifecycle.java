@@ -79,7 +79,11 @@ final class Lifecycle implements LanguageServer {
 		offered.setDocumentRangeFormattingProvider(true);
 		CodeActionOptions fixes = new CodeActionOptions(List.of(CodeActionKind.QuickFix));
 		fixes.setResolveProvider(true);
-		offered.setCodeActionProvider(fixes);
+		if (editor.takesCodeActions()) {
+			offered.setCodeActionProvider(fixes);
+		} else {
+			offered.setCodeActionProvider(true);
+		}
 		offered.setDocumentSymbolProvider(true);
 		offered.setSemanticTokensProvider(new SemanticTokensWithRegistrationOptions(Colors.legend(), true));
 		return offered;
