@@ -16,10 +16,12 @@ import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.Parameter;
+import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.secrets.StandIns;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Spelling;
 import org.eclipse.xtext.validation.Check;
@@ -71,7 +73,8 @@ public class ResourceValueChecks extends DslChecks {
 
 	private void options(EffectiveResource resource, Parameter options, String fileSystem) {
 		Stack stack = effective(resource.design()).stack();
-		Optional.of(options.value().value()).filter(o -> !o.isEmpty()).flatMap(o -> stack.catalog().mountOptions().unknown(fileSystem, o)).ifPresent(o -> at(Code.MOUNT_OPTION, resource, options, mountOption(stack, fileSystem, o)));
+		Optional.of(StandIns.asWritten(options.value().value())).filter(o -> !o.isEmpty() && !o.startsWith(Secrets.MARK))
+				.flatMap(o -> stack.catalog().mountOptions().unknown(fileSystem, o)).ifPresent(o -> at(Code.MOUNT_OPTION, resource, options, mountOption(stack, fileSystem, o)));
 	}
 
 	/** The arguments of {@link Code#MOUNT_OPTION}. */

@@ -94,7 +94,7 @@ class SecretExamplesTest {
 	void inRawTextAndItsDiff() {
 		Design design = SimulatedCluster.design(PLAIN.formatted("raw /etc/app at file '''" + each("%s=%s") + "'''"));
 		assertOnlyPasswordsHidden(design.textWithoutPasswords());
-		assertOnlyPasswordsHidden(StandInsTest.change(design, design, "").orElseThrow().diff());
+		assertOnlyPasswordsHidden(MaskedDesignTest.change(design, design, "").orElseThrow().diff());
 	}
 
 	@Test

@@ -24,6 +24,7 @@ import org.clusterwright.apply.state.WrittenPasswords;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileComparison;
 import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A design without its passwords leaves them as the cluster has them. */
-class StandInsTest {
+class MaskedDesignTest {
 	private static final String NFS = Designs.read("testdata/machines/nfs.cluster");
 	private static final String WRITTEN = NFS.replaceAll("(?m)(fence-device (pdu\\d) .*)secret pdu", "$1\"of-$2\"");
 	private static final String APP = "/etc/app";
@@ -101,6 +102,14 @@ class StandInsTest {
 	}
 
 	@Test
+	void theStackThatItIsReadForChangesNothing() {
+		for (StackName stack : StackName.values()) {
+			assertEquals(design(WRITTEN).textWithoutPasswords(),
+					new WrittenPasswords(Designs.LANGUAGE.on(stack).parse(WRITTEN)).maskedText(), stack::toString);
+		}
+	}
+
+	@Test
 	void numberedStandInsGoByTheirPlace() {
 		String numbered = WRITTEN.replaceAll("\"of-pdu(\\d)\"", "secret literal-password-$1");
 		String reversed = WRITTEN.replace("\"of-pdu1\"", "secret literal-password-2")
@@ -144,7 +153,8 @@ class StandInsTest {
 
 	@Test
 	void commentsAreMaskedAndLinesKeepTheirNumbers() {
-		String text = with("// password \"Zq\"\n/* passwd=Zq*/ raw /etc/app at file \"a\\n\npass=\\\"Zq\\\"\\nb\"");
+		String text = with("// fence-device old { passwd Zq login a }\n"
+				+ "// password \"Zq\"\n/* passwd=Zq*/ raw /etc/app at file \"a\\n\npass=\\\"Zq\\\"\\nb\"");
 		Design masked = masked(design(text));
 		assertFalse(masked.parsed().text().contains("Zq"));
 		assertEquals(text.lines().count(), masked.parsed().text().lines().count());
