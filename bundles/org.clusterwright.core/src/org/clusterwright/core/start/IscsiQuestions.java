@@ -12,14 +12,20 @@ import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.stack.pacemaker.Distribution;
+import org.clusterwright.model.stack.pacemaker.Trait;
 import org.clusterwright.model.values.IscsiNames;
 
 /**
  * An iSCSI target with one LUN. The resources start in the order that LINBIT's LINSTOR Gateway uses: block the port,
- * add the address, the target and the LUN, unblock the port. {@code floating} adds the address to a resource.
+ * add the address, the target and the LUN, unblock the port. Where portblock does not work, the address comes last.
+ * {@code floating} adds the address to a resource.
  */
 record IscsiQuestions(Interview ask, Cluster cluster, String suffix, Function<Block, ServiceResource> floating) {
 	private static final String PORT = "3260";
+	private static final String WAITING = "Until the LUN is there, initiators get no answer and retry, "
+			+ "instead of an error.";
 
 	/** @param parent what must start first */
 	void build(Service service, Block parent, String address, String device) {
@@ -35,9 +41,14 @@ record IscsiQuestions(Interview ask, Cluster cluster, String suffix, Function<Bl
 			ask.reject(id("initiators"), "Enter initiators or a CHAP user; otherwise anyone can overwrite the disk");
 		}
 
-		ServiceResource block = portBlock(parent, name, "block", ip);
-		ask.comments.put(block, "Until the LUN is there, initiators get no answer and retry, instead of an error.");
-		ServiceResource target = Elements.start(floating.apply(block), "iSCSITarget", name + "_target");
+		boolean blocks = !Distribution.of(Stacks.of(cluster).name()).has(Trait.PORTBLOCK_BUG);
+		Block before = parent;
+		if (blocks) {
+			ServiceResource block = portBlock(parent, name, "block", ip);
+			ask.comments.put(block, WAITING);
+			before = floating.apply(block);
+		}
+		ServiceResource target = Elements.start(before, "iSCSITarget", name + "_target");
 		Parameters.set(target, "implementation", "lio-t");
 		ask.set(target, "iqn", iqn, id("iqn"));
 		Parameters.set(target, "portals", ip + ":" + PORT);
@@ -53,7 +64,12 @@ record IscsiQuestions(Interview ask, Cluster cluster, String suffix, Function<Bl
 		Parameters.set(unit, "lun", "0");
 		Parameters.set(unit, "path", device);
 		Parameters.set(unit, "scsi-sn", serial(iqn));
-		portBlock(unit, name, "unblock", ip);
+		if (blocks) {
+			portBlock(unit, name, "unblock", ip);
+		} else {
+			// LIO binds its portal with IP_FREEBIND, so the address need not be there yet.
+			ask.comments.put(floating.apply(unit), WAITING);
+		}
 	}
 
 	private static ServiceResource portBlock(Block parent, String service, String action, String ip) {

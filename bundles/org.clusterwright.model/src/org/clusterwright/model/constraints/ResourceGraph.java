@@ -52,7 +52,7 @@ public final class ResourceGraph {
 
 	/** A cluster property, if the CIB sets it. */
 	public Optional<Effective<String>> property(String name) {
-		return Optional.ofNullable(properties.get(name));
+		return FencingProperties.value(properties, name);
 	}
 
 	/** The values in an element's sets with this tag, such as {@code utilization}, and in its template's. */

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.Vocabulary;
 import org.clusterwright.model.constraints.CibResource;
+import org.clusterwright.model.constraints.FencingProperties;
 import org.clusterwright.model.constraints.Location;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.placement.Guess;
@@ -88,8 +89,8 @@ final class OpenStatements {
 	}
 
 	private void addSet(ConfigElement set, ConfigElement rule) {
-		if (set.children(Vocabulary.PAIR).stream().anyMatch(pair -> OF_FENCING.contains(pair.value("name")
-				.orElse("")))) {
+		if (set.children(Vocabulary.PAIR).stream().map(pair -> pair.value("name").orElse(""))
+				.map(FencingProperties::oldName).anyMatch(OF_FENCING::contains)) {
 			unsupported.add(doubt("the rule in " + set.id(), rule, "which decides how the cluster fences"));
 		} else {
 			addRule(set.id(), rule, rule);

@@ -20,6 +20,7 @@ import org.clusterwright.core.start.NewDesign;
 import org.clusterwright.core.start.NewDesignReview;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.stack.pacemaker.CibTree;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The templates for HAProxy and an iSCSI target. */
 class ProxyAndTargetTest {
@@ -145,10 +147,24 @@ class ProxyAndTargetTest {
 		assertEquals("/dev/drbd1", group.get(3).parameter("path").orElseThrow());
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = {"debian12", "ubuntu2404"})
+	void theAddressComesLastWherePortblockIsBroken(String stack) {
+		String answers = "template=iscsi stack=" + stack;
+		assertEquals(List.of("iSCSITarget", "iSCSILogicalUnit", "IPaddr2"),
+				target(answers).stream().map(each -> each.agent().replace("ocf:heartbeat:", "")).toList());
+		assertEquals(List.of(), review(answers).design().findings().stream().map(Finding::message)
+				.filter(message -> message.matches(".*(iscsi_|portblock|192\\.168\\.10\\.50).*")).toList());
+		String example = Designs.read("examples/iscsi.cluster");
+		assertFalse(Designs.codes(example).contains("portblock-broken"));
+		assertTrue(Designs.codes(example.replace("stack el9", "stack " + stack)).contains("portblock-broken"));
+	}
+
 	@Test
 	void theSerialFollowsOnlyTheTargetsName() {
 		List<String> serials = Stream.of("name=a", "name=a stack=debian12 nodes=1", "name=b")
-				.map(answers -> target("template=iscsi " + answers).get(3).parameter("scsi_sn").orElseThrow()).toList();
+				.map(answers -> target("template=iscsi " + answers).stream()
+						.flatMap(each -> each.parameter("scsi_sn").stream()).findFirst().orElseThrow()).toList();
 		assertEquals(serials.get(0), serials.get(1));
 		assertNotEquals(serials.get(0), serials.get(2));
 	}

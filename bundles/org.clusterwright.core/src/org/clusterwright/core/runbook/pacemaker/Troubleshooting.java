@@ -19,6 +19,7 @@ import org.clusterwright.core.runbook.SharedDisks;
 import org.clusterwright.core.runbook.Timings;
 import org.clusterwright.model.effective.NetworkMount;
 import org.clusterwright.model.effective.Quorum;
+import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 
@@ -122,7 +123,8 @@ record Troubleshooting(RunbookCluster site, DocumentBuilder out, Resources resou
 	private void fencing() {
 		out.section(Headings.FENCING);
 		out.text("Nothing fails over until the lost node is fenced" + (Locking.isNeeded(site.cluster()) ? ", and shared storage hangs" : "")
-				+ ". Pacemaker stops retrying after " + site.cluster().daemons().value("pacemaker", "stonith-max-attempts").map(RunbookCluster::code).orElseThrow()
+				+ ". Pacemaker stops retrying after " + CibTree.graph(site.cluster()).property("stonith-max-attempts")
+						.or(() -> site.cluster().daemons().value("pacemaker", "stonith-max-attempts")).map(RunbookCluster::code).orElseThrow()
 				+ " failures, so try again yourself once you have fixed the fence device.");
 		out.run("To see why it fails, on a healthy node:", "journalctl -u pacemaker -n 500 | grep fence");
 		perNode("Try again", "pcs stonith fence ");

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.clusterwright.dsl.validation.DslChecks;
@@ -13,6 +14,7 @@ import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.Option;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveResource;
@@ -49,8 +51,8 @@ public class CibChecks extends DslChecks {
 	public void propertiesProtectTheData(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
 		effective.daemons().section("pacemaker").filter(s -> effective.nodes().size() > 1).ifPresent(section -> {
-			for (String key : List.of("stonith-enabled", "startup-fencing")) {
-				Settings.flag(section, key).filter(on -> !on.value())
+			for (String key : List.of("stonith-enabled", "fencing-enabled", "startup-fencing")) {
+				Settings.flag(section, key).or(() -> optionFlag(effective, key)).filter(on -> !on.value())
 						.ifPresent(off -> reportValue(Code.UNSAFE_PROPERTY, Severity.ERROR, off, section, key + " no", "resources start while a lost node may still run them"));
 			}
 			Settings.text(section, "no-quorum-policy").ifPresent(policy -> {
@@ -61,6 +63,12 @@ public class CibChecks extends DslChecks {
 				}
 			});
 		});
+	}
+
+	private static Optional<Effective<Boolean>> optionFlag(EffectiveCluster cluster, String key) {
+		return Optional.ofNullable(CibTree.view(cluster).settings("crm_config").get(key))
+				.filter(value -> value.origin().element() instanceof Option)
+				.map(value -> value.map(text -> !text.matches("(?i)false|no?|off|0")));
 	}
 
 	/** Two nodes that lose sight of each other both shoot, unless only one of them keeps quorum. */

@@ -14,6 +14,7 @@ import org.clusterwright.model.catalog.FenceWords;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.constraints.CibResource;
+import org.clusterwright.model.constraints.FencingProperties;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Option;
@@ -24,6 +25,8 @@ import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;
+import org.clusterwright.model.stack.pacemaker.Distribution;
+import org.clusterwright.model.stack.pacemaker.Trait;
 import org.eclipse.xtext.validation.Check;
 
 /**
@@ -140,6 +143,10 @@ public class CibNameChecks extends ResultChecks {
 			value(name, value);
 			if (DROPPED.containsKey(name)) {
 				at(Code.NAME_MISPLACED, key(value), name, DROPPED.get(name));
+			} else if (!FencingProperties.oldName(name).equals(name)
+					&& !Distribution.of(effective(design).stack().name()).has(Trait.NEW_FENCING_NAMES)) {
+				at(Code.NAME_MISPLACED, key(value), name,
+						"it needs Pacemaker 3.0.2; use " + FencingProperties.oldName(name));
 			} else if (AgentNames.metaAttributes().contains(name) && !AgentNames.properties().contains(name)) {
 				at(Code.NAME_MISPLACED, key(value), name, "it belongs to the resource or operation defaults, "
 						+ "not to the cluster properties");
@@ -155,13 +162,14 @@ public class CibNameChecks extends ResultChecks {
 		if (text.isEmpty() || text.matches("#?default")) {
 			return;
 		}
-		if (FLAGS.contains(name) && !CibResource.isTrue(text) && !text.matches("(?i)false|no?|off|0")) {
+		String known = FencingProperties.oldName(name);
+		if (FLAGS.contains(known) && !CibResource.isTrue(text) && !text.matches("(?i)false|no?|off|0")) {
 			at(Code.VALUE_IGNORED, value.origin(), name, text, "true or false");
 		} else if (SCORES.contains(name) && !text.matches("(?i)[+-]?(?:[0-9].*|INFINITY)")) {
 			at(Code.VALUE_IGNORED, value.origin(), name, text, "a number or INFINITY");
-		} else if (CHOICES.containsKey(name)
-				&& Stream.of(CHOICES.get(name).split(" ")).noneMatch(text::equalsIgnoreCase)) {
-			at(Code.VALUE_IGNORED, value.origin(), name, text, "one of " + CHOICES.get(name).replace(" ", ", "));
+		} else if (CHOICES.containsKey(known)
+				&& Stream.of(CHOICES.get(known).split(" ")).noneMatch(text::equalsIgnoreCase)) {
+			at(Code.VALUE_IGNORED, value.origin(), name, text, "one of " + CHOICES.get(known).replace(" ", ", "));
 		}
 	}
 

@@ -16,6 +16,8 @@ import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.stack.pacemaker.Distribution;
+import org.clusterwright.model.stack.pacemaker.Trait;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.IscsiNames;
 import org.eclipse.xtext.validation.Check;
@@ -44,6 +46,9 @@ public class IscsiChecks extends ResultChecks {
 		targets.forEach(target -> portals(target, known));
 		blocks.forEach(block -> blockedAddress(block, known));
 		pairs(blocks);
+		Distribution system = Distribution.of(cluster.stack().name());
+		blocks.stream().filter(block -> system.has(Trait.PORTBLOCK_BUG))
+				.forEach(block -> at(Code.PORTBLOCK_BROKEN, place(block, "action"), system.title(), block.id()));
 		targets.stream().map(CibResource::top).distinct().forEach(this::blockedPorts);
 		all.stream().filter(resource -> resource.agent().equals(TARGET) || resource.agent().equals(UNIT))
 				.forEach(this::names);

@@ -18,6 +18,7 @@ import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
+import org.clusterwright.model.constraints.FencingProperties;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.design.Configure;
@@ -92,8 +93,9 @@ public class OverrideSafetyChecks extends DslChecks {
 
 	private void property(ConfigElement pair) {
 		String name = pair.value("name").orElse("");
+		String unsafe = UNSAFE_PROPERTIES.get(FencingProperties.oldName(name));
 		Effective<String> value = pair.attributes().get("value");
-		if (value != null && value.origin().element() instanceof ConfigEntry && UNSAFE_PROPERTIES.containsKey(name) && value.value().matches(UNSAFE_PROPERTIES.get(name))) {
+		if (value != null && value.origin().element() instanceof ConfigEntry && unsafe != null && value.value().matches(unsafe)) {
 			unsafe(Stream.of(value), "it sets " + name + " to " + value.value());
 		}
 	}

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
+import org.clusterwright.model.constraints.FencingProperties;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -51,7 +52,7 @@ public class SbdChecks extends DslChecks {
 	}
 
 	private static Optional<Effective<String>> timeout(EffectiveCluster cluster) {
-		return Optional.ofNullable(CibTree.view(cluster).settings("crm_config").get("stonith-watchdog-timeout"))
+		return FencingProperties.value(CibTree.view(cluster).settings("crm_config"), "stonith-watchdog-timeout")
 				.filter(timeout -> Sbd.isDiskless(cluster));
 	}
 }

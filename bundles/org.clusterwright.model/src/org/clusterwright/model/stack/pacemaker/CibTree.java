@@ -7,6 +7,7 @@ import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.config.Overrides;
+import org.clusterwright.model.constraints.FencingProperties;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -37,7 +38,8 @@ public final class CibTree {
 		cluster.nodes().forEach(n -> nodes.add("node", Origin.derived(n.design(), "a node")).set("id", n.id().map(String::valueOf)).set("uname", n.uname()));
 		configuration.children().addAll(List.of(cib.resources, cib.constraints));
 
-		storage = new StorageResources(cib, !properties.pairs().get("stonith-enabled").value().equals("false"));
+		storage = new StorageResources(cib,
+				!FencingProperties.value(properties.pairs(), "stonith-enabled").orElseThrow().value().equals("false"));
 		services = new ServiceResources(cib, storage);
 		ConfigElement topology = new ConfigElement("fencing-topology", fixed);
 		new FenceResources(cib).write(topology);

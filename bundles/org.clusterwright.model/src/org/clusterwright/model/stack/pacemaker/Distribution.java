@@ -10,12 +10,14 @@ import org.clusterwright.model.effective.DrbdDialect;
 public enum Distribution {
 	// Stack, vendor, release, Pacemaker, PostgreSQL, default DRBD, traits.
 	EL9(StackName.EL9, Vendor.EL, "9", "2.1.6", 13, DrbdDialect.V9),
-	DEBIAN12(StackName.DEBIAN12, Vendor.DEBIAN, "12", "2.1.5", 15, DrbdDialect.V8_4, Trait.PGSQL_SCORE_BUG),
+	DEBIAN12(StackName.DEBIAN12, Vendor.DEBIAN, "12", "2.1.5", 15, DrbdDialect.V8_4, Trait.PGSQL_SCORE_BUG,
+			Trait.PORTBLOCK_BUG),
 	DEBIAN13(StackName.DEBIAN13, Vendor.DEBIAN, "13", "3.0.0", 17, DrbdDialect.V8_4, Trait.OLD_FENCE_PEER_HANDLER,
 			Trait.IGNORES_SYSCTL_CONF, Trait.RECOMMENDS_ALL_FENCE_AGENTS),
-	EL10(StackName.EL10, Vendor.EL, "10", "3.0.0", 16, DrbdDialect.V9, Trait.NO_LOCK_MANAGER, Trait.CONFINED_KERNEL),
+	EL10(StackName.EL10, Vendor.EL, "10", "3.0.0", 16, DrbdDialect.V9, Trait.NO_LOCK_MANAGER, Trait.CONFINED_KERNEL,
+			Trait.NEW_FENCING_NAMES),
 	UBUNTU2404(StackName.UBUNTU2404, Vendor.UBUNTU, "24.04", "2.1.6", 16, DrbdDialect.V8_4, Trait.SPLIT_KERNEL_MODULES,
-			Trait.RESTARTS_AFTER_UPDATES);
+			Trait.RESTARTS_AFTER_UPDATES, Trait.PORTBLOCK_BUG);
 
 	private final StackName stack;
 	private final Vendor vendor;

@@ -12,6 +12,7 @@ import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.constraints.CibResource;
+import org.clusterwright.model.design.Option;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceCall;
@@ -352,10 +353,11 @@ final class PacemakerFailover implements Failover {
 
 	private Span findTime(String name) {
 		Span own = Span.of(cluster, "pacemaker", name);
-		if (ConfigFile.CIB.block(cluster.design()).isEmpty()) {
+		Optional<Effective<String>> set = CibTree.graph(cluster).property(name);
+		if (ConfigFile.CIB.block(cluster.design()).isEmpty()
+				&& set.filter(value -> value.origin().element() instanceof Option).isEmpty()) {
 			return own;
 		}
-		Optional<Effective<String>> set = CibTree.graph(cluster).property(name);
 		Optional<String> text = set.map(Effective::value)
 				.or(() -> cluster.catalog().spec("pacemaker", name).flatMap(SettingSpec::defaultText));
 		return new Span(text.flatMap(Span::millis).orElse(0L), own.source(), set.map(v -> v.origin().element()));

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.config.CibView;
+import org.clusterwright.model.constraints.FencingProperties;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 
@@ -68,6 +69,6 @@ public final class Sbd {
 	}
 
 	private static Optional<String> watchdogTimeout(EffectiveCluster cluster) {
-		return Optional.ofNullable(CibTree.view(cluster).settings("crm_config").get("stonith-watchdog-timeout")).map(t -> t.value()).filter(t -> t.matches("-?[1-9].*"));
+		return FencingProperties.value(CibTree.view(cluster).settings("crm_config"), "stonith-watchdog-timeout").map(t -> t.value()).filter(t -> t.matches("-?[1-9].*"));
 	}
 }

@@ -17,6 +17,10 @@ public enum Trait {
 	SPLIT_KERNEL_MODULES,
 	/** By default it installs updates by itself, and restarts the services that they concern. */
 	RESTARTS_AFTER_UPDATES,
+	/** Its minor releases may have Pacemaker 3.0.2 or later, which knows fencing-enabled and the like. */
+	NEW_FENCING_NAMES,
+	/** iptables 1.8.9 and 1.8.10 list tcp as 6, so portblock before resource-agents 4.14 never finds its rule. */
+	PORTBLOCK_BUG,
 	/** Its SELinux policy confines kernel_t, and has no rule that lets the kernel start drbdadm. */
 	CONFINED_KERNEL,
 	/** Pacemaker recommends every fence agent, and with their cloud libraries come over 2 GB of other packages. */
