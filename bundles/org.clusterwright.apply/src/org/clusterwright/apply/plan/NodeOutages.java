@@ -12,8 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.CibEdits;
@@ -152,7 +150,14 @@ final class NodeOutages {
 						others.stream().filter(other -> !cib.operatorHas(Hold.Kind.STANDBY, other)).toList()));
 			}
 			refuseIfFrozen("take a node out");
-			checkQuorum(uname);
+			if (!others.isEmpty()) {
+				QuorumRemains quorum = new QuorumRemains(uname);
+				conditions.add(quorum);
+				// A node that is out has its vote again by the time of this step.
+				if (!draft.state().hasMark(Marks.OUT)) {
+					draft.check(quorum);
+				}
+			}
 			if (!cib.operatorHas(Hold.Kind.STANDBY, uname)) {
 				conditions.forEach(step::requires);
 				moving = empty(step, name, uname);
@@ -193,18 +198,6 @@ final class NodeOutages {
 				.filter(resource -> resource != null && !resource.isFenceDevice() && !isClone(resource))
 				.filter(resource -> !stranded.contains(cib.serviceName(resource.topResource().id())))
 				.map(CibElement::id).toList();
-	}
-
-	private void checkQuorum(String uname) {
-		String quorum = draft.state().speaker().map(node -> node.section("quorum")).orElse("");
-		Matcher votes = Pattern.compile("Total votes:\\s+(\\d+)\\s+Quorum:\\s+(\\d+)").matcher(quorum);
-		Matcher own = Pattern.compile("(?m)^\\s+\\d+\\s+(\\d+) (?:.* )?" + Pattern.quote(uname) + "(?: |$)")
-				.matcher(quorum);
-		if (draft.state().nodes().size() > 1 && !draft.state().hasMark(Marks.OUT) && votes.find() && own.find()
-				&& Long.parseLong(votes.group(1)) - Long.parseLong(own.group(1)) < Long.parseLong(votes.group(2))) {
-			draft.refuse("This change has to take " + uname + " out, and without it the cluster would lose quorum. "
-					+ "Check the votes, and the quorum device if there is one.");
-		}
 	}
 
 	private static String standby(String uname, String option) {
