@@ -39,12 +39,22 @@ final class FileSystemLayer {
 	}
 
 	void plan() {
+		Mount.all(site.cluster()).forEach(this::refuseSecondMount);
 		Mount.all(site.cluster()).forEach(this::grow);
 		site.cluster().volumes().groups().forEach(this::create);
 		site.cluster().volumes().all().stream().filter(volume -> !site.cluster().volumes().isInstalled(volume))
 				.forEach(volume -> volume.mount().ifPresent(mount -> mount(volume, mount)));
 		ServiceFileSystem.all(site.cluster()).stream().filter(fs -> site.isHandedOver(fs.device().value()))
 				.forEach(this::create);
+	}
+
+	/** Pacemaker looks only at the designed mount point, so it could mount the device on a second node. */
+	private void refuseSecondMount(Mount mount) {
+		String device = mount.device();
+		if (site.wanted().hasFileSystem(device) && !site.managed().hasFileSystem(device)) {
+			site.refuseIfMounted(mount.nodes().stream().filter(node -> !site.on(node).isInCib(device)
+					&& !site.on(node).mountedAt(mount.point()).equals(site.kernelPath(node, device))).toList(), device);
+		}
 	}
 
 	private void create(EffectiveVolumeGroup group) {

@@ -86,10 +86,6 @@ public final class StorageSteps {
 	 * there turns out to be nothing to do.
 	 */
 	public void check() {
-		if (!draft.design().software().changesStorage() && !drbdFiles.isEmpty()) {
-			draft.refuse("On " + draft.cluster().stack().name()
-					+ ", apply does not change DRBD. Install the bundle by hand while DRBD is stopped.");
-		}
 		if (draft.state().skips(Skip.STORAGE) && !drbdFiles.isEmpty()) {
 			draft.refuse("DRBD's files change, which cannot be judged with --skip storage.");
 		}
