@@ -181,6 +181,7 @@ class ApplyOverSshTest {
 	@Test
 	void statusLogsAndImportUseSudo() {
 		Stream.of("one", "two").forEach(node -> hosts.run(node, """
+				sed -i 's/an-node01.alteeve/one.example/; s/an-node02.alteeve/two.example/' /etc/cluster/cman_tool-*
 				chmod 600 /etc/cluster/cman_tool-* /etc/cluster/cluster.conf
 				mount -t tmpfs -o mode=700 tmpfs /var/log
 				echo "$(LC_ALL=C date '+%b %e %T') $(hostname) fenced[1]: for root only" > /var/log/messages
