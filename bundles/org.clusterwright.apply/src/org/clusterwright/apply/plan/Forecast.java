@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+
 import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.cib.Simulation;
 import org.clusterwright.apply.nodes.Shells;
@@ -76,6 +78,12 @@ final class Forecast {
 	/** What Pacemaker would do about an edit that the plan does not make. */
 	List<ResourceChange> supposing(UnaryOperator<CibElement> edit) throws IOException {
 		return isPossible() ? simulation.get().of(edit.apply(cib)).changes() : List.of();
+	}
+
+	/** What Pacemaker would do now, before any step, if these holds ended. */
+	List<ResourceChange> without(List<Hold> holds) throws IOException {
+		return simulation.isEmpty() || holds.isEmpty() ? List.of()
+				: simulation.get().of(CibEdits.without(live.live(), holds)).changes();
 	}
 
 	/** An edit about which Pacemaker does nothing. */

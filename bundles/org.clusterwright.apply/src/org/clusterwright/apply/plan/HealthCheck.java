@@ -66,7 +66,7 @@ final class HealthCheck {
 	}
 
 	private void checkResources(ClusterMonitor monitor) throws IOException {
-		List<IdleServices.Idle> idle = new IdleServices(cib, monitor).find();
+		List<IdleServices.Idle> idle = new IdleServices(cib, monitor).find(forecast);
 		boolean hasSteps = draft.stepCount() > 0;
 		// Where everything runs and nothing is to change, the simulator has nothing to add.
 		if ((hasSteps || !idle.isEmpty()) && !forecast.pending().isEmpty()) {
@@ -86,7 +86,7 @@ final class HealthCheck {
 				.forEach(count -> draft.warn(count.resource() + " has failed on " + count.node()
 						+ ", and does not start there until it is cleaned up."));
 		if (!hasSteps) {
-			storage.faults().forEach(draft::warn);
+			storage.reportFaults();
 		} else if (Stream.of(Marks.STANDBY, Marks.OUT).noneMatch(draft.state()::hasMark)) {
 			// With a node out, DRBD cannot be in sync. Each stop of a node has its own preconditions.
 			checkReplication();

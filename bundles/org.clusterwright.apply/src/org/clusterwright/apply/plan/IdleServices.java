@@ -1,6 +1,8 @@
 package org.clusterwright.apply.plan;
 
+import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +18,7 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.cib.Hold;
+import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.cib.SecretValues;
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.formats.Passwords;
@@ -28,18 +31,19 @@ final class IdleServices {
 
 	private final LiveCib cib;
 	private final ClusterMonitor monitor;
+	private final Set<String> serving;
 	private final CibElement configuration;
 	private final Map<String, CibElement> elements;
 
 	IdleServices(LiveCib cib, ClusterMonitor monitor) {
 		this.cib = cib;
 		this.monitor = monitor;
+		serving = monitor.inService();
 		configuration = cib.live().configuration();
 		elements = configuration.byId();
 	}
 
-	List<Idle> find() {
-		Set<String> serving = monitor.inService();
+	List<Idle> find(Forecast forecast) throws IOException {
 		Map<String, List<String>> idle = monitor.report().instances().stream()
 				.filter(one -> !one.isFenceDevice() && !one.isDisabled() && !one.isOrphaned())
 				.filter(one -> !serving.contains(one.id())).collect(Collectors.groupingBy(CrmMon.Instance::top,
@@ -48,10 +52,17 @@ final class IdleServices {
 			return List.of();
 		}
 		List<Hold> holds = cib.holds();
+		// A hold is an explanation only for what would come up without it.
+		Set<String> held = forecast.without(holds).stream()
+				.filter(change -> change.kind() == ResourceChange.Kind.PROMOTE
+				|| change.kind() == ResourceChange.Kind.START && !monitor.running().containsKey(change.resource()))
+				.map(change -> top(change.resource())).collect(Collectors.toSet());
 		Map<String, Set<String>> needs = dependencies();
-		return idle.entrySet().stream()
-				.map(top -> judge(top.getKey(), top.getValue().getFirst(), closure(top.getKey(), needs), holds))
-				.toList();
+		return idle.entrySet().stream().map(top -> {
+			Set<String> needed = closure(top.getKey(), needs);
+			return judge(top.getKey(), top.getValue().getFirst(), needed,
+					holds.stream().filter(hold -> hold.freezes() || !Collections.disjoint(needed, held)).toList());
+		}).toList();
 	}
 
 	/** @param needed the resource and those that it depends on */
@@ -59,16 +70,20 @@ final class IdleServices {
 		String service = cib.serviceName(top);
 		String what = (service.equals(first) ? service : first + " of " + service)
 				+ (monitor.running().containsKey(first) ? " is promoted on no node" : " does not run");
-		Set<String> serving = monitor.inService();
 		List<String> failures = monitor.report().failures().stream()
 				.filter(failure -> needed.contains(top(failure.resource())) && !serving.contains(failure.resource()))
 				.map(failure -> withoutSecrets(monitor.failures().get(failure.key()))).toList();
-		if (!failures.isEmpty()) {
+		Optional<String> disabled = monitor.report().instances().stream()
+				.filter(one -> one.isDisabled() && needed.contains(one.top())).map(one -> one.id() + " is disabled")
+				.findFirst();
+		// The failure of a monitor stays listed after the recovery.
+		if (!failures.isEmpty() && (disabled.isEmpty() || monitor.report().failCounts().stream()
+				.anyMatch(count -> count.isAtThreshold() && needed.contains(top(count.resource()))))) {
 			return new Idle(service, what + ": " + String.join("; ", failures)
 					+ ". Correct the design or roll back. If "
 					+ "the cause is on the node, remove it and use \"clusterwright operate FILE cleanup\".", false);
 		}
-		Optional<String> reason = explanation(needed, holds);
+		Optional<String> reason = disabled.or(() -> explanation(needed, holds));
 		return new Idle(service, what + reason.map(text -> ", perhaps because " + text).orElse("") + "."
 				+ NodesAreOnline.SEE_STATUS, reason.isPresent());
 	}
@@ -79,8 +94,6 @@ final class IdleServices {
 	}
 
 	private Optional<String> explanation(Set<String> needed, List<Hold> holds) {
-		Stream<String> disabled = monitor.report().instances().stream()
-				.filter(one -> one.isDisabled() && needed.contains(one.top())).map(one -> one.id() + " is disabled");
 		Stream<String> held = holds.stream().filter(hold -> hold.kind() != Hold.Kind.UNMONITORED
 				&& (!elements.containsKey(hold.subject()) || needed.contains(top(hold.subject())))).map(Hold::sentence);
 		Stream<String> ruled = configuration.section("constraints").children().stream()
@@ -88,7 +101,7 @@ final class IdleServices {
 				.filter(rule -> named(rule, "rsc").anyMatch(needed::contains)).map(rule -> "of " + rule.id());
 		Stream<String> unmanaged = monitor.report().instances().stream()
 				.filter(one -> !one.isManaged() && needed.contains(one.top())).map(one -> one.id() + " is unmanaged");
-		return Stream.of(disabled, held, ruled, unmanaged).flatMap(Function.identity()).findFirst();
+		return Stream.of(held, ruled, unmanaged).flatMap(Function.identity()).findFirst();
 	}
 
 	/** For each resource at the top, those that it comes after or goes with. The members of sets need each other. */

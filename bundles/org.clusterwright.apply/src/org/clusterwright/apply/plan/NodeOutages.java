@@ -184,9 +184,9 @@ final class NodeOutages {
 		Set<String> stranded = new LinkedHashSet<>(ResourceChange.interruptedServices(changes.stream()
 				.filter(change -> change.kind() == ResourceChange.Kind.STOP).toList()));
 		Optional<ClusterMonitor> now = draft.state().quorateMonitor();
-		if (draft.node(name).hasMark(Marks.STANDBY)) {
+		if (draft.node(name).hasMark(Marks.STANDBY) && now.isPresent()) {
 			// The interrupted apply has emptied the node, so the simulator shows no stop for what has not arrived.
-			now.stream().flatMap(monitor -> new IdleServices(cib, monitor).find().stream())
+			new IdleServices(cib, now.get()).find(forecast).stream()
 					.filter(idle -> !idle.isExplained()).forEach(idle -> stranded.add(idle.service()));
 			step.interrupts(stranded);
 		}

@@ -27,8 +27,12 @@ record QuorumRemains(String uname) implements Precondition {
 		Matcher votes = VOTES.matcher(quorum);
 		Matcher own = Pattern.compile("(?m)^\\s+\\d+\\s+(\\d+) (?:.* )?" + Pattern.quote(uname) + "(?: |$)")
 				.matcher(quorum);
-		if (votes.find() && own.find()
-				&& Long.parseLong(votes.group(1)) - Long.parseLong(own.group(1)) < Long.parseLong(votes.group(2))) {
+		if (!votes.find()) {
+			return Optional.of("The votes cannot be read. See \"corosync-quorumtool -s\".");
+		}
+		// A node without a name in corosync.conf is listed by its address.
+		long lost = own.find() ? Long.parseLong(own.group(1)) : 1;
+		if (Long.parseLong(votes.group(1)) - lost < Long.parseLong(votes.group(2))) {
 			return Optional.of("This change has to take " + uname + " out, and without it the cluster would lose "
 					+ "quorum. Check the votes, and the quorum device if there is one.");
 		}

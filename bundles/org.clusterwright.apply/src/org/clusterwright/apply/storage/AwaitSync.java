@@ -46,11 +46,12 @@ record AwaitSync(List<String> nodes, String resource, long copies, String byHand
 
 	private void await(Site site, String node) throws IOException {
 		String shown = "";
+		List<DrbdState.Peer> before = List.of();
 		for (Duration idle = Duration.ZERO; idle.compareTo(PATIENCE) < 0; idle = idle.plus(PAUSE)) {
 			// First, because a resync starts a moment after the command that causes it.
 			site.pause(PAUSE);
-			Optional<DrbdState.Resource> state = DrbdState.read(site.query(node, DrbdState.COMMAND).output())
-					.flatMap(all -> all.resource(resource));
+			Optional<DrbdState> all = DrbdState.read(site.query(node, DrbdState.COMMAND).output());
+			Optional<DrbdState.Resource> state = all.flatMap(known -> known.resource(resource));
 			if (state.filter(this::isInSync).isPresent()) {
 				return;
 			}
@@ -59,10 +60,14 @@ record AwaitSync(List<String> nodes, String resource, long copies, String byHand
 				shown = progress;
 				site.log(node + ": " + progress);
 			}
-			if (state.stream().flatMap(one -> one.volumes().stream()).flatMap(volume -> volume.peers().stream())
-					.anyMatch(peer -> peer.replication().contains("Sync"))) {
+			// Any resync that gets on counts, since this one may be waiting for its turn.
+			List<DrbdState.Peer> syncing = all.stream().flatMap(known -> known.resources().stream())
+					.flatMap(one -> one.volumes().stream()).flatMap(volume -> volume.peers().stream())
+					.filter(peer -> peer.replication().startsWith("Sync")).toList();
+			if (!syncing.equals(before) || syncing.stream().anyMatch(peer -> peer.outOfSyncKiB().isEmpty())) {
 				idle = Duration.ZERO;
 			}
+			before = syncing;
 		}
 		throw new Refusal("the DRBD resource " + resource + " on " + node + " is not in sync, and has not been syncing "
 				+ "for " + PATIENCE.toMinutes() + " minutes (" + shown + "). See \"clusterwright status\"");

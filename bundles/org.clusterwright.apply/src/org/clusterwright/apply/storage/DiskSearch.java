@@ -11,6 +11,7 @@ import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.PlannedPartition;
 import org.clusterwright.model.effective.StableName;
 import org.clusterwright.model.effective.StorageLayout;
+import org.clusterwright.model.text.WordList;
 
 /** Finds a disk of the design on a node by the partitioning step's rules, so that a plan refuses what it would. */
 record DiskSearch(StorageSite site, EffectiveNode node, PlannedDisk planned) {
@@ -31,7 +32,13 @@ record DiskSearch(StorageSite site, EffectiveNode node, PlannedDisk planned) {
 		List<Disk> named = site.on(node).disks().stream().filter(disk -> carries(disk, name.get())).toList();
 		List<Disk> found = !named.isEmpty() ? named
 				: site.on(node).disks().stream().filter(disk -> objection(disk).isEmpty()).toList();
-		if (found.isEmpty()) {
+		List<String> unread = site.on(node).disks().stream().filter(disk -> disk.table().equals(NodeStorage.UNKNOWN))
+				.map(Disk::path).toList();
+		if (named.isEmpty() && !unread.isEmpty()) {
+			site.refuse(WordList.of(unread) + " cannot be read, and may be " + subject
+					+ ". If it is not, name the disk "
+					+ "in the node's bundle: sh steps/" + Procedure.partition(planned.name()) + " DISK");
+		} else if (found.isEmpty()) {
 			site.refuse("No disk can be " + subject + site.on(node).disks().stream()
 					.map(disk -> disk.path() + " " + objection(disk).orElseThrow())
 					.collect(Collectors.joining("; ", ": ", ". Add a blank disk, or correct the design.")));

@@ -78,6 +78,11 @@ record DrbdHealth(StorageSite site) {
 				.toList();
 	}
 
+	boolean hasStandAlone() {
+		return running().stream().anyMatch(resource -> DrbdLayer.nodes(resource).stream()
+				.anyMatch(node -> site.on(node).drbd().isStandAlone(resource.name().value())));
+	}
+
 	/** A sentence for each resource that is not in sync. */
 	List<String> faults() {
 		List<String> faults = new ArrayList<>();

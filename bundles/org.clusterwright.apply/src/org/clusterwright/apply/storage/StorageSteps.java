@@ -266,8 +266,13 @@ public final class StorageSteps {
 		return site.map(known -> new DrbdHealth(known).otherCopiesAreCurrent(uname, runsCluster)).orElse(List.of());
 	}
 
-	/** A sentence for each running DRBD resource that is not in sync. */
-	public List<String> faults() {
+	/** For a plan without steps. A resync or a standby ends, but a resource that is StandAlone stays so. */
+	public void reportFaults() {
+		boolean isSplit = site.map(DrbdHealth::new).filter(DrbdHealth::hasStandAlone).isPresent();
+		faults().forEach(isSplit ? fault -> draft.refuse(fault + " See \"clusterwright status\".") : draft::warn);
+	}
+
+	private List<String> faults() {
 		return site.map(DrbdHealth::new).map(DrbdHealth::faults).orElse(List.of());
 	}
 

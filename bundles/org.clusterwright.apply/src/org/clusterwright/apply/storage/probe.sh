@@ -41,7 +41,8 @@ disk() { # path
 	real=$(readlink -f "$1")
 	if ! sizes=$(blockdev --getsize64 --getss "$1" 2>/dev/null); then
 		# A card reader without a card, or a BMC's virtual drive, has no size.
-		read -r sectors < "/sys/class/block/${real##*/}/size" && [ "$sectors" = 0 ] || echo "failed blockdev $1"
+		read -r sectors < "/sys/class/block/${real##*/}/size" && [ "$sectors" = 0 ] ||
+			echo "disk $1 $((${sectors:-0} * 512)) 512 free unknown unknown unknown"
 		return 0
 	fi
 	table=$(tag "$1" -s PTTYPE)

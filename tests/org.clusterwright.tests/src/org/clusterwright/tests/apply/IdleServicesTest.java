@@ -81,7 +81,17 @@ class IdleServicesTest {
 	void standbyExplainsWhatHasNoNodeLeft() throws IOException {
 		Answers one = healthy.withCib(cib -> standby(cib, "2")).settled();
 		assertAccepted(one.plan());
+		assertRefused(one.withCib(IdleServicesTest::takePromotionScores).settled().plan(), "is promoted on no node");
 		assertWarns(one.withCib(cib -> standby(cib, "1")).settled().plan(),
 				"files_fs of files does not run, perhaps because node1.example.com is in standby");
+	}
+
+	@Test
+	void replicationThatHasEndedIsAProblemAndAResyncIsNot() throws IOException {
+		String recorded = StorageRefusalsTest.recorded("node2");
+		assertRefused(healthy.with("node2", "storage", edited(recorded, ":Connected", ":StandAlone")).plan(),
+				"StandAlone on node2");
+		assertWarns(healthy.with("node2", "storage", edited(recorded, " disk:UpToDate", " disk:Inconsistent")).plan(),
+				"not up to date on node2");
 	}
 }

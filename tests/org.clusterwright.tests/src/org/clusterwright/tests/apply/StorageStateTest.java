@@ -1,6 +1,7 @@
 package org.clusterwright.tests.apply;
 
 import static org.clusterwright.tests.Sample.assertHas;
+import static org.clusterwright.tests.apply.SimulatedCluster.edited;
 import static org.clusterwright.tests.apply.StorageProcedureTest.GROWN;
 import static org.clusterwright.tests.apply.StorageProcedureTest.NFS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -57,6 +58,7 @@ class StorageStateTest {
 			"disk /dev/sda 1073741824 512 free - - -;disk /dev/sdc 1073741824 512 free - - - | Several disks could be",
 			"disk /dev/sda 1073741824 512 free - gpt x;partition /dev/sda 1 2048 2095071 data-1;"
 					+ "device /dev/disk/by-partlabel/data-1 /dev/sda1 1072676352 ext4 | data-1 on node2 is not blank",
+			"disk /dev/sda 1073741824 512 free - - -;disk /dev/sdc 512 512 free unknown unknown x | sdc cannot be read",
 			"failed lvs | The storage of node2 is not known: lvs has failed" })
 	void aDiskThatIsNotBlankIsRefused(String lines, String reason) {
 		StoragePlan plan = StoragePlan.build(NFS,
