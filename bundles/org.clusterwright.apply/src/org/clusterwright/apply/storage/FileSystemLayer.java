@@ -110,10 +110,8 @@ final class FileSystemLayer {
 					return !mounts ? List.of(prepare)
 							: List.of(prepare, "mountpoint -q " + quote(point) + " || " + Storage.mountCommand(volume));
 				});
-		boolean isForGuests = mounts && WorkloadSteps.guestMounts(site.cluster()).contains(mount);
-		site.changes().add("Label " + point + " for the guests", Kind.PLAIN, mount.point().origin(),
-				nodes.stream().filter(node -> isForGuests).limit(1).toList(),
-				node -> site.runbook().system().relabel(quote(point)));
+		site.changes().add("Prepare " + point + " for the guests", Kind.PLAIN, mount.point().origin(),
+				nodes.stream().filter(node -> mounts).limit(1).toList(), node -> forGuests(volume, mount));
 		// Until now, these files would have been hidden under the mount.
 		site.changes().add("Install the files on " + point, Kind.PLAIN, mount.point().origin(),
 				nodes.stream().filter(node -> mounts).limit(1).toList(), node -> {
@@ -126,6 +124,16 @@ final class FileSystemLayer {
 			work.requires(site.deviceIsUnused(device)).first(Marks.set(names(nodes), NodeStorage.mountMark(device)));
 			mountedByHand.add(volume);
 		}
+	}
+
+	private List<String> forGuests(EffectiveVolume volume, EffectiveMount mount) {
+		List<String> commands = new ArrayList<>();
+		if (WorkloadSteps.guestMounts(site.cluster()).contains(mount)) {
+			commands.addAll(site.runbook().system().relabel(quote(mount.point().value())));
+		}
+		site.cluster().volumes().shared().filter(shared -> shared == volume && !site.cluster().guests().all().isEmpty())
+				.ifPresent(shared -> commands.add(Storage.makeGuestDirectories(site.runbook(), shared)));
+		return commands;
 	}
 
 	/** Unmounts what the plan has mounted for Pacemaker's resources, the inner mount points first. */

@@ -40,12 +40,18 @@ final class LvmLayer {
 	void plan(boolean belowDrbd) {
 		for (EffectiveVolumeGroup group : volumes.groups()) {
 			if (group.volumes().stream().anyMatch(volumes::isBelowDrbd) == belowDrbd && !group.nodes().isEmpty()) {
-				plan(group, belowDrbd ? Procedure.LVM_BACKING : Procedure.LVM_CREATE);
+				plan(group);
 			}
 		}
 	}
 
-	private void plan(EffectiveVolumeGroup group, String step) {
+	/** A node without a DRBD copy has no backing volume in a local group, and so has the other script for it. */
+	private String step(EffectiveVolumeGroup group, EffectiveNode node) {
+		return group.volumes().stream().anyMatch(v -> volumes.isBelowDrbd(v) && volumes.existsOn(v, node))
+				? Procedure.LVM_BACKING : Procedure.LVM_CREATE;
+	}
+
+	private void plan(EffectiveVolumeGroup group) {
 		String name = group.name().value();
 		List<EffectiveNode> seeing = group.nodes().stream().filter(node -> site.on(node).seesGroup(name)).toList();
 		boolean isManaged = site.managed().hasGroup(name);
@@ -64,12 +70,14 @@ final class LvmLayer {
 			grow(group, group.local() ? seeing : seeing.stream().limit(1).toList());
 		}
 		List<EffectiveNode> lacking = group.nodes().stream().filter(node -> LvmSteps.madeOn(group, node)
-				&& site.runbook().step(node, step).isPresent() && prepare(group, node, seeing)).toList();
+				&& (group.volumes().isEmpty() || group.volumes().stream().anyMatch(v -> volumes.existsOn(v, node)))
+				&& site.runbook().step(node, step(group, node)).isPresent() && prepare(group, node, seeing)).toList();
 		if (!lacking.isEmpty()) {
 			checkSettings(group);
 			requireFirstNode(group, "A volume");
 		}
-		add("Create the volumes of the group " + name, Kind.CREATE, group, lacking, node -> script(group, step));
+		add("Create the volumes of the group " + name, Kind.CREATE, group, lacking,
+				node -> script(group, step(group, node)));
 		if (!isManaged && !group.local() && (!lacking.isEmpty() || site.wanted().hasGroup(name))) {
 			start(group, lacking.isEmpty());
 		} else if (!lacking.isEmpty() && group.clustered().value()) {

@@ -1,5 +1,7 @@
 package org.clusterwright.core.runbook;
 
+import static org.clusterwright.formats.ShellWords.quote;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -195,16 +197,27 @@ public final class Storage {
 		out.section("Guest files");
 		volumes.stream().filter(v -> v == shared.get() || v.gfs2().isPresent() && holdsGuests(v)).flatMap(v -> v.mount().stream())
 				.forEach(mount -> site.system().labelForGuests(site, out, mount));
-		List<String> definitions = site.cluster().guests().all().stream().map(g -> site.cluster().guests().definitions(g.design()).value()).distinct()
-				.filter(shared.get().mount().orElseThrow()::holds).toList();
+		List<String> definitions = definitions(site, shared.get());
 		out.text("The guests' " + (definitions.isEmpty() ? "" : "definitions and ")
 				+ "installation scripts are stored on the shared file system, so that every node sees the same ones. `install.sh` skipped them earlier. Install them now:");
 		String paths = Stream.concat(definitions.stream(), Stream.of(site.cluster().guests().provision().value())).map(ShellWords::quote).collect(Collectors.joining(" "));
 		EffectiveNode node = shared.get().mount().map(EffectiveMount::nodes).filter(n -> !n.isEmpty()).map(n -> n.get(0)).orElse(site.first());
 		out.run(RunbookCluster.on(node), CommandChain.of("mountpoint " + point(shared.get()),
-				"mkdir -p " + paths + " " + ShellWords.quote(site.cluster().guests().files().value()),
+				makeGuestDirectories(site, shared.get()),
 				"cd " + site.bundle(node), "sh install.sh --live") + "\nls -l " + paths);
 		out.text("Copy installation images to " + RunbookCluster.code(site.cluster().guests().files()) + ".");
+	}
+
+	private static List<String> definitions(RunbookCluster site, EffectiveVolume shared) {
+		return site.cluster().guests().all().stream().map(g -> site.cluster().guests().definitions(g.design()).value())
+				.distinct().filter(shared.mount().orElseThrow()::holds).toList();
+	}
+
+	/** The command that makes the guests' directories, once the shared file system is mounted. */
+	public static String makeGuestDirectories(RunbookCluster site, EffectiveVolume shared) {
+		return Stream.concat(definitions(site, shared).stream(),
+				Stream.of(site.cluster().guests().provision().value(), site.cluster().guests().files().value()))
+				.map(ShellWords::quote).collect(Collectors.joining(" ", "mkdir -p ", ""));
 	}
 
 	private boolean holdsGuests(EffectiveVolume volume) {

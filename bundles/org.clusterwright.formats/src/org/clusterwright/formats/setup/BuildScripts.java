@@ -36,7 +36,8 @@ public final class BuildScripts implements NativeFormat {
 		script.line("cd \"$(dirname \"$0\")/..\"");
 		boolean isTested = step.handling() == Handling.RUN && !step.test().isEmpty();
 		if (isTested) {
-			script.out().put(fixed, "is_done() (\n" + step.test() + "\n)\n" + UNLESS_DONE);
+			script.out().put(fixed, "# shellcheck disable=SC2234,SC2235 # A test may exit.\nis_done() (\n"
+					+ step.test() + "\n)\n" + UNLESS_DONE);
 		}
 		String advice = ShellQuote.single("see \"" + step.section() + "\" in the runbook, and try again");
 		// The shell's own -e ignores a failure before "&&".

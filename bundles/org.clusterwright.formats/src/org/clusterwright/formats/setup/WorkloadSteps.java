@@ -91,7 +91,7 @@ public final class WorkloadSteps {
 				.ifPresent(service -> steps.add(new BuildStep("move", Phase.HAND_OVER, Handling.NAME, cluster.nodes(),
 						service.isVm() ? "Move a running guest" : "Move a service")));
 		addAccounts();
-		addPgsqlAgent();
+		addReplication();
 	}
 
 	private BuildStep step(String id, Handling handling, String section) {
@@ -112,21 +112,30 @@ public final class WorkloadSteps {
 								.formatted(user))));
 	}
 
+	private void addReplication() {
+		List<String> sections = cluster.services().defined().stream()
+				.filter(resource -> cluster.nodes().size() > 1 && resource.type().equals("pgsql") && resource
+						.parameter("rep-mode").filter(mode -> mode.value().value().matches("a?sync")).isPresent())
+				.map(database -> "The PostgreSQL database " + database.name().value()).distinct().toList();
+		if (!sections.isEmpty() && distribution.has(Trait.PGSQL_SCORE_BUG)) {
+			addPgsqlAgent(sections.getFirst());
+		}
+		for (int i = 0; i < sections.size(); i++) {
+			steps.add(step("replication-" + (i + 1), Handling.NAME, sections.get(i)));
+		}
+	}
+
 	/**
 	 * With resource-agents 4.12.0, crm_attribute takes the agent's "-v -INFINITY" for other options, and the start
 	 * times out. Release 4.13.0 has this same change. No other agent sets a score of -INFINITY that way.
 	 */
-	private void addPgsqlAgent() {
-		cluster.services().defined().stream().filter(resource -> distribution.has(Trait.PGSQL_SCORE_BUG)
-				&& cluster.nodes().size() > 1 && resource.type().equals("pgsql")
-				&& resource.parameter("rep-mode").filter(mode -> mode.value().value().matches("a?sync")).isPresent())
-				.findFirst().ifPresent(database -> steps.add(
-						step(PGSQL_AGENT, Handling.RUN, "The PostgreSQL database " + database.name().value())
-						.withText("A bug in " + distribution.title() + "'s `resource-agents` keeps a replicated "
-								+ "database from starting. Correct it now, on every node that you add or reinstall, "
-								+ "and after every update of that package.")
-						.withCommands("sed -i \"s/crm_attribute -p [$]@/crm_attribute -p \\${OCF_RESOURCE_INSTANCE} "
-								+ "\\$@/\" " + OCF_FUNCTIONS)
-						.withTest("[ -f " + OCF_FUNCTIONS + " ] && ! grep 'crm_attribute -p [$]@' " + OCF_FUNCTIONS)));
+	private void addPgsqlAgent(String section) {
+		steps.add(step(PGSQL_AGENT, Handling.RUN, section)
+				.withText("A bug in " + distribution.title() + "'s `resource-agents` keeps a replicated "
+						+ "database from starting. Correct it now, on every node that you add or reinstall, "
+						+ "and after every update of that package.")
+				.withCommands("sed -i \"s/crm_attribute -p [$]@/crm_attribute -p \\${OCF_RESOURCE_INSTANCE} "
+						+ "\\$@/\" " + OCF_FUNCTIONS)
+				.withTest("[ -f " + OCF_FUNCTIONS + " ] && ! grep 'crm_attribute -p [$]@' " + OCF_FUNCTIONS));
 	}
 }
