@@ -1,6 +1,5 @@
 package org.clusterwright.apply.plan;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +44,8 @@ final class BuildWork {
 	/** A node that has not needed a module since it booted has not loaded it, and lacks nothing. */
 	private List<String> tryingModules() {
 		return steps.in(Phase.MODULES).stream().flatMap(step -> step.nodeNames().stream()
-				.filter(node -> state.modules(node).values().stream().anyMatch(found -> found != ModuleState.LOADED))
+				.filter(node -> state.modules(node).values().stream()
+						.anyMatch(found -> found != ModuleState.LOADED || added.contains(node)))
 				.filter(node -> isNewOn(step, node)
 						|| files.stream().anyMatch(file -> file.node().equals(node) && file.kind() == FileKind.DRBD)))
 				.toList();
@@ -84,10 +84,8 @@ final class BuildWork {
 		if (!undone.isEmpty()) {
 			StepBuilder prepare = draft.step(StepKind.SYSTEM, "Prepare the system");
 			for (BuildStep step : undone) {
-				Map<List<String>, List<String>> nodes = new LinkedHashMap<>();
-				state.undone(step).forEach((node, found) -> nodes.computeIfAbsent(found, key -> new ArrayList<>())
-						.add(node));
-				nodes.forEach((found, where) -> show(prepare, step, where, found));
+				// Node by node, so that what is left after an interruption is a part of what was approved.
+				state.undone(step).forEach((node, found) -> show(prepare, step, List.of(node), found));
 				prepare.run(List.copyOf(state.undone(step).keySet()), step.call());
 			}
 			if (!draft.isBuild()) {

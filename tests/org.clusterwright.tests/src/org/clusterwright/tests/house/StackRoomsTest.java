@@ -57,6 +57,7 @@ class StackRoomsTest {
 			"core.monitoring",
 			// The steps and the drift of a Pacemaker cluster.
 			"apply.plan.CorosyncSteps", "apply.plan.LiveCib", "apply.plan.Membership", "apply.plan.NodeOutages", "apply.plan.NodeSetup", "apply.plan.ResourceSteps",
+			"formats.setup", "apply.plan.BuildObstacles", "apply.plan.BuildProbe",
 			"apply.drift.Failover");
 	private static final String CONSTANT = "(?:StackName\\.|Distribution\\.)?(?:" + String.join("|", StackName.all()).toUpperCase(Locale.ROOT) + ")\\b";
 	private static final String NAME = "(?:" + CONSTANT + "|\"(?:" + String.join("|", StackName.all()) + ")\"|Stacks\\.usual\\(\\)(?!\\.))";

@@ -1,6 +1,8 @@
 package org.clusterwright.core.runbook.pacemaker;
 
+import java.util.List;
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.core.document.RichText;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildStep.Handling;
@@ -38,5 +40,15 @@ record BuildStepText(RunbookCluster site, DocumentBuilder out) {
 		out.run(step.onlyWith().map(systems -> "Only with " + systems + ", on " + site.all() + ":")
 				.orElse(isAtConsole ? "At the console of each node in turn:" : site.on(step.nodes())),
 				RunbookCluster.lines(step.commands()));
+	}
+
+	/** For the reference. */
+	void scripts() {
+		out.section("Scripts for the build steps");
+		out.text("Once the bundle is unpacked, you can run these in place of typing the commands of their sections.");
+		out.table(List.of("Script", "Section"), BuildSteps.of(site.cluster()).all().stream()
+				.filter(step -> !step.commands().isEmpty()).map(step -> List.of(RunbookCluster.script(step.script()),
+						RichText.plain(step.section() + step.onlyWith().map(", only with "::concat).orElse(""))))
+				.toList());
 	}
 }

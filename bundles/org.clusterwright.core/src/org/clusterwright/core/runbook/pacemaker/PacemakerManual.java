@@ -169,6 +169,7 @@ public final class PacemakerManual implements Manual {
 		out.text("These are the files that `install.sh` installs, for comparison when troubleshooting. You do not need to type them in.");
 		out.section("What is installed");
 		BundleChapter.contents(site, out);
+		new BuildStepText(site, out).scripts();
 		out.section("corosync.conf");
 		site.list(out, ClusterBuild.COROSYNC);
 		out.section("Network");
