@@ -79,7 +79,8 @@ public enum FailoverObstacle {
 			"Repair and test its fence devices. Then run \"stonith_admin --cleanup --history {uname}\"."),
 	FENCE_LEVELS_UNKNOWN(Reply.UNKNOWN, "Fencing {dead} may depend on {devices}.",
 			"Repair the device, or check which fencing levels match that node."),
-	DRBD_UNKNOWN(Reply.UNKNOWN, "Not every node reports the state of {replica}.", "Check that DRBD is up on its nodes."),
+	DRBD_UNKNOWN(Reply.UNKNOWN, "Not every node reports the state of {replica}.",
+			"Check that DRBD is up on its nodes."),
 	DRBD_QUORUM_UNKNOWN(Reply.UNKNOWN, "If {dead} dies, {replica} may lose DRBD quorum: only {left} of its {all} "
 			+ "nodes would be connected.", "Reconnect the other nodes of {replica}."),
 	NO_PROMOTION_SCORE(Reply.UNKNOWN, "If {dead} dies, {services} may stay down: no other copy of {resource} can be "
