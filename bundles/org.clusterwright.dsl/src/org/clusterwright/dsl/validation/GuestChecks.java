@@ -34,6 +34,7 @@ import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.secrets.StandIns;
 import org.eclipse.emf.ecore.EStructuralFeature;
 import org.eclipse.xtext.validation.Check;
 import org.xml.sax.InputSource;
@@ -181,7 +182,7 @@ public class GuestChecks extends DslChecks {
 		EffectiveCluster cluster = effective(design);
 		Settings.find(design, "install").filter(s -> !s.getValues().isEmpty() && !ParameterChecks.isCutUrl(s, 0)).ifPresent(setting -> {
 			String source = Settings.text(setting.getValues().get(0));
-			if (!SOURCE.matcher(source).matches() || ("/" + source + "/").contains("/../")) {
+			if (!SOURCE.matcher(StandIns.asWritten(source)).matches() || ("/" + source + "/").contains("/../")) {
 				report(Code.GUEST_INSTALL, setting, DesignPackage.Literals.SETTING__VALUES, source.replaceAll("[\\x00-\\x1f\\x7f]", "?"));
 			} else if (source.startsWith(cluster.guests().sharedDirectory().value() + "/") && cluster.volumes().shared().isEmpty() && cluster.nodes().size() > 1) {
 				report(Code.GUEST_INSTALL_UNSHARED, setting, DesignPackage.Literals.SETTING__VALUES, source, cluster.guests().sharedDirectory().value());

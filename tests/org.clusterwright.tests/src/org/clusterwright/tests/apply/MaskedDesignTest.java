@@ -110,6 +110,12 @@ class MaskedDesignTest {
 	}
 
 	@Test
+	void aGuestsInstallationSourceStaysValid() {
+		Design design = design(Designs.tutorial().replaceFirst("\\binstall \"?/\\S*", "install \"http://a:Zq@h/os\""));
+		assertTrue(masked(design).parsed().text().contains("http://a:@SECRET("));
+	}
+
+	@Test
 	void numberedStandInsGoByTheirPlace() {
 		String numbered = WRITTEN.replaceAll("\"of-pdu(\\d)\"", "secret literal-password-$1");
 		String reversed = WRITTEN.replace("\"of-pdu1\"", "secret literal-password-2")
