@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.function.Function;
+
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Service;
@@ -13,8 +14,6 @@ import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.stack.Stacks;
-import org.clusterwright.model.stack.pacemaker.Distribution;
-import org.clusterwright.model.stack.pacemaker.Trait;
 import org.clusterwright.model.values.IscsiNames;
 
 /**
@@ -41,7 +40,7 @@ record IscsiQuestions(Interview ask, Cluster cluster, String suffix, Function<Bl
 			ask.reject(id("initiators"), "Enter initiators or a CHAP user; otherwise anyone can overwrite the disk");
 		}
 
-		boolean blocks = !Distribution.of(Stacks.of(cluster).name()).has(Trait.PORTBLOCK_BUG);
+		boolean blocks = Stacks.of(cluster).unblocksPorts();
 		Block before = parent;
 		if (blocks) {
 			ServiceResource block = portBlock(parent, name, "block", ip);

@@ -81,6 +81,11 @@ public interface Stack {
 		return false;
 	}
 
+	/** Whether the distribution's portblock agent can remove its own rule. */
+	default boolean unblocksPorts() {
+		return true;
+	}
+
 	/** How SBD runs; absent if the design does not use it. */
 	default Optional<SbdSetup> sbd(EffectiveCluster cluster) {
 		return Optional.empty();

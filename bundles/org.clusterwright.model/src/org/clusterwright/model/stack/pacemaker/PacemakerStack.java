@@ -202,6 +202,11 @@ public final class PacemakerStack implements Stack {
 	}
 
 	@Override
+	public boolean unblocksPorts() {
+		return !distribution.has(Trait.PORTBLOCK_BUG);
+	}
+
+	@Override
 	public boolean lacksFenceAgent(String agent) {
 		return PackagedAgents.isMissing(distribution, "stonith:" + agent);
 	}
