@@ -22,6 +22,9 @@ def record_all(rack: Rack, design: Path, folder: Path, blank: Path, built: Path)
     record(rack, design, folder / "blank")
     rack.restore(built)
     record(rack, design, folder / "built")
-    for state, command in (("standby", "pcs node standby --wait"), ("stopped", "pcs cluster stop --all")):
-        rack.consoles[rack.nodes[-1]].run(command, 600)
-        record(rack, design, folder / state)
+    first = rack.consoles[rack.nodes[0]]
+    first.run("pcs node standby --wait", 600)
+    record(rack, design, folder / "standby")
+    rack.restore(built)
+    first.run("pcs cluster stop --all", 600)
+    record(rack, design, folder / "stopped")
