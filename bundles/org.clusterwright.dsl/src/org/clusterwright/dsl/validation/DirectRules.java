@@ -16,6 +16,7 @@ public interface DirectRules {
 	interface Composed {
 
 		/** Adds each of them, in the order of the annotations. */
+		@Deprecated
 		void listRules(Listing listing);
 	}
 

@@ -1,7 +1,6 @@
 package org.clusterwright.tests.apply;
 
 import static org.clusterwright.tests.Sample.assertHas;
-import static org.clusterwright.tests.apply.SimulatedCluster.edited;
 import static org.clusterwright.tests.apply.StorageProcedureTest.GROWN;
 import static org.clusterwright.tests.apply.StorageProcedureTest.NFS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
