@@ -100,7 +100,8 @@ public final class WrittenPasswords {
 	/** A pair of the CIB can also be written with its name and value apart. */
 	private static String parameter(EObject statement) {
 		return !key(statement).equals("value") ? key(statement) : statement.eContainer().eContents().stream()
-				.filter(other -> key(other).equals("name")).map(WrittenPasswords::firstValue).findFirst().orElse("");
+				.filter(other -> key(other).equals("name")).map(WrittenPasswords::firstValue).findFirst()
+				.orElse(firstValue(statement.eContainer()));
 	}
 
 	private static boolean isCorosyncKey(EObject statement) {

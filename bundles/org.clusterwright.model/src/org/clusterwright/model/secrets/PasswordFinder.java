@@ -15,9 +15,9 @@ import org.clusterwright.model.netplan.NetplanKeys;
 
 /** Finds the passwords that a text writes out. Which names are those of passwords is up to {@link Secrets}. */
 public final class PasswordFinder {
-	/** A variable, a placeholder or a mask. */
+	/** A variable, a placeholder, a mask, or the start of a YAML block. */
 	private static final Pattern NO_LITERAL = Pattern
-			.compile("\\$[{(]|\\$[A-Z_]++\\b|\\*{3}|\u2026|\\(hidden\\)|@SECRET\\(");
+			.compile("\\$[{(]|\\$[A-Z_]++\\b|\\*{3}|\u2026|\\(hidden\\)|@SECRET\\(|[|>][+-]?$");
 	private static final String QUOTED = "\"(?![\\s>]|/>)(?:[^\"\\\\\\n]++|\\\\.)++\"|'(?![\\s>]|/>)[^'\\n]++'";
 	private static final String VALUE = "(?<value>" + QUOTED + "|[^\\s\"']++)";
 	private static final String NAME = "(?<![\\w.-])(?<!@SECRET\\()(?<name>[\\w.-]{3,80}+)";
@@ -51,6 +51,11 @@ public final class PasswordFinder {
 			"(?<!=[\"'])" + NAME + "(?:[\"']?[ \\t]*+[=:][ \\t]*+|\\s++)(?=(?<value>" + QUOTED + "))",
 			NAME + "[ \\t]++(?<value>[^\\s;\"']++);",
 			NAME + "(?::| ++=) ++(?!files\\b|compat\\b)(?=(?<value>[^\\s\"'{},]++))",
+			// Arguments of a call, as in PHP's define(); the first line of a YAML block; HAProxy's logins.
+			"\\([\"']" + NAME + "[\"'] *+, *+(?<value>" + QUOTED + ")",
+			NAME + ": ++[|>][+-]?[ \\t]*+\\R[ \\t]++(?<value>.*\\S)",
+			"\\bauth ++[^\\s:]{1,100}+:" + VALUE,
+			"(?m)^[ \\t]*+user ++\\S++ ++" + NAME + " ++" + VALUE,
 			"<" + NAME + ">(?<value>[^<\\n]++)</",
 			"name=[\"']" + NAME + "[\"'][^<>]{0,200}?\\svalue=" + VALUE,
 			"value=" + VALUE + "[^<>]{0,200}?\\sname=[\"']" + NAME,

@@ -175,4 +175,19 @@ class MaskedDesignTest {
 			}
 		}
 	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "stats auth admin:Leak1x", "user a insecure-password Leak1x",
+			"define('DB_PASSWORD', 'Leak1x');", "password: |\n  Leak1x" })
+	void aServersLoginIsMaskedAndKept(String line) {
+		Design design = withFile(line);
+		assertFalse(design.textWithoutPasswords().contains("Leak"));
+		assertEquals(Optional.empty(), change(design, masked(design), design.text("node1", APP)));
+	}
+
+	@Test
+	void aPairThatIsNamedByItsHeadIsMasked() {
+		assertFalse(design(with("configure cib { primitive d { agent ocf:pacemaker:Dummy  "
+				+ "params { nvpair passwd { value Leak1x } } } }")).textWithoutPasswords().contains("Leak"));
+	}
 }
