@@ -6,11 +6,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Changes to a whole CIB. Each returns a new one. */
 public final class CibEdits {
 	private static final String BAN_PREFIX = "apply-ban-";
+	private static final Pattern OWN_ATTRIBUTE = Pattern
+			.compile("#.*|(fail-count|last-failure)-.*|shutdown|terminate|standby|maintenance|probe_complete");
 
 	private CibEdits() {
 	}
@@ -106,6 +109,33 @@ public final class CibEdits {
 		changed.configuration().section("nodes").children("node").filter(node -> node.get("uname").equals(uname))
 				.forEach(node -> setFlag(node, "instance_attributes", "standby", isOn));
 		return changed;
+	}
+
+	/** As the CIB will be once a node is back and its DRBD copies are current. */
+	public static CibElement withNodeInSync(CibElement cib, String uname) {
+		CibElement changed = cib.copy();
+		changed.configuration().all("rsc_location").filter(CibEdits::isDrbdsBan).forEach(CibElement::remove);
+		addAgentsAttributes(changed, uname);
+		return changed;
+	}
+
+	/**
+	 * Agents set promotion scores and the results of pings when they start on a node. The simulator runs no agent, so
+	 * a node that comes back gets those of its peers. Unlike the other edits, this changes its argument.
+	 */
+	public static void addAgentsAttributes(CibElement input, String uname) {
+		List<CibElement> pairs = input.section("status").all("transient_attributes").flatMap(set -> set.all("nvpair"))
+				.filter(pair -> !OWN_ATTRIBUTE.matcher(pair.get("name")).matches()).toList();
+		input.section("status").children("node_state").filter(node -> node.get("uname").equals(uname)).forEach(node -> {
+			CibElement own = node.section("transient_attributes").set("id", node.id());
+			pairs.stream().filter(pair -> own.pair("instance_attributes", pair.get("name")).isEmpty())
+					.forEach(pair -> own.setPair("instance_attributes", pair.get("name"), pair.get("value")));
+		});
+	}
+
+	/** DRBD's fence handler sets one while a peer's data is outdated. */
+	public static boolean isDrbdsBan(CibElement constraint) {
+		return constraint.id().startsWith("drbd-fence-by-handler");
 	}
 
 	public static CibElement withProperty(CibElement cib, String name, boolean isOn) {

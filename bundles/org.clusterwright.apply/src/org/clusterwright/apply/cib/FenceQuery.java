@@ -5,6 +5,7 @@ import static org.clusterwright.formats.ShellWords.quote;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
+
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.model.text.WordList;
 
@@ -68,8 +69,9 @@ public final class FenceQuery {
 					"only Pacemaker can run its agent, or has its secret");
 		}
 		NodeShell.Result metadata = runner.run("echo action=metadata | " + agent());
-		if (!metadata.isOk()) {
-			return new Verdict(Result.FAILED, device + " cannot be asked from " + asker + " (" + metadata.lastWords()
+		if (!metadata.isOk() || !metadata.output().contains("<action")) {
+			return new Verdict(Result.FAILED, device + " cannot be asked from " + asker + " ("
+					+ (metadata.isOk() ? "its agent does not describe itself" : metadata.lastWords())
 					+ "). Check that " + device.agent() + " is installed there");
 		}
 		if (!hasAction(metadata, "status")) {

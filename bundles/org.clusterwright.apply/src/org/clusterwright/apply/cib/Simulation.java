@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Scripts;
@@ -54,7 +55,8 @@ public final class Simulation {
 		for (Map.Entry<String, String> answer : answers.entrySet()) {
 			if (answer.getKey().startsWith("graph")) {
 				read(CibElement.parse(answer.getValue()).orElseThrow(
-						() -> new Refusal("the result of crm_simulate on " + node + " cannot be read")), round++,
+						() -> new Refusal("the result of crm_simulate on " + node + " cannot be read. Check that it "
+								+ "works there, and that /dev/shm has room")), round++,
 						operations, changes);
 			}
 		}

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ClusterMonitor;
@@ -26,8 +26,6 @@ import org.clusterwright.model.stack.pacemaker.CibTree;
 /** Asks Pacemaker's simulator which services would be down after a node fails. */
 final class Failover {
 	private static final String RUNNING_PROMOTED = "8";
-	private static final Pattern OWN_ATTRIBUTE = Pattern
-			.compile("#.*|(fail-count|last-failure)-.*|shutdown|terminate|standby|maintenance|probe_complete");
 
 	private final Simulation simulation;
 	private final CibElement cib;
@@ -55,7 +53,7 @@ final class Failover {
 	Set<String> down(Collection<Hold> ended, Optional<String> failed) throws IOException {
 		CibElement input = CibEdits.without(cib, ended);
 		ended.stream().filter(hold -> hold.kind() == Hold.Kind.STANDBY || hold.kind() == Hold.Kind.BAN)
-				.forEach(hold -> addAgentsAttributes(input, hold.kind() == Hold.Kind.BAN ? hold.setting()
+				.forEach(hold -> CibEdits.addAgentsAttributes(input, hold.kind() == Hold.Kind.BAN ? hold.setting()
 						: hold.subject()));
 		Simulation.Outcome outcome = simulation.of(input,
 				failed.stream().flatMap(node -> Stream.of("--node-fail", node)).toArray(String[]::new));
@@ -63,20 +61,6 @@ final class Failover {
 		return primitives.stream().filter(primitive -> serving(primitive, outcome.after(), outcome.running()).stream()
 				.allMatch(node -> failed.equals(Optional.of(node)))).map(CibElement::id)
 				.collect(Collectors.toCollection(HashSet::new));
-	}
-
-	/**
-	 * Agents set promotion scores and the results of pings when they start on a node. The simulator runs no agent, so
-	 * a node that comes back gets those of its peers.
-	 */
-	private static void addAgentsAttributes(CibElement input, String uname) {
-		List<CibElement> pairs = input.section("status").all("transient_attributes").flatMap(set -> set.all("nvpair"))
-				.filter(pair -> !OWN_ATTRIBUTE.matcher(pair.get("name")).matches()).toList();
-		input.section("status").children("node_state").filter(node -> node.get("uname").equals(uname)).forEach(node -> {
-			CibElement own = node.section("transient_attributes").set("id", node.id());
-			pairs.stream().filter(pair -> own.pair("instance_attributes", pair.get("name")).isEmpty())
-					.forEach(pair -> own.setPair("instance_attributes", pair.get("name"), pair.get("value")));
-		});
 	}
 
 	/** Of a promotable clone, only the promoted instances serve. */

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.ClusterMonitor;
+import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.NodeState;
@@ -86,6 +87,9 @@ final class HealthCheck {
 				.forEach(count -> draft.warn(count.resource() + " has failed on " + count.node()
 						+ ", and does not start there until it is cleaned up."));
 		if (!hasSteps) {
+			cib.holds().stream().filter(hold -> hold.kind() == Hold.Kind.MAINTENANCE
+					|| hold.kind() == Hold.Kind.UNMONITORED)
+					.forEach(hold -> draft.warn("Pacemaker would not notice a failure: " + hold.sentence() + "."));
 			storage.reportFaults();
 		} else if (Stream.of(Marks.STANDBY, Marks.OUT).noneMatch(draft.state()::hasMark)) {
 			// With a node out, DRBD cannot be in sync. Each stop of a node has its own preconditions.

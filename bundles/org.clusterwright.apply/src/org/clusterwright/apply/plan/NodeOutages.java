@@ -125,6 +125,9 @@ final class NodeOutages {
 			step.run(node, standby(uname, "--delete"), CibPush.SETTLE);
 			storage.awaitSync(step, name);
 			step.run(node, CibPush.SETTLE).add(Marks.clear(node, Marks.STANDBY));
+			if (draft.node(name).hasMark(Marks.STANDBY)) {
+				forecast.note(c -> CibEdits.withNodeInSync(c, uname));
+			}
 			step.causes(withoutClones(forecast.after(c -> CibEdits.withStandby(c, uname, false), "--node-up", uname)));
 		}
 	}
@@ -138,6 +141,7 @@ final class NodeOutages {
 	/** Empties a node, and stops the cluster there once the others have its services and its data. */
 	void stop(StepBuilder step, String name, String uname, boolean isRunning) throws IOException {
 		List<Precondition> conditions = new ArrayList<>(storage.otherCopiesAreCurrent(uname, isRunning));
+		boolean hasCopies = !conditions.isEmpty();
 		if (!hasTouchedNode && Stream.of(Marks.STANDBY, Marks.OUT).anyMatch(draft.state()::hasMark)) {
 			conditions.forEach(draft::check);
 		}
@@ -160,6 +164,9 @@ final class NodeOutages {
 			}
 			if (!cib.operatorHas(Hold.Kind.STANDBY, uname)) {
 				conditions.forEach(step::requires);
+				if (hasCopies && !draft.node(name).hasMark(Marks.STANDBY)) {
+					step.requires(new NoCopyIsLockedOut());
+				}
 				moving = empty(step, name, uname);
 			}
 		}

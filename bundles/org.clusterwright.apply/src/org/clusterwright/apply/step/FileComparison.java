@@ -104,6 +104,10 @@ public final class FileComparison {
 		Optional<String> before = active.equals(Optional.of(wanted)) ? current : active;
 		String diff = diff(node, path, before.orElse(""), wanted) + (hasNewSecret ? "@@ a secret changes\n" : "")
 				+ otherMode.map(mode -> "@@ mode %o becomes %o\n".formatted(mode, file.mode())).orElse("");
+		// The file may also have been edited since the interruption.
+		if (!current.equals(before) && !current.equals(Optional.of(wanted)) && FileKind.of(path) != FileKind.CIB) {
+			diff += "@@ also, in the version on the disk\n" + diff(node, path, current.orElse(""), wanted);
+		}
 		Set<String> missing = new TreeSet<>();
 		wanted.lines().filter(line -> node.file(path).stream().flatMap(String::lines)
 				.allMatch(own -> !line.contains(Secrets.MARK) || CibSecrets.valuesIn(line, own).isEmpty()))

@@ -94,4 +94,10 @@ class IdleServicesTest {
 		assertWarns(healthy.with("node2", "storage", edited(recorded, " disk:UpToDate", " disk:Inconsistent")).plan(),
 				"not up to date on node2");
 	}
+
+	@Test
+	void whatIsNotMonitoredIsNotKnownToRun() throws IOException {
+		assertWarns(healthy.withCib(cib -> cib.configuration().section("crm_config")
+				.setPair("cluster_property_set", "maintenance-mode", "true")).settled().plan(), "would not notice");
+	}
 }
