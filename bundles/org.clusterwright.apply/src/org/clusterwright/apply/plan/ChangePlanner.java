@@ -63,11 +63,13 @@ public final class ChangePlanner {
 
 	private Result plan() throws IOException {
 		NodeSetup setup = new NodeSetup(draft);
-		setup.check();
 		membership.check();
 		corosync.check();
 		storage.check();
-		if (!draft.isRefused()) {
+		boolean isPossible = !draft.isRefused();
+		// The steps are worth reading while a repository or a module is still missing.
+		setup.check();
+		if (isPossible) {
 			addSteps(setup);
 			if (!draft.isOffline()) {
 				draft.markCompared();

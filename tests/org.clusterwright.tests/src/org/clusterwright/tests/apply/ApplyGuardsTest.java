@@ -205,4 +205,13 @@ class ApplyGuardsTest {
 		assertRefused("never applied to SITE", () -> site.apply(rehearsed, Set.of(), SILENT));
 		assertRefused("the design has errors", () -> site.plan("cluster {", Map.of()));
 	}
+
+	@Test
+	void aBuildThatLacksARepositoryShowsItsStepsAndDoesNotStart() throws IOException {
+		cluster.become("blank");
+		cluster.answer("node2", "repositories", "lacks pcs\nend\n");
+		Proposal proposal = cluster.plan(DESIGN, NEW_SECRETS);
+		assertEquals("Install packages", proposal.plan().steps().getFirst().title());
+		assertRefused("no enabled repository has pcs", () -> apply(proposal, Consent.DESTROYED_DATA));
+	}
 }
