@@ -22,6 +22,7 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Quorum;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Distribution;
+import org.clusterwright.model.stack.pacemaker.KernelModules;
 import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.model.stack.pacemaker.PackagedAgents;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
@@ -46,11 +47,17 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 		steps.write(BuildStep.Phase.PACKAGES);
 		system.installOffline(site, out);
 		unpackagedAgents();
+		if (KernelModules.optional(site.cluster()).isEmpty()) {
+			drbdVersion();
+		}
+		steps.sections(BuildStep.Phase.BEFORE_FILES);
+	}
+
+	private void drbdVersion() {
 		if (site.hasDrbd()) {
 			out.run("Check the DRBD module. " + site.onAll(), "modinfo -F version drbd");
 			out.check(site.boxes(), "the version begins with " + site.cluster().replication().dialect().version());
 		}
-		steps.sections(BuildStep.Phase.BEFORE_FILES);
 	}
 
 	private void unpackagedAgents() {
@@ -72,7 +79,10 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 		sections.verifySteps();
 		BuildStepText steps = new BuildStepText(site, out);
 		steps.sections(BuildStep.Phase.MODULES);
-		UbuntuText.kernelModules(site, out);
+		if (!KernelModules.optional(site.cluster()).isEmpty()) {
+			UbuntuText.kernelModules(site, out);
+			drbdVersion();
+		}
 		steps.sections(BuildStep.Phase.SYSTEM);
 		out.section("Authenticate pcs");
 		out.text("`pcs` controls the nodes through `pcsd`, as the user `hacluster`. Give that user the same password everywhere. Both commands prompt for it.");

@@ -1,6 +1,5 @@
 package org.clusterwright.core.runbook.pacemaker;
 
-import java.util.List;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.model.stack.pacemaker.KernelModules;
@@ -11,10 +10,6 @@ final class UbuntuText {
 	}
 
 	static void kernelModules(RunbookCluster site, DocumentBuilder out) {
-		List<String> modules = KernelModules.optional(site.cluster());
-		if (modules.isEmpty()) {
-			return;
-		}
 		out.text("Images for virtual machines and clouds come without some of the kernel's modules.");
 		out.text("If one is missing, install it for the running kernel and for every later one; otherwise the node "
 				+ "loses it at its next kernel update. With a cloud's own kernel, replace `linux-image-generic` "
