@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.FenceDevice;
 import org.clusterwright.apply.cib.FenceQuery;
@@ -140,7 +141,7 @@ class FenceQueryTest {
 						: calls.add(method.getName()));
 		program("fence_ipmilan", WITH_STATUS);
 		check.perform(site);
-		program("fence_ipmilan", "cat > /dev/null");
+		program("fence_ipmilan", WITH_STATUS.replace("status", "monitor"));
 		check.perform(site);
 		assertEquals(List.of("log", "log", "warn", "warn"), calls);
 		program("fence_ipmilan", WITH_STATUS + "case $options in *nodename=two*) exit 2 ;; esac");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+
 import org.clusterwright.core.runbook.Exercise;
 import org.clusterwright.core.runbook.PlannedTest;
 import org.clusterwright.core.status.ClusterStatus;
@@ -85,7 +86,8 @@ class TestEvidenceTest {
 
 	@Test
 	void anEarlierFencingIsNoEvidence() {
-		before.change(Probe.SERVICES, "<status ", "<fence_event target=\"node1.example.com\" status=\"success\"/>$0");
+		before.change(Probe.SERVICES, "<status ",
+				"<fence_history><fence_event target=\"node1.example.com\" status=\"success\"/></fence_history>$0");
 		after.change(Probe.SERVICES, "<fence_event [^>]*>",
 				"<fence_event target=\"node1.example.com\" status=\"success\"/>");
 		assertEquals(Verdict.UNPROVEN, run(HANG, Optional.empty(), List.of()).verdict());
