@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.logs.LogSecrets;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.practice.PracticePlan;
@@ -124,12 +125,12 @@ public final class SecretMask {
 	}
 
 	private boolean isSecret(String name) {
-		return names.contains(name) || Secrets.isPassword(name);
+		return names.contains(name) || Secrets.mayBePassword(name);
 	}
 
 	private boolean isSecret(String name, String value) {
 		return !isPlaceholder(value)
-				&& (Secrets.isPassword(name) ? Secrets.isPassword(name, value) : names.contains(name));
+				&& (Secrets.mayBePassword(name) ? Secrets.isPassword(name, value) : names.contains(name));
 	}
 
 	private String maskPairs(String text, Consumer<String> found) {

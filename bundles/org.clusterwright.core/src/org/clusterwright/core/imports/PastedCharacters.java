@@ -152,7 +152,7 @@ final class PastedCharacters {
 		int end = 0;
 		for (Matcher name = NAME.matcher(line); end < line.length() && name.find(end);) {
 			end = name.end();
-			if (end < line.length() && (Secrets.isPassword(name.group(1)) || name.group(1).equals("key"))) {
+			if (end < line.length() && (Secrets.mayBePassword(name.group(1)) || name.group(1).equals("key"))) {
 				int close = unquoted ? line.length() : closing(line, end);
 				for (; end < line.length() && (close > 0 ? end < close : " \t;".indexOf(line.charAt(end)) < 0); end++) {
 					inside[end] = true;

@@ -186,7 +186,7 @@ final class CibParameterEdits {
 	private void parameter(ServiceResource started, String name, String value) {
 		Optional<EffectiveResource> defined = cluster.services().all().stream().flatMap(s -> s.all().stream())
 				.filter(resource -> resource.design() == started).findFirst().map(cluster.services()::definition);
-		if (defined.isEmpty() || Secrets.isPassword(name) || !(defined.get().design() instanceof Block block)) {
+		if (defined.isEmpty() || Secrets.mayBePassword(name) || !(defined.get().design() instanceof Block block)) {
 			return;
 		}
 		OcfAgents.type(cluster, started.getType()).stream().flatMap(type -> type.nativeNames().entrySet().stream())

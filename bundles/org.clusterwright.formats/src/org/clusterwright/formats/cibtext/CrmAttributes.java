@@ -56,7 +56,7 @@ final class CrmAttributes {
 
 	/** crmsh would take the rest of an unquoted password for a name, which a design would then show. */
 	private static boolean followsPassword(Element set) {
-		return !set.children().isEmpty() && Secrets.isPassword(set.children().getLast().get("name"));
+		return !set.children().isEmpty() && Secrets.mayBePassword(set.children().getLast().get("name"));
 	}
 
 	static void rules(Element owner, Words words) {

@@ -338,7 +338,7 @@ final class Script {
 		List<Word> known = new ArrayList<>();
 		for (Word word : words) {
 			Optional<String> unknown = lexer.unknown().stream().limit(20).filter(word.text()::contains).findFirst();
-			if (unknown.isPresent() && word.isPair() && Secrets.isPassword(word.pair().name())
+			if (unknown.isPresent() && word.isPair() && Secrets.mayBePassword(word.pair().name())
 					&& words.stream().noneMatch(other -> other.text().equals("totem"))) {
 				remarks.note(word.line(), Kind.MISSING, "the password comes from a variable that the text does not set;"
 						+ " if the $ is part of it, put it in single quotes");

@@ -140,7 +140,7 @@ final class Words {
 
 	/** A stray word may be the rest of a password that lacks its quotes. */
 	private String shown() {
-		if (at > 0 && Secrets.isPassword(words.get(at - 1).text().split("=", 2)[0])) {
+		if (at > 0 && Secrets.mayBePassword(words.get(at - 1).text().split("=", 2)[0])) {
 			return "the word after the password";
 		}
 		String name = peek().replaceFirst("(?s)=.*", "=...");

@@ -45,7 +45,7 @@ public final class NativePasswords {
 		StringBuilder out = new StringBuilder();
 		int copied = 0;
 		while (setting.find()) {
-			if (setting.start() >= copied && Secrets.isPassword(setting.group(1)) && value.region(setting.end(), text.length()).lookingAt()) {
+			if (setting.start() >= copied && Secrets.mayBePassword(setting.group(1)) && value.region(setting.end(), text.length()).lookingAt()) {
 				String plain = plain(value.group(), xml, setting.group(2).contains("="));
 				if (isSecret(setting.group(1), plain)) {
 					out.append(text, copied, value.start()).append('"').append(replacement.apply(setting.group(1), plain)).append('"');

@@ -57,12 +57,17 @@ public final class Secrets {
 
 	/** Whether a parameter of this name holds a password. */
 	public static boolean isPassword(String name) {
+		return mayBePassword(name) && !name.equalsIgnoreCase("token");
+	}
+
+	/** Also true for "token", where only the value tells. */
+	public static boolean mayBePassword(String name) {
 		return mayNamePassword(name) && PASSWORD_NAME.matcher(name).find() && !HARMLESS_NAME.matcher(name).find();
 	}
 
 	/** The same where the value is known, which tells a cloud's token from corosync's, and a key from its file. */
 	public static boolean isPassword(String name, String value) {
-		return isPassword(name) && !HARMLESS_VALUE.matcher(name + "=" + value).matches();
+		return mayBePassword(name) && !HARMLESS_VALUE.matcher(name + "=" + value).matches();
 	}
 
 	public static String placeholder(String name) {
@@ -122,7 +127,7 @@ public final class Secrets {
 
 	/** Whether every placeholder in a native text is the double-quoted value of a password, the only place where it can be filled in safely. */
 	public static boolean onlyAsPasswords(String text) {
-		return !AS_PASSWORD.matcher(text).replaceAll(m -> isPassword(m.group(1)) ? " " : "$0").contains(MARK);
+		return !AS_PASSWORD.matcher(text).replaceAll(m -> mayBePassword(m.group(1)) ? " " : "$0").contains(MARK);
 	}
 
 	/** The secrets of a design by name, each with the first element that uses it. */

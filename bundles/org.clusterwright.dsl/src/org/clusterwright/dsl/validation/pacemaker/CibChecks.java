@@ -98,7 +98,7 @@ public class CibChecks extends DslChecks {
 		Fencing fencing = effective(cluster).fencing();
 		Stream.concat(fencing.devices().stream().flatMap(d -> d.parameters().stream()),
 				effective(cluster).nodes().stream().flatMap(n -> fencing.methods(n).stream()).flatMap(m -> m.calls().stream()).flatMap(c -> c.parameters().stream()))
-				.filter(p -> Secrets.isPassword(p.key())).findFirst()
+				.filter(p -> Secrets.mayBePassword(p.key())).findFirst()
 				.ifPresent(p -> reportOrigin(Code.CIB_PASSWORDS, p.value().origin()));
 	}
 
