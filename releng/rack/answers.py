@@ -25,6 +25,3 @@ def record_all(rack: Rack, design: Path, folder: Path, blank: Path, built: Path)
     first = rack.consoles[rack.nodes[0]]
     first.run("pcs node standby --wait", 600)
     record(rack, design, folder / "standby")
-    rack.restore(built)
-    first.run("pcs cluster stop --all", 600)
-    record(rack, design, folder / "stopped")

@@ -48,7 +48,7 @@ def parse_arguments() -> argparse.Namespace:
                         help="a changed design for the scenario change; several are applied in turn")
     parser.add_argument("--build-only", action="store_true", help="run no scenario")
     parser.add_argument("--record-answers", type=Path, metavar="DIR",
-                        help="save what the nodes tell a plan: blank, built, with the first in standby, and stopped")
+                        help="save what the nodes tell a plan: blank, built, and with the first in standby")
     parser.add_argument("--rebuild", action="store_true", help="discard the snapshots first")
     parser.add_argument("--without-fencing", action="store_true", help="remove fencing first, to see the checks fail")
     parser.add_argument("--hold", action="store_true", help="after a failure, keep the machines running until Ctrl+C")

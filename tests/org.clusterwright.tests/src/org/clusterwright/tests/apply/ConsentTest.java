@@ -84,7 +84,8 @@ class ConsentTest {
 
 	@Test
 	void anOutageNeedsItsOwnFlag() throws IOException {
-		RecordedCluster cluster = new RecordedCluster("stopped", directory);
+		RecordedCluster cluster = new RecordedCluster("built", directory);
+		cluster.stopEverywhere();
 		serve(cluster);
 		run("plan").assertSays("Problem: The cluster is not running on node1 and node2");
 		NODES.forEach(node -> cluster.answer(node, "marks", Marks.STOPPED + "\n"));

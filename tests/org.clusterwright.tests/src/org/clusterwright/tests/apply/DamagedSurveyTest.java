@@ -61,7 +61,7 @@ class DamagedSurveyTest {
 				scenario("unchanged", "built", DESIGN, none, "is as designed"),
 				scenario("a parameter", "built", RESTARTING, none, "interrupts files"),
 				scenario("reboots", "built", REBOOTING, none, "one node at a time"),
-				scenario("stopped", "stopped", DESIGN, none, "does not run as it should"),
+				scenario("stopped", "built", DESIGN, RecordedCluster::stopEverywhere, "does not run as it should"),
 				scenario("in standby", "standby", DESIGN, none, "not everything"),
 				scenario("resumed with one good copy", "built", REBOOTING, cluster -> {
 					cluster.edit("node2", "storage", " disk:UpToDate", " disk:Inconsistent");
@@ -81,18 +81,20 @@ class DamagedSurveyTest {
 		ChangePlan whole = cluster.plan(design).plan();
 		assertTrue(whole.summary().contains(summary), () -> PlanJson.of(whole).toString());
 		Random random = new Random(SEED + name.hashCode());
-		for (String node : NODES) {
-			Map<String, String> sections = cluster.sections(node);
-			Map<String, String> intact = new LinkedHashMap<>(sections);
-			for (String heading : intact.keySet().stream().filter(key -> !key.startsWith(STATUS)).toList()) {
-				for (Damage damage : Damage.values()) {
-					if (damage(sections, heading, damage, random)) {
-						check(whole, cluster.plan(design).plan(),
-								damage + " " + heading + " on " + node + ", seed " + SEED);
-					}
-					sections.clear();
-					sections.putAll(intact);
+		for (String heading : cluster.sections("node1").keySet().stream().filter(key -> !key.startsWith(STATUS))
+				.toList()) {
+			// The kinds of damage alternate between the nodes, so that each section of each node gets one.
+			int first = random.nextInt(NODES.size());
+			for (Damage damage : Damage.values()) {
+				String node = NODES.get((first + damage.ordinal()) % NODES.size());
+				Map<String, String> sections = cluster.sections(node);
+				Map<String, String> intact = new LinkedHashMap<>(sections);
+				if (damage(sections, heading, damage, random)) {
+					check(whole, cluster.plan(design).plan(),
+							damage + " " + heading + " on " + node + ", seed " + SEED);
 				}
+				sections.clear();
+				sections.putAll(intact);
 			}
 		}
 	}

@@ -87,6 +87,18 @@ final class RecordedCluster implements Shells.Login, Site {
 		}
 	}
 
+	/** Edits the answers into those of nodes on which the cluster is stopped. */
+	void stopEverywhere() {
+		for (String node : NODES) {
+			answer(node, "stored-cib", sections(node).get("cib"));
+			answer(node, "processes", "");
+			edit(node, "storage", "(?m)^(exists \\w|mounted |\\S+ /dev/drbd).*\n", "");
+			sections(node).compute("asked", (heading, list) -> "stored-cib\n" + list);
+			Stream.of("cmap", "quorum", "cib", "monitor").forEach(heading -> sections(node)
+					.putAll(Map.of(heading, "", "status of " + heading, "222\n")));
+		}
+	}
+
 	/** To be edited. */
 	Map<String, String> sections(String node) {
 		return answers.get(node);
