@@ -114,7 +114,7 @@ public final class PracticePlan {
 			return Optional.of("a practice cluster has at most " + MOST_NETWORKS + " networks");
 		}
 		return runs(cluster.stack()) ? Optional.empty()
-				: Optional.of("the daemons of " + cluster.stack().name() + " cannot run on a current kernel; practice the design on "
+				: Optional.of("the daemons of " + cluster.stack().name() + " cannot run in a practice cluster; practice the design on "
 						+ stacks().stream().map(StackName::toString).collect(Collectors.joining(", ")).replaceFirst(", (?=\\w+$)", " or ") + " instead");
 	}
 

@@ -241,8 +241,8 @@ class WhatIfTest {
 		expect("no effect: files starts on node1.", coldStart(NFS));
 		String automatic = TUTORIAL.replace("autostart no", "");
 		Prediction alone = coldStart(automatic, "an-node02");
-		assertEquals(4_000 + 30_000 + 14_000, alone.fences().getFirst().atMillis());
-		assertEquals(48_000 + 300_000 + 5_000, alone.fate("vm3").orElseThrow().atMillis());
+		assertEquals(4_000 + 45_000 + 30_000 + 14_000, alone.fences().getFirst().atMillis());
+		assertEquals(93_000 + 300_000 + 5_000, alone.fate("vm3").orElseThrow().atMillis());
 		assertEquals(Verdict.BLOCKED, coldStart(with(automatic, "wfc-timeout 300s ", ""), "an-node02").verdict());
 		assertEquals(Fate.Kind.STARTED, coldStart(ON_EL9).fate("vm1").orElseThrow().kind());
 	}

@@ -87,8 +87,10 @@ final class ColdStart {
 		out.run("", "/etc/init.d/cman start\nfence_tool ls");
 		long alone = site.first().votes().value() + quorum.diskVotes().map(v -> v.value()).orElse(0L);
 		if (alone < quorum.quorum()) {
-			out.text("Together they need " + quorum.quorum() + " votes. With fewer, the start fails at `Waiting for quorum`. In that case, lower the expected votes and try again:");
-			out.run("", "cman_tool expected -e 1\n/etc/init.d/cman start");
+			out.text("Together they need " + quorum.quorum() + " votes. With fewer, the start fails at `Waiting for quorum`, "
+					+ "and may stop cman again. In that case, join without waiting, lower the expected votes, "
+					+ "and finish the start:");
+			out.run("", "/etc/init.d/cman start join\ncman_tool expected -e 1\n/etc/init.d/cman start");
 		}
 		out.text("After a minute or two " + (two ? "it fences the missing node" : "they fence the missing ones") + " as a precaution. That fails if a BMC has no power: see [[" + Headings.FENCING + "]].");
 		if (drbd) {

@@ -24,7 +24,7 @@ record FencedLog(RunbookCluster site) implements FenceLog {
 		out.table(List.of("What", "Time", "From"), List.of(
 				List.of("the token times out, and the victim is declared lost", Timings.seconds(t.token()), "`totem token`"),
 				List.of("the others agree on the new membership", Timings.seconds(t.consensus()), t.consensusWritten() ? "`totem consensus`" : site.nodes().size() <= 2
-						? "cman, with two nodes" : "1.2 x token, corosync's own rule"),
+						? "cman, with two nodes" : "cman: token + 2 s"),
 				List.of("`fenced` waits before it acts", Timings.seconds(t.postFailDelay()), "`post_fail_delay`"),
 				List.of("**the first agent is called, after at most**", "**" + Timings.seconds(t.untilFencing()) + "**", t.token() + " + " + t.consensus() + " + "
 						+ t.postFailDelay() + " ms")));
@@ -39,7 +39,6 @@ record FencedLog(RunbookCluster site) implements FenceLog {
 		lines.add("corosync[\u2026]:   [TOTEM ] A processor failed, forming new configuration.");
 		lines.add("corosync[\u2026]:   [QUORUM] Members[" + left.size() + "]: " + String.join(" ", left.stream().map(n -> String.valueOf(n.id().value())).toList()));
 		lines.add("corosync[\u2026]:   [TOTEM ] A processor joined or left the membership and a new membership was formed.");
-		lines.add("corosync[\u2026]:   [CPG   ] downlist received left_list: 1");
 		lines.add("corosync[\u2026]:   [MAIN  ] Completed service synchronization, ready to provide service.");
 		lines.add("kernel: dlm: closing connection to node " + victim.id().value());
 		lines.add("fenced[\u2026]: fencing node " + victim.hostName().value());

@@ -133,7 +133,9 @@ final class FirstStart {
 		out.text("If the cluster ID or the multicast address differs, the file on the node has another cluster's name." + (site.nodes().size() > 1 ? " If `Nodes` is smaller than " + site.nodes().size()
 				+ ", some nodes cannot see each other: check the firewall and multicast on the switches." : ""));
 		out.text("Check the parameters that corosync is using:");
-		out.run(RunbookCluster.on(site.first()), "corosync-objctl | grep -E '^(cluster|totem)\\.'");
+		// The rest of the cluster's keys include the fence passwords.
+		out.run(RunbookCluster.on(site.first()), "corosync-objctl | grep -e ^cluster.name= -e ^cluster.config_version= "
+				+ "-e ^totem.token= -e ^totem.consensus= -e ^totem.interface");
 		List<String> lines = new ArrayList<>(List.of("cluster.name=" + site.name(), "cluster.config_version=" + site.cluster().version().value()));
 		site.millis("totem", "token").ifPresent(t -> lines.add("totem.token=" + t));
 		lines.add("totem.consensus=" + Timings.of(site).consensus());

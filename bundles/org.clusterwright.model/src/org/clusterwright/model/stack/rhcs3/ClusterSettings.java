@@ -64,7 +64,7 @@ final class ClusterSettings {
 				SettingSpec.of("broadcast", FLAG, "Broadcast instead of multicast", source).orElse("no"),
 				SettingSpec.of("port", number(1, 65_535), "Corosync UDP port; the next lower port is also used", source).orElse("5405"),
 				SettingSpec.of("keyfile", PATH, "Key file for signing messages; by default the key is derived from the cluster name", source),
-				SettingSpec.of("quorum-dev-poll", millis(1, DAY_MILLIS), "Time without a poll before the quorum disk is considered dead", source).orElse("50s"),
+				SettingSpec.of("quorum-dev-poll", millis(1, DAY_MILLIS), "Time without a poll before the quorum disk is considered dead", "cman's source").orElse("10s"),
 				SettingSpec.of("shutdown-timeout", millis(1, DAY_MILLIS), "How long to wait for a daemon to agree to a shutdown", source).orElse("5s"),
 				SettingSpec.of("ccsd-poll", millis(1, DAY_MILLIS), "How often to check the configuration version", "cluster.rng").orElse("1s"),
 				SettingSpec.of("debug-mask", ANY_COUNT, "Bit mask for cman debug output", "cluster.rng"),
@@ -77,7 +77,8 @@ final class ClusterSettings {
 		String source = "corosync.conf(5)";
 		return List.of(SettingSpec.of("token", millis(30, DAY_MILLIS), "Time without the token before a node is declared lost", "cman(5)").orElse("10000ms"),
 				SettingSpec.of("token-retransmits-before-loss-const", COUNT, "Number of retransmits before the token is declared lost", source).orElse("20"),
-				SettingSpec.of("consensus", millis(1, DAY_MILLIS), "Time to reach consensus before a new membership round starts; 2 s with two nodes", "cman(5)"),
+				SettingSpec.of("consensus", millis(1, DAY_MILLIS), "Time to reach consensus before a new membership round starts; "
+						+ "token + 2 s by default, or with two nodes a fifth of the token, from 200 ms to 2 s", "cman(5)"),
 				SettingSpec.of("join", millis(1, DAY_MILLIS), "Time to wait for join messages", "corosync-objctl on EL6").orElse("60ms"),
 				SettingSpec.of("fail-recv-const", COUNT, "Token rotations without receiving messages before a new membership is formed", "corosync-objctl on EL6").orElse("2500"),
 				SettingSpec.of("seqno-unchanged-const", COUNT, "Token rotations without traffic before merge detection starts", source).orElse("30"),

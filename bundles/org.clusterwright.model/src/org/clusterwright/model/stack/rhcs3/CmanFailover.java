@@ -20,8 +20,12 @@ import org.clusterwright.model.effective.Statements;
 
 /** How cman, fenced and rgmanager react to a failure. Times that the design does not set are from the tutorial's logs. */
 record CmanFailover(EffectiveCluster cluster) implements Failover {
-	/** cman(5) */
+	/** cman-preconfig.c: a fifth of the token within these limits, or with more nodes the token plus the margin. */
 	private static final long TWO_NODE_CONSENSUS = 2_000;
+	private static final long LEAST_CONSENSUS = 200;
+	private static final long CONSENSUS_MARGIN = 2_000;
+	/** FENCED_MEMBER_DELAY: with two_node only, the init script waits this long for the peer before fenced joins. */
+	private static final long MEMBER_DELAY = 45_000;
 	/** "fencing node" to "success" took 14 and 15 s with IPMI, and 23 s when IPMI failed before the PDU succeeded. */
 	private static final Span BMC = Span.typical(14_000, "reset by a BMC, typically");
 	private static final Span DEAD_BMC = Span.typical(20_000, "timeout of a BMC, typically");
@@ -44,7 +48,9 @@ record CmanFailover(EffectiveCluster cluster) implements Failover {
 		if (set.millis() > 0) {
 			return set;
 		}
-		return cluster.nodes().size() <= 2 ? Span.typical(TWO_NODE_CONSENSUS, "consensus with two nodes") : Span.typical(token().millis() * 6 / 5, "consensus, 1.2 x token");
+		long token = token().millis();
+		return cluster.nodes().size() > 2 ? Span.typical(token + CONSENSUS_MARGIN, "consensus, token + 2 s")
+				: Span.typical(Math.clamp(token / 5, LEAST_CONSENSUS, TWO_NODE_CONSENSUS), "consensus with two nodes");
 	}
 
 	@Override
@@ -163,7 +169,9 @@ record CmanFailover(EffectiveCluster cluster) implements Failover {
 	@Override
 	public Optional<Span> startupFencing() {
 		boolean clean = cluster.daemons().section("fencing").flatMap(s -> Settings.flag(s, "clean-start")).filter(Effective::value).isPresent();
-		return clean ? Optional.empty() : Optional.of(Span.of(cluster, "fencing", "post-join-delay"));
+		Span join = Span.of(cluster, "fencing", "post-join-delay");
+		Span both = join.lasting(MEMBER_DELAY + join.millis(), "cman's wait for the peer + " + join.source());
+		return clean ? Optional.empty() : Optional.of(cluster.quorum().twoNode().value() ? both : join);
 	}
 
 	@Override
