@@ -21,7 +21,6 @@ import org.clusterwright.dsl.validation.pacemaker.LockManagerChecks;
 import org.clusterwright.dsl.validation.pacemaker.NetplanChecks;
 import org.clusterwright.dsl.validation.pacemaker.OperationChecks;
 import org.clusterwright.dsl.validation.pacemaker.OverrideSafetyChecks;
-import org.clusterwright.dsl.validation.pacemaker.ProxyChecks;
 import org.clusterwright.dsl.validation.pacemaker.RawDeviceChecks;
 import org.clusterwright.dsl.validation.pacemaker.ResourceSafetyChecks;
 import org.clusterwright.dsl.validation.pacemaker.RetiredChecks;
@@ -59,7 +58,7 @@ import org.eclipse.xtext.validation.ComposedChecks;
 
 		// storage and guests
 		DrbdHandlerChecks.class, VirtInstallChecks.class, DrbdVersionChecks.class, StorageToolChecks.class,
-		DrbdRaceChecks.class, LockManagerChecks.class, ProxyChecks.class, RawDeviceChecks.class,
+		DrbdRaceChecks.class, LockManagerChecks.class, RawDeviceChecks.class,
 		IscsiChecks.class })
 public class StackRules extends ClusterDslValidator {
 }

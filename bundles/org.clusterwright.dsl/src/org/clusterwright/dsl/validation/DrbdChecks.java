@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-
+import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Drbd;
@@ -17,6 +17,7 @@ import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.DrbdFiles;
 import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.ReplicaDisk;
 import org.clusterwright.model.effective.ReplicaHost;
@@ -25,8 +26,10 @@ import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Replication;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.effective.Volumes;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Severity;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EStructuralFeature;
 import org.eclipse.xtext.validation.Check;
@@ -187,5 +190,22 @@ public class DrbdChecks extends DslChecks {
 
 	private static EObject element(Effective<?> value, ReplicatedResource resource) {
 		return value.origin() instanceof Origin.Set set && set.element() instanceof Setting ? set.element() : resource.design();
+	}
+
+	@Check
+	public void backingVolumesExist(DrbdResource design) {
+		EffectiveCluster cluster = effective(design);
+		// Such designs have always generated on rhcs3, and their volumes may have been made by hand.
+		Severity severity = cluster.stack().name().family() == StackFamily.RHCS ? Severity.WARNING : Severity.ERROR;
+		cluster.replication().resource(design).stream().flatMap(resource -> resource.volumes().stream())
+				.flatMap(volume -> volume.disks().stream()).flatMap(disk -> disk.disk().stream()).distinct()
+				.filter(disk -> isMissingVolume(cluster.volumes(), disk.value()))
+				.forEach(disk -> reportValue(Code.DRBD_BACKING_VOLUME, severity, disk, design, disk.value()));
+	}
+
+	/** The system's group may have volumes that the design does not list. */
+	private static boolean isMissingVolume(Volumes volumes, String path) {
+		return volumes.groups().stream().filter(g -> path.startsWith("/dev/" + g.name().value() + "/"))
+				.anyMatch(g -> !g.local() || volumes.at(path).isEmpty() && !volumes.isInstalled(g));
 	}
 }

@@ -25,6 +25,7 @@ import org.clusterwright.model.effective.EffectiveFenceCall;
 import org.clusterwright.model.effective.EffectiveFenceDevice;
 import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
@@ -219,5 +220,17 @@ public class FenceDeviceChecks extends DslChecks {
 		} else if (reported.add(List.of(call.design().getDevice(), parameter))) {
 			report(Code.MISSING_FENCE_PARAMETER, call.design().getDevice(), DesignPackage.Literals.NAMED__NAME, Arg.of("parameter", parameter), agent.name());
 		}
+	}
+
+	@Check
+	public void agentsWaitUntilTheNodeIsOff(Cluster design) {
+		EffectiveCluster cluster = effective(design);
+		Set<EObject> reported = new HashSet<>();
+		cluster.nodes().stream().flatMap(node -> cluster.fencing().methods(node).stream())
+				.flatMap(method -> method.calls().stream()).flatMap(call -> call.parameter("method").stream())
+				.map(Parameter::value)
+				.filter(method -> method.value().equals("cycle") && reported.add(method.origin().element()))
+				.forEach(method -> reportOrigin(Code.UNSAFE_PROPERTY, method.origin(), "method cycle",
+						"the agent reports success before the node is off"));
 	}
 }

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.parsers.SAXParserFactory;
+import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
@@ -288,5 +289,14 @@ public class GuestChecks extends DslChecks {
 				}
 			}
 		}
+	}
+
+	@Check
+	public void windowsFindsItsDisk(Guest design) {
+		String devices = effective(design).stack().name().family() == StackFamily.RHCS ? "disk-bus ide  nic-model e1000"
+				: "disk-bus sata  nic-model e1000e  clock localtime";
+		effective(design).guests().of(design).filter(g -> !g.settingOrDefault("disk-bus").isSet() && !g.settingOrDefault("install").value().equals("import"))
+				.flatMap(g -> g.setting("os-variant")).filter(os -> os.value().startsWith("win"))
+				.ifPresent(os -> reportOrigin(Code.GUEST_WINDOWS, os.origin(), devices));
 	}
 }

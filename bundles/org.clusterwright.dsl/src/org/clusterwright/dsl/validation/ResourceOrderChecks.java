@@ -44,12 +44,28 @@ public class ResourceOrderChecks extends DslChecks {
 					break;
 				}
 				List<EffectiveResource> mounts = later.stream().filter(l -> MOUNTS.contains(l.type())).toList();
-				if (!mounts.isEmpty() && order.subList(0, i).stream().noneMatch(r -> MOUNTS.contains(r.type())) && isProgram(effective, effective.services().definition(resource))) {
+				if (isProgramBeforeMounts(effective, order, i)) {
 					report(Code.PROGRAM_BEFORE_MOUNT, resource.design(), Literals.NAMED__NAME, resource.text(), Wording.list(mounts.stream().map(EffectiveResource::text).toList()));
 					break;
 				}
 			}
 		}
+	}
+
+	private static boolean isProgramBeforeMounts(EffectiveCluster cluster, List<EffectiveResource> order, int index) {
+		return order.stream().skip(index + 1).anyMatch(r -> MOUNTS.contains(r.type()))
+				&& order.stream().limit(index).noneMatch(r -> MOUNTS.contains(r.type()))
+				&& isProgram(cluster, cluster.services().definition(order.get(index)));
+	}
+
+	/** Whether a resource may be an application that uses its siblings, and has no problem of order here. */
+	public static boolean mayUseSiblings(EffectiveCluster cluster, List<EffectiveResource> order, int index) {
+		EffectiveResource resource = order.get(index);
+		boolean isStorage = cluster.storageStart().part(resource)
+				.filter(part -> cluster.stack().programs().storage().contains(part.name())).isPresent();
+		return !NO_PROGRAMS.contains(resource.type()) && !isStorage
+				&& !isProgramBeforeMounts(cluster, order, index) && order.stream().skip(index + 1)
+						.noneMatch(later -> needs(cluster, resource, later) || needs(cluster, later, resource));
 	}
 
 	private static boolean needs(EffectiveCluster cluster, EffectiveResource resource, EffectiveResource other) {

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
@@ -22,7 +21,6 @@ import org.clusterwright.model.effective.ReplicaHost;
 import org.clusterwright.model.effective.ReplicaVolume;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Replication;
-import org.clusterwright.model.effective.Volumes;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
@@ -46,7 +44,7 @@ public class DrbdVersionChecks extends DslChecks {
 	public void resourceIsSound(DrbdResource design) {
 		EffectiveCluster cluster = effective(design);
 		cluster.replication().resource(design).ifPresent(resource -> {
-			volumes(cluster, resource);
+			volumes(resource);
 			if (cluster.replication().dialect().hasMesh()) {
 				mesh(cluster, resource);
 				quorum(cluster.replication(), resource);
@@ -54,21 +52,13 @@ public class DrbdVersionChecks extends DslChecks {
 		});
 	}
 
-	private void volumes(EffectiveCluster cluster, ReplicatedResource resource) {
+	private void volumes(ReplicatedResource resource) {
 		Set<Long> numbers = new HashSet<>();
 		for (ReplicaVolume volume : resource.volumes()) {
 			if (!numbers.add(volume.number()) || volume.number() > 65534) {
 				report(Code.BAD_VALUE, volume.design(), Literals.DRBD_VOLUME__NUMBER, Arg.of("parameter", "volume"), "each volume needs its own number, from 0 to 65534");
 			}
-			volume.disks().stream().flatMap(d -> d.disk().stream()).distinct().filter(d -> isMissingVolume(cluster.volumes(), d.value()))
-					.forEach(d -> reportValue(Code.DRBD_BACKING_VOLUME, Severity.ERROR, d, resource.design(), d.value()));
 		}
-	}
-
-	/** The system's group may have volumes that the design does not list. */
-	private static boolean isMissingVolume(Volumes volumes, String path) {
-		return volumes.groups().stream().filter(g -> path.startsWith("/dev/" + g.name().value() + "/"))
-				.anyMatch(g -> !g.local() || volumes.at(path).isEmpty() && !volumes.isInstalled(g));
 	}
 
 	private void mesh(EffectiveCluster cluster, ReplicatedResource resource) {

@@ -73,9 +73,6 @@ public class OverrideSafetyChecks extends DslChecks {
 			CibView.parameters(device).forEach((name, value) -> {
 				if (value.origin() instanceof Origin.Set && !(value.origin().element() instanceof ConfigEntry)) {
 					flaw(cluster, device, name, value.value()).ifPresent(why -> reportOrigin(Code.FENCE_OPTION_UNSAFE, value.origin(), why));
-					if (name.equals("method") && value.value().equals("cycle")) {
-						reportOrigin(Code.UNSAFE_PROPERTY, value.origin(), "method cycle", "the agent reports success before the node is off");
-					}
 				}
 			});
 		}

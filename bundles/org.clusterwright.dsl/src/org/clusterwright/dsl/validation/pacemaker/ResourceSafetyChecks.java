@@ -25,10 +25,8 @@ import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Statements;
-import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.pacemaker.CibTree;
-import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.values.Address;
 import org.eclipse.xtext.validation.Check;
 
@@ -39,7 +37,6 @@ public class ResourceSafetyChecks extends DslChecks {
 	private static final String FALSE = "(?i)false|no?|off|0";
 	private static final String DRBD = "ocf:linbit:drbd";
 	private static final Set<String> WITH_DATA = Set.of("ocf:heartbeat:VirtualDomain", "ocf:heartbeat:Filesystem", "ocf:heartbeat:LVM-activate", DRBD);
-	private static final List<String> DATA_PATHS = List.of("directory", "nfs-shared-infodir", "pgdata", "datadir");
 
 	@Check
 	public void resourcesWaitForFencing(Cluster cluster) {
@@ -128,34 +125,6 @@ public class ResourceSafetyChecks extends DslChecks {
 					.filter(p -> !exports.computeIfAbsent(p.get("fsid").value(), id -> p.get("directory").value()).equals(p.get("directory").value()))
 					.forEach(p -> refuse(p, "fsid", ".*", "clients of this export see " + exports.get(p.get("fsid").value()) + ", which has the same one"));
 		}
-	}
-
-	@Check
-	public void dataMovesWithItsService(Cluster cluster) {
-		EffectiveCluster effective = effective(cluster);
-		for (EffectiveService service : effective.services().all()) {
-			List<EffectiveResource> resources = service.all().stream().map(effective.services()::definition).toList();
-			List<String> own = resources.stream().flatMap(r -> r.parameter("mountpoint").stream()).map(p -> p.value().value()).toList();
-			// A service that mounts nothing gets its data in a way that the design does not show.
-			if (!own.isEmpty() && service.nodes().size() > 1) {
-				List<String> mounts = Stream.concat(own.stream(), effective.volumes().all().stream().filter(v -> v.gfs2().isPresent()).flatMap(v -> v.mount().stream())
-						.map(m -> m.point().value())).map(m -> m.replaceFirst("/*$", "/")).toList();
-				Stream<Effective<String>> written = resources.stream().filter(r -> r.parameter("fsid").filter(id -> id.value().value().matches("0|root")).isEmpty())
-						.flatMap(r -> DATA_PATHS.stream().flatMap(key -> r.parameter(key).stream())).map(Parameter::value);
-				Stream.concat(written, usualData(effective, service, resources)).filter(path -> mounts.stream().noneMatch((path.value() + "/")::startsWith))
-						.forEach(path -> reportOrigin(Code.DATA_STAYS_BEHIND, path.origin(), Arg.of("path", path.value()), service.name().value(), Arg.of("mount", own.getFirst())));
-			}
-		}
-	}
-
-	/** Where the databases keep their data if no resource says otherwise. A configuration of the user's own may. */
-	private static Stream<Effective<String>> usualData(EffectiveCluster cluster, EffectiveService service, List<EffectiveResource> resources) {
-		if (resources.stream().anyMatch(r -> Stream.of("pgdata", "datadir", "config-file").anyMatch(key -> r.parameter(key).isPresent()))
-				|| Statements.all(cluster.design(), Raw.class).stream().anyMatch(r -> String.valueOf(r.getPath()).matches(".*(?:my\\.cnf|mysql|mariadb|postgresql).*"))) {
-			return Stream.empty();
-		}
-		Map<String, String> usual = Map.of("postgresql", Distribution.of(cluster.stack().name()).postgresData(), "mariadb", cluster.stack().conventions().mariadb().directory());
-		return cluster.servicePrograms().of(service).stream().filter(u -> usual.containsKey(u.program().script())).map(u -> new Effective<>(usual.get(u.program().script()), u.origin()));
 	}
 
 	@Check

@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterwright.dsl.validation.FenceSwitches;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.dsl.validation.Wording;
 import org.clusterwright.model.catalog.FenceAgent;
@@ -19,9 +20,7 @@ import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
-import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Cluster;
-import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -154,22 +153,10 @@ public class StonithChecks extends ResultChecks {
 		} else {
 			return;
 		}
-		Optional<AddressOwners.Owner> owner = cluster.addressOwners().of(address.value());
-		// DNS may know a name that the design does not.
-		if (feeding.isEmpty() || owner.isEmpty() && AddressOwners.address(address.value()).isEmpty()
-				|| owner.filter(known -> feeding.contains(known.element()) || known.kind() == AddressOwners.Kind.BMC
-						&& feeding.getFirst() instanceof Bmc || !configured && known.kind() != AddressOwners.Kind.HOST)
-						.isPresent()) {
-			return;
-		}
-		List<AddressOwners.Owner> right = cluster.addressOwners().all().stream()
-				.filter(known -> feeding.contains(known.element())).toList();
-		if (right.size() == feeding.size() && getContext().put(List.of(Code.FENCE_ADDRESS_UNKNOWN,
-				address.origin().element()), true) == null) {
-			at(Code.FENCE_ADDRESS_UNKNOWN, address.origin(), device.id(), address.value(), node.name().value(),
-					Wording.list(right.stream().map(known -> known + " at " + known.address()).toList()),
-					FixArg.of("meant", right.size() == 1 ? List.of(right.getFirst().address()) : List.of()));
-		}
+		Origin origin = address.origin();
+		new FenceSwitches(cluster, node, feeding).missedBy(device.id(), address.value(), configured)
+				.filter(args -> getContext().put(List.of(Code.FENCE_ADDRESS_UNKNOWN, origin.element()), true) == null)
+				.ifPresent(args -> at(Code.FENCE_ADDRESS_UNKNOWN, origin, args));
 	}
 
 	/** {@link CibChecks} judges a design whose fencing is all in its own statements. */

@@ -81,12 +81,6 @@ public class StorageToolChecks extends DslChecks {
 		});
 	}
 
-	@Check
-	public void windowsFindsItsDisk(Guest design) {
-		effective(design).guests().of(design).filter(g -> !g.settingOrDefault("disk-bus").isSet() && !g.settingOrDefault("install").value().equals("import"))
-				.flatMap(g -> g.setting("os-variant")).filter(os -> os.value().startsWith("win")).ifPresent(os -> reportOrigin(Code.GUEST_WINDOWS, os.origin()));
-	}
-
 	private void refuse(Effective<?> value, EObject owner, String parameter, String why) {
 		reportValue(Code.BAD_VALUE, Severity.ERROR, value, owner, Arg.of("parameter", parameter), why);
 	}

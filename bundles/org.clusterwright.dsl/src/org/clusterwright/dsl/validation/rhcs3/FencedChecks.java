@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.FenceMethodChecks;
+import org.clusterwright.dsl.validation.FenceSwitches;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.dsl.validation.StorageFenceChecks;
 import org.clusterwright.model.catalog.StackFamily;
@@ -22,9 +22,11 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceCall;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.FenceTarget;
+import org.clusterwright.model.effective.FenceTargets;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.failure.Hazards;
 import org.clusterwright.model.findings.Code;
+import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
 
 /** What fenced leaves to the design: it makes each call as written, one after the other. */
@@ -109,5 +111,24 @@ public class FencedChecks extends DslChecks {
 				.ifPresent(w -> report(Code.POST_FAIL_DELAY, w.origin().element(), DesignPackage.Literals.SETTING__VALUES, failDelay));
 		fencing.flatMap(f -> Settings.flag(f, "clean-start")).filter(Effective::value)
 				.ifPresent(c -> report(Code.CLEAN_START, c.origin().element(), DesignPackage.Literals.SETTING__VALUES));
+	}
+
+	/** The address of a BMC is checked for all stacks. */
+	@Check
+	public void pdusFeedTheirNodes(Cluster design) {
+		EffectiveCluster cluster = effective(design);
+		Set<EObject> reported = new HashSet<>();
+		for (EffectiveNode node : cluster.nodes()) {
+			FenceSwitches pdus = new FenceSwitches(cluster, node, List.copyOf(cluster.hardware().pdus(node)));
+			List<EffectiveFenceCall> calls = cluster.fencing().methods(node).stream().flatMap(m -> m.calls().stream())
+					.filter(c -> c.metadata().filter(FenceTargets::isOfPdus).isPresent() && c.address().isPresent())
+					.toList();
+			for (EffectiveFenceCall call : calls) {
+				Effective<String> address = call.address().orElseThrow().value();
+				pdus.missedBy(call.design().getDevice().getName(), address.value(), false)
+						.filter(args -> reported.add(address.origin().element()))
+						.ifPresent(args -> reportOrigin(Code.FENCE_ADDRESS_UNKNOWN, address.origin(), args));
+			}
+		}
 	}
 }

@@ -1,4 +1,4 @@
-package org.clusterwright.dsl.validation.pacemaker;
+package org.clusterwright.dsl.validation;
 
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-package org.clusterwright.dsl.validation.pacemaker;
+package org.clusterwright.dsl.validation;
 
 import java.util.HashSet;
 import java.util.Map;
@@ -7,8 +7,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.clusterwright.dsl.validation.DslChecks;
-import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Raw;
@@ -20,13 +18,14 @@ import org.clusterwright.model.values.Spelling;
 import org.eclipse.xtext.validation.Check;
 
 /** Whether the design's haproxy.cfg still fits its addresses and ports. */
-@ForStack(family = StackFamily.PACEMAKER)
 public class ProxyChecks extends DslChecks {
 	private static final String CONFIGURATION = "/etc/haproxy/haproxy.cfg";
 	/** An IPv4 address or none, and one port. HAProxy's other forms are not judged. */
 	private static final Pattern ENDPOINT = Pattern.compile("(?:ipv4@)?([0-9.]{7,15}|\\*?):([0-9]{1,5})");
 	/** These listen on all addresses of a node, unless they are told otherwise. */
-	private static final Map<Integer, String> OF_THE_NODE = Map.of(22, "sshd", 2224, "pcsd");
+	private static final Map<StackFamily, Map<Integer, String>> OF_THE_NODE = Map.of(
+			StackFamily.PACEMAKER, Map.of(22, "sshd", 2224, "pcsd"),
+			StackFamily.RHCS, Map.of(22, "sshd", 11111, "ricci"));
 	private static final int HTTPS = 443;
 	private static final int MOST_REPORTS = 20;
 
@@ -58,8 +57,9 @@ public class ProxyChecks extends DslChecks {
 			Matcher endpoint) {
 		String address = endpoint.group(1);
 		int port = Integer.parseInt(endpoint.group(2));
-		if (OF_THE_NODE.containsKey(port)) {
-			return Optional.of("that is the port of " + OF_THE_NODE.get(port) + "; choose another");
+		String daemon = OF_THE_NODE.get(cluster.stack().name().family()).get(port);
+		if (daemon != null) {
+			return Optional.of("that is the port of " + daemon + "; choose another");
 		} else if (address.startsWith("127.")) {
 			return Optional.empty();
 		} else if (!address.matches("\\*?|0\\.0\\.0\\.0") && !addresses.contains(address)) {
