@@ -2,10 +2,10 @@ package org.clusterwright.apply.plan;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,26 +17,36 @@ import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.core.readers.DrbdState;
 import org.clusterwright.core.runbook.Headings;
 import org.clusterwright.model.text.WordList;
 
 /** Plans a change to a cluster of cman and rgmanager: files, and a new version of cluster.conf. */
 final class CmanSteps {
 	/** What the daemons take from a new version. See "Updating a Configuration" in RHEL 6's Cluster Administration. */
-	private static final Set<String> LIVE_SECTIONS = Set.of("rm", "logging", "fencedevices", "clusternodes");
+	private static final Set<String> LIVE_SECTIONS = Set.of("rm", "logging", "fencedevices", "clusternodes",
+			"fence_daemon");
+	/** What reread_ccs in fenced's config.c reads. */
+	private static final Set<String> LIVE_DELAYS = Set.of("post_join_delay", "post_fail_delay", "override_time");
 	private static final String BY_HAND = " On this stack, follow \"" + Headings.CHANGE + "\" in the runbook for that.";
 
 	private final Draft draft;
 	private final List<String> nodes;
 	private final String path;
 	private final long version;
+	private final RgmanagerConfiguration wanted;
+	private final CmanHealth health;
 
 	CmanSteps(Draft draft) {
 		this.draft = draft;
 		nodes = draft.design().nodeNames();
 		path = draft.cluster().stack().configuration().path();
 		version = draft.cluster().version().value();
+		// The two sides of a change have their passwords in the same form, so its text is preferred.
+		String text = draft.files(file -> file.kind() == FileKind.CLUSTER_CONF).stream()
+				.flatMap(file -> file.after().stream()).findFirst()
+				.orElseGet(() -> draft.design().text(nodes.getFirst(), path));
+		wanted = RgmanagerConfiguration.of(CibElement.parse(text).orElseThrow());
+		health = new CmanHealth(draft, wanted);
 	}
 
 	void add() {
@@ -67,7 +77,7 @@ final class CmanSteps {
 		}
 		if (!draft.isOffline()) {
 			draft.markCompared();
-			nodes.forEach(node -> checkHealth(draft.node(node)));
+			health.run();
 		}
 	}
 
@@ -83,53 +93,71 @@ final class CmanSteps {
 			draft.refuse("cluster.conf changes, and cman has version " + running
 					+ " already. Raise the design's version.");
 		}
+		RgmanagerSteps services = new RgmanagerSteps(draft, step, wanted);
+		boolean concernsServices = files.isEmpty();
 		if (files.isEmpty()) {
 			step.show("the version that cman runs", String.valueOf(running), String.valueOf(version));
 			step.mayRestart().note("The nodes have the file already, so what it changes is not known.");
+			services.judge(wanted);
 		}
-		files.forEach(file -> judge(step, file));
+		for (FileChange file : files) {
+			Optional<CibElement> before = file.before().flatMap(CibElement::parse);
+			if (before.isEmpty()) {
+				draft.refuse("cluster.conf on " + file.node() + " is not well-formed XML. Correct it there first.");
+				continue;
+			}
+			CibElement next = CibElement.parse(file.after().orElseThrow()).orElseThrow();
+			concernsServices |= !meaning(before.get(), "rm").equals(meaning(next, "rm"));
+			checkSections(before.get(), next);
+			checkFenceDaemon(before.get().section("fence_daemon"), next.section("fence_daemon"));
+			services.judge(RgmanagerConfiguration.of(before.get()));
+		}
+		step.requires(health.asPlanned()).install(files);
+		services.addMarks();
 		// Every node has the file, so -S leaves out ccs_sync, which would need ricci's password.
-		step.install(files).reload(nodes.subList(0, 1), "cman_tool version -r -S").await(nodes,
+		step.reload(nodes.subList(0, 1), "cman_tool version -r -S").await(nodes,
 				"cman_tool status | grep -x 'Config Version: " + version + "'", "cman has the new version",
-				Duration.ofMinutes(1)).activated(files);
+				Duration.ofMinutes(1));
+		if (concernsServices && (wanted.runsServices() || RgmanagerState.of(draft.state()).isPresent())) {
+			services.addWatch(files);
+		} else {
+			step.activated(files);
+		}
 	}
 
-	private void judge(StepBuilder step, FileChange file) {
-		Optional<CibElement> before = file.before().flatMap(CibElement::parse);
-		CibElement after = CibElement.parse(file.after().orElseThrow()).orElseThrow();
-		if (before.isEmpty()) {
-			draft.refuse("cluster.conf on " + file.node() + " is not well-formed XML. Correct it there first.");
-			return;
-		}
-		Stream.of(before.get(), after).flatMap(root -> root.children().stream()).map(CibElement::tag).distinct()
-				.filter(tag -> !LIVE_SECTIONS.contains(tag) && !meaning(before.get(), tag).equals(meaning(after, tag)))
+	private void checkSections(CibElement before, CibElement after) {
+		Stream.of(before, after).flatMap(root -> root.children().stream()).map(CibElement::tag).distinct()
+				.filter(tag -> !LIVE_SECTIONS.contains(tag) && !meaning(before, tag).equals(meaning(after, tag)))
 				.forEach(tag -> draft.refuse("<" + tag + "> changes in cluster.conf, which needs a restart."
 				+ BY_HAND));
-		if (before.get().all("clusternode").count() != after.all("clusternode").count()) {
+		if (before.all("clusternode").count() != after.all("clusternode").count()) {
 			draft.refuse("The number of nodes changes. On this stack, follow \"Add a node\" in the runbook.");
+		} else if (!identities(before).equals(identities(after))) {
+			draft.refuse("A node's ID or name changes, which needs a restart of the whole cluster." + BY_HAND);
 		}
-		Map<String, String> services = services(after);
-		List<String> changed = services(before.get()).entrySet().stream()
-				.filter(service -> !service.getValue().equals(services.get(service.getKey()))).map(Map.Entry::getKey)
-				.toList();
-		if (!changed.isEmpty()) {
-			step.interrupts(changed).note("rgmanager has no simulator. These are the services whose resources change; "
-					+ "it may restart only a part of one.");
+		if (RgmanagerConfiguration.of(before).isDisabled() != wanted.isDisabled()) {
+			draft.refuse((wanted.isDisabled() ? "Disabling rgmanager stops every service and guest."
+					: "A reload does not start rgmanager, which was disabled.") + BY_HAND);
 		}
 	}
 
-	/** Each service and guest, with the shared resources that it refers to. */
-	private static Map<String, String> services(CibElement root) {
-		CibElement manager = root.section("rm");
-		Map<String, String> services = new TreeMap<>();
-		for (CibElement service : manager.children().stream().filter(e -> e.tag().matches("service|vm")).toList()) {
-			Stream<CibElement> shared = service.all().stream().filter(use -> !use.get("ref").isEmpty())
-					.flatMap(use -> manager.section("resources").children(use.tag())
-							.filter(r -> List.of(r.get("name"), r.get("address")).contains(use.get("ref"))));
-			services.put(service.get("name"), Stream.concat(Stream.of(service), shared).map(CmanSteps::meaning)
-					.collect(Collectors.joining()));
+	private static Set<List<String>> identities(CibElement root) {
+		return root.all("clusternode").map(node -> List.of(node.get("name"), node.get("nodeid"),
+				meaning(node, "altname"))).collect(Collectors.toSet());
+	}
+
+	private void checkFenceDaemon(CibElement before, CibElement after) {
+		Set<String> names = new TreeSet<>(before.attributes().keySet());
+		names.addAll(after.attributes().keySet());
+		names.removeIf(name -> before.get(name).equals(after.get(name)));
+		for (String name : names) {
+			if (!LIVE_DELAYS.contains(name)) {
+				draft.refuse(name + " changes in <fence_daemon>, which needs a restart." + BY_HAND);
+			} else if (after.get(name).isEmpty()) {
+				draft.warn("fenced keeps " + name + " at " + before.get(name) + " until it restarts. To change it "
+						+ "now, set a value in the design.");
+			}
 		}
-		return services;
 	}
 
 	private static String meaning(CibElement root, String tag) {
@@ -140,24 +168,5 @@ final class CmanSteps {
 	private static String meaning(CibElement element) {
 		return element.tag() + new TreeMap<>(element.attributes())
 				+ element.children().stream().map(CmanSteps::meaning).toList();
-	}
-
-	private void checkHealth(NodeState node) {
-		if (runningVersion(node).isEmpty()) {
-			draft.refuse("cman is not running on " + node.name() + ". Find out why, and start it there.");
-		} else if (node.section("cman").contains("Activity blocked")) {
-			draft.refuse(node.name() + " has no quorum. See \"clusterwright status\".");
-		} else if (node.lines("cman-nodes").stream().anyMatch(line -> line.matches("\\s*\\d+\\s+[Xd]\\s.*"))) {
-			draft.refuse("Not every node is a member, as " + node.name() + " sees it. See \"clusterwright status\".");
-		}
-		String drbd = node.section("drbd");
-		Optional<DrbdState> state = drbd.isBlank() ? Optional.of(DrbdState.NONE) : DrbdState.read(drbd);
-		if (state.isEmpty()) {
-			draft.refuse("The state of DRBD on " + node.name() + " cannot be read. See /proc/drbd there.");
-		} else if (state.get().resources().stream().flatMap(resource -> resource.volumes().stream())
-				.anyMatch(own -> own.peers().stream().anyMatch(peer -> !own.isUpToDate() || !peer.isUpToDate()))) {
-			draft.refuse("DRBD is not in sync on " + node.name()
-					+ ". Wait for the resync, or see \"clusterwright status\".");
-		}
 	}
 }

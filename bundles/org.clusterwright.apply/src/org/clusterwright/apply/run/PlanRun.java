@@ -154,7 +154,8 @@ public final class PlanRun {
 			Thread.interrupted();
 			entry = entry.endedAs(isCancelled ? JournalEntry.CANCELLED : JournalEntry.FAILED, now());
 			try {
-				record("");
+				record(e instanceof ServiceFailure failure && failure.isComplete()
+						? Journal.writeApplied(proposal.design().textWithoutPasswords()) : "");
 			} catch (IOException unrecorded) {
 				site.log("Not every node has the end of this apply in its journal: " + unrecorded.getMessage());
 			}
@@ -187,10 +188,8 @@ public final class PlanRun {
 		ChangePlan rest = after.plan();
 		rest.warnings().forEach(site::warn);
 		if (rest.isOnlyUnwell()) {
-			// The next plan has to start from the design that the nodes have.
-			record(Journal.writeApplied(proposal.design().textWithoutPasswords()));
 			throw new ServiceFailure("the cluster has the new configuration, but does not run as it should. "
-					+ String.join(" ", rest.obstacles()));
+					+ String.join(" ", rest.obstacles()), true);
 		}
 		if (!rest.steps().isEmpty() || !rest.obstacles().isEmpty()) {
 			throw new Refusal("all steps have run, but the cluster is not as designed: " + String.join("; ", Stream

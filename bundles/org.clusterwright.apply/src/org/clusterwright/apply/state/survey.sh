@@ -114,9 +114,14 @@ from_daemon() { # its process, a command
 	absent
 }
 
+# For a tool whose complaint is an answer too: its reader accepts only a full report.
+show_reply() { timeout 20 "$@" 2> /dev/null || echo "$1 failed with exit code $?"; }
+
 ask_cman() {
 	ask cman from_daemon corosync cman_tool status
 	ask cman-nodes from_daemon corosync cman_tool nodes
+	ask fence-domain show_reply fence_tool ls
+	ask clustat show_reply clustat -x
 	ask drbd show_file /proc/drbd
 }
 

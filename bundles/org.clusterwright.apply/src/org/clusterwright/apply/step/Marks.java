@@ -2,7 +2,10 @@ package org.clusterwright.apply.step;
 
 import static org.clusterwright.formats.ShellWords.quote;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+
 import org.clusterwright.apply.nodes.Scripts;
 
 /** Notes on a node that an apply has begun something there which the next one must finish or undo. */
@@ -20,6 +23,7 @@ public final class Marks {
 	/** Apply has set stop-all-resources. */
 	public static final String HELD = "held";
 
+	private static final String RUNNING = "running-";
 	private static final String DIRECTORY = Scripts.STATE + "/marks";
 
 	private Marks() {
@@ -32,6 +36,15 @@ public final class Marks {
 
 	public static Action clear(List<String> nodes, String mark) {
 		return new Commands.Quiet(nodes, "rm -f " + path(mark));
+	}
+
+	/** The mark of a service that ran on the node before a reload that makes rgmanager disable it. */
+	public static String running(String service) {
+		return RUNNING + URLEncoder.encode(service, StandardCharsets.UTF_8);
+	}
+
+	public static Action clearRunning(List<String> nodes) {
+		return new Commands.Quiet(nodes, "rm -f " + path(RUNNING) + "*");
 	}
 
 	/** As a shell word. */

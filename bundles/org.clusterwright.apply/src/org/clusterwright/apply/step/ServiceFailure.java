@@ -6,7 +6,19 @@ import org.clusterwright.apply.nodes.Refusal;
 public final class ServiceFailure extends Refusal {
 	private static final long serialVersionUID = 1L;
 
+	private final boolean isComplete;
+
 	public ServiceFailure(String message) {
+		this(message, false);
+	}
+
+	public ServiceFailure(String message, boolean isComplete) {
 		super(message);
+		this.isComplete = isComplete;
+	}
+
+	/** Whether the nodes have all of the design, so that the next plan has to start from it. */
+	public boolean isComplete() {
+		return isComplete;
 	}
 }

@@ -45,7 +45,7 @@ public record ServiceState(String name, Phase phase, String word, List<String> n
 	}
 
 	/** Everything that {@code clustat -x} lists; nothing if it is cut off, or rgmanager does not run. */
-	static Optional<List<ServiceState>> ofClustat(String text) {
+	public static Optional<List<ServiceState>> ofClustat(String text) {
 		List<Tag> tags = text.contains("</clustat>") ? Tags.of(text) : List.of();
 		// Without rgmanager on this node clustat knows the members, and no services.
 		boolean manager = tags.stream().anyMatch(t -> t.name().equals("node") && t.is("local") && t.is("rgmanager"));

@@ -138,6 +138,34 @@ class ApplyOverSshTest {
 		run("plan", "--secrets", secrets).assertExit(0);
 	}
 
+	/** Has web go through these states after the next reload, one for each look. */
+	private void afterReload(String states) {
+		hosts.run("one", "cd /etc/cluster; printf '%s\\n' " + states + " > next; "
+				+ "echo 'cd /etc/cluster; mv next web; rm on-reload' > on-reload");
+	}
+
+	@Test
+	void aServiceThatIsLostLateFailsTheApplyAndComesBackWithTheRollback() throws IOException {
+		run("apply", "--yes").assertExit(0);
+		Files.writeString(design, CHANGED);
+		afterReload("started started started started recovering stopped");
+		hosts.run("one", "touch /etc/cluster/broken");
+		run("apply", "--yes").assertExit(1).assertSays("service:web is stopped");
+		run("plan").assertExit(1).assertSays("does not run as it should");
+		hosts.run("one", "rm /etc/cluster/broken");
+		run("rollback", "--yes").assertExit(0).assertSays("clusvcadm -e service:web");
+	}
+
+	@Test
+	void whatTheReloadDisablesIsEnabledAgainAlsoAfterAnInterruption() throws IOException {
+		Files.writeString(design, edited(CHANGED, "web {", "web { autostart no max-restarts 2 restart-expire-time 9s"));
+		afterReload("disabled" + " stopping".repeat(130));
+		run("apply", "--yes").assertExit(1).assertSays("has not settled");
+		hosts.run("one", "cd /etc/cluster; echo disabled | tee web > mail");
+		run("apply", "--yes").assertExit(0).assertSays("clusvcadm -e service:web -m one.example.com");
+		assertEquals("started\ndisabled\n", hosts.run("one", "cd /etc/cluster; cat web mail; ls " + STATE + "/marks"));
+	}
+
 	@Test
 	void aLinkIsReadAndAFailedQueryIsNamed() throws IOException {
 		hosts.run("one", "mv " + CONF + " /etc/kept.conf; ln -s ../kept.conf " + CONF
@@ -159,17 +187,6 @@ class ApplyOverSshTest {
 				.assertSays("refuses administrator");
 		String right = privateFile("right", CmanHosts.SUDO_PASSWORD + "\n").toString();
 		run("apply", "--yes", "--user", "administrator", "--password-file", right).assertExit(0);
-		hosts.run("one", """
-				cd /usr/local/bin
-				cat > clustat << 'END'
-				#!/bin/sh
-				echo "<clustat><quorum quorate='1' groupmember='1'/><groups>
-				<group name='service:web' state_str='$(cat /etc/cluster/web)' owner='one'/></groups></clustat>"
-				END
-				printf '#!/bin/sh\\necho disabled > /etc/cluster/web\\n' > clusvcadm
-				chmod 755 clustat clusvcadm
-				echo started > /etc/cluster/web
-				""");
 		run("operate", "disable", "web", "--yes", "--user", "administrator", "--password-file", right).assertExit(0)
 				.assertSays("one# clusvcadm -d service:web").assertSays("web is disabled.");
 		Stream.of("one", "two")

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Tool;
 import org.clusterwright.tests.remote.Sshd;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Assumptions;
 
 /**
  * Plain SSH hosts that look like EL6 nodes. Each has a host name and an /etc, /var/lib and /usr/local of its own, and a
- * cman_tool that prints recorded output.
+ * cman_tool that prints recorded output. Each service runs, unless /etc/cluster/NAME holds another state.
  */
 final class CmanHosts implements AutoCloseable {
 	static final String SUDO_PASSWORD = "sudo's pass word";
@@ -29,7 +30,8 @@ final class CmanHosts implements AutoCloseable {
 			rm -rf /etc/os-release /etc/drbd.conf /etc/drbd.d /etc/corosync /var/lib/clusterwright*
 			mkdir -p /etc/cluster /etc/sysconfig/network-scripts
 			echo 'CentOS release 6.10 (Final)' > /etc/redhat-release
-			install -m 755 "$own/../cman_tool" /usr/local/bin/cman_tool
+			for tool in cman_tool clustat clusvcadm sleep; do install -m 755 "$own/../$tool" /usr/local/bin; done
+			install -m 755 "$own/../fence_tool" /usr/local/bin
 			cp "$own"/../cman_tool-* "$own/../home/.ssh/id_ed25519.pub" /etc/cluster
 			useradd --no-log-init --no-create-home --home-dir / --shell /bin/sh administrator
 			chpasswd < "$own/../password"
@@ -46,9 +48,32 @@ final class CmanHosts implements AutoCloseable {
 			version) echo "6.2.0 config $(cat '%1$s')" ;;
 			'version -r -S')
 				[ ! -e '%1$s.fails' ] || { echo 'cman_tool: Error loading configuration'; exit 1; }
+				[ ! -e /etc/cluster/on-reload ] || sh /etc/cluster/on-reload
 				sed -n 's/.*config_version="\\([0-9]*\\)".*/\\1/p' /etc/cluster/cluster.conf > '%1$s' ;;
 			*) exit 2 ;;
 			esac
+			""";
+	private static final String CLUSTAT = """
+			#!/bin/sh
+			cd /etc/cluster && [ -r cman_tool-status ] || exit 1
+			echo '<clustat><quorum quorate="1" groupmember="1"/><nodes>'
+			printf '<node name="%s" state="1" local="1" rgmanager="1"/></nodes><groups>' "$(hostname)"
+			for name in $(sed -n 's/.*<service name="\\([^"]*\\)".*/\\1/p' cluster.conf); do
+				state=$(head -n 1 "$name" 2> /dev/null || echo started)
+				printf '<group name="service:%s" state_str="%s" owner="one.example.com"/>' "$name" "$state"
+			done
+			echo '</groups></clustat>'
+			""";
+	private static final String CLUSVCADM = """
+			#!/bin/sh
+			[ ! -e /etc/cluster/broken ] || exit 1
+			case $1 in -e) echo started ;; -d) echo disabled ;; esac > "/etc/cluster/${2#*:}"
+			""";
+	/** A pause between two looks at clustat takes no time, and moves web on to the next line of its states. */
+	private static final String SLEEP = """
+			#!/bin/sh
+			[ "$1" = 5s ] || exec /bin/sleep "$@"
+			[ ! -e /etc/cluster/web ] || sed -i '1{$!d}' /etc/cluster/web
 			""";
 
 	private final Path directory;
@@ -60,6 +85,11 @@ final class CmanHosts implements AutoCloseable {
 		Assumptions.assumeTrue(Tool.run(directory, "unshare", "--mount", "--uts", "true").exit() == 0,
 				"this needs root");
 		Files.writeString(directory.resolve("cman_tool"), CMAN_TOOL.formatted(version()));
+		Files.writeString(directory.resolve("clustat"), CLUSTAT);
+		Files.writeString(directory.resolve("clusvcadm"), CLUSVCADM);
+		Files.writeString(directory.resolve("sleep"), SLEEP);
+		Files.writeString(directory.resolve("fence_tool"), "#!/bin/sh\n[ -r /etc/cluster/cman_tool-status ] && echo '"
+				+ Designs.read("testdata/status/1-usual/an-node01/fence_tool") + "'\n");
 		Files.writeString(directory.resolve("password"), "administrator:" + SUDO_PASSWORD + "\n");
 		for (String file : List.of("cman_tool-status", "cman_tool-nodes")) {
 			Files.copy(Designs.root().resolve("testdata/status/1-usual/an-node01").resolve(file),

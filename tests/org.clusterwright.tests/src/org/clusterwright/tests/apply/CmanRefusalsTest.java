@@ -35,6 +35,8 @@ class CmanRefusalsTest {
 			String answers = "testdata/status/1-usual/" + node + "/";
 			healthy = healthy.with(node, "cman", Designs.read(answers + "cman_tool-status"))
 					.with(node, "cman-nodes", Designs.read(answers + "cman_tool-nodes"))
+					.with(node, "clustat", Designs.read(answers + "clustat"))
+					.with(node, "fence-domain", Designs.read(answers + "fence_tool"))
 					.with(node, "drbd", Designs.read(answers + "kernel")
 							.replaceAll("(?m)^(/proc/drbd:|.*\n)", ""));
 		}
@@ -46,6 +48,9 @@ class CmanRefusalsTest {
 			cman       | (?s).+             | ''                         | cman is not running on an-node02
 			cman       | Quorum: 1          | Quorum: 2 Activity blocked | an-node02 has no quorum
 			cman-nodes | ' M '              | ' X '                      | Not every node is a member, as an-node02
+			fence-domain | (?s).+           | ''                         | fenced does not answer on an-node02
+			fence-domain | none             | fencing                    | fenced on an-node02 waits
+			clustat    | </clustat>         | ''                         | rgmanager does not answer on an-node02
 			drbd       | (?s).+             | something else             | The state of DRBD on an-node02 cannot be read
 			drbd       | ds:UpToDate        | ds:Inconsistent            | DRBD is not in sync on an-node02
 			drbd       | Connected(.*)/Up\\w+ | StandAlone$1/DUnknown     | DRBD is not in sync on an-node02
@@ -58,6 +63,8 @@ class CmanRefusalsTest {
 	@CsvSource(delimiter = '|', textBlock = """
 			</cluster>      | ''                                     | cluster.conf on an-node02 is not well-formed
 			secauth="off"   | secauth="on"                           | <totem> changes in cluster.conf
+			nodeid="2"      | nodeid="3"                             | ID or name changes
+			<fence_daemon   | <fence_daemon clean_start="1"          | clean_start changes in <fence_daemon>
 			</clusternodes> | <clusternode name="c"/></clusternodes> | The number of nodes changes
 			""")
 	void whatCmanCannotReloadIsRefused(String from, String to, String reason) throws IOException {

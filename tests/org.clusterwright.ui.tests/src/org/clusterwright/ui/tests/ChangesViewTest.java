@@ -52,7 +52,7 @@ class ChangesViewTest {
 	@Test
 	void aPlanIsAppliedOnlyAtItsPlaceWhileItIsCurrentAndAfterConfirming() throws Exception {
 		planChangeOfGuest("changes-apply");
-		assertEquals(List.of("1. Load version 9 of cluster.conf", "restarts vm1"), row("changes.steps"));
+		assertEquals(List.of("1. Load version 9 of cluster.conf", "reload"), row("changes.steps"));
 		assertTrue(text("changes.diff").matches("(?s).*\n\\+[^\n]*vm1[^\n]*relocate.*"), text("changes.diff"));
 		Table lines = Workbench.find(Table.class, "changes.lines");
 		lines.setSelection(lines.getItemCount() - 1);
@@ -219,7 +219,7 @@ class ChangesViewTest {
 				"vm1 in primary_n01 { recovery relocate");
 		nodes.have(before);
 		plan(project, changed);
-		await("changes.plan.summary", "interrupts vm1");
+		await("changes.plan.summary", "interrupts no service");
 	}
 
 	private void plan(String project, String text) throws Exception {

@@ -57,8 +57,20 @@ final class ScriptedNodes implements Shells.Login {
 			sections.put("redhat-release", system(design));
 			sections.put("design", text);
 			sections.put("cman", "Config Version: " + design.cluster().version().value() + "\n");
+			sections.put("fence-domain", "fence domain\nmember count  2\nwait state    none\n");
+			sections.put("clustat", clustat(design));
 			return sections;
 		}));
+	}
+
+	/** Each service runs on the first node that it may run on. */
+	private static String clustat(Design design) {
+		return design.cluster().services().all().stream()
+				.map(service -> "<group name=\"%s:%s\" state_str=\"started\" owner=\"%s\"/>".formatted(
+						service.isVm() ? "vm" : "service", service.name().value(),
+						service.nodes().getFirst().hostName().value()))
+				.collect(Collectors.joining("", "<clustat><quorum quorate=\"1\" groupmember=\"1\"/><nodes>"
+						+ "<node state=\"1\" local=\"1\" rgmanager=\"1\"/></nodes><groups>", "</groups></clustat>"));
 	}
 
 	/** Makes them freshly installed machines for this design, each with one blank disk of 1 TB. */
@@ -99,6 +111,9 @@ final class ScriptedNodes implements Shells.Login {
 				}
 				if (mark.find(0) && script.contains("/*/entry.json") && !entry.isEmpty()) {
 					return new Result(0, "\n" + mark.group() + " entry.json\n" + entry, "");
+				}
+				if (script.endsWith("clustat -x")) {
+					return new Result(0, answers.get(node.name()).getOrDefault("clustat", ""), "");
 				}
 				scripts.add(script);
 				try {

@@ -1,0 +1,57 @@
+package org.clusterwright.apply.plan;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.state.ClusterState;
+import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.core.status.ServiceState;
+
+/** What clustat says of the services, by their IDs. */
+record RgmanagerState(Map<String, ServiceState> services, Set<String> frozen) {
+	/** Empty unless rgmanager has answered in full. */
+	static Optional<RgmanagerState> read(String clustat) {
+		return ServiceState.ofClustat(clustat).map(all -> new RgmanagerState(
+				all.stream().collect(Collectors.toMap(ServiceState::name, one -> one, (first, second) -> first)),
+				CibElement.parse(clustat).stream().flatMap(root -> root.all("group"))
+						.filter(group -> group.get("flags_str").contains("frozen")).map(group -> group.get("name"))
+						.collect(Collectors.toSet())));
+	}
+
+	static Optional<RgmanagerState> of(NodeState node) {
+		return node.answer("clustat").ifKnown().flatMap(RgmanagerState::read);
+	}
+
+	static Optional<RgmanagerState> of(ClusterState state) {
+		return state.nodes().stream().flatMap(node -> of(node).stream()).findFirst();
+	}
+
+	String word(String id) {
+		return services.containsKey(id) ? services.get(id).word() : "unknown to rgmanager";
+	}
+
+	boolean runs(String id) {
+		return word(id).equals("started");
+	}
+
+	boolean isDisabled(String id) {
+		return word(id).equals("disabled");
+	}
+
+	boolean isStopped(String id) {
+		return word(id).equals("stopped");
+	}
+
+	List<String> owners(String id) {
+		return services.containsKey(id) ? services.get(id).nodes() : List.of();
+	}
+
+	List<String> changing() {
+		return services.values().stream().filter(service -> service.phase() == ServiceState.Phase.MOVING)
+				.map(ServiceState::shortName).sorted().toList();
+	}
+}
