@@ -1,13 +1,12 @@
 package org.clusterwright.dsl.validation;
 
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.clusterwright.model.catalog.StackFamily;
+
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -22,10 +21,6 @@ public class ProxyChecks extends DslChecks {
 	private static final String CONFIGURATION = "/etc/haproxy/haproxy.cfg";
 	/** An IPv4 address or none, and one port. HAProxy's other forms are not judged. */
 	private static final Pattern ENDPOINT = Pattern.compile("(?:ipv4@)?([0-9.]{7,15}|\\*?):([0-9]{1,5})");
-	/** These listen on all addresses of a node, unless they are told otherwise. */
-	private static final Map<StackFamily, Map<Integer, String>> OF_THE_NODE = Map.of(
-			StackFamily.PACEMAKER, Map.of(22, "sshd", 2224, "pcsd"),
-			StackFamily.RHCS, Map.of(22, "sshd", 11111, "ricci"));
 	private static final int HTTPS = 443;
 	private static final int MOST_REPORTS = 20;
 
@@ -57,9 +52,9 @@ public class ProxyChecks extends DslChecks {
 			Matcher endpoint) {
 		String address = endpoint.group(1);
 		int port = Integer.parseInt(endpoint.group(2));
-		String daemon = OF_THE_NODE.get(cluster.stack().name().family()).get(port);
-		if (daemon != null) {
-			return Optional.of("that is the port of " + daemon + "; choose another");
+		Optional<String> daemon = cluster.stack().portOwner(port);
+		if (daemon.isPresent()) {
+			return Optional.of("that is the port of " + daemon.get() + "; choose another");
 		} else if (address.startsWith("127.")) {
 			return Optional.empty();
 		} else if (!address.matches("\\*?|0\\.0\\.0\\.0") && !addresses.contains(address)) {

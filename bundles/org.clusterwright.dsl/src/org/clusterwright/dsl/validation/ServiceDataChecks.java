@@ -3,6 +3,7 @@ package org.clusterwright.dsl.validation;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.effective.Conventions;
@@ -14,7 +15,6 @@ import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
-import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.eclipse.xtext.validation.Check;
 
 /** Whether a service finds its data after a failover. */
@@ -59,8 +59,8 @@ public class ServiceDataChecks extends DslChecks {
 			return Stream.empty();
 		}
 		Conventions conventions = cluster.stack().conventions();
-		String postgres = Stream.of(Distribution.values()).filter(d -> d.stack() == cluster.stack().name()).findFirst()
-				.map(Distribution::postgresData).orElse(conventions.postgresql().directory() + "/data");
+		String postgres = conventions.postgresql().parameters()
+				.getOrDefault("pgdata", conventions.postgresql().directory() + "/data");
 		Map<String, String> usual = Map.of("postgresql", postgres,
 				conventions.mariadb().name(), conventions.mariadb().directory());
 		return cluster.servicePrograms().of(service).stream().filter(u -> usual.containsKey(u.program().script()))
