@@ -38,6 +38,8 @@ final class ActionDraft {
 	final Map<String, Predicate<ResourceList>> goals = new LinkedHashMap<>();
 	Request request;
 	boolean isOutage;
+	/** Whether other services change only after the command has returned. */
+	boolean hasFollowers;
 	Optional<ResourceList> predicted = Optional.empty();
 	private final Map<String, ResourceList> lists = new LinkedHashMap<>();
 

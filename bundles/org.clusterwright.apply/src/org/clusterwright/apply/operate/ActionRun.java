@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Sections;
@@ -120,7 +121,9 @@ final class ActionRun {
 		// clustat has no command that waits. Pacemaker answers a cleanup before it has forgotten the failures.
 		Duration grace = !hasCib ? LONG : Duration.ofSeconds(draft.request.kind() == Request.Kind.CLEANUP ? 5 : 0);
 		long deadline = System.nanoTime() + grace.toNanos();
-		while (after.filter(list -> hasCib ? !goalsHold(list) : isChanging(list)).isPresent()
+		long begunBy = System.nanoTime() + (draft.hasFollowers && problems.isEmpty() ? SHORT.toNanos() : 0);
+		while (after.filter(list -> hasCib || System.nanoTime() - begunBy < 0 ? !goalsHold(list) : isChanging(list))
+				.isPresent()
 				&& System.nanoTime() - deadline < 0) {
 			pause();
 			if (hasCib) {

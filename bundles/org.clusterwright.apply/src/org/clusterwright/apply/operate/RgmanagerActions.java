@@ -3,6 +3,7 @@ package org.clusterwright.apply.operate;
 import static org.clusterwright.formats.ShellWords.quote;
 
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,10 +19,12 @@ import org.clusterwright.model.effective.EffectiveService;
 final class RgmanagerActions {
 	private final ActionDraft draft;
 	private final EffectiveCluster cluster;
+	private final ServiceTies ties;
 
 	RgmanagerActions(ActionDraft draft) {
 		this.draft = draft;
 		cluster = draft.design.cluster();
+		ties = new ServiceTies(draft);
 	}
 
 	void plan() throws IOException {
@@ -40,13 +43,18 @@ final class RgmanagerActions {
 		default -> throw new IllegalArgumentException(kind.name());
 		}
 		if (!draft.steps.isEmpty()) {
-			draft.warnings.add("rgmanager has no simulator, so effects on other services are not predicted.");
+			draft.warnings.add("rgmanager has no simulator, so effects on other services are taken from the design.");
 		}
 	}
 
 	private Resource changeable() throws IOException {
 		draft.needQuorum();
 		Resource service = draft.subjects().getFirst();
+		if (service.state() == State.UNKNOWN && !service.nodes().isEmpty()) {
+			throw new Refusal(service.name() + " was on " + service.nodes()
+					.getFirst() + ", which is lost. Nothing can be "
+					+ "done with it until that node is fenced. See \"clusterwright status\".");
+		}
 		if (service.is(Mark.UNMANAGED)) {
 			throw new Refusal(service.name() + " is frozen. Take it out of maintenance mode first.");
 		}
@@ -71,7 +79,8 @@ final class RgmanagerActions {
 				.filter(s -> s.nodes().stream().noneMatch(n -> n.name().value().equals(node.name()))).isEmpty())
 				.toList();
 		Node target = !draft.request.node().isEmpty() ? draft.node(draft.request.node())
-				: allowed.stream().filter(node -> !service.nodes().contains(node.name())).findFirst()
+				: allowed.stream().filter(node -> !service.nodes().contains(node.name()))
+						.min(Comparator.comparing(node -> ties.missingStorage(service, node.name()).isPresent()))
 						.orElseThrow(() -> new Refusal(service.name() + " has no other node to run on."));
 		if (service.nodes().contains(target.name())) {
 			draft.effects.add(service.name() + " is on " + target.name() + " already.");
@@ -81,6 +90,7 @@ final class RgmanagerActions {
 			throw new Refusal(target.name() + " is " + (target.isOnline() ? "not among the nodes that "
 					+ service.name() + " may run on" : target.state()) + ".");
 		}
+		ties.missingStorage(service, target.name()).ifPresent(draft.obstacles::add);
 		boolean isLive = designed(service).filter(s -> s.isVm() && cluster.storageStart().replicasOf(s).stream()
 				.allMatch(cluster.replication()::isDualPrimary)).isPresent();
 		String from = String.join(", ", service.nodes());
@@ -89,6 +99,9 @@ final class RgmanagerActions {
 				: "stops on " + from + " and starts on ") + target.name());
 		draft.goal(service.name() + " is on " + target.name(), service.id(),
 				now -> now.state() == State.RUNNING && now.nodes().equals(List.of(target.name())));
+		if (!isLive) {
+			ties.stops(service, true);
+		}
 	}
 
 	private void enable(Resource service) throws IOException {
@@ -102,6 +115,10 @@ final class RgmanagerActions {
 				.map(node -> node.name().value()).flatMap(draft.list()::node).filter(Node::isOnline);
 		run(home.isPresent() ? "-e" : "-F -e", service, home.map(node -> " -m " + quote(node.uname())).orElse(""),
 				"starts " + home.map(node -> "on " + node.name()).orElse("where its failover domain says"));
+		ties.starts(service);
+		designed(service).flatMap(EffectiveService::preferred).map(node -> node.name().value())
+				.flatMap(draft.list()::node).filter(Node::isOnline)
+				.flatMap(node -> ties.missingStorage(service, node.name())).ifPresent(draft.warnings::add);
 		draft.goal(service.name() + " is running", service.id(), now -> now.state() == State.RUNNING);
 	}
 
@@ -111,6 +128,7 @@ final class RgmanagerActions {
 			return;
 		}
 		run("-d", service, "", "stops until it is enabled, or until the cluster loses and regains quorum");
+		ties.stops(service, false);
 		draft.goal(service.name() + " is disabled", service.id(), now -> now.is(Mark.DISABLED));
 	}
 
@@ -139,6 +157,11 @@ final class RgmanagerActions {
 		draft.needQuorum();
 		for (Resource service : services()) {
 			if (service.is(Mark.UNMANAGED) != isOn) {
+				// clusvcadm would fail halfway through the services.
+				refuseIfFailed(service);
+				if (service.state() == State.CHANGING || service.state() == State.UNKNOWN) {
+					throw new Refusal(service.name() + " is " + service.stateText() + ". Wait until it has settled.");
+				}
 				run(isOn ? "-Z" : "-U", service, "", isOn ? "is frozen: it is neither checked nor moved"
 						: "is checked and recovered again");
 				draft.goal(service.name() + (isOn ? " is frozen" : " is not frozen"), service.id(),

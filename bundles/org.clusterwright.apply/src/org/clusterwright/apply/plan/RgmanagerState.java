@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.core.readers.Clustat;
 import org.clusterwright.core.status.ServiceState;
 
 /** What clustat says of the services, by their IDs. */
@@ -17,9 +17,7 @@ record RgmanagerState(Map<String, ServiceState> services, Set<String> frozen) {
 	static Optional<RgmanagerState> read(String clustat) {
 		return ServiceState.ofClustat(clustat).map(all -> new RgmanagerState(
 				all.stream().collect(Collectors.toMap(ServiceState::name, one -> one, (first, second) -> first)),
-				CibElement.parse(clustat).stream().flatMap(root -> root.all("group"))
-						.filter(group -> group.get("flags_str").contains("frozen")).map(group -> group.get("name"))
-						.collect(Collectors.toSet())));
+				Clustat.read(clustat).orElseThrow().frozen()));
 	}
 
 	static Optional<RgmanagerState> of(NodeState node) {

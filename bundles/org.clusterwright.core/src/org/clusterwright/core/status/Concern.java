@@ -2,6 +2,7 @@ package org.clusterwright.core.status;
 
 import java.util.Locale;
 import java.util.Map;
+
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.findings.Severity;
 
@@ -62,6 +63,12 @@ public enum Concern {
 	NOT_RUNNING(Severity.ERROR, "{program} is not running on {node}",
 			"The node is a cluster member, but it cannot run or take over services.",
 			"Its log shows why it stopped. Current error: {why}."),
+	SUSPENDED(Severity.ERROR, "cman has suspended {node}",
+			"It cannot load the version of cluster.conf that another node has. At the next change of members it loses quorum, and then fences and recovers nothing.",
+			"Copy the newest cluster.conf to {node}. cman tries again every second."),
+	OUTSIDE_FENCE_DOMAIN(Severity.ERROR, "{node} is not in the fence domain",
+			"It would neither fence another node nor be fenced.",
+			"Wait if it is starting. Otherwise check the log of fenced there, then run \"fence_tool join\"."),
 	UNREADABLE(Severity.WARNING, "Unknown on {node}: {things}",
 			"The node answers, but these could not be read, so a problem may be hidden.",
 			"{advice} Current error: {why}."),
@@ -169,7 +176,7 @@ public enum Concern {
 			"Move it, and check its failover domain."),
 	BY_HAND(Severity.WARNING, "{service} runs on {node} outside the cluster's control",
 			"The cluster thinks it is {word}, and may start a second copy.",
-			"Shut it down from inside the guest, then start it through the cluster."),
+			"{advice}"),
 	SERVICE_MISSING(Severity.WARNING, "{service} is in the design, but not in the cluster",
 			"Nothing starts or monitors it.",
 			"Check whether the cluster is running the configuration from this design."),

@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
+import org.clusterwright.core.readers.Clustat;
 import org.clusterwright.core.readers.CrmMon;
-import org.clusterwright.core.status.Tags.Tag;
 
 /** What a node has said that bears on failover. Only this package reads it. */
 public final class FailoverFacts {
@@ -24,6 +25,8 @@ public final class FailoverFacts {
 	final Set<String> rgmanagers;
 	/** Whether {@code fence_tool} has answered without naming a fence domain. */
 	final boolean outsideFenceDomain;
+	/** Whether cman has suspended the node, because it cannot load the version that the others have. */
+	final boolean suspended;
 	/** The lines of {@code alerts} in {@code probe.sh}. */
 	final List<String> alerts;
 	final ApplyReport apply;
@@ -41,17 +44,16 @@ public final class FailoverFacts {
 		death = SimulatedDeath.of(simulation);
 		deathProblem = death.isPresent() || simulation.equals(nothing) ? ""
 				: simulation.code() == 0 ? "its answer is too long" : simulation.complaint();
-		List<Tag> clustat = services.contains("<clustat") ? Tags.of(services) : List.of();
-		frozen = names(clustat.stream().filter(tag -> tag.get("flags_str").contains("frozen")));
-		rgmanagers = names(clustat.stream().filter(tag -> tag.is("rgmanager") && tag.is("state")));
+		Optional<Clustat> clustat = Clustat.read(services);
+		frozen = clustat.map(Clustat::frozen).orElse(Set.of());
+		rgmanagers = clustat.stream().flatMap(all -> all.nodes().stream()).filter(Clustat.Node::hasRgmanager)
+				.map(Clustat.Node::name).collect(Collectors.toSet());
+		suspended = answers.getOrDefault(Probe.MEMBERS, nothing).text().lines()
+				.anyMatch(line -> line.startsWith("Flags:") && line.contains(" Error"));
 		outsideFenceDomain = answers.containsKey(Probe.FENCING) && !answers.get(Probe.FENCING).isBrokenOff()
 				&& !answers.get(Probe.FENCING).text().contains("member count");
 		alerts = answers.getOrDefault(Probe.ALERTS, nothing).text().lines().toList();
 		apply = ApplyReport.of(answers.getOrDefault(Probe.APPLY, nothing).text());
-	}
-
-	private static Set<String> names(Stream<Tag> tags) {
-		return tags.map(tag -> tag.get("name")).collect(Collectors.toSet());
 	}
 
 	@Override

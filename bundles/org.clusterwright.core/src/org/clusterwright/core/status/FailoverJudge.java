@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.status.ClusterStatus.Health;
 import org.clusterwright.core.status.ClusterStatus.Placed;
 import org.clusterwright.core.status.PlannedCluster.Node;
@@ -33,7 +34,10 @@ final class FailoverJudge {
 			List<String> running = status.nodes().stream().filter(n -> n.answers() && n.isComplete())
 					.filter(n -> n.facts().system().filter(s -> s.programs().contains("pacemakerd")
 							|| s.programs().contains("rgmanager")).isPresent()).map(NodeState::name).toList();
-			if (!running.isEmpty()) {
+			// Only Pacemaker can be told to go on without quorum.
+			if (lacksQuorum() && views().stream().allMatch(view -> view.version().isPresent())) {
+				reasons.always(FailoverObstacle.NO_QUORUM);
+			} else if (!running.isEmpty()) {
 				reasons.always(FailoverObstacle.NOT_READABLE, "node", FailoverReasons.some(running));
 			}
 			if (reasons.isEmpty()) {
@@ -78,11 +82,9 @@ final class FailoverJudge {
 
 	private void wholeCluster() {
 		Optional<MonitorReport> monitor = status.monitor();
-		List<Membership> views = status.nodes().stream().filter(NodeState::answers)
-				.flatMap(node -> node.facts().membership().stream()).toList();
 		if (!status.partitions().isEmpty()) {
 			reasons.always(status.rejoining().isPresent() ? FailoverObstacle.STARTING : FailoverObstacle.SPLIT);
-		} else if (!views.isEmpty() && views.stream().noneMatch(Membership::quorate) && !ignoresQuorum()) {
+		} else if (lacksQuorum() && !ignoresQuorum()) {
 			reasons.always(FailoverObstacle.NO_QUORUM);
 		}
 		for (Judgement judgement : judgements) {
@@ -99,6 +101,15 @@ final class FailoverJudge {
 		} else if (reasons.isEmpty() && monitor.filter(m -> !m.isElected()).isPresent()) {
 			reasons.always(FailoverObstacle.STARTING);
 		}
+	}
+
+	private List<Membership> views() {
+		return status.nodes().stream().filter(NodeState::answers).flatMap(node -> node.facts().membership().stream())
+				.toList();
+	}
+
+	private boolean lacksQuorum() {
+		return !views().isEmpty() && views().stream().noneMatch(Membership::quorate);
 	}
 
 	private boolean ignoresQuorum() {
@@ -124,6 +135,8 @@ final class FailoverJudge {
 		FailoverPlacement placement = new FailoverPlacement(status, reasons, members);
 		for (String node : members) {
 			quorum(node);
+			judgements.stream().filter(j -> j.concern() == Concern.SUSPENDED && !j.name().equals(node))
+					.forEach(j -> reasons.ifDead(node, FailoverObstacle.SUSPENDED, "node", j.name()));
 			fencing.judge(node);
 			placement.judge(node);
 			impaired(node);

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.status.FailoverOutlook.Reason;
 import org.clusterwright.core.status.FailoverOutlook.Reply;
@@ -44,7 +45,13 @@ public enum FailoverObstacle {
 	FROZEN(Reply.NO, "If {dead} dies, {services} would stay down: it is frozen.",
 			"When the work is done, run \"clusvcadm -U {resource}\"."),
 	BY_HAND(Reply.NO, "If {dead} dies, {services} would stay down: it runs outside the cluster's control.",
-			"Shut it down, then start it through the cluster."),
+			"{advice}"),
+	SUSPENDED(Reply.NO, "If {dead} dies, {node} loses quorum and recovers nothing: cman has suspended it.",
+			"Copy the newest cluster.conf to {node}."),
+	NO_MANAGER(Reply.NO, "If {dead} dies, {services} would stay down: rgmanager is not running on {node}.",
+			"Read its log there, then start it."),
+	STORAGE_STOPPED(Reply.NO, "If {dead} dies, {services} would stay down: {resource} is not running on {node}.",
+			"Enable {resource}, which starts the storage there."),
 	OFFLINE(Reply.NO, "If {dead} dies, {services} would stay down: {node} is offline.",
 			"Bring {node} back into the cluster."),
 	STANDBY(Reply.NO, "If {dead} dies, {services} would stay down: {node} is in standby.",

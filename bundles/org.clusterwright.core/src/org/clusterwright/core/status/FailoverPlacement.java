@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.readers.CrmMon.Ban;
 import org.clusterwright.core.status.ClusterStatus.Placed;
 import org.clusterwright.core.status.MonitorReport.Resource;
@@ -90,11 +91,23 @@ final class FailoverPlacement {
 			if (facts.frozen.contains(state.name())) {
 				add(down, new Cause(FailoverObstacle.FROZEN, "resource", state.name()), placed.name());
 			} else if (state.nodes().isEmpty()) {
-				add(down, new Cause(FailoverObstacle.BY_HAND), placed.name());
-			} else if (candidates.stream().noneMatch(ready::contains)) {
-				candidates.forEach(n -> add(down, new Cause(FailoverObstacle.OFFLINE, "node", n), placed.name()));
+				add(down, new Cause(FailoverObstacle.BY_HAND, "advice", ServiceJudge.takeBack(placed)), placed.name());
+			} else if (candidates.stream().allMatch(node -> unfit(placed, node, ready).isPresent())) {
+				candidates.forEach(node -> add(down, unfit(placed, node, ready).orElseThrow(), placed.name()));
 			}
 		}
+	}
+
+	private Optional<Cause> unfit(Placed placed, String node, List<String> withRgmanager) {
+		if (!withRgmanager.contains(node)) {
+			return Optional.of(ofNode(members.contains(node) ? FailoverObstacle.NO_MANAGER : FailoverObstacle.OFFLINE,
+					node));
+		}
+		List<String> storage = placed.planned().map(service -> service.needs().storageOn(node)).orElse(List.of());
+		// Before a storage service is in the cluster, something else starts the storage.
+		return status.services().stream()
+				.filter(s -> storage.contains(s.name()) && s.state().isPresent() && !s.isRunning()).findFirst()
+				.map(s -> new Cause(FailoverObstacle.STORAGE_STOPPED, "node", node, "resource", s.name()));
 	}
 
 	private void pacemaker(MonitorReport live, String dead, Map<Cause, Set<String>> down) {
@@ -124,7 +137,8 @@ final class FailoverPlacement {
 		}
 		status.services().stream().filter(s -> s.nodes().contains(dead) && s.planned().isPresent())
 				.filter(s -> s.state().filter(state -> state.nodes().isEmpty()).isPresent())
-				.forEach(s -> add(down, new Cause(FailoverObstacle.BY_HAND), s.name()));
+				.forEach(s -> add(down, new Cause(FailoverObstacle.BY_HAND, "advice",
+						"Shut it down, then start it through the cluster."), s.name()));
 	}
 
 	private Optional<Service> service(Resource resource) {

@@ -7,6 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+
+import org.clusterwright.core.readers.Clustat;
 import org.clusterwright.core.status.Judgement.Thing;
 import org.clusterwright.core.status.NodeState.Contact;
 import org.clusterwright.core.status.PlannedCluster.Node;
@@ -77,7 +79,11 @@ final class NodeJudge {
 		Answer services = facts.problems().get(Probe.SERVICES);
 		boolean rgmanager = services != null && (services.text().contains("<clustat") || services.text().contains("esource Group Manager"));
 		// Pacemaker also does the fencing, so it is needed even without services.
-		if (services != null && facts.knows(Probe.SERVICES) && facts.membership().isPresent()
+		if (rgmanager && services.text().contains(Clustat.TIMED_OUT)) {
+			// Without quorum it is expected to block.
+			facts.membership().filter(Membership::quorate).ifPresent(m -> node(Concern.UNREADABLE, node.name(), "things", Probe.SERVICES.subject(),
+					"why", sentence(services.complaint()), "advice", "Check whether a node still has to be fenced."));
+		} else if (services != null && facts.knows(Probe.SERVICES) && facts.membership().isPresent()
 				&& (!status.design().services().isEmpty() || !rgmanager && services.isInstalled())) {
 			node(services.isInstalled() ? Concern.NOT_RUNNING : Concern.NOT_INSTALLED, node.name(), "why", rgmanager ? "the resource group manager is not running" : sentence(services.complaint()), "program",
 					rgmanager ? "rgmanager" : services.isInstalled() ? "The resource manager" : "The resource manager (rgmanager or Pacemaker)");
@@ -108,6 +114,12 @@ final class NodeJudge {
 		PlannedCluster design = status.design();
 		if (!membership.quorate()) {
 			node(Concern.NO_QUORUM, node.name());
+		}
+		if (node.facts().failover().suspended) {
+			node(Concern.SUSPENDED, node.name());
+		}
+		if (membership.version().isPresent() && node.facts().failover().outsideFenceDomain) {
+			node(Concern.OUTSIDE_FENCE_DOMAIN, node.name());
 		}
 		if (!membership.cluster().isEmpty() && !membership.cluster().equals(design.name())) {
 			node(Concern.OTHER_CLUSTER, node.name(), "found", membership.cluster(), "planned", design.name());

@@ -41,7 +41,7 @@ final class Placement {
 	}
 
 	private Placed placed(String name, Optional<Service> planned, Optional<ServiceState> state, List<String> nodes) {
-		List<String> down = nodes.stream().filter(n -> status.node(n).filter(s -> status.health(s) == Health.DOWN).isPresent()).toList();
+		List<String> down = nodes.stream().filter(n -> status.node(n).filter(s -> status.health(s) == Health.DOWN || !s.answers() && !status.isSeen(n).orElse(true)).isPresent()).toList();
 		return new Placed(name, planned, state, nodes.stream().filter(n -> !down.contains(n)).toList(), down.stream().findFirst());
 	}
 

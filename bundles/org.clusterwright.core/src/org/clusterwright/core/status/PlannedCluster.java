@@ -62,7 +62,10 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 	 * @param nodes     where it may run
 	 * @param preferred where it runs while all nodes are up; absent where that is open
 	 */
-	public record Service(String name, List<String> resources, boolean guest, List<String> nodes, Optional<String> preferred, boolean autostart) {
+	public record Service(String name, List<String> resources, boolean guest, List<String> nodes, Optional<String> preferred, boolean autostart, ServiceNeeds needs) {
+		public Service(String name, List<String> resources, boolean guest, List<String> nodes, Optional<String> preferred, boolean autostart) {
+			this(name, resources, guest, nodes, preferred, autostart, ServiceNeeds.NONE);
+		}
 	}
 
 	public PlannedCluster {
@@ -74,10 +77,11 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 	public static PlannedCluster of(EffectiveCluster cluster) {
 		Map<String, Service> services = new HashMap<>();
 		List<Service> ordered = new ArrayList<>();
+		List<EffectiveService> pinned = cluster.services().all().stream().filter(s -> s.nodes().size() == 1).toList();
 		for (EffectiveService service : cluster.services().all()) {
 			boolean starts = service.parameter("autostart").map(p -> !List.of("no", "0", "false").contains(p.value().value())).orElse(true);
 			Service planned = new Service(service.name().value(), cluster.stack().resourceIds(cluster, service), service.isVm(), names(service.nodes()),
-					service.preferred().map(n -> n.name().value()), starts);
+					service.preferred().map(n -> n.name().value()), starts, ServiceNeeds.of(cluster, service, pinned));
 			services.put(planned.name(), planned);
 			ordered.add(planned);
 		}

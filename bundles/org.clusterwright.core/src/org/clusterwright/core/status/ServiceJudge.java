@@ -2,6 +2,7 @@ package org.clusterwright.core.status;
 
 import java.util.Arrays;
 import java.util.Optional;
+
 import org.clusterwright.core.status.ClusterStatus.Health;
 import org.clusterwright.core.status.ClusterStatus.Placed;
 import org.clusterwright.core.status.Judgement.Thing;
@@ -88,10 +89,16 @@ final class ServiceJudge {
 			return;
 		}
 		if (placed.state().filter(s -> s.phase() == Phase.STOPPED).isPresent()) {
-			add(Concern.BY_HAND, placed, Optional.of(node), "word", placed.state().get().word());
+			add(Concern.BY_HAND, placed, Optional.of(node), "word", placed.state().get().word(), "advice",
+					rgmanager ? takeBack(placed) : "Shut it down from inside the guest, then start it through the cluster.");
 		}
 		planned.preferred().filter(p -> !p.equals(node) && !moving && status.node(p).filter(n -> status.health(n) == Health.MEMBER).isPresent())
 				.ifPresent(p -> add(Concern.AWAY, placed, Optional.of(node), "planned", p));
+	}
+
+	/** rgmanager finds a guest that runs, on whichever node. */
+	static String takeBack(Placed guest) {
+		return "Run \"clusterwright operate FILE enable " + guest.name() + "\". That takes it back without a restart.";
 	}
 
 	private void idle(Placed placed, Service planned) {

@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+
+import org.clusterwright.core.readers.Clustat;
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.readers.CrmMon.Instance;
-import org.clusterwright.core.status.Tags.Tag;
 
 /**
  * A service, guest or resource as the cluster's manager has it.
@@ -46,22 +47,12 @@ public record ServiceState(String name, Phase phase, String word, List<String> n
 
 	/** Everything that {@code clustat -x} lists; nothing if it is cut off, or rgmanager does not run. */
 	public static Optional<List<ServiceState>> ofClustat(String text) {
-		List<Tag> tags = text.contains("</clustat>") ? Tags.of(text) : List.of();
-		// Without rgmanager on this node clustat knows the members, and no services.
-		boolean manager = tags.stream().anyMatch(t -> t.name().equals("node") && t.is("local") && t.is("rgmanager"));
-		return manager ? Optional.of(tags.stream().filter(t -> t.name().equals("group")).map(ServiceState::rgmanager).toList()) : Optional.empty();
+		return Clustat.read(text).map(report -> report.groups().stream().map(ServiceState::rgmanager).toList());
 	}
 
-	private static ServiceState rgmanager(Tag group) {
-		String word = group.get("state_str");
-		Phase phase = switch (word) {
-			case "started" -> Phase.RUNNING;
-			case "starting", "stopping", "recovering", "recoverable", "migrating" -> Phase.MOVING;
-			case "failed" -> Phase.FAILED;
-			default -> Phase.STOPPED;
-		};
-		String owner = group.get("owner");
-		return new ServiceState(group.get("name"), phase, word, phase == Phase.STOPPED || phase == Phase.FAILED || owner.isEmpty() || owner.equals("none") ? List.of() : List.of(owner));
+	private static ServiceState rgmanager(Clustat.Group group) {
+		Phase phase = group.word().equals("started") ? Phase.RUNNING : group.word().equals("failed") ? Phase.FAILED : group.isChanging() ? Phase.MOVING : Phase.STOPPED;
+		return new ServiceState(group.id(), phase, group.word(), group.owner().filter(node -> phase != Phase.STOPPED).stream().toList());
 	}
 
 	/** Instances of a clone are one. */

@@ -2,11 +2,14 @@ package org.clusterwright.tests.apply;
 
 import static org.clusterwright.tests.apply.PacemakerActionsTest.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
+import org.clusterwright.apply.operate.ActionPlan;
 import org.clusterwright.apply.operate.Request.Kind;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.tests.Designs;
@@ -70,5 +73,40 @@ class RgmanagerActionsTest {
 		assertSays("not among the nodes", cluster.plan(Kind.MOVE, "storage_n01", "an-node02").obstacles());
 		cluster.answer("an-node01", "clustat", withVm1("started", "failed"));
 		assertSays("may still be active", cluster.plan(Kind.CLEANUP, "vm1", "").obstacles());
+	}
+
+	private static String recorded(String state) {
+		return Designs.read("testdata/rhcs3/states/" + state + "/clustat-x.txt");
+	}
+
+	@Test
+	void guestsAreNotPartedFromTheirStorage() throws IOException {
+		cluster.answer("an-node01", "clustat", recorded("healthy"));
+		ActionPlan plan = cluster.plan(Kind.DISABLE, "storage_n01", "");
+		assertTrue(plan.isOutage());
+		assertSays("under vm1 and vm2", plan.warnings());
+		cluster.answer("an-node01", "clustat", recorded("guests-disabled"));
+		assertFalse(cluster.plan(Kind.DISABLE, "storage_n01", "").isOutage());
+		cluster.answer("an-node01", "clustat", recorded("peer-storage-disabled"));
+		assertSays("storage_n02 starts on an-node02", cluster.plan(Kind.MOVE, "vm1", "").obstacles());
+		cluster.answer("an-node01", "clustat", recorded("fencing-stuck"));
+		assertSays("until that node is fenced", cluster.plan(Kind.ENABLE, "vm3", "").obstacles());
+	}
+
+	@Test
+	void anActionNamesWhatDependsOnItsTarget(@TempDir Path directory) throws IOException {
+		cluster = new OperatedCluster(SimulatedCluster.design(Designs.read("testdata/rhcs3/states/demo.cluster")), "",
+				directory);
+		String running = recorded("version-mismatch");
+		String stopped = running.replaceFirst("started", "disabled").replaceFirst("started", "stopped");
+		cluster.answer("n1", "clustat", recorded("service-failed"));
+		assertSays("web has failed", cluster.plan(Kind.MAINTENANCE_ON, "", "").obstacles());
+		cluster.answer("n1", "clustat", stopped);
+		assertSays("depends on db", cluster.plan(Kind.ENABLE, "web", "").obstacles());
+		assertSays("web starts too", cluster.plan(Kind.ENABLE, "db", "").effects());
+		cluster.answer("n1", "clustat", running);
+		ActionPlan plan = cluster.plan(Kind.DISABLE, "db", "");
+		assertTrue(plan.isOutage());
+		assertSays("web stops too", plan.effects());
 	}
 }

@@ -41,7 +41,7 @@ class StackRoomsTest {
 			// The fields of the section cman.
 			"ui.editor.forms.pages.OverviewPage",
 			// They speak with machines of any stack, whose own answers say what runs there.
-			"core.logs.LogReader", "core.logs.OtherProblems", "core.status", "core.runbook.RunbookStep",
+			"core.logs.LogReader", "core.logs.OtherProblems", "core.status", "core.readers.Clustat", "core.runbook.RunbookStep",
 			// What apply and drift do on rhcs3, and the facts by which they choose that.
 			"apply.plan.CmanHealth", "apply.plan.RgmanagerState", "apply.plan.RgmanagerSteps", "apply.plan.RgmanagerWatch",
 			"apply.plan.CmanSteps", "apply.drift.CmanDrift", "apply.state.ClusterSoftware",

@@ -188,7 +188,7 @@ class FailoverTest {
 		assertEquals(List.of("not-fenced-yet"), codes(Recorded.status("2-fencing", "an-node02")));
 		assertEquals(List.of("If an-node01 dies, vm1 would stay down: it is frozen."),
 				against(tutorial(Probe.SERVICES, "(vm:vm1.*flags_str=\")", "$1frozen")));
-		assertEquals(List.of("If an-node01 dies, vm1 and vm2 would stay down: an-node02 is offline."),
+		assertEquals(List.of("If an-node01 dies, vm1 and vm2 would stay down: rgmanager is not running on an-node02."),
 				against(tutorial(Probe.SERVICES, "(local=\"0\" estranged=\"0\" rgmanager=\")1", "$10")));
 		assertTrue(codes(tutorial(Probe.FENCING, "(?s).+", "")).contains("no-fence-domain"));
 	}
