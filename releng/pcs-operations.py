@@ -6,7 +6,7 @@ import xml.etree.ElementTree as ET
 from pathlib import Path
 
 TABLE = (Path(__file__).resolve().parent.parent
-         / "bundles/org.clusterwright.formats/src/org/clusterwright/formats/cibtext/pcs-operations.txt")
+         / "bundles/org.clusterwright.model/src/org/clusterwright/model/cib/pcs-operations.txt")
 HEAD = """\
 # The operations that pcs gives a new resource: an agent, then NAME,ATTRIBUTE=VALUE,... for each operation.
 # Written by releng/pcs-operations.py from the metadata of Debian 12's agents.

@@ -1,12 +1,14 @@
 package org.clusterwright.dsl;
 
-import com.google.inject.Inject;
-import com.google.inject.Singleton;
 import java.util.HashMap;
 import java.util.Map;
+
 import org.antlr.runtime.RecognitionException;
 import org.clusterwright.dsl.parser.antlr.internal.InternalClusterDslLexer;
 import org.eclipse.xtext.parser.antlr.ITokenDefProvider;
+
+import com.google.inject.Inject;
+import com.google.inject.Singleton;
 
 /**
  * The generated lexer with words and paths scanned by hand: a slash belongs to one only when a character of a word follows it, so that a comment may
@@ -42,7 +44,15 @@ public class ClusterLexer extends InternalClusterDslLexer {
 		do {
 			input.consume();
 		} while (isWordCharacter(input.LA(1)) || input.LA(1) == '/' && isWordCharacter(input.LA(2)));
-		state.type = path ? RULE_PATH : keywords.types.getOrDefault(input.substring(state.tokenStartCharIndex, getCharIndex() - 1), RULE_WORD);
+		String word = input.substring(state.tokenStartCharIndex, getCharIndex() - 1);
+		if (input.LA(1) == '=' && !word.contains("/")) {
+			input.consume();
+			state.type = RULE_PAIR_NAME;
+		} else if (word.endsWith(":") && word.matches("[A-Za-z][\\w.-]*+:")) {
+			state.type = RULE_LABEL;
+		} else {
+			state.type = path ? RULE_PATH : keywords.types.getOrDefault(word, RULE_WORD);
+		}
 		state.channel = DEFAULT_TOKEN_CHANNEL;
 	}
 

@@ -1,7 +1,5 @@
 package org.clusterwright.dsl;
 
-import com.google.common.base.Suppliers;
-import com.google.common.collect.Sets;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +25,8 @@ import org.eclipse.xtext.conversion.ValueConverterException;
 import org.eclipse.xtext.conversion.impl.AbstractDeclarativeValueConverterService;
 import org.eclipse.xtext.nodemodel.INode;
 
+import com.google.common.base.Suppliers;
+import com.google.common.collect.Sets;
 import com.google.inject.Inject;
 import com.google.inject.Singleton;
 
@@ -34,6 +34,7 @@ import com.google.inject.Singleton;
 @Singleton
 public class ClusterValueConverters extends AbstractDeclarativeValueConverterService {
 	private static final Pattern WORD = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9_.:%+@-]|/[A-Za-z0-9_.:%+@-])*+");
+	private static final Pattern SIGNED = Pattern.compile("[-+@_][A-Za-z0-9_.:%+@-]++");
 	private static final Pattern PATH = Pattern.compile("/([A-Za-z0-9_.:%+@-]([A-Za-z0-9_.:%+@-]|/[A-Za-z0-9_.:%+@-])*+)?");
 
 	/** A word that is no value of its kind. The structure of the text stands, as it does not with a text that cannot be unquoted. */
@@ -87,6 +88,10 @@ public class ClusterValueConverters extends AbstractDeclarativeValueConverterSer
 			case "OptionKey" -> optionKey();
 			case "ConfigKey" -> configKey();
 			case "ConfigWord" -> configWord();
+			case "CibName" -> signed(text(false, rule));
+			case "PairWord" -> signed(text(true, rule));
+			case "CibLabel" -> endingIn(":");
+			case "PairName" -> endingIn("=");
 			case "LooseKey" -> looseKey();
 			case "ResourceType" -> resourceType();
 			case "AgentKey" -> agentKey();
@@ -198,6 +203,14 @@ public class ClusterValueConverters extends AbstractDeclarativeValueConverterSer
 
 	public IValueConverter<Percent> percent() {
 		return value(Percent::parse, Percent::toString);
+	}
+
+	private static IValueConverter<String> signed(IValueConverter<String> word) {
+		return converter(ClusterValueConverters::unquote, t -> SIGNED.matcher(t).matches() ? t : t.endsWith(":") ? quote(t) : word.toString(t));
+	}
+
+	private static IValueConverter<String> endingIn(String mark) {
+		return converter(t -> t.substring(0, t.length() - 1), t -> t + mark);
 	}
 
 	/** Converts one of the rules of words; a keyword needs quotes unless the rule itself lists it. */

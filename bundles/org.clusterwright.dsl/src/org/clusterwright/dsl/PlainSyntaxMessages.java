@@ -2,6 +2,7 @@ package org.clusterwright.dsl;
 
 import java.util.Map;
 import java.util.stream.IntStream;
+
 import org.antlr.runtime.RecognitionException;
 import org.antlr.runtime.Token;
 import org.antlr.runtime.TokenStream;
@@ -12,7 +13,7 @@ import org.eclipse.xtext.parser.antlr.SyntaxErrorMessageProvider;
 /** Says syntax errors in the words of a design: "expected" and "found", no token names or grammar rules. */
 public class PlainSyntaxMessages extends SyntaxErrorMessageProvider {
 	private static final Map<String, String> TOKENS = Map.of("RULE_WORD", "a word", "RULE_STRING", "a quoted string", "RULE_PATH", "a path", "RULE_BLOCK_TEXT",
-			"a ''' text", "EOF", "the end of the file");
+			"a ''' text", "RULE_PAIR_NAME", "NAME=VALUE", "RULE_LABEL", "NAME:", "RULE_SIGNED", "a word", "EOF", "the end of the file");
 
 	@Override
 	public SyntaxErrorMessage getSyntaxErrorMessage(IParserErrorContext context) {

@@ -1,6 +1,7 @@
 package org.clusterwright.core.imports;
 
 import java.util.List;
+
 import org.clusterwright.model.catalog.Unimported;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.ConfigEntry;
@@ -33,7 +34,7 @@ public record ResourceCount(int all, List<String> opaque) {
 
 	public String sentence() {
 		return all - opaque.size() + " of " + all + (all == 1 ? " resource" : " resources")
-				+ " became services, guests or storage"
+				+ " became statements"
 				+ (opaque.isEmpty() ? "" : "; the forms do not show the " + opaque.size() + " in the configure block");
 	}
 }

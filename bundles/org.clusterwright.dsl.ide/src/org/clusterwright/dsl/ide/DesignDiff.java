@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+
 import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.CibStatement;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Statement;
@@ -84,7 +86,11 @@ final class DesignDiff {
 	private void compare(Statement statement, AbstractRule rule, EditCollector out) {
 		GrammarPrinter.Head head = head(statement, rule);
 		StatementLayout.Region region = layout.region(node(statement));
-		WordDiff.compare(layout.text(), region.head(), before.get(statement).head(), head.words(), out);
+		if (statement instanceof CibStatement) {
+			WordDiff.comparePairs(layout.text(), region.head(), before.get(statement).head(), head.words(), out);
+		} else {
+			WordDiff.compare(layout.text(), region.head(), before.get(statement).head(), head.words(), out);
+		}
 		if (statement instanceof Block block && head.statementRule().isPresent()) {
 			if (!head.bracesRequired() && isEmptied(block)) {
 				out.replace(region.headEnd(), region.end() - region.headEnd(), "");
@@ -176,7 +182,8 @@ final class DesignDiff {
 		boolean grows = now.stream().anyMatch(s -> !old.contains(s) && s instanceof Block b && !b.getStatements().isEmpty());
 		boolean reorders = !layout.isOneLine(region) && keptInPlace(old, now).size() < now.stream().filter(old::contains).count();
 		String inner = layout.text().substring(region.open(), layout.endWithComment(region));
-		return (grows || reorders) && !inner.contains("//") && !inner.contains("/*");
+		boolean gainsClause = now.stream().anyMatch(s -> !old.contains(s) && s instanceof CibStatement);
+		return (grows || reorders || gainsClause) && !inner.contains("//") && !inner.contains("/*");
 	}
 
 	private StatementLayout.Neighbours neighbours(List<Statement> all, Statement statement) {
@@ -235,7 +242,7 @@ final class DesignDiff {
 	/** A new statement, whole. */
 	private String line(Statement statement, AbstractRule rule, String indent) {
 		GrammarPrinter.Head head = head(statement, rule);
-		StringBuilder line = new StringBuilder(GrammarPrinter.join(head.words()));
+		StringBuilder line = new StringBuilder(GrammarPrinter.wrap(head.words(), indent, layout.step()));
 		List<Statement> inner = statement instanceof Block block ? block.getStatements() : List.of();
 		if (!inner.isEmpty() || head.bracesRequired()) {
 			AbstractRule innerRule = head.statementRule().orElseThrow(() -> new Unsayable(statement));

@@ -6,6 +6,7 @@ import java.util.function.Function;
 
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bonds;
+import org.clusterwright.model.design.CibStatement;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.design.Configure;
@@ -17,6 +18,7 @@ import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.RaidArray;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
@@ -60,6 +62,9 @@ final class DesignPrinter {
 			out.append(indent).append("// ").append(comment.replaceAll("[\\x00-\\x1f\\x7f]", " ")).append('\n');
 		}
 		Optional<String> line = statement instanceof Cluster ? Optional.empty() : line(statement, rule, SHORT_LINE - indent.length());
+		if (statement instanceof CibStatement stated && stated.getStatements().isEmpty()) {
+			line = Optional.of(GrammarPrinter.wrap(head(statement, rule).words(), indent, STEP));
+		}
 		if (line.isPresent()) {
 			out.append(indent).append(line.get()).append('\n');
 			return;
@@ -93,7 +98,7 @@ final class DesignPrinter {
 		String separator = " ";
 		for (Statement next : inner) {
 			boolean block = next instanceof Block b && !b.getStatements().isEmpty();
-			Optional<String> text = block && !(statement instanceof ServiceResource) || !comments.apply(next).isEmpty() ? Optional.empty()
+			Optional<String> text = block && !(statement instanceof ServiceResource) || next instanceof ResourceStatement || !comments.apply(next).isEmpty() ? Optional.empty()
 					: line(next, head.statementRule().orElseThrow(() -> new DesignDiff.Unsayable(next)), width - line.length());
 			if (text.isEmpty() || text.get().indexOf('\n') >= 0) {
 				return Optional.empty();

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.LogicalVolume;
@@ -36,6 +37,7 @@ import org.eclipse.xtext.conversion.IValueConverterService;
 final class GrammarPrinter {
 	/** Stands for a reference to nothing, before and after an edit alike. */
 	private static final String NOWHERE = "?";
+	private static final int WIDTH = 120;
 
 	/** How an element is written: its head, whether braces must follow, and the rule of the statements in them. */
 	record Head(List<String> words, boolean bracesRequired, Optional<AbstractRule> statementRule) {
@@ -259,15 +261,32 @@ final class GrammarPrinter {
 		return names;
 	}
 
-	/** Words on one line: a space between them, none before a comma. */
+	/** Words on one line: a space between them, none before a comma, inside a pair or inside parentheses. */
 	static String join(List<String> words) {
 		StringBuilder line = new StringBuilder();
 		for (String word : words) {
-			if (!line.isEmpty() && !word.equals(",")) {
+			if (!line.isEmpty() && !word.equals(",") && !word.equals(")") && "=(".indexOf(line.charAt(line.length() - 1)) < 0) {
 				line.append(' ');
 			}
 			line.append(word);
 		}
 		return line.toString();
+	}
+
+	/** The same, but pairs that do not fit go on further lines, one step deeper than {@code indent}. */
+	static String wrap(List<String> words, String indent, String step) {
+		StringBuilder text = new StringBuilder();
+		int column = indent.length();
+		int start = 0;
+		for (int end = 1; end <= words.size(); end++) {
+			if (end == words.size() || end > 2 && words.get(end).endsWith("=")) {
+				String piece = join(words.subList(start, end));
+				boolean breaks = start > 0 && column + piece.length() >= WIDTH;
+				text.append(breaks ? "\n" + indent + step : start > 0 ? " " : "").append(piece);
+				column = (breaks ? indent.length() + step.length() : column + 1) + piece.length();
+				start = end;
+			}
+		}
+		return text.toString();
 	}
 }

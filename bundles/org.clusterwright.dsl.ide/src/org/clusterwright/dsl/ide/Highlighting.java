@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
+
 import org.antlr.runtime.ANTLRStringStream;
 import org.antlr.runtime.CommonToken;
 import org.antlr.runtime.Token;
@@ -52,7 +53,7 @@ public final class Highlighting {
 		return switch (token.getType()) {
 			case InternalClusterDslLexer.RULE_ML_COMMENT, InternalClusterDslLexer.RULE_SL_COMMENT -> Kind.COMMENT;
 			case InternalClusterDslLexer.RULE_STRING, InternalClusterDslLexer.RULE_BLOCK_TEXT -> Kind.STRING;
-			case InternalClusterDslLexer.RULE_WORD -> word(token.getText());
+			case InternalClusterDslLexer.RULE_WORD, InternalClusterDslLexer.RULE_PAIR_NAME, InternalClusterDslLexer.RULE_LABEL, InternalClusterDslLexer.RULE_SIGNED -> word(token.getText());
 			case InternalClusterDslLexer.RULE_PATH -> Kind.TEXT;
 			case InternalClusterDslLexer.RULE_WS, InternalClusterDslLexer.RULE_ANY_OTHER, Token.INVALID_TOKEN_TYPE -> null;
 			default -> Character.isLetter(token.getText().charAt(0)) ? Kind.KEYWORD : null;

@@ -1,6 +1,9 @@
 package org.clusterwright.dsl.ide;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
+
 import org.clusterwright.model.text.Diff;
 
 /** The words of a head before and after an edit, as replacements of those words only. */
@@ -24,6 +27,24 @@ final class WordDiff {
 		for (Diff.Change c : Diff.changes(old, now, String::equals)) {
 			change(text, places, c.leftStart(), c.leftEnd(), now.subList(c.rightStart(), c.rightEnd()), out);
 		}
+	}
+
+	/** The same where some words stand without a space between them, as in {@code (a} and {@code b=c}. They change as one. */
+	static void comparePairs(String text, List<Word> places, List<String> old, List<String> now, EditCollector out) {
+		compare(text, places.size() != old.size() ? places : joined(old, (from, to) -> new Word(places.get(from).start(), places.get(to - 1).end())),
+				joined(old, (from, to) -> GrammarPrinter.join(old.subList(from, to))), joined(now, (from, to) -> GrammarPrinter.join(now.subList(from, to))), out);
+	}
+
+	private static <T> List<T> joined(List<String> words, BiFunction<Integer, Integer, T> run) {
+		List<T> runs = new ArrayList<>();
+		int from = 0;
+		for (int to = 1; to <= words.size(); to++) {
+			if (to == words.size() || !GrammarPrinter.join(words.subList(to - 1, to + 1)).equals(words.get(to - 1) + words.get(to))) {
+				runs.add(run.apply(from, to));
+				from = to;
+			}
+		}
+		return runs;
 	}
 
 	private static void change(String text, List<Word> places, int from, int to, List<String> words, EditCollector out) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 
 import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.CibPart;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.design.DesignPackage;
@@ -27,7 +28,7 @@ public class ClusterDslFormatter extends AbstractJavaFormatter {
 	private static final int ONE_LINE_STATEMENTS = 6;
 	private static final int LINE = 160;
 	private static final int INDENT = 4;
-	private static final Set<String> NO_SPACE_BEFORE = Set.of(",");
+	private static final Set<String> NO_SPACE_BEFORE = Set.of(",", ")");
 
 	protected void format(Cluster cluster, IFormattableDocument doc) {
 		for (ISemanticRegion region : textRegionExtensions.allSemanticRegions(cluster)) {
@@ -83,7 +84,7 @@ public class ClusterDslFormatter extends AbstractJavaFormatter {
 					f.setNewLines(1, 1, 1);
 				}
 			});
-		} else if (NO_SPACE_BEFORE.contains(text)) {
+		} else if (NO_SPACE_BEFORE.contains(text) || previous.getText().endsWith("=") || previous.getText().equals("(")) {
 			doc.prepend(region, f -> f.setSpace(""));
 		} else if (startsStatement(region)) {
 			Statement statement = statementStartingAt(region);
@@ -93,6 +94,9 @@ public class ClusterDslFormatter extends AbstractJavaFormatter {
 			} else {
 				doc.prepend(region, f -> f.setNewLines(1, 1, first ? 1 : 2));
 			}
+		} else if (element instanceof CibPart && !isBrace(region, "{") && region.getPreviousHiddenRegion().isMultiline()) {
+			doc.prepend(region, f -> f.newLine());
+			doc.surround(region, f -> f.indent());
 		} else {
 			doc.prepend(region, f -> f.oneSpace());
 		}

@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
 import org.clusterwright.formats.config.FoundCluster;
@@ -15,6 +14,7 @@ import org.clusterwright.formats.imports.FencingByHardware;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.NativeFact;
 import org.clusterwright.formats.xml.XmlParser;
+import org.clusterwright.model.cibedit.CibRewrite;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.Vocabulary;
@@ -27,7 +27,6 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
-import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 
 /** Takes a CIB into a draft: first its nodes, and the rest once storage and guests are known. */
@@ -99,16 +98,13 @@ final class CibImport {
 		List<ConfigElement> status = cib.root().children("status").stream().filter(s -> !s.children().isEmpty()).toList();
 		cib.root().children().removeAll(status);
 		Lifting lifting = new Lifting(draft, parsed, CibTree::derived);
-		new StonithImport(lifting, cib).read();
-		new FencingByHardware(draft, () -> CibPrinter.print(CibTree.derived(draft.effective())).text()).find();
-		section(lifting, "crm_config", "pacemaker");
-		section(lifting, "rsc_defaults", "resource-defaults");
-		section(lifting, "op_defaults", "op-defaults");
 		ResourceGraph graph = new ResourceGraph(cib);
 		EffectiveCluster cluster = draft.effective();
 		graph.resources().stream().filter(r -> r.parameter("fstype").equals(Optional.of("gfs2"))).forEach(r -> mount(lifting, cluster, r));
-		new ServiceImport(lifting, graph).read();
-		lifting.preferring(() -> lifting.set(draft.design(), "cib-style", "pcs"));
+		CibRewrite.addNothing(draft.design(), cib.root());
+		new StonithImport(lifting, cib).read();
+		CibRewrite.state(draft.design(), cib.root()).forEach((statement, source) -> lifting.comment(statement, source, ""));
+		new FencingByHardware(draft, () -> CibPrinter.print(CibTree.derived(draft.effective())).text()).find();
 		new ResourceNotes(draft, file, graph).write();
 		status.forEach(s -> parsed.comment(s, "", List.of("The state of the cluster when the CIB was saved. It is never loaded; delete it unless you use crm_simulate.")));
 		cib.root().children().addAll(status);
@@ -132,19 +128,6 @@ final class CibImport {
 			default -> secret;
 		};
 		element.children().forEach(child -> hidePasswords(child, own));
-	}
-
-	private void section(Lifting lifting, String tag, String section) {
-		cib.settings(tag).forEach((key, value) -> {
-			BooleanSupplier isDerived = () -> Optional.ofNullable(new CibView(CibTree.derived(draft.effective())).settings(tag).get(key))
-					.filter(own -> own.value().equals(value.value())).isPresent();
-			if (Stacks.catalog(draft.design()).spec(section, key).isPresent() && !isDerived.getAsBoolean()) {
-				Runnable back = lifting.tentatively(() -> lifting.set(lifting.section(section), key, value.value()));
-				if (!isDerived.getAsBoolean()) {
-					back.run();
-				}
-			}
-		});
 	}
 
 	/** Only the CIB says where GFS2 is mounted. */

@@ -129,7 +129,7 @@ final class CibParameterEdits {
 
 	private void compare(Block block, CibResource old, CibResource now) {
 		if (block instanceof ServiceResource || block instanceof VmService) {
-			changed(MemberImport.times(old), MemberImport.times(now), (key, time) -> set(block, key, inSeconds(time)));
+			changed(times(old), times(now), (key, time) -> set(block, key, inSeconds(time)));
 		}
 		if (block instanceof DrbdResource replica) {
 			starter(replica).ifPresent(started -> changed(drbdTimes(old), drbdTimes(now),
@@ -139,7 +139,7 @@ final class CibParameterEdits {
 					(name, value) -> parameter(started, name, value));
 		} else if (block instanceof Service || block instanceof VmService) {
 			changed(values(CibView.meta(old.element())), values(CibView.meta(now.element())), (name, value) -> {
-				List<String> parameter = PlacementImport.parameter(name, value);
+				List<String> parameter = parameterForMeta(name, value);
 				if (parameter.isEmpty()) {
 					option(block, name, value);
 				} else {
@@ -160,7 +160,7 @@ final class CibParameterEdits {
 
 	/** Both of its monitors have a role. The design sets the times of the promoted one. */
 	private static Map<String, String> drbdTimes(CibResource primitive) {
-		Map<String, String> times = new LinkedHashMap<>(MemberImport.times(primitive));
+		Map<String, String> times = new LinkedHashMap<>(times(primitive));
 		primitive.element().child("operations").stream().flatMap(operations -> operations.children().stream())
 				.filter(op -> op.value("role").filter("Promoted"::equals).isPresent())
 				.forEach(op -> Stream.of("interval", "timeout")
@@ -207,5 +207,35 @@ final class CibParameterEdits {
 			option.setKey(name);
 			Parameters.set(option.getValues(), List.of(value));
 		}));
+	}
+
+	/** By the design's keys. */
+	private static Map<String, String> times(CibResource primitive) {
+		Map<String, String> times = new LinkedHashMap<>();
+		for (ConfigElement op : primitive.element().child("operations").map(ConfigElement::children)
+				.orElse(List.of())) {
+			String name = op.value("name").orElse("").replace("migrate_to", "migrate");
+			if (name.matches("start|stop|monitor|migrate") && op.value("role").isEmpty()) {
+				op.value("interval").filter(time -> name.equals("monitor"))
+						.ifPresent(time -> times.putIfAbsent("monitor-interval", time));
+				op.value("timeout").ifPresent(time -> times.putIfAbsent(name + "-timeout", time));
+			}
+		}
+		return times;
+	}
+
+	/** The key and value of the parameter that stands for a meta attribute; empty if there is none. */
+	private static List<String> parameterForMeta(String name, String value) {
+		return switch (name) {
+			case "resource-stickiness" -> List.of("stickiness", value);
+			case "priority" -> List.of(name, value);
+			case "failure-timeout" -> List.of("restart-expire-time", value);
+			case "target-role" -> value.equals("Stopped") ? List.of("autostart", "no") : List.of();
+			case "allow-migrate" -> value.equals("false") ? List.of("migrate", "restart") : List.of();
+			case "migration-threshold" -> value.equals("1") ? List.of("recovery", "relocate")
+					: value.matches("[1-9][0-9]{0,5}")
+							? List.of("max-restarts", String.valueOf(Integer.parseInt(value) - 1)) : List.of();
+			default -> List.of();
+		};
 	}
 }

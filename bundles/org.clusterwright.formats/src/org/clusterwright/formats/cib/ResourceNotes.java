@@ -9,19 +9,18 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportNote;
-import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Statements;
-import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.text.WordList;
 
-/** Tells which resources of a CIB did not become statements, and which further files would explain more. */
+/** Tells which further files would explain more about a CIB's resources. */
 final class ResourceNotes {
 	private final DesignDraft draft;
 	private final FoundFile file;
@@ -36,13 +35,6 @@ final class ResourceNotes {
 	}
 
 	void write() {
-		ResourceGraph generated = new ResourceGraph(new CibView(CibTree.derived(cluster)));
-		for (CibResource top : cib.tops()) {
-			if (top.all().noneMatch(CibResource::isFenceDevice) && generated.resource(top.id()).isEmpty()) {
-				note(top, ImportNote.Kind.KEPT_RAW, top.id() + " stays in the configure block, where the forms do not"
-						+ " show it: " + ServiceShape.obstacle(top).orElse("no statement generates it"));
-			}
-		}
 		missing("ocf:linbit:drbd", "drbd_resource", name -> cluster.replication().resources().stream()
 				.anyMatch(resource -> resource.name().value().equals(name)),
 				"to get the disks and the replication of %s, import /etc/drbd.d too");

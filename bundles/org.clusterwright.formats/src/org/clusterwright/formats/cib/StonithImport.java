@@ -1,11 +1,13 @@
 package org.clusterwright.formats.cib;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -13,20 +15,24 @@ import org.clusterwright.formats.config.Lifting;
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.catalog.FenceAgents;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.cibedit.DeviceParameters;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.FenceMethod;
+import org.clusterwright.model.design.Option;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.FenceTargets;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.stack.pacemaker.CibTree;
 
-/** Turns stonith resources into fence devices, and fencing levels into methods. That may make the design longer, but it puts them under the fencing rules. */
+/** Turns stonith resources into fence devices, and fencing levels into methods. That puts them under the fencing rules. If they would not come out as they are, they stay primitives. */
 final class StonithImport {
 	private static final DesignFactory MAKE = DesignFactory.eINSTANCE;
 	private static final String DELAY = "pcmk_delay_base";
@@ -50,8 +56,33 @@ final class StonithImport {
 		Map<EffectiveNode, List<List<ConfigElement>>> methods = new LinkedHashMap<>();
 		cluster.nodes().forEach(n -> methods.put(n, cib.fencing(n.uname().value()).stream().filter(level -> !level.isEmpty() && plain.containsAll(level)).toList()));
 		Set<ConfigElement> called = methods.values().stream().flatMap(List::stream).flatMap(List::stream).collect(Collectors.toSet());
-		plain.stream().filter(called::contains).forEach(this::device);
-		methods.forEach((node, levels) -> levels.forEach(level -> method(node, level)));
+		Runnable back = lifting.tentatively(() -> {
+			plain.stream().filter(called::contains).forEach(this::device);
+			methods.forEach((node, levels) -> levels.forEach(level -> method(node, level)));
+		});
+		DeviceParameters.arrange(cluster.design(), cib);
+		if (isExact(called)) {
+			called.forEach(resource -> lifting.comment(devices.get(resource.id()), resource, ""));
+		} else {
+			back.run();
+		}
+	}
+
+	private boolean isExact(Set<ConfigElement> called) {
+		CibView generated = new CibView(CibTree.unstated(lifting.draft().effective()));
+		boolean sameLevels = cib.section("fencing-topology").isEmpty() ? !CibTree.needsLevels(cluster.design()) : levels(cib).equals(levels(generated));
+		return sameLevels && parameters(generated.fenceDevices()).equals(parameters(called));
+	}
+
+	private static List<String> levels(CibView cib) {
+		return cib.section("fencing-topology").stream().map(level -> Stream.of("target", "index", "devices").map(level::value).toList().toString()).sorted().toList();
+	}
+
+	/** All that a device's clauses cannot say. */
+	private static Set<Object> parameters(Collection<ConfigElement> devices) {
+		Predicate<ConfigElement> isClause = part -> part.tag().equals("meta_attributes") || part.child("op").isPresent() && part.attributes().isEmpty();
+		return devices.stream().map(device -> Stream.concat(Stream.of(device), device.children().stream().filter(isClause.negate()).flatMap(ConfigElement::all))
+				.map(part -> part.attributes().keySet().stream().sorted().map(name -> name + "=" + part.value(name)).toList()).toList()).collect(Collectors.toSet());
 	}
 
 	/** Which nodes any other device can fence is only known at run time. */
@@ -70,15 +101,19 @@ final class StonithImport {
 		FenceDevice device = lifting.add(cluster.design(), MAKE.createFenceDevice());
 		device.setName(resource.id());
 		device.setAgent(resource.value("type").orElseThrow());
-		lifting.comment(device, resource, "");
 		devices.put(resource.id(), device);
 		Map<String, Effective<String>> parameters = CibView.parameters(resource);
 		parameters.keySet().removeAll(List.of("pcmk_host_list", "pcmk_host_map"));
 		delay(resource).ifPresent(delay -> parameters.remove(DELAY));
 		parameters.forEach((name, value) -> {
 			if (!isWrittenAsItIs(device, name, value.value()) || !lifting.set(device, name, value.value())) {
-				lifting.option(device, name, value.value());
+				Option option = DesignFactory.eINSTANCE.createOption();
+				option.setKey(name);
+				option.getValues().add(Parameters.text(value.value()));
+				device.getStatements().add(option);
 			}
+			// Their order is that of the CIB, whether they are options or not.
+			Settings.find(device, name).ifPresent(setting -> device.getStatements().move(device.getStatements().size() - 1, setting));
 		});
 	}
 

@@ -2,22 +2,17 @@ package org.clusterwright.formats.cibtext;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import org.clusterwright.formats.imports.ImportNote.Kind;
+import org.clusterwright.model.cib.SuggestedOperations;
 
 /** The operations of a resource, as pcs commands set them. */
 final class PcsOperations {
 	private static final String CHECK_LEVEL = "OCF_CHECK_LEVEL";
-	private static final Pattern DURATION = Pattern.compile("([0-9]{1,9})(s|sec|m|min|h|hr)?");
 
 	private PcsOperations() {
 	}
@@ -45,18 +40,10 @@ final class PcsOperations {
 					+ resource.get("type")
 					+ " are not known, so " + resource.id() + " may lack some; the output of pcs config has them");
 		}
-		Set<String> intervals = new HashSet<>();
 		for (List<Pair> pairs : suggested.orElse(List.of())) {
 			Element operation = operation(pairs);
-			// pcs writes the interval of a suggestion first, and the design keeps the order.
-			Stream.of("timeout", "role", "start-delay").filter(operation::has)
-					.forEach(key -> operation.set(key, operation.attributes().remove(key).text()));
 			String name = operation.get("name");
 			if (!names.contains(name) && (!onlyMonitor || name.equals("monitor"))) {
-				// Pacemaker tells operations apart by name and interval.
-				for (long s = seconds(operation.get("interval")); !intervals.add(name + " " + s); s++) {
-					operation.set("interval", String.valueOf(s + 1));
-				}
 				operations.add(operation);
 			}
 		}
@@ -65,15 +52,6 @@ final class PcsOperations {
 		}
 		operations.sort(Comparator.comparing(operation -> operation.get("name")));
 		operations.forEach(resource.add("operations", resource.line())::add);
-	}
-
-	private static long seconds(String duration) {
-		Matcher parts = DURATION.matcher(duration);
-		if (!parts.matches()) {
-			return -1;
-		}
-		String unit = Objects.toString(parts.group(2), "s");
-		return Long.parseLong(parts.group(1)) * (unit.startsWith("h") ? 3600 : unit.startsWith("m") ? 60 : 1);
 	}
 
 	private static Element operation(List<Pair> pairs) {
@@ -118,7 +96,8 @@ final class PcsOperations {
 		for (Element operation : read(words).stream().map(PcsOperations::operation).toList()) {
 			Element operations = resource.part("operations", operation.line());
 			if (operations.children().stream().anyMatch(e -> e.get("name").equals(operation.get("name"))
-					&& seconds(e.get("interval")) == seconds(operation.get("interval")))) {
+					&& SuggestedOperations.seconds(e.get("interval"))
+							== SuggestedOperations.seconds(operation.get("interval")))) {
 				throw new NotUnderstood("pcs refuses this: " + resource.id() + " has that operation already");
 			}
 			name(cib, operations.add(operation));

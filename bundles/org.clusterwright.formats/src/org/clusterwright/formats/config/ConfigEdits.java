@@ -15,9 +15,11 @@ import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.ReadError;
 import org.clusterwright.formats.edits.TracedEdits;
+import org.clusterwright.model.cibedit.CibRewrite;
 import org.clusterwright.model.config.ConfigDiff;
 import org.clusterwright.model.config.ConfigDiff.Entry;
 import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.edit.ConfigBlocks;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -28,7 +30,7 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /**
  * Leads an edited CIB or corosync.conf back to the design: to the statements that generated the changed lines if that has exactly the wanted effect, and
- * otherwise to the {@code configure} block.
+ * otherwise to statements in Pacemaker's words or the {@code configure} block.
  *
  * @param derive gives the file's tree without any overrides
  * @param sections the section of the design for each top-level word of the {@code configure} block that has one
@@ -83,11 +85,15 @@ public record ConfigEdits(NativeFormat format, Function<String, ParsedConfig> pa
 	}
 
 	private DesignChange override(EffectiveCluster cluster, NativeFile file, ParsedConfig wanted, List<Entry> difference) {
+		String subjects = difference.stream().limit(3).map(e -> (e.key() + " " + String.join(", ", e.values())).strip()).collect(Collectors.joining(", "))
+				+ (difference.size() > 3 ? ", ..." : "");
+		if (wanted.file() == ConfigFile.CIB) {
+			return new DesignChange(Reach.HERE, subjects, () -> CibRewrite.to(cluster.design(), wanted.root()));
+		}
 		ConfigElement derived = derive.apply(cluster);
 		List<Entry> before = ConfigDiff.between(wanted.file(), derived, parser.apply(file.content().text()).root());
 		List<Entry> after = ConfigDiff.between(wanted.file(), derived, wanted.root());
-		String subjects = difference.stream().limit(3).map(e -> (e.key() + " " + String.join(", ", e.values())).strip()).collect(Collectors.joining(", "));
-		return new DesignChange(Reach.HERE, "configure " + wanted.file().word() + ": " + subjects + (difference.size() > 3 ? ", ..." : ""),
+		return new DesignChange(Reach.HERE, "configure " + wanted.file().word() + ": " + subjects,
 				() -> new ConfigBlocks().update(cluster.design(), wanted.file(), before, after));
 	}
 }

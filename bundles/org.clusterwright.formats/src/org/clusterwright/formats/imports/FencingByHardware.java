@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
+import org.clusterwright.model.design.CibClause;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.FenceCall;
@@ -108,6 +109,7 @@ public final class FencingByHardware {
 		}
 		one.setAgent(devices.get(0).getAgent());
 		one.getStatements().addAll(EcoreUtil.copyAll(Statements.all(devices.get(0), Setting.class).stream().filter(s -> !s.getKey().equals(address)).toList()));
+		one.getStatements().addAll(EcoreUtil.copyAll(Statements.all(devices.get(0), CibClause.class)));
 		List<Runnable> undo = new ArrayList<>();
 		int place = design.getStatements().indexOf(devices.get(0));
 		design.getStatements().add(place, one);

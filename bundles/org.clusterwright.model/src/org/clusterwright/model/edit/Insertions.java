@@ -6,6 +6,8 @@ import java.util.Optional;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Bonds;
+import org.clusterwright.model.design.CibClause;
+import org.clusterwright.model.design.ConstraintStatement;
 import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.DualPrimary;
@@ -26,6 +28,7 @@ import org.clusterwright.model.design.Psu;
 import org.clusterwright.model.design.RaidArray;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.ResourceDefinition;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.Setting;
@@ -41,7 +44,7 @@ public final class Insertions {
 	/** What a block says first, from parameters to raw text. A kind that is not listed, of which a block has one or two others at most, comes last but for raw text. */
 	private static final List<Class<? extends Statement>> ORDER = List.of(Setting.class, DualPrimary.class, Option.class, Section.class, Network.class, Bonds.class, Switch.class, Pdu.class, Host.class, FenceDevice.class,
 			Bmc.class, Psu.class, Nic.class, NodeAddress.class, FenceMethod.class, Unfence.class, Node.class, HardwareRaid.class, Disk.class, RaidArray.class, Drbd.class, VolumeGroup.class, GuestDisk.class, Guest.class,
-			FailoverDomain.class, ResourceDefinition.class, Service.class, VmService.class);
+			FailoverDomain.class, ResourceDefinition.class, Service.class, VmService.class, ResourceStatement.class, ConstraintStatement.class, CibClause.class);
 
 	private Insertions() {
 	}

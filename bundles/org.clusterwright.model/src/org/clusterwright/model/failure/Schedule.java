@@ -10,9 +10,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
-import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
@@ -173,6 +174,6 @@ final class Schedule {
 	}
 
 	static boolean isConfigured(CibResource resource) {
-		return resource.element().origin().element() instanceof ConfigEntry;
+		return CibStatements.isWritten(resource.element().origin());
 	}
 }

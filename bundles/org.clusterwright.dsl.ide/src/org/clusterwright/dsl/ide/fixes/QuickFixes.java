@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.EditResult;
@@ -29,7 +30,7 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 public final class QuickFixes {
 	private static final List<FixRule> RULES = Stream.of(SlipFixes.RULES, SilenceFixes.RULES, NameFixes.RULES, NumberFixes.RULES, ParameterFixes.RULES, NetworkFixes.RULES, BondFixes.RULES, HardwareFixes.RULES, QuorumFixes.RULES,
 			TotemFixes.RULES, FenceDeviceFixes.RULES, FenceMethodFixes.RULES, FenceTargetFixes.RULES, StorageFixes.RULES, DrbdFixes.RULES, VolumeFixes.RULES, FileSystemFixes.RULES, GuestFixes.RULES,
-			ServiceFixes.RULES, PlacementFixes.RULES, ResourceFixes.RULES, ConfigureFixes.RULES).flatMap(List::stream).toList();
+			ServiceFixes.RULES, PlacementFixes.RULES, ResourceFixes.RULES, ConfigureFixes.RULES, ConversionFixes.RULES).flatMap(List::stream).toList();
 	private static final Set<Code> CURABLE = RULES.stream().map(FixRule::code).collect(Collectors.toSet());
 
 	private final ClusterLanguage language;

@@ -5,9 +5,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
-import org.clusterwright.model.config.ConfigFile;
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.Ordering;
 import org.clusterwright.model.design.Cluster;
@@ -51,7 +52,7 @@ public class CloneChecks extends ResultChecks {
 	@Check
 	public void clonesSuitTheirAgents(Cluster design) {
 		boolean severalNodes = effective(design).nodes().size() > 1;
-		boolean configured = ConfigFile.CIB.block(design).isPresent();
+		boolean configured = CibStatements.isWritten(design);
 		for (CibResource top : graph(design).tops()) {
 			if (Instances.isBundle(top)) {
 				continue;

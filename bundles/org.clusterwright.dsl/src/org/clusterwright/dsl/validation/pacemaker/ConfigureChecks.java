@@ -12,10 +12,13 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.cib.CibStyle;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
@@ -35,6 +38,7 @@ import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.CorosyncTree;
 import org.clusterwright.model.values.Spelling;
 import org.eclipse.emf.ecore.util.EcoreUtil;
+import org.eclipse.xtext.EcoreUtil2;
 import org.eclipse.xtext.validation.Check;
 
 /** Whether Pacemaker and corosync accept their files once the {@code configure} blocks are applied. */
@@ -50,6 +54,7 @@ public class ConfigureChecks extends DslChecks {
 	/** A name with a leading hyphen would be an option to pcs and crm, and a provider is part of a path. */
 	private static final Pattern PARAMETER = Pattern.compile("[^\\s=-][^\\s=]*");
 	private static final Pattern PROVIDER = Pattern.compile("\\.?\\w[\\w.-]*");
+	private static final Set<String> OF_IMPORTS = Set.of("validate-with", "crm_feature_set", "dc-version", "set-id", "id");
 	/** Their ids refer to other elements. */
 	private static final Set<String> REFERENCES = Set.of("resource_ref", "obj_ref", "role");
 	/** What an element needs: one of the alternatives, each a list of attributes or children. */
@@ -60,8 +65,28 @@ public class ConfigureChecks extends DslChecks {
 
 	@Check
 	public void resultIsValid(Configure block) {
-		EffectiveCluster cluster = effective(block);
-		ConfigFile.of(block).ifPresent(file -> {
+		check(effective(block), ConfigFile.of(block));
+	}
+
+	@Check
+	public void statementsAreValid(Cluster design) {
+		if (ConfigFile.CIB.block(design).isEmpty() && CibStatements.isWritten(design)) {
+			check(effective(design), Optional.of(ConfigFile.CIB));
+		}
+	}
+
+	/** Only an import by an earlier release has reason to say these things beside services. */
+	@Check
+	public void isNoOldImport(Configure block) {
+		if (block.eContainer() instanceof Cluster design && ConfigFile.CIB.word().equals(block.getName()) && CibStatements.addsDefaults(design)
+				&& (CibStyle.of(design) == CibStyle.PCS || EcoreUtil2.getAllContentsOfType(block, ConfigEntry.class).stream()
+						.anyMatch(entry -> OF_IMPORTS.contains(String.valueOf(entry.getKey()))))) {
+			report(Code.OLD_IMPORT, block, Literals.NAMED__NAME);
+		}
+	}
+
+	private void check(EffectiveCluster cluster, Optional<ConfigFile> checked) {
+		checked.ifPresent(file -> {
 			ConfigElement tree = file == ConfigFile.CIB ? CibTree.derived(cluster) : CorosyncTree.derived(cluster);
 			Overrides.apply(file, cluster.design(), tree).forEach(m -> report(m.code(), m.entry(), Literals.CONFIG_ENTRY__KEY, m.args().toArray()));
 			tree.all().forEach(element -> commands(cluster, element));
@@ -206,7 +231,7 @@ public class ConfigureChecks extends DslChecks {
 	}
 
 	private static boolean isWritten(Origin origin) {
-		return origin.element() instanceof ConfigEntry;
+		return CibStatements.isWritten(origin);
 	}
 
 	private void invalid(Origin origin, String what, String why) {

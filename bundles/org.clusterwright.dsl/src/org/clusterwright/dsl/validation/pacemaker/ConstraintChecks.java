@@ -8,12 +8,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.dsl.validation.Wording;
 import org.clusterwright.model.catalog.StackFamily;
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
-import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.Colocation;
 import org.clusterwright.model.constraints.Location;
@@ -41,7 +42,7 @@ public class ConstraintChecks extends ResultChecks {
 				.forEach(gap -> at(gap.code(), gap.severity(), gap.origin(), gap.args().toArray()));
 		order.cycles().forEach(this::cycle);
 		graph.colocations().forEach(colocation -> apart(colocation, ties));
-		if (ConfigFile.CIB.block(design).isPresent() && !allowed.all().isEmpty()) {
+		if (CibStatements.isWritten(design) && !allowed.all().isEmpty()) {
 			nowhere(graph, ties, allowed);
 		}
 	}

@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.dsl.validation.Wording;
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
@@ -268,7 +270,7 @@ final class MissingConstraints {
 
 	/** The {@code without} statement that took away a generated constraint between the two. */
 	private Optional<Origin> removed(CibResource dependent, CibResource primary) {
-		if (ConfigFile.CIB.block(cluster.design()).isEmpty()) {
+		if (!CibStatements.isWritten(cluster.design())) {
 			return Optional.empty();
 		}
 		if (derived == null) {

@@ -11,8 +11,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.constraints.CibResource;
@@ -52,7 +54,7 @@ public class OperationChecks extends ResultChecks {
 	@Check
 	public void operationsTakeEffect(Cluster design) {
 		// Generated resources have a monitor unless the block takes it away.
-		boolean configured = ConfigFile.CIB.block(design).isPresent();
+		boolean configured = CibStatements.isWritten(design);
 		for (CibResource resource : graph(design).resources()) {
 			List<ConfigElement> operations = resource.element().children("operations").stream()
 					.flatMap(list -> list.children("op").stream()).toList();

@@ -7,10 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
@@ -49,7 +51,7 @@ public class ResourceSafetyChecks extends DslChecks {
 		cib.resources().stream().flatMap(r -> r.children("operations").stream()).flatMap(o -> o.children().stream()).filter(op -> op.value("name").equals(Optional.of("stop")))
 				.forEach(op -> refuse(op.attributes(), "on-fail", "ignore", ignored));
 		refuse(cib.settings("crm_config"), "maintenance-mode", TRUE, "nothing starts or fails over");
-		if (ConfigFile.CIB.block(cluster).isEmpty()) {
+		if (!CibStatements.isWritten(cluster)) {
 			refuse(cib.settings("crm_config"), "symmetric-cluster", FALSE, "storage and fence devices have nowhere to run");
 		}
 	}

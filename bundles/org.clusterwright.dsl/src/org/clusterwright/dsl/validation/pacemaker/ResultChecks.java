@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 import org.clusterwright.dsl.validation.DslChecks;
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.config.Vocabulary;
@@ -48,13 +50,13 @@ public class ResultChecks extends DslChecks {
 
 	/** Whether it comes from a {@code configure} block. */
 	static boolean isConfigured(Origin origin) {
-		return origin.element() instanceof ConfigEntry;
+		return CibStatements.isWritten(origin);
 	}
 
 	/** Whether a resource's design has a {@code configure cib} block, which may have changed anything about it. */
 	static boolean mayBeConfigured(CibResource resource) {
 		return EcoreUtil.getRootContainer(resource.element().origin().element()) instanceof Cluster design
-				&& ConfigFile.CIB.block(design).isPresent();
+				&& CibStatements.isWritten(design);
 	}
 
 	/** The first that a {@code configure} block has, or else the first. */

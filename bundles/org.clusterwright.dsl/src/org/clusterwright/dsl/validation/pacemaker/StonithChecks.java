@@ -10,14 +10,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.dsl.validation.FenceSwitches;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.dsl.validation.Wording;
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.catalog.StackFamily;
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
-import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.design.Cluster;
@@ -52,7 +53,7 @@ public class StonithChecks extends ResultChecks {
 					.collect(Collectors.toSet());
 			Predicate<String> isListed = node -> listed.contains(node.toLowerCase(Locale.ROOT));
 			hostNames(device, allowed.all(), isListed);
-			if (ConfigFile.CIB.block(design).isPresent() && allowed.all().size() > 1) {
+			if (CibStatements.isWritten(design) && allowed.all().size() > 1) {
 				usable(device, allowed, allowed.all().stream().filter(isListed).toList());
 			}
 			effective(design).nodes().stream().filter(node -> isListed.test(node.uname().value()))

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -25,6 +26,7 @@ final class CibDraft {
 	}
 
 	final EffectiveCluster cluster;
+	final boolean addsDefaults;
 	final ConfigElement resources;
 	final ConfigElement constraints;
 	final List<Deviation> deviations = new ArrayList<>();
@@ -32,6 +34,7 @@ final class CibDraft {
 
 	CibDraft(EffectiveCluster cluster, Origin origin) {
 		this.cluster = cluster;
+		addsDefaults = CibStatements.addsDefaults(cluster.design());
 		resources = new ConfigElement("resources", origin);
 		constraints = new ConfigElement("constraints", origin);
 	}
@@ -160,5 +163,18 @@ final class CibDraft {
 	/** Bans a resource from all other nodes, and does not probe for it there: they lack its devices, or run the same daemon for someone else. */
 	void confine(String resource, List<EffectiveNode> nodes, Origin origin) {
 		cluster.nodes().stream().filter(n -> !nodes.contains(n)).forEach(n -> locate(resource, n, "-INFINITY", origin).set("resource-discovery", "never"));
+	}
+
+	/** Removes those of some resources that no other starts after, directly or not, and their constraints. */
+	void dropUnlessNeeded(List<ConfigElement> optional) {
+		Set<String> unneeded = new HashSet<>(optional.stream().map(ConfigElement::id).toList());
+		int before;
+		do {
+			before = unneeded.size();
+			constraints.children("rsc_order").stream().filter(order -> !unneeded.contains(order.value("then").orElseThrow()))
+					.forEach(order -> unneeded.remove(order.value("first").orElseThrow()));
+		} while (unneeded.size() < before);
+		resources.children().removeIf(resource -> unneeded.contains(resource.id()));
+		constraints.children().removeIf(c -> c.value("rsc").or(() -> c.value("then")).filter(unneeded::contains).isPresent());
 	}
 }

@@ -3,16 +3,25 @@ package org.clusterwright.model.stack.pacemaker;
 import java.util.List;
 import java.util.Optional;
 
+import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.cib.CibStyle;
+import org.clusterwright.model.cib.StatedCib;
+import org.clusterwright.model.cib.UsualIds;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.config.Overrides;
 import org.clusterwright.model.constraints.FencingProperties;
 import org.clusterwright.model.constraints.ResourceGraph;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.FenceMethod;
+import org.clusterwright.model.design.Node;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.findings.Code;
 
 /** The CIB of a design, element for element as cib.xml has it. */
 public final class CibTree {
@@ -23,7 +32,7 @@ public final class CibTree {
 	private final StorageResources storage;
 	private final ServiceResources services;
 
-	private CibTree(EffectiveCluster cluster) {
+	private CibTree(EffectiveCluster cluster, boolean withStatements) {
 		this.cluster = cluster;
 		fixed = new Origin.Default(cluster.design(), "Pacemaker's schema 3.7, the first with the role Promoted");
 		cib = new CibDraft(cluster, fixed);
@@ -33,25 +42,53 @@ public final class CibTree {
 		root.add("status", fixed);
 
 		NameValues properties = properties();
-		cib.pairs(configuration.add("crm_config", fixed).add("cluster_property_set", fixed).set("id", cib.id("cib-bootstrap-options")), properties);
+		ConfigElement config = configuration.add("crm_config", fixed);
+		if (!properties.pairs().isEmpty()) {
+			cib.pairs(config.add("cluster_property_set", fixed).set("id", cib.id("cib-bootstrap-options")), properties);
+		}
 		ConfigElement nodes = configuration.add("nodes", fixed);
 		cluster.nodes().forEach(n -> nodes.add("node", Origin.derived(n.design(), "a node")).set("id", n.id().map(String::valueOf)).set("uname", n.uname()));
 		configuration.children().addAll(List.of(cib.resources, cib.constraints));
 
 		storage = new StorageResources(cib,
-				!FencingProperties.value(properties.pairs(), "stonith-enabled").orElseThrow().value().equals("false"));
+				FencingProperties.value(properties.pairs(), "stonith-enabled").filter(on -> on.value().equals("false")).isEmpty());
 		services = new ServiceResources(cib, storage);
 		ConfigElement topology = new ConfigElement("fencing-topology", fixed);
 		new FenceResources(cib).write(topology);
-		storage.write(services.storageServices());
+		Optional<StatedCib> stated = Optional.of(cluster.design()).filter(CibStatements::isWritten).map(StatedCib::new);
+		StorageServices own = services.storageServices();
+		stated.ifPresent(statements -> statements.resources().forEach(own::add));
+		int devices = cib.resources.children().size();
+		storage.write(own);
+		List<ConfigElement> forStorage = List.copyOf(cib.resources.children().subList(devices, cib.resources.children().size()));
 		services.write();
-		if (!topology.children().isEmpty()) {
+		if (!cib.addsDefaults) {
+			cib.dropUnlessNeeded(forStorage);
+		}
+		if (!topology.children().isEmpty() && (!withStatements || needsLevels(cluster.design())
+				|| CibStatements.all(cluster.design()).anyMatch(s -> "fencing-level".equals(s.getKind())))) {
 			configuration.children().add(topology);
 		}
 		defaults(configuration, "rsc_defaults", "resource-defaults");
 		defaults(configuration, "op_defaults", "op-defaults");
 		MailAlerts.of(cluster).ifPresent(alerts -> alerts.write(cib, configuration));
 		PcsStyle.apply(cib);
+		if (withStatements) {
+			stated.ifPresent(statements -> statements.addTo(root).forEach(m -> cib.report(Code.CONFIG_INVALID, m.origin(), m.what(), m.why())));
+		} else {
+			UsualIds.fill(CibStyle.of(cluster.design()), root);
+		}
+	}
+
+	/** Whether the fence methods become levels unasked. One call for each node works without them. */
+	public static boolean needsLevels(Cluster design) {
+		return CibStatements.addsDefaults(design) || Statements.all(design, Node.class).stream()
+				.anyMatch(node -> Statements.all(node, FenceMethod.class).stream().mapToInt(method -> method.getStatements().size()).sum() > 1);
+	}
+
+	/** The tree without the statements in Pacemaker's words and the {@code configure} block. Every fence method has its level. */
+	public static ConfigElement unstated(EffectiveCluster cluster) {
+		return new CibTree(cluster, false).root;
 	}
 
 	/** A fresh tree, from {@code <cib>} down. */
@@ -83,7 +120,7 @@ public final class CibTree {
 
 	/** The tree without the design's {@code configure} block. */
 	public static ConfigElement derived(EffectiveCluster cluster) {
-		return new CibTree(cluster).root;
+		return new CibTree(cluster, true).root;
 	}
 
 	/** What can run before there is any storage: the properties, fencing and the lock manager. */
@@ -122,7 +159,7 @@ public final class CibTree {
 	}
 
 	private static CibTree cached(EffectiveCluster cluster) {
-		return cluster.theme(CibTree.class, () -> new CibTree(cluster));
+		return cluster.theme(CibTree.class, () -> new CibTree(cluster, true));
 	}
 
 	static Optional<Effective<String>> frozenWithoutQuorum(EffectiveCluster cluster) {
@@ -130,6 +167,9 @@ public final class CibTree {
 	}
 
 	private NameValues properties() {
+		if (!cib.addsDefaults) {
+			return written("pacemaker");
+		}
 		boolean alone = cluster.nodes().size() == 1 && cluster.fencing().devices().isEmpty();
 		NameValues properties = new NameValues(fixed).put("cluster-name", cluster.name())
 				.put("stonith-enabled", Effective.derived(String.valueOf(!alone), cluster.design(), "only a single node can do without fencing"));

@@ -13,6 +13,7 @@ import static org.clusterwright.model.catalog.ValueType.word;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.catalog.Unimported;
@@ -54,7 +55,7 @@ final class ClusterSettings {
 				of("stack", word(StackName.all()), "The software that runs the cluster", source).orElse(StackName.RHCS3.toString()),
 				of("domain", TEXT, "DNS domain of the nodes, PDUs and switches", source),
 				of("quorum", word("two-node", "majority", "with-disk"), "two-node lets one of two nodes carry on after fencing the other; majority counts votes", source),
-				PcsStyle.SETTING,
+				PcsStyle.SETTING, PcsStyle.DEFAULTS,
 				Unimported.setting(Unimported.CIB, Unimported.COROSYNC_CONF, Unimported.NICS),
 				of("imported-from", PATH, "The files that the design was imported from", source).many());
 	}

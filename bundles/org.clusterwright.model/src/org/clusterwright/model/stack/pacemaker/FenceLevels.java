@@ -12,14 +12,14 @@ import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.catalog.FenceWords;
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
-import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.constraints.Scores;
-import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.effective.Effective;
@@ -56,15 +56,16 @@ final class FenceLevels {
 		this.cluster = cluster;
 		graph = CibTree.graph(cluster);
 		words = cluster.catalog().fenceAgents().words();
-		derived = new CibView(CibTree.derived(cluster));
+		derived = new CibView(CibTree.unstated(cluster));
 		scheduler = new Scheduler(graph);
 		admission = scheduler.admission(new Situation(Set.copyOf(scheduler.nodes()), Map.of(), Map.of(), Set.of()));
 	}
 
-	/** Absent without a {@code configure} block, where the levels are exactly the design's methods. */
+	/** Absent where the levels are exactly the design's methods. */
 	static Optional<FenceLevels> of(EffectiveCluster cluster) {
 		return cluster.theme(Known.class,
-				() -> new Known(ConfigFile.CIB.block(cluster.design()).map(block -> new FenceLevels(cluster))))
+				() -> new Known(Optional.of(cluster).filter(c -> CibStatements.isWritten(c.design()))
+						.map(FenceLevels::new)))
 				.levels();
 	}
 
@@ -162,7 +163,7 @@ final class FenceLevels {
 	private static EffectiveFenceCall overridden(EffectiveFenceCall call, CibResource device) {
 		List<Parameter> parameters = new ArrayList<>();
 		device.parameters().forEach((name, value) -> {
-			if (value.origin().element() instanceof ConfigEntry) {
+			if (CibStatements.isWritten(value.origin())) {
 				parameters.add(new Parameter(name, Optional.empty(), value));
 			}
 		});

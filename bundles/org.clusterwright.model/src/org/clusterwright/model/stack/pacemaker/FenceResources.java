@@ -1,6 +1,7 @@
 package org.clusterwright.model.stack.pacemaker;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -13,7 +14,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import org.clusterwright.model.catalog.FenceAgent;
+import org.clusterwright.model.cib.CibStyle;
+import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.design.CibClause;
 import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -24,6 +28,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Fencing;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Parameter;
+import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
 
 /**
@@ -100,7 +105,8 @@ final class FenceResources {
 				cib.report(Code.NO_EQUIVALENT, origin, "Leaving several devices off", "Pacemaker turns them on again unless you set 'pacemaker { stonith-action off }'.");
 			}
 			String devices = calls.stream().map(c -> instance(method, c).id().value()).distinct().collect(Collectors.joining(","));
-			topology.add("fencing-level", origin).set("id", cib.id("fl-" + node.name().value() + "-" + index)).set("target", node.uname())
+			boolean ownId = cib.addsDefaults || CibStyle.of(cluster.design()) == CibStyle.PLAIN;
+			topology.add("fencing-level", origin).set("id", ownId ? cib.id("fl-" + node.name().value() + "-" + index) : "").set("target", node.uname())
 					.set("index", String.valueOf(index)).set("devices", devices);
 		}
 		for (EffectiveFenceCall call : cluster.fencing().unfence(node)) {
@@ -148,7 +154,11 @@ final class FenceResources {
 
 	private NameValues parameters(EffectiveFenceDevice device, List<Parameter> ofCall) {
 		NameValues values = new NameValues(Origin.derived(device.design(), "the nodes whose methods call the device"));
-		for (Parameter parameter : device.parameters()) {
+		List<Parameter> parameters = new ArrayList<>(device.parameters());
+		if (!cib.addsDefaults) {
+			parameters.sort(Comparator.comparingInt(p -> device.design().getStatements().indexOf(p.value().origin().element())));
+		}
+		for (Parameter parameter : parameters) {
 			if (parameter.isOption()) {
 				values.put(parameter.key(), parameter.value());
 			} else {
@@ -189,12 +199,32 @@ final class FenceResources {
 			parameters.put(key, Effective.derived(hosts, device.design(), "the nodes whose methods call the device", inputs));
 		}
 		ConfigElement primitive = cib.primitive(cib.resources, instance.id(), device.agent().map(a -> "stonith:" + a), parameters);
+		if (!cib.addsDefaults) {
+			checkHosts(instance, primitive);
+			if (cluster.nodes().stream().flatMap(n -> cluster.fencing().unfence(n).stream()).anyMatch(c -> c.design().getDevice() == device.design())) {
+				cib.meta(primitive, new NameValues(primitive.origin()).put("provides", "unfencing"));
+			}
+			return;
+		}
 		if (unfencing.contains(device.design())) {
 			cib.meta(primitive, new NameValues(primitive.origin()).put("provides", "unfencing"));
 		} else if (targets.size() == 1 && cluster.nodes().size() > 1 && (device.node().isPresent() || device.metadata().filter(FenceAgent::isOfOneMachine).isPresent())) {
 			cib.locate("location-" + primitive.id(), primitive.id(), targets.keySet().iterator().next(), "-INFINITY",
 					Origin.derived(device.design(), "on its own node, the device would delay recovery from a power failure by 20 s"));
 		}
-		cib.operations(primitive, List.of(new Operation("monitor", Operation.advised(device.design(), "60s"), Operation.advised(device.design(), "20s"), Map.of())));
+		if (Statements.all(device.design(), CibClause.class).stream().noneMatch(clause -> "monitor".equals(clause.getAction()))) {
+			cib.operations(primitive, List.of(new Operation("monitor", Operation.advised(device.design(), "60s"), Operation.advised(device.design(), "20s"), Map.of())));
+		}
+	}
+
+	/** An import writes the hosts as an option to keep their spelling. A later change of the calls must not be lost. */
+	private void checkHosts(Instance instance, ConfigElement primitive) {
+		Map<String, String> listed = CibView.targets(primitive);
+		instance.targets().forEach((node, plug) -> {
+			if (!plug.map(Effective::value).orElse("").equals(listed.get(node.uname().value()))) {
+				cib.report(Code.CIB_IMPOSSIBLE, primitive.origin(), "The hosts of " + primitive.id() + " do not agree with the fence methods of "
+						+ node.name().value() + "; correct its option pcmk_host_list or pcmk_host_map, or remove that to have it derived");
+			}
+		});
 	}
 }

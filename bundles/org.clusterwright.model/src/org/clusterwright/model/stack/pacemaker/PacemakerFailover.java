@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.catalog.SettingSpec;
-import org.clusterwright.model.config.ConfigFile;
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.effective.Effective;
@@ -354,7 +354,7 @@ final class PacemakerFailover implements Failover {
 	private Span findTime(String name) {
 		Span own = Span.of(cluster, "pacemaker", name);
 		Optional<Effective<String>> set = CibTree.graph(cluster).property(name);
-		if (ConfigFile.CIB.block(cluster.design()).isEmpty()
+		if (!CibStatements.isWritten(cluster.design())
 				&& set.filter(value -> value.origin().element() instanceof Option).isEmpty()) {
 			return own;
 		}

@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigFile;
-import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.effective.ClusterFile;
@@ -219,8 +219,8 @@ public final class PacemakerStack implements Stack {
 
 	@Override
 	public boolean hasConfiguredFencing(EffectiveCluster cluster, EffectiveNode node) {
-		return Sbd.fencesWithoutDevice(cluster) || ConfigFile.CIB.block(cluster.design()).isPresent()
+		return Sbd.fencesWithoutDevice(cluster) || CibStatements.isWritten(cluster.design())
 				&& CibTree.view(cluster).fencing(node.uname().value()).stream().flatMap(List::stream)
-						.anyMatch(device -> device.origin().element() instanceof ConfigEntry && !CibView.agent(device).endsWith("fence_kdump"));
+						.anyMatch(device -> CibStatements.isWritten(device.origin()) && !CibView.agent(device).endsWith("fence_kdump"));
 	}
 }

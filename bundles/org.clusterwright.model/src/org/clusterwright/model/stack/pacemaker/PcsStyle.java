@@ -1,43 +1,43 @@
 package org.clusterwright.model.stack.pacemaker;
 
 import java.util.Comparator;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
+
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.cib.CibStyle;
 import org.clusterwright.model.config.ConfigElement;
-import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.Origin;
 
 /** Writes what means nothing to Pacemaker as pcs does, so that an imported CIB needs few overrides to stay as it is. */
 final class PcsStyle {
-	static final SettingSpec SETTING = SettingSpec.of("cib-style", ValueType.word("plain", "pcs"), "With pcs, the CIB's"
-			+ " pairs and operations are sorted and its constraints are named as by pcs. An import uses it to keep a"
-			+ " CIB as it was", "Clusterwright").orElse("plain");
+	static final SettingSpec SETTING = SettingSpec.of(CibStyle.KEY, ValueType.word("plain", "pcs", "crm"),
+			"Whose IDs the CIB gets where the design gives none. With pcs, generated pairs and operations are also"
+					+ " sorted. An import uses it to keep a CIB as it was", "Clusterwright").orElse("plain");
+	static final SettingSpec DEFAULTS = SettingSpec.of(CibStatements.DEFAULTS, ValueType.FLAG,
+			"Whether the CIB gets properties, resources for storage, and monitors and bans for fence devices that the"
+					+ " design does not ask for. An import says no", "Clusterwright").orElse("yes");
 
 	private PcsStyle() {
 	}
 
 	static void apply(CibDraft cib) {
-		if (Settings.text(cib.cluster.design(), SETTING.key()).filter(style -> style.value().equals("pcs")).isEmpty()) {
+		if (CibStyle.of(cib.cluster.design()) != CibStyle.PCS) {
 			return;
 		}
-		cib.resources.all().filter(e -> e.tag().matches("instance_attributes|meta_attributes|operations")).toList()
+		cib.resources.all().filter(e -> e.tag().matches("instance_attributes|meta_attributes|operations"))
+				.filter(list -> cib.addsDefaults || !hasWrittenHosts(list)).toList()
 				.forEach(list -> list.children().sort(Comparator.comparing(child -> child.value("name").orElse(""))));
 		for (ConfigElement constraint : cib.constraints.children()) {
-			name(constraint).ifPresent(name -> constraint.set("id", cib.id(name)));
+			if (constraint.child("rule").isEmpty()) {
+				constraint.set("id", cib.id(CibStyle.PCS.usualId(constraint, cib.constraints)));
+			}
 		}
 	}
 
-	private static Optional<String> name(ConfigElement constraint) {
-		Function<String, String> value = name -> constraint.value(name).orElse("");
-		List<String> parts = switch (constraint.tag()) {
-			case "rsc_order" -> List.of("order", value.apply("first"), value.apply("then"),
-					constraint.value("kind").orElse("mandatory"));
-			case "rsc_colocation" -> List.of("colocation", value.apply("rsc"), value.apply("with-rsc"),
-					value.apply("score"));
-			default -> List.of("location", value.apply("rsc"), value.apply("node"), value.apply("score"));
-		};
-		return Optional.of(String.join("-", parts)).filter(name -> !parts.contains(""));
+	/** Then all parameters of a fence device are in the text, in their order. */
+	private static boolean hasWrittenHosts(ConfigElement set) {
+		return set.children().stream().anyMatch(pair -> pair.origin() instanceof Origin.Set
+				&& pair.value("name").orElse("").matches("pcmk_host_(list|map)"));
 	}
 }

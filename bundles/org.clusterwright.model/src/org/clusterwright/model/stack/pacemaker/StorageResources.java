@@ -67,7 +67,8 @@ final class StorageResources {
 		for (EffectiveResource resource : started("clusterfs").toList()) {
 			device(resource).ifPresent(device -> mountAlone(resource.name().value(), device, resource.design(), nodesThatMount(resource)));
 		}
-		mounts.values().forEach(m -> cib.require(m.need().id(), mountsAbove(m.directory()).filter(n -> !n.equals(m.need())).toList(), m.origin()));
+		mounts.values().forEach(m -> cib.require(m.need().id(),
+				mountsAbove(m.directory()).filter(n -> !n.equals(m.need()) && !cib.isFree(m.need().id())).toList(), m.origin()));
 	}
 
 	Optional<Need> lockingClone() {

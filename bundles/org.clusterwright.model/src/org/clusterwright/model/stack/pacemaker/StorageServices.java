@@ -4,13 +4,16 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+
+import org.clusterwright.model.config.CibView;
+import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.stack.pacemaker.CibDraft.Need;
 
 /**
- * Storage that per-node services bring up with its own agents, as in an imported cluster. It needs no derived clone,
+ * Storage that per-node services or stated resources bring up with its own agents. It needs no derived clone,
  * and two would stop each other's resource.
  */
 final class StorageServices {
@@ -30,14 +33,22 @@ final class StorageServices {
 
 	/** Takes note of a resource that the clone with this ID runs. */
 	void add(EffectiveResource defined, String clone) {
-		if (!defined.type().equals("agent")) {
-			return;
+		if (defined.type().equals("agent")) {
+			add(Primitives.text(defined, "type").orElse(""), Primitives.written(cluster, defined).pairs(), clone);
 		}
-		Map<String, Effective<String>> parameters = Primitives.written(cluster, defined).pairs();
+	}
+
+	/** Takes note of all in a stated resource. */
+	void add(ConfigElement top) {
+		top.all().filter(element -> element.tag().equals("primitive"))
+				.forEach(primitive -> add(CibView.agent(primitive), CibView.parameters(primitive), top.id()));
+	}
+
+	private void add(String agent, Map<String, Effective<String>> parameters, String clone) {
 		Function<String, Optional<String>> value = name -> Optional.ofNullable(parameters.get(name))
 				.map(Effective::value);
 		Need need = new Need(clone, false);
-		switch (Primitives.text(defined, "type").orElse("")) {
+		switch (agent) {
 			case "ocf:pacemaker:controld" -> lockManager = Optional.of(need);
 			case "ocf:linbit:drbd" -> value.apply("drbd_resource")
 					.ifPresent(name -> promoters.put(name, new Need(clone, true)));

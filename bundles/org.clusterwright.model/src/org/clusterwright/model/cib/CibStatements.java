@@ -1,0 +1,60 @@
+package org.clusterwright.model.cib;
+
+import java.util.stream.Stream;
+
+import org.clusterwright.model.config.ConfigFile;
+import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.CibPair;
+import org.clusterwright.model.design.CibPart;
+import org.clusterwright.model.design.CibStatement;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.ConfigEntry;
+import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.FenceDevice;
+import org.clusterwright.model.design.Node;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.Settings;
+
+/** Questions about the statements in Pacemaker's own words. */
+public final class CibStatements {
+	/** The parameter of the cluster that, with {@code no}, keeps out of the CIB what the design does not ask for. */
+	public static final String DEFAULTS = "cib-defaults";
+
+	private CibStatements() {
+	}
+
+	/** Whether properties, storage resources and the monitors and bans of fence devices are added unasked. */
+	public static boolean addsDefaults(Cluster design) {
+		return Settings.flag(design, DEFAULTS).map(Effective::value).orElse(true);
+	}
+
+	/** Whether the author wrote this in Pacemaker's terms, in such a statement or in a {@code configure} block. */
+	public static boolean isWritten(Origin origin) {
+		return isStated(origin) || origin.element() instanceof ConfigEntry;
+	}
+
+	/** Whether it comes from such a statement. */
+	public static boolean isStated(Origin origin) {
+		return origin.element() instanceof CibPart || origin.element().eContainer() instanceof CibPart;
+	}
+
+	/** Whether the CIB may be other than what the services, storage and fence methods alone would give. */
+	public static boolean isWritten(Cluster design) {
+		return ConfigFile.CIB.block(design).isPresent() || !addsDefaults(design) || all(design).findAny().isPresent();
+	}
+
+	/** The outermost ones: those of the cluster, of its nodes and of its fence devices. */
+	public static Stream<CibStatement> all(Cluster design) {
+		return design.getStatements().stream()
+				.flatMap(s -> s instanceof Node || s instanceof FenceDevice ? ((Block) s).getStatements().stream()
+						: Stream.of(s))
+				.filter(CibStatement.class::isInstance).map(CibStatement.class::cast);
+	}
+
+	/** A secret gives its placeholder. */
+	public static Effective<String> value(CibPair pair) {
+		return Effective.set(String.join(",", pair.getValues().stream().map(Settings::text).toList()), pair,
+				Literals.CIB_PAIR__VALUES);
+	}
+}

@@ -1,0 +1,82 @@
+package org.clusterwright.model.cib;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The operations that pcs gives a new resource, which {@code op defaults} stands for. Designs depend on the lines of
+ * pcs-operations.txt, so agents may be added there but not changed.
+ */
+public final class SuggestedOperations {
+	/** What follows {@code op}. */
+	public static final String WORD = "defaults";
+
+	private static final Map<String, String> LINES = load();
+	private static final Pattern DURATION = Pattern.compile("([0-9]{1,9})(s|sec|m|min|h|hr)?");
+
+	private SuggestedOperations() {
+	}
+
+	private static Map<String, String> load() {
+		try (InputStream in = SuggestedOperations.class.getResourceAsStream("pcs-operations.txt")) {
+			return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().filter(line -> !line.startsWith("#"))
+					.map(line -> (line + " ").split(" ", 2)).collect(Collectors.toMap(w -> w[0], w -> w[1].strip()));
+		} catch (IOException e) {
+			throw new UncheckedIOException(e);
+		}
+	}
+
+	/** The OCF agents, and the other classes, that have any. */
+	public static Set<String> agents() {
+		return Collections.unmodifiableSet(LINES.keySet());
+	}
+
+	/** The attributes of each. Absent if the agent is unknown. A fence agent's metadata adds nothing. */
+	public static Optional<List<Map<String, String>>> of(String agent) {
+		String line = agent.startsWith("stonith:") ? ""
+				: LINES.get(agent.startsWith("ocf:") ? agent : agent.split(":", 2)[0]);
+		if (line == null) {
+			return Optional.empty();
+		}
+		List<Map<String, String>> operations = new ArrayList<>();
+		Set<String> intervals = new HashSet<>();
+		for (String word : line.isEmpty() ? List.<String>of() : List.of(line.split(" "))) {
+			String[] parts = word.split("[,=]");
+			Map<String, String> operation = new LinkedHashMap<>(Map.of("name", parts[0]));
+			operation.put("interval", parts[0].equals("monitor") ? "60s" : "0s");
+			for (int i = 1; i < parts.length; i += 2) {
+				operation.put(parts[i], parts[i + 1].replace("Master", "Promoted").replace("Slave", "Unpromoted"));
+			}
+			// Pacemaker tells operations apart by name and interval.
+			for (long s = seconds(operation.get("interval")); !intervals.add(parts[0] + " " + s); s++) {
+				operation.put("interval", String.valueOf(s + 1));
+			}
+			operations.add(operation);
+		}
+		return Optional.of(operations);
+	}
+
+	/** An interval as pcs reads it, or -1. */
+	public static long seconds(String duration) {
+		Matcher parts = DURATION.matcher(duration);
+		if (!parts.matches()) {
+			return -1;
+		}
+		String unit = Objects.toString(parts.group(2), "s");
+		return Long.parseLong(parts.group(1)) * (unit.startsWith("h") ? 3600 : unit.startsWith("m") ? 60 : 1);
+	}
+}
