@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
+import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.CibStatement;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.ConfigEntry;
-import org.clusterwright.model.design.Configure;
 import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.FailoverDomain;
@@ -112,7 +112,7 @@ final class DesignPrinter {
 
 	/** The status of a CIB is a log: one line for each record, however long. */
 	private static boolean isHistory(EObject element) {
-		return element instanceof ConfigEntry entry && (entry.eContainer() instanceof Configure ? entry.getKey().equals("status") : isHistory(entry.eContainer()));
+		return element instanceof ConfigEntry && ConfigFile.of(element).equals(Optional.of(ConfigFile.STATUS));
 	}
 
 	/** What belongs together in a design has the same number. */

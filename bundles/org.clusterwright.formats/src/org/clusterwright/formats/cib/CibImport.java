@@ -17,6 +17,7 @@ import org.clusterwright.formats.xml.XmlParser;
 import org.clusterwright.model.cibedit.CibRewrite;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.config.Vocabulary;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
@@ -106,7 +107,9 @@ final class CibImport {
 		CibRewrite.state(draft.design(), cib.root()).forEach((statement, source) -> lifting.comment(statement, source, ""));
 		new FencingByHardware(draft, () -> CibPrinter.print(CibTree.derived(draft.effective())).text()).find();
 		new ResourceNotes(draft, file, graph).write();
-		status.forEach(s -> parsed.comment(s, "", List.of("The state of the cluster when the CIB was saved. It is never loaded; delete it unless you use crm_simulate.")));
+		status.stream().limit(1).forEach(s -> CibRewrite.keepStatus(draft.design(), s));
+		ConfigFile.STATUS.block(draft.design())
+				.ifPresent(block -> draft.comment(block, List.of("The state of the cluster when the CIB was saved. It is never loaded; delete it unless you use crm_simulate.")));
 		cib.root().children().addAll(status);
 		lifting.finish();
 	}

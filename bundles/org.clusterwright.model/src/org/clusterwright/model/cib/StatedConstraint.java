@@ -38,6 +38,8 @@ public final class StatedConstraint {
 	private final Form form;
 	private final ConfigElement element;
 	private final List<CibTerm> terms;
+	/** The terms that name resources, and not a node or a ticket. */
+	private final List<CibTerm> subjects;
 
 	private StatedConstraint(ConstraintStatement statement, StatedAttributes attributes) {
 		this.statement = statement;
@@ -45,6 +47,8 @@ public final class StatedConstraint {
 		form = FORMS.get(statement.getKind());
 		element = StatedAttributes.element(form.tag(), statement, statement.getLabel());
 		terms = statement.getTerms();
+		boolean endsInOther = is("ticket") || is("location") && statement.getRules().isEmpty();
+		subjects = endsInOther && !terms.isEmpty() ? terms.subList(0, terms.size() - 1) : terms;
 	}
 
 	/** With empty IDs where they are the usual ones. Absent if the statement does not have the form of its kind. */
@@ -62,31 +66,31 @@ public final class StatedConstraint {
 	}
 
 	private boolean isWellFormed() {
-		if (terms.isEmpty() || terms.stream().anyMatch(term -> term.getNames().isEmpty())
-				|| !terms.stream().skip(1).allMatch(term -> String.valueOf(term.getLink()).matches(form.links()))) {
+		if (subjects.isEmpty() || terms.stream().anyMatch(term -> term.getNames().isEmpty())
+				|| !IntStream.range(1, terms.size()).allMatch(i -> String.valueOf(terms.get(i).getLink())
+						.matches(is("order") || i == subjects.size() ? form.links() : "with"))) {
 			return false;
 		}
 		if (is("order") || is("colocation")) {
 			return terms.size() > 1 || terms.getFirst().isParenthesized();
 		}
-		return is("tag") ? statement.getLabel() != null : !statement.getRules().isEmpty() ? terms.size() == 1
-				: terms.size() == 2 && !terms.getLast().isParenthesized();
+		return is("tag") ? statement.getLabel() != null && terms.size() == 1
+				: terms.size() == subjects.size() || !terms.getLast().isParenthesized();
 	}
 
 	private ConfigElement read() {
-		boolean pairwise = form.attributes().size() == 4;
-		List<CibTerm> subjects = pairwise ? terms : terms.subList(0, 1);
 		if (is("tag")) {
 			terms.getFirst().getNames().forEach(name -> refer(element, "obj_ref", name));
-		} else if (subjects.size() > 2 || subjects.stream().anyMatch(CibTerm::isParenthesized)) {
-			sets(subjects);
+		} else if (subjects.size() > form.attributes().size() / 2 || subjects.stream()
+				.anyMatch(CibTerm::isParenthesized)) {
+			sets();
 		} else {
 			IntStream.range(0, subjects.size()).forEach(this::subject);
 		}
 		if (terms.size() > subjects.size()) {
 			element.set(form.attributes().getLast(), text(terms.getLast().getNames().getFirst()));
 		}
-		if (is("colocation") || is("location") && terms.size() == 2) {
+		if (is("colocation") || is("location") && terms.size() > subjects.size()) {
 			element.set("score", "INFINITY");
 		}
 		attributes.set(element, statement.getPairs());
@@ -115,7 +119,7 @@ public final class StatedConstraint {
 	}
 
 	/** Plain names in a row share a set. In a colocation's set the later member follows the earlier. */
-	private void sets(List<CibTerm> subjects) {
+	private void sets() {
 		String qualifier = is("order") ? "action" : "role";
 		boolean open = false;
 		for (CibTerm term : subjects) {

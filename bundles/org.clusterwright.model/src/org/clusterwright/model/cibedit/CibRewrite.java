@@ -128,7 +128,14 @@ public final class CibRewrite {
 		Statements.all(design, Drbd.class).stream().flatMap(drbd -> Statements.all(drbd, DrbdResource.class).stream())
 				.forEach(resource -> List.of("id", "clone-id").forEach(key -> Parameters.unset(resource, key)));
 		addNothing(design, wanted);
+		wanted.child("status").ifPresent(status -> keepStatus(design, status));
 		to(design, wanted);
+	}
+
+	/** Puts the state of a saved CIB into a block of its own, which can be deleted as a whole. */
+	public static void keepStatus(Cluster design, ConfigElement status) {
+		new ConfigBlocks().update(design, ConfigFile.STATUS, List.of(),
+				ConfigDiff.between(ConfigFile.STATUS, new ConfigElement("status", status.origin()), status));
 	}
 
 	/** Switches a design's defaults off, and gives it the style that derives the most IDs of a CIB. */

@@ -51,7 +51,7 @@ public final class ConstraintLifter {
 		}
 		boolean avoids = is("location") && wanted.value("score").orElse("").startsWith("-");
 		wanted.value("node").ifPresent(node -> term(List.of(node)).setLink(avoids ? "avoids" : "prefers"));
-		wanted.value("ticket").ifPresent(ticket -> term(List.of(ticket)));
+		wanted.value("ticket").ifPresent(ticket -> term(List.of(ticket)).setLink("needs"));
 		statement.getRules().addAll(spelled.rules(wanted));
 		Mistakes mistakes = new Mistakes();
 		return StatedConstraint.of(statement, spelled.style, mistakes).filter(any -> mistakes.all().isEmpty())
@@ -101,7 +101,7 @@ public final class ConstraintLifter {
 
 	private CibTerm term(List<String> names) {
 		CibTerm term = DesignFactory.eINSTANCE.createCibTerm();
-		term.setLink(statement.getTerms().isEmpty() ? null : form.links());
+		term.setLink(statement.getTerms().isEmpty() ? null : is("order") ? "then" : "with");
 		for (String name : names) {
 			term.getNames().add(DesignFactory.eINSTANCE.createTextValue());
 			term.getNames().getLast().setText(name);

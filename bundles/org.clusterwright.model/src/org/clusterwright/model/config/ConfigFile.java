@@ -14,7 +14,9 @@ import org.eclipse.emf.ecore.EObject;
 
 /** The files that a {@code configure} block can be about. */
 public enum ConfigFile {
-	CIB("cib", "cib"), COROSYNC("corosync", "");
+	CIB("cib", "cib"), COROSYNC("corosync", ""),
+	/** The section of a saved CIB that is state, not configuration. It is never loaded. */
+	STATUS("status", "status");
 
 	private final String word;
 	private final String rootTag;
@@ -41,7 +43,7 @@ public enum ConfigFile {
 
 	public synchronized Vocabulary vocabulary() {
 		if (vocabulary == null) {
-			vocabulary = new Vocabulary(word + ".txt");
+			vocabulary = this == STATUS ? CIB.vocabulary() : new Vocabulary(word + ".txt");
 		}
 		return vocabulary;
 	}
@@ -62,13 +64,13 @@ public enum ConfigFile {
 
 	/** Rewrites a tree in the short form that designs use. */
 	void shorten(ConfigElement root) {
-		if (this == CIB) {
+		if (this != COROSYNC) {
 			CibShorthand.shorten(root);
 		}
 	}
 
 	void expand(ConfigElement root) {
-		if (this == CIB) {
+		if (this != COROSYNC) {
 			CibShorthand.expand(root);
 		}
 	}
@@ -76,6 +78,6 @@ public enum ConfigFile {
 	/** A new element, in the short form. */
 	ConfigElement blank(String tag, Origin origin) {
 		ConfigElement element = new ConfigElement(tag, origin);
-		return this == CIB && CibShorthand.hasUsualId(tag) ? element.set("id", "") : element;
+		return this != COROSYNC && CibShorthand.hasUsualId(tag) ? element.set("id", "") : element;
 	}
 }

@@ -41,7 +41,10 @@ public final class ConfigBlocks {
 		Configure block = file.block(design).orElseGet(() -> {
 			Configure made = DesignFactory.eINSTANCE.createConfigure();
 			made.setName(file.word());
-			return Insertions.put(design, made);
+			Insertions.put(design, made);
+			// The long record of a cluster's state stays at the end.
+			ConfigFile.STATUS.block(design).ifPresent(status -> design.getStatements().move(design.getStatements().size() - 1, status));
+			return made;
 		});
 		update(block, before, after);
 		if (block.getStatements().isEmpty()) {

@@ -65,7 +65,13 @@ public class ConfigureChecks extends DslChecks {
 
 	@Check
 	public void resultIsValid(Configure block) {
-		check(effective(block), ConfigFile.of(block));
+		if (!ConfigFile.STATUS.word().equals(block.getName())) {
+			check(effective(block), ConfigFile.of(block));
+			return;
+		}
+		ConfigElement status = new ConfigElement("status", Origin.derived(block, ""));
+		Overrides.apply(ConfigFile.STATUS, effective(block).design(), status).forEach(m -> report(m.code(), m.entry(), Literals.CONFIG_ENTRY__KEY, m.args().toArray()));
+		status.all().forEach(element -> syntax(element, XML_NAME, NOT_IN_XML));
 	}
 
 	@Check

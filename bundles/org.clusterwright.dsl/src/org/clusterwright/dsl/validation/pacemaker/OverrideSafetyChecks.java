@@ -52,7 +52,7 @@ public class OverrideSafetyChecks extends DslChecks {
 	@Check
 	public void overridesAreSafe(Configure block) {
 		EffectiveCluster cluster = effective(block);
-		ConfigFile.of(block).filter(file -> cluster.nodes().size() > 1).ifPresent(file -> {
+		ConfigFile.of(block).filter(file -> file != ConfigFile.STATUS && cluster.nodes().size() > 1).ifPresent(file -> {
 			if (file == ConfigFile.COROSYNC) {
 				membership(cluster, CorosyncTree.derived(cluster), CorosyncTree.of(cluster));
 				return;
