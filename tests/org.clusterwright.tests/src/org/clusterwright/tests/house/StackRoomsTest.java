@@ -52,7 +52,7 @@ class StackRoomsTest {
 	/** They map a stack's name to its parts. */
 	private static final List<String> REGISTRIES = List.of("model.stack", "formats.stacks", "formats.osrelease", "core.export.Manuals", "core.migrate.Departure");
 	/** Beside the packages that are named after a stack: the formats that only it has, and the way from one to the other. */
-	private static final List<String> OF_ONE_STACK = List.of("formats.clusterconf", "formats.fencepeer", "formats.cib", "formats.corosync", "formats.gfs2.DlmConf", "core.migrate.LeavingRhcs3",
+	private static final List<String> OF_ONE_STACK = List.of("formats.clusterconf", "formats.fencepeer", "model.cibedit", "formats.cib", "formats.corosync", "formats.gfs2.DlmConf", "core.migrate.LeavingRhcs3",
 			"formats.systemd.NfsServerDropIn", "formats.systemd.UpdateGuards", "formats.netplan",
 			// The exporter reads only Pacemaker.
 			"core.monitoring",

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
+
 import org.clusterwright.core.imports.ImportedDesign;
 import org.clusterwright.core.write.SecretFile;
 import org.clusterwright.model.findings.Finding;
@@ -77,8 +78,8 @@ class HandedOverFilesTest {
 
 	@ParameterizedTest
 	@CsvSource({ "start fs ShopFS, start fss ShopFS, unknown-resource-type", "id ShopIP, id ShopIp, config-invalid" })
-	void aSlipDoesNotEchoInTheConfigureBlock(String right, String wrong, String code) throws IOException {
-		String text = DesignImportTest.read(CLUSTER.resolve("nodes")).text().replace(right, wrong);
+	void aSlipDoesNotEchoInTheConfigureBlock(String right, String wrong, String code) {
+		String text = Designs.read("testdata/released/14ae6c67/imports/apache-drbd.cluster").replace(right, wrong);
 		assertEquals(List.of(code), errors(Designs.LANGUAGE.validate(text).findings()));
 	}
 

@@ -1,6 +1,7 @@
 package org.clusterwright.tests.imports;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -10,8 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.imports.ImportedDesign;
 import org.clusterwright.core.imports.ResourceCount;
+import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.formats.cib.Cib;
 import org.clusterwright.formats.imports.ImportNote;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -80,6 +83,8 @@ class OrdinaryClustersTest {
 	void everyResourceBecomesAStatement(String source) throws IOException {
 		ImportedDesign design = DesignImportTest.read(CLUSTERS.resolve(source));
 		assertEquals(List.of(), design.resources().opaque(), design.text());
+		assertFalse(design.text().contains("configure cib"), design.text());
+		assertEquals(List.of(), new ClusterEditor(Designs.LANGUAGE).format(design.text()), design.text());
 		String cib = Files.readString(CLUSTERS.resolve(source).resolveSibling("cib.xml"));
 		assertEquals(resourceIds(cib), resourceIds(generated(design)));
 		assertEquals(List.of(), design.findings().stream()
@@ -119,11 +124,10 @@ class OrdinaryClustersTest {
 	}
 
 	@Test
-	void aChainOfConstraintsIsOneService() throws IOException {
-		String design = DesignImportTest.read(CLUSTERS.resolve("apache-drbd/nodes")).text().replaceAll("\\s+", " ");
-		assertEquals(1, design.split(" service ").length - 1, design);
-		assertTrue(design.matches(".* grouped no start drbd .* start fs .* start ip .* parallel yes .*start apache .*"),
-				design);
+	void whatPcsDerivesIsNotSpelledOut() throws IOException {
+		String design = DesignImportTest.read(CLUSTERS.resolve("apache-drbd/nodes")).text();
+		assertTrue(design.contains("op defaults") && design.contains(":promote then ShopFS\n"), design);
+		assertFalse(design.contains("-interval-") || design.contains("instance_attributes"), design);
 	}
 
 	@Test
@@ -136,11 +140,10 @@ class OrdinaryClustersTest {
 	}
 
 	@Test
-	void aGuestIsNamedAfterItsDefinitionAndKeepsItsId() throws IOException {
+	void aGuestKeepsItsId() throws IOException {
 		String design = comesBack(primitive("vm_mail", "ocf:heartbeat:VirtualDomain", "config", "/vms/mail.xml")
 				+ primitive("other", "ocf:heartbeat:VirtualDomain", "config", "/old/mail.xml"), "").text();
-		assertTrue(design.contains("vm mail { id vm_mail") && design.contains("vm other { xmlfile /old/mail.xml"),
-				design);
+		assertTrue(design.contains("primitive vm_mail VirtualDomain") && design.contains("primitive other "), design);
 	}
 
 	@Test
@@ -152,13 +155,11 @@ class OrdinaryClustersTest {
 	}
 
 	@Test
-	void whatStaysOpaqueIsCountedWithItsReasonAndItsPlace() throws IOException {
+	void aRemoteNodeIsAStatement() throws IOException {
 		ImportedDesign design = comesBack(primitive("far", "ocf:pacemaker:remote") + "<group id=\"g\">"
 				+ primitive("a", "ocf:heartbeat:Dummy") + "</group>", "");
-		assertEquals(new ResourceCount(2, List.of("far")), design.resources());
-		assertEquals(List.of("3 far stays in the configure block, where the forms do not show it: it connects a remote "
-				+ "node"), design.notes().stream().filter(note -> note.kind() == ImportNote.Kind.KEPT_RAW)
-				.map(note -> note.place().line() + " " + note.text()).toList());
+		assertEquals(new ResourceCount(2, List.of()), design.resources());
+		assertTrue(design.text().contains("remote far\n"), design.text());
 	}
 
 	@Test
@@ -183,6 +184,6 @@ class OrdinaryClustersTest {
 		}
 		ImportedDesign design = comesBack(resources.toString(), constraints.toString());
 		assertEquals(new ResourceCount(300, List.of()), design.resources());
-		assertEquals(100, design.text().split("\n    service ").length - 1);
+		assertEquals(100, design.text().split("\n    colocation ").length - 1);
 	}
 }

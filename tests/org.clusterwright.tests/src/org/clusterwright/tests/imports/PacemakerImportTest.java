@@ -132,7 +132,7 @@ class PacemakerImportTest {
 		write("var/lib/pacemaker/cib/cib.xml", CIB);
 		write("etc/os-release", "ID=ubuntu\n");
 		String design = DesignImportTest.read(directory).text();
-		assertTrue(design.contains("stack ubuntu2404") && design.contains("service web"), design);
+		assertTrue(design.contains("stack ubuntu2404") && design.contains("group web"), design);
 	}
 
 	@ParameterizedTest

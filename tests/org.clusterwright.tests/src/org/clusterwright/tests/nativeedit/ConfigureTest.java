@@ -94,8 +94,8 @@ class ConfigureTest {
 	@Test
 	void existingOverridesStayAsTheyAreWritten() {
 		String kept = "cib {\n        // Same as the default, on purpose.\n        property { stonith-enabled true }\n        order a { first vm1  then vm2 }";
-		assertEquals(words(with(kept + " order b { first vm3 then vm4 } }")),
-				words(edited(with(kept + "\n    }"), Cib.PATH, "    </constraints>", "      <rsc_order id=\"b\" first=\"vm3\" then=\"vm4\"/>\n$0")));
+		assertEquals(words(with(kept + " constraints { sequence a, b } }").replace("configure cib", "order b: vm3 then vm4 configure cib")),
+				words(edited(with(kept + "\n    }"), Cib.PATH, "    </constraints>", "      <rsc_order id=\"b\" first=\"vm3\" first-action=\"start\" then=\"vm4\" then-action=\"start\"/>\n$0")));
 	}
 
 	@Test
