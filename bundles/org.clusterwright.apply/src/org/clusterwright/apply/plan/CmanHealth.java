@@ -2,6 +2,7 @@ package org.clusterwright.apply.plan;
 
 import static org.clusterwright.formats.ShellWords.quote;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -97,7 +98,11 @@ record CmanHealth(Draft draft, RgmanagerConfiguration design) {
 	}
 
 	static String howToMove(RgmanagerConfiguration design, RgmanagerResource service) {
-		return "Move it: clusvcadm " + (service.isBareGuest() ? "-M " : "-r ") + quote(service.id())
+		List<String> guests = design.services().stream()
+				.filter(guest -> guest.type().equals("vm") && service.tree().anyMatch(part -> part.isStorageOf(guest)))
+				.map(RgmanagerResource::name).toList();
+		return (guests.isEmpty() ? "" : "A move stops its storage, so first disable " + WordList.of(guests) + ". ")
+				+ "Move it: clusvcadm " + (service.isBareGuest() ? "-M " : "-r ") + quote(service.id())
 				+ design.allowedNodes(service).stream().findFirst().map(node -> " -m " + quote(node)).orElse("");
 	}
 

@@ -103,4 +103,10 @@ record RgmanagerResource(String type, Map<String, String> attributes, String tar
 		return successors.stream().filter(this::survivesAs).findFirst()
 				.map(next -> children.stream().flatMap(child -> child.stoppedBy(next.children))).orElseGet(this::tree);
 	}
+
+	boolean isStorageOf(RgmanagerResource guest) {
+		return target.matches(".*/(drbd|clvmd|gfs2)") || !get("mountpoint").isEmpty()
+				&& Stream.of((guest.get("path") + ":" + guest.get("xmlfile")).split(":"))
+						.anyMatch(path -> (path + "/").startsWith(target + "/"));
+	}
 }

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.step.Draft;
@@ -104,19 +103,14 @@ final class RgmanagerSteps {
 		}
 		List<String> guests = reload.running().stream().filter(guest -> guest.type().equals("vm")
 				&& !Collections.disjoint(reload.placesOf(guest), reload.placesOf(service))
-				&& stops.stream().anyMatch(stop -> isStorageOf(stop.resource(), guest)))
+				&& stops.stream().anyMatch(stop -> stop.resource().isStorageOf(guest)))
 				.map(RgmanagerResource::name).toList();
 		if (!guests.isEmpty()) {
-			step.outage();
+			step.outage().note("Before this step, disable " + WordList.of(guests) + " with clusvcadm -d vm:NAME. "
+					+ "Afterward, enable each with clusvcadm -e vm:NAME.");
 			draft.warn("The storage of " + service.name() + " is stopped under " + WordList.of(guests)
 					+ ". Disable the guests first: storage that is in use fails to stop, or is taken from them.");
 		}
-	}
-
-	private static boolean isStorageOf(RgmanagerResource resource, RgmanagerResource guest) {
-		return resource.target().matches(".*/(drbd|clvmd|gfs2)") || !resource.get("mountpoint").isEmpty()
-				&& Stream.of((guest.get("path") + ":" + guest.get("xmlfile")).split(":"))
-						.anyMatch(path -> (path + "/").startsWith(resource.target() + "/"));
 	}
 
 	/** Disabling it again afterward would be too late: it would have run. */

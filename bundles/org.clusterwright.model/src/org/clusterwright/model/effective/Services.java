@@ -306,4 +306,15 @@ public final class Services {
 	private static Optional<Effective<String>> reference(Named target, Block at, org.eclipse.emf.ecore.EStructuralFeature feature) {
 		return target == null || target.getName() == null ? Optional.empty() : Optional.of(Effective.set(target.getName(), at, feature));
 	}
+
+	/** The service that one names in {@code depend}. */
+	public Optional<EffectiveService> dependency(EffectiveService service) {
+		return service.parameter("depend").flatMap(d -> all().stream().filter(s -> s.id().equals(d.value().value())).findFirst());
+	}
+
+	/** Whether its dependencies lead back to it, so that it never starts. */
+	public boolean dependsOnItself(EffectiveService service) {
+		return Stream.iterate(dependency(service), Optional::isPresent, next -> dependency(next.orElseThrow())).limit(all().size())
+				.anyMatch(next -> next.orElseThrow().id().equals(service.id()));
+	}
 }

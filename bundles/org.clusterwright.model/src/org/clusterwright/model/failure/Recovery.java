@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -296,7 +297,8 @@ final class Recovery {
 			for (int i = 0; i < all.size(); i++) {
 				Fate fate = all.get(i);
 				Optional<Fate> followed = fate.service().parameter("depend").filter(d -> !fate.on().isEmpty() && !isSoft(fate.service()))
-						.flatMap(d -> all.stream().filter(f -> f.service().id().equals(d.value().value())).findFirst()).flatMap(first -> following(fate, first));
+						.flatMap(d -> all.stream().filter(f -> f.service().id().equals(d.value().value())).findFirst()).flatMap(first -> following(fate, first))
+						.or(() -> stranded(fate));
 				if (followed.isPresent()) {
 					all.set(i, followed.get());
 					changed = true;
@@ -315,13 +317,22 @@ final class Recovery {
 		if (first.on().isEmpty()) {
 			return Optional.of(new Fate(fate.service(), first.kind(), fate.from(), List.of(), first.atMillis(), why));
 		}
-		if (first.kind() != Kind.MOVED || fate.kind().compareTo(Kind.MOVED) >= 0) {
+		Span start = failover.start(fate.service());
+		boolean bothStart = fate.kind() == first.kind() && (fate.kind() == Kind.MOVED || fate.kind() == Kind.STARTED);
+		if (cluster.services().dependsOnItself(fate.service())
+				|| (bothStart ? fate.atMillis() >= first.atMillis() + start.millis() : first.kind() != Kind.MOVED || fate.kind().compareTo(Kind.MOVED) >= 0)) {
 			return Optional.empty();
 		}
-		Span start = failover.start(fate.service());
-		Fate restarted = new Fate(fate.service(), Kind.MOVED, fate.from(), fate.on(), first.atMillis() + start.millis(), why);
+		Fate restarted = new Fate(fate.service(), first.kind(), fate.from(), fate.on(), first.atMillis() + start.millis(), why);
 		spans.put(restarted, List.of(start));
 		return Optional.of(restarted);
+	}
+
+	/** Its dependency has no fate of its own if it only starts one node's storage. */
+	private Optional<Fate> stranded(Fate fate) {
+		return cluster.services().dependency(fate.service()).filter(first -> transition.isEmpty() && !fate.on().isEmpty())
+				.filter(first -> cluster.services().dependsOnItself(fate.service()) || !isSoft(fate.service()) && first.nodes().stream().noneMatch(rack::isRunning))
+				.map(first -> new Fate(fate.service(), Kind.DOWN, fate.from(), List.of(), fate.atMillis(), "it depends on " + first.name().value()));
 	}
 
 	private static boolean isSoft(EffectiveService service) {

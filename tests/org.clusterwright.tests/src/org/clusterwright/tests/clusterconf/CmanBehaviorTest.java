@@ -4,9 +4,14 @@ import static org.clusterwright.tests.clusterconf.Rules.PAIR;
 import static org.clusterwright.tests.clusterconf.Rules.fails;
 import static org.clusterwright.tests.clusterconf.Rules.passes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
 
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Failover;
+import org.clusterwright.model.failure.Parts;
+import org.clusterwright.model.failure.WhatIf;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 
@@ -88,5 +93,19 @@ class CmanBehaviorTest {
 				+ "start nfsexport %1$s { start nfsclient %1$s { target 10.0.0.0/24 } } } ";
 		fails("unsafe-property", "service s { " + export.formatted("a", 1) + export.formatted("b", 1) + "}");
 		passes("unsafe-property", "service s { " + export.formatted("a", 1) + export.formatted("b", 2) + "}");
+	}
+
+	@Test
+	void aGuestStaysDownWithoutItsDependency() {
+		for (String needed : List.of("service:storage_n01", "vm:vm1")) {
+			String design = Designs.tutorial()
+					.replace("vm vm1 in primary_n01 {", "vm vm1 in primary_n01 { depend " + needed);
+			EffectiveCluster cluster = Designs.effective(design);
+			String summary = WhatIf.of(cluster)
+					.failure(Parts.of(cluster).all().stream().filter(part -> part.name().equals("an-node01")).toList())
+					.summary();
+			assertTrue(summary.contains("depends on") && !summary.contains("vm1 and vm2"), summary);
+			assertEquals(needed.equals("vm:vm1"), Designs.codes(design).contains("order-cycle"));
+		}
 	}
 }

@@ -3,10 +3,10 @@ package org.clusterwright.dsl.validation.pacemaker;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
@@ -22,6 +22,7 @@ import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Fencing;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.effective.Services;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.failure.Hazards;
 import org.clusterwright.model.findings.Code;
@@ -145,12 +146,8 @@ public class CibChecks extends DslChecks {
 	/** Pacemaker would start none of them. */
 	@Check
 	public void dependenciesEnd(Cluster cluster) {
-		Map<String, Effective<String>> depends = new LinkedHashMap<>();
-		effective(cluster).services().all().forEach(s -> s.parameter("depend").ifPresent(d -> depends.put(s.id(), d.value())));
-		depends.forEach((id, first) -> {
-			if (Stream.iterate(first, Objects::nonNull, d -> depends.get(d.value())).limit(depends.size()).anyMatch(d -> d.value().equals(id))) {
-				reportOrigin(Code.CIB_IMPOSSIBLE, first.origin(), id + " ends up depending on itself");
-			}
-		});
+		Services services = effective(cluster).services();
+		services.all().stream().filter(services::dependsOnItself).forEach(service -> reportOrigin(Code.CIB_IMPOSSIBLE,
+				service.parameter("depend").orElseThrow().value().origin(), service.id() + " ends up depending on itself"));
 	}
 }

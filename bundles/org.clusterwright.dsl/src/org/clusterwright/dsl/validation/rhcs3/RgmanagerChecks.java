@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.dsl.validation.ResourceOrderChecks;
@@ -116,5 +117,13 @@ public class RgmanagerChecks extends DslChecks {
 				.filter(id -> !paths.computeIfAbsent(id.value(), k -> path.get()).equals(path.get()))
 				.ifPresent(id -> reportOrigin(Code.UNSAFE_PROPERTY, id.origin(), "fsid " + id.value(),
 						"clients of this export see " + paths.get(id.value()) + ", which has the same one"));
+	}
+
+	@Check
+	public void dependenciesEnd(Cluster design) {
+		Services services = effective(design).services();
+		List<EffectiveService> waiting = services.all().stream().filter(services::dependsOnItself).toList();
+		waiting.stream().limit(1).forEach(first -> reportOrigin(Code.ORDER_CYCLE, first.parameter("depend").orElseThrow().value().origin(),
+				Wording.list(waiting.stream().map(EffectiveService::id).toList()), "their 'depend'"));
 	}
 }
