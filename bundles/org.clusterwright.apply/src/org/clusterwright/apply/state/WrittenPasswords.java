@@ -7,6 +7,8 @@ import java.util.Objects;
 import java.util.Set;
 
 import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.model.design.CibClause;
+import org.clusterwright.model.design.CibPair;
 import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.FenceCall;
@@ -99,7 +101,8 @@ public final class WrittenPasswords {
 
 	/** A pair of the CIB can also be written with its name and value apart. */
 	private static String parameter(EObject statement) {
-		return !key(statement).equals("value") ? key(statement) : statement.eContainer().eContents().stream()
+		return !key(statement).equals("value") || statement instanceof CibPair ? key(statement)
+				: statement.eContainer().eContents().stream()
 				.filter(other -> key(other).equals("name")).map(WrittenPasswords::firstValue).findFirst()
 				.orElse(firstValue(statement.eContainer()));
 	}
@@ -113,6 +116,8 @@ public final class WrittenPasswords {
 			case Setting setting -> setting.getKey();
 			case Option option -> option.getKey();
 			case ConfigEntry entry -> entry.getKey();
+			case CibPair pair -> pair.getKey();
+			case CibClause clause -> clause.getLabel();
 			case Raw raw -> raw.getPath();
 			case FenceCall call -> call.getDevice() == null ? null : call.getDevice().getName();
 			case Named named -> named.getName();

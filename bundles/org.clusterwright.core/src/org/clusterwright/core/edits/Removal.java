@@ -79,6 +79,7 @@ public final class Removal {
 	private final List<Told> changed = new ArrayList<>();
 	private final List<String> renamed = new ArrayList<>();
 
+	private final List<String> orphans = new ArrayList<>();
 	private final NamedUses uses;
 
 	private Removal(EObject asked) {
@@ -142,8 +143,10 @@ public final class Removal {
 	}
 
 	private void run() {
+		ConfigReferences references = new ConfigReferences(asked);
 		refuse();
 		takeAsked();
+		orphans.addAll(references.removeOrphans());
 	}
 
 	private void takeAsked() {
@@ -160,7 +163,7 @@ public final class Removal {
 		// What is a part of something that goes need not be told.
 		List<String> others = gone.stream().filter(g -> g.owners().stream().noneMatch(taken::contains)).map(Told::name).toList();
 		Stream<String> left = changed.stream().filter(c -> !taken.contains(c.element()) && c.owners().stream().noneMatch(taken::contains)).map(Told::name).distinct();
-		return new Preview(title, others, Stream.concat(left, renamed.stream()).toList(), result);
+		return new Preview(title, Stream.concat(others.stream(), orphans.stream()).toList(), Stream.concat(left, renamed.stream()).toList(), result);
 	}
 
 	private void refuse() {

@@ -13,8 +13,13 @@ import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.core.edits.Removal;
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.Bonds;
+import org.clusterwright.model.design.CibClause;
+import org.clusterwright.model.design.CibPair;
+import org.clusterwright.model.design.CibPart;
+import org.clusterwright.model.design.CibStatement;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.design.Configure;
@@ -128,6 +133,9 @@ final class ModelEdits {
 			case Setting s -> s.getKey() + within(s);
 			case Option o -> o.getKey() + within(o);
 			case Section s -> s.getName() + within(s);
+			case CibPair p -> p.getKey() + within(p);
+			case CibStatement s -> CibStatements.title(s) + (s instanceof CibClause ? within(s) : "");
+			case CibPart p -> name(p.eContainer());
 			case Configure c -> "configure " + c.getName();
 			case ConfigEntry e -> e.getKey() + (e.getStatements().isEmpty() || e.getValues().isEmpty() ? "" : " " + Settings.text(e.getValues().getFirst())) + within(e);
 			case Raw r -> "raw text for " + r.getPath() + within(r);
@@ -142,6 +150,6 @@ final class ModelEdits {
 	}
 
 	private static boolean isParameter(EObject element) {
-		return element instanceof Setting || element instanceof Option || element instanceof ConfigEntry entry && entry.getStatements().isEmpty();
+		return element instanceof CibPair || element instanceof Setting || element instanceof Option || element instanceof ConfigEntry entry && entry.getStatements().isEmpty();
 	}
 }

@@ -128,8 +128,9 @@ public final class ClusterLanguage {
 			return checked;
 		}
 		Set<String> keywords = GrammarUtil.getAllKeywords(injector.getInstance(IGrammarAccess.class).getGrammar());
-		return SlipFindings.explain(checked.text(), checked.findings(), keywords, corrected -> runRules(parse(corrected), cancelled).findings())
-				.map(findings -> new ParsedDesign(checked.text(), checked.root(), findings, checked.resource(), checked.silenced())).orElse(checked);
+		List<Finding> findings = SlipFindings.explain(checked.text(), checked.findings(), keywords, corrected -> runRules(parse(corrected), cancelled).findings())
+				.orElse(checked.findings());
+		return new ParsedDesign(checked.text(), checked.root(), StatedSyntax.explain(checked.text(), findings), checked.resource(), checked.silenced());
 	}
 
 	private ParsedDesign runRules(ParsedDesign parsed, BooleanSupplier cancelled) {

@@ -1,12 +1,20 @@
 package org.clusterwright.dsl.ide;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+
+import org.clusterwright.model.cib.Mistakes;
+import org.clusterwright.model.design.CibPart;
 import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
+import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.EcoreUtil2;
 import org.eclipse.xtext.nodemodel.INode;
 import org.eclipse.xtext.nodemodel.util.NodeModelUtils;
@@ -26,6 +34,31 @@ final class ConfigureConsequences {
 	}
 
 	static List<Finding> drop(List<Finding> findings, ParsedDesign design) {
+		return dropOfBlock(onceForEachStatement(findings, design), design);
+	}
+
+	/** A resource or constraint that cannot be read as it was meant gets its first error, and no advice. */
+	private static List<Finding> onceForEachStatement(List<Finding> findings, ParsedDesign design) {
+		Map<EObject, Finding> first = new HashMap<>();
+		// A mistake inside a statement is the cause of what its head then lacks.
+		findings.stream().filter(finding -> finding.code() == Code.CONFIG_INVALID || finding.code() == Code.SYNTAX)
+				.sorted(Comparator.comparing(ConfigureConsequences::lacksAPart)
+				.thenComparing(f -> f.code() != Code.SYNTAX).thenComparingInt(f -> f.place().offset()))
+				.forEach(finding -> statement(finding, design).ifPresent(at -> first.putIfAbsent(at, finding)));
+		return first.isEmpty() ? findings : findings.stream().filter(finding -> !OF_THE_RESULT.contains(finding.code())
+				&& statement(finding, design).map(first::get).orElse(finding) == finding).toList();
+	}
+
+	private static boolean lacksAPart(Finding finding) {
+		return finding.args().getLast().startsWith("it needs");
+	}
+
+	private static Optional<EObject> statement(Finding finding, ParsedDesign design) {
+		return ElementsInText.leaf(design, finding.place().offset()).map(NodeModelUtils::findActualSemanticObjectFor)
+				.map(Mistakes::statement).filter(CibPart.class::isInstance);
+	}
+
+	private static List<Finding> dropOfBlock(List<Finding> findings, ParsedDesign design) {
 		if (findings.stream().noneMatch(finding -> OF_THE_BLOCK.contains(finding.code()))) {
 			return findings;
 		}

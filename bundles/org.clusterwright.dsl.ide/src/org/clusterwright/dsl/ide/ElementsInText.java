@@ -3,8 +3,13 @@ package org.clusterwright.dsl.ide;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+
 import org.clusterwright.dsl.validation.Wording;
 import org.clusterwright.model.catalog.SettingSpec;
+import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.design.CibPair;
+import org.clusterwright.model.design.CibPart;
+import org.clusterwright.model.design.CibStatement;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.effective.Origin;
@@ -31,7 +36,8 @@ public final class ElementsInText {
 
 	/** The element that the reference at a place means. */
 	public static Optional<EObject> referenced(ParsedDesign design, int offset) {
-		return design.resource().filter(r -> offset <= design.text().length()).map(r -> AT_OFFSET.resolveCrossReferencedElementAt(r, offset));
+		return design.resource().filter(r -> offset <= design.text().length()).map(r -> AT_OFFSET.resolveCrossReferencedElementAt(r, offset))
+				.or(() -> StatedLinks.target(design, offset));
 	}
 
 	/** Where the thing that is named at a place is defined. */
@@ -77,6 +83,15 @@ public final class ElementsInText {
 	/** "node an-node01", "totem", "partition". */
 	public static String title(EObject element) {
 		String kind = Wording.kind(element.eClass());
+		if (element instanceof CibStatement statement) {
+			return CibStatements.title(statement);
+		}
+		if (element instanceof CibPair pair) {
+			return "parameter " + pair.getKey();
+		}
+		if (element.eContainer() instanceof CibPart part) {
+			return title(part);
+		}
 		if (element instanceof Setting setting) {
 			return "parameter " + setting.getKey();
 		}
@@ -103,7 +118,7 @@ public final class ElementsInText {
 				words.add(leaf.getText().lines().findFirst().orElse(""));
 			}
 		}
-		return String.join(" ", words);
+		return element instanceof CibPart ? GrammarPrinter.join(words) : String.join(" ", words);
 	}
 
 	/** Why a generated value is there, in one sentence. */

@@ -14,6 +14,7 @@ import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.edit.ConfigReferences;
 import org.clusterwright.model.edit.Names;
@@ -74,7 +75,7 @@ public final class Renaming {
 			return false;
 		}
 		EObject renamed = found.get();
-		if (NamesByValue.isTaken(renamed, name)) {
+		if (NamesByValue.isTaken(renamed, name) || renamed instanceof ResourceStatement && StatedLinks.isTaken(design, name)) {
 			return true;
 		}
 		EObject scope = REFERENCED.contains(renamed.eClass()) && !(renamed instanceof LogicalVolume) ? design.root().get() : renamed.eContainer();

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
@@ -82,6 +83,7 @@ public record Symbol(String title, String kind, String name, ElementPath path, P
 		NamesByValue.together(element).stream().filter(n -> n != element).forEach(n -> references.addAll(NamesByValue.words(n)));
 		List<Place> places = new ArrayList<>(references.stream().map(n -> lines.place(n.getOffset(), n.getLength())).toList());
 		NamesByValue.values(element).forEach(v -> v.offset().ifPresent(o -> places.add(lines.place(o, name.get().length()))));
+		places.addAll(StatedLinks.uses(design, element, name.get(), lines));
 		return definition.map(d -> new Symbol(element instanceof Gfs2 ? "GFS2 file system " + name.get() : ElementsInText.title(element), element.eClass().getName(), name.get(), ElementPath.of(element), d, places));
 	}
 

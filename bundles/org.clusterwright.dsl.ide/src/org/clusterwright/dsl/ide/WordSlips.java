@@ -39,9 +39,13 @@ final class WordSlips {
 	/** @param suspect whether the line at an offset has an error */
 	static List<Slip> in(List<Word> words, Set<String> keywords, IntPredicate suspect) {
 		WordSlips found = new WordSlips(words, keywords);
+		Set<Word> stated = PairSlips.stated(words);
 		for (; found.index < words.size(); found.index++) {
 			Word word = words.get(found.index);
-			if (!word.text().startsWith("\"")) {
+			if (stated.contains(word)) {
+				PairSlips.of(found.near(-1), word, found.near(1), keywords, suspect.test(word.start()))
+						.ifPresent(found.slips::add);
+			} else if (!word.text().startsWith("\"")) {
 				Optional<Slip> slip = suspect.test(word.start()) ? found.value(word) : Optional.empty();
 				slip.or(() -> found.punctuation(word)).or(() -> found.characters(word))
 						.or(() -> suspect.test(word.start()) ? found.keyword(word) : Optional.empty())

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.Bonds;
@@ -14,6 +15,7 @@ import org.clusterwright.model.design.FenceMethod;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Setting;
@@ -32,7 +34,8 @@ public class NameChecks extends DslChecks {
 
 	@Check
 	public void nameIsSafe(Named element) {
-		String name = element.getName();
+		// IDs are checked in the finished CIB.
+		String name = element instanceof ResourceStatement ? null : element.getName();
 		if (name != null && name.isBlank()) {
 			report(Code.EMPTY_NAME, element, DesignPackage.Literals.NAMED__NAME, Wording.kind(element.eClass()));
 		} else if (name != null && !Names.isSafe(element, name.contains(" ") && isOnlyALabel(element) ? name.replaceAll("(?<=\\S) (?=\\S)", "_") : name)) {
@@ -60,7 +63,7 @@ public class NameChecks extends DslChecks {
 	public void namesAreUniqueInTheirBlock(Block block) {
 		Map<String, List<Named>> seen = new HashMap<>();
 		for (Statement statement : block.getStatements()) {
-			if (statement instanceof Named named && !(statement instanceof ServiceResource)) {
+			if (statement instanceof Named named && !(statement instanceof ServiceResource || statement instanceof ResourceStatement)) {
 				add(seen, named);
 			}
 			if (statement instanceof Network network && network.getBridge() != null) {

@@ -5,6 +5,7 @@ import java.util.List;
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.Silences;
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Configure;
@@ -40,6 +41,14 @@ public class ParameterChecks extends DslChecks {
 	public void fileIsKnown(Configure block) {
 		if (block.getName() != null && !effective(block).stack().configurable().contains(block.getName())) {
 			report(Code.UNKNOWN_SECTION, block, DesignPackage.Literals.NAMED__NAME, "configure " + block.getName());
+		}
+	}
+
+	@Check
+	public void stackHasACib(Cluster design) {
+		if (effective(design).stack().configurable().isEmpty()) {
+			CibStatements.all(design).forEach(statement -> report(Code.CONFIG_INVALID, statement, DesignPackage.Literals.CIB_STATEMENT__KIND, statement.getKind(),
+					"it is a statement for Pacemaker; choose a stack that has Pacemaker, or use 'service'"));
 		}
 	}
 

@@ -1,17 +1,23 @@
 package org.clusterwright.model.cib;
 
+import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.CibClause;
 import org.clusterwright.model.design.CibPair;
 import org.clusterwright.model.design.CibPart;
 import org.clusterwright.model.design.CibStatement;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.ConfigEntry;
+import org.clusterwright.model.design.ConstraintStatement;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.ResourceStatement;
+import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Settings;
@@ -56,5 +62,20 @@ public final class CibStatements {
 	public static Effective<String> value(CibPair pair) {
 		return Effective.set(String.join(",", pair.getValues().stream().map(Settings::text).toList()), pair,
 				Literals.CIB_PAIR__VALUES);
+	}
+
+	/** Such as "group web", "op monitor" or "order db then web". */
+	public static String title(CibStatement statement) {
+		Stream<String> words = switch (statement) {
+			case ResourceStatement resource -> Stream.of(resource.getName());
+			case CibClause clause -> Stream.of(clause.getAction(), clause.getLabel());
+			case ConstraintStatement constraint -> constraint.getLabel() != null ? Stream.of(constraint.getLabel())
+					: constraint.getTerms().stream()
+							.flatMap(term -> Stream.concat(Stream.of(term.getLink()), term.getNames().stream()
+							.map(TextValue::getText)));
+			default -> Stream.empty();
+		};
+		return Stream.concat(Stream.of(statement.getKind()), words).filter(Objects::nonNull)
+				.collect(Collectors.joining(" "));
 	}
 }

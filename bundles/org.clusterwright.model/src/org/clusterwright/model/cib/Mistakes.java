@@ -35,12 +35,12 @@ public final class Mistakes {
 	}
 
 	void add(Origin origin, String what, String why) {
-		byStatement.putIfAbsent(statement(origin), new Mistake(origin, Objects.toString(what, ""), why));
+		byStatement.putIfAbsent(statement(origin.element()), new Mistake(origin, Objects.toString(what, ""), why));
 	}
 
 	/** The resource, constraint or outermost clause that something is part of. */
-	public static EObject statement(Origin origin) {
-		EObject part = origin.element();
+	public static EObject statement(EObject element) {
+		EObject part = element;
 		while (!(part instanceof ResourceStatement) && part.eContainer() instanceof CibPart) {
 			part = part.eContainer();
 		}

@@ -9,11 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.cib.NameUse;
+import org.clusterwright.model.cib.StatedElements;
+import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.config.Vocabulary;
@@ -29,8 +34,8 @@ import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /**
- * Lets the {@code configure} blocks follow a rename. They name generated elements and nodes by plain text, so what a
- * rename means for them is found by generating the files before and after it.
+ * Lets constraints and {@code configure} blocks follow a rename or a removal. They name generated elements and nodes by
+ * plain text, so what an edit means for them is found by generating the files before and after it.
  */
 public final class ConfigReferences {
 	/** The attributes, and the pairs of a fence device, whose values are IDs or host names. */
@@ -49,22 +54,41 @@ public final class ConfigReferences {
 	public ConfigReferences(EObject element) {
 		design = Optional.of(EcoreUtil.getRootContainer(element))
 				.filter(Cluster.class::isInstance).map(Cluster.class::cast)
-				.filter(cluster -> !Statements.all(cluster, Configure.class).isEmpty());
+				.filter(cluster -> !Statements.all(cluster, Configure.class).isEmpty()
+				|| CibStatements.isWritten(cluster));
 		before = generated();
 	}
 
 	private List<ConfigElement> generated() {
 		return design.map(Stacks::effective).stream()
 				.flatMap(cluster -> Stacks.generatedTrees(cluster).stream())
-				.flatMap(ConfigElement::all).toList();
+				.flatMap(root -> root.child("configuration").orElse(root).all())
+				.filter(element -> !element.tag().endsWith("_ref")).toList();
 	}
 
 	/** Call it after the rename. */
 	public void follow() {
+		design.ifPresent(cluster -> {
+			Map<String, String> nodes = renamed(ConfigReferences::isNode);
+			Map<String, String> ids = renamed(element -> !element.tag().equals("node"));
+			NameUse.in(cluster).reversed()
+					.forEach(use -> Optional.ofNullable((use.isNode() ? nodes : ids).get(use.name()))
+					.ifPresent(use::rename));
+			// The IDs of constraints have followed too.
+			Map<String, String> all = renamed(element -> true);
+			Statements.all(cluster, Configure.class).forEach(block -> rewrite(ConfigFile.of(block), block, all));
+		});
+	}
+
+	private static boolean isNode(ConfigElement element) {
+		return element.tag().equals("node") || CibView.agent(element).equals(StatedElements.REMOTE);
+	}
+
+	private Map<String, String> renamed(Predicate<ConfigElement> which) {
 		Map<List<Object>, Deque<ConfigElement>> after = generated().stream()
 				.collect(Collectors.groupingBy(ConfigReferences::source, Collectors.toCollection(ArrayDeque::new)));
 		Map<String, String> renamed = new HashMap<>();
-		for (ConfigElement old : before) {
+		for (ConfigElement old : before.stream().filter(which).toList()) {
 			ConfigElement now = after.getOrDefault(source(old), new ArrayDeque<>()).poll();
 			for (String name : old.tag().equals("node") ? List.of("uname", "name") : List.of("id")) {
 				if (now != null && old.value(name).isPresent() && !old.value(name).equals(now.value(name))) {
@@ -72,8 +96,7 @@ public final class ConfigReferences {
 				}
 			}
 		}
-		design.ifPresent(cluster -> Statements.all(cluster, Configure.class)
-				.forEach(block -> rewrite(ConfigFile.of(block), block, renamed)));
+		return renamed;
 	}
 
 	/**
@@ -82,13 +105,30 @@ public final class ConfigReferences {
 	 * @return their heads
 	 */
 	public List<String> removeOrphans() {
-		Set<String> vanished = names(before);
-		vanished.removeAll(names(generated()));
 		List<String> removed = new ArrayList<>();
+		design.ifPresent(cluster -> {
+			removed.addAll(StatedOrphans.removeEmpty(cluster));
+			int known;
+			// A tag can go with its last member.
+			do {
+				known = removed.size();
+				Set<String> nodes = vanished(ConfigReferences::isNode);
+				Set<String> ids = vanished(element -> !element.tag().equals("node"));
+				NameUse.in(cluster).reversed().stream().filter(use -> (use.isNode() ? nodes : ids).contains(use.name()))
+						.forEach(use -> StatedOrphans.remove(use).ifPresent(removed::add));
+			} while (known < removed.size());
+		});
+		Set<String> vanished = vanished(element -> true);
 		for (Configure block : design.map(cluster -> Statements.all(cluster, Configure.class)).orElse(List.of())) {
 			ConfigFile.of(block).ifPresent(file -> removeOrphans(file, block, vanished, removed));
 		}
 		return removed;
+	}
+
+	private Set<String> vanished(Predicate<ConfigElement> which) {
+		Set<String> vanished = names(before.stream().filter(which).toList());
+		vanished.removeAll(names(generated().stream().filter(which).toList()));
+		return vanished;
 	}
 
 	private static Set<String> names(List<ConfigElement> elements) {

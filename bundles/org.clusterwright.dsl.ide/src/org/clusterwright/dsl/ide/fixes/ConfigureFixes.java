@@ -6,25 +6,39 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
+
+import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.cib.StatedElements;
+import org.clusterwright.model.cibedit.CibRewrite;
+import org.clusterwright.model.cibedit.Spelled;
+import org.clusterwright.model.config.CibView;
+import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.config.Vocabulary;
 import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.CibClause;
+import org.clusterwright.model.design.CibPair;
+import org.clusterwright.model.design.CibPart;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.design.Configure;
+import org.clusterwright.model.design.ConstraintStatement;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
-/** Fixes for what the checks find in the finished CIB and corosync.conf. Most edit the {@code configure} block. */
+/** Fixes for what the checks find in the finished CIB and corosync.conf. */
 final class ConfigureFixes {
 	static final List<FixRule> RULES = Stream.of(
 			Stream.of(Code.STORAGE_UNTIED, Code.COLOCATION_MISSING, Code.ORDER_MISSING, Code.COLOCATION_ANY_ROLE,
@@ -50,11 +64,11 @@ final class ConfigureFixes {
 		List<String> parts = new ArrayList<>();
 		settings.forEach(words -> parts.add("set '" + words.get(words.size() - 2) + " " + words.getLast() + "'"));
 		if (!colocation.isEmpty()) {
-			parts.add("colocate " + colocation.get(1) + " with " + (isPromoted(colocation) ? "the promoted " : "")
-					+ colocation.get(2));
+			parts.add("colocate " + colocation.get(0) + " with " + (isPromoted(colocation) ? "the promoted " : "")
+					+ colocation.get(1));
 		}
 		if (!order.isEmpty()) {
-			parts.add("start " + order.get(2) + " after " + order.get(1) + (isPromoted(order) ? " is promoted" : ""));
+			parts.add("start " + order.get(1) + " after " + order.get(0) + (isPromoted(order) ? " is promoted" : ""));
 		}
 		if (parts.isEmpty()) {
 			return Stream.empty();
@@ -62,23 +76,53 @@ final class ConfigureFixes {
 		String steps = String.join(" and ", parts);
 		String title = Character.toUpperCase(steps.charAt(0)) + steps.substring(1);
 		return problem.change(problem.cluster(), title, design -> {
-			Configure block = ConfigFile.CIB.block(design).orElseGet(() -> newBlock(design));
-			settings.forEach(words -> set(block, words));
+			settings.forEach(words -> set(design, words));
 			if (!colocation.isEmpty()) {
-				ConfigEntry added = add(block, "colocation", colocation.get(0));
-				add(added, "rsc", colocation.get(1));
-				add(added, "with-rsc", colocation.get(2));
-				if (isPromoted(colocation)) {
-					add(added, "with-rsc-role", "Promoted");
-				}
-				add(added, "score", "INFINITY");
+				constrain(design, "colocation", colocation.get(0), "with",
+						colocation.get(1) + (isPromoted(colocation) ? ":Promoted" : ""));
 			}
 			if (!order.isEmpty()) {
-				ConfigEntry added = add(block, "order", order.get(0));
-				add(added, "first", order.get(1));
-				add(added, "first-action", isPromoted(order) ? "promote" : "start");
-				add(added, "then", order.get(2));
-				add(added, "then-action", "start");
+				constrain(design, "order", order.get(0) + (isPromoted(order) ? ":promote" : ""), "then", order.get(1));
+			}
+		});
+	}
+
+	private static void constrain(Cluster design, String kind, String first, String link, String second) {
+		ConstraintStatement constraint = Insertions.put(design, DesignFactory.eINSTANCE.createConstraintStatement());
+		constraint.setKind(kind);
+		for (String name : List.of(first, second)) {
+			constraint.getTerms().add(DesignFactory.eINSTANCE.createCibTerm());
+			constraint.getTerms().getLast().getNames().add((TextValue) Parameters.text(name));
+		}
+		constraint.getTerms().getLast().setLink(link);
+	}
+
+	/** What a statement says is changed there, and anything else in the {@code configure} block. */
+	private static void set(Cluster design, List<String> words) {
+		int last = words.size() - 1;
+		boolean isPair = words.get(last - 2).isEmpty();
+		String id = words.get(last - (isPair ? 4 : 2));
+		Function<CibView, ConfigElement> subject = cib -> Stream.concat(cib.resources().stream(),
+				cib.section("constraints").stream()).filter(e -> e.id().equals(id)).findFirst().orElseThrow();
+		if (CibStatements.addsDefaults(design)
+				&& !CibStatements.isStated(subject.apply(Stacks.resources(Stacks.effective(design)).orElseThrow().cib())
+				.origin())) {
+			set(ConfigFile.CIB.block(design).orElseGet(() -> newBlock(design)), words);
+			return;
+		}
+		CibRewrite.edit(design, cib -> {
+			ConfigElement element = subject.apply(cib);
+			if (isPair) {
+				String tag = words.get(last - 3).equals("meta") ? "meta_attributes" : "instance_attributes";
+				ConfigElement set = StatedElements.plainSet(element, tag)
+						.orElseGet(() -> element.add(tag, element.origin()).set("id", ""));
+				set.children().stream().filter(pair -> pair.value("name").equals(Optional.of(words.get(last - 1))))
+						.findFirst()
+						.orElseGet(() -> set.add(Vocabulary.PAIR, set.origin()).set("id", "")
+						.set("name", words.get(last - 1)))
+						.set("value", words.getLast());
+			} else {
+				element.set(words.get(last - 1), words.getLast());
 			}
 		});
 	}
@@ -127,23 +171,37 @@ final class ConfigureFixes {
 	}
 
 	private static Stream<Cure> value(Problem problem) {
-		return problem.values("meant").stream().flatMap(meant -> Stream.concat(
+		return problem.values("meant").stream().flatMap(meant -> Stream.of(
+				problem.change(CibPair.class, "Change to '" + meant + "'",
+						pair -> Parameters.set(pair.getValues(), List.of(meant))),
 				problem.at(ConfigEntry.class).filter(entry -> entry.getStatements().isEmpty()).stream()
 						.flatMap(entry -> problem.change(entry, "Change to '" + meant + "'",
 								changed -> Parameters.set(changed.getValues(), List.of(meant)))),
-				problem.change(Setting.class, "Change to '" + meant + "'", changed -> Parameters.set(changed, meant))));
+				problem.change(Setting.class, "Change to '" + meant + "'", changed -> Parameters.set(changed, meant)))
+				.flatMap(cures -> cures));
 	}
 
 	private static Stream<Cure> name(Problem problem) {
 		return problem.values("meant").stream().filter(meant -> problem.written().equals(problem.arg("name")))
-				.flatMap(meant -> Stream.concat(
+				.flatMap(meant -> Stream.of(
+						problem.change(CibPair.class, "Change to '" + meant + "'", pair -> pair.setKey(meant)),
 						problem.change(ConfigEntry.class, "Change to '" + meant + "'", entry -> entry.setKey(meant)),
-						problem.change(Option.class, "Change to '" + meant + "'", option -> option.setKey(meant))));
+						problem.change(Option.class, "Change to '" + meant + "'", option -> option.setKey(meant)))
+						.flatMap(cures -> cures));
 	}
 
 	private static Stream<Cure> monitor(Problem problem) {
-		return problem.values("monitor").stream().flatMap(interval -> problem.change(ConfigEntry.class,
-				"Monitor it every " + interval, entry -> add(add(entry, "op", "monitor"), "interval", interval)));
+		return problem.values("monitor").stream().flatMap(interval -> problem.change(Block.class,
+				"Monitor it every " + interval, resource -> {
+					if (resource instanceof ConfigEntry) {
+						add(add(resource, "op", "monitor"), "interval", interval);
+						return;
+					}
+					CibClause monitor = Insertions.put(resource, DesignFactory.eINSTANCE.createCibClause());
+					monitor.setKind("op");
+					monitor.setAction("monitor");
+					monitor.getPairs().add(Spelled.pair("interval", interval));
+				}).filter(cure -> problem.at(ConfigEntry.class).isPresent() || problem.at(CibPart.class).isPresent()));
 	}
 
 	private static Stream<Cure> provider(Problem problem) {

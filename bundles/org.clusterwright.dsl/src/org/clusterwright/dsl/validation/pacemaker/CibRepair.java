@@ -3,14 +3,13 @@ package org.clusterwright.dsl.validation.pacemaker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.constraints.CibResource;
-import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.findings.FixArg;
 
 /**
- * What a check hands to the quick fixes that edit {@code configure cib}. A path is a list of statements, each as its
+ * What a check hands to the quick fixes that change the CIB. A path is a list of statements, each as its
  * word and its ID, from a resource or constraint inward.
  */
 final class CibRepair {
@@ -33,14 +32,12 @@ final class CibRepair {
 				: List.of(constraint.tag().replace("rsc_", ""), constraint.id(), name, value));
 	}
 
-	static FixArg colocation(ResourceGraph graph, CibResource dependent, CibResource primary, boolean promoted) {
-		String id = freeId(graph, "colocation-" + dependent.id() + "-" + primary.id());
-		return FixArg.of("colocation", List.of(id, dependent.id(), primary.id(), promoted));
+	static FixArg colocation(CibResource dependent, CibResource primary, boolean promoted) {
+		return FixArg.of("colocation", List.of(dependent.id(), primary.id(), promoted));
 	}
 
-	static FixArg order(ResourceGraph graph, CibResource first, CibResource then, boolean promoted) {
-		return FixArg.of("order", List.of(freeId(graph, "order-" + first.id() + "-" + then.id()), first.id(), then.id(),
-				promoted));
+	static FixArg order(CibResource first, CibResource then, boolean promoted) {
+		return FixArg.of("order", List.of(first.id(), then.id(), promoted));
 	}
 
 	/** Where no fix is safe. */
@@ -48,9 +45,4 @@ final class CibRepair {
 		return FixArg.of("set", List.of());
 	}
 
-	private static String freeId(ResourceGraph graph, String wanted) {
-		List<ConfigElement> constraints = graph.cib().section("constraints");
-		return Stream.iterate(1, number -> number + 1).map(number -> number == 1 ? wanted : wanted + "-" + number)
-				.filter(id -> constraints.stream().noneMatch(other -> other.id().equals(id))).findFirst().orElseThrow();
-	}
 }

@@ -24,10 +24,13 @@ import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.config.Overrides;
 import org.clusterwright.model.config.Vocabulary;
+import org.clusterwright.model.design.CibPair;
+import org.clusterwright.model.design.CibStatement;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.design.Configure;
 import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
@@ -39,6 +42,8 @@ import org.clusterwright.model.stack.pacemaker.CorosyncTree;
 import org.clusterwright.model.values.Spelling;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 import org.eclipse.xtext.EcoreUtil2;
+import org.eclipse.xtext.nodemodel.INode;
+import org.eclipse.xtext.nodemodel.util.NodeModelUtils;
 import org.eclipse.xtext.validation.Check;
 
 /** Whether Pacemaker and corosync accept their files once the {@code configure} blocks are applied. */
@@ -78,6 +83,17 @@ public class ConfigureChecks extends DslChecks {
 	public void statementsAreValid(Cluster design) {
 		if (ConfigFile.CIB.block(design).isEmpty() && CibStatements.isWritten(design)) {
 			check(effective(design), Optional.of(ConfigFile.CIB));
+		}
+	}
+
+	/** Otherwise a forgotten value would take the first word of the next line. */
+	@Check
+	public void valueFollowsItsName(CibPair pair) {
+		INode value = pair.getValues().isEmpty() ? null : NodeModelUtils.getNode(pair.getValues().getFirst());
+		if (value != null && value.getOffset() > value.getTotalOffset()) {
+			report(Code.CONFIG_INVALID, pair, Literals.CIB_PAIR__KEY, pair.getKey(), "its value must follow = directly; write \"\" for an empty one");
+		} else if (value != null && value.getRootNode().getText().startsWith("//", NodeModelUtils.getNode(pair).getEndOffset())) {
+			report(Code.CONFIG_INVALID, pair, Literals.CIB_PAIR__VALUES, pair.getKey(), "// starts a comment; put the value in double quotes");
 		}
 	}
 
@@ -170,7 +186,7 @@ public class ConfigureChecks extends DslChecks {
 				ConfigElement other = ids.putIfAbsent(element.id(), element);
 				if (other != null) {
 					invalid(isWritten(element.origin()) ? element.origin() : other.origin(), title(element), "another element has the same ID");
-				} else if (!XML_NAME.matcher(element.id()).matches()) {
+				} else if (!XML_NAME.matcher(element.id()).matches() || element.origin().element() instanceof ResourceStatement && element.id().contains(":")) {
 					invalid(element.origin(), title(element), "an ID must start with a letter and contain only letters, digits, '.', '_' and '-'");
 				}
 			}
@@ -207,8 +223,10 @@ public class ConfigureChecks extends DslChecks {
 		List<String> choices = Optional.ofNullable(kind(element).attributes().get(name)).map(Vocabulary.Attribute::choices).orElse(List.of());
 		return switch (name.equals("id") && REFERENCES.contains(element.tag()) ? "id-ref" : name) {
 			case "rsc", "with-rsc", "first", "then", "template", "id-ref", "reference", "devices" ->
-				Stream.of(value.split(",")).filter(id -> !ids.contains(id) && !id.equals("watchdog")).findFirst().map(id -> "nothing has the id " + id);
+				Stream.of(value.split(",")).filter(id -> !ids.contains(id) && !id.equals("watchdog")).findFirst().map(id -> "nothing has the id " + id
+						+ Spelling.nearest(id, ids, 1).stream().findFirst().map(meant -> "; did you mean " + meant + "?").orElse(""));
 			case "name" -> unless(!element.tag().equals("nvpair") || PARAMETER.matcher(value).matches(), "a name cannot start with '-' or contain spaces or '='");
+			case "class" -> unless(!CibStatements.isStated(found.origin()) || !value.equals("ocf") || element.value("provider").isPresent(), "an OCF agent is ocf:PROVIDER:TYPE");
 			case "provider" -> unless(PROVIDER.matcher(value).matches(), "a provider is a name, not a path");
 			case "score" -> unless(SCORE.matcher(value).matches(), "score must be a number, INFINITY or \"-INFINITY\"");
 			case "interval", "timeout" -> unless(!isWritten(found.origin()) || TIME.matcher(value).matches(), name + " must be a time such as 30s");
@@ -233,6 +251,9 @@ public class ConfigureChecks extends DslChecks {
 	}
 
 	private static String title(ConfigElement element) {
+		if (element.origin().element() instanceof CibStatement statement) {
+			return CibStatements.title(statement);
+		}
 		return (kind(element).word() + " " + element.id()).strip();
 	}
 

@@ -131,7 +131,7 @@ final class MissingConstraints {
 		Colocation colocation = colocations.get(pair(dependent, primary));
 		Ordering ordering = orderings.get(pair(dependent, primary));
 		if (colocate && colocation == null) {
-			repairs.add(CibRepair.colocation(graph, dependent, primary, promoted));
+			repairs.add(CibRepair.colocation(dependent, primary, promoted));
 		} else if (colocate) {
 			places.add(colocation.constraint().origin());
 			if (colocation.score() > 0 && colocation.primaryRole() != Role.UNPROMOTED && !wait) {
@@ -142,7 +142,7 @@ final class MissingConstraints {
 		}
 		if (wait) {
 			Optional.ofNullable(ordering).ifPresent(early -> places.add(early.constraint().origin()));
-			repairs.add(CibRepair.order(graph, primary, dependent, promoted));
+			repairs.add(CibRepair.order(primary, dependent, promoted));
 		}
 		return repairs;
 	}
@@ -208,7 +208,7 @@ final class MissingConstraints {
 			List<Object> args = new ArrayList<>(List.of(dependent.id(), primary.id(),
 					CibRepair.attribute(colocation.constraint(), "with-rsc-role", "Promoted")));
 			if (!waitsForPromotion(dependent, primary) && !order.waits(primary, dependent, false)) {
-				args.add(CibRepair.order(graph, primary, dependent, true));
+				args.add(CibRepair.order(primary, dependent, true));
 			}
 			gaps.add(new Gap(Code.COLOCATION_ANY_ROLE, colocation.constraint().origin(), args));
 		} else if (colocation.primaryRole() == Role.PROMOTED && !waitsForPromotion(dependent, primary)

@@ -15,6 +15,7 @@ import org.clusterwright.dsl.validation.Wording;
 import org.clusterwright.model.catalog.FenceAgents;
 import org.clusterwright.model.catalog.FenceWords;
 import org.clusterwright.model.catalog.StackFamily;
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
@@ -59,9 +60,20 @@ public class OverrideSafetyChecks extends DslChecks {
 			}
 			CibView designed = new CibView(CibTree.derived(cluster));
 			CibView actual = CibTree.view(cluster);
+			cluster.nodes().stream().filter(node -> designed.levels(node.uname().value()).size() > 1 && actual.section("fencing-topology").isEmpty()).limit(1)
+					.forEach(node -> report(Code.CONFIG_HIDES, block, Literals.NAMED__NAME, "the order of the fence methods", "fencing-topology"));
 			actual.section("crm_config").stream().flatMap(ConfigElement::all).forEach(this::property);
 			cluster.nodes().forEach(node -> fencing(cluster, node, designed.fencing(node.uname().value()), actual.fencing(node.uname().value())));
 		});
+	}
+
+	/** No rule for fence methods sees these. */
+	@Check
+	public void statedDevicesHitTheirNodes(Cluster design) {
+		EffectiveCluster cluster = effective(design);
+		CibTree.view(cluster).fenceDevices().stream().filter(device -> CibStatements.isStated(device.origin())).forEach(device -> cluster.nodes().stream()
+				.filter(node -> CibView.targets(device).containsKey(node.uname().value())).flatMap(node -> wrongHit(cluster, device, node).stream()).findFirst()
+				.ifPresent(why -> reportOrigin(Code.FENCE_OPTION_UNSAFE, device.origin(), why)));
 	}
 
 	/** Options of the design's own devices reach the CIB unchecked too. */
@@ -82,7 +94,7 @@ public class OverrideSafetyChecks extends DslChecks {
 		if (name.matches("pcmk_(?:reboot|off)_action")) {
 			return Optional.of("'" + value + "' does not switch a node off").filter(why -> !value.matches("off|reboot"));
 		}
-		return cluster.nodes().stream().filter(n -> name.matches("pcmk_host_(?:list|map)"))
+		return cluster.nodes().stream().filter(n -> name.matches("pcmk_host_(?:list|map)") && !CibStatements.isStated(device.origin()))
 				.filter(n -> CibTree.view(cluster).levels(n.uname().value()).stream().anyMatch(level -> level.contains(device.id())))
 				.flatMap(n -> CibView.targets(device).containsKey(n.uname().value()) ? wrongHit(cluster, device, n).stream()
 						: Stream.of("a method of " + n.name().value() + " calls the device, but it does not list " + n.uname().value())).findFirst();
