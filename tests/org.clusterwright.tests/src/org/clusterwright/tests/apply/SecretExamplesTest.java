@@ -129,8 +129,9 @@ class SecretExamplesTest {
 	@Test
 	void everyLikelyParameterOfTheKnownAgentsHasAnExample() {
 		Set<String> names = new TreeSet<>();
-		Designs.read("bundles/org.clusterwright.dsl/src/org/clusterwright/dsl/validation/pacemaker/agent-names.txt")
-				.lines().filter(line -> !line.startsWith("#")).flatMap(line -> Stream.of(line.split("[ !|]+")).skip(1))
+		Designs.read("bundles/org.clusterwright.model/src/org/clusterwright/model/cib/agents.txt")
+				.lines().filter(line -> !line.startsWith("#")).flatMap(line -> Stream.of(line.split("\t")).skip(1))
+				.map(parameter -> parameter.split("[!:=]")[0])
 				.filter(name -> Secrets.isPassword(name) || name.matches(".*(pass|secret|key|token|auth|cookie).*"))
 				.forEach(name -> names.add(name.replace('-', '_')));
 		assertTrue(names.contains("monpassword"), names::toString);

@@ -12,6 +12,7 @@ import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.catalog.FenceWords;
 import org.clusterwright.model.catalog.StackFamily;
+import org.clusterwright.model.cib.AgentCatalog;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.FencingProperties;
@@ -80,15 +81,16 @@ public class CibNameChecks extends ResultChecks {
 		boolean unread = known.map(names -> !names.contains(name))
 				.orElse(!resource.isPrimitive() || resource.agent().matches("(?:systemd|service|lsb):.*"));
 		// Older fence agents had a timeout, and Pacemaker 1 read a device's priority from its parameters.
-		if (unread && AgentNames.metaAttributes().contains(name) && (!resource.isFenceDevice() || name.contains("-"))) {
+		if (unread && AgentCatalog.metaAttributes().contains(name)
+				&& (!resource.isFenceDevice() || name.contains("-"))) {
 			at(Code.NAME_MISPLACED, key(value), name, "it belongs to "
 					+ (name.matches("interval|timeout|on-fail|start-delay") ? "an operation" : "the meta attributes")
 					+ ", not to the parameters");
 			return Optional.empty();
 		}
-		Optional<String> meant = known.flatMap(names -> AgentNames.meant(name, names))
+		Optional<String> meant = known.flatMap(names -> AgentCatalog.meant(name, names))
 				.or(() -> resource.isFenceDevice() && name.startsWith("pcmk")
-						? AgentNames.meant(name, AgentNames.fencerParameters()) : Optional.empty())
+						? AgentCatalog.meant(name, AgentCatalog.fencerParameters()) : Optional.empty())
 				.filter(other -> !resource.parameters().containsKey(other))
 				// Fence agents take a hyphen for an underscore, but Pacemaker does not.
 				.filter(other -> !resource.isFenceDevice() || other.startsWith("pcmk")
@@ -99,7 +101,7 @@ public class CibNameChecks extends ResultChecks {
 
 	private Optional<String> meta(CibResource resource, String name, Effective<String> value,
 			Optional<Set<String>> known) {
-		if (AgentNames.metaAttributes().contains(name) || name.equals("provides")) {
+		if (AgentCatalog.metaAttributes().contains(name) || name.equals("provides")) {
 			return Optional.empty();
 		}
 		if (known.filter(names -> names.contains(name)).isPresent() && !resource.parameters().containsKey(name)) {
@@ -111,11 +113,11 @@ public class CibNameChecks extends ResultChecks {
 	}
 
 	private void metaName(String name, Effective<String> value) {
-		if (AgentNames.properties().contains(name) && !AgentNames.metaAttributes().contains(name)) {
+		if (AgentCatalog.properties().contains(name) && !AgentCatalog.metaAttributes().contains(name)) {
 			at(Code.NAME_MISPLACED, key(value), name, "it is a cluster property, not a meta attribute");
 		} else {
 			Optional.of("resource-stickiness").filter(meant -> name.equals("stickiness"))
-					.or(() -> AgentNames.meant(name, AgentNames.metaAttributes()))
+					.or(() -> AgentCatalog.meant(name, AgentCatalog.metaAttributes()))
 					.ifPresent(meant -> misspelled(value, name, "a meta attribute", meant));
 		}
 	}
@@ -128,7 +130,7 @@ public class CibNameChecks extends ResultChecks {
 		Stream<String> required = fenceAgent(cluster, resource).map(agent -> agent.needs().stream()
 				.filter(any -> any.size() == 1).map(any -> words.current(any.getFirst()))
 				.filter(name -> name.equals("devices") || words.isAddress(name) && !present.contains("port_as_ip")))
-				.orElseGet(() -> AgentNames.of(resource.agent()).stream().flatMap(agent -> agent.required().stream()));
+				.orElseGet(() -> AgentCatalog.of(resource.agent()).stream().flatMap(agent -> agent.required().stream()));
 		// fence_sbd falls back on the devices in SBD's own configuration.
 		required.filter(name -> !present.contains(name) && !Purpose.type(resource).equals("fence_sbd"))
 				.forEach(name -> at(Code.AGENT_MISUSED, origin(resource.element(), "type"), resource.agent(),
@@ -147,11 +149,11 @@ public class CibNameChecks extends ResultChecks {
 					&& !Distribution.of(effective(design).stack().name()).has(Trait.NEW_FENCING_NAMES)) {
 				at(Code.NAME_MISPLACED, key(value), name,
 						"it needs Pacemaker 3.0.2; use " + FencingProperties.oldName(name));
-			} else if (AgentNames.metaAttributes().contains(name) && !AgentNames.properties().contains(name)) {
+			} else if (AgentCatalog.metaAttributes().contains(name) && !AgentCatalog.properties().contains(name)) {
 				at(Code.NAME_MISPLACED, key(value), name, "it belongs to the resource or operation defaults, "
 						+ "not to the cluster properties");
 			} else {
-				AgentNames.meant(name, AgentNames.properties())
+				AgentCatalog.meant(name, AgentCatalog.properties())
 						.ifPresent(meant -> misspelled(value, name, "a cluster property", meant));
 			}
 		});
@@ -179,9 +181,9 @@ public class CibNameChecks extends ResultChecks {
 
 	private static Optional<Set<String>> known(EffectiveCluster cluster, CibResource resource) {
 		Optional<Set<String>> own = fenceAgent(cluster, resource).map(agent -> agent.parameters().keySet())
-				.or(() -> AgentNames.of(resource.agent()).map(AgentNames.Agent::parameters));
+				.or(() -> AgentCatalog.of(resource.agent()).map(AgentCatalog.Agent::parameters));
 		return !resource.isFenceDevice() ? own : own.map(names -> Stream
-				.concat(names.stream(), AgentNames.fencerParameters().stream()).collect(Collectors.toSet()));
+				.concat(names.stream(), AgentCatalog.fencerParameters().stream()).collect(Collectors.toSet()));
 	}
 
 	private static Optional<FenceAgent> fenceAgent(EffectiveCluster cluster, CibResource resource) {

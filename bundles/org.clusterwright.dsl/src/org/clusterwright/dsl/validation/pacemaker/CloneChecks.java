@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
+import org.clusterwright.model.cib.AgentCatalog;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.Ordering;
@@ -46,7 +46,7 @@ public class CloneChecks extends ResultChecks {
 	/** An OCF agent that the table lacks gets the benefit of the doubt. */
 	private static boolean canBePromoted(CibResource primitive) {
 		return primitive.agent().startsWith("ocf:")
-				&& AgentNames.of(primitive.agent()).map(AgentNames.Agent::promotable).orElse(true);
+				&& AgentCatalog.of(primitive.agent()).map(AgentCatalog.Agent::promotable).orElse(true);
 	}
 
 	@Check
