@@ -28,7 +28,6 @@ import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.ReplicaDisk;
 import org.clusterwright.model.effective.ServiceFileSystem;
-import org.clusterwright.model.effective.Settings;
 
 /** What a new service or guest needs on its storage before Pacemaker starts it for the first time. */
 record FirstData(StorageSite site) {
@@ -136,7 +135,7 @@ record FirstData(StorageSite site) {
 	private void guest(EffectiveService service, EffectiveGuest guest, EffectiveNode home) {
 		String name = guest.name().value();
 		if (site.managed().hasGuest(name) || guest.disks().isEmpty()
-				|| Settings.flag(service.design(), "autostart").filter(flag -> !flag.value()).isPresent()) {
+				|| !service.autostarts()) {
 			return;
 		}
 		EffectiveGuest.Disk disk = guest.disks().getFirst();

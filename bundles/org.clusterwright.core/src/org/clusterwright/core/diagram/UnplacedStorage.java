@@ -13,11 +13,13 @@ import org.clusterwright.core.diagram.DiagramOptions.Layer;
 import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.diagram.Shape.Mark;
 import org.clusterwright.model.constraints.CibResource;
+import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Configure;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveResource;
+import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.NetworkMount;
 import org.clusterwright.model.effective.ServiceFileSystem;
@@ -46,7 +48,8 @@ final class UnplacedStorage {
 	static List<Labeled> of(EffectiveCluster cluster, DiagramOptions options) {
 		UnplacedStorage storage = new UnplacedStorage(cluster);
 		cluster.services().defined().forEach(storage::add);
-		nativeResources(cluster).forEach(storage::add);
+		nativeResources(cluster).stream().filter(resource -> !(resource.element().origin().element() instanceof Block at
+				&& cluster.services().instances(at).stream().anyMatch(EffectiveService::isVm))).forEach(storage::add);
 		Set<EffectiveGuest> onDrbd = cluster.replication().resources().stream()
 				.flatMap(resource -> cluster.guests().on(resource).stream()).collect(Collectors.toSet());
 		cluster.guests().all().stream().filter(guest -> !onDrbd.contains(guest))
@@ -58,7 +61,7 @@ final class UnplacedStorage {
 
 	/** The primitives of the finished CIB, if the design names agents itself. Otherwise no CIB is built. */
 	static List<CibResource> nativeResources(EffectiveCluster cluster) {
-		if (Statements.all(cluster.design(), Configure.class).isEmpty()
+		if (Statements.all(cluster.design(), Configure.class).isEmpty() && cluster.withoutStated() == cluster
 				&& cluster.services().defined().stream().noneMatch(resource -> resource.type().equals("agent"))) {
 			return List.of();
 		}

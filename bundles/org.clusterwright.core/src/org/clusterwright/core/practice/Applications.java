@@ -14,7 +14,6 @@ import org.clusterwright.core.runbook.ServiceData;
 import org.clusterwright.core.runbook.ServiceDisk;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveService;
-import org.clusterwright.model.effective.Settings;
 
 /**
  * Decides which of a design's applications run for real, and says why the others are stand-ins. Some reasons show only
@@ -65,7 +64,7 @@ final class Applications {
 			return Optional.of("no service of the design starts it");
 		}
 		List<String> installed = server.map(Server::packages).orElse(List.of());
-		return services.stream().flatMap(service -> Settings.list(service.design(), "packages").stream())
+		return services.stream().flatMap(service -> service.setup("packages").stream())
 				.map(Effective::value).filter(name -> !installed.contains(name) && !NodeImage.has(name)).findFirst()
 				.map(name -> "the nodes do not have the package " + name);
 	}

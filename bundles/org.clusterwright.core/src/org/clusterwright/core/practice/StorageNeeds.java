@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
@@ -56,7 +55,7 @@ final class StorageNeeds {
 
 	/** What lies on a node's own disk exists only where the service normally runs, even if another node has a disk of that name. */
 	private void add(EffectiveService service) {
-		Optional<EffectiveGuest> guest = service.design() instanceof VmService vm ? cluster.guests().of(vm.getGuest()) : Optional.empty();
+		Optional<EffectiveGuest> guest = cluster.guests().runBy(service);
 		List<EffectiveNode> nodes = service.nodes();
 		if (nodes.size() < 2 || service.preferred().or(() -> guest.flatMap(EffectiveGuest::preferred).map(Effective::value)).orElse(nodes.getFirst()) == node) {
 			return;

@@ -2,8 +2,11 @@ package org.clusterwright.dsl.validation;
 
 import java.util.List;
 import java.util.Optional;
+
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.effective.Effective;
@@ -20,19 +23,28 @@ import org.eclipse.xtext.validation.Check;
 public class ClientChecks extends DslChecks {
 	@Check
 	public void clientsGetIn(Service design) {
+		clients(design, design.getName());
+	}
+
+	@Check
+	public void clientsOfResourcesGetIn(ResourceStatement design) {
+		clients(design, design.getName());
+	}
+
+	private void clients(Block design, String name) {
 		EffectiveCluster cluster = effective(design);
-		cluster.services().instances(design).stream().findFirst().filter(s -> !s.clients().isEmpty() && catalog(design).spec(design, "clients").isPresent()).ifPresent(service -> {
+		cluster.services().instances(design).stream().findFirst().filter(s -> !s.clients().isEmpty() && catalog(design).spec("service", "clients").isPresent()).ifPresent(service -> {
 			if (!cluster.firewall().managed().value()) {
-				reportOrigin(Code.CLIENTS_NOT_LIMITED, service.clients().getFirst().origin(), design.getName(), "the design does not manage the firewall");
+				reportOrigin(Code.CLIENTS_NOT_LIMITED, service.clients().getFirst().origin(), name, "the design does not manage the firewall");
 			} else if (cluster.firewall().listeners(service).isEmpty()) {
-				reportOrigin(Code.CLIENTS_NOT_LIMITED, service.clients().getFirst().origin(), design.getName(), "its ports are not known; list them with 'tcp-ports'");
+				reportOrigin(Code.CLIENTS_NOT_LIMITED, service.clients().getFirst().origin(), name, "its ports are not known; list them with 'tcp-ports'");
 			} else {
 				exports(cluster, service);
 			}
 			for (Effective<String> client : service.clients()) {
 				Cidr subnet = ValueType.Subnet.read(client.value());
 				if (!cluster.networks().isReached(subnet.network()) && cluster.networks().all().stream().flatMap(n -> cluster.subnets().all(n).stream()).noneMatch(s -> s.value().overlaps(subnet))) {
-					reportOrigin(Code.CLIENT_SHUT_OUT, client.origin(), Arg.of("client", client.value()), design.getName(), "the nodes have no gateway or route to it");
+					reportOrigin(Code.CLIENT_SHUT_OUT, client.origin(), Arg.of("client", client.value()), name, "the nodes have no gateway or route to it");
 				}
 			}
 		});

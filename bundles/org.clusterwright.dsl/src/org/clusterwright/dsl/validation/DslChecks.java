@@ -3,6 +3,7 @@ package org.clusterwright.dsl.validation;
 import java.util.Arrays;
 
 import org.clusterwright.model.catalog.Catalog;
+import org.clusterwright.model.design.CibPart;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Service;
@@ -84,7 +85,7 @@ public class DslChecks extends AbstractDeclarativeValidator {
 	private void report(Code code, Severity severity, EObject element, EStructuralFeature written, int index, Object... args) {
 		// What a parameter says may also be passed through by an option, which has the same features.
 		EStructuralFeature feature = written == null ? null : element.eClass().getEStructuralFeature(written.getName());
-		if (repeatsForInstance(code, element, feature, index)) {
+		if (repeatsForInstance(code, element, feature, index, args)) {
 			return;
 		}
 		String[] texts = new String[args.length];
@@ -102,9 +103,12 @@ public class DslChecks extends AbstractDeclarativeValidator {
 	}
 
 	/** The rules see each instance of a per-node service, but the mistake was made only once. */
-	private boolean repeatsForInstance(Code code, EObject element, EStructuralFeature feature, int index) {
+	private boolean repeatsForInstance(Code code, EObject element, EStructuralFeature feature, int index, Object[] args) {
 		Service service = EcoreUtil2.getContainerOfType(element, Service.class);
-		return service != null && service.isPerNode() && getContext().put(Arrays.asList(code, element, feature, index), true) != null;
+		if (service == null) {
+			return element instanceof CibPart && getContext().put(Arrays.asList(code, element, feature, index, Arrays.toString(args)), true) != null;
+		}
+		return service.isPerNode() && getContext().put(Arrays.asList(code, element, feature, index), true) != null;
 	}
 
 	/** Reports where a value comes from: at what is written of it, else at the name of the element that it follows from. */

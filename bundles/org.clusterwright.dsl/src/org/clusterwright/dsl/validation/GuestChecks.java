@@ -14,28 +14,33 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.parsers.SAXParserFactory;
+
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Raw;
-import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.Guests;
 import org.clusterwright.model.effective.NetworkMount;
+import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.secrets.StandIns;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EStructuralFeature;
 import org.eclipse.xtext.validation.Check;
 import org.xml.sax.InputSource;
@@ -75,7 +80,7 @@ public class GuestChecks extends DslChecks {
 		if (cluster.guests().isOnlyNamed(design)) {
 			// A resource that says where the definition is leaves no doubt that this is meant.
 			boolean isLocated = cluster.stack().configurable().contains("cib") && cluster.services().all().stream()
-					.anyMatch(s -> s.design() instanceof VmService vm && vm.getGuest() == design && Stream.of("path", "xmlfile").anyMatch(key -> Settings.find(vm, key).isPresent()));
+					.anyMatch(s -> s.guest().orElse(null) == design && Stream.of("path", "xmlfile").flatMap(key -> s.parameter(key).stream()).anyMatch(p -> p.value().isSet()));
 			reportValue(Code.GUEST_UNDEFINED, isLocated ? Severity.INFO : Severity.WARNING, guest.name(), design, design.getName());
 		} else if (guest.disks().isEmpty() && !hasRaw(design, "<disk")) {
 			report(Code.GUEST_WITHOUT_DISK, design, DesignPackage.Literals.NAMED__NAME, design.getName());
@@ -122,13 +127,18 @@ public class GuestChecks extends DslChecks {
 	}
 
 	@Check
-	public void imagesFollowTheGuest(VmService vm) {
-		EffectiveCluster cluster = effective(vm);
-		cluster.guests().of(vm.getGuest()).stream().flatMap(g -> g.diskPaths().stream())
+	public void imagesFollowTheGuest(Cluster design) {
+		effective(design).services().all().forEach(vm -> imagesFollow(effective(design), vm));
+	}
+
+	private void imagesFollow(EffectiveCluster cluster, EffectiveService vm) {
+		cluster.guests().runBy(vm).stream().flatMap(g -> g.diskPaths().stream())
 				.filter(p -> p.value().startsWith("/") && !p.value().startsWith("/dev/") && cluster.volumes().sharedAt(p.value()).isEmpty())
 				.filter(p -> NetworkMount.at(cluster, p.value()).isEmpty()).findFirst()
-				.filter(p -> cluster.services().instances(vm).stream().anyMatch(s -> s.nodes().size() > 1))
-				.ifPresent(p -> report(Code.GUEST_IMAGE_UNSHARED, p.origin().element(), null, InterfaceChecks.printable(p.value()), vm.getGuest().getName()));
+				.filter(p -> vm.nodes().size() > 1 && Stacks.resources(cluster).stream().flatMap(cib -> cib.resources().stream())
+						.filter(r -> r.agent().endsWith(":Filesystem") && CibStatements.isStated(r.element().origin()))
+						.flatMap(r -> r.parameter("directory").stream()).noneMatch(d -> p.value().startsWith(d.replaceFirst("/*$", "/"))))
+				.ifPresent(p -> report(Code.GUEST_IMAGE_UNSHARED, p.origin().element(), null, InterfaceChecks.printable(p.value()), vm.name().value()));
 	}
 
 	/** That no two cards have one address is said with the nodes' NICs, in {@link BondChecks}. */
@@ -196,8 +206,8 @@ public class GuestChecks extends DslChecks {
 
 	@Check
 	public void theClusterAloneStartsItsGuests(Cluster cluster) {
-		for (VmService service : Statements.all(cluster, VmService.class)) {
-			Guest guest = service.getGuest();
+		for (EffectiveService service : effective(cluster).services().all()) {
+			Guest guest = service.guest().orElse(null);
 			if (guest != null && guest.eContainer() != null && Settings.flag(guest, "autostart").map(v -> v.value()).orElse(false)) {
 				Settings.find(guest, "autostart").ifPresent(s -> report(Code.GUEST_AUTOSTART, s, DesignPackage.Literals.SETTING__VALUES, guest.getName()));
 			}
@@ -205,16 +215,18 @@ public class GuestChecks extends DslChecks {
 	}
 
 	@Check
-	public void definitionIsFound(VmService vm) {
-		if (vm.getGuest() != null && effective(vm).guests().isOnlyNamed(vm.getGuest())) {
-			return;
-		}
-		String directory = effective(vm).guests().definitions(vm.getGuest()).value();
-		String name = vm.getGuest() == null ? "" : vm.getGuest().getName();
+	public void definitionIsFound(Cluster design) {
+		Guests guests = effective(design).guests();
+		effective(design).services().all().forEach(vm -> vm.guest().filter(guest -> !guests.isOnlyNamed(guest))
+				.ifPresent(guest -> definitionIsIn(guests.definitions(guest).value(), vm)));
+	}
+
+	private void definitionIsIn(String directory, EffectiveService vm) {
+		String name = vm.name().value();
 		for (String key : List.of("path", "xmlfile")) {
 			String right = key.equals("path") ? directory : directory + "/" + name + ".xml";
 			// vm.sh: path is a list separated by colons
-			Settings.text(vm, key).filter(v -> Stream.of(v.value().split(":")).noneMatch(p -> p.replaceFirst("/+$", "").equals(right)))
+			vm.parameter(key).map(Parameter::value).filter(Effective::isSet).filter(v -> Stream.of(v.value().split(":")).noneMatch(p -> p.replaceFirst("/+$", "").equals(right)))
 					.ifPresent(v -> report(Code.VM_DEFINITION, v.origin().element(), DesignPackage.Literals.SETTING__VALUES, name, v.value(), directory));
 		}
 	}

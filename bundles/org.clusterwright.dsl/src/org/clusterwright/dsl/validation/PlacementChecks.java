@@ -13,6 +13,7 @@ import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.DomainMember;
 import org.clusterwright.model.design.FailoverDomain;
+import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Service;
@@ -30,6 +31,7 @@ import org.clusterwright.model.effective.Volumes;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EStructuralFeature;
 import org.eclipse.xtext.validation.Check;
@@ -52,7 +54,8 @@ public class PlacementChecks extends DslChecks {
 			Optional<DomainMember> member = domain == null ? Optional.empty()
 					: Statements.all(domain, DomainMember.class).stream().filter(m -> without.stream().anyMatch(n -> n.design() == m.getNode())).findFirst();
 			EObject place = member.<EObject>map(m -> m).orElse(domain == null ? service.design() : domain);
-			String cure = member.isPresent() ? "remove this member" : domain == null ? "put it in a restricted failover domain of these nodes" : "make the domain restricted";
+			String cure = service.isStated() ? "add 'location ... avoids NODE' for the others"
+					: member.isPresent() ? "remove this member" : domain == null ? "put it in a restricted failover domain of these nodes" : "make the domain restricted";
 			users.computeIfAbsent(place, k -> new LinkedHashSet<>()).add("'" + service.name().value() + "'");
 			texts.putIfAbsent(place, new Object[] {Wording.nodes(without), Wording.nodes(reached), cure,
 					FixArg.of("nodes", Wording.names(reached))});
@@ -66,8 +69,7 @@ public class PlacementChecks extends DslChecks {
 
 	/** Said at the guest already: it prefers a node that does not have its disks. */
 	private static boolean isUnreached(EffectiveCluster cluster, EffectiveService service) {
-		return service.design() instanceof VmService vm
-				&& cluster.guests().of(vm.getGuest()).filter(g -> g.preferred().filter(p -> !g.nodes().contains(p.value())).isPresent()).isPresent();
+		return cluster.guests().runBy(service).filter(g -> g.preferred().filter(p -> !g.nodes().contains(p.value())).isPresent()).isPresent();
 	}
 
 	/** A volume or partition by the same name on another node is another one. */
@@ -78,8 +80,8 @@ public class PlacementChecks extends DslChecks {
 			if (service.nodes().size() < 2) {
 				continue;
 			}
-			if (service.design() instanceof VmService vm) {
-				effective.guests().of(vm.getGuest()).stream().flatMap(g -> g.disks().stream()).filter(d -> d.volume().filter(v -> isLocal(effective, v)).isPresent())
+			if (service.isVm()) {
+				effective.guests().runBy(service).stream().flatMap(g -> g.disks().stream()).filter(d -> d.volume().filter(v -> isLocal(effective, v)).isPresent())
 						.forEach(d -> stays(service, d.volume().get().device().value(), d.design(), Literals.GUEST_DISK__VOLUME));
 			}
 			for (EffectiveResource resource : service.inStartOrder()) {
@@ -121,8 +123,8 @@ public class PlacementChecks extends DslChecks {
 			});
 			Set<LogicalVolume> designs = volumes.stream().map(EffectiveVolume::design).collect(Collectors.toSet());
 			for (EffectiveService service : effective.services().all()) {
-				if (service.nodes().size() > 1 && service.design() instanceof VmService vm && vm.getGuest() != null
-						&& Statements.all(vm.getGuest(), GuestDisk.class).stream().anyMatch(d -> designs.contains(d.getVolume()))) {
+				if (service.nodes().size() > 1 && service.guest().isPresent()
+						&& Statements.all(service.guest().get(), GuestDisk.class).stream().anyMatch(d -> designs.contains(d.getVolume()))) {
 					users.add("'" + service.name().value() + "'");
 					nodes.addAll(service.nodes());
 				}
@@ -134,16 +136,16 @@ public class PlacementChecks extends DslChecks {
 	}
 
 	private static Optional<FailoverDomain> domain(EffectiveService service) {
-		return Optional.ofNullable(service.design() instanceof VmService vm ? vm.getDomain() : ((Service) service.design()).getDomain());
+		return Optional.ofNullable(service.design() instanceof VmService vm ? vm.getDomain() : service.design() instanceof Service s ? s.getDomain() : null);
 	}
 
 	@Check
 	public void guestsRunWhereTheyPrefer(Cluster cluster) {
 		for (EffectiveService vm : effective(cluster).services().all()) {
-			if (vm.design() instanceof VmService design && design.getGuest() != null && design.getGuest().getPrefers() != null) {
-				String wanted = design.getGuest().getPrefers().getName();
+			if (vm.guest().orElse(null) instanceof Guest guest && guest.getPrefers() != null) {
+				String wanted = guest.getPrefers().getName();
 				vm.preferred().map(node -> node.name().value()).filter(node -> !node.equals(wanted))
-						.ifPresent(node -> report(Code.GUEST_PREFERS_ELSEWHERE, design.getGuest(), Literals.GUEST__PREFERS, vm.name().value(), Arg.of("node", wanted), node));
+						.ifPresent(node -> report(Code.GUEST_PREFERS_ELSEWHERE, guest, Literals.GUEST__PREFERS, vm.name().value(), Arg.of("node", wanted), node));
 			}
 		}
 	}
@@ -154,19 +156,20 @@ public class PlacementChecks extends DslChecks {
 		EffectiveCluster effective = effective(cluster);
 		Map<VolumeGroup, EffectiveService> first = new HashMap<>();
 		for (EffectiveService vm : effective.services().all()) {
-			if (vm.preferred().isEmpty() || !(vm.design() instanceof VmService design)) {
+			if (vm.preferred().isEmpty() || vm.guest().isEmpty()) {
 				continue;
 			}
+			EStructuralFeature place = vm.isStated() ? Literals.NAMED__NAME : Literals.VM_SERVICE__DOMAIN;
 			String node = vm.preferred().get().name().value();
-			List<EffectiveVolumeGroup> groups = effective.guests().of(design.getGuest()).stream().flatMap(g -> g.disks().stream()).flatMap(d -> d.volume().stream())
+			List<EffectiveVolumeGroup> groups = effective.guests().runBy(vm).stream().flatMap(g -> g.disks().stream()).flatMap(d -> d.volume().stream())
 					.flatMap(v -> effective.volumes().groupOf(v).stream()).filter(g -> g.physicalVolumes().stream().anyMatch(p -> p.resource().isPresent())).distinct().toList();
 			for (EffectiveVolumeGroup group : groups) {
 				Optional<String> preferred = group.preferred().map(p -> p.value().name().value());
 				EffectiveService other = first.putIfAbsent(group.design(), vm);
-				if (preferred.isPresent() && !preferred.get().equals(node) && design.getGuest().getPrefers() == null) {
-					report(Code.GUEST_PREFERENCE, design, Literals.VM_SERVICE__DOMAIN, vm.name().value(), node, group.name().value(), Arg.of("node", preferred.get()));
+				if (preferred.isPresent() && !preferred.get().equals(node) && vm.guest().get().getPrefers() == null) {
+					report(Code.GUEST_PREFERENCE, vm.design(), place, vm.name().value(), node, group.name().value(), Arg.of("node", preferred.get()));
 				} else if (preferred.isEmpty() && other != null && other.preferred().get() != vm.preferred().get()) {
-					report(Code.GUESTS_APART, design, Literals.VM_SERVICE__DOMAIN, vm.name().value(), node, Arg.of("other", other.name().value()), other.preferred().get().name().value(), group.name().value());
+					report(Code.GUESTS_APART, vm.design(), place, vm.name().value(), node, Arg.of("other", other.name().value()), other.preferred().get().name().value(), group.name().value());
 				}
 			}
 		}
@@ -178,7 +181,8 @@ public class PlacementChecks extends DslChecks {
 		for (EffectiveService service : services) {
 			service.parameter("depend").ifPresent(depend -> services.stream().filter(s -> s.id().equals(depend.value().value())).findFirst().ifPresent(other -> {
 				List<EffectiveNode> without = service.nodes().stream().filter(n -> !other.nodes().contains(n)).toList();
-				if (!without.isEmpty()) {
+				// Pacemaker waits for the whole clone, whichever instance is named.
+				if (!without.isEmpty() && !(other.isPerNode() && Stacks.resources(effective(cluster)).isPresent())) {
 					report(Code.DEPENDENCY_STAYS, depend.value().origin().element(), Literals.SETTING__VALUES, service.name().value(), Wording.nodes(without), other.id(), Wording.nodes(other.nodes()));
 				}
 			}));

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.DomainMember;
@@ -23,6 +24,7 @@ import org.clusterwright.model.effective.Services;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EAttribute;
 import org.eclipse.xtext.validation.Check;
 
@@ -73,7 +75,7 @@ public class ServiceChecks extends DslChecks {
 	@Check
 	public void servicesCanDoWhatTheyShall(Cluster cluster) {
 		var services = effective(cluster).services();
-		Set<String> names = services.all().stream().map(EffectiveService::id).collect(Collectors.toSet());
+		Set<String> names = services.all().stream().filter(s -> !s.isStated()).map(EffectiveService::id).collect(Collectors.toSet());
 		for (EffectiveService service : services.all()) {
 			dependencyIsThere(service, names, services.all());
 			recoveryIsPossible(service);
@@ -105,12 +107,14 @@ public class ServiceChecks extends DslChecks {
 		EffectiveCluster effective = effective(cluster);
 		for (EffectiveService service : effective.services().all()) {
 			effective.firewall().closed(service).ifPresent(u -> report(Code.SERVICE_PORT_CLOSED, u.origin().element(), DesignPackage.Literals.NAMED__NAME, u.program().script(),
-					effective.catalog().spec("service", "tcp-ports").isPresent() ? "'tcp-ports PORT' to the service" : "'firewall { allow-tcp PORT }'"));
+					service.isStated() ? "'setup tcp-ports=PORT' to the resource"
+							: effective.catalog().spec("service", "tcp-ports").isPresent() ? "'tcp-ports PORT' to the service" : "'firewall { allow-tcp PORT }'"));
 		}
 	}
 
 	private void dependencyIsThere(EffectiveService service, Set<String> names, List<EffectiveService> all) {
-		service.parameter("depend").map(Parameter::value).filter(wanted -> !names.contains(wanted.value())).ifPresent(wanted -> {
+		service.parameter("depend").map(Parameter::value).filter(wanted -> !names.contains(wanted.value()))
+				.filter(wanted -> !Stacks.canDependOn(effective(service.design()), wanted.value())).ifPresent(wanted -> {
 			List<String> instances = all.stream().filter(s -> s.design() instanceof Service written && wanted.value().equals("service:" + written.getName())).map(EffectiveService::id).toList();
 			report(Code.UNKNOWN_DEPENDENCY, wanted.origin().element(), DesignPackage.Literals.SETTING__VALUES, Arg.of("dependency", wanted.value()),
 					instances.isEmpty() ? "use service:NAME or vm:NAME" : "it runs per node, so name one instance: " + String.join(", ", instances)

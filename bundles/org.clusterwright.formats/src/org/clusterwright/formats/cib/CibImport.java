@@ -102,6 +102,7 @@ final class CibImport {
 		ResourceGraph graph = new ResourceGraph(cib);
 		EffectiveCluster cluster = draft.effective();
 		graph.resources().stream().filter(r -> r.parameter("fstype").equals(Optional.of("gfs2"))).forEach(r -> mount(lifting, cluster, r));
+		GuestImport.declare(draft.effective(), graph);
 		CibRewrite.addNothing(draft.design(), cib.root());
 		new StonithImport(lifting, cib).read();
 		CibRewrite.state(draft.design(), cib.root()).forEach((statement, source) -> lifting.comment(statement, source, ""));

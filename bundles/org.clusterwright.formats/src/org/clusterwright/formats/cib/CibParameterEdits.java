@@ -151,8 +151,8 @@ final class CibParameterEdits {
 
 	/** DRBD's primitive stems from the DRBD resource, but takes its times from where a service starts that. */
 	private Optional<Block> starter(DrbdResource replica) {
-		return cluster.services().all().stream().flatMap(service -> service.all().stream())
-				.filter(resource -> resource.type().equals("drbd") && cluster.services().definition(resource)
+		return cluster.withoutStated().services().all().stream().flatMap(service -> service.all().stream())
+				.filter(resource -> resource.type().equals("drbd") && cluster.withoutStated().services().definition(resource)
 						.parameter("resource").filter(name -> name.value().value().equals(replica.getName()))
 						.isPresent())
 				.map(EffectiveResource::design).filter(Block.class::isInstance).map(Block.class::cast).findFirst();
@@ -184,8 +184,8 @@ final class CibParameterEdits {
 
 	/** A password is left to the configure block, whose check asks for a secret. */
 	private void parameter(ServiceResource started, String name, String value) {
-		Optional<EffectiveResource> defined = cluster.services().all().stream().flatMap(s -> s.all().stream())
-				.filter(resource -> resource.design() == started).findFirst().map(cluster.services()::definition);
+		Optional<EffectiveResource> defined = cluster.withoutStated().services().all().stream().flatMap(s -> s.all().stream())
+				.filter(resource -> resource.design() == started).findFirst().map(cluster.withoutStated().services()::definition);
 		if (defined.isEmpty() || Secrets.mayBePassword(name) || !(defined.get().design() instanceof Block block)) {
 			return;
 		}

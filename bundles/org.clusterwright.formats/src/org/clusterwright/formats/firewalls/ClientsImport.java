@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
@@ -14,7 +15,7 @@ import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.formats.imports.NativeFact;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Block;
-import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.edit.ServiceSetup;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveService;
 
@@ -32,12 +33,12 @@ record ClientsImport(ImportableFormat format, DesignDraft draft, NativePath path
 			List<String> clients = rules.stream().filter(rule -> !Collections.disjoint(rule, own)).flatMap(List::stream)
 					.filter(address -> !own.contains(address)).distinct().toList();
 			if (!clients.isEmpty() && service.clients().isEmpty()) {
-				Parameters.set(service.design(), "clients", clients.stream().map(Parameters::text).toList());
+				ServiceSetup.set(service.design(), "clients", clients);
 				limited.add(service.design());
 			}
 		}
 		if (!limited.isEmpty() && additions() >= before) {
-			limited.forEach(service -> Parameters.unset(service, "clients"));
+			limited.forEach(service -> ServiceSetup.set(service, "clients", List.of()));
 		}
 	}
 

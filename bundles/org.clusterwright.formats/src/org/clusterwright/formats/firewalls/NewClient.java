@@ -11,7 +11,7 @@ import org.clusterwright.formats.NativeChange.DesignChange;
 import org.clusterwright.formats.NativeChange.Reach;
 import org.clusterwright.formats.NativeDiff;
 import org.clusterwright.model.catalog.ValueType;
-import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.edit.ServiceSetup;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
@@ -38,7 +38,7 @@ final class NewClient {
 	}
 
 	private static DesignChange admit(EffectiveService service, String client) {
-		return new DesignChange(Reach.HERE, DesignWords.title(service.design()) + ": clients " + client, () -> Parameters.set(service.design(), "clients",
-				Stream.concat(service.clients().stream().map(Effective::value), Stream.of(client)).distinct().map(Parameters::text).toList()));
+		return new DesignChange(Reach.HERE, DesignWords.title(service.design()) + ": clients " + client, () -> ServiceSetup.set(service.design(), "clients",
+				Stream.concat(service.clients().stream().map(Effective::value), Stream.of(client)).distinct().toList()));
 	}
 }

@@ -21,6 +21,7 @@ import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.SetupClause;
 
 /** The elements that resources and clauses stand for, with empty IDs where they are the usual ones. */
 public final class StatedElements {
@@ -98,6 +99,12 @@ public final class StatedElements {
 				member(parent, inner);
 			} else if (statement instanceof CibClause clause && SuggestedOperations.WORD.equals(clause.getAction())) {
 				defaults = Optional.of(clause);
+			} else if (block instanceof ResourceStatement && statement instanceof CibClause clause
+					&& SetupClause.WORD.equals(clause.getKind())) {
+				clause.getPairs().forEach(pair -> SetupClause.mistake(pair).ifPresent(why -> mistakes.add(pair, why)));
+				if (clause.getPairs().isEmpty() || clause.eContents().size() > clause.getPairs().size()) {
+					mistakes.add(clause, "it takes only pairs, such as clients=192.0.2.0/24");
+				}
 			} else if (statement instanceof CibClause clause) {
 				add(parent, String.valueOf(clause.getKind()), clause);
 			}

@@ -11,6 +11,7 @@ import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.ResourceStatement;
 
 /**
  * Every value of a cluster that is derived or defaulted, with its origin: the one place that computes them. Made for one model that does not
@@ -20,13 +21,32 @@ public final class EffectiveCluster {
 	private final Cluster design;
 	private final Stack stack;
 	private final Map<Class<?>, Object> themes = new HashMap<>();
+	private final boolean hidesStated;
+	private EffectiveCluster withoutStated;
 	private List<EffectiveNode> nodes;
 	private Map<Node, EffectiveNode> byDesign;
 
 	/** {@code stack} is the one that the design is for, as {@code model.stack.Stacks} knows. */
 	public EffectiveCluster(Cluster design, Stack stack) {
+		this(design, stack, false);
+	}
+
+	private EffectiveCluster(Cluster design, Stack stack, boolean hidesStated) {
 		this.design = design;
 		this.stack = stack;
+		this.hidesStated = hidesStated;
+	}
+
+	/**
+	 * The same design without its {@linkplain EffectiveService#isStated stated} services; this object if it has none.
+	 * Those are read from the CIB, so the CIB is generated from this.
+	 */
+	public EffectiveCluster withoutStated() {
+		if (withoutStated == null) {
+			withoutStated = hidesStated || Statements.first(design, ResourceStatement.class).isEmpty() ? this
+					: new EffectiveCluster(design, stack, true);
+		}
+		return withoutStated;
 	}
 
 	public Cluster design() {

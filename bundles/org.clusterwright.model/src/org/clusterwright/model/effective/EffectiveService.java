@@ -4,8 +4,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.Guest;
+import org.clusterwright.model.design.Named;
+import org.clusterwright.model.design.ResourceStatement;
+import org.clusterwright.model.design.Service;
+import org.clusterwright.model.design.VmService;
+import org.eclipse.emf.ecore.EObject;
 
 /**
  * A service of rgmanager, or a guest under its control ({@code isVm}, without resources). {@code nodes} are those where rgmanager may start it: the members of a
@@ -46,6 +54,43 @@ public record EffectiveService(Block design, boolean isVm, Effective<String> nam
 
 	/** The addresses and subnets that may connect; empty for anyone. */
 	public List<Effective<String>> clients() {
-		return Settings.list(design, "clients").stream().filter(c -> ValueType.SUBNET.accepts(c.value())).toList();
+		return setup("clients").stream().filter(c -> ValueType.SUBNET.accepts(c.value())).toList();
+	}
+
+	/** The values of one of the {@link SetupClause#KEYS}. */
+	public List<Effective<String>> setup(String key) {
+		return !isStated() ? Settings.list(design, key)
+				: Stream.concat(Stream.of(design), inStartOrder.stream().map(EffectiveResource::design))
+						.flatMap(part -> Stream.iterate(part, ResourceStatement.class::isInstance, EObject::eContainer))
+						.distinct().flatMap(part -> SetupClause.values((Block) part, key).stream()).toList();
+	}
+
+	/** Whether it is a read-only view of resources in Pacemaker's words. It then takes no parameters of a service. */
+	public boolean isStated() {
+		return design instanceof ResourceStatement;
+	}
+
+	/** Whether it is one node's instance of a per-node service or of a stated clone. */
+	public boolean isPerNode() {
+		return design instanceof Service service ? service.isPerNode()
+				: design instanceof ResourceStatement resource && !List.of("primitive", "group").contains(resource.getKind());
+	}
+
+	/** How other services name it on Pacemaker. All instances of a per-node service have one name. */
+	public String reference() {
+		return design instanceof Named named ? (isVm ? "vm:" : "service:") + named.getName() : id();
+	}
+
+	/** The guest that it runs. */
+	public Optional<Guest> guest() {
+		if (isVm && isStated()) {
+			return Statements.all((Block) design.eContainer(), Guest.class).stream().filter(g -> name.value().equals(g.getName())).findFirst();
+		}
+		return design instanceof VmService vm ? Optional.ofNullable(vm.getGuest()) : Optional.empty();
+	}
+
+	/** False if it waits for an operator to start it. */
+	public boolean autostarts() {
+		return parameter("autostart").map(p -> !List.of("no", "0", "false", "off").contains(p.value().value())).orElse(true);
 	}
 }

@@ -84,7 +84,7 @@ public final class Firewall {
 		List<ServicePrograms.Used> found = new ArrayList<>(cluster.servicePrograms().of(service));
 		found.removeIf(u -> u.program().tcp().isEmpty() && u.program().udp().isEmpty());
 		for (String protocol : List.of("tcp", "udp")) {
-			Settings.list(service.design(), protocol + "-ports").stream().filter(p -> ValueType.PORTS.accepts(p.value())).forEach(p -> found.add(
+			service.setup(protocol + "-ports").stream().filter(p -> ValueType.PORTS.accepts(p.value())).forEach(p -> found.add(
 					new ServicePrograms.Used(ServiceProgram.read(programName(service) + " " + protocol + "=" + p.value()), false, p.origin(), service.addresses(), service.clients())));
 		}
 		return found;

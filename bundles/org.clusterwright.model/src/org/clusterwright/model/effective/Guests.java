@@ -24,7 +24,6 @@ import org.clusterwright.model.design.GuestNic;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.Statement;
-import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.values.Mac;
 import org.clusterwright.model.values.Size;
 
@@ -36,13 +35,11 @@ public final class Guests {
 	private final List<EffectiveGuest> guests = new ArrayList<>();
 	private final Map<Guest, EffectiveGuest> byDesign = new HashMap<>();
 	private final Map<DrbdResource, EffectiveGuest> byReplica = new HashMap<>();
-	private final Set<Guest> managed = new HashSet<>();
 	private final Set<Mac> taken = new HashSet<>();
 	private final Map<String, Effective<String>> directories = new HashMap<>();
 
 	Guests(EffectiveCluster cluster) {
 		this.cluster = cluster;
-		Statements.all(cluster.design(), VmService.class).forEach(vm -> managed.add(vm.getGuest()));
 		List<Guest> designs = Statements.all(cluster.design(), Guest.class);
 		designs.forEach(g -> Statements.all(g, GuestNic.class).forEach(n -> take(n.getMac())));
 		cluster.nodes().forEach(n -> Statements.all(n.design(), Nic.class).forEach(c -> take(c.getMac())));
@@ -94,7 +91,7 @@ public final class Guests {
 
 	/** Whether the design has nothing but the name of a guest that the cluster manages. Its definition on the nodes must not be replaced. */
 	public boolean isOnlyNamed(Guest guest) {
-		return guest.getStatements().isEmpty() && managed.contains(guest);
+		return guest.getStatements().isEmpty() && cluster.services().all().stream().anyMatch(s -> s.isVm() && s.name().value().equals(guest.getName()));
 	}
 
 	/** The guest that uses a DRBD resource directly. */
@@ -253,5 +250,10 @@ public final class Guests {
 			number++;
 		} while (!taken.add(mac));
 		return mac;
+	}
+
+	/** The guest that a service runs. */
+	public Optional<EffectiveGuest> runBy(EffectiveService service) {
+		return service.guest().flatMap(this::of);
 	}
 }

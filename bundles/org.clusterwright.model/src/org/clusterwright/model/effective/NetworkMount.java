@@ -3,8 +3,8 @@ package org.clusterwright.model.effective;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.design.Service;
-import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.values.Address;
 
 /** A share of a server outside the cluster that a per-node service mounts everywhere, for guests and other services to keep their files on. */
@@ -36,7 +36,7 @@ public record NetworkMount(EffectiveService service, EffectiveResource resource,
 	}
 
 	private static Stream<String> paths(EffectiveCluster cluster, EffectiveService user) {
-		return (user.design() instanceof VmService vm ? cluster.guests().of(vm.getGuest()).stream().flatMap(g -> g.diskPaths().stream())
+		return (user.isVm() ? cluster.guests().runBy(user).stream().flatMap(g -> g.diskPaths().stream())
 				: user.all().stream().flatMap(r -> cluster.services().definition(r).parameters().stream()).map(Parameter::value)).map(Effective::value);
 	}
 

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.ResourceAgents;
+import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignPackage;
@@ -26,6 +27,7 @@ import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.values.Address;
+import org.eclipse.emf.ecore.EObject;
 
 /**
  * What the cluster runs: failover domains, shared resources, services and guests. A resource that is only named in a service is made here: a script is the
@@ -83,7 +85,9 @@ public final class Services {
 	/** All resources with their parameters: the shared ones, then those that are defined where a service starts them. */
 	public List<EffectiveResource> defined() {
 		if (defined == null) {
-			defined = Stream.concat(shared.values().stream(), services.stream().flatMap(s -> s.all().stream()).filter(r -> !r.isReference())).toList();
+			Set<EObject> stated = new HashSet<>();
+			defined = Stream.concat(shared.values().stream(), services.stream()
+					.flatMap(s -> s.all().stream().filter(r -> s.isStated() ? stated.add(r.design()) : !r.isReference()))).toList();
 		}
 		return defined;
 	}
@@ -96,7 +100,7 @@ public final class Services {
 		return floating;
 	}
 
-	/** Services and guests in the author's order. */
+	/** Services and guests in the author's order, then the {@linkplain EffectiveService#isStated stated} ones. */
 	public List<EffectiveService> all() {
 		return services;
 	}
@@ -151,6 +155,9 @@ public final class Services {
 				all.add(new EffectiveService(v, true, name.orElseGet(() -> Effective.byDefault("", v, "no guest is set")),
 						reference(v.getDomain(), v, DesignPackage.Literals.VM_SERVICE__DOMAIN), nodes(v.getDomain()), preferred(v.getDomain()), vmParameters(v), List.of(), List.of()));
 			}
+		}
+		if (cluster.withoutStated() != cluster) {
+			all.addAll(cluster.stack().statedServices(cluster));
 		}
 		return List.copyOf(all);
 	}
@@ -309,7 +316,8 @@ public final class Services {
 
 	/** The service that one names in {@code depend}. */
 	public Optional<EffectiveService> dependency(EffectiveService service) {
-		return service.parameter("depend").flatMap(d -> all().stream().filter(s -> s.id().equals(d.value().value())).findFirst());
+		return service.parameter("depend").flatMap(d -> all().stream().filter(s -> s.id().equals(d.value().value())
+				|| cluster.stack().name().family() == StackFamily.PACEMAKER && s.reference().equals(d.value().value())).findFirst());
 	}
 
 	/** Whether its dependencies lead back to it, so that it never starts. */

@@ -74,6 +74,11 @@ public interface Stack {
 		return List.of(service.id());
 	}
 
+	/** The resources that a design states in the stack's own words, seen as services. */
+	default List<EffectiveService> statedServices(EffectiveCluster cluster) {
+		return List.of();
+	}
+
 	List<KeyFile> keyFiles(EffectiveCluster cluster);
 
 	/** Whether it is known that no package of the distribution has a fence agent, such as {@code fence_pve}. */

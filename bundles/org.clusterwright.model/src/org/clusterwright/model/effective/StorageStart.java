@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Raw;
-import org.clusterwright.model.design.VmService;
 
 /**
  * What must be up on a node before a service or guest can run there, and who starts it: DRBD, the locks of shared volume groups and the file system of the guests' definitions.
@@ -97,8 +96,8 @@ public final class StorageStart {
 	/** The nodes that have all disks of a service or guest, as far as the design says where its disks are. */
 	public List<EffectiveNode> reachedFrom(EffectiveService service) {
 		List<EffectiveNode> nodes = new ArrayList<>(cluster.nodes());
-		if (service.design() instanceof VmService vm) {
-			cluster.guests().of(vm.getGuest()).ifPresent(g -> nodes.retainAll(g.nodes()));
+		if (service.isVm()) {
+			cluster.guests().runBy(service).ifPresent(g -> nodes.retainAll(g.nodes()));
 		}
 		for (EffectiveResource resource : service.inStartOrder()) {
 			EffectiveResource defined = cluster.services().definition(resource);
@@ -119,10 +118,10 @@ public final class StorageStart {
 	/** The DRBD resources that a service or guest has its data on. */
 	public Set<ReplicatedResource> replicasOf(EffectiveService service) {
 		Set<ReplicatedResource> replicas = new LinkedHashSet<>();
-		if (service.design() instanceof VmService vm) {
-			cluster.guests().of(vm.getGuest()).stream().flatMap(g -> cluster.guests().volumesOf(g).stream()).flatMap(v -> cluster.volumes().groupOf(v).stream())
+		if (service.isVm()) {
+			cluster.guests().runBy(service).stream().flatMap(g -> cluster.guests().volumesOf(g).stream()).flatMap(v -> cluster.volumes().groupOf(v).stream())
 					.flatMap(this::replicas).forEach(replicas::add);
-			cluster.guests().of(vm.getGuest()).ifPresent(g -> g.diskPaths().forEach(p -> cluster.replication().at(p.value()).ifPresent(replicas::add)));
+			cluster.guests().runBy(service).ifPresent(g -> g.diskPaths().forEach(p -> cluster.replication().at(p.value()).ifPresent(replicas::add)));
 		}
 		for (EffectiveResource resource : service.inStartOrder()) {
 			EffectiveResource defined = cluster.services().definition(resource);
@@ -203,10 +202,10 @@ public final class StorageStart {
 	private Set<Part> needs(EffectiveService service) {
 		Set<Part> needs = new LinkedHashSet<>();
 		service.inStartOrder().forEach(r -> needs.addAll(needs(r)));
-		if (service.design() instanceof VmService vm) {
-			List<EffectiveVolume> volumes = cluster.guests().of(vm.getGuest()).map(cluster.guests()::volumesOf).orElse(List.of());
+		if (service.isVm()) {
+			List<EffectiveVolume> volumes = cluster.guests().runBy(service).map(cluster.guests()::volumesOf).orElse(List.of());
 			volumes.forEach(v -> add(needs, v));
-			cluster.guests().of(vm.getGuest()).filter(g -> !g.replicas().isEmpty()).ifPresent(g -> needs.add(DRBD));
+			cluster.guests().runBy(service).filter(g -> !g.replicas().isEmpty()).ifPresent(g -> needs.add(DRBD));
 			Stream.concat(volumes.stream().filter(mounted::contains), below(service.parameters())).forEach(v -> {
 				add(needs, v);
 				needs.add(part(v));

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
@@ -159,7 +158,7 @@ public final class WhatIf {
 
 	/** Once over the migration network; a busy guest needs several passes. */
 	private Span copying(EffectiveService service, EffectiveNode to) {
-		Optional<EffectiveGuest> guest = service.design() instanceof VmService vm && realStorage ? cluster.guests().of(vm.getGuest()) : Optional.empty();
+		Optional<EffectiveGuest> guest = realStorage ? cluster.guests().runBy(service) : Optional.empty();
 		long megabits = cluster.networks().migrationNetwork().or(cluster.networks()::clusterNetwork).stream().flatMap(n -> healthy.activeLinks(to, n).stream())
 				.flatMap(nic -> Settings.parsed(nic, "speed", Counts::parse).stream()).map(Effective::value).filter(s -> s > 0).findFirst().orElse(USUAL_MEGABITS);
 		return guest.map(g -> new Span(g.memory().value().bytes() / (megabits * 125), "its memory at " + megabits + " Mbit/s", Optional.of(g.design()))).orElse(Span.NONE);

@@ -14,9 +14,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.constraints.CibResource;
-import org.clusterwright.model.design.Service;
-import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -164,11 +163,11 @@ final class Workloads {
 	private boolean isOfOneNode(EffectiveService service) {
 		boolean storage = !service.isVm() && !cluster.storageStart().startedForOthers(service).isEmpty()
 				&& service.inStartOrder().stream().allMatch(r -> cluster.storageStart().part(r).isPresent());
-		return service.design() instanceof Service s && s.isPerNode() || storage && service.nodes().size() == 1;
+		return service.isPerNode() || storage && service.nodes().size() == 1;
 	}
 
 	private Load load(EffectiveService service) {
-		Optional<EffectiveGuest> guest = service.design() instanceof VmService vm ? cluster.guests().of(vm.getGuest()) : Optional.empty();
+		Optional<EffectiveGuest> guest = cluster.guests().runBy(service);
 		List<EffectiveResource> resources = service.inStartOrder().stream().map(cluster.services()::definition).toList();
 		List<ReplicatedResource> replicas = List.copyOf(cluster.storageStart().replicasOf(service));
 		List<EffectiveNode> withDisks = cluster.storageStart().reachedFrom(service).stream().filter(n -> replicas.stream().allMatch(r -> r.isOn(n))).toList();

@@ -104,4 +104,9 @@ public final class Stacks {
 		Optional<EffectiveCluster> spare = design.eResource() instanceof SpareValues kept ? kept.takeSpare() : Optional.empty();
 		return spare.filter(values -> values.design() == design).orElseGet(() -> new EffectiveCluster(design, of(design)));
 	}
+
+	/** Whether {@code depend} can name this as a whole on Pacemaker: a service, a guest or a stated resource. */
+	public static boolean canDependOn(EffectiveCluster cluster, String reference) {
+		return cluster.stack() instanceof PacemakerStack && CibTree.canDependOn(cluster, reference);
+	}
 }

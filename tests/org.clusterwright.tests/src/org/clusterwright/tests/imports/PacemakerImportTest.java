@@ -88,7 +88,7 @@ class PacemakerImportTest {
 		assertFalse(design.text().contains("fence-peer"), design.text());
 		String interfaces = "/etc/network/interfaces.d/ha-apache";
 		DesignImportTest.made(design, interfaces).ifPresent(made -> assertEquals(plan.trees().getFirst().file(interfaces).orElseThrow().content().text(), made));
-		assertEquals(example.equals("nfs"), design.text().contains("clients 192.168.10.0/24"), design.text());
+		assertEquals(example.equals("nfs"), design.text().contains("setup clients=192.168.10.0/24"), design.text());
 		assertEquals(List.of(), design.notes().stream().filter(n -> n.file().matches(".*(firewalld|nftables).*")).toList());
 		assertEquals(example.equals("guests"), design.text().contains("race-winner node1"));
 		assertComesBack(Files.readString(directory.resolve(plan.trees().getFirst().name() + Cib.PATH)), design);

@@ -134,7 +134,7 @@ public class CibChecks extends DslChecks {
 	/** Other agents than ours may well exist, so only near misses are reported. */
 	@Check
 	public void agentsAreSpelledRight(Cluster cluster) {
-		for (EffectiveResource resource : effective(cluster).services().defined()) {
+		for (EffectiveResource resource : effective(cluster).withoutStated().services().defined()) {
 			resource.parameter("type").filter(t -> resource.type().equals("agent")).map(Parameter::value).ifPresent(type -> {
 				Map<String, List<String>> known = OcfAgents.parameters();
 				known.keySet().stream().filter(a -> !known.containsKey(type.value()) && !type.value().endsWith(":IPaddr") && Spelling.distance(a, type.value()) <= 1).findFirst()

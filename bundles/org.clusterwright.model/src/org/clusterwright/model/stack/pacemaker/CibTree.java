@@ -32,8 +32,8 @@ public final class CibTree {
 	private final StorageResources storage;
 	private final ServiceResources services;
 
-	private CibTree(EffectiveCluster cluster, boolean withStatements) {
-		this.cluster = cluster;
+	private CibTree(EffectiveCluster whole, boolean withStatements) {
+		cluster = whole.withoutStated();
 		fixed = new Origin.Default(cluster.design(), "Pacemaker's schema 3.7, the first with the role Promoted");
 		cib = new CibDraft(cluster, fixed);
 		root = new ConfigElement("cib", fixed).set("validate-with", "pacemaker-3.7").set("crm_feature_set", "3.13.0").set("admin_epoch", "0")
@@ -61,7 +61,7 @@ public final class CibTree {
 		int devices = cib.resources.children().size();
 		storage.write(own);
 		List<ConfigElement> forStorage = List.copyOf(cib.resources.children().subList(devices, cib.resources.children().size()));
-		services.write();
+		services.write(new StatedTargets(stated.map(StatedCib::resources).orElse(List.of())));
 		if (!cib.addsDefaults) {
 			cib.dropUnlessNeeded(forStorage);
 		}
@@ -142,7 +142,7 @@ public final class CibTree {
 
 	/** The same, followed by the groups that branch off from it. */
 	public static List<String> resourceIds(EffectiveCluster cluster, EffectiveService service) {
-		return cached(cluster).services.ids(service);
+		return service.isStated() ? StatedServices.of(cluster).ids(service) : cached(cluster).services.ids(service);
 	}
 
 	/** The clone of dlm and lvmlockd. */
@@ -156,7 +156,7 @@ public final class CibTree {
 
 	/** Whether a service with {@code autostart no} starts anyway, because it only had to wait for its storage. */
 	static boolean ignoresAutostart(EffectiveCluster cluster, EffectiveService service) {
-		return cached(cluster).services.racesStorage(service);
+		return !service.isStated() && cached(cluster).services.racesStorage(service);
 	}
 
 	private static CibTree cached(EffectiveCluster cluster) {
@@ -189,5 +189,10 @@ public final class CibTree {
 		NameValues values = new NameValues(fixed);
 		cluster.daemons().written(section).forEach(p -> values.put(p.key(), p));
 		return values;
+	}
+
+	/** Whether a name such as {@code service:web} stands for a resource of the CIB. */
+	public static boolean canDependOn(EffectiveCluster cluster, String reference) {
+		return cached(cluster).services.isKnown(reference);
 	}
 }

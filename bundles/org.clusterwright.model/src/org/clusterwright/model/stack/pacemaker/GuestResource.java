@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.design.Block;
-import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
@@ -26,7 +25,7 @@ record GuestResource(CibDraft cib, EffectiveService service) {
 
 	/** The devices and files of its disks. */
 	Stream<String> disks() {
-		return cib.cluster.guests().of(((VmService) service.design()).getGuest()).stream().flatMap(g -> g.diskPaths().stream()).map(Effective::value);
+		return cib.cluster.guests().runBy(service).stream().flatMap(g -> g.diskPaths().stream()).map(Effective::value);
 	}
 
 	Effective<String> definition() {
@@ -57,7 +56,7 @@ record GuestResource(CibDraft cib, EffectiveService service) {
 	/** Whether its disks can be active on two nodes at once. */
 	static boolean canMigrate(EffectiveCluster cluster, EffectiveService service) {
 		return cluster.storageStart().replicasOf(service).stream().allMatch(cluster.replication()::isDualPrimary)
-				&& cluster.guests().of(((VmService) service.design()).getGuest()).stream().flatMap(g -> g.diskPaths().stream())
+				&& cluster.guests().runBy(service).stream().flatMap(g -> g.diskPaths().stream())
 						.flatMap(d -> cluster.volumes().at(d.value()).flatMap(cluster.volumes()::groupOf).stream()).allMatch(g -> g.clustered().value());
 	}
 

@@ -334,7 +334,7 @@ final class PacemakerFailover implements Failover {
 
 	@Override
 	public boolean startsByItself(EffectiveService service) {
-		return Settings.flag(service.design(), "autostart").map(Effective::value).orElse(true) || CibTree.ignoresAutostart(cluster, service);
+		return service.autostarts() || CibTree.ignoresAutostart(cluster, service);
 	}
 
 	private Optional<String> property(String name) {

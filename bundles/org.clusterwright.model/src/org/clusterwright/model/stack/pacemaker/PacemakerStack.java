@@ -171,6 +171,11 @@ public final class PacemakerStack implements Stack {
 	}
 
 	@Override
+	public List<EffectiveService> statedServices(EffectiveCluster cluster) {
+		return StatedServices.of(cluster).all();
+	}
+
+	@Override
 	public List<KeyFile> keyFiles(EffectiveCluster cluster) {
 		return KeyFiles.of(cluster);
 	}

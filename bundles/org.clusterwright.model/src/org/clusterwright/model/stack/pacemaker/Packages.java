@@ -162,7 +162,7 @@ final class Packages {
 			resourceAgent(CibView.agent(resource));
 			resource.child("podman").ifPresent(container -> add("container bundles", BASE, "podman", "podman"));
 		}
-		cluster.services().all().forEach(s -> Settings.list(s.design(), "packages").stream().map(Effective::value).filter(ValueType.PACKAGE::accepts)
+		cluster.services().all().forEach(s -> s.setup("packages").stream().map(Effective::value).filter(ValueType.PACKAGE::accepts)
 				.forEach(p -> add("the service " + s.name().value(), BASE, p, p)));
 	}
 

@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Block;
-import org.clusterwright.model.design.Service;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
@@ -62,11 +62,6 @@ final class ServiceLayout {
 
 	static boolean isPromotable(EffectiveService service) {
 		return promotable(service).isPresent();
-	}
-
-	/** How {@code runs-with} names a service. A per-node service has one name for all its instances. */
-	static String reference(EffectiveService service) {
-		return service.design() instanceof Service design ? "service:" + design.getName() : service.id();
 	}
 
 	/**

@@ -64,6 +64,7 @@ final class ServiceResources {
 	private final Map<Block, Effective<String>> cloneIds = new HashMap<>();
 	/** By the name that {@code runs-with} uses. */
 	private final Map<String, Unit> named = new HashMap<>();
+	private StatedTargets stated;
 
 	/** Claims the names, guests first, before derived resources can take them. */
 	ServiceResources(CibDraft cib, StorageResources storage) {
@@ -89,7 +90,7 @@ final class ServiceResources {
 		}
 		units.stream().filter(Unit::isClone).forEach(u -> cloneIds.put(u.first().design(), KeptIds.cloneId(cib, u.first().design(), u.id().value(),
 				Origin.derived(u.first().design(), "a service on each node is a clone"))));
-		units.forEach(unit -> unit.services().forEach(s -> named.put(ServiceLayout.reference(s), unit)));
+		units.forEach(unit -> unit.services().forEach(s -> named.put(s.reference(), unit)));
 	}
 
 	StorageServices storageServices() {
@@ -120,7 +121,17 @@ final class ServiceResources {
 		return !needs(service).isEmpty() && folded.values().stream().anyMatch(s -> !s.resources().isEmpty());
 	}
 
-	void write() {
+	boolean isKnown(String reference) {
+		return named.containsKey(reference) || folded(reference).isPresent() || stated.find(reference).isPresent();
+	}
+
+	private Optional<EffectiveService> folded(String reference) {
+		return Optional.ofNullable(folded.get(reference))
+				.or(() -> folded.values().stream().filter(s -> s.reference().equals(reference)).findFirst());
+	}
+
+	void write(StatedTargets targets) {
+		stated = targets;
 		folded.values().stream().filter(s -> s.all().stream().anyMatch(primitives::isInfrastructure)).forEach(s -> {
 			needs(s);
 			cib.report(Code.STORAGE_SERVICE_FOLDED, s.name().origin(), ((Service) s.design()).getName());
@@ -164,12 +175,18 @@ final class ServiceResources {
 	private void companions(Unit unit, String id) {
 		for (Effective<String> name : Settings.list(unit.first().design(), ServiceLayout.RUNS_WITH)) {
 			Unit other = named.get(name.value());
+			Optional<Need> resource = stated.find(name.value()).filter(t -> other == null && (t.isClone() || !unit.isClone())).map(StatedTargets.Target::need);
+			if (resource.isPresent()) {
+				cib.require(id, resource.filter(n -> !needs(unit.first()).contains(n)).stream().toList(),
+						Origin.derived(name.origin().element(), ServiceLayout.RUNS_WITH, name.origin()));
+				continue;
+			}
 			if (other == null || other == unit || unit.isClone() && !other.isClone()) {
 				cib.report(Code.CIB_IMPOSSIBLE, name.origin(), "'runs-with' takes another service:NAME or vm:NAME, which must be per node if this service is");
 				continue;
 			}
 			if (runsWith(other, unit, new HashSet<>())) {
-				cib.report(Code.CIB_IMPOSSIBLE, name.origin(), ServiceLayout.reference(unit.first()) + " ends up depending on itself");
+				cib.report(Code.CIB_IMPOSSIBLE, name.origin(), unit.first().reference() + " ends up depending on itself");
 			}
 			Need need = new Need(whole(other), other.isClone() && (ServiceLayout.isPromotable(other.first()) || postgres(other.first()).isPresent()));
 			if (!needs(unit.first()).contains(need)) {
@@ -199,12 +216,14 @@ final class ServiceResources {
 	/** The soft score outweighs a failover domain's, but not the stickiness of no-failback. */
 	private void separation(Unit unit, String id) {
 		for (Effective<String> other : Settings.list(unit.first().design(), "avoid")) {
-			Optional<Unit> found = units.stream().filter(u -> u != unit && !u.isClone() && u.first().id().equals(other.value())).findFirst();
+			Optional<Need> found = units.stream().filter(u -> u != unit && !u.isClone() && u.first().id().equals(other.value())).findFirst()
+					.map(u -> new Need(ids.get(u.first().id()), false))
+					.or(() -> stated.find(other.value()).filter(t -> !t.isClone()).map(StatedTargets.Target::need));
 			if (unit.isClone() || found.isEmpty()) {
 				cib.report(Code.CIB_IMPOSSIBLE, other.origin(), "'avoid' takes another service:NAME or vm:NAME, and neither may be per node");
 			} else {
 				boolean never = Settings.text(unit.first().design(), "avoid-mode").filter(mode -> mode.value().equals("hard")).isPresent();
-				cib.colocate(id, new Need(ids.get(found.get().first().id()), false), never ? "-INFINITY" : "-500", Origin.derived(other.origin().element(), "avoid", other.origin()));
+				cib.colocate(id, found.get(), never ? "-INFINITY" : "-500", Origin.derived(other.origin().element(), "avoid", other.origin()));
 			}
 		}
 	}
@@ -311,7 +330,7 @@ final class ServiceResources {
 		definitions(service).forEach(r -> needs.addAll(needs(r)));
 		devices(service).forEach(d -> storage.provider(d).ifPresent(needs::add));
 		Stream.concat(paths(service), devices(service)).flatMap(storage::mountsAbove).forEach(needs::add);
-		service.parameter("depend").map(d -> folded.get(d.value().value())).ifPresent(other -> definitions(other).forEach(r -> needs.addAll(needs(r))));
+		service.parameter("depend").flatMap(d -> folded(d.value().value())).ifPresent(other -> definitions(other).forEach(r -> needs.addAll(needs(r))));
 		return needs;
 	}
 
@@ -342,7 +361,7 @@ final class ServiceResources {
 	}
 
 	private void dependency(EffectiveService service, String id) {
-		service.parameter("depend").map(Parameter::value).filter(d -> ids.containsKey(d.value())).ifPresent(depend -> awaited(depend.value()).forEach(first -> {
+		service.parameter("depend").map(Parameter::value).ifPresent(depend -> awaited(depend.value()).forEach(first -> {
 			ConfigElement order = cib.order(new Need(first, false), id, Origin.derived(depend.origin().element(), "depend", depend.origin()));
 			Settings.text(service.design(), "depend-mode").filter(m -> m.value().equals("soft")).ifPresent(soft -> order.set("symmetrical", soft.map(s -> "false")));
 		}));
@@ -350,7 +369,11 @@ final class ServiceResources {
 
 	private Stream<String> awaited(String serviceId) {
 		Unit unit = named.get(serviceId);
-		return unit == null || ServiceLayout.isGrouped(unit.first()) ? withBranches(ids.get(serviceId)) : Stream.of(whole(unit));
+		String id = ids.getOrDefault(serviceId, unit == null ? null : ids.get(unit.first().id()));
+		if (id == null) {
+			return stated.find(serviceId).map(target -> target.need().id()).stream();
+		}
+		return unit == null || ServiceLayout.isGrouped(unit.first()) ? withBranches(id) : Stream.of(whole(unit));
 	}
 
 	private void exclusion(Unit unit, String id) {
