@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.clusterwright.dsl.ide.assist.HeadProposals;
@@ -46,6 +47,8 @@ import org.eclipse.xtext.nodemodel.util.NodeModelUtils;
 class DesignProposals extends IdeContentProposalProvider {
 	private static final Set<String> WORD_RULES = Set.of("Name", "LooseKey", "DiskKey", "AgentKey", "ResourceType", "ConfigKey");
 	private static final Set<String> PARAMETER_RULES = Set.of("Setting", "LooseSetting", "DiskSetting", "AgentSetting");
+	/** {@link StatedProposals} has their words. */
+	private static final Pattern STATED_RULES = Pattern.compile("Cib.*|.*Clause.*|(Agent|Resource|Constraint)Kind|Operation|Unreserved|ResourceWord");
 	private static final int PARAMETER = 600;
 	private static final int SECTION = 500;
 	private static final int VALUE = 700;
@@ -60,7 +63,8 @@ class DesignProposals extends IdeContentProposalProvider {
 				|| keyword.getValue().equals("configure") && cluster(context).filter(c -> Stacks.of(c).configurable().isEmpty()).isPresent()) {
 			return false;
 		}
-		return Character.isLetter(keyword.getValue().charAt(0)) && !WORD_RULES.contains(GrammarUtil.containingRule(keyword).getName());
+		return Character.isLetter(keyword.getValue().charAt(0)) && !WORD_RULES.contains(GrammarUtil.containingRule(keyword).getName())
+				&& !STATED_RULES.matcher(GrammarUtil.containingRule(keyword).getName()).matches();
 	}
 
 	@Override

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Disk;
@@ -16,6 +17,7 @@ import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.RaidArray;
 import org.clusterwright.model.design.ResourceDefinition;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Setting;
@@ -108,13 +110,14 @@ final class NamesByValue {
 	static List<NamedValue> values(EObject element) {
 		Set<String> keys = switch (element) {
 			case Service s -> Set.of("depend", "avoid", "runs-with");
+			case ResourceStatement r -> Set.of("depend", "avoid", "runs-with");
 			case Guest g -> Set.of("depend", "avoid", "runs-with");
 			case DrbdResource r -> Set.of("after", "resource");
 			case Node n -> Set.of("become-primary-on", RaceWinners.KEY);
 			case Host h -> Set.of("host", "ip", "ipaddr", "target", "clientspec", "ntp", "relay");
 			default -> Set.of();
 		};
-		String prefix = element instanceof Service ? "service:" : element instanceof Guest ? "vm:" : "";
+		String prefix = element instanceof Service || element instanceof ResourceStatement ? "service:" : element instanceof Guest ? "vm:" : "";
 		List<NamedValue> found = new ArrayList<>(element instanceof Named named ? DevicePaths.of(named) : List.of());
 		if (keys.isEmpty() || !(EcoreUtil.getRootContainer(element) instanceof Cluster cluster)) {
 			return found;

@@ -1,6 +1,5 @@
 package org.clusterwright.dsl.ide;
 
-import com.google.inject.Injector;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -9,12 +8,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+
 import org.clusterwright.dsl.ide.assist.Suggestion;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.xtext.ide.editor.contentassist.ContentAssistContext;
 import org.eclipse.xtext.ide.editor.contentassist.ContentAssistEntry;
 import org.eclipse.xtext.ide.editor.contentassist.IIdeContentProposalAcceptor;
 import org.eclipse.xtext.ide.editor.contentassist.antlr.ContentAssistContextFactory;
 import org.eclipse.xtext.util.TextRegion;
+
+import com.google.inject.Injector;
 
 /** What could be written at a place of a design. Make one per language and share it; it is safe for several threads. */
 public final class Proposals {
@@ -57,12 +61,19 @@ public final class Proposals {
 			return at(text.substring(0, offset - 1) + text.substring(offset), offset - 1).stream().filter(p -> p.text().startsWith(text.substring(p.offset(), offset)))
 					.map(p -> new Proposal(p.offset(), p.length() + 1, p.text(), p.caret(), p.label(), p.description(), p.documentation(), p.kind(), p.holes())).toList();
 		}
+		StatedProposals stated = new StatedProposals(language, text, Math.min(offset, text.length()));
+		if (stated.isExclusive()) {
+			return stated.all();
+		}
 		Injector injector = language.injector();
 		ContentAssistContextFactory contexts = injector.getInstance(ContentAssistContextFactory.class);
 		contexts.setPool(pool);
 		ContentAssistContext[] found = contexts.create(text, new TextRegion(offset, 0), offset, language.load(text));
 		Gathered gathered = new Gathered(offset);
 		injector.getInstance(DesignProposals.class).createProposals(List.of(found), gathered);
+		if (found.length > 0 && found[0].getRootModel() instanceof Cluster cluster && !Stacks.of(cluster).configurable().isEmpty()) {
+			stated.all().forEach(proposal -> gathered.byText.putIfAbsent(proposal.label(), new Gathered.Ranked(proposal, 0)));
+		}
 		return gathered.best();
 	}
 

@@ -42,7 +42,8 @@ final class StatedSyntax {
 				.orElse(findings);
 	}
 
-	private static Optional<String> form(String word) {
+	/** How a line that starts with this word is written. */
+	static Optional<String> form(String word) {
 		return Optional.ofNullable(switch (word) {
 			case "primitive", "template" -> "ID AGENT { params NAME=VALUE  op ACTION NAME=VALUE }";
 			case "group", "clone", "promotable", "master", "bundle" -> "ID { primitive ... }, with its members inside";

@@ -26,7 +26,7 @@ public final class TextLimits {
 	/** Most words, braces and commas, comments not counted: the rules compare statements with each other, and nobody could use the result. */
 	public static final int MAX_WORDS = 80_000;
 
-	/** Words in configure blocks count for less, because their rules take linear time. */
+	/** Words in configure blocks, resources and constraints count for less, because their rules take linear time. */
 	private static final int CONFIGURE_WORDS_PER_WORD = 6;
 
 	private TextLimits() {
@@ -109,7 +109,8 @@ public final class TextLimits {
 				continue;
 			}
 			switch (token.getText()) {
-				case "configure" -> configure = true;
+				case "configure", "primitive", "group", "clone", "promotable", "order", "colocation", "location" -> configure |= depth == 1;
+				case "service", "node", "guest", "vm", "host", "network" -> configure &= depth > 1;
 				case "{" -> depth++;
 				case "}" -> configure &= --depth > 1;
 				default -> {

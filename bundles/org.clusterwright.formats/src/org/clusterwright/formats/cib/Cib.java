@@ -16,6 +16,7 @@ import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.formats.imports.NativeFact;
 import org.clusterwright.formats.imports.Probe;
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.stack.pacemaker.CibTree;
@@ -49,7 +50,8 @@ public final class Cib implements EditableFormat, ImportableFormat {
 	@Override
 	public List<NativeChange> changes(EffectiveCluster cluster, EffectiveNode node, NativeFile file, String edited) {
 		List<NativeChange> parameters = CibParameterEdits.changes(cluster, file.content().text(), edited);
-		return !parameters.isEmpty() ? parameters : new ConfigEdits(this, CibParser::parse, CibTree::derived, Map.of("property", "pacemaker")).changes(cluster, node, file, edited);
+		return !parameters.isEmpty() ? parameters : new ConfigEdits(this, CibParser::parse, CibTree::derived,
+				CibStatements.addsDefaults(cluster.design()) ? Map.of("property", "pacemaker") : Map.of()).changes(cluster, node, file, edited);
 	}
 
 	@Override

@@ -1,5 +1,6 @@
 package org.clusterwright.model.cib;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -77,5 +78,18 @@ public final class CibStatements {
 		};
 		return Stream.concat(Stream.of(statement.getKind()), words).filter(Objects::nonNull)
 				.collect(Collectors.joining(" "));
+	}
+
+	/** The scopes of {@link AgentCatalog} that the pairs of a clause come from. {@code agent} is as it is written. */
+	public static List<String> scopes(String clause, String resourceKind, String agent) {
+		String full = resourceKind.equals("remote") ? StatedElements.REMOTE : StatedElements.fullAgent(agent);
+		return switch (clause) {
+			case "params" -> List.of(full.startsWith("stonith:") ? AgentCatalog.FENCER : full);
+			case "meta", "rsc_defaults" -> resourceKind.matches("clone|promotable|master")
+					? List.of(AgentCatalog.CLONE, AgentCatalog.RESOURCE) : List.of(AgentCatalog.RESOURCE);
+			case "op", "op_defaults" -> List.of(AgentCatalog.OPERATION);
+			case "property" -> List.of(AgentCatalog.PROPERTY);
+			default -> List.of();
+		};
 	}
 }

@@ -30,6 +30,8 @@ public final class StatedElements {
 	public static final String USUAL_PROVIDER = "ocf:heartbeat:";
 	/** The one parameter that may stand among an operation's attributes. */
 	public static final String CHECK_LEVEL = "OCF_CHECK_LEVEL";
+	/** For a pair that has only a name, which is not the same as an empty value. */
+	public static final String NO_VALUE = "@none";
 	public static final String PROMOTABLE = "promotable";
 
 	private final Vocabulary words = ConfigFile.CIB.vocabulary();
@@ -76,13 +78,18 @@ public final class StatedElements {
 				: (int) meta.children().stream().filter(pair -> name(pair).compareTo(PROMOTABLE) < 0).count();
 	}
 
+	/** With the class and provider that a statement may leave out. */
+	public static String fullAgent(String text) {
+		return text.contains(":") ? text : (text.startsWith("fence_") ? "stonith:" : USUAL_PROVIDER) + text;
+	}
+
 	private static void agent(ConfigElement resource, Effective<String> agent) {
 		String text = agent.value();
 		if (text.startsWith("@")) {
 			resource.set("template", agent.map(v -> v.substring(1)));
 			return;
 		}
-		String full = text.contains(":") ? text : (text.startsWith("fence_") ? "stonith:" : USUAL_PROVIDER) + text;
+		String full = fullAgent(text);
 		String[] parts = full.split(":", full.startsWith("ocf:") ? 3 : 2);
 		resource.set("class", agent.map(v -> parts[0]));
 		if (parts.length == 3) {
@@ -217,7 +224,10 @@ public final class StatedElements {
 			}
 		}
 		set.add(Vocabulary.PAIR, new Origin.Set(pair, Literals.CIB_PAIR__KEY))
-				.set("id", Objects.toString(pair.getId(), "")).set("name", key).set("value", value);
+				.set("id", Objects.toString(pair.getId(), "")).set("name", key);
+		if (!value.value().equals(NO_VALUE)) {
+			set.children().getLast().set("value", value);
+		}
 	}
 
 	private void suggest(ConfigElement resource, CibClause clause) {

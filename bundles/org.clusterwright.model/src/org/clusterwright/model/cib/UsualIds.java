@@ -36,7 +36,8 @@ public final class UsualIds {
 
 	private void walk(ConfigElement parent, ConfigElement owner) {
 		for (ConfigElement child : parent.children()) {
-			boolean named = child.value("id").isPresent() && !child.tag().equals("operations");
+			boolean named = child.value("id").isPresent()
+					&& (style == CibStyle.CRM || !child.tag().equals("operations"));
 			if (named && !NOT_OWN.contains(child.tag())) {
 				if (child.id().isEmpty()) {
 					child.set("id", Effective.derived(free(style.usualId(child, owner)), child.origin().element(),

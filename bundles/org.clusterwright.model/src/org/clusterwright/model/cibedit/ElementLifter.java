@@ -52,7 +52,8 @@ final class ElementLifter {
 			statement.setKind("remote");
 		} else if (wanted.tag().equals("primitive") || wanted.tag().equals("template")) {
 			statement.setAgent(wanted.value("template").map(id -> "@" + id)
-					.orElse(agent.replaceFirst("^" + StatedElements.USUAL_PROVIDER + "(?!fence_)", "")));
+					.orElse(agent.replaceFirst("^" + StatedElements.USUAL_PROVIDER + "(?!fence_)|^stonith:(?=fence_)",
+					"")));
 		}
 		statement.getPairs().addAll(spelled.corrections(reader().resource(statement), wanted));
 		statement.getStatements().addAll(clauses(wanted));
@@ -172,9 +173,8 @@ final class ElementLifter {
 		Map<String, CibPair> pairs = new LinkedHashMap<>();
 		for (ConfigElement element : set.children(Vocabulary.PAIR)) {
 			String name = element.value("name").orElse("");
-			if (Spelled.isPairName(name) && words.attribute(kind, name).isEmpty() && element.value("value")
-					.isPresent()) {
-				CibPair pair = Spelled.pair(name, element.value("value").get());
+			if (Spelled.isPairName(name) && words.attribute(kind, name).isEmpty() && element.value("id").isPresent()) {
+				CibPair pair = Spelled.pair(name, element.value("value").orElse(StatedElements.NO_VALUE));
 				pair.setId(spelled.hasUsualId(element) ? null : element.id());
 				pairs.putIfAbsent(name, pair);
 			}

@@ -30,6 +30,10 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.core.extension.DriftVerdict;
 import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.dsl.ide.ClusterEditor;
+import org.clusterwright.dsl.ide.EditResult;
+import org.clusterwright.dsl.ide.Replacement;
+import org.clusterwright.model.cibedit.CibRewrite;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.Test;
@@ -320,5 +324,26 @@ class DriftTest {
 				JournalEntry.UNFINISHED, 1, 0, "plan", "", List.of()).json());
 		assertEquals(List.of("cib:bmc_one", "apply", "lock"), ids(drift(DESIGN).items()));
 		assertEquals(DESIGN, adopt(DESIGN, "cib:bmc_one").text());
+	}
+
+	@Test
+	void adoptingIntoAnImportWritesStatements() throws IOException {
+		String text = Replacement.apply(DESIGN,
+				((EditResult.Edited) new ClusterEditor(Designs.LANGUAGE).edit(DESIGN, CibRewrite::convert))
+				.replacements());
+		build(text);
+		set("bmc_one", "instance_attributes", "pcmk_delay_base", "9s");
+		set(ADDRESS, "meta_attributes", "migration-threshold", "3");
+		cluster.operate(cib -> cib.byId().get(ADDRESS + "-stop-interval-0s").set("timeout", "77s"));
+		add("resources", "<primitive id='hot' class='ocf' provider='pacemaker' type='Dummy'/>");
+		add("constraints", "<rsc_colocation id='near' rsc='hot' with-rsc='web' score='5'/>");
+		cluster.operate(cib -> cib.section("crm_config").setPair("cluster_property_set", "batch-limit", "7"));
+
+		Adoption adoption = adopt(text, ids(drift(text).items()).toArray(String[]::new));
+		assertChangesNothing(adoption);
+		for (String line : List.of("primitive hot ocf:pacemaker:Dummy", "colocation near: hot with web score=5",
+				"op stop timeout=77s", "meta migration-threshold=3", " batch-limit=7")) {
+			assertTrue(adoption.text().contains(line) && !adoption.text().contains("configure"), adoption.text());
+		}
 	}
 }

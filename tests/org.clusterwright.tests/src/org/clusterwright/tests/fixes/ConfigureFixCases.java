@@ -3,6 +3,7 @@ package org.clusterwright.tests.fixes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+
 import org.clusterwright.tests.results.ResultCase;
 
 /** The cases of the fixes that edit a {@code configure} block. */
@@ -19,6 +20,8 @@ final class ConfigureFixCases {
 		}
 		cases.put("provider", new FixCase("no-quorum-provider",
 				ResultCase.with("configure corosync { without quorum, logging }\n"), "{ without logging }"));
+		cases.put("old", new FixCase("old-import", ResultCase.design("crm_feature_set 3.16.1\nSERVER"),
+				"primitive web systemd:httpd"));
 		return List.copyOf(cases.values());
 	}
 }

@@ -9,6 +9,8 @@ import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Bond;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.Bridge;
+import org.clusterwright.model.design.CibPair;
+import org.clusterwright.model.design.CibPart;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Configure;
 import org.clusterwright.model.design.Disk;
@@ -43,6 +45,7 @@ import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.Switch;
 import org.clusterwright.model.design.Unfence;
+import org.clusterwright.model.design.Value;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -59,7 +62,7 @@ public final class Hovers {
 	public static Optional<HoverCard> at(ParsedDesign design, int offset) {
 		Optional<ILeafNode> leaf = ElementsInText.leaf(design, offset);
 		EObject meant = leaf.flatMap(l -> ElementsInText.meant(design, l)).orElse(null);
-		EObject element = meant instanceof Amount ? meant.eContainer() : meant;
+		EObject element = meant instanceof Amount || meant instanceof Value && meant.eContainer() instanceof CibPair ? meant.eContainer() : meant;
 		if (element == null || design.root().isEmpty()) {
 			return Optional.empty();
 		}
@@ -109,6 +112,7 @@ public final class Hovers {
 			case ResourceDefinition x -> ServiceHover.resource(x, cluster, facts);
 			case Setting x -> ParameterHover.setting(x, cluster, facts);
 			case Section x -> ParameterHover.section(x, cluster, facts);
+			case CibPart x -> StatedHover.describe(x, cluster, facts);
 			case Configure x -> "Adds to the generated file or overrides parts of it, in that file's own terms.";
 			case HardwareRaid x -> "The hardware RAID behind the disk: " + ElementsInText.header(element);
 			default -> ElementsInText.header(element);

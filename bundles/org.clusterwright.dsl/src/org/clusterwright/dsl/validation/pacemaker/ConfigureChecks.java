@@ -251,7 +251,8 @@ public class ConfigureChecks extends DslChecks {
 	}
 
 	private static String title(ConfigElement element) {
-		if (element.origin().element() instanceof CibStatement statement) {
+		CibStatement statement = EcoreUtil2.getContainerOfType(element.origin().element(), CibStatement.class);
+		if (statement != null) {
 			return CibStatements.title(statement);
 		}
 		return (kind(element).word() + " " + element.id()).strip();
