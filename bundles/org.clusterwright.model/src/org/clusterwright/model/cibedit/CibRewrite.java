@@ -142,6 +142,10 @@ public final class CibRewrite {
 	public static void addNothing(Cluster design, ConfigElement cib) {
 		Map<CibStyle, Integer> derived = new EnumMap<>(CibStyle.class);
 		Stream.of(CibStyle.values()).forEach(style -> derived.put(style, UsualIds.in(style, cib).size()));
+		// That style would also sort the parameters of fence devices.
+		new CibView(cib).fenceDevices().stream().map(device -> List.copyOf(CibView.parameters(device).keySet()))
+				.filter(names -> !names.equals(names.stream().sorted().toList())).findAny()
+				.ifPresent(unsorted -> derived.merge(CibStyle.PCS, -1, Integer::sum));
 		CibStyle best = Collections.max(List.of(CibStyle.PCS, CibStyle.CRM, CibStyle.PLAIN),
 				Comparator.comparing(derived::get));
 		Parameters.set(design, CibStyle.KEY, best.word());
