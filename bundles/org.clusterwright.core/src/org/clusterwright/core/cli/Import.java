@@ -57,6 +57,7 @@ final class Import implements Verb {
 				SOURCE is a configuration file with any name; a folder with the root or /etc of one or more nodes; a tar or zip archive of such a folder (a sosreport, a crm
 				report, a bundle); or ssh://[user@]host[:port], which is only read. Write NODE=SOURCE if a source does not say which node it is from.
 				A file can also hold the output of pcs config or crm configure show, or pcs and crm commands, which are not run.
+				The source - reads one such file from standard input.
 				The stack is detected from the files; --stack NAME overrides that.
 				Anything the language cannot express is kept as raw text. Conflicts, and lines that the design would drop or add, are listed on standard error.
 				  -o FILE         write the design to FILE instead of standard output
@@ -103,6 +104,12 @@ final class Import implements Verb {
 		List<FoundFile> found = new ArrayList<>();
 		List<String> local = new ArrayList<>();
 		for (String source : arguments.operands()) {
+			if (ImportSources.isStandardInput(source)) {
+				found.addAll(ImportSources.read("standard input", ImportSources.node(source), streams.in()));
+				continue;
+			} else if (ImportSources.isContent(source) && !Files.exists(ImportSources.path(source))) {
+				throw new UsageException("a source is no existing file; to import text, pipe it to 'import -'");
+			}
 			List<FoundFile> files = SshSource.isRemote(source) ? fetch(source, arguments, streams) : ImportSources.read(source);
 			if (files.isEmpty() && arguments.operands().size() > 1) {
 				streams.warn("no cluster configuration found in " + source);

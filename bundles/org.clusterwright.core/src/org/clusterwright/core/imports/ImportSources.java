@@ -14,6 +14,8 @@ import org.clusterwright.formats.imports.FoundFile;
 /** Reads a local source: a file of any name, a folder or an archive. An operand is {@code SOURCE} or {@code NODE=SOURCE}. {@link SshSource} reads running nodes. */
 public final class ImportSources {
 	private static final Pattern NAMED = Pattern.compile("([A-Za-z0-9][A-Za-z0-9._-]*)=(.+)");
+	/** XML, three words before the first slash, or a pair after a space. */
+	private static final Pattern CONTENT = Pattern.compile("<|(?:[^\\s/\\\\]++\\s++){2}|\\S++\\s[^=]*+=");
 
 	private ImportSources() {
 	}
@@ -23,7 +25,7 @@ public final class ImportSources {
 		return Path.of(location(operand));
 	}
 
-	static Optional<String> node(String operand) {
+	public static Optional<String> node(String operand) {
 		Matcher named = NAMED.matcher(operand);
 		return named.matches() && !new File(operand).exists() ? Optional.of(named.group(1)) : Optional.empty();
 	}
@@ -58,11 +60,37 @@ public final class ImportSources {
 			ArchiveSource.read(source, "", tree);
 			return tree.files();
 		}
+		return single(source.toString(), source.toAbsolutePath().toString(), node(operand), content, tree);
+	}
+
+	/** Reads one file that has no path: standard input, or the clipboard. {@code name} stands for it in messages. */
+	public static List<FoundFile> read(String name, Optional<String> node, InputStream in) throws IOException {
+		SourceTree tree = new SourceTree(name, node);
+		byte[] content = tree.read(in);
+		if (content.length == 0 || ArchiveSource.isArchive(content)) {
+			throw new IOException(name + (content.length == 0 ? " is empty" : " is an archive; name its file instead"));
+		}
+		return single(name, "/" + name, node, content, tree);
+	}
+
+	/** Whether an operand is {@code -} or {@code NODE=-}. */
+	public static boolean isStandardInput(String operand) {
+		return location(operand).equals("-");
+	}
+
+	/** Whether what was entered as a source is the configuration itself, which may have passwords. */
+	public static boolean isContent(String entered) {
+		String text = entered.strip();
+		return text.lines().count() > 1 || CONTENT.matcher(text).lookingAt() && !new File(text).exists();
+	}
+
+	private static List<FoundFile> single(String source, String path, Optional<String> node, byte[] content,
+			SourceTree tree) throws IOException {
 		Optional<String> tooLarge = SourceTree.whyTooLarge(content);
 		if (tooLarge.isPresent()) {
 			throw new IOException(source + " is " + tooLarge.get());
 		}
-		FoundFile file = new FoundFile(source.toString(), source.toAbsolutePath().toString(), node(operand), SourceText.of(content), true);
+		FoundFile file = new FoundFile(source, path, node, SourceText.of(content), true);
 		return !tree.hasSkippedStatus() ? List.of(file) : List.of(file,
 				new FoundFile(file.name() + " (status)", file.path(), file.node(), "", true, file.root(), Optional.of(LargeCib.STATUS_SKIPPED)));
 	}

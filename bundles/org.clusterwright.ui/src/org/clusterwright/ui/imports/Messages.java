@@ -80,6 +80,9 @@ public final class Messages extends NLS {
 	public static String sources_merge;
 	public static String sources_new;
 	public static String sources_noNode;
+	public static String sources_nothingToPaste;
+	public static String sources_paste;
+	public static String sources_pasted;
 	public static String sources_reading;
 	public static String sources_refused;
 	public static String sources_remove;

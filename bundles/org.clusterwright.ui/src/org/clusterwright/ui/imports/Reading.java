@@ -25,7 +25,7 @@ record Reading(List<Source> sources, Optional<ImportedDesign> design, String clu
 			return without(sources, problem);
 		}
 		try {
-			List<String> local = sources.stream().map(Source::location).filter(l -> !SshSource.isRemote(l)).toList();
+			List<String> local = sources.stream().filter(s -> !s.pasted()).map(Source::location).filter(l -> !SshSource.isRemote(l)).toList();
 			ClusterLanguage language = stack.map(DesignServices.language()::on).orElseGet(DesignServices::language);
 			ImportedDesign design = new DesignImport(language).read(sources.stream().flatMap(Source::ownedFiles).toList(), local);
 			Cluster cluster = DesignServices.language().parse(design.text()).root().orElseThrow();

@@ -1,12 +1,16 @@
 package org.clusterwright.ui.imports;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.imports.ImportSources;
 import org.clusterwright.core.imports.ImportedDesign;
@@ -17,13 +21,22 @@ import org.eclipse.core.runtime.CoreException;
 import org.eclipse.core.runtime.Platform;
 import org.eclipse.swt.widgets.Shell;
 
-/** A folder, archive, file or host, read once. {@code node} is the owner that the user named; {@code problem} says why it could not be read. */
-record Source(String location, Optional<String> node, List<FoundFile> files, Optional<String> problem) {
+/** A folder, archive, file, host or pasted text, read once. {@code node} is the owner that the user named; {@code problem} says why it could not be read. */
+record Source(String location, Optional<String> node, List<FoundFile> files, Optional<String> problem, boolean pasted) {
+	static Source paste(String name, String text) {
+		try {
+			InputStream in = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
+			return new Source(name, Optional.empty(), ImportSources.read(name, Optional.empty(), in), Optional.empty(), true);
+		} catch (IOException e) {
+			return failed(name, IoMessages.of(e));
+		}
+	}
+
 
 	static Source read(String location, boolean legacy, Shell parent) {
 		try {
 			List<FoundFile> files = SshSource.isRemote(location) ? remoteReader().read(location, legacy, parent) : ImportSources.read(location);
-			return new Source(location, Optional.empty(), files, Optional.empty());
+			return new Source(location, Optional.empty(), files, Optional.empty(), false);
 		} catch (IOException e) {
 			return failed(location, IoMessages.of(e));
 		} catch (CoreException | InvalidPathException e) {
@@ -32,7 +45,7 @@ record Source(String location, Optional<String> node, List<FoundFile> files, Opt
 	}
 
 	private static Source failed(String location, String problem) {
-		return new Source(location, Optional.empty(), List.of(), Optional.of(problem));
+		return new Source(location, Optional.empty(), List.of(), Optional.of(problem), false);
 	}
 
 	private static RemoteReader remoteReader() throws CoreException {
@@ -40,7 +53,7 @@ record Source(String location, Optional<String> node, List<FoundFile> files, Opt
 	}
 
 	Source ownedBy(Optional<String> owner) {
-		return new Source(location, owner, files, problem);
+		return new Source(location, owner, files, problem, pasted);
 	}
 
 	Stream<FoundFile> ownedFiles() {

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
+import org.clusterwright.core.imports.ImportSources;
 import org.clusterwright.core.imports.ImportedDesign;
 import org.clusterwright.core.imports.ImportedFile;
 import org.clusterwright.core.imports.SshSource;
@@ -24,10 +26,13 @@ import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.jface.window.Window;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.dnd.Clipboard;
+import org.eclipse.swt.dnd.TextTransfer;
 import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Combo;
 import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.DirectoryDialog;
 import org.eclipse.swt.widgets.FileDialog;
 import org.eclipse.swt.widgets.Label;
@@ -49,6 +54,7 @@ final class SourcesPage extends ImportPage {
 	private Table table;
 	private Label summary;
 	private Label doubts;
+	private int pastes;
 	/** The last typed source, if it could not be read. It stays in the field, and its correction replaces it. */
 	private Optional<Source> mistyped = Optional.empty();
 
@@ -70,6 +76,7 @@ final class SourcesPage extends ImportPage {
 		summary = paragraph(area, "summary");
 		doubts = paragraph(area, "doubts");
 		model.open.ifPresent(design -> targets(area, design));
+		acceptPaste(area);
 		FileDrop.accept(area, paths -> later(() -> add(paths)));
 		show();
 		later(() -> add(dropped));
@@ -81,6 +88,13 @@ final class SourcesPage extends ImportPage {
 		location.setMessage(Messages.sources_hint);
 		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).hint(1, SWT.DEFAULT).applyTo(location);
 		location.addListener(SWT.Modify, e -> enable());
+		location.addListener(SWT.Verify, e -> {
+			String entered = e.text;
+			if (ImportSources.isContent(entered)) {
+				e.doit = false;
+				later(() -> addText(entered));
+			}
+		});
 		location.addListener(SWT.Traverse, e -> {
 			if (e.detail == SWT.TRAVERSE_RETURN && add.isEnabled()) {
 				e.doit = false;
@@ -122,6 +136,7 @@ final class SourcesPage extends ImportPage {
 		Composite column = new Composite(grid, SWT.NONE);
 		GridLayoutFactory.fillDefaults().applyTo(column);
 		GridDataFactory.fillDefaults().applyTo(column);
+		button(column, SWT.PUSH, Messages.sources_paste, "paste", this::paste);
 		button(column, SWT.PUSH, Messages.sources_folder, "folder", () -> add(Stream.ofNullable(new DirectoryDialog(getShell()).open()).toList()));
 		button(column, SWT.PUSH, Messages.sources_files, "browse", this::browse);
 		assign = button(column, SWT.PUSH, Messages.sources_assign, "assign", this::assign);
@@ -151,8 +166,45 @@ final class SourcesPage extends ImportPage {
 		}
 	}
 
+	/** The field for a path pastes by itself. */
+	private void acceptPaste(Control control) {
+		if (control instanceof Composite parent && parent.getChildren().length > 0) {
+			Stream.of(parent.getChildren()).forEach(this::acceptPaste);
+			return;
+		}
+		control.addListener(SWT.KeyDown, e -> {
+			int key = e.stateMask | e.keyCode;
+			if (control != location && (key == (SWT.MOD1 | 'v') || key == (SWT.SHIFT | SWT.INSERT))) {
+				e.doit = false;
+				later(this::paste);
+			}
+		});
+	}
+
+	private void paste() {
+		Clipboard clipboard = new Clipboard(getShell().getDisplay());
+		String text = (String) clipboard.getContents(TextTransfer.getInstance());
+		clipboard.dispose();
+		if (text == null || text.isBlank()) {
+			setMessage(Messages.sources_nothingToPaste, INFORMATION);
+		} else {
+			addText(text);
+		}
+	}
+
+	private void addText(String text) {
+		String name = NLS.bind(Messages.sources_pasted, ++pastes);
+		List<Source> kept = model.reading.sources();
+		read(Messages.sources_importing, () -> Stream.concat(kept.stream(), Stream.of(Source.paste(name, text))).toList());
+	}
+
 	private void addTyped() {
 		String typed = location.getText().strip();
+		if (ImportSources.isContent(typed)) {
+			location.setText("");
+			addText(typed);
+			return;
+		}
 		String wanted = SshSource.isRemote(typed) ? typed : NewFile.expanded(typed).getAbsolutePath();
 		if (add(model.reading.sources().stream().filter(s -> !mistyped.equals(Optional.of(s))).toList(), List.of(wanted))) {
 			mistyped = model.reading.sources().stream().filter(s -> s.location().equals(wanted) && s.problem().isPresent()).findFirst();

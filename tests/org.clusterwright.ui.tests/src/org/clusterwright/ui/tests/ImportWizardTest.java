@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
+
 import org.clusterwright.ui.WrappedCells;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.imports.ImportHandler;
@@ -18,6 +19,9 @@ import org.eclipse.jface.wizard.IWizardPage;
 import org.eclipse.jface.wizard.WizardDialog;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyledText;
+import org.eclipse.swt.dnd.Clipboard;
+import org.eclipse.swt.dnd.TextTransfer;
+import org.eclipse.swt.dnd.Transfer;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Combo;
 import org.eclipse.swt.widgets.Control;
@@ -101,6 +105,23 @@ class ImportWizardTest {
 
 	private static String caretLine(StyledText text) {
 		return text.getLine(text.getLineAtOffset(text.getCaretOffset()));
+	}
+
+	@Test
+	void pastedTextIsASourceAndIsNeverEchoed() throws Exception {
+		Clicks.run(ImportHandler.COMMAND);
+		Text location = find(Text.class, "location");
+		wizard = location.getShell();
+		Clipboard clipboard = new Clipboard(wizard.getDisplay());
+		clipboard.setContents(new Object[] { CONF }, new Transfer[] { TextTransfer.getInstance() });
+		clipboard.dispose();
+		Clicks.press("import.paste");
+		assertTrue(Workbench.until(() -> page().isPageComplete()));
+		Clicks.press("import.remove");
+		location.insert("no configuration\npasswd=hush-hush");
+		assertTrue(Workbench.until(() -> page().getErrorMessage() != null));
+		assertFalse((location.getText() + page().getErrorMessage()).contains("hush"));
+		assertEquals("Pasted text 2", find(Table.class, "sources").getItem(0).getText());
 	}
 
 	@Test
