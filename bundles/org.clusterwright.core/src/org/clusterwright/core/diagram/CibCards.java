@@ -56,6 +56,8 @@ final class CibCards {
 				&& location.node().filter(hiddenNodes::contains).isEmpty())
 				.collect(Collectors.groupingBy(Location::resource, LinkedHashMap::new, Collectors.toList()))
 				.forEach(cards::locations);
+		graph.cib().section("constraints").stream().filter(constraint -> constraint.tag().equals("rsc_ticket"))
+				.forEach(constraint -> cards.ticket(graph, constraint));
 		return sorted.stream().map(top -> cards.rows.get(top).card()).toList();
 	}
 
@@ -158,7 +160,7 @@ final class CibCards {
 
 	private static Function<String, Label> tag(Kind kind, boolean optional, ConfigElement constraint, String sentence) {
 		return text -> ConstraintCard.tag(kind, text, optional, constraint.origin().element(),
-				List.of(sentence + " [" + constraint.id() + "]"));
+				List.of(ConstraintBoxes.tip(sentence, constraint)));
 	}
 
 	/** A constraint inside one card has no arrow, so its tag names both resources. */
@@ -186,9 +188,9 @@ final class CibCards {
 			String text = alike.size() == 1 ? describe(first)
 					: wish(first) + first.node().orElse("") + " and " + (alike.size() - 1) + " more";
 			rows.get(resource).card().locations.add(ConstraintCard.tag(Kind.LOCATION, member + text,
-					first.rules().isEmpty() && Math.abs(first.score()) < Scores.INFINITY,
+					first.rules().isEmpty() && !isExclusive(first) && Math.abs(first.score()) < Scores.INFINITY,
 					first.constraint().origin().element(), alike.stream()
-							.map(each -> resource + ": " + describe(each) + " [" + each.constraint().id() + "]")
+							.map(each -> ConstraintBoxes.tip(resource + ": " + describe(each), each.constraint()))
 							.toList()));
 		}
 	}
@@ -203,14 +205,29 @@ final class CibCards {
 			int score = Scores.parse(rule.value("score").orElse(""));
 			return role(rule.value("role").map(Role::of).orElse(location.role()))
 					+ rule.value("score-attribute").map(name -> "by " + name).orElse(score == -Scores.INFINITY ? "never"
-							: score < 0 ? "avoids" : "prefers") + " if " + condition(rule);
+							: score < 0 ? "avoids" : isExclusive(location) ? "only" : score == 0 ? "allowed" : "prefers")
+					+ " if " + condition(rule);
 		}).collect(Collectors.joining("; "));
 	}
 
 	private static String wish(Location location) {
 		int score = location.score();
 		return role(location.role()) + (score == -Scores.INFINITY ? "never on " : score < 0 ? "avoids "
-				: score == 0 ? "allowed on " : "prefers ");
+				: isExclusive(location) ? "only on " : score == 0 ? "allowed on " : "prefers ");
+	}
+
+	/** A resource with such locations runs on no other nodes than theirs. */
+	private static boolean isExclusive(Location location) {
+		return location.constraint().value("resource-discovery").filter("exclusive"::equals).isPresent();
+	}
+
+	private void ticket(ResourceGraph graph, ConfigElement constraint) {
+		String needs = "needs ticket " + constraint.value("ticket").orElse("");
+		constraint.all().flatMap(part -> part.value(part.tag().equals("resource_ref") ? "id" : "rsc").stream())
+				.flatMap(id -> graph.named(id).stream()).filter(rows::containsKey)
+				.forEach(resource -> rows.get(resource).card().locations
+						.add(tag(Kind.LOCATION, false, constraint, resource + " " + needs)
+								.apply((resource.parent().isPresent() ? resource + " " : "") + needs)));
 	}
 
 	private static String condition(ConfigElement part) {

@@ -45,7 +45,7 @@ final class ConstraintCard {
 	}
 
 	/** Keeps both ends, because names often differ only in a number at the end. */
-	private static String cut(String text) {
+	static String cut(String text) {
 		int[] letters = text.codePoints().toArray();
 		int half = LONGEST_LINE / 2;
 		return letters.length <= LONGEST_LINE ? text

@@ -94,7 +94,7 @@ public final class ResourceGraph {
 	}
 
 	/** A constraint can name a resource, a template or a tag. */
-	List<CibResource> named(String id) {
+	public List<CibResource> named(String id) {
 		ConfigElement element = elements.get(id);
 		if (element != null && element.tag().equals("tag")) {
 			return element.children("obj_ref").stream().flatMap(member -> resource(member.id()).stream()).toList();

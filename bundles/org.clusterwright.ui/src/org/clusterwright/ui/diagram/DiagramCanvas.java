@@ -125,6 +125,7 @@ final class DiagramCanvas extends Canvas {
 
 	private void selectionChanged() {
 		setData("org.clusterwright.spoken", spoken());
+		notifyListeners(SWT.Selection, new Event());
 		redraw();
 	}
 
@@ -408,6 +409,8 @@ final class DiagramCanvas extends Canvas {
 	}
 
 	private void open(Box box) {
+		// A dialog takes the release of the mouse button.
+		pressed = null;
 		opened.forEach(l -> l.accept(box));
 	}
 

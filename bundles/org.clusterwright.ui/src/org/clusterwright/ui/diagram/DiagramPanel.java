@@ -122,7 +122,8 @@ public final class DiagramPanel extends Composite {
 		canvas = new DiagramCanvas(body);
 		canvas.onFit(this::overlay);
 		canvas.addListener(SWT.Resize, e -> overlay());
-		canvas.onOpen(box -> placeOf(box).ifPresent(p -> design.reveal(p)));
+		ConstraintBar constraints = new ConstraintBar(this, () -> design, () -> kind == Kind.CONSTRAINTS ? shown : null);
+		canvas.onOpen(box -> placeOf(box).filter(p -> !constraints.edit(box)).ifPresent(p -> design.reveal(p)));
 		// A page stays where it is: the text is seen only when it is asked for.
 		canvas.onClick(box -> placeOf(box).ifPresent(p -> {
 			clicked = box;
@@ -136,7 +137,7 @@ public final class DiagramPanel extends Composite {
 		legend.show(kind);
 		fillTools();
 		failures.attach(canvas, () -> Optional.ofNullable(shown).flatMap(ClusterSnapshot::effective));
-		PictureMenu.create(canvas, viewMenu, export, failures);
+		PictureMenu.create(canvas, viewMenu, export, failures, constraints);
 		LiveLayers.addListener(layers);
 		addListener(SWT.Dispose, e -> {
 			remember();

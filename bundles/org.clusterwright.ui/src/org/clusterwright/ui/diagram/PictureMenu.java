@@ -15,12 +15,14 @@ final class PictureMenu {
 	private PictureMenu() {
 	}
 
-	static void create(DiagramCanvas canvas, MenuManager view, DiagramExport export, FailureLayer failures) {
+	static void create(DiagramCanvas canvas, MenuManager view, DiagramExport export, FailureLayer failures,
+			ConstraintBar constraints) {
 		MenuManager menu = new MenuManager();
 		menu.add(new ContributionItem() {
 			@Override
 			public void fill(Menu parent, int index) {
 				failures.fill(parent);
+				constraints.fill(parent);
 			}
 
 			@Override

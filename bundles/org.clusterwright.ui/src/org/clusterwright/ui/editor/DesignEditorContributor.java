@@ -53,12 +53,17 @@ public final class DesignEditorContributor extends MultiPageEditorActionBarContr
 		if (page == null) {
 			clearPlace();
 		}
-		Optional<DesignFormPage> form = editor == null ? Optional.empty() : editor.formPage();
+		Optional<DesignFormPage> form = editor == null ? Optional.empty() : editor.formPage().or(() -> page == null ? firstForm() : Optional.empty());
 		form.ifPresent(f -> {
 			offer(f, ActionFactory.UNDO, false);
 			offer(f, ActionFactory.REDO, true);
 		});
 		getActionBars().updateActionBars();
+	}
+
+	/** The diagram borrows its undo and redo, since all pages have one history. */
+	private Optional<DesignFormPage> firstForm() {
+		return Optional.ofNullable((DesignFormPage) editor.findPage("org.clusterwright.ui.page.overview"));
 	}
 
 	/** A page that is no text has no line and column to show, and the text's are not its. */

@@ -39,7 +39,8 @@ public final class ProblemField {
 				.min(Comparator.comparing((Candidate one) -> !one.property().codes().contains(problem.code()))
 						.thenComparing(one -> one.field() instanceof ElementTree));
 		Optional<Field> field = best.map(Candidate::field).or(() -> page.fields().stream()
-				.filter(one -> one instanceof ElementTree tree && tree.selectedElement().equals(element)).findFirst());
+				.filter(one -> one instanceof ElementTree tree && tree.selectedElement().equals(element)
+						|| one instanceof ConstraintTable table && table.select(element.get())).findFirst());
 		field.ifPresent(one -> focus(page, one.control()));
 		best.ifPresent(one -> one.open().run());
 		return field.isPresent();

@@ -35,7 +35,9 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.ui.constraints.ConstraintMessages;
 import org.clusterwright.ui.editor.forms.ConfiguredNote;
+import org.clusterwright.ui.editor.forms.ConstraintTable;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.ElementActions;
 import org.clusterwright.ui.editor.forms.ElementColumn;
@@ -88,7 +90,12 @@ public final class ServicesPage extends DesignFormPage {
 		new OptionTable(guestSection(column, FormMessages.services_guestParameters), "guest-parameters", 4, false, guest -> ParameterRow.of((Guest) guest, GUEST_FIELDS));
 	}
 
+	private void constraints(Composite column) {
+		new ConstraintTable(section(column, ConstraintMessages.title), () -> "");
+	}
+
 	private void domainsAndDefinitions(Composite column) {
+		constraints(column);
 		domains(section(column, FormMessages.services_domains));
 		domain(section(column, FormMessages.services_domain, () -> domains.selected()));
 		members(section(column, FormMessages.services_members, () -> domains.selected()));
