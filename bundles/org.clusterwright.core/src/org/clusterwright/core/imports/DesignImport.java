@@ -25,6 +25,7 @@ import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.TextLimits;
+import org.clusterwright.formats.hosts.Hosts;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FileOwners;
 import org.clusterwright.formats.imports.FoundFile;
@@ -170,6 +171,7 @@ public final class DesignImport {
 		TranslatedFiles translated = new TranslatedFiles(given, formats, draft);
 		List<FoundFile> found = translated.files();
 		found.forEach(file -> formatOf(file, formats, draft).ifPresent(format -> kinds.put(file.name(), format)));
+		found.stream().filter(file -> kinds.get(file.name()) instanceof Hosts).forEach(draft.hostsFiles()::add);
 		formats.stream().filter(ImportableFormat::listsNodes).forEach(format -> read(format, found.stream().filter(f -> kinds.get(f.name()) == format).toList(), draft));
 		Set<List<Object>> seen = new HashSet<>();
 		List<FoundFile> files = FileOwners.assign(found, draft).stream().filter(f -> seen.add(List.of(f.node(), f.path(), f.text()))).toList();

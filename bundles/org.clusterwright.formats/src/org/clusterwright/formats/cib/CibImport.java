@@ -84,9 +84,7 @@ final class CibImport {
 		if (listed.isEmpty()) {
 			found.nodes(members, n -> n.value("uname"), "id");
 		}
-		// corosync 2 often knows its nodes only by address.
-		listed.stream().filter(node -> node.getName().matches("[0-9.]+")).forEach(node -> members.stream().filter(m -> m.id().equals(String.valueOf(node.getNodeId())))
-				.flatMap(m -> m.value("uname").stream()).filter(name -> !name.isBlank() && draft.node(name).isEmpty()).findFirst().ifPresent(node::setName));
+		new NodePairing(draft, members).pair(file);
 	}
 
 	void settings() {

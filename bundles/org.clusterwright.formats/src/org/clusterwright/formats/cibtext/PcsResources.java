@@ -82,6 +82,14 @@ final class PcsResources {
 				placement.read();
 			}
 		}
+		// These mean nothing on a primitive, so the text is for a pcs that gave all meta attributes to the master.
+		if (placement.cloning.equals("master")
+				&& meta.stream().anyMatch(pair -> pair.name().matches("(?:master|clone)-(?:node-)?max"))) {
+			cib.remarks().note(line, Kind.MISSING, "the text does not name its version of pcs: the meta attributes"
+					+ " were set on the master, as early versions of pcs 0.9 do");
+			placement.cloneMeta.addAll(meta);
+			meta.clear();
+		}
 		if (options.has("--disabled")) {
 			(placement.cloning.isEmpty() ? meta : placement.cloneMeta).add(new Pair("target-role", "Stopped", line));
 		}
@@ -118,7 +126,7 @@ final class PcsResources {
 		}
 
 		void meta(List<Pair> ofResource) {
-			if (!cloning.isEmpty() && !options.has("--future")) {
+			if (cloning.matches("clone|promotable") && !options.has("--future")) {
 				cib.remarks().note(words.line(), Kind.MISSING, "the text does not name its version of pcs: what follows"
 						+ " \"meta\" was set on the resource, as pcs 0.11 does; pcs 0.12 sets it on the clone");
 			}

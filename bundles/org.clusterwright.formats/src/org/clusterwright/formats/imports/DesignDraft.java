@@ -43,6 +43,7 @@ public final class DesignDraft {
 	/** A password that cannot be mistaken for a word or a number. */
 	private static final Pattern DISTINCTIVE = Pattern.compile("(?![A-Za-z][a-z]*+$|[0-9]++$|\\*++$).{6,}");
 
+	private final List<FoundFile> hostsFiles = new ArrayList<>();
 	private final Cluster design;
 	private final Predicate<String> isParameterName;
 	private final Map<Statement, List<String>> comments = new HashMap<>();
@@ -112,6 +113,11 @@ public final class DesignDraft {
 	/** The names of addresses, as the nodes' own lists of hosts have them. */
 	public Map<String, List<String>> hostNames() {
 		return hostNames;
+	}
+
+	/** The hosts files among the sources, for naming the nodes before those files are imported. */
+	public List<FoundFile> hostsFiles() {
+		return hostsFiles;
 	}
 
 	/** The addresses or host names that carry cluster traffic, where the cluster's configuration spells them out. */

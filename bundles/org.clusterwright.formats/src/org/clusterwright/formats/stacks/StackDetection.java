@@ -85,6 +85,9 @@ public final class StackDetection {
 		} else if (files.stream().anyMatch(StackSigns::hasHandlersOfDrbd8)) {
 			preferIf(s -> Stacks.named(s).drbd() == DrbdDialect.V8_4, "crm-fence-peer.sh is for DRBD 8 (el9 has DRBD 9, which needs crm-fence-peer.9.sh)");
 		}
+		if (files.stream().anyMatch(StackSigns::needsEl10)) {
+			preferIf(s -> s == StackName.EL10, "the fencing properties have the names of Pacemaker 3.0.2");
+		}
 	}
 
 	private StackChoice guess(List<FoundFile> files) {

@@ -5,8 +5,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.constraints.FencingProperties;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.PackageFamily;
 import org.clusterwright.model.stack.pacemaker.Vendor;
@@ -21,6 +23,8 @@ final class StackSigns {
 	private static final Pattern HANDLER_8 = Pattern.compile("(?m)^[^#\\n]{0,200}/crm-(?:un)?fence-peer\\.sh");
 	private static final Pattern SINCE_EL7 = Pattern.compile(
 			"(?m)^(?:PROXY_METHOD=|IPV6_ADDR_GEN_MODE=|DEVICE=[\"']?en[ops][0-9])");
+	private static final Pattern FENCING_PROPERTY = Pattern.compile("\\sname=[\"'](fencing-[a-z-]++)");
+	private static final Pattern NOT_ON_EL10 = Pattern.compile("[\"'](?:controld|lvmlockd|gfs2)[\"']|<master\\s");
 
 	private StackSigns() {
 	}
@@ -44,6 +48,13 @@ final class StackSigns {
 		int major = version.startsWith("3.") ? 3 : 2;
 		return Stream.concat(debians.stream().filter(debian -> version.startsWith(debian.pacemakerVersion() + "-")),
 				debians.stream().filter(debian -> debian.pacemaker() == major)).map(Distribution::stack).findFirst();
+	}
+
+	/** Whether a CIB has properties of Pacemaker 3.0.2, and nothing that the only stack with that version lacks. */
+	static boolean needsEl10(FoundFile file) {
+		return file.text().contains("fencing-") && FENCING_PROPERTY.matcher(file.text()).results()
+				.map(found -> found.group(1)).anyMatch(name -> !FencingProperties.oldName(name).equals(name))
+				&& !NOT_ON_EL10.matcher(file.text()).find();
 	}
 
 	static boolean callsPacemaker(FoundFile file) {

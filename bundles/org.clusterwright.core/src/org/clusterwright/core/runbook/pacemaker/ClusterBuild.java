@@ -62,7 +62,10 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 
 	private void unpackagedAgents() {
 		Distribution distribution = Distribution.of(site.cluster().stack().name());
-		List<String> missing = CibTree.view(site.cluster()).resources().stream().map(CibView::agent).distinct()
+		List<String> agents = CibTree.view(site.cluster()).resources().stream().map(CibView::agent).distinct().toList();
+		agents.forEach(agent -> PackagedAgents.addOn(distribution, agent).ifPresent(where -> out.warn(
+				RichText.value(agent) + " comes with " + where + ". Install it on " + site.all() + ".")));
+		List<String> missing = agents.stream()
 				.filter(agent -> PackagedAgents.isMissing(distribution, agent)).map(RichText::value).toList();
 		if (!missing.isEmpty()) {
 			out.warn("No package of " + distribution.title() + " is known for " + RunbookCluster.listed(missing)

@@ -1,5 +1,6 @@
 package org.clusterwright.dsl.validation.pacemaker;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,11 +9,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.catalog.FenceWords;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.cib.AgentCatalog;
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.FencingProperties;
@@ -22,17 +25,20 @@ import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.Trait;
+import org.clusterwright.model.text.WordList;
 import org.eclipse.xtext.validation.Check;
 
 /**
  * Parameters, meta attributes and properties that nothing reads, because they are misspelled or in the wrong set.
- * Pacemaker accepts any name, and newer versions have more, so an unknown name alone is not a problem.
+ * Pacemaker accepts any name, and newer versions have more, so an unknown name alone is only a note.
  */
 @ForStack(family = StackFamily.PACEMAKER)
 public class CibNameChecks extends ResultChecks {
@@ -44,6 +50,8 @@ public class CibNameChecks extends ResultChecks {
 	private static final Set<String> FLAGS = Set.of("promotable", "notify", "interleave", "globally-unique",
 			"is-managed", "maintenance", "allow-migrate", "stonith-enabled", "symmetric-cluster", "maintenance-mode",
 			"startup-fencing", "start-failure-is-fatal");
+	/** The shell functions that the agents share read these. */
+	private static final Set<String> OF_ANY_AGENT = Set.of("trace_ra", "trace_file", "trace_dir", "OCF_CHECK_LEVEL");
 	private static final Set<String> SCORES = Set.of("resource-stickiness", "migration-threshold", "priority");
 	private static final Map<String, String> CHOICES = Map.of(
 			"target-role", "Started Stopped Promoted Unpromoted Master Slave",
@@ -96,6 +104,10 @@ public class CibNameChecks extends ResultChecks {
 				.filter(other -> !resource.isFenceDevice() || other.startsWith("pcmk")
 						|| !other.replace('-', '_').equals(name.replace('-', '_')));
 		meant.ifPresent(other -> misspelled(value, name, "a parameter of " + resource.agent(), other));
+		if (meant.isEmpty() && known.isPresent() && unread && !OF_ANY_AGENT.contains(name)
+				&& !(resource.isFenceDevice() && known.get().contains(name.replace('-', '_')))) {
+			at(Code.PARAMETER_UNCHECKED, key(value), name, resource.agent());
+		}
 		return meant;
 	}
 
@@ -130,11 +142,15 @@ public class CibNameChecks extends ResultChecks {
 		Stream<String> required = fenceAgent(cluster, resource).map(agent -> agent.needs().stream()
 				.filter(any -> any.size() == 1).map(any -> words.current(any.getFirst()))
 				.filter(name -> name.equals("devices") || words.isAddress(name) && !present.contains("port_as_ip")))
-				.orElseGet(() -> AgentCatalog.of(resource.agent()).stream().flatMap(agent -> agent.required().stream()));
+				.orElseGet(() -> Distribution.of(cluster.stack().name()).requiredParameters(resource.agent()).stream());
 		// fence_sbd falls back on the devices in SBD's own configuration.
-		required.filter(name -> !present.contains(name) && !Purpose.type(resource).equals("fence_sbd"))
-				.forEach(name -> at(Code.AGENT_MISUSED, origin(resource.element(), "type"), resource.agent(),
-						"needs the " + (isConfigured(resource.element().origin()) ? "parameter " : "option ") + name));
+		List<String> missing = required
+				.filter(name -> !present.contains(name) && !Purpose.type(resource).equals("fence_sbd")).toList();
+		if (!missing.isEmpty()) {
+			at(Code.AGENT_MISUSED, origin(resource.element(), "type"), resource.agent(),
+					"needs the " + (isConfigured(resource.element().origin()) ? "parameter" : "option")
+							+ (missing.size() > 1 ? "s " : " ") + WordList.of(missing));
+		}
 	}
 
 	@Check
@@ -147,8 +163,12 @@ public class CibNameChecks extends ResultChecks {
 				at(Code.NAME_MISPLACED, key(value), name, DROPPED.get(name));
 			} else if (!FencingProperties.oldName(name).equals(name)
 					&& !Distribution.of(effective(design).stack().name()).has(Trait.NEW_FENCING_NAMES)) {
-				at(Code.NAME_MISPLACED, key(value), name,
-						"it needs Pacemaker 3.0.2; use " + FencingProperties.oldName(name));
+				String old = FencingProperties.oldName(name);
+				Optional<String> inForce = Optional.ofNullable(cib.settings("crm_config").get(old))
+						.map(Effective::value).or(() -> Optional.ofNullable(AgentCatalog
+								.parameters(AgentCatalog.PROPERTY).get(old)).flatMap(known -> known.byDefault()));
+				at(Code.NAME_MISPLACED, inForce.equals(Optional.of(value.value())) ? Severity.INFO : Severity.WARNING,
+						key(value), name, "it needs Pacemaker 3.0.2; use " + old);
 			} else if (AgentCatalog.metaAttributes().contains(name) && !AgentCatalog.properties().contains(name)) {
 				at(Code.NAME_MISPLACED, key(value), name, "it belongs to the resource or operation defaults, "
 						+ "not to the cluster properties");
@@ -157,6 +177,21 @@ public class CibNameChecks extends ResultChecks {
 						.ifPresent(meant -> misspelled(value, name, "a cluster property", meant));
 			}
 		});
+	}
+
+	/** An import by an earlier release must still generate its files, so it gets a warning. */
+	@Check
+	public void nodesHaveTheirNamesInTheCib(Cluster design) {
+		List<String> others = graph(design).cib().section("nodes").stream()
+				.filter(node -> !node.value("type").orElse("").matches("remote|ping"))
+				.flatMap(node -> node.value("uname").stream()).collect(Collectors.toCollection(ArrayList::new));
+		List<EffectiveNode> absent = new ArrayList<>(effective(design).nodes());
+		absent.removeIf(node -> others.removeIf(node.uname().value()::equalsIgnoreCase));
+		if (!absent.isEmpty() && !others.isEmpty()) {
+			at(Code.NODES_UNPAIRED, CibStatements.addsDefaults(design) ? Severity.WARNING : Severity.ERROR,
+					absent.getFirst().name().origin(), WordList.of(others),
+					WordList.of(absent.stream().map(node -> node.uname().value()).toList()));
+		}
 	}
 
 	private void value(String name, Effective<String> value) {

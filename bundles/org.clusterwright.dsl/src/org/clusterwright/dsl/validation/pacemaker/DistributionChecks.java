@@ -1,11 +1,19 @@
 package org.clusterwright.dsl.validation.pacemaker;
 
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
+import org.clusterwright.model.cib.AgentCatalog;
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.design.Cluster;
@@ -21,6 +29,7 @@ import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.PackageNames;
 import org.clusterwright.model.stack.pacemaker.PackagedAgents;
+import org.clusterwright.model.values.Spelling;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
 
@@ -55,17 +64,44 @@ public class DistributionChecks extends DslChecks {
 	@Check
 	public void agentsArePackaged(Cluster design) {
 		EffectiveCluster cluster = effective(design);
-		Distribution distribution = distribution(design);
+		Set<String> seen = new HashSet<>();
 		for (ConfigElement resource : CibTree.view(cluster).resources()) {
 			String agent = CibView.agent(resource);
 			Effective<String> type = resource.attributes().get("type");
 			// The agent of a fence-device statement is checked there.
 			boolean declared = cluster.fencing().devices().stream()
 					.anyMatch(device -> agent.equals("stonith:" + device.agent().value()));
-			if (type != null && !declared && PackagedAgents.isMissing(distribution, agent)) {
-				reportSource(Code.AGENT_NOT_PACKAGED, type.origin(), distribution.title(), agent);
+			if (type != null && !declared && seen.add(agent)) {
+				agent(distribution(design), agent, type.origin());
 			}
 		}
+	}
+
+	private void agent(Distribution distribution, String agent, Origin origin) {
+		Optional<String> addOn = PackagedAgents.addOn(distribution, agent);
+		boolean known = AgentCatalog.of(agent).isPresent() || Stream.of(Distribution.values())
+				.anyMatch(any -> PackagedAgents.packageOf(any, agent).isPresent());
+		if (addOn.isPresent()) {
+			reportSource(Code.AGENT_IN_ADD_ON, origin, agent, addOn.get());
+		} else if (!known && CibStatements.isWritten(origin) && agent.matches("ocf:[^:]+:.+|stonith:.+")) {
+			meant(agent, origin).ifPresentOrElse(
+					meant -> reportSource(Code.AGENT_MISUSED, origin, agent, "is unknown; did you mean " + meant + "?"),
+					() -> reportSource(Code.AGENT_UNCHECKED, origin, agent));
+		} else if (PackagedAgents.isMissing(distribution, agent)) {
+			reportSource(Code.AGENT_NOT_PACKAGED, origin, distribution.title(), agent);
+		}
+	}
+
+	/** A slip in the name, or a provider that was left out. Vendors do reuse our names under their own provider. */
+	private Optional<String> meant(String agent, Origin origin) {
+		String type = agent.substring(agent.lastIndexOf(':'));
+		return Stream.concat(AgentCatalog.agents().stream(),
+				catalog(origin.element()).fenceAgents().names().stream().map(name -> "stonith:" + name))
+				.filter(other -> !other.equals(agent))
+				.filter(other -> other.equalsIgnoreCase(agent) || Spelling.distance(other, agent) <= 1
+						|| agent.matches("ocf:(?:heartbeat|pacemaker):.*") && other.endsWith(type))
+				.min(Comparator.comparing(other -> !other.toLowerCase(Locale.ROOT).endsWith(
+						type.toLowerCase(Locale.ROOT))));
 	}
 
 	@Check

@@ -34,6 +34,8 @@ public class OperationChecks extends ResultChecks {
 	private static final Pattern TIME = Pattern.compile("(?i)([0-9]{1,9}) *(ms|msec|s|sec|m|min|h|hr)?");
 	private static final Set<String> ONE_TIME = Set.of("start", "stop", "promote", "demote", "migrate_to",
 			"migrate_from");
+	/** By its manual, SAPStartSrv must have no monitor, because SAPInstance restarts the process. */
+	private static final Set<String> UNMONITORED = Set.of("SAPStartSrv");
 	private static final long SECOND = 1000;
 
 	/** A time as the CIB has it, where a plain number means seconds. */
@@ -76,7 +78,7 @@ public class OperationChecks extends ResultChecks {
 							FixArg.of("meant", List.of(free + "s")));
 				}
 			}
-			if (!resource.agent().isEmpty() && configured) {
+			if (!resource.agent().isEmpty() && configured && !UNMONITORED.contains(Purpose.type(resource))) {
 				monitor(resource, operations);
 			}
 		}

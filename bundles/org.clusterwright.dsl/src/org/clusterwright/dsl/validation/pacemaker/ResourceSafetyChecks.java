@@ -102,7 +102,11 @@ public class ResourceSafetyChecks extends DslChecks {
 				report(Code.UNSAFE_PROPERTY, block, Literals.NAMED__NAME, "without " + lost.id(), "a resource can start where or before what it needs is running");
 			}
 		}
-		actual.section("constraints").stream().filter(c -> c.id().matches("(?:cli-(?:ban|prefer)|drbd-fence-by-handler)-.*")).forEach(c -> reportOrigin(
+	}
+
+	@Check
+	public void noConstraintIsLeftOver(Cluster cluster) {
+		CibTree.view(effective(cluster)).section("constraints").stream().filter(c -> c.id().matches("(?:cli-(?:ban|prefer)|drbd-fence-by-handler)-.*")).forEach(c -> reportOrigin(
 				Code.CONSTRAINT_LEFT_OVER, c.origin(), c.id(), c.id().startsWith("cli-") ? "moving a resource by hand" : "an interruption of DRBD's replication"));
 	}
 

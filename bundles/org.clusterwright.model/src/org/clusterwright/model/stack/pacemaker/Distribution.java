@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.cib.AgentCatalog;
 import org.clusterwright.model.effective.DrbdDialect;
 
 /** The operating systems that the Pacemaker stack runs on, each described by its parts. docs/adding-a-stack.md says how to add one. */
@@ -11,7 +12,7 @@ public enum Distribution {
 	// Stack, vendor, release, Pacemaker, PostgreSQL, default DRBD, traits.
 	EL9(StackName.EL9, Vendor.EL, "9", "2.1.6", 13, DrbdDialect.V9),
 	DEBIAN12(StackName.DEBIAN12, Vendor.DEBIAN, "12", "2.1.5", 15, DrbdDialect.V8_4, Trait.PGSQL_SCORE_BUG,
-			Trait.PORTBLOCK_BUG),
+			Trait.PORTBLOCK_BUG, Trait.EXPORTFS_NEEDS_FSID),
 	DEBIAN13(StackName.DEBIAN13, Vendor.DEBIAN, "13", "3.0.0", 17, DrbdDialect.V8_4, Trait.OLD_FENCE_PEER_HANDLER,
 			Trait.IGNORES_SYSCTL_CONF, Trait.RECOMMENDS_ALL_FENCE_AGENTS),
 	EL10(StackName.EL10, Vendor.EL, "10", "3.0.0", 16, DrbdDialect.V9, Trait.NO_LOCK_MANAGER, Trait.CONFINED_KERNEL,
@@ -66,6 +67,13 @@ public enum Distribution {
 
 	public boolean has(Trait trait) {
 		return traits.contains(trait);
+	}
+
+	/** The parameters that its version of an agent requires. The catalog has those that every version does. */
+	public List<String> requiredParameters(String agent) {
+		boolean fsid = has(Trait.EXPORTFS_NEEDS_FSID) && agent.equals("ocf:heartbeat:exportfs");
+		return Stream.concat(AgentCatalog.of(agent).stream().flatMap(known -> known.required().stream()),
+				fsid ? Stream.of("fsid") : Stream.empty()).toList();
 	}
 
 	/** As VERSION_ID in its os-release, without the minor releases of EL. */

@@ -132,7 +132,9 @@ public final class OcfAgents implements ResourceAgents {
 		String type = line.get(0);
 		Optional<String> agent = line.get(1).equals("systemd") ? programOf(type).map(p -> "systemd:" + p.script()) : metadata.stream().findFirst();
 		List<String> own = line.subList(2, line.size());
-		Stream<String> inherited = metadata.stream().skip(5).filter(p -> own.stream().noneMatch(o -> o.endsWith("=" + bare(p)))).map(p -> p.replace('_', '-') + "=" + bare(p));
+		Stream<String> inherited = metadata.stream().skip(5)
+				.map(p -> p.contains("!") && !distribution.requiredParameters(line.get(1)).contains(bare(p)) ? p.replace("!", "") : p)
+				.filter(p -> own.stream().noneMatch(o -> o.endsWith("=" + bare(p)))).map(p -> p.replace('_', '-') + "=" + bare(p));
 
 		Map<String, SettingSpec> specs = new LinkedHashMap<>();
 		Map<String, String> nativeNames = new HashMap<>();

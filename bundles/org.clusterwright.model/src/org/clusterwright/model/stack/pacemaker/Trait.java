@@ -9,6 +9,8 @@ public enum Trait {
 	OLD_FENCE_PEER_HANDLER,
 	/** With resource-agents 4.12.0, the pgsql agent cannot set a promotion score of -INFINITY. */
 	PGSQL_SCORE_BUG,
+	/** The exportfs agent requires fsid before resource-agents 4.13. EL9 has that change as a patch. */
+	EXPORTFS_NEEDS_FSID,
 	/** Nothing reads /etc/sysctl.conf at boot. */
 	IGNORES_SYSCTL_CONF,
 	/** It has no dlm, and so neither GFS2 nor shared volume groups. */
