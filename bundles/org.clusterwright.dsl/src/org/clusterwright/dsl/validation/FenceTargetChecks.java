@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
 import org.clusterwright.model.catalog.FenceAgent;
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.FenceCall;
@@ -29,6 +31,7 @@ import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Counts;
 import org.eclipse.emf.ecore.EObject;
@@ -163,7 +166,8 @@ public class FenceTargetChecks extends DslChecks {
 		} else {
 			Origin origin = address.get().value().origin();
 			if (reported.add(origin.element())) {
-				report(Code.FENCE_BY_DNS, origin.element(), origin instanceof Origin.Set set ? set.feature() : Literals.NAMED__NAME, name, own);
+				Severity severity = describesHosts || CibStatements.addsDefaults(cluster.design()) ? Severity.WARNING : Severity.INFO;
+				reportValue(Code.FENCE_BY_DNS, severity, address.get().value(), origin.element(), name, own);
 			}
 			return true;
 		}

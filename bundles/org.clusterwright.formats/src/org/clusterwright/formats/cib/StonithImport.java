@@ -143,7 +143,7 @@ final class StonithImport {
 	}
 
 	private String plugKey(FenceCall call) {
-		String usual = agents.words().plug();
+		String usual = call.getDevice().getAgent().equals("fence_mpath") ? "key" : agents.words().plug();
 		return Stream.of(usual, "port").filter(key -> cluster.catalog().spec(call.getDevice(), key).isPresent()).findFirst().orElse(usual);
 	}
 }

@@ -182,7 +182,7 @@ public class ConstraintChecks extends ResultChecks {
 		Set<String> measured = new TreeSet<>();
 		for (CibResource resource : graph.resources()) {
 			switch (Purpose.type(resource)) {
-				case "ping", "pingd" -> measured.add(resource.parameter("name").orElse("pingd"));
+				case "ping", "pingd", "healthLNET" -> measured.add(resource.parameter("name").orElse("pingd"));
 				case "ethmonitor" -> measured.add(resource.parameter("name")
 						.orElse("ethmonitor-" + resource.parameter("interface").orElse("")));
 				default -> {
@@ -191,6 +191,8 @@ public class ConstraintChecks extends ResultChecks {
 			}
 		}
 		Set<String> known = new HashSet<>(measured);
+		// Other agents can set an attribute too, and are mostly told its name.
+		graph.resources().forEach(resource -> resource.parameter("name").ifPresent(known::add));
 		graph.cib().section("nodes").forEach(node -> known.addAll(CibView.parameters(node).keySet()));
 		graph.cib().section("constraints").stream().flatMap(ConfigElement::all)
 				.map(part -> part.attributes().get("attribute")).filter(Objects::nonNull)

@@ -13,6 +13,8 @@ import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.cib.CibStyle;
+import org.clusterwright.model.cib.SuggestedOperations;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
@@ -28,6 +30,7 @@ import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.values.Address;
 import org.eclipse.xtext.validation.Check;
@@ -81,9 +84,17 @@ public class ResourceSafetyChecks extends DslChecks {
 		for (ConfigElement resource : CibTree.view(effective(cluster)).section("resources")) {
 			boolean promotable = resource.tag().equals("master") || Optional.ofNullable(CibView.meta(resource).get("promotable")).filter(p -> p.value().matches(TRUE)).isPresent();
 			if (promotable && resource.all().noneMatch(e -> e.tag().equals("op") && e.value("role").filter(r -> r.matches("Promoted|Master")).isPresent())) {
-				reportOrigin(Code.PRIMARY_UNWATCHED, resource.origin(), resource.id());
+				Severity severity = CibStyle.of(cluster) == CibStyle.PCS && resource.all().anyMatch(ResourceSafetyChecks::mayHaveUnseenMonitors) ? Severity.INFO : Severity.WARNING;
+				reportValue(Code.PRIMARY_UNWATCHED, severity, new Effective<>("", resource.origin()), resource.origin().element(), resource.id());
 			}
 		}
+	}
+
+	/** pcs takes the monitors from the agent. An import of its commands has only pcs's bare monitor if the agent is unknown. */
+	private static boolean mayHaveUnseenMonitors(ConfigElement primitive) {
+		List<ConfigElement> monitors = primitive.all().filter(op -> op.tag().equals("op") && op.value("name").equals(Optional.of("monitor"))).toList();
+		return primitive.tag().equals("primitive") && SuggestedOperations.of(CibView.agent(primitive)).isEmpty() && monitors.size() == 1
+				&& monitors.getFirst().value("interval").equals(Optional.of("60s")) && monitors.getFirst().value("timeout").isEmpty();
 	}
 
 	@Check
@@ -136,11 +147,13 @@ public class ResourceSafetyChecks extends DslChecks {
 	@Check
 	public void notifyingAddressHasAName(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
+		// If /etc/hosts was not imported, it may well have the name.
+		Severity severity = effective.hostNames().isEmpty() && !CibStatements.addsDefaults(cluster) ? Severity.INFO : Severity.WARNING;
 		effective.services().defined().stream().filter(r -> r.type().equals("nfsnotify")).flatMap(r -> r.parameter("source-host").stream()).map(Parameter::value)
 				.forEach(source -> Stream.of(source.value().split(",")).filter(ValueType.ANY_IP::accepts)
 						.filter(address -> Statements.all(cluster, Host.class).stream().noneMatch(h -> Address.parseAny(address).equals(h.getAddress())))
 						.filter(address -> Statements.all(cluster, Raw.class).stream().noneMatch(r -> "/etc/hosts".equals(r.getPath()) && String.valueOf(r.getText()).contains(address)))
-						.forEach(address -> reportOrigin(Code.NOTIFY_ADDRESS_UNNAMED, source.origin(), address)));
+						.forEach(address -> reportValue(Code.NOTIFY_ADDRESS_UNNAMED, severity, source, source.origin().element(), address)));
 	}
 
 	/** Clients could read and delete the server's lock records. */
