@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Setting;
@@ -16,7 +15,6 @@ import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
-import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EStructuralFeature;
 import org.eclipse.xtext.validation.Check;
@@ -53,19 +51,13 @@ public class QuorumChecks extends DslChecks {
 		}
 	}
 
-	/** Corosync makes such IDs from IPv4 addresses. Only cman and the lock manager take them as signed. */
-	private static boolean isUnsignedId(EffectiveCluster cluster, long id) {
-		return id < 1L << Integer.SIZE && cluster.stack().name().family() == StackFamily.PACEMAKER
-				&& CibTree.graph(cluster).resources().stream().noneMatch(r -> r.agent().endsWith(":controld"));
-	}
-
 	@Check
 	public void nodesAreTellableApart(Cluster cluster) {
 		Map<Long, EffectiveNode> ids = new HashMap<>();
 		Map<String, EffectiveNode> hosts = new HashMap<>();
 		for (EffectiveNode node : effective(cluster).nodes()) {
 			long id = node.id().value();
-			if (id < 1 || id > Integer.MAX_VALUE && !isUnsignedId(effective(cluster), id)) {
+			if (id < 1 || id > effective(cluster).stack().highestNodeId(effective(cluster))) {
 				report(Code.NODE_ID_RANGE, node.design(), DesignPackage.Literals.NODE__NODE_ID, id);
 			}
 			EffectiveNode same = ids.putIfAbsent(id, node);

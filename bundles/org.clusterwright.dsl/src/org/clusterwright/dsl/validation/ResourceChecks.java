@@ -14,6 +14,7 @@ import org.clusterwright.model.catalog.ResourceAgents.ResourceAgent;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.ResourceDefinition;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.effective.EffectiveResource;
@@ -134,7 +135,8 @@ public class ResourceChecks extends DslChecks {
 
 	private void complete(Services services, EffectiveResource resource) {
 		Optional<ResourceAgent> agent = agents(resource.design()).of(resource.type());
-		if (agent.isEmpty()) {
+		// A primitive is checked under its agent's own names.
+		if (agent.isEmpty() || resource.design() instanceof ResourceStatement) {
 			return;
 		}
 		Set<String> there = resource.parameters().stream().map(Parameter::key).map(k -> k.replace('_', '-')).collect(Collectors.toSet());

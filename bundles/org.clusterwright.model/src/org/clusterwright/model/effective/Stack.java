@@ -53,6 +53,11 @@ public interface Stack {
 		return true;
 	}
 
+	/** The largest ID that a node can have. */
+	default long highestNodeId(EffectiveCluster cluster) {
+		return Integer.MAX_VALUE;
+	}
+
 	BootServices bootServices(EffectiveCluster cluster);
 
 	/** In the order in which they are installed. */

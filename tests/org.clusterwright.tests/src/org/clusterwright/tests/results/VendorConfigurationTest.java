@@ -143,7 +143,7 @@ class VendorConfigurationTest {
 		}
 		ImportedDesign design = imported(nodes.replace(';', '\n') + SBD);
 		assertTrue(design.text().contains("node " + first + " id 1"), design.text());
-		assertFalse(design.text().contains("configure cib"), design.text());
+		assertFalse(design.text().contains("node 192."), design.text());
 		assertEquals(guessed, design.notes().stream().anyMatch(note -> note.text().contains("n1 is 192.0.2.11")));
 		assertEquals(List.of(), alarms(design));
 	}

@@ -216,6 +216,13 @@ public final class PacemakerStack implements Stack {
 		return PackagedAgents.isMissing(distribution, "stonith:" + agent);
 	}
 
+	/** Corosync makes unsigned IDs from IPv4 addresses, but the lock manager takes them as signed. */
+	@Override
+	public long highestNodeId(EffectiveCluster cluster) {
+		boolean locks = CibTree.graph(cluster).resources().stream().anyMatch(r -> r.agent().endsWith(":controld"));
+		return locks ? Integer.MAX_VALUE : 0xffffffffL;
+	}
+
 	@Override
 	public Optional<SbdSetup> sbd(EffectiveCluster cluster) {
 		long seconds = Sbd.isDiskless(cluster) ? Sbd.watchdogSeconds(cluster) : Sbd.DEFAULT_WATCHDOG_SECONDS;
