@@ -36,10 +36,13 @@ public record ResourceChange(Kind kind, String resource, String service, boolean
 	}
 
 	public String text() {
+		if (kind == Kind.FENCE || from.isEmpty() && to.isEmpty()) {
+			return kind.word() + " " + resource;
+		}
 		String places = from.isEmpty() || to.isEmpty() || from.equals(to)
 				? "on " + WordList.of(from.isEmpty() ? to : from)
 				: "from " + WordList.of(from) + " to " + WordList.of(to);
-		return kind.word() + " " + resource + (kind == Kind.FENCE ? "" : " " + places);
+		return kind.word() + " " + resource + " " + places;
 	}
 
 	public static List<String> interruptedServices(Collection<ResourceChange> changes) {

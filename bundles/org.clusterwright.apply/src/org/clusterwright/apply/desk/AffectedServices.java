@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.core.diagram.LiveState;
@@ -19,6 +20,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.stack.ManagedService;
 import org.clusterwright.model.text.WordList;
 
 /**
@@ -39,8 +41,8 @@ public final class AffectedServices {
 	/** @param designs before and after the change, since a service may be in only one of them */
 	public static AffectedServices of(ChangePlan plan, List<EffectiveCluster> designs) {
 		AffectedServices affected = new AffectedServices();
-		designs.stream().flatMap(design -> design.services().all().stream())
-				.filter(service -> plan.services().contains(service.name().value())).forEach(affected::add);
+		designs.stream().flatMap(design -> ManagedService.all(design).stream())
+				.filter(service -> plan.services().contains(service.name())).forEach(affected::add);
 		plan.steps().stream().flatMap(step -> step.changes().stream()).filter(ResourceChange::interrupts)
 				.forEach(change -> change.from().forEach(host -> nodeName(host, designs)
 						.ifPresent(node -> affected.add(Kind.NODE, node, change.service()))));
@@ -50,7 +52,7 @@ public final class AffectedServices {
 	/** With the boxes of every service. */
 	static AffectedServices all(EffectiveCluster design) {
 		AffectedServices all = new AffectedServices();
-		design.services().all().forEach(all::add);
+		ManagedService.all(design).forEach(all::add);
 		return all;
 	}
 
@@ -61,8 +63,9 @@ public final class AffectedServices {
 				.map(node -> node.name().value()).findFirst();
 	}
 
-	private void add(EffectiveService service) {
-		String name = service.name().value();
+	private void add(ManagedService managed) {
+		EffectiveService service = managed.service();
+		String name = managed.name();
 		if (service.isVm()) {
 			add(Kind.GUEST, name, name);
 		}

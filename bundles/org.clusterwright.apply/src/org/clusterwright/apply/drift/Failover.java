@@ -2,7 +2,6 @@ package org.clusterwright.apply.drift;
 
 import java.io.IOException;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -69,17 +68,7 @@ final class Failover {
 		boolean isPromotable = top.tag().equals("master")
 				|| top.pair("meta_attributes", "promotable").filter(p -> CibElement.isTrue(p.get("value"))).isPresent();
 		return active.getOrDefault(primitive.id(), List.of()).stream()
-				.filter(node -> !isPromotable || isPromoted(primitive.id(), node, state)).toList();
-	}
-
-	private static boolean isPromoted(String id, String uname, CibElement state) {
-		return state.section("status").children("node_state").filter(node -> node.get("uname").equals(uname))
-				.flatMap(node -> node.all("lrm_resource")).filter(r -> r.id().replaceFirst(":\\d+$", "").equals(id))
-				.flatMap(resource -> resource.children("lrm_rsc_op"))
-				.filter(op -> op.get("call-id").matches("\\d{1,18}") && !op.get("operation").equals("notify"))
-				.max(Comparator.comparing(op -> Long.valueOf(op.get("call-id"))))
-				.filter(op -> op.get("rc-code").equals(op.get("operation").equals("promote") ? "0" : RUNNING_PROMOTED))
-				.isPresent();
+				.filter(node -> !isPromotable || OperationHistory.isPromoted(primitive.id(), node, state)).toList();
 	}
 
 	private static boolean isCloned(CibElement primitive) {

@@ -16,6 +16,7 @@ import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceList.Resource;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.core.status.PlannedCluster.Replica;
+import org.clusterwright.model.stack.ManagedService;
 import org.clusterwright.model.text.WordList;
 
 /** Plans the recovery from a DRBD split brain. Only the user chooses the copy to discard. */
@@ -87,10 +88,10 @@ final class SplitBrain {
 		if (draft.speakers().isEmpty()) {
 			return List.of();
 		}
-		List<String> users = draft.design.cluster().services().all().stream()
-				.filter(service -> draft.design.cluster().storageStart().replicasOf(service).stream()
+		List<String> users = ManagedService.all(draft.design.cluster()).stream()
+				.filter(service -> draft.design.cluster().storageStart().replicasOf(service.service()).stream()
 						.anyMatch(resource -> resource.name().value().equals(name)))
-				.map(service -> service.name().value()).toList();
+				.map(ManagedService::name).toList();
 		return draft.list().services().stream().filter(r -> users.contains(r.name()) && r.nodes().contains(node))
 				.map(Resource::name).toList();
 	}

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
@@ -21,7 +22,7 @@ import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.formats.cib.Cib;
 import org.clusterwright.model.effective.Secrets;
-import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.clusterwright.model.stack.ManagedService;
 
 /** The cluster's CIB beside the design's. */
 public final class LiveCib {
@@ -52,8 +53,8 @@ public final class LiveCib {
 		draft.needs(Secrets.namesIn(design.xml()));
 		live = found.orElseGet(template::withoutChildren);
 		Stream.concat(draft.previous().stream(), Stream.of(draft.design())).map(Design::cluster)
-				.forEach(cluster -> cluster.services().all().forEach(service -> CibTree.resourceIds(cluster, service)
-						.forEach(id -> services.put(id, service.name().value()))));
+				.flatMap(cluster -> ManagedService.all(cluster).stream())
+				.forEach(service -> service.ids().forEach(id -> services.put(id, service.name())));
 	}
 
 	/** With its status. An empty one if there is no cluster yet. */

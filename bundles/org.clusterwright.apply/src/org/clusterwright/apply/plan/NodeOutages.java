@@ -180,7 +180,9 @@ final class NodeOutages {
 	private List<String> empty(StepBuilder step, String name, String uname) throws IOException {
 		step.add(Marks.set(List.of(name), Marks.STANDBY)).run(List.of(name), standby(uname, "--update on"),
 				CibPush.SETTLE);
-		List<ResourceChange> changes = withoutClones(forecast.after(c -> CibEdits.withStandby(c, uname, true)));
+		CibElement before = forecast.cib();
+		List<ResourceChange> changes = withoutClones(forecast.after(c -> CibEdits.withStandby(c, uname, true))).stream()
+				.flatMap(change -> asClientsSeeIt(change, before, uname).stream()).toList();
 		step.causes(changes);
 		if (!forecast.isPossible()) {
 			if (forecast.cib().configuration().all("primitive").anyMatch(r -> !r.isFenceDevice() && !isClone(r))) {
@@ -205,6 +207,16 @@ final class NodeOutages {
 				.filter(resource -> resource != null && !resource.isFenceDevice() && !isClone(resource))
 				.filter(resource -> !stranded.contains(cib.serviceName(resource.topResource().id())))
 				.map(CibElement::id).toList();
+	}
+
+	/** A clone that loses one instance goes on. Its clients only notice if that was the promoted one. */
+	private Optional<ResourceChange> asClientsSeeIt(ResourceChange change, CibElement before, String uname) {
+		if (change.kind() != ResourceChange.Kind.STOP || !forecast.runs(change.resource())) {
+			return Optional.of(change);
+		}
+		return Optional.of(new ResourceChange(ResourceChange.Kind.DEMOTE, change.resource(), change.service(), false,
+				change.from(), List.of()))
+				.filter(demotion -> OperationHistory.isPromoted(change.resource(), uname, before));
 	}
 
 	private static String standby(String uname, String option) {

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -228,6 +229,13 @@ final class ResourceSteps {
 		step.interrupts(before.configuration().all("primitive").filter(old -> !old.isFenceDevice()
 				&& !(wanted.containsKey(old.id()) && parameters.apply(wanted.get(old.id()))
 				.equals(parameters.apply(old)))).map(old -> cib.serviceName(old.topResource().id())).toList());
+		Set<String> kept = wanted.values().stream().filter(element -> element.tag().equals("primitive"))
+				.map(primitive -> cib.serviceName(primitive.topResource().id())).collect(Collectors.toSet());
+		step.causes(before.configuration().all("primitive")
+				.filter(old -> !old.isFenceDevice() && !wanted.containsKey(old.id()))
+				.map(old -> new ResourceChange(ResourceChange.Kind.STOP, old.id(),
+						cib.serviceName(old.topResource().id()), false, List.of(), List.of()))
+				.filter(stop -> !kept.contains(stop.service())).toList());
 		List<String> joining = draft.newNodes().stream()
 				.map(name -> draft.design().node(name).orElseThrow().uname().value()).toList();
 		if (new MoveEstimate(before, cib.design(), joining).mayMove(differences)) {

@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.clusterwright.dsl.ide.RefusedEdit;
+import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
@@ -20,6 +22,7 @@ import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.ResourceDefinition;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Statement;
@@ -172,12 +175,14 @@ public final class ServiceEdits {
 	/** What a service or vm can depend on: all the others. */
 	public static List<String> dependencies(EObject service) {
 		Cluster cluster = (Cluster) EcoreUtil.getRootContainer(service);
-		return Stacks.effective(cluster).services().all().stream().filter(other -> other.design() != service).map(EffectiveService::id).toList();
+		return Stacks.of(cluster).name().family() == StackFamily.PACEMAKER ? companions(service)
+				: Stacks.effective(cluster).services().all().stream().filter(other -> other.design() != service).map(EffectiveService::id).toList();
 	}
 
 	/** The same for {@code runs-with}, which names a per-node service as a whole. */
 	public static List<String> companions(EObject service) {
-		return Stacks.effective((Cluster) EcoreUtil.getRootContainer(service)).services().all().stream().filter(other -> other.design() != service)
-				.map(other -> other.design() instanceof Service written ? "service:" + written.getName() : other.id()).distinct().toList();
+		Cluster cluster = (Cluster) EcoreUtil.getRootContainer(service);
+		return Stream.concat(Stacks.effective(cluster).withoutStated().services().all().stream().filter(other -> other.design() != service).map(EffectiveService::reference),
+				Statements.all(cluster, ResourceStatement.class).stream().filter(r -> !r.getKind().equals("template")).map(r -> "service:" + r.getName())).distinct().toList();
 	}
 }

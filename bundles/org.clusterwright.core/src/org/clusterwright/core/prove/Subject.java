@@ -186,7 +186,7 @@ public final class Subject {
 
 	/** The design's name for a resource. */
 	String name(String id) {
-		return service(id).filter(s -> s.id().equals(id)).map(Service::name).orElse(id);
+		return planned.services().stream().filter(s -> s.resources().indexOf(id) == 0).map(PlannedCluster.Service::name).findFirst().orElse(id);
 	}
 
 	static List<String> names(List<EffectiveNode> nodes) {

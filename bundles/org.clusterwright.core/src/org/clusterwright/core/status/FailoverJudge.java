@@ -143,8 +143,8 @@ final class FailoverJudge {
 		}
 		new FailoverReplication(status, reasons).judge();
 		// Storage that runs for a stopped service is no service.
-		boolean allStopped = status.services().stream().anyMatch(s -> s.planned().isPresent())
-				&& status.services().stream().noneMatch(s -> s.planned().isPresent() && s.isRunning());
+		boolean allStopped = status.services().stream().anyMatch(FailoverJudge::moves)
+				&& status.services().stream().noneMatch(s -> moves(s) && s.isRunning());
 		if (!placement.hasServices() || allStopped && reasons.isEmpty()) {
 			reasons.always(FailoverObstacle.NOTHING_RUNS);
 		}
@@ -210,5 +210,9 @@ final class FailoverJudge {
 		if (!stopped.isEmpty()) {
 			reasons.note("Not counted, because not running now: " + FailoverReasons.some(stopped) + ".");
 		}
+	}
+
+	private static boolean moves(Placed placed) {
+		return placed.planned().filter(service -> service.cloned().isEmpty()).isPresent();
 	}
 }

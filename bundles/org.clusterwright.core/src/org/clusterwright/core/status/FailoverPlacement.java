@@ -73,7 +73,8 @@ final class FailoverPlacement {
 
 	/** The constraints that keep DRBD off the nodes without a copy are not to blame for anything. */
 	private List<String> candidates(Resource resource, String dead) {
-		return status.design().replicas().stream().filter(r -> resource.members.containsKey("drbd-" + r.name()))
+		return status.design().replicas().stream()
+				.filter(r -> r.primitives().stream().anyMatch(resource.members::containsKey))
 				.findFirst().map(r -> r.nodes().stream().filter(node -> !node.equals(dead)).toList())
 				.orElseGet(() -> candidates(service(resource), dead));
 	}
@@ -149,7 +150,8 @@ final class FailoverPlacement {
 	private boolean isService(Resource resource) {
 		Optional<Service> service = service(resource);
 		return !resource.hosts().isEmpty() && service.filter(s -> s.nodes().size() == 1).isEmpty()
-				&& (!resource.isCloned() || !resource.promoted.isEmpty() || service.isPresent());
+				&& (!resource.isCloned() || !resource.promoted.isEmpty()
+						|| service.filter(s -> s.cloned().isEmpty()).isPresent());
 	}
 
 	/** What Pacemaker does not manage still seems to run on the dead node. */

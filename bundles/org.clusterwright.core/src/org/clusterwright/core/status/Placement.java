@@ -34,6 +34,10 @@ final class Placement {
 
 	/** By the service's own name too, since the cluster may run another manager than the design's. */
 	private static Optional<ServiceState> state(Service service, Collection<ServiceState> known) {
+		if (!service.cloned().isEmpty()) {
+			return known.stream().filter(s -> service.cloned().contains(s.name().replaceFirst(":[0-9]+$", "")))
+					.reduce((a, b) -> a.phase() == ServiceState.Phase.RUNNING ? b : a);
+		}
 		return known.stream().filter(s -> service.resources().contains(s.name()) || s.name().equals(service.name())).findFirst()
 				.or(() -> ServiceState.ofGroups(service.resources(), known))
 				.or(() -> ServiceState.ofGroups(List.of(service.name()), known))

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveBond;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -21,6 +22,8 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.NetworkOwner;
 import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.model.stack.ManagedService;
+import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Mac;
 
 /**
@@ -50,8 +53,15 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 	public record Link(String name, Optional<String> via, Optional<Mac> mac) {
 	}
 
-	/** @param quorum DRBD's option: {@code off}, {@code majority}, {@code all} or a number of nodes */
-	public record Replica(String name, List<Long> minors, List<String> nodes, String quorum) {
+	/**
+	 * @param primitives the IDs of those that run it
+	 * @param quorum DRBD's option: {@code off}, {@code majority}, {@code all} or a number of nodes
+	 */
+	public record Replica(String name, List<Long> minors, List<String> nodes, String quorum, List<String> primitives) {
+
+		public Replica(String name, List<Long> minors, List<String> nodes, String quorum) {
+			this(name, minors, nodes, quorum, List.of());
+		}
 		public Replica(String name, List<Long> minors, List<String> nodes) {
 			this(name, minors, nodes, "off");
 		}
@@ -61,10 +71,12 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 	 * @param resources the names under which the manager should run it
 	 * @param nodes     where it may run
 	 * @param preferred where it runs while all nodes are up; absent where that is open
+	 * @param cloned    the primitives of a clone; empty for anything else
 	 */
-	public record Service(String name, List<String> resources, boolean guest, List<String> nodes, Optional<String> preferred, boolean autostart, ServiceNeeds needs) {
+	public record Service(String name, List<String> resources, boolean guest, List<String> nodes, Optional<String> preferred, boolean autostart, ServiceNeeds needs,
+			List<String> cloned) {
 		public Service(String name, List<String> resources, boolean guest, List<String> nodes, Optional<String> preferred, boolean autostart) {
-			this(name, resources, guest, nodes, preferred, autostart, ServiceNeeds.NONE);
+			this(name, resources, guest, nodes, preferred, autostart, ServiceNeeds.NONE, List.of());
 		}
 	}
 
@@ -78,10 +90,10 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 		Map<String, Service> services = new HashMap<>();
 		List<Service> ordered = new ArrayList<>();
 		List<EffectiveService> pinned = cluster.services().all().stream().filter(s -> s.nodes().size() == 1).toList();
-		for (EffectiveService service : cluster.services().all()) {
-			boolean starts = service.parameter("autostart").map(p -> !List.of("no", "0", "false").contains(p.value().value())).orElse(true);
-			Service planned = new Service(service.name().value(), cluster.stack().resourceIds(cluster, service), service.isVm(), names(service.nodes()),
-					service.preferred().map(n -> n.name().value()), starts, ServiceNeeds.of(cluster, service, pinned));
+		for (ManagedService managed : ManagedService.all(cluster)) {
+			EffectiveService service = managed.service();
+			Service planned = new Service(managed.name(), managed.ids(), service.isVm(), names(managed.nodes()),
+					managed.preferred().map(n -> n.name().value()), service.autostarts(), ServiceNeeds.of(cluster, service, pinned), managed.cloned());
 			services.put(planned.name(), planned);
 			ordered.add(planned);
 		}
@@ -133,7 +145,9 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 
 	private static Replica replica(EffectiveCluster cluster, ReplicatedResource resource) {
 		return new Replica(resource.name().value(), resource.volumes().stream().map(v -> v.minor().value()).toList(), resource.hosts().stream().map(h -> h.node().name().value()).toList(),
-				cluster.replication().option(resource, "options", "quorum").map(Effective::value).orElse("off"));
+				cluster.replication().option(resource, "options", "quorum").map(Effective::value).orElse("off"),
+				Stacks.resources(cluster).stream().flatMap(graph -> graph.resources().stream())
+						.filter(r -> r.parameter("drbd_resource").filter(resource.name().value()::equals).isPresent()).map(CibResource::id).toList());
 	}
 
 	/** The node that a program of the cluster names so: by its host name, its name, or either without a domain. */

@@ -103,8 +103,8 @@ final class ServiceJudge {
 
 	private void idle(Placed placed, Service planned) {
 		if (placed.state().isEmpty()) {
-			// Another manager has the same guests, but resources of its own in place of the services. A service for one node may be part of a clone.
-			if (planned.guest() || rgmanager || asDesigned && !planned.resources().isEmpty() && planned.nodes().size() > 1) {
+			// Another manager has the same guests, but resources of its own in place of the services.
+			if (planned.guest() || rgmanager || asDesigned && !planned.resources().isEmpty()) {
 				add(Concern.SERVICE_MISSING, placed, Optional.empty());
 			}
 		} else if (placed.state().get().phase() == Phase.STOPPED) {

@@ -51,7 +51,8 @@ public final class TestRecording {
 		this.last = before;
 		this.evidence = new TestEvidence(test, before);
 		before.judgements().forEach(j -> said.add(j.says()));
-		moving = before.services().stream().filter(s -> test.hangs().filter(s.nodes()::contains).isPresent() && s.planned().filter(p -> p.nodes().size() > 1).isPresent()).map(Placed::name).toList();
+		moving = before.services().stream().filter(s -> test.hangs().filter(s.nodes()::contains).isPresent() && s.planned().filter(p -> p.nodes().size() > 1
+				&& p.cloned().isEmpty()).isPresent()).map(Placed::name).toList();
 	}
 
 	public PlannedTest test() {

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -32,7 +33,11 @@ import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.edit.ConfigBlocks;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.edit.ServiceSetup;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.SetupClause;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.stack.pacemaker.CibTree;
@@ -120,7 +125,11 @@ public final class CibRewrite {
 
 	/** Turns the services and the {@code configure} block into statements, as an import of the CIB would. */
 	public static void convert(Cluster design) {
-		ConfigElement wanted = CibTree.of(Stacks.effective(design));
+		EffectiveCluster before = Stacks.effective(design);
+		ConfigElement wanted = CibTree.of(before);
+		Map<String, EffectiveService> services = new HashMap<>();
+		before.withoutStated().services().all()
+				.forEach(service -> CibTree.resourceId(before, service).ifPresent(id -> services.put(id, service)));
 		ConfigFile.CIB.block(design).ifPresent(EcoreUtil::remove);
 		design.getStatements().removeIf(statement -> statement instanceof Service || statement instanceof VmService
 				|| statement instanceof ResourceDefinition || statement instanceof FailoverDomain
@@ -130,6 +139,10 @@ public final class CibRewrite {
 		addNothing(design, wanted);
 		wanted.child("status").ifPresent(status -> keepStatus(design, status));
 		to(design, wanted);
+		for (ResourceStatement resource : Statements.all(design, ResourceStatement.class)) {
+			Optional.ofNullable(services.get(resource.getName())).ifPresent(service -> SetupClause.KEYS.forEach(key ->
+					ServiceSetup.set(resource, key, service.setup(key).stream().map(Effective::value).toList())));
+		}
 	}
 
 	/** Puts the state of a saved CIB into a block of its own, which can be deleted as a whole. */

@@ -4,12 +4,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.values.Duration;
+import org.clusterwright.model.values.Respelling;
 
 /** The parameters of the cluster's daemons: what the sections say, and what holds where they are silent. */
 public final class Daemons {
+	/** By section, the clause in Pacemaker's words that holds the same values. */
+	private static final Map<String, String> CLAUSES = Map.of("pacemaker", "property", "resource-defaults", "rsc_defaults", "op-defaults", "op_defaults");
+
 	private final EffectiveCluster cluster;
 	private final Map<String, Optional<Section>> sections = new HashMap<>();
 
@@ -28,10 +33,15 @@ public final class Daemons {
 
 	/** A parameter as it will be, in the design's spelling: written, or the daemon's default; absent where there is none. */
 	public Optional<Effective<String>> value(String section, String key) {
-		Optional<Effective<String>> written = section(section).flatMap(s -> Settings.text(s, key))
+		Optional<Effective<String>> written = section(section).flatMap(s -> Settings.text(s, key)).or(() -> stated(section, key))
 				.map(v -> v.map(t -> cluster.catalog().spec(section, key).map(p -> p.type().designText(t)).orElse(t)));
 		Block where = section(section).map(Block.class::cast).orElse(cluster.design());
 		return written.or(() -> cluster.catalog().spec(section, key).flatMap(s -> s.defaultText().map(d -> Effective.byDefault(d, where, s.source()))));
+	}
+
+	private Optional<Effective<String>> stated(String section, String key) {
+		return Optional.ofNullable(CLAUSES.get(section)).flatMap(kind -> StatedValues.value(cluster.design(), kind, key))
+				.map(value -> value.map(text -> Respelling.duration(text).stream().findFirst().orElse(text)));
 	}
 
 	/** A time, or 0 where it is not readable. */

@@ -25,6 +25,7 @@ import org.clusterwright.model.design.PercentAmount;
 import org.clusterwright.model.design.PercentBase;
 import org.clusterwright.model.design.PhysicalVolume;
 import org.clusterwright.model.design.ResourceDefinition;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.SectorAmount;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
@@ -209,6 +210,12 @@ public final class Volumes {
 		}
 		List<Service> services = Statements.all(cluster.design(), Service.class);
 		List<Block> activations = services.stream().flatMap(s -> activations(s, group)).toList();
+		List<ResourceStatement> stated = StatedValues.primitives(cluster.design(), "LVM-activate")
+				.filter(r -> StatedValues.value(r, "params", "vgname").filter(n -> n.value().equals(group.getName())).isPresent()).toList();
+		if (!stated.isEmpty()) {
+			return stated.stream().noneMatch(r -> StatedValues.isCloned(r)
+					|| StatedValues.value(r, "params", "vg_access_mode").filter(mode -> mode.value().equals("lvmlockd")).isPresent());
+		}
 		return activations.size() == 1 && (inside.size() < 2 || Settings.find(activations.getFirst(), "lv-name").isEmpty())
 				&& services.stream().filter(Service::isPerNode).flatMap(s -> activations(s, group)).findAny().isEmpty();
 	}
@@ -226,7 +233,8 @@ public final class Volumes {
 	/** Whether a DRBD resource has one Primary, which a service of rgmanager makes it. */
 	private boolean moves(DrbdResource resource) {
 		return cluster.replication().resource(resource).filter(r -> !cluster.replication().isDualPrimary(r)).isPresent()
-				&& Statements.all(cluster.design(), Service.class).stream().anyMatch(s -> starts(s, "drbd"));
+				&& (Statements.all(cluster.design(), Service.class).stream().anyMatch(s -> starts(s, "drbd"))
+						|| StatedValues.primitives(cluster.design(), "drbd").findAny().isPresent());
 	}
 
 	private static boolean starts(Block block, String type) {

@@ -3,18 +3,17 @@ package org.clusterwright.dsl.validation.pacemaker;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
-import org.clusterwright.model.design.Option;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveResource;
@@ -51,25 +50,21 @@ public class CibChecks extends DslChecks {
 	@Check
 	public void propertiesProtectTheData(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
-		effective.daemons().section("pacemaker").filter(s -> effective.nodes().size() > 1).ifPresent(section -> {
-			for (String key : List.of("stonith-enabled", "fencing-enabled", "startup-fencing")) {
-				Settings.flag(section, key).or(() -> optionFlag(effective, key)).filter(on -> !on.value())
-						.ifPresent(off -> reportValue(Code.UNSAFE_PROPERTY, Severity.ERROR, off, section, key + " no", "resources start while a lost node may still run them"));
+		if (effective.nodes().size() < 2) {
+			return;
+		}
+		for (String key : List.of("stonith-enabled", "fencing-enabled", "startup-fencing")) {
+			effective.daemons().value("pacemaker", key).filter(on -> on.value().matches("(?i)false|no?|off|0")).ifPresent(off -> reportValue(
+					Code.UNSAFE_PROPERTY, Severity.ERROR, off, cluster, key + (CibStatements.isStated(off.origin()) ? "=" + off.value() : " no"),
+					"resources start while a lost node may still run them"));
+		}
+		effective.daemons().value("pacemaker", "no-quorum-policy").filter(Effective::isSet).ifPresent(policy -> {
+			if (policy.value().equals("ignore")) {
+				reportOrigin(Code.UNSAFE_PROPERTY, policy.origin(), "no-quorum-policy ignore", "a minority can fence the majority");
+			} else if (Locking.isNeeded(effective) && Set.of("stop", "demote").contains(policy.value())) {
+				reportOrigin(Code.UNSAFE_PROPERTY, policy.origin(), "no-quorum-policy " + policy.value(), "shared storage fails to stop without quorum, and its nodes are fenced");
 			}
-			Settings.text(section, "no-quorum-policy").ifPresent(policy -> {
-				if (policy.value().equals("ignore")) {
-					reportOrigin(Code.UNSAFE_PROPERTY, policy.origin(), "no-quorum-policy ignore", "a minority can fence the majority");
-				} else if (Locking.isNeeded(effective) && Set.of("stop", "demote").contains(policy.value())) {
-					reportOrigin(Code.UNSAFE_PROPERTY, policy.origin(), "no-quorum-policy " + policy.value(), "shared storage fails to stop without quorum, and its nodes are fenced");
-				}
-			});
 		});
-	}
-
-	private static Optional<Effective<Boolean>> optionFlag(EffectiveCluster cluster, String key) {
-		return Optional.ofNullable(CibTree.view(cluster).settings("crm_config").get(key))
-				.filter(value -> value.origin().element() instanceof Option)
-				.map(value -> value.map(text -> !text.matches("(?i)false|no?|off|0")));
 	}
 
 	/** Two nodes that lose sight of each other both shoot, unless only one of them keeps quorum. */
