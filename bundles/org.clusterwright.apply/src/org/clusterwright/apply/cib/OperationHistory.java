@@ -5,6 +5,8 @@ import java.util.Comparator;
 /** Reads the status section of a CIB. */
 public final class OperationHistory {
 
+	private static final String RUNNING_PROMOTED = "8";
+
 	private OperationHistory() {
 	}
 

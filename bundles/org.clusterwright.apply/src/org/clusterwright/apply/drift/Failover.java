@@ -15,6 +15,7 @@ import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.cib.Hold;
+import org.clusterwright.apply.cib.OperationHistory;
 import org.clusterwright.apply.cib.Simulation;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.plan.LiveCib;
@@ -24,8 +25,6 @@ import org.clusterwright.model.stack.pacemaker.CibTree;
 
 /** Asks Pacemaker's simulator which services would be down after a node fails. */
 final class Failover {
-	private static final String RUNNING_PROMOTED = "8";
-
 	private final Simulation simulation;
 	private final CibElement cib;
 	private final Map<String, List<String>> running;

@@ -18,6 +18,7 @@ import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.cib.Hold;
+import org.clusterwright.apply.cib.OperationHistory;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;

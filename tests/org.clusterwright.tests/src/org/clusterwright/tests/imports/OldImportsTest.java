@@ -3,8 +3,15 @@ package org.clusterwright.tests.imports;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+import org.clusterwright.core.plan.Plan;
+import org.clusterwright.core.plan.Planner;
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.Replacement;
@@ -20,14 +27,39 @@ class OldImportsTest {
 		return new Cib().compared(Designs.effective(design)).getFirst().content().text();
 	}
 
+	static String converted(String old) {
+		return Replacement.apply(old, assertInstanceOf(EditResult.Edited.class,
+				new ClusterEditor(Designs.LANGUAGE).edit(old, CibRewrite::convert)).replacements());
+	}
+
+	private static Map<String, String> otherFiles(String design) {
+		Map<String, String> files = new TreeMap<>();
+		Plan plan = assertInstanceOf(Plan.class, new Planner().plan(Designs.effective(design), List.of()));
+		plan.trees().forEach(tree -> tree.files().stream().filter(file -> !file.path().equals(Cib.PATH))
+				.forEach(file -> files.put(tree.name() + file.path(), file.content().text())));
+		return files;
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "apache", "custom", "drbd-quorum", "gfs2", "guests", "haproxy", "iscsi", "mariadb", "nfs",
+			"postgresql" })
+	void statedResourcesNeedOfTheNodesWhatServicesDo(String example) {
+		String services = Designs.read("examples/" + example + ".cluster");
+		String stated = converted(services);
+		Map<String, String> before = otherFiles(services);
+		Map<String, String> after = otherFiles(stated);
+		assertEquals(before.keySet(), after.keySet());
+		before.forEach((path, text) -> assertLinesMatch(text.lines(), after.get(path).lines(), path));
+		assertEquals(Designs.codes(services), Designs.codes(stated));
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "apache-drbd", "nfs-drbd", "guests-shared", "ha-lvm" })
 	void theConversionKeepsTheCib(String name) {
 		String old = Designs.read("testdata/released/14ae6c67/imports/" + name + ".cluster");
 		assertTrue(Designs.codes(old).contains("old-import"));
-		String converted = Replacement.apply(old,
-				assertInstanceOf(EditResult.Edited.class, new ClusterEditor(Designs.LANGUAGE)
-				.edit(old, CibRewrite::convert)).replacements());
+		String converted = converted(old);
+		assertEquals(otherFiles(old), otherFiles(converted));
 		assertEquals(Meaning.ofXml(cib(old)), Meaning.ofXml(cib(converted)));
 		assertFalse(converted.contains("configure cib") || converted.contains("service "), converted);
 		assertFalse(Designs.LANGUAGE.validate(converted).hasErrors(), converted);

@@ -62,7 +62,9 @@ final class Resources {
 
 	/** {@code pcs resource ACTION} for the services; empty if there are none. */
 	String command(String action, List<EffectiveService> services) {
-		return services.isEmpty() ? "" : "pcs resource " + action + " " + services.stream().map(this::id).collect(Collectors.joining(" ")) + " --wait";
+		return services.isEmpty() ? "" : "pcs resource " + action + " " + services.stream()
+				.flatMap(s -> s.isStated() && action.matches("enable|disable") ? CibTree.resourceIds(site.cluster(), s).stream().map(id -> quote(id)) : Stream.of(id(s)))
+				.collect(Collectors.joining(" ")) + " --wait";
 	}
 
 	/** Sets a meta attribute on a service and its branches. */

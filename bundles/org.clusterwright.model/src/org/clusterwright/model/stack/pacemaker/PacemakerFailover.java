@@ -24,7 +24,6 @@ import org.clusterwright.model.effective.Failover;
 import org.clusterwright.model.effective.Fencing;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.ReplicatedResource;
-import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Span;
 import org.clusterwright.model.effective.Votes;
 
@@ -307,7 +306,7 @@ final class PacemakerFailover implements Failover {
 
 	@Override
 	public boolean migratesLive(EffectiveService service) {
-		return service.isVm() && GuestResource.canMigrate(cluster, service) && Settings.text(service.design(), "migrate").filter(m -> m.value().equals("restart")).isEmpty();
+		return service.isVm() && GuestResource.canMigrate(cluster, service) && service.parameter("migrate").map(Parameter::value).filter(m -> m.value().equals("restart")).isEmpty();
 	}
 
 	@Override

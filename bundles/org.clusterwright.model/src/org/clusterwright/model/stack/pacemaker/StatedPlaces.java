@@ -1,13 +1,13 @@
 package org.clusterwright.model.stack.pacemaker;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -85,18 +85,21 @@ final class StatedPlaces {
 			} else if (!done.contains(top)) {
 				Set<CibResource> tied = closure(List.of(top), neighbors).collect(Collectors.toSet());
 				done.addAll(tied);
-				chains.add(closure(tops.stream().filter(tied::contains).toList(), startsAfter).filter(tied::contains)
-						.toList());
+				// Where the order is open, what waits for storage comes first.
+				List<CibResource> first = tops.stream().filter(tied::contains)
+						.sorted(Comparator.comparing(each -> needed(each).allMatch(tied::contains))).toList();
+				chains.add(closure(closure(first, runsWith).toList(), startsAfter).filter(tied::contains).toList());
 			}
 		}
 		return chains;
 	}
 
-	/** The nodes that no constraint closes to them for good. All, if they only run on remote nodes or nowhere. */
+	/** The nodes that are not closed to them, the best first. All, if they only run on remote nodes or nowhere. */
 	List<EffectiveNode> allowed(List<CibResource> tops) {
 		List<CibResource> together = closure(tops, runsWith).toList();
 		List<EffectiveNode> open = cluster.nodes().stream()
-				.filter(node -> together.stream().allMatch(top -> isOpen(top, node))).toList();
+				.filter(node -> together.stream().allMatch(top -> isOpen(top, node)))
+				.sorted(Comparator.comparingInt(node -> -score(tops, node))).toList();
 		return open.isEmpty() ? cluster.nodes() : open;
 	}
 
@@ -105,13 +108,14 @@ final class StatedPlaces {
 				.anyMatch(location -> location.node().map(node.uname().value()::equals).orElse(true)));
 	}
 
-	/** The one node with the best score. */
+	/** The first node, unless another is as good. */
 	Optional<EffectiveNode> preferred(List<CibResource> tops, List<EffectiveNode> nodes) {
-		TreeMap<Integer, List<EffectiveNode>> byScore = nodes.stream().collect(Collectors.groupingBy(
-				node -> tops.stream().mapToInt(top -> score(top, node)).reduce(0, Scores::add), TreeMap::new,
-				Collectors.toList()));
-		return Optional.ofNullable(byScore.lastEntry()).map(Map.Entry::getValue).filter(best -> best.size() == 1)
-				.map(List::getFirst);
+		return nodes.stream().findFirst()
+				.filter(best -> nodes.stream().skip(1).allMatch(other -> score(tops, other) < score(tops, best)));
+	}
+
+	private int score(List<CibResource> tops, EffectiveNode node) {
+		return tops.stream().mapToInt(top -> score(top, node)).reduce(0, Scores::add);
 	}
 
 	private int score(CibResource top, EffectiveNode node) {

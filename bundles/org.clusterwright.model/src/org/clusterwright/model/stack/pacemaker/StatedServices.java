@@ -3,6 +3,7 @@ package org.clusterwright.model.stack.pacemaker;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.Parameter;
+import org.clusterwright.model.values.Respelling;
 
 /**
  * The stated resources of the finished CIB, seen as services, so that all that follows from a service follows from
@@ -72,7 +74,9 @@ final class StatedServices {
 	}
 
 	private boolean supports(CibResource primitive) {
-		return SUPPORTING.contains(primitive.agent())
+		boolean marksPrimary = primitive.agent().equals("ocf:pacemaker:Dummy")
+				&& places.needed(primitive.top()).flatMap(CibResource::all).anyMatch(members::isReplica);
+		return marksPrimary || SUPPORTING.contains(primitive.agent())
 				|| primitive.parameter("device").flatMap(cluster.volumes()::at).flatMap(EffectiveVolume::gfs2)
 						.isPresent();
 	}
@@ -83,12 +87,7 @@ final class StatedServices {
 		ids.put(design, tops.stream().map(CibResource::id).toList());
 		Optional<Guest> guest = Optional.ofNullable(guests.get(head));
 		Effective<String> name = new Effective<>(guest.map(Guest::getName).orElse(head.id()), head.element().origin());
-		List<Parameter> parameters = new ArrayList<>();
-		Optional.ofNullable(head.primitives().getFirst().meta().get("target-role"))
-				.filter(role -> role.value().equalsIgnoreCase("Stopped")).ifPresent(role -> parameters
-						.add(new Parameter("autostart", Optional.of(ValueType.FLAG), role.map(stopped -> "no"))));
-		guest.map(any -> head.parameters().get("config"))
-				.ifPresent(file -> parameters.add(new Parameter("xmlfile", Optional.of(ValueType.PATH), file)));
+		List<Parameter> parameters = parameters(head.primitives().getFirst(), guest.isPresent());
 		List<EffectiveResource> order = guest.isPresent() ? List.of() : members.nested(
 				Stream.concat(replicas(tops), tops.stream().flatMap(top -> top.primitives().stream())).toList());
 		List<EffectiveNode> allowed = places.allowed(tops);
@@ -96,6 +95,25 @@ final class StatedServices {
 			services.add(new EffectiveService(design, guest.isPresent(), name, Optional.empty(), nodes,
 					places.preferred(tops, nodes), parameters, order.stream().limit(1).toList(), order));
 		}
+	}
+
+	private static List<Parameter> parameters(CibResource first, boolean isGuest) {
+		Map<String, Effective<String>> values = new LinkedHashMap<>();
+		if (first.meta("target-role").orElse("").equalsIgnoreCase("Stopped")) {
+			values.put("autostart", first.meta().get("target-role").map(stopped -> "no"));
+		}
+		if (isGuest) {
+			values.put("xmlfile", first.parameters().get("config"));
+			if (!CibResource.isTrue(first.meta("allow-migrate").orElse(""))) {
+				values.put("migrate", new Effective<>("restart", first.element().origin()));
+			}
+			first.element().all().filter(op -> op.tag().equals("op") && op.value("name").orElse("").equals("stop"))
+					.flatMap(stop -> Stream.ofNullable(stop.attributes().get("timeout")))
+					.forEach(time -> Respelling.duration(time.value().replaceFirst("^[0-9]+$", "$0s"))
+							.forEach(text -> values.put("stop-timeout", time.map(any -> text))));
+		}
+		return values.entrySet().stream()
+				.map(value -> new Parameter(value.getKey(), Optional.of(ValueType.TEXT), value.getValue())).toList();
 	}
 
 	/** The DRBD resources that are promoted for these. As among services, only the first user starts one. */
