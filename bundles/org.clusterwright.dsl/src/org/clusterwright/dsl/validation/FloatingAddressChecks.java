@@ -9,6 +9,7 @@ import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.Effective;
@@ -35,15 +36,18 @@ public class FloatingAddressChecks extends DslChecks {
 		Map<Address, String> seen = new HashMap<>();
 		floating.forEach((ip, address) -> {
 			String written = ip.name().value();
+			// The checks of the CIB find a stated address that is used twice.
+			boolean isStated = ip.design() instanceof ResourceStatement;
+			boolean isHostRoute = isStated && written.endsWith(address.isIpv6() ? "/128" : "/32");
 			String other = seen.putIfAbsent(address, "ip " + written);
 			// A further line of /etc/hosts may well name a floating address.
 			Optional<String> owner = effective.addressOwners().of(address).filter(o -> o.kind() != AddressOwners.Kind.HOST).map(String::valueOf)
-					.or(() -> Optional.ofNullable(other).filter(o -> !o.equals("ip " + written)));
+					.or(() -> Optional.ofNullable(other).filter(o -> !isStated && !o.equals("ip " + written)));
 			if (owner.isPresent()) {
 				report(Code.FLOATING_ADDRESS_TAKEN, ip.design(), Literals.NAMED__NAME, Arg.of("address", address), owner.get());
 			} else if (!subnets.isEmpty() && !(address.isIpv6() && hasUnplannedIpv6(cluster))
-					&& !RoutedNetworkChecks.isOverlay(effective, ip)
-					&& subnets.stream().noneMatch(s -> s.isHost(address) && (!written.contains("/") || written.endsWith("/" + s.prefix())))) {
+					&& !RoutedNetworkChecks.isOverlay(effective, ip) && !(isHostRoute && ip.parameter("nic").isPresent())
+					&& subnets.stream().noneMatch(s -> s.isHost(address) && (isHostRoute || !written.contains("/") || written.endsWith("/" + s.prefix())))) {
 				report(Code.FLOATING_ADDRESS_NOWHERE, ip.design(), Literals.NAMED__NAME, written, Wording.list(subnets));
 			}
 		});

@@ -52,7 +52,7 @@ public class ResourceChecks extends DslChecks {
 
 	@Check
 	public void resourcesAreComplete(Cluster cluster) {
-		Services services = effective(cluster).services();
+		Services services = effective(cluster).withoutStated().services();
 		services.shared().forEach(r -> complete(services, r));
 		Set<String> defined = Statements.all(cluster, ResourceDefinition.class).stream().map(d -> d.getType() + " " + d.getName()).collect(Collectors.toSet());
 		for (EffectiveService service : services.all()) {
@@ -81,7 +81,7 @@ public class ResourceChecks extends DslChecks {
 	/** rgmanager leaves out what its agents do not allow, with all that it holds, and says so in the log only. */
 	@Check
 	public void resourcesAreNotLeftOut(Cluster cluster) {
-		Services services = effective(cluster).services();
+		Services services = effective(cluster).withoutStated().services();
 		Map<String, EffectiveService> single = new HashMap<>();
 		Set<String> started = new HashSet<>();
 		for (EffectiveService service : services.all()) {
@@ -111,7 +111,7 @@ public class ResourceChecks extends DslChecks {
 
 	@Check
 	public void resourcesOfOneTypeDiffer(Cluster cluster) {
-		Services services = effective(cluster).services();
+		Services services = effective(cluster).withoutStated().services();
 		Map<List<String>, EffectiveResource> seen = new HashMap<>();
 		for (EffectiveResource resource : services.defined()) {
 			if (!agents(resource.design()).isSingle(resource.type())) {

@@ -8,6 +8,7 @@ import java.util.Set;
 
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
@@ -19,14 +20,14 @@ import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;
 import org.eclipse.xtext.validation.Check;
 
-/** The order in which the cluster really starts a service's resources, against what each of them needs. */
+/** The order in which the cluster really starts a service's resources, against what each of them needs. Stated groups are checked in the CIB. */
 public class ResourceOrderChecks extends DslChecks {
 	private static final Set<String> MOUNTS = Set.of("fs", "clusterfs", "netfs");
 	private static final Set<String> NO_PROGRAMS = Set.of("fs", "clusterfs", "netfs", "lvm", "drbd", "ip", "nfsclient", "nfsexport", "nfsserver", "agent", "portblock");
 
 	@Check
 	public void whatIsNeededStartsFirst(Cluster cluster) {
-		EffectiveCluster effective = effective(cluster);
+		EffectiveCluster effective = effective(cluster).withoutStated();
 		for (EffectiveService service : effective.services().all()) {
 			List<EffectiveResource> order = service.inStartOrder();
 			for (int i = 0; i < order.size(); i++) {
@@ -111,7 +112,8 @@ public class ResourceOrderChecks extends DslChecks {
 	@Check
 	public void addressComesAfterExports(Cluster cluster) {
 		for (EffectiveService service : effective(cluster).services().all()) {
-			List<EffectiveResource> order = service.inStartOrder();
+			// Outside a group, the order may be open.
+			List<EffectiveResource> order = service.design() instanceof ResourceStatement stated && stated.getAgent() != null ? List.of() : service.inStartOrder();
 			for (EffectiveResource ip : order.stream().filter(r -> r.type().equals("ip")).toList()) {
 				order.subList(order.indexOf(ip), order.size()).stream().filter(r -> Set.of("nfsclient", "nfsexport", "exportfs").contains(r.type())).findFirst()
 						.ifPresent(e -> report(Code.ADDRESS_BEFORE_EXPORT, ip.design(), Literals.NAMED__NAME, ip.name().value(), e.text()));
@@ -122,7 +124,7 @@ public class ResourceOrderChecks extends DslChecks {
 	/** Devices are numbered in the order of the resources, so after a change a path may be that of another resource than the one started around it. */
 	@Check
 	public void deviceIsOfTheReplicaAround(Cluster cluster) {
-		EffectiveCluster effective = effective(cluster);
+		EffectiveCluster effective = effective(cluster).withoutStated();
 		StorageStart storage = effective.storageStart();
 		for (EffectiveService service : effective.services().all()) {
 			for (EffectiveResource resource : service.inStartOrder()) {

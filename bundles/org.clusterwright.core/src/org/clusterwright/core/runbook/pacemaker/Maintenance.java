@@ -96,13 +96,11 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 		String id = resources.id(service);
 		out.section("Stop, start or work on a service");
 		out.text("Always go through Pacemaker: it treats anything stopped behind its back as a failure. For " + RichText.value(id) + ":");
-		List<String> dependents = site.cluster().services().all().stream().filter(s -> s.parameter("depend").filter(d -> d.value().value().equals(service.id())).isPresent()
-				&& s.parameter("depend-mode").filter(mode -> mode.value().value().equals("soft")).isEmpty()).map(s -> RichText.value(resources.id(s))).toList();
+		List<String> dependents = resources.startingAfter(service, true);
 		if (!dependents.isEmpty()) {
 			out.warn("Stopping it also stops what depends on it: " + RunbookCluster.listed(dependents) + ".");
 		}
-		List<String> waiting = site.cluster().services().all().stream().filter(s -> s.parameter("depend").filter(d -> d.value().value().equals(service.id())).isPresent())
-				.map(s -> RichText.value(resources.id(s))).filter(name -> !dependents.contains(name)).toList();
+		List<String> waiting = resources.startingAfter(service, false).stream().filter(name -> !dependents.contains(name)).toList();
 		if (!waiting.isEmpty()) {
 			out.warn("While it is stopped, " + RunbookCluster.listed(waiting) + " can keep running, but cannot start or fail over.");
 		}

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.document.RichText;
 import org.clusterwright.core.runbook.Placement;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.model.config.ConfigElement;
@@ -65,6 +66,15 @@ final class Resources {
 		return services.isEmpty() ? "" : "pcs resource " + action + " " + services.stream()
 				.flatMap(s -> s.isStated() && action.matches("enable|disable") ? CibTree.resourceIds(site.cluster(), s).stream().map(id -> quote(id)) : Stream.of(id(s)))
 				.collect(Collectors.joining(" ")) + " --wait";
+	}
+
+	/** The other services that cannot start without one, as rich text: those that also stop with it, or those that do not. */
+	List<String> startingAfter(EffectiveService service, boolean stopWithIt) {
+		List<String> own = CibTree.resourceIds(site.cluster(), service);
+		List<String> later = CibTree.graph(site.cluster()).orderings().stream()
+				.filter(o -> o.mandatory() && !o.oneOfSeveral() && o.thenAction().equals("start") && o.isSymmetrical() == stopWithIt && own.contains(o.first().top().id()))
+				.map(o -> o.then().top().id()).filter(id -> !own.contains(id)).toList();
+		return services().stream().filter(s -> CibTree.resourceIds(site.cluster(), s).stream().anyMatch(later::contains)).map(s -> RichText.value(id(s))).toList();
 	}
 
 	/** Sets a meta attribute on a service and its branches. */

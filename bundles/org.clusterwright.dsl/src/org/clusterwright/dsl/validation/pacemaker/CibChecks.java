@@ -11,9 +11,12 @@ import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.CibView;
+import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.CibClause;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveResource;
@@ -23,6 +26,7 @@ import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Services;
 import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.failure.Hazards;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
@@ -119,6 +123,41 @@ public class CibChecks extends DslChecks {
 			atLeast(guest.design(), "start-timeout", GUEST_TIMEOUT);
 			atLeast(guest.design(), "stop-timeout", GUEST_TIMEOUT);
 		});
+	}
+
+	/** Vendors' guides often give less than the agent advises, so for a stated operation it is only a note. */
+	@Check
+	public void statedOperationsHaveTime(Cluster cluster) {
+		EffectiveCluster effective = effective(cluster);
+		for (EffectiveResource resource : effective.services().defined()) {
+			if (resource.design() instanceof ResourceStatement stated) {
+				OcfAgents.type(effective, resource.type()).filter(t -> t.agent().isPresent()).map(ResourceType::timing).ifPresent(
+						advised -> atLeast(stated, Map.of("start", advised.start(), "stop", advised.stop(), "monitor", advised.monitor())));
+			}
+		}
+	}
+
+	@Check
+	public void statedGuestsCanMove(Cluster cluster) {
+		EffectiveCluster effective = effective(cluster);
+		for (EffectiveService guest : effective.services().all()) {
+			if (guest.isVm() && guest.design() instanceof ResourceStatement stated) {
+				atLeast(stated, Map.of("start", GUEST_TIMEOUT, "stop", GUEST_TIMEOUT));
+				CibTree.graph(effective).resource(stated.getName()).map(resource -> resource.meta().get("allow-migrate"))
+						.filter(on -> CibResource.isTrue(on.value()) && !effective.storageStart().replicasOf(guest).stream().allMatch(effective.replication()::isDualPrimary))
+						.ifPresent(on -> reportOrigin(Code.UNSAFE_PROPERTY, on.origin(), "allow-migrate true",
+								"every move fails: the guest's disks are active on one node only"));
+			}
+		}
+	}
+
+	private void atLeast(ResourceStatement resource, Map<String, String> advisedByAction) {
+		for (CibClause op : Statements.all(resource, CibClause.class)) {
+			String advised = advisedByAction.get(String.valueOf(op.getAction()));
+			op.getPairs().stream().filter(pair -> advised != null && "timeout".equals(pair.getKey())).map(CibStatements::value)
+					.filter(time -> OperationChecks.millis(time.value()).filter(millis -> millis < Duration.parse(advised).millis()).isPresent())
+					.forEach(time -> reportValue(Code.TIMEOUT_SHORT, Severity.INFO, time, resource, "The " + op.getAction() + " timeout", advised));
+		}
 	}
 
 	private void atLeast(Block block, String key, String advised) {

@@ -129,6 +129,8 @@ public class OperationChecks extends ResultChecks {
 						.or(() -> effective(design).addressOwners().of(ip.value())
 								.filter(owner -> owner.kind() == AddressOwners.Kind.NODE
 										|| owner.kind() == AddressOwners.Kind.BMC)
+								.filter(owner -> !effective(design).services().floatingAddresses()
+										.containsValue(owner.address()))
 								.map(owner -> "it belongs to " + owner))
 						.ifPresent(why -> at(Code.ADDRESS_IN_USE, origin, resource.id(), ip.value(), why));
 			}
