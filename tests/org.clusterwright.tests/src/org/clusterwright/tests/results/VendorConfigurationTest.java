@@ -70,6 +70,7 @@ class VendorConfigurationTest {
 			el9      | IPaddr2          | ip=10.0.0.50 cidr_netmsk=24   | WARNING name-misspelled cidr_netmsk=
 			el9      | Filesystem       | fstype=xfs                    | WARNING agent-misused Filesystem
 			debian12 | exportfs         | directory=/srv clientspec=x   | WARNING agent-misused exportfs
+			debian12 | fence_dummy      | pcmk_delay_max=5              | WARNING agent-misused fence_dummy
 			debian13 | exportfs         | directory=/srv clientspec=x   |
 			el9      | exportfs         | directory=/srv clientspec=x   |
 			""")

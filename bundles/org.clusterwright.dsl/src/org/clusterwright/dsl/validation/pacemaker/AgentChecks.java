@@ -39,7 +39,14 @@ public class AgentChecks extends ResultChecks {
 					// The scheduler looks for this pair before it unfences anything.
 					if (!unfences && mayBeConfigured(resource)) {
 						at(Code.AGENT_MISUSED, resource.element().origin(), resource.agent(),
-								"needs the meta attribute 'provides unfencing', or no node registers its key");
+								"needs the meta attribute provides set to unfencing, or no node registers its key");
+					}
+				}
+				case "fence_dummy" -> {
+					// In a fence method, it is the error no-power-off.
+					if (isConfigured(resource.element().origin())) {
+						at(Code.AGENT_MISUSED, origin(resource.element(), "type"), resource.agent(),
+								"only pretends to fence a node; use a device that switches it off");
 					}
 				}
 				default -> {

@@ -107,7 +107,7 @@ public class CloneChecks extends ResultChecks {
 					.map(type -> type.map(name -> name + " is not a cluster file system"));
 			case "LVM-activate" -> parameter.apply("vg_access_mode")
 					.filter(mode -> primitive.parameter("activation_mode").filter("shared"::equals).isEmpty())
-					.map(mode -> mode.map(name -> "without 'activation_mode shared', only one node can activate it"));
+					.map(mode -> mode.map(name -> "unless activation_mode is shared, only one node can activate it"));
 			case "IPaddr2", "IPaddr" -> parameter.apply("ip")
 					.filter(ip -> !Instances.isOn(primitive, "globally-unique")
 							&& primitive.parameter("clusterip_hash").isEmpty()
