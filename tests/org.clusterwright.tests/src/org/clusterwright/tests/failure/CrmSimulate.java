@@ -11,9 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.clusterwright.model.config.ConfigElement;
-import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
-import org.clusterwright.model.placement.Scheduler;
 import org.clusterwright.tests.Tool;
 
 /** Asks Pacemaker's own scheduler. A place is {@code resource@node}, with a {@code *} if it is promoted there. */
@@ -22,21 +20,23 @@ final class CrmSimulate {
 
 	private final Path folder;
 	private final SortedSet<String> started;
+	private final boolean hasRemoteNodes;
 
 	/** Brings all nodes up. What is unmanaged becomes so only after it has started. */
 	CrmSimulate(Path folder, String cib) throws IOException {
 		Tool.require("crm_simulate");
 		this.folder = folder;
 		ResourceGraph graph = Cibs.graph(cib);
-		String text = cib.replaceAll("(?s)<status>.*</status>", "<status/>").replaceAll(UNMANAGING, "name=\"later-$1\"")
-				.replaceAll("<node ([^>]*)/>", "<node $1></node>");
+		ConfigElement root = graph.cib().root();
+		root.children("status").forEach(status -> status.children().clear());
 		List<String> events = new ArrayList<>(List.of("-q", "1", "-O", "up.xml"));
-		for (ConfigElement node : graph.cib().section("nodes")) {
-			events.add("--node-up=" + node.value("uname").orElseThrow());
-			text = text.replaceFirst("<node [^>]*\\bid=\"" + node.id() + "\"[^>]*>", "$0" + ofAgents(graph, node.id()));
-		}
-		Files.writeString(folder.resolve("cib.xml"), text);
-		started = run("cib.xml", events).orElseThrow();
+		members(graph).forEach(node -> events.add("--node-up=" + node));
+		root.all().flatMap(element -> element.value("ticket").stream()).distinct()
+				.forEach(ticket -> events.add("--ticket-grant=" + ticket));
+		hasRemoteNodes = cib.matches("(?s).*(<bundle|\"remote\"|\"remote-node\").*");
+		AgentAttributes.addTo(graph);
+		Files.writeString(folder.resolve("cib.xml"), Cibs.text(root).replaceAll(UNMANAGING, "name=\"later-$1\""));
+		started = finish(run("cib.xml", events).orElseThrow(), "up.xml", "1");
 		Path up = folder.resolve("up.xml");
 		Files.writeString(up, Files.readString(up).replace("name=\"later-", "name=\""));
 	}
@@ -51,7 +51,8 @@ final class CrmSimulate {
 	 */
 	Optional<SortedSet<String>> without(String node, boolean quorum) {
 		String votes = quorum ? "1" : "0";
-		return run("up.xml", List.of("-q", votes, "--node-fail=" + node, "-O", "down.xml")).map(first -> {
+		return run("up.xml", List.of("-q", votes, "--node-fail=" + node, "-O", "down.xml")).map(begun -> {
+			SortedSet<String> first = finish(begun, "down.xml", votes);
 			SortedSet<String> places = promotions(first) >= promotions(started) ? first
 					: run("down.xml", List.of("-q", votes)).filter(next -> promotions(next) > promotions(first)
 							&& withoutRoles(next).equals(withoutRoles(first))).orElse(first);
@@ -60,33 +61,27 @@ final class CrmSimulate {
 		});
 	}
 
+	/** The cluster nodes. */
+	static List<String> members(ResourceGraph graph) {
+		return graph.cib().section("nodes").stream().filter(node -> !node.value("type").orElse("").equals("remote"))
+				.map(node -> node.value("uname").orElseThrow()).toList();
+	}
+
+	/** What waits for a connection to a remote node may start only in a later transition. */
+	private SortedSet<String> finish(SortedSet<String> places, String file, String votes) {
+		if (!hasRemoteNodes || run(file, List.of("-q", votes))
+				.filter(next -> next.size() + promotions(next) > places.size() + promotions(places)).isEmpty()) {
+			return places;
+		}
+		return finish(run(file, List.of("-q", votes, "-O", file)).orElseThrow(), file, votes);
+	}
+
 	private static long promotions(SortedSet<String> places) {
 		return places.stream().filter(place -> place.endsWith("*")).count();
 	}
 
 	private static List<String> withoutRoles(SortedSet<String> places) {
 		return places.stream().map(place -> place.replace("*", "")).sorted().toList();
-	}
-
-	/** The attributes that the agents and the fencer set on a healthy node. */
-	private static String ofAgents(ResourceGraph graph, String node) {
-		List<String[]> pairs = new ArrayList<>();
-		pairs.add(new String[] { "#node-unfenced", "1" });
-		for (CibResource resource : graph.resources()) {
-			int factor = Integer.parseInt(resource.parameter("multiplier").orElse("1"));
-			if (resource.isPrimitive() && resource.isPromotable()) {
-				pairs.add(new String[] { "master-" + resource.id(), String.valueOf(Scheduler.PROMOTION_SCORE) });
-			} else if (resource.agent().endsWith(":ping")) {
-				pairs.add(new String[] { resource.parameter("name").orElse("pingd"),
-						String.valueOf(factor * resource.parameter("host_list").orElseThrow().split(" ").length) });
-			} else if (resource.agent().endsWith(":ethmonitor")) {
-				pairs.add(new String[] { "ethmonitor-" + resource.parameter("interface").orElseThrow(), "1" });
-			}
-		}
-		StringBuilder xml = new StringBuilder("<instance_attributes id=\"agents-" + node + "\">");
-		pairs.forEach(pair -> xml.append("<nvpair id=\"agents-%s-%d\" name=\"%s\" value=\"%s\"/>".formatted(node,
-				pairs.indexOf(pair), pair[0], pair[1])));
-		return xml + "</instance_attributes>";
 	}
 
 	private Optional<SortedSet<String>> run(String file, List<String> events) {

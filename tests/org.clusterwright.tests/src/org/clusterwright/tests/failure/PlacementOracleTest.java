@@ -159,7 +159,7 @@ class PlacementOracleTest {
 		return places;
 	}
 
-	private static SortedSet<String> places(Prediction prediction, Function<PlacedResource, List<EffectiveNode>> on,
+	static SortedSet<String> places(Prediction prediction, Function<PlacedResource, List<EffectiveNode>> on,
 			Function<PlacedResource, List<EffectiveNode>> promoted) {
 		SortedSet<String> places = new TreeSet<>();
 		prediction.resources().forEach(resource -> on.apply(resource).forEach(node -> places.add(resource.id() + "@"

@@ -1,0 +1,74 @@
+package org.clusterwright.tests.failure;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.constraints.CibResource;
+import org.clusterwright.model.constraints.ResourceGraph;
+import org.clusterwright.model.constraints.Scores;
+import org.clusterwright.model.placement.Scheduler;
+
+/** Writes into a CIB the node attributes that the agents and the fencer set on healthy nodes. */
+final class AgentAttributes {
+	private AgentAttributes() {
+	}
+
+	static void addTo(ResourceGraph graph) {
+		ConfigElement nodes = graph.cib().root().child("configuration").orElseThrow().child("nodes").orElseThrow();
+		graph.resources().stream().flatMap(AgentAttributes::remoteNodes).forEach(name -> {
+			if (nodes.children().stream().noneMatch(node -> node.value("uname").orElseThrow().equals(name))) {
+				nodes.add("node", nodes.origin()).set("id", name).set("uname", name).set("type", "remote");
+			}
+		});
+		Map<String, Integer> values = values(graph,
+				nodes.all().flatMap(pair -> pair.value("name").stream()).toList());
+		for (ConfigElement node : nodes.children()) {
+			Set<String> own = graph.values(node, "instance_attributes").keySet();
+			ConfigElement set = node.add("instance_attributes", node.origin()).set("id", "agents-" + node.id());
+			values.keySet().stream().filter(name -> !own.contains(name))
+					.forEach(name -> set.add("nvpair", node.origin()).set("id", set.id() + "-" + set.children().size())
+							.set("name", name).set("value", values.get(name).toString()));
+		}
+	}
+
+	private static Stream<String> remoteNodes(CibResource resource) {
+		if (resource.isPrimitive() && promotedReplicas(resource) > 0
+				&& resource.meta("container-attribute-target").isEmpty()) {
+			return IntStream.range(0, Math.max(promotedReplicas(resource), ofContainer(resource, "replicas")))
+					.mapToObj(number -> resource.top().id() + "-" + number);
+		}
+		return resource.agent().equals("ocf:pacemaker:remote") ? Stream.of(resource.id())
+				: resource.meta("remote-node").stream();
+	}
+
+	private static int promotedReplicas(CibResource resource) {
+		return Math.max(ofContainer(resource, "promoted-max"), ofContainer(resource, "masters"));
+	}
+
+	private static int ofContainer(CibResource resource, String name) {
+		return resource.top().element().children().stream().flatMap(child -> child.value(name).stream())
+				.mapToInt(Integer::parseInt).sum();
+	}
+
+	private static Map<String, Integer> values(ResourceGraph graph, List<String> stored) {
+		Map<String, Integer> values = new TreeMap<>(Map.of("#node-unfenced", 1));
+		for (CibResource resource : graph.resources()) {
+			int factor = Scores.parse(resource.parameter("multiplier").orElse("1"));
+			if (resource.isPrimitive() && (resource.isPromotable() || promotedReplicas(resource) > 0)) {
+				String name = "master-" + resource.id();
+				values.put(name, stored.contains(name) ? 1 : Scheduler.PROMOTION_SCORE);
+			} else if (resource.agent().matches(".*:pingd?")) {
+				values.put(resource.parameter("name").orElse("pingd"),
+						factor * resource.parameter("host_list").orElse("").strip().split(" +").length);
+			} else if (resource.agent().endsWith(":ethmonitor")) {
+				values.put(resource.parameter("name")
+						.orElse("ethmonitor-" + resource.parameter("interface").orElse("")), factor);
+			}
+		}
+		return values;
+	}
+}
