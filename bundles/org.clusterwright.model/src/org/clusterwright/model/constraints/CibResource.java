@@ -32,7 +32,10 @@ public final class CibResource {
 		this.agent = agent;
 		this.parameters = Collections.unmodifiableMap(parameters);
 		this.meta = Collections.unmodifiableMap(meta);
-		parent.ifPresent(owner -> owner.children.add(this));
+		}
+
+	void add(CibResource child) {
+		children.add(child);
 	}
 
 	/** Whether Pacemaker reads a text as true. */
@@ -82,6 +85,15 @@ public final class CibResource {
 	/** Also true for Pacemaker 1's {@code master}. */
 	public boolean isClone() {
 		return element.tag().equals("clone") || element.tag().equals("master");
+	}
+
+	public boolean isBundle() {
+		return element.tag().equals("bundle");
+	}
+
+	/** Whether it is a clone or a bundle. */
+	public boolean hasInstances() {
+		return isClone() || isBundle();
 	}
 
 	/** Whether it is a promotable clone, or is inside one. */

@@ -27,6 +27,7 @@ public final class ResourceGraph {
 	private final Map<String, Effective<String>> properties;
 	private final Map<String, CibResource> resources = new LinkedHashMap<>();
 	private final Map<String, List<CibResource>> byTemplate = new HashMap<>();
+	private final ImpliedResources implied;
 	private final ConstraintReader constraints;
 
 	public ResourceGraph(CibView cib) {
@@ -41,6 +42,7 @@ public final class ResourceGraph {
 				.forEach(element -> element.value("id").ifPresent(id -> elements.putIfAbsent(id, element)));
 		properties = values(cib.section("crm_config"), "");
 		cib.section("resources").forEach(element -> read(element, Optional.empty()));
+		implied = new ImpliedResources(this);
 		constraints = new ConstraintReader(this);
 		cib.section("constraints").forEach(constraints::read);
 	}
@@ -79,6 +81,10 @@ public final class ResourceGraph {
 		return Optional.ofNullable(resources.get(id));
 	}
 
+	public ImpliedResources implied() {
+		return implied;
+	}
+
 	/** Without the order that a group implies. */
 	public List<Ordering> orderings() {
 		return Collections.unmodifiableList(constraints.orderings);
@@ -99,13 +105,22 @@ public final class ResourceGraph {
 		if (element != null && element.tag().equals("tag")) {
 			return element.children("obj_ref").stream().flatMap(member -> resource(member.id()).stream()).toList();
 		}
-		return resource(id).map(List::of).orElse(byTemplate.getOrDefault(id, List.of()));
+		return resource(id).or(() -> implied.resource(id)).map(List::of).orElse(byTemplate.getOrDefault(id, List.of()));
 	}
 
 	private void read(ConfigElement element, Optional<CibResource> parent) {
 		if (!TAGS.contains(element.tag())) {
 			return;
 		}
+		CibResource resource = create(element, parent);
+		parent.ifPresent(owner -> owner.add(resource));
+		resources.putIfAbsent(resource.id(), resource);
+		element.value("template").filter(elements::containsKey)
+				.ifPresent(used -> byTemplate.computeIfAbsent(used, id -> new ArrayList<>()).add(resource));
+		element.children().forEach(child -> read(child, Optional.of(resource)));
+	}
+
+	CibResource create(ConfigElement element, Optional<CibResource> parent) {
 		Optional<ConfigElement> template = element.value("template").map(elements::get);
 		Map<String, Effective<String>> parameters = values(element, "instance_attributes");
 		parent.ifPresent(owner -> owner.parameters().forEach(parameters::putIfAbsent));
@@ -115,10 +130,7 @@ public final class ResourceGraph {
 		}
 		String agent = CibView.agent(template.orElse(element));
 		values(cib.section("rsc_defaults"), agent).forEach(meta::putIfAbsent);
-		CibResource resource = new CibResource(element, parent, agent, parameters, meta);
-		resources.putIfAbsent(resource.id(), resource);
-		template.ifPresent(used -> byTemplate.computeIfAbsent(used.id(), id -> new ArrayList<>()).add(resource));
-		element.children().forEach(child -> read(child, Optional.of(resource)));
+		return new CibResource(element, parent, agent, parameters, meta);
 	}
 
 	/**

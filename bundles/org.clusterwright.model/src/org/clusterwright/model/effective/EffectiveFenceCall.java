@@ -2,7 +2,6 @@ package org.clusterwright.model.effective;
 
 import java.util.List;
 import java.util.Optional;
-
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.catalog.FenceWords;
 import org.clusterwright.model.design.FenceCall;
@@ -35,7 +34,7 @@ public record EffectiveFenceCall(FenceCall design, EffectiveNode victim, Optiona
 
 	/** Whether the call writes to the node's slot on an SBD disk. The slot has the node's name, so the call needs no plug. */
 	public boolean isForSbd() {
-		return device.filter(d -> d.agent().value().equals("fence_sbd")).isPresent();
+		return device.filter(d -> d.agent().value().matches("fence_sbd|external/sbd")).isPresent();
 	}
 
 	/** The action: set, or the agent's own, which is reboot for nearly all. */

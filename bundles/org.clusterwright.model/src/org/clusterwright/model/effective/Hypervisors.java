@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-
 import java.util.stream.Stream;
 import org.clusterwright.model.design.Host;
 import org.clusterwright.model.design.Node;
@@ -24,6 +23,11 @@ public final class Hypervisors {
 	/** Agents that switch a virtual machine through its hypervisor, so that they fail when that is down. */
 	private static final Set<String> AGENTS = Set.of("fence_virsh", "fence_pve", "fence_vmware", "fence_vmware_rest",
 			"fence_vmware_soap", "fence_xvm", "fence_virt", "fence_rhevm", "fence_xenapi", "fence_vbox");
+
+	/** Agents that switch a machine through the API of a cloud. */
+	private static final Set<String> CLOUD_AGENTS = Set.of("fence_aliyun", "fence_aws", "fence_aws_vpc_net",
+			"fence_azure_arm", "fence_gce", "fence_ibm_powervs", "fence_ibm_vpc", "fence_kubevirt", "fence_openstack",
+			"external/ec2", "external/gcpstonith");
 
 	/** {@code design} is the first statement that names it. */
 	public record Hypervisor(String name, EObject design) {
@@ -107,6 +111,13 @@ public final class Hypervisors {
 	public boolean isVirtual(EffectiveNode node) {
 		return of(node).isPresent() || cluster.fencing().methods(node).stream().flatMap(m -> m.calls().stream())
 				.anyMatch(Hypervisors::isAsked);
+	}
+
+	/** Whether a node is fenced through a cloud, whose users know neither its hypervisors nor its cables. */
+	public boolean isInCloud(EffectiveNode node) {
+		return cluster.failover().methods(node).orElseGet(() -> cluster.fencing().methods(node)).stream()
+				.flatMap(method -> method.calls().stream()).flatMap(call -> call.device().stream())
+				.anyMatch(device -> CLOUD_AGENTS.contains(device.agent().value()));
 	}
 
 	/** Whether the call asks a hypervisor, or what manages it, to switch a virtual machine. */

@@ -41,7 +41,7 @@ final class ConfiguredLoads {
 				.collect(Collectors.toSet());
 		return schedule.graph.tops().stream().filter(top -> !taken.contains(top) && !top.primitives().isEmpty())
 				.filter(top -> top.primitives().stream().noneMatch(CibResource::isFenceDevice))
-				.filter(top -> top.isClone() ? hasOneRole(top) : Schedule.isConfigured(top) && !isBundle(top))
+				.filter(top -> top.hasInstances() ? hasOneRole(top) : Schedule.isConfigured(top))
 				.map(this::load).toList();
 	}
 
@@ -52,12 +52,8 @@ final class ConfiguredLoads {
 				cluster.nodes(), Optional.empty(), List.of(), List.of(), List.of());
 	}
 
-	private static boolean isBundle(CibResource top) {
-		return top.element().tag().equals("bundle");
-	}
-
 	private boolean hasOneRole(CibResource clone) {
-		return clone.isPromotable() && schedule.before.promotedOn(clone.primitives().getFirst()).size() == 1
+		return schedule.before.promotedOn(clone.primitives().getFirst()).size() == 1
 				&& clone.primitives().stream().noneMatch(primitive -> primitive.agent().endsWith(":drbd"));
 	}
 
@@ -74,7 +70,7 @@ final class ConfiguredLoads {
 				cluster.nodes().stream().filter(node -> replicas.stream().allMatch(r -> r.isOn(node))).toList(),
 				replicas, values(top.primitives(), "device").toList(), List.of(), networks,
 				values(below, "fstype").anyMatch(type -> type.matches("gfs2|ocfs2")), false, top.primitives(),
-				top.isClone());
+				top.hasInstances());
 	}
 
 	private Set<CibResource> withWhatItNeeds(CibResource top) {

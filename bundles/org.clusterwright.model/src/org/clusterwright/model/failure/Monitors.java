@@ -30,10 +30,12 @@ final class Monitors {
 	}
 
 	private final EffectiveCluster cluster;
+	private final ResourceGraph graph;
 	private final List<Monitor> all = new ArrayList<>();
 
 	Monitors(EffectiveCluster cluster, ResourceGraph graph) {
 		this.cluster = cluster;
+		this.graph = graph;
 		graph.resources().stream().filter(r -> r.meta("target-role").filter("Stopped"::equalsIgnoreCase).isEmpty())
 				.forEach(this::add);
 	}
@@ -48,6 +50,9 @@ final class Monitors {
 		all.forEach(monitor -> cluster.nodes().forEach(node -> values
 				.computeIfAbsent(monitor.attribute(), same -> new HashMap<>())
 				.put(node.uname().value(), String.valueOf(monitor.value(rack, node)))));
+		// The design does not describe the links of remote nodes, so they never fail.
+		all.forEach(monitor -> graph.implied().nodes().forEach(remote -> values.get(monitor.attribute())
+				.put(remote.name(), String.valueOf(monitor.multiplier() * monitor.targets().size()))));
 		return values;
 	}
 

@@ -42,6 +42,7 @@ final class OpenStatements {
 	private final Situation start;
 	private final List<OpenRule> rules = new ArrayList<>();
 	private final List<Doubt> unsupported = new ArrayList<>();
+	private final List<Doubt> onDc = new ArrayList<>();
 	private final Set<String> unset = new LinkedHashSet<>();
 
 	OpenStatements(Scheduler scheduler, Monitors monitors, Situation start) {
@@ -54,12 +55,31 @@ final class OpenStatements {
 		Stream.of("crm_config", "rsc_defaults", "resources").flatMap(name -> graph.cib().section(name).stream())
 				.flatMap(ConfigElement::all).filter(set -> set.tag().matches("meta_attributes|cluster_property_set"))
 				.forEach(set -> set.child("rule").ifPresent(rule -> addSet(set, graph.referred(rule))));
-		graph.resources().forEach(this::addUnsupported);
+		graph.cib().section("nodes").stream().flatMap(node -> node.children().stream())
+				.forEach(set -> set.child("rule").ifPresent(rule -> addRule(set.id(), rule, graph.referred(rule))));
 	}
 
 	/** The attributes that rules ask for and that nothing in the CIB sets. */
 	Set<String> unsetAttributes() {
 		return unset;
+	}
+
+	/** The DC that the CIB names, if a rule asks for it. */
+	Optional<String> dc() {
+		return scheduler.nodes().stream().filter(node -> !onDc.isEmpty()
+				&& scheduler.attribute(node, "#is_dc").filter(CibResource::isTrue).isPresent()).findFirst();
+	}
+
+	/** The rules whose effect is open once the nodes elect another DC. */
+	List<Doubt> afterElection() {
+		return onDc;
+	}
+
+	/** The rules that may change where something runs before the failure. */
+	Stream<String> shifting(Layout before) {
+		return rules.stream().filter(rule -> rule.variants().stream()
+				.anyMatch(variant -> workers().anyMatch(primitive -> !before.agrees(variant.before(), primitive))))
+				.map(rule -> rule.doubt().what());
 	}
 
 	/** What any lost node may affect. */
@@ -85,7 +105,8 @@ final class OpenStatements {
 	}
 
 	private Stream<CibResource> workers() {
-		return graph.resources().stream().filter(resource -> resource.isPrimitive() && !resource.isFenceDevice());
+		return Stream.concat(graph.resources().stream(), graph.implied().primitives().stream())
+				.filter(resource -> resource.isPrimitive() && !resource.isFenceDevice());
 	}
 
 	private void addSet(ConfigElement set, ConfigElement rule) {
@@ -98,6 +119,9 @@ final class OpenStatements {
 	}
 
 	private void addRule(String owner, ConfigElement statement, ConfigElement rule) {
+		if (isKnown("#is_dc") && rule.all().anyMatch(part -> part.value("attribute").orElse("").equals("#is_dc"))) {
+			onDc.add(doubt("the rule in " + owner, statement, "which asks which node is elected DC"));
+		}
 		List<String> asked = rule.all().flatMap(part -> Stream.of("attribute", "score-attribute")
 				.flatMap(name -> part.value(name).stream())).filter(name -> !isKnown(name)).toList();
 		Optional<String> changing = asked.stream().filter(this::isKeptByAnAgent).findFirst();
@@ -108,7 +132,7 @@ final class OpenStatements {
 		if (changing.isEmpty() && open.isEmpty()) {
 			return;
 		}
-		List<Set<String>> guesses = new ArrayList<>(List.of(Set.of(), Set.copyOf(scheduler.nodes())));
+		List<Set<String>> guesses = new ArrayList<>(List.of(Set.of(), Set.copyOf(scheduler.allNodes())));
 		if (changing.isPresent()) {
 			scheduler.nodes().forEach(node -> guesses.add(Set.of(node)));
 		}
@@ -121,7 +145,7 @@ final class OpenStatements {
 
 	private boolean isKnown(String attribute) {
 		return monitors.keeps(attribute)
-				|| scheduler.nodes().stream().anyMatch(node -> scheduler.attribute(node, attribute).isPresent());
+				|| scheduler.allNodes().stream().anyMatch(node -> scheduler.attribute(node, attribute).isPresent());
 	}
 
 	/** Agents name their attributes after the resource or after themselves, or take the name as a parameter. */
@@ -132,16 +156,6 @@ final class OpenStatements {
 				.anyMatch(r -> attribute.startsWith(r.id() + "-") || attribute.endsWith("-" + r.id())
 						|| words.contains(r.agent().replaceFirst(".*:", "").toLowerCase(Locale.ROOT))
 						|| r.parameters().values().stream().anyMatch(value -> value.value().equals(attribute)));
-	}
-
-	private void addUnsupported(CibResource resource) {
-		if (resource.element().tag().equals("bundle")) {
-			unsupported.add(doubt("bundle " + resource.id(), resource.element(), "whose containers are not predicted"));
-		} else if (resource.agent().equals("ocf:pacemaker:remote")
-				|| resource.isPrimitive() && resource.meta("remote-node").isPresent()) {
-			unsupported.add(doubt("primitive " + resource.id(), resource.element(),
-					"which adds a remote node that is not predicted"));
-		}
 	}
 
 	private static Doubt doubt(String what, ConfigElement statement, String why) {

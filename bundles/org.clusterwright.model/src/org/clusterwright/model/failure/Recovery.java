@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -64,7 +63,8 @@ final class Recovery {
 						? access(load, node) == Access.NO_QUORUM : obstacle(load, node).isPresent())));
 		List<Fate> fates = new ArrayList<>();
 		workloads.all().forEach(l -> fates.add(workloads.home(l)
-				.map(home -> rack.isRunning(home) ? running(l, home) : orphaned(l, home)).orElseGet(() -> idle(l))));
+				.map(home -> Schedule.isRemote(home) ? remote(l, home)
+						: rack.isRunning(home) ? running(l, home) : orphaned(l, home)).orElseGet(() -> idle(l))));
 		transition.ifPresent(known -> fates.addAll(known.clones(membership.now())));
 		return new Result(withDependencies(fates), spans, transition);
 	}
@@ -112,7 +112,8 @@ final class Recovery {
 		if (alarm.isPresent()) {
 			return Optional.of(start(load, Kind.MOVED, partition::contains, alarm.get().delay(), alarm.get().why()));
 		}
-		boolean live = restart.isEmpty() && failover.migratesLive(load.service());
+		boolean live = restart.isEmpty() && (failover.migratesLive(load.service())
+				|| schedule.graph.implied().node(load.name()).isPresent());
 		return Optional.of(start(load, live ? Kind.MIGRATED : Kind.MOVED, partition::contains, Span.NONE,
 				target.isEmpty() ? "" : transition.get().motive(load, partition)));
 	}
@@ -154,6 +155,27 @@ final class Recovery {
 			return fate(load, Kind.BLOCKED, List.of(), membership.now(), unfenced(List.of(home)));
 		}
 		return start(load, Kind.MOVED, n -> true, Span.NONE, "");
+	}
+
+	/** Of a service on a remote or guest node. It outlasts a move of the connection, but not a restart of the guest. */
+	private Fate remote(Load load, EffectiveNode home) {
+		Schedule schedule = workloads.schedule().orElseThrow();
+		Transition known = transition.orElseThrow();
+		EffectiveNode host = schedule.host(schedule.before, home).orElseThrow();
+		Fate stays = fate(load, Kind.UNAFFECTED, List.of(home), 0, "");
+		boolean alive = known.survives(home, membership.partitionOf(host));
+		if (membership.acting().isEmpty()) {
+			return alive && (failover.noQuorum() == Failover.NoQuorum.FREEZE || isUnmanaged(load)) ? stays
+					: orphaned(load, host);
+		}
+		List<EffectiveNode> partition = membership.acting().getFirst();
+		if (isUnmanaged(load) || !membership.unclean(partition.getFirst()).isEmpty()) {
+			return alive ? stays : orphaned(load, host);
+		}
+		Optional<String> why = known.reboot(home, partition).or(() -> known.restart(load, partition));
+		return why.isEmpty() && known.target(load, partition).orElse(null) == home ? stays
+				: start(load, Kind.MOVED, partition::contains, why.isEmpty() ? Span.NONE : failover.start(load.service()),
+						why.orElse(""));
 	}
 
 	private Fate running(Load load, EffectiveNode home) {
@@ -224,7 +246,7 @@ final class Recovery {
 		Optional<List<EffectiveNode>> partition = membership.acting().stream()
 				.filter(p -> transition.isPresent() && p.stream().anyMatch(allowed)).findFirst();
 		List<EffectiveNode> best = transition.isPresent()
-				? partition.flatMap(p -> transition.get().target(load, p)).filter(allowed)
+				? partition.flatMap(p -> transition.get().target(load, p)).filter(allowed.or(Schedule::isRemote))
 						.filter(n -> n == workloads.home(load).orElse(null) && kind != Kind.STARTED
 								|| obstacle(load, n).isEmpty()).stream().toList()
 				: Workloads.best(load, n -> members.contains(n) && obstacle(load, n).isEmpty(), busy);
@@ -239,7 +261,8 @@ final class Recovery {
 		busy.add(best.getFirst());
 		moved.put(load, best.getFirst());
 		Span start = failover.start(load.service());
-		Optional<EffectiveNetwork> missing = load.networks().keySet().stream().filter(n -> !rack.isAttached(best.getFirst(), n)).findFirst();
+		Optional<EffectiveNetwork> missing = load.networks().keySet().stream()
+				.filter(n -> !Schedule.isRemote(best.getFirst()) && !rack.isAttached(best.getFirst(), n)).findFirst();
 		Fate fate = fate(load, missing.isPresent() ? Kind.UNREACHABLE : kind, best, at + start.millis(), missing.map(n -> Phrases.noLink(best.getFirst(), n)).orElse(why));
 		spans.put(fate, List.of(wait, start));
 		return fate;
@@ -254,6 +277,9 @@ final class Recovery {
 
 	/** Why a service cannot start on a node. */
 	Optional<String> obstacle(Load load, EffectiveNode node) {
+		if (Schedule.isRemote(node)) {
+			return Optional.empty();
+		}
 		String name = node.name().value();
 		if (!load.withDisks().contains(node) || load.localData() && workloads.home(load).orElse(node) != node) {
 			return Optional.of(name + " does not have the disks");

@@ -10,10 +10,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-
+import java.util.stream.Stream;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.constraints.CibResource;
+import org.clusterwright.model.constraints.RemoteNode;
 import org.clusterwright.model.constraints.ResourceGraph;
+import org.clusterwright.model.design.DesignFactory;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
@@ -57,6 +60,7 @@ final class Schedule {
 		monitors = new Monitors(cluster, graph);
 		healthy = Rack.of(cluster, List.of());
 		cluster.nodes().forEach(node -> byUname.put(node.uname().value(), node));
+		graph.implied().nodes().forEach(remote -> byUname.putIfAbsent(remote.name(), standIn(remote)));
 		Map<String, Set<String>> pins = new HashMap<>();
 		Set<String> enabled = new HashSet<>();
 		for (EffectiveService service : cluster.services().all()) {
@@ -86,7 +90,36 @@ final class Schedule {
 		return resource.top().isClone() ? resource.top().id() : names.getOrDefault(resource.top(), resource.top().id());
 	}
 
-	/** Null for a node that only the CIB has. */
+	/** Stands for a remote node where a prediction names a node. It has no vote and no hardware. */
+	private static EffectiveNode standIn(RemoteNode remote) {
+		Effective<String> name = new Effective<>(remote.name(), remote.connection().element().origin());
+		Effective<Long> none = name.map(any -> 0L);
+		return new EffectiveNode(DesignFactory.eINSTANCE.createNode(), none, none, name, name, name);
+	}
+
+	static boolean isRemote(EffectiveNode node) {
+		return node.design().eContainer() == null;
+	}
+
+	/** The cluster node that a remote node runs on or, if it is a machine of its own, is connected to. */
+	Optional<EffectiveNode> host(Layout layout, EffectiveNode remote) {
+		RemoteNode node = graph.implied().node(remote.name().value()).orElseThrow();
+		return Stream.concat(node.container().stream(), Stream.of(node.connection()))
+				.flatMap(resource -> nodes(layout.nodes(resource)).stream()).filter(host -> !isRemote(host)).findFirst();
+	}
+
+	/** The virtual machine or container that a node is. */
+	Optional<CibResource> container(EffectiveNode node) {
+		return graph.implied().node(node.name().value()).flatMap(RemoteNode::container);
+	}
+
+	/** The nodes that run a whole instance of a clone, or a container of a bundle. */
+	List<EffectiveNode> instances(Layout layout, CibResource top) {
+		return top.isClone() ? nodes(layout.nodes(top.primitives().getLast())) : graph.implied().bundle(top).replicas()
+				.stream().flatMap(replica -> nodes(layout.nodes(replica.container())).stream()).toList();
+	}
+
+	/** Null for a cluster node that only the CIB has. */
 	EffectiveNode node(String uname) {
 		return byUname.get(uname);
 	}
@@ -141,7 +174,7 @@ final class Schedule {
 	private List<String> findAssumptions() {
 		List<String> found = new ArrayList<>();
 		List<CibResource> tops = graph.tops().stream().filter(top -> !top.primitives().isEmpty()
-				&& !top.primitives().getFirst().isFenceDevice() && !top.element().tag().equals("bundle")).toList();
+				&& !top.primitives().getFirst().isFenceDevice()).toList();
 		if (!tops.isEmpty()) {
 			found.add("Before the failure, the resources run where Pacemaker puts them at a first start.");
 		}
@@ -157,12 +190,18 @@ final class Schedule {
 		if (!idle.isEmpty()) {
 			found.add("Not running before the failure: " + Phrases.listed(idle.stream()) + ".");
 		}
+		open().dc().ifPresent(dc -> found.add(dc + " is the DC, as when the CIB was saved."));
+		open().shifting(before)
+				.forEach(rule -> found.add("Resources may run elsewhere than shown because of " + rule + "."));
 		if (!open().unsetAttributes().isEmpty()) {
 			found.add("No node has the attribute " + Phrases.listed(open().unsetAttributes().stream())
 					+ ", which a rule asks for and nothing in the design sets.");
 		}
 		if (graph.cib().section("constraints").stream().anyMatch(constraint -> constraint.tag().equals("rsc_ticket"))) {
 			found.add("This site holds all tickets.");
+		}
+		if (graph.implied().nodes().stream().anyMatch(remote -> remote.container().isEmpty())) {
+			found.add("The remote nodes stay up, and every cluster node can reach and fence them.");
 		}
 		return List.copyOf(found);
 	}

@@ -1,6 +1,7 @@
 package org.clusterwright.model.failure;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -12,6 +13,8 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.clusterwright.model.constraints.Bundle;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.Colocation;
 import org.clusterwright.model.constraints.Scores;
@@ -120,7 +123,7 @@ final class Transition {
 		return moved.apply(true).or(() -> moved.apply(false)).orElse("Pacemaker rebalances the remaining nodes");
 	}
 
-	/** The clones that stop on a node that works, start on a new one, or have no instance left. */
+	/** The clones and bundles that stop on a node that works, start on a new one, or have no instance left. */
 	List<Fate> clones(long at) {
 		List<Fate> fates = new ArrayList<>();
 		if (layouts.size() != 1 || !hasRun() || before == Layout.EMPTY) {
@@ -130,10 +133,13 @@ final class Transition {
 		Layout layout = layouts.get(partition);
 		for (CibResource clone : membership.unclean(partition.getFirst()).isEmpty() ? workloads.otherClones()
 				: List.<CibResource>of()) {
-			CibResource last = clone.primitives().getLast();
-			List<EffectiveNode> ran = schedule.nodes(before.nodes(last));
-			List<EffectiveNode> runs = schedule.nodes(layout.nodes(last));
-			List<EffectiveNode> added = runs.stream().filter(node -> !ran.contains(node)).toList();
+			CibResource last = clone.isClone() ? clone.primitives().getLast()
+					: schedule.graph.implied().bundle(clone).replicas().stream().map(Bundle.Replica::container)
+							.findFirst().orElse(clone);
+			List<EffectiveNode> ran = schedule.instances(before, clone);
+			List<EffectiveNode> runs = schedule.instances(layout, clone);
+			List<EffectiveNode> added = runs.stream()
+					.filter(node -> Collections.frequency(runs, node) > Collections.frequency(ran, node)).toList();
 			List<EffectiveNode> left = ran.stream().filter(n -> partition.contains(n) && !runs.contains(n)).toList();
 			Optional<EffectiveNode> from = ran.stream().filter(node -> !runs.contains(node)).findFirst();
 			if (!added.isEmpty()) {
@@ -148,10 +154,25 @@ final class Transition {
 		return fates;
 	}
 
-	/** All primitives but those in bundles. */
+	/** Why the guest node that a service ran on restarts, as a clause. */
+	Optional<String> reboot(EffectiveNode node, List<EffectiveNode> partition) {
+		Layout layout = layouts.get(partition);
+		return schedule.container(node).filter(container -> layout.restartedBy(container).isPresent()
+				|| !layout.agrees(before, container) && (!survives(node, partition)
+						|| container.meta("allow-migrate").filter(CibResource::isTrue).isEmpty()))
+				.map(container -> node.name().value() + " stops with " + container.id());
+	}
+
+	/** Whether a remote node runs on without the cluster nodes that are outside a partition. */
+	boolean survives(EffectiveNode remote, List<EffectiveNode> partition) {
+		return schedule.container(remote).stream().flatMap(container -> schedule.nodes(before.nodes(container)).stream())
+				.allMatch(host -> Schedule.isRemote(host) || partition.contains(host));
+	}
+
+	/** All primitives, with those that Pacemaker adds for bundles and guest nodes. */
 	List<PlacedResource> resources() {
-		return schedule.graph.resources().stream()
-				.filter(resource -> resource.isPrimitive() && !resource.top().element().tag().equals("bundle"))
+		return Stream.concat(schedule.graph.resources().stream(), schedule.graph.implied().primitives().stream())
+				.filter(CibResource::isPrimitive)
 				.map(primitive -> new PlacedResource(primitive.id(), schedule.nodes(before.nodes(primitive)),
 						inTheEnd(primitive, layout -> layout.nodes(primitive)),
 						schedule.nodes(before.promotedOn(primitive)),
@@ -168,8 +189,10 @@ final class Transition {
 					|| schedule.isUnmanaged(primitive) : !membership.unclean(partition.getFirst()).isEmpty()) {
 				layout = before;
 			}
-			for (String uname : layout == null ? List.<String>of() : where.apply(layout)) {
-				Optional.ofNullable(schedule.node(uname)).filter(partition::contains).ifPresent(nodes::add);
+			for (EffectiveNode node : schedule.nodes(layout == null ? List.of() : where.apply(layout))) {
+				if (Schedule.isRemote(node) ? layout != before || survives(node, partition) : partition.contains(node)) {
+					nodes.add(node);
+				}
 			}
 		}
 		return List.copyOf(nodes);
@@ -178,6 +201,9 @@ final class Transition {
 	private Layout run(Situation situation) {
 		Schedule.Result result = before == Layout.EMPTY ? schedule.start(situation) : schedule.next(situation);
 		doubts.addAll(result.doubts());
+		if (before == Layout.EMPTY || schedule.open().dc().filter(situation.online()::contains).isEmpty()) {
+			doubts.addAll(schedule.open().afterElection());
+		}
 		return result.layout();
 	}
 

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Nic;
@@ -173,7 +172,8 @@ public final class Wiring {
 
 	/** Virtual machines have no cables of their own, so the design is not asked for any. */
 	boolean isAllVirtual() {
-		return switches.isEmpty() && cluster.nodes().stream().allMatch(cluster.hypervisors()::isVirtual);
+		return switches.isEmpty() && cluster.nodes().stream()
+				.allMatch(node -> cluster.hypervisors().isVirtual(node) || cluster.hypervisors().isInCloud(node));
 	}
 
 	private List<String> undescribedDisks() {

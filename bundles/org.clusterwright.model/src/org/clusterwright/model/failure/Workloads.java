@@ -89,8 +89,9 @@ final class Workloads {
 		loads.stream().filter(Load::role).map(Load::service).forEach(roles::add);
 		Set<CibResource> taken = loads.stream().flatMap(load -> load.primitives().stream()).map(CibResource::top)
 				.collect(Collectors.toSet());
-		otherClones = known.graph.tops().stream().filter(top -> top.isClone() && !taken.contains(top)
-				&& !top.primitives().isEmpty() && !top.primitives().getFirst().isFenceDevice()).toList();
+		otherClones = known.graph.tops().stream().filter(top -> !taken.contains(top) && (top.isBundle()
+				|| top.isClone() && !top.primitives().isEmpty() && !top.primitives().getFirst().isFenceDevice()))
+				.toList();
 	}
 
 	Optional<Schedule> schedule() {
@@ -111,7 +112,8 @@ final class Workloads {
 		for (CibResource primitive : load.primitives()) {
 			for (String uname : load.role() ? layout.promotedOn(primitive) : layout.nodes(primitive)) {
 				EffectiveNode node = schedule.orElseThrow().node(uname);
-				if (node != null && (!primitive.top().isClone() || load.service().nodes().contains(node))) {
+				if (node != null && (load.role() || !primitive.top().isClone()
+						|| load.service().nodes().contains(node))) {
 					return Optional.of(node);
 				}
 			}
@@ -148,7 +150,8 @@ final class Workloads {
 	}
 
 	private List<EffectiveNode> findPrimaries(ReplicatedResource resource) {
-		Stream<EffectiveNode> users = loads.stream().filter(l -> l.replicas().stream().anyMatch(r -> r == resource)).flatMap(l -> home(l).stream());
+		Stream<EffectiveNode> users = loads.stream().filter(l -> l.replicas().stream().anyMatch(r -> r == resource)).flatMap(l -> home(l).stream())
+				.filter(node -> !Schedule.isRemote(node));
 		boolean two = cluster.replication().isDualPrimary(resource);
 		return Stream.concat(users, resource.hosts().stream().filter(h -> two).map(ReplicaHost::node)).distinct().limit(two ? 2 : 1).toList();
 	}

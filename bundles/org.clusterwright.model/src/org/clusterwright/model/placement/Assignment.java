@@ -1,6 +1,7 @@
 package org.clusterwright.model.placement;
 
 import java.util.List;
+import java.util.Optional;
 import org.clusterwright.model.constraints.Role;
 import org.clusterwright.model.constraints.Scores;
 import org.clusterwright.model.placement.Influence.Mode;
@@ -10,6 +11,7 @@ final class Assignment {
 	private final Nodes nodes;
 	private final Following following;
 	private final boolean countsCapacity;
+	private List<Item> connections = List.of();
 
 	Assignment(Nodes nodes, boolean countsCapacity) {
 		this.nodes = nodes;
@@ -18,7 +20,15 @@ final class Assignment {
 	}
 
 	void placeAll(List<Item> tops) {
-		(countsCapacity ? new Capacity(nodes).sorted(tops) : tops).forEach(top -> place(top, Item.NOWHERE));
+		List<Item> sorted = countsCapacity ? new Capacity(nodes).sorted(tops) : tops;
+		// The connections decide which remote nodes the others can use.
+		connections = sorted.stream().filter(top -> top.remoteNode != Item.NOWHERE).toList();
+		connections.forEach(connection -> place(connection, Item.NOWHERE));
+		sorted.forEach(top -> place(top, Item.NOWHERE));
+	}
+
+	Optional<Item> connectionTo(int node) {
+		return connections.stream().filter(connection -> connection.remoteNode == node).findFirst();
 	}
 
 	/** {@code preferred} wins among equally good nodes. */
@@ -33,6 +43,9 @@ final class Assignment {
 		item.placing = true;
 		if (item.resource.isClone()) {
 			new Instances(nodes, this, item).place();
+		} else if (item.resource.isBundle()) {
+			new Instances(nodes, this, item).spread();
+			item.replicas.placeRest(this);
 		} else if (item.resource.isPrimitive()) {
 			placePrimitive(item, preferred);
 		} else if (!item.children.isEmpty()) {
@@ -88,6 +101,9 @@ final class Assignment {
 		if (primitive.node != Item.NOWHERE) {
 			primitive.scoreOfNode = primitive.scores[primitive.node];
 			nodes.book(primitive, primitive.node, 1);
+		}
+		if (primitive.remoteNode != Item.NOWHERE) {
+			nodes.setOnline(primitive.remoteNode, primitive.node != Item.NOWHERE);
 		}
 	}
 

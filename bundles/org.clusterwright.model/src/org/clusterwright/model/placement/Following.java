@@ -15,6 +15,8 @@ record Following(Nodes nodes) {
 		}
 		if (primary.resource.isClone()) {
 			followClone(dependent, primary, tie);
+		} else if (primary.resource.isBundle()) {
+			followBundle(dependent, primary, tie);
 		} else if (primary.resource.isGroup()) {
 			if (!primary.children.isEmpty()) {
 				apply(dependent, tie.isMandatory() ? primary.children.getLast() : primary.children.getFirst(), tie);
@@ -28,7 +30,8 @@ record Following(Nodes nodes) {
 
 	/** Whether a role in a colocation lets it act on where an item runs. */
 	static boolean concerns(Tie tie, Role role, Item item) {
-		return role == Role.STARTED || tie.score() > 0 == (role == item.role);
+		// In Pacemaker 2.1.5, a bundle's container does not have the role of what runs in it.
+		return role == Role.STARTED || tie.score() > 0 == (role == item.role && item.top().replicas == null);
 	}
 
 	private void score(Item dependent, int at, Tie tie) {
@@ -77,13 +80,26 @@ record Following(Nodes nodes) {
 				return;
 			}
 		}
-		if (tie.dependent().resource.isClone() && tie.dependent().traits.interleaved()) {
+		if (tie.dependent().resource.hasInstances() && tie.dependent().traits.interleaved()) {
 			partner(dependent, clone).ifPresentOrElse(partner -> apply(dependent, partner, tie),
 					() -> confine(dependent, List.of(), tie.isMandatory()));
 		} else if (tie.isMandatory()) {
 			confine(dependent, clone.children, true);
 		} else {
 			clone.children.forEach(instance -> apply(dependent, instance, tie));
+		}
+	}
+
+	private void followBundle(Item dependent, Item bundle, Tie tie) {
+		if (tie.dependent().resource.hasInstances()) {
+			partner(dependent, bundle).ifPresentOrElse(partner -> apply(dependent, partner, tie),
+					() -> confine(dependent, List.of(), tie.isMandatory()));
+		} else if (tie.isMandatory()) {
+			confine(dependent, bundle.children.stream()
+					.filter(container -> tie.primaryRole() != Role.PROMOTED || container.role == Role.PROMOTED).toList(),
+					true);
+		} else {
+			bundle.children.forEach(container -> apply(dependent, container, tie));
 		}
 	}
 

@@ -23,8 +23,9 @@ final class Instances {
 		this.assignment = assignment;
 		this.clone = clone;
 		counts = new int[nodes.count];
-		perNode = Traits.flag(clone.resource, "globally-unique", false)
+		int ofClone = Traits.flag(clone.resource, "globally-unique", false)
 				? Traits.count(clone.resource, "clone-node-max", 1) : 1;
+		perNode = clone.replicas == null ? ofClone : clone.replicas.perHost();
 	}
 
 	void place() {
@@ -38,7 +39,15 @@ final class Instances {
 				clone.scores = Influence.add(nodes, clone.scores, tie.dependent(), tie, Mode.GENTLE, true);
 			}
 		}
-		if (isOrderRelevant()) {
+		spread();
+		if (clone.traits.promotable()) {
+			promotion.chooseRoles();
+		}
+	}
+
+	/** Also for the containers of a bundle. */
+	void spread() {
+		if (clone.resource.isBundle() || isOrderRelevant()) {
 			clone.children.sort(order(nodes, clone));
 		}
 		int available = (int) IntStream.range(0, nodes.count)
@@ -53,9 +62,6 @@ final class Instances {
 			}
 		}
 		clone.children.stream().filter(instance -> !instance.placed).forEach(instance -> place(instance, Item.NOWHERE));
-		if (clone.traits.promotable()) {
-			promotion.chooseRoles();
-		}
 	}
 
 	/** With an instance for every node and no roles, they are interchangeable, and sorting them is slow. */

@@ -27,6 +27,10 @@ final class Item {
 	int[] scores;
 	/** The location scores of a clone's promoted role. */
 	int[] promotionBonus;
+	/** For a bundle, whose children are its containers. */
+	Replicas replicas;
+	/** For a connection, the node that it leads to. */
+	int remoteNode = NOWHERE;
 	int number;
 	int priority;
 	boolean managed;

@@ -16,26 +16,37 @@ final class Nodes {
 	private final Situation situation;
 	private final boolean[] online;
 	private final boolean[] available;
+	private final boolean managesAll;
 	private final int[] load;
 	private final List<Map<String, Long>> free = new ArrayList<>();
 
 	/** {@code managesAll} ignores maintenance. */
-	Nodes(Scheduler scheduler, Situation situation, boolean managesAll) {
+	Nodes(Scheduler scheduler, Situation situation, Layout before, boolean managesAll) {
+		this.managesAll = managesAll;
 		this.scheduler = scheduler;
 		this.situation = situation;
-		count = scheduler.nodes().size();
+		count = scheduler.allNodes().size();
 		online = new boolean[count];
 		available = new boolean[count];
 		load = new int[count];
 		for (int node = 0; node < count; node++) {
-			online[node] = situation.online().contains(name(node));
-			available[node] = online[node] && !has(node, "standby") && (managesAll || !has(node, "maintenance"));
+			setOnline(node, (isRemote(node) ? before.running().keySet() : situation.online()).contains(name(node)));
 			free.add(new HashMap<>(scheduler.capacity(node)));
 		}
 	}
 
+	void setOnline(int node, boolean up) {
+		online[node] = up;
+		available[node] = up && !has(node, "standby") && (managesAll || !has(node, "maintenance"));
+	}
+
+	/** Whether it is anything but a cluster node. */
+	boolean isRemote(int node) {
+		return node >= scheduler.nodes().size();
+	}
+
 	String name(int node) {
-		return scheduler.nodes().get(node);
+		return scheduler.allNodes().get(node);
 	}
 
 	/** Null if the node does not have it. */

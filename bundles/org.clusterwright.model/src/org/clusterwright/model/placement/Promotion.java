@@ -87,7 +87,7 @@ record Promotion(Nodes nodes, Item promotable) {
 	}
 
 	/** The agent sets it at run time. Some keep it in the CIB; a node without one is then their last choice. */
-	private int score(int node) {
+	int score(int node) {
 		return stored(node).orElseGet(() -> IntStream.range(0, nodes.count).anyMatch(n -> stored(n).isPresent()) ? 1
 				: Scheduler.PROMOTION_SCORE);
 	}

@@ -14,6 +14,7 @@ import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.Colocation;
 import org.clusterwright.model.constraints.Location;
+import org.clusterwright.model.constraints.RemoteNode;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.constraints.Role;
 import org.clusterwright.model.constraints.Scores;
@@ -30,6 +31,8 @@ final class Round {
 	private final boolean managesAll;
 	private final Nodes nodes;
 	private final List<Item> tops = new ArrayList<>();
+	/** The tops, and the addresses and connections of bundles. */
+	private final List<Item> roots = new ArrayList<>();
 	private final List<Tie> ties = new ArrayList<>();
 	private final Map<CibResource, Item> items = new IdentityHashMap<>();
 	/** With resource-discovery=exclusive, a resource runs only on the nodes that such constraints name. */
@@ -41,9 +44,11 @@ final class Round {
 		this.before = before;
 		this.managesAll = managesAll;
 		graph = scheduler.graph();
-		nodes = new Nodes(scheduler, situation, managesAll);
+		nodes = new Nodes(scheduler, situation, before, managesAll);
 		scheduler.tops().forEach(top -> tops.add(item(top, null, Item.NOWHERE)));
 		graph.locations().forEach(this::locate);
+		IntStream.range(0, nodes.count).forEach(this::weighHealth);
+		limitRemoteNodes();
 		exclusive.forEach((item, named) -> IntStream.range(0, nodes.count).filter(node -> !named.get(node))
 				.forEach(item::ban));
 		situation.bans().forEach((id, banned) -> graph.resource(id).map(this::item).ifPresent(item -> banned.stream()
@@ -58,20 +63,24 @@ final class Round {
 
 	Layout run() {
 		graph.colocations().forEach(this::colocate);
-		tops.forEach(this::hold);
-		new Assignment(nodes, !scheduler.strategy().equals("default")).placeAll(tops);
+		roots.forEach(this::hold);
 		StartOrder order = new StartOrder(graph.orderings(), ties, this::item);
-		order.apply();
+		roots.stream().flatMap(root -> root.primitives.stream()).forEach(item -> contain(item, order));
+		new Assignment(nodes, !scheduler.strategy().equals("default")).placeAll(tops);
+		order.apply(roots);
 		Map<String, List<String>> running = new LinkedHashMap<>();
 		Map<String, List<String>> promoted = new HashMap<>();
-		for (Item top : tops) {
-			List<Item> primitives = new ArrayList<>(top.primitives);
+		for (Item root : roots) {
+			List<Item> primitives = new ArrayList<>(root.primitives);
+			if (root.replicas != null) {
+				root.replicas.inner().forEach(primitives::add);
+			}
 			primitives.removeIf(primitive -> primitive.node == Item.NOWHERE);
 			primitives.sort(Comparator.comparingInt(primitive -> primitive.node));
 			for (Item primitive : primitives) {
 				String id = primitive.resource.id();
 				running.computeIfAbsent(id, same -> new ArrayList<>(1)).add(nodes.name(primitive.node));
-				if (primitive.role == Role.PROMOTED) {
+				if (primitive.role == Role.PROMOTED && primitive.top().replicas == null) {
 					promoted.computeIfAbsent(id, same -> new ArrayList<>(1)).add(nodes.name(primitive.node));
 				}
 			}
@@ -79,17 +88,68 @@ final class Round {
 		return new Layout(running, promoted, order.restarted, order.waiting);
 	}
 
-	/** What is inside a clone stands for the clone. Null for a bundle. */
+	/** Connections, fence devices and guest nodes run on cluster nodes. A bundle's nodes are for its primitive. */
+	private void limitRemoteNodes() {
+		List<Item> local = new ArrayList<>();
+		for (RemoteNode remote : graph.implied().nodes()) {
+			Item connection = item(remote.connection());
+			int node = scheduler.index(remote.name());
+			connection.remoteNode = node;
+			local.add(connection);
+			if (remote.isOfBundle()) {
+				roots.forEach(root -> root.ban(node));
+			} else {
+				remote.container().map(this::item).ifPresent(local::add);
+			}
+		}
+		for (int i = scheduler.nodes().size(); i < nodes.count; i++) {
+			int node = i;
+			local.forEach(item -> item.ban(node));
+			roots.stream().flatMap(root -> root.primitives.stream()).filter(item -> item.resource.isFenceDevice())
+					.forEach(item -> item.ban(node));
+		}
+	}
+
+	/** A connection, or a resource with the meta attribute container, starts with its container and after it. */
+	private void contain(Item item, StartOrder order) {
+		Optional<CibResource> container = graph.implied().node(item.resource.id()).flatMap(RemoteNode::container)
+				.or(() -> item.resource.meta("container").flatMap(graph::resource));
+		if (container.isEmpty()) {
+			return;
+		}
+		Optional<RemoteNode> inside = graph.implied().nodes().stream().filter(remote -> item.remoteNode == Item.NOWHERE
+				&& (remote.container().equals(container) || remote.connection() == container.get())).findFirst();
+		if (inside.isPresent()) {
+			IntStream.range(0, nodes.count).filter(node -> !nodes.name(node).equals(inside.get().name()))
+					.forEach(item::ban);
+			return;
+		}
+		order.add(item(container.get()), item);
+		if (!item.resource.top().isBundle()) {
+			Tie.of(item, item(container.get()), Scores.INFINITY, true).register();
+		}
+	}
+
+	/** What is written inside a clone or a bundle stands for the whole. */
 	private Item item(CibResource resource) {
-		return items.get(resource.top().isClone() ? resource.top() : resource);
+		return items.get(resource.top().isClone() || !items.containsKey(resource) ? resource.top() : resource);
 	}
 
 	/** {@code home} is the node on which the instance of a clone ran. */
 	private Item item(CibResource resource, Item parent, int home) {
-		Item item = new Item(resource, scheduler.traits(resource), parent, nodes.count, scheduler.isSymmetric());
+		Item item = new Item(resource, scheduler.traits(resource), parent, nodes.count, scheduler.isSymmetric()
+				|| graph.implied().node(resource.id()).flatMap(RemoteNode::container).isPresent());
 		items.put(resource, item);
+		if (parent == null) {
+			roots.add(item);
+		}
 		if (resource.isClone()) {
 			addInstances(item);
+		} else if (resource.isBundle()) {
+			item.promotionBonus = new int[nodes.count];
+			graph.implied().bundle(resource).replicas()
+					.forEach(replica -> item.children.add(item(replica.container(), item, home)));
+			item.replicas = new Replicas(scheduler, nodes, item, before, part -> item(part, null, home));
 		} else if (resource.isPrimitive()) {
 			List<String> ran = before.nodes(resource);
 			if (!resource.top().isClone()) {
@@ -161,8 +221,20 @@ final class Round {
 			return;
 		}
 		item.add(node, score);
+		if (item.replicas != null) {
+			item.replicas.addresses().forEach(address -> address.add(node, score));
+		}
 		for (Item child : item.children) {
-			locate(child, role, node, item.resource.isClone() || child == item.children.getFirst() ? score : 0);
+			locate(child, role, node, item.resource.hasInstances() || child == item.children.getFirst() ? score : 0);
+		}
+	}
+
+	private void weighHealth(int node) {
+		int health = scheduler.health(node);
+		for (Item top : health == 0 ? List.<Item>of() : tops) {
+			if (health > 0 || !Traits.flag(top.resource, "allow-unhealthy-nodes", false)) {
+				locate(top, Role.STARTED, node, health);
+			}
 		}
 	}
 
@@ -187,8 +259,7 @@ final class Round {
 		for (int i = 1; item.resource.isGroup() && i < item.children.size(); i++) {
 			Item member = item.children.get(i);
 			if (Traits.flag(item.resource, "collocated", true)) {
-				new Tie(member, Role.STARTED, item.children.get(i - 1), Role.STARTED, Scores.INFINITY, "",
-						member.traits.critical()).register();
+				Tie.of(member, item.children.get(i - 1), Scores.INFINITY, member.traits.critical()).register();
 			}
 		}
 	}

@@ -3,19 +3,23 @@ package org.clusterwright.model.placement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.Location;
 import org.clusterwright.model.constraints.ResourceGraph;
+import org.clusterwright.model.constraints.Scores;
 import org.clusterwright.model.effective.Effective;
 
-/** Places the resources of a CIB on its cluster nodes. Bundles and remote nodes are left out. For one thread. */
+/** Places the resources of a CIB on its nodes. For one thread. */
 public final class Scheduler {
 	/** The promotion score that every instance is assumed to have: what DRBD's agent gives an up-to-date copy. */
 	public static final int PROMOTION_SCORE = 10_000;
@@ -29,6 +33,7 @@ public final class Scheduler {
 	private final Map<CibResource, Traits> traits = new IdentityHashMap<>();
 	private final Map<Location, Integer> scores = new IdentityHashMap<>();
 	private final List<CibResource> tops;
+	private final List<String> members;
 	private final String strategy;
 	private final boolean symmetric;
 	private final boolean stopsAll;
@@ -40,11 +45,20 @@ public final class Scheduler {
 	private Scheduler(ResourceGraph graph, Optional<Guess> guess) {
 		this.graph = graph;
 		this.guess = guess;
-		graph.cib().section("nodes").stream().filter(node -> node.value("type").filter("remote"::equals).isEmpty())
-				.forEach(this::addNode);
+		List<ConfigElement> listed = graph.cib().section("nodes");
+		listed.stream().filter(node -> node.value("type").filter("remote"::equals).isEmpty()
+				&& node.value("uname").flatMap(graph.implied()::node).isEmpty())
+				.forEach(node -> addNode(node, "cluster"));
+		members = List.copyOf(nodes);
+		graph.implied().nodes().forEach(remote -> addNode(listed.stream()
+				.filter(node -> node.value("uname").orElse("").equals(remote.name())).findFirst()
+				.orElseGet(() -> new ConfigElement("node", remote.connection().element().origin())
+						.set("id", remote.name()).set("uname", remote.name())),
+				remote.container().isPresent() ? "container" : "remote"));
 		graph.resources().forEach(resource -> traits.put(resource, Traits.of(graph, resource)));
 		graph.locations().forEach(location -> scores.put(location, location.score()));
-		tops = graph.tops().stream().filter(top -> top.isPrimitive() || top.isGroup() || top.isClone())
+		tops = Stream.concat(graph.tops().stream(),
+				graph.implied().primitives().stream().filter(implied -> implied.parent().isEmpty()))
 				.sorted(Comparator.comparingInt(top -> -traits(top).priority())).toList();
 		strategy = property("placement-strategy").orElse("default").toLowerCase(Locale.ROOT);
 		symmetric = property("symmetric-cluster").map(CibResource::isTrue).orElse(true);
@@ -62,8 +76,13 @@ public final class Scheduler {
 		return graph;
 	}
 
-	/** In the order of the CIB. */
+	/** The cluster nodes, in the order of the CIB. */
 	public List<String> nodes() {
+		return members;
+	}
+
+	/** The cluster nodes, and then the remote nodes, the guest nodes and those of bundles. */
+	public List<String> allNodes() {
 		return nodes;
 	}
 
@@ -74,7 +93,20 @@ public final class Scheduler {
 
 	/** Where everything runs after one transition. The nodes that are not online have been fenced. */
 	public Layout next(Layout before, Situation situation) {
-		return new Round(this, situation, before, false).run();
+		boolean fences = property("stonith-enabled").map(CibResource::isTrue).orElse(true);
+		return new Round(this, situation, fences ? before : withoutLostNodes(before, situation), false).run();
+	}
+
+	/** Without fencing, Pacemaker does not read what ran on a lost node, or behind its connections. */
+	private Layout withoutLostNodes(Layout before, Situation situation) {
+		Set<String> lost = new HashSet<>(members);
+		lost.removeAll(situation.online());
+		graph.implied().nodes().stream().filter(remote -> lost.containsAll(before.nodes(remote.connection())))
+				.forEach(remote -> lost.add(remote.name()));
+		Map<String, List<String>> running = new HashMap<>(before.running());
+		running.replaceAll((id, ran) -> ran.stream().filter(node -> !lost.contains(node)).toList());
+		running.values().removeIf(List::isEmpty);
+		return new Layout(running, before.promoted(), Map.of(), Map.of());
 	}
 
 	/** Tells whether the location constraints let a resource run on a node. */
@@ -99,6 +131,22 @@ public final class Scheduler {
 
 	String attribute(int node, String name) {
 		return attributes.get(node).get(name);
+	}
+
+	/** What node-health-strategy makes of the health attributes that the CIB keeps for a node. */
+	int health(int node) {
+		String plan = property("node-health-strategy").orElse("none");
+		if (plan.equals("none")) {
+			return 0;
+		}
+		int base = plan.equals("progressive") ? Scores.parse(property("node-health-base").orElse("")) : 0;
+		return attributes.get(node).entrySet().stream().filter(pair -> pair.getKey().startsWith("#health"))
+				.map(pair -> pair.getValue().toLowerCase(Locale.ROOT)).map(value -> switch (plan + " " + value) {
+					case "migrate-on-red red", "only-green red", "only-green yellow" -> "-INFINITY";
+					case "progressive red", "custom red" -> property("node-health-red").orElse("-INFINITY");
+					default -> property("node-health-" + value).filter(set -> plan.matches("progressive|custom"))
+							.orElse(value);
+				}).mapToInt(Scores::parse).reduce(base, Scores::add);
 	}
 
 	int index(String node) {
@@ -142,17 +190,20 @@ public final class Scheduler {
 		return graph.property(name).map(Effective::value);
 	}
 
-	private void addNode(ConfigElement node) {
+	private void addNode(ConfigElement node, String kind) {
 		String name = node.value("uname").orElse("");
 		if (indexes.putIfAbsent(name, nodes.size()) != null) {
 			return;
 		}
 		nodes.add(name);
-		Map<String, String> own = new HashMap<>(Map.of("#uname", name, "#id", node.id(), "#kind", "cluster"));
+		Map<String, String> own = new HashMap<>(Map.of("#uname", name, "#id", node.id(), "#kind", kind));
 		graph.values(node, "instance_attributes").forEach((key, value) -> own.putIfAbsent(key, value.value()));
 		property("cluster-name").ifPresent(cluster -> own.put("#cluster-name", cluster));
 		Optional.ofNullable(own.getOrDefault("site-name", own.get("#cluster-name")))
 				.ifPresent(site -> own.put("#site-name", site));
+		graph.cib().root().value("dc-uuid")
+				.filter(dc -> graph.cib().section("nodes").stream().anyMatch(listed -> listed.id().equals(dc)))
+				.ifPresent(dc -> own.put("#is_dc", String.valueOf(dc.equals(node.id()))));
 		attributes.add(own);
 		capacities.add(Traits.amounts(graph.values(node, "utilization")));
 	}

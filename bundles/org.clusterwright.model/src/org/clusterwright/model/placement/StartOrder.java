@@ -14,7 +14,8 @@ import org.clusterwright.model.constraints.Role;
 /** What mandatory orders make of the chosen nodes: a resource cannot start without another, or restarts with it. */
 final class StartOrder {
 	/** Any one of {@code firsts} will do. */
-	private record Need(List<Item> firsts, boolean promoted, Item then, boolean toPromote, boolean symmetrical) {
+	private record Need(List<Item> firsts, boolean promoted, Item then, boolean toPromote, boolean symmetrical,
+			boolean anyInstance) {
 	}
 
 	final Map<String, CibResource> restarted = new HashMap<>();
@@ -34,22 +35,33 @@ final class StartOrder {
 				Object key = order.oneOfSeveral() ? List.of(order.constraint(), then) : new Object();
 				alternatives.computeIfAbsent(key, same -> new Need(new ArrayList<>(),
 						order.firstAction().equals("promote"), then, order.thenAction().equals("promote"),
-						order.isSymmetrical())).firsts().add(first);
+						order.isSymmetrical(),
+						!order.constraint().value("require-all").map(CibResource::isTrue).orElse(true)))
+						.firsts().add(first);
 			}
 		}
 		needs.addAll(alternatives.values());
 	}
 
-	void apply() {
+	/** An order that Pacemaker adds by itself. */
+	void add(Item first, Item then) {
+		needs.add(new Need(List.of(first), false, then, false, true, false));
+	}
+
+	void apply(List<Item> roots) {
 		do {
 			changed = false;
 			needs.forEach(this::stopIfUnmet);
+			roots.stream().filter(root -> root.remoteNode != Item.NOWHERE && root.node == Item.NOWHERE)
+					.forEach(connection -> roots.stream().flatMap(root -> root.primitives.stream())
+							.filter(primitive -> primitive.node == connection.remoteNode)
+							.forEach(primitive -> stop(primitive, false, connection)));
 			ties.stream().filter(Tie::isMandatory).forEach(this::stopWithPrimary);
 		} while (changed);
 		do {
 			changed = false;
 			needs.stream().filter(need -> need.symmetrical() && !need.toPromote() && need.firsts().size() == 1
-					&& !need.then().top().resource.isClone()).forEach(this::restartWithFirst);
+					&& !need.then().top().resource.hasInstances()).forEach(this::restartWithFirst);
 		} while (changed);
 	}
 
@@ -58,7 +70,7 @@ final class StartOrder {
 	}
 
 	private static List<Item> instances(Item item) {
-		return item.resource.isClone() ? item.children : List.of(item);
+		return item.resource.hasInstances() ? item.children : List.of(item);
 	}
 
 	private void stopIfUnmet(Need need) {
@@ -76,18 +88,20 @@ final class StartOrder {
 	}
 
 	private boolean isReady(Item first, Need need, Item then) {
-		boolean local = first.resource.isClone() && need.then().resource.isClone() && need.then().traits.interleaved();
+		// With clone-min, Pacemaker counts the instances on all nodes instead of pairing them.
+		int least = first.resource.isClone() ? Traits.count(first.resource, "clone-min", need.anyInstance() ? 1 : 0) : 0;
+		boolean local = least == 0 && first.resource.hasInstances() && need.then().resource.hasInstances()
+				&& need.then().traits.interleaved();
 		long ready = instances(first).stream().filter(instance -> !local || instance.location() == then.location())
 				.filter(instance -> instance.primitives.stream().allMatch(primitive -> primitive.node != Item.NOWHERE
 						&& (!need.promoted() || !first.traits.promotable() || primitive.role == Role.PROMOTED)))
 				.count();
-		return ready >= (first.resource.isClone() && !local ? Math.max(1, Traits.count(first.resource, "clone-min", 1))
-				: 1);
+		return ready >= Math.max(1, least);
 	}
 
 	/** A primary that has a node but cannot start there keeps its dependents from starting. */
 	private void stopWithPrimary(Tie tie) {
-		boolean promoted = tie.primaryRole() == Role.PROMOTED;
+		boolean promoted = tie.primaryRole() == Role.PROMOTED && tie.primary().traits.promotable();
 		if (tie.primary().top() == tie.dependent().top() || tie.primary().primitives.stream()
 				.anyMatch(primary -> primary.node != Item.NOWHERE && (!promoted || primary.role == Role.PROMOTED))) {
 			return;
@@ -119,7 +133,7 @@ final class StartOrder {
 		List<Item> active = first.primitives.stream().filter(primitive -> primitive.node != Item.NOWHERE
 				&& (!need.promoted() || primitive.role == Role.PROMOTED)).toList();
 		// Of a clone, only the instance on the same node counts, unless the order is about a promotion elsewhere.
-		boolean local = first.resource.isClone()
+		boolean local = first.resource.hasInstances()
 				&& (!need.promoted() || active.stream().anyMatch(primitive -> primitive.node == at));
 		boolean starts = active.stream().filter(primitive -> !local || primitive.node == at)
 				.anyMatch(primitive -> primitive.node != primitive.previous || need.promoted() && !primitive.wasPromoted

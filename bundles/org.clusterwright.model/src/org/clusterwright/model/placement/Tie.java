@@ -14,9 +14,14 @@ import org.clusterwright.model.constraints.Scores;
  */
 record Tie(Item dependent, Role dependentRole, Item primary, Role primaryRole, int score, String attribute,
 		boolean influence) {
-	/** By priority, then promotable clones, clones, groups and primitives, then by ID. */
+	/** By priority, then bundles, promotable clones, clones, groups and primitives, then by ID. */
 	private static final Comparator<Item> ORDER = Comparator.<Item>comparingInt(item -> -item.priority)
 			.thenComparingInt(Tie::rank).thenComparing(item -> item.resource.id());
+
+	/** One that Pacemaker adds by itself. */
+	static Tie of(Item dependent, Item primary, int score, boolean influence) {
+		return new Tie(dependent, Role.STARTED, primary, Role.STARTED, score, "", influence);
+	}
 
 	void register() {
 		leads(dependent);
@@ -55,6 +60,9 @@ record Tie(Item dependent, Role dependentRole, Item primary, Role primaryRole, i
 	}
 
 	private static int rank(Item item) {
+		if (item.resource.isBundle()) {
+			return -1;
+		}
 		if (item.resource.isClone()) {
 			return item.traits.promotable() ? 0 : 1;
 		}

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.clusterwright.model.constraints.Bundle;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.constraints.Role;
@@ -21,8 +22,16 @@ record Traits(int priority, int stickiness, boolean stopped, boolean neverPromot
 				&& graph.property("maintenance-mode").map(Effective::value).filter(CibResource::isTrue).isEmpty();
 		return new Traits(resource.meta("priority").map(Scores::parse).orElse(0), stickiness, role.equals("stopped"),
 				Role.of(role) == Role.UNPROMOTED, managed, flag(resource, "critical", true),
-				flag(resource, "interleave", false), resource.isPromotable(),
-				amounts(graph.values(resource.element(), "utilization")));
+				flag(resource, "interleave", false),
+				resource.isPromotable() || resource.isBundle() && graph.implied().bundle(resource).promotedMax() > 0,
+				amounts(graph.values(consumer(graph, resource).element(), "utilization")));
+	}
+
+	/** A bundle's container takes the capacity that the primitive inside it asks for. */
+	private static CibResource consumer(ResourceGraph graph, CibResource resource) {
+		return resource.parent().filter(CibResource::isBundle).map(graph.implied()::bundle)
+				.filter(bundle -> bundle.replicas().stream().anyMatch(replica -> replica.container() == resource))
+				.flatMap(Bundle::inner).orElse(resource);
 	}
 
 	static Map<String, Long> amounts(Map<String, Effective<String>> values) {

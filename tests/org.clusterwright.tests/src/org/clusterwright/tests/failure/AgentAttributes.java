@@ -61,6 +61,10 @@ final class AgentAttributes {
 			if (resource.isPrimitive() && (resource.isPromotable() || promotedReplicas(resource) > 0)) {
 				String name = "master-" + resource.id();
 				values.put(name, stored.contains(name) ? 1 : Scheduler.PROMOTION_SCORE);
+				if (resource.meta("globally-unique").filter(CibResource::isTrue).isPresent()) {
+					IntStream.range(0, resource.meta("clone-max").map(Scores::parse).orElse(graph.cib().section("nodes")
+							.size())).forEach(number -> values.put(name + ":" + number, values.get(name)));
+				}
 			} else if (resource.agent().matches(".*:pingd?")) {
 				values.put(resource.parameter("name").orElse("pingd"),
 						factor * resource.parameter("host_list").orElse("").strip().split(" +").length);

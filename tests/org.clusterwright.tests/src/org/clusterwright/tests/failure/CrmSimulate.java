@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.constraints.ResourceGraph;
@@ -20,7 +21,7 @@ final class CrmSimulate {
 
 	private final Path folder;
 	private final SortedSet<String> started;
-	private final boolean hasRemoteNodes;
+	private final List<String> remoteNodes = new ArrayList<>();
 
 	/** Brings all nodes up. What is unmanaged becomes so only after it has started. */
 	CrmSimulate(Path folder, String cib) throws IOException {
@@ -28,12 +29,16 @@ final class CrmSimulate {
 		this.folder = folder;
 		ResourceGraph graph = Cibs.graph(cib);
 		ConfigElement root = graph.cib().root();
-		root.children("status").forEach(status -> status.children().clear());
+		root.children().removeAll(root.children("status"));
+		ConfigElement status = root.add("status", root.origin());
+		// The controller writes these. Left to itself, crm_simulate takes a bundle's node for a lost cluster node.
+		graph.implied().nodes().forEach(node -> remoteNodes.add(node.name()));
+		remoteNodes.forEach(name -> status.add("node_state", root.origin()).set("id", name).set("uname", name)
+				.set("remote_node", "true"));
 		List<String> events = new ArrayList<>(List.of("-q", "1", "-O", "up.xml"));
 		members(graph).forEach(node -> events.add("--node-up=" + node));
 		root.all().flatMap(element -> element.value("ticket").stream()).distinct()
 				.forEach(ticket -> events.add("--ticket-grant=" + ticket));
-		hasRemoteNodes = cib.matches("(?s).*(<bundle|\"remote\"|\"remote-node\").*");
 		AgentAttributes.addTo(graph);
 		Files.writeString(folder.resolve("cib.xml"), Cibs.text(root).replaceAll(UNMANAGING, "name=\"later-$1\""));
 		started = finish(run("cib.xml", events).orElseThrow(), "up.xml", "1");
@@ -69,7 +74,7 @@ final class CrmSimulate {
 
 	/** What waits for a connection to a remote node may start only in a later transition. */
 	private SortedSet<String> finish(SortedSet<String> places, String file, String votes) {
-		if (!hasRemoteNodes || run(file, List.of("-q", votes))
+		if (remoteNodes.isEmpty() || run(file, List.of("-q", votes))
 				.filter(next -> next.size() + promotions(next) > places.size() + promotions(places)).isEmpty()) {
 			return places;
 		}
@@ -100,6 +105,18 @@ final class CrmSimulate {
 				.forEach(resource -> resource.children("node").forEach(node -> places.add(
 						resource.id().replaceFirst(":[0-9]+$", "") + "@" + node.value("name").orElseThrow()
 								+ (resource.value("role").orElseThrow().matches("Promoted|Master") ? "*" : ""))));
+		forgetImpliedStops(places, output);
 		return Optional.of(places);
+	}
+
+	/** The controller erases the history of a remote node that was fenced, but crm_simulate keeps it. */
+	private void forgetImpliedStops(SortedSet<String> places, String output) {
+		remoteNodes.stream().filter(node -> places.stream().noneMatch(place -> place.startsWith(node + "@")))
+				.forEach(node -> places.removeIf(place -> place.replace("*", "").endsWith("@" + node)));
+		Pattern.compile("<rsc_action [^>]*/>").matcher(remoteNodes.isEmpty() ? "" : output).results()
+				.map(match -> Cibs.tree(match.group())).filter(action -> action.value("dest").isPresent()
+						&& !action.value("dest").equals(action.value("source")))
+				.forEach(move -> move.value("source").filter(remoteNodes::contains)
+						.ifPresent(node -> places.remove(move.value("resource").orElseThrow() + "@" + node)));
 	}
 }

@@ -162,8 +162,11 @@ class PlacementOracleTest {
 	static SortedSet<String> places(Prediction prediction, Function<PlacedResource, List<EffectiveNode>> on,
 			Function<PlacedResource, List<EffectiveNode>> promoted) {
 		SortedSet<String> places = new TreeSet<>();
-		prediction.resources().forEach(resource -> on.apply(resource).forEach(node -> places.add(resource.id() + "@"
-				+ node.uname().value() + (promoted.apply(resource).contains(node) ? "*" : ""))));
+		prediction.resources().forEach(resource -> {
+			List<EffectiveNode> left = new ArrayList<>(promoted.apply(resource));
+			on.apply(resource).forEach(
+					node -> places.add(resource.id() + "@" + node.uname().value() + (left.remove(node) ? "*" : "")));
+		});
 		return places;
 	}
 

@@ -21,6 +21,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.failure.Fence;
 import org.clusterwright.model.failure.PlacedResource;
 import org.clusterwright.model.failure.Prediction;
+import org.clusterwright.model.failure.Verdict;
 import org.clusterwright.model.failure.WhatIf;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
@@ -91,6 +92,9 @@ public final class SchedulerComparison {
 		}
 		Set<String> from = PlacementOracleTest.places(prediction, PlacedResource::from, PlacedResource::promotedFrom);
 		Set<String> on = PlacementOracleTest.places(prediction, PlacedResource::on, PlacedResource::promotedOn);
+		if (started.isEmpty() && !from.isEmpty() && prediction.verdict() == Verdict.BLOCKED) {
+			return new Result(Grade.NOT_COMPARABLE, "nothing starts in crm_simulate. " + prediction.summary());
+		}
 		if (!from.equals(started)) {
 			return wrong("at the start", from, started);
 		}
