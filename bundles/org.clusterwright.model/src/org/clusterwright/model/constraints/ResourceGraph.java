@@ -63,6 +63,11 @@ public final class ResourceGraph {
 				.flatMap(owner -> owner.children(tag).stream()).toList(), "");
 	}
 
+	/** A resource's own parameters, with the sets whose rule passes a test. */
+	public Map<String, Effective<String>> parameters(CibResource resource, Predicate<ConfigElement> holds) {
+		return values(resource.element().children("instance_attributes"), holds);
+	}
+
 	public CibView cib() {
 		return cib;
 	}
@@ -138,9 +143,13 @@ public final class ResourceGraph {
 	 * {@code agent} is for the rules that choose defaults by a resource's type.
 	 */
 	private Map<String, Effective<String>> values(List<ConfigElement> sets, String agent) {
+		return values(sets, rule -> holds(rule, agent));
+	}
+
+	private Map<String, Effective<String>> values(List<ConfigElement> sets, Predicate<ConfigElement> holds) {
 		Map<String, Effective<String>> values = new LinkedHashMap<>();
 		sets.reversed().stream().map(this::referred)
-				.filter(set -> set.child("rule").map(rule -> holds(referred(rule), agent)).orElse(true))
+				.filter(set -> set.child("rule").map(rule -> holds.test(referred(rule))).orElse(true))
 				.sorted(Comparator.<ConfigElement, Boolean>comparing(set -> !set.id().equals("cib-bootstrap-options"))
 						.thenComparingInt(set -> -Scores.parse(set.value("score").orElse(""))))
 				.flatMap(set -> set.children(Vocabulary.PAIR).stream()).forEach(pair -> {

@@ -41,7 +41,9 @@ final class Replicas {
 					.filter(connection -> before.promotedOn(bundle.inner().get()).contains(connection.id())).isPresent();
 			Parts parts = new Parts(container, replica.address().map(create), replica.connection().map(create));
 			parts.address().ifPresent(address -> Tie.of(address, container, Scores.INFINITY, true).register());
-			parts.connection().ifPresent(connection -> Tie.of(connection, container, NEAR_CONTAINER, false).register());
+			// Only a container that has to start anyway heeds what its connection prefers.
+			boolean lost = container.previous != Item.NOWHERE && !nodes.isOnline(container.previous);
+			parts.connection().ifPresent(connection -> Tie.of(connection, container, NEAR_CONTAINER, lost).register());
 			all.add(parts);
 		}
 	}

@@ -96,6 +96,9 @@ final class Round {
 			int node = scheduler.index(remote.name());
 			connection.remoteNode = node;
 			local.add(connection);
+			if (remote.container().isPresent() && !situation.online().containsAll(before.nodes(remote.connection()))) {
+				nodes.setOnline(node, false);
+			}
 			if (remote.isOfBundle()) {
 				roots.forEach(root -> root.ban(node));
 			} else {

@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
+import org.clusterwright.model.effective.Effective;
 
 /** Evaluates a rule for one resource on one node. Dates never match, because a prediction has no clock. */
 final class Rules {
@@ -25,7 +26,7 @@ final class Rules {
 	static boolean holds(ResourceGraph graph, ConfigElement rule, CibResource resource,
 			UnaryOperator<String> attributes, Function<ConfigElement, Optional<Boolean>> guessed) {
 		return holds(graph, rule, part -> guessed.apply(part)
-				.orElseGet(() -> part.tag().equals("expression") && matches(part, resource, attributes)), 0);
+				.orElseGet(() -> part.tag().equals("expression") && matches(graph, part, resource, attributes)), 0);
 	}
 
 	private static boolean holds(ResourceGraph graph, ConfigElement written, Predicate<ConfigElement> expression,
@@ -38,11 +39,12 @@ final class Rules {
 				? rule.children().stream().anyMatch(test) : rule.children().stream().allMatch(test);
 	}
 
-	private static boolean matches(ConfigElement expression, CibResource resource, UnaryOperator<String> attributes) {
+	private static boolean matches(ResourceGraph graph, ConfigElement expression, CibResource resource,
+			UnaryOperator<String> attributes) {
 		String actual = attributes.apply(expression.value("attribute").orElse(""));
 		String wanted = expression.value("value").flatMap(value -> switch (expression.value("value-source")
 				.orElse("")) {
-			case "param" -> resource.parameter(value);
+			case "param" -> parameter(graph, resource, value, attributes);
 			case "meta" -> resource.meta(value);
 			default -> expression.value("value");
 		}).orElse(null);
@@ -64,6 +66,14 @@ final class Rules {
 			case "gte" -> order >= 0;
 			default -> false;
 		};
+	}
+
+	/** A parameter can differ from node to node. Its own rule cannot ask for parameters. */
+	private static Optional<String> parameter(ResourceGraph graph, CibResource resource, String name,
+			UnaryOperator<String> attributes) {
+		return Optional.ofNullable(graph.parameters(resource, rule -> holds(graph, rule, resource, attributes,
+				part -> part.value("value-source").filter("param"::equals).map(source -> false))).get(name))
+				.map(Effective::value).or(() -> resource.parameter(name));
 	}
 
 	private static int compare(String one, String other, String type) {

@@ -49,6 +49,7 @@ final class StartOrder {
 	}
 
 	void apply(List<Item> roots) {
+		roots.stream().filter(root -> root.resource.isGroup()).forEach(this::stopWithUnmanaged);
 		do {
 			changed = false;
 			needs.forEach(this::stopIfUnmet);
@@ -63,6 +64,12 @@ final class StartOrder {
 			needs.stream().filter(need -> need.symmetrical() && !need.toPromote() && need.firsts().size() == 1
 					&& !need.then().top().resource.hasInstances()).forEach(this::restartWithFirst);
 		} while (changed);
+	}
+
+	/** A group does not recover while a member that the cluster may not stop is on a lost node. */
+	private void stopWithUnmanaged(Item group) {
+		group.children.stream().filter(member -> !member.managed && member.node != member.previous).findFirst()
+				.ifPresent(member -> stop(group, false, member));
 	}
 
 	private static boolean isUp(String action) {
@@ -101,7 +108,10 @@ final class StartOrder {
 
 	/** A primary that has a node but cannot start there keeps its dependents from starting. */
 	private void stopWithPrimary(Tie tie) {
-		boolean promoted = tie.primaryRole() == Role.PROMOTED && tie.primary().traits.promotable();
+		boolean promoted = tie.primaryRole() == Role.PROMOTED;
+		if (promoted && !tie.primary().traits.promotable()) {
+			return;
+		}
 		if (tie.primary().top() == tie.dependent().top() || tie.primary().primitives.stream()
 				.anyMatch(primary -> primary.node != Item.NOWHERE && (!promoted || primary.role == Role.PROMOTED))) {
 			return;
@@ -110,7 +120,8 @@ final class StartOrder {
 			if (instance.location() == Item.NOWHERE) {
 				instance.primitives.forEach(primitive -> waiting.putIfAbsent(primitive.resource.id(),
 						tie.primary().resource));
-			} else if (instance.location() != instance.previousLocation() && tie.primary().primitives.stream()
+			} else if ((instance.location() != instance.previousLocation() || tie.dependentRole() == Role.PROMOTED
+					&& !instance.primitives.getFirst().wasPromoted) && tie.primary().primitives.stream()
 					.anyMatch(primary -> waiting.containsKey(primary.resource.id()))) {
 				stop(instance, tie.dependentRole() == Role.PROMOTED, tie.primary());
 			}

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.constraints.CibResource;
+import org.clusterwright.model.constraints.RemoteNode;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.constraints.Scores;
 import org.clusterwright.model.placement.Scheduler;
@@ -19,7 +19,8 @@ final class AgentAttributes {
 
 	static void addTo(ResourceGraph graph) {
 		ConfigElement nodes = graph.cib().root().child("configuration").orElseThrow().child("nodes").orElseThrow();
-		graph.resources().stream().flatMap(AgentAttributes::remoteNodes).forEach(name -> {
+		// crm_simulate would add the missing ones as cluster nodes.
+		graph.implied().nodes().stream().map(RemoteNode::name).forEach(name -> {
 			if (nodes.children().stream().noneMatch(node -> node.value("uname").orElseThrow().equals(name))) {
 				nodes.add("node", nodes.origin()).set("id", name).set("uname", name).set("type", "remote");
 			}
@@ -35,30 +36,11 @@ final class AgentAttributes {
 		}
 	}
 
-	private static Stream<String> remoteNodes(CibResource resource) {
-		if (resource.isPrimitive() && promotedReplicas(resource) > 0
-				&& resource.meta("container-attribute-target").isEmpty()) {
-			return IntStream.range(0, Math.max(promotedReplicas(resource), ofContainer(resource, "replicas")))
-					.mapToObj(number -> resource.top().id() + "-" + number);
-		}
-		return resource.agent().equals("ocf:pacemaker:remote") ? Stream.of(resource.id())
-				: resource.meta("remote-node").stream();
-	}
-
-	private static int promotedReplicas(CibResource resource) {
-		return Math.max(ofContainer(resource, "promoted-max"), ofContainer(resource, "masters"));
-	}
-
-	private static int ofContainer(CibResource resource, String name) {
-		return resource.top().element().children().stream().flatMap(child -> child.value(name).stream())
-				.mapToInt(Integer::parseInt).sum();
-	}
-
 	private static Map<String, Integer> values(ResourceGraph graph, List<String> stored) {
 		Map<String, Integer> values = new TreeMap<>(Map.of("#node-unfenced", 1));
 		for (CibResource resource : graph.resources()) {
 			int factor = Scores.parse(resource.parameter("multiplier").orElse("1"));
-			if (resource.isPrimitive() && (resource.isPromotable() || promotedReplicas(resource) > 0)) {
+			if (resource.isPrimitive() && (resource.isPromotable() || resource.top().isBundle())) {
 				String name = "master-" + resource.id();
 				values.put(name, stored.contains(name) ? 1 : Scheduler.PROMOTION_SCORE);
 				if (resource.meta("globally-unique").filter(CibResource::isTrue).isPresent()) {

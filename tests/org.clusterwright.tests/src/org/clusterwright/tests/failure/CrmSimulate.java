@@ -31,7 +31,6 @@ final class CrmSimulate {
 		ConfigElement root = graph.cib().root();
 		root.children().removeAll(root.children("status"));
 		ConfigElement status = root.add("status", root.origin());
-		// The controller writes these. Left to itself, crm_simulate takes a bundle's node for a lost cluster node.
 		graph.implied().nodes().forEach(node -> remoteNodes.add(node.name()));
 		remoteNodes.forEach(name -> status.add("node_state", root.origin()).set("id", name).set("uname", name)
 				.set("remote_node", "true"));

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.clusterwright.core.imports.DesignImport;
 import org.clusterwright.core.imports.ImportSources;
+import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.failure.Fence;
@@ -99,11 +100,23 @@ public final class SchedulerComparison {
 			return wrong("at the start", from, started);
 		}
 		if (on.equals(ended)) {
-			return new Result(Grade.AGREES, "");
+			return fits(prediction, cluster) ? new Result(Grade.AGREES, "") : new Result(Grade.WRONG,
+					"the places agree, but not the outcome " + prediction.verdict() + ": " + prediction.summary());
 		}
 		// In crm_simulate, any device fences any node.
 		return prediction.fences().stream().anyMatch(fence -> fence.result() != Fence.Result.FENCED)
 				? new Result(Grade.NOT_COMPARABLE, prediction.summary()) : wrong("without " + uname, on, ended);
+	}
+
+	/** A resource that is lost is no mere failover, and an outage has a resource that stops. */
+	private static boolean fits(Prediction prediction, EffectiveCluster cluster) {
+		ResourceGraph graph = Stacks.resources(cluster).orElseThrow();
+		boolean lost = prediction.resources().stream().anyMatch(each -> !each.from().isEmpty() && each.on().isEmpty()
+				&& graph.resource(each.id()).filter(resource -> !resource.isFenceDevice()).isPresent());
+		boolean less = prediction.resources().stream().anyMatch(each -> each.on().size() + 1 < each.from().size()
+				|| each.promotedOn().isEmpty() && !each.promotedFrom().isEmpty());
+		return lost ? prediction.verdict().isWorseThan(Verdict.RACE)
+				: less || prediction.quorate().isEmpty() || prediction.verdict() != Verdict.OUTAGE;
 	}
 
 	private static Result wrong(String when, Set<String> ours, Set<String> theirs) {
