@@ -83,6 +83,10 @@ public final class ImpliedResources {
 					inner.map(present -> connect(bundle.id() + "-" + number, container, bundle))));
 			address = address.flatMap(ImpliedResources::nextAddress);
 		}
+		if (promoted == 0 && bundle.meta("promotable").filter(CibResource::isTrue).isPresent()) {
+			// Pacemaker clones the primitive, and that clone inherits the bundle's meta attributes.
+			promoted = bundle.meta("promoted-max").map(Scores::parse).orElse(1);
+		}
 		return new Bundle(List.copyOf(replicas), inner,
 				byPort ? 1 : Math.max(1, count(engine.get(), "replicas-per-host", 1)), promoted);
 	}

@@ -2,9 +2,7 @@ package org.clusterwright.model.failure;
 
 import java.util.List;
 import java.util.Optional;
-
 import org.clusterwright.model.design.Service;
-import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
 
@@ -38,7 +36,7 @@ public record Fate(EffectiveService service, Kind kind, Optional<EffectiveNode> 
 	}
 
 	static boolean isStated(EffectiveService service) {
-		return service.design() instanceof Service || service.design() instanceof VmService;
+		return service.design() instanceof Service || service.isVm() || !service.all().isEmpty();
 	}
 
 	public String name() {

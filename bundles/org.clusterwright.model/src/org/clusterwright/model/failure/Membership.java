@@ -12,7 +12,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
-
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Failover;
@@ -36,6 +35,7 @@ final class Membership {
 	/** By partition; cleared whenever a node is written off. */
 	private final Map<List<EffectiveNode>, List<EffectiveNode>> unclean = new IdentityHashMap<>();
 	private final Set<EffectiveNode> victims = new LinkedHashSet<>();
+	private List<EffectiveNode> lostRemotes = List.of();
 	private Rack rack;
 	private List<List<EffectiveNode>> partitions;
 	private List<List<EffectiveNode>> quorate;
@@ -112,8 +112,9 @@ final class Membership {
 	/** The nodes that a member has lost and that are not fenced. */
 	List<EffectiveNode> unclean(EffectiveNode member) {
 		List<EffectiveNode> partition = partitionOf(member);
-		return partition.size() == cluster.nodes().size() ? List.of() : unclean.computeIfAbsent(partition,
-				same -> cluster.nodes().stream().filter(n -> !isWrittenOff(n) && !partition.contains(n)).toList());
+		return partition.size() == cluster.nodes().size() && lostRemotes.isEmpty() ? List.of()
+				: unclean.computeIfAbsent(partition, same -> Stream.concat(cluster.nodes().stream(), lostRemotes.stream())
+						.filter(n -> !isWrittenOff(n) && !partition.contains(n)).toList());
 	}
 
 	/** Plays the failure through until the membership is stable. */
@@ -128,6 +129,26 @@ final class Membership {
 			reform();
 			fenceTheLost(this::beforeFencing);
 		}
+		workloads.schedule().filter(known -> !known.lostRemotes(rack).isEmpty()).ifPresent(this::loseRemotes);
+	}
+
+	List<EffectiveNode> lostRemotes() {
+		return lostRemotes;
+	}
+
+	/** A remote node has no vote, but is fenced like a member. */
+	private void loseRemotes(Schedule schedule) {
+		lostRemotes = schedule.lostRemotes(rack);
+		unclean.clear();
+		for (EffectiveNode remote : lostRemotes) {
+			String connection = "The connection to " + remote.name().value();
+			schedule.detection(remote).ifPresentOrElse(span -> {
+				now = Math.max(now, span.millis());
+				timeline.add(Timeline.step(span.millis(), Topic.SERVICES, connection + " fails", List.of(span),
+						remote.name().origin().element()));
+			}, () -> timeline.unknown(connection + " has no monitor, so the failure may go unnoticed."));
+		}
+		fenceTheLost((partition, victim) -> Span.NONE);
 	}
 
 	private Span beforeFencing(List<EffectiveNode> partition, EffectiveNode victim) {

@@ -33,7 +33,7 @@ final class OpenStatements {
 	private record Variant(Scheduler scheduler, Layout before) {
 	}
 
-	private record OpenRule(Doubt doubt, List<Variant> variants) {
+	private record OpenRule(Doubt doubt, boolean dated, List<Variant> variants) {
 	}
 
 	private final Scheduler scheduler;
@@ -91,8 +91,11 @@ final class OpenStatements {
 	List<Doubt> affecting(Layout before, Layout after, Situation situation) {
 		return rules.stream().filter(rule -> rule.variants().stream().anyMatch(variant -> {
 			Layout other = variant.scheduler().next(variant.before(), situation);
-			return workers().anyMatch(primitive -> !after.agrees(other, primitive)
-					&& !(after.agrees(before, primitive) && other.agrees(variant.before(), primitive)));
+			return workers().anyMatch(primitive -> {
+				boolean stays = after.agrees(before, primitive);
+				boolean staysToo = other.agrees(variant.before(), primitive);
+				return after.agrees(other, primitive) ? rule.dated() && stays != staysToo : !(stays && staysToo);
+			});
 		})).map(OpenRule::doubt).toList();
 	}
 
@@ -138,7 +141,7 @@ final class OpenStatements {
 		}
 		rules.add(new OpenRule(doubt("the rule in " + owner, statement, changing
 				.map(name -> "which asks for the node attribute " + name + " that is set at run time")
-				.orElse("which depends on the date")), guesses.stream()
+				.orElse("which depends on the date")), changing.isEmpty(), guesses.stream()
 						.map(nodes -> scheduler.guessing(new Guess(rule, open, nodes)))
 						.map(guessing -> new Variant(guessing, guessing.first(start))).toList()));
 	}

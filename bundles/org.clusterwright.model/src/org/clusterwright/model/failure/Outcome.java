@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Span;
@@ -52,7 +51,7 @@ record Outcome(EffectiveCluster cluster, Workloads workloads, Membership members
 		if (!membership.race().isEmpty()) {
 			return Verdict.RACE;
 		}
-		if (has(Kind.MOVED) || !cluster.nodes().stream().allMatch(rack::isRunning)) {
+		if (has(Kind.MOVED) || !membership.lostRemotes().isEmpty() || !cluster.nodes().stream().allMatch(rack::isRunning)) {
 			return Verdict.FAILOVER;
 		}
 		return timeline.weaknesses().isEmpty() && membership.partitions().size() == 1 ? Verdict.NO_EFFECT : Verdict.DEGRADED;
@@ -60,7 +59,8 @@ record Outcome(EffectiveCluster cluster, Workloads workloads, Membership members
 
 	/** The nodes that the cluster takes to be off although they never lost power: they run on, or may wake up. */
 	private List<EffectiveNode> undead() {
-		return cluster.nodes().stream().filter(n -> membership.isWrittenOff(n) && membership.rack().isPowered(n) && !membership.acting().isEmpty()
+		return Stream.concat(cluster.nodes().stream(), membership.lostRemotes().stream())
+				.filter(n -> membership.isWrittenOff(n) && membership.rack().isPowered(n) && !membership.acting().isEmpty()
 				&& membership.fences().stream().noneMatch(f -> f.hit().contains(n))).toList();
 	}
 

@@ -1,7 +1,6 @@
 package org.clusterwright.model.failure;
 
 import java.util.Optional;
-
 import org.clusterwright.model.effective.EffectiveNode;
 import org.eclipse.emf.ecore.EObject;
 
@@ -40,7 +39,9 @@ public record Part(Kind kind, String name, Optional<EffectiveNode> node, EObject
 		DISK("%s fails"),
 		/** One drive behind a RAID controller. */
 		RAID_MEMBER("%s fails"),
-		QUORUM_DEVICE("%s fails");
+		QUORUM_DEVICE("%s fails"),
+		/** A machine that runs Pacemaker Remote. {@code title} is its name. */
+		REMOTE_NODE("the remote node %s hangs");
 
 		private final String failure;
 

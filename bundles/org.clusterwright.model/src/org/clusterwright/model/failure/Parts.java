@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.HardwareRaid;
 import org.clusterwright.model.design.Nic;
@@ -26,6 +26,7 @@ import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.effective.Votes;
 import org.clusterwright.model.failure.Part.Kind;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
 
 /** Everything in a design that can fail, by name. */
@@ -51,6 +52,11 @@ public final class Parts {
 		Votes.of(cluster).device().ifPresent(d -> add(Kind.QUORUM_DEVICE, "quorum-device", d.design(), "the quorum device"));
 		cluster.partitions().common().disks().stream().filter(d -> d.shared().value()).forEach(d -> addDisk(Optional.empty(), d));
 		cluster.nodes().forEach(this::addNode);
+		if (CibStatements.isWritten(cluster.design())) {
+			Stacks.resources(cluster).stream().flatMap(graph -> graph.implied().nodes().stream())
+					.filter(remote -> remote.container().isEmpty()).forEach(remote -> add(Kind.REMOTE_NODE, remote.name(),
+							remote.connection().element().origin().element(), remote.name()));
+		}
 	}
 
 	public static Parts of(EffectiveCluster cluster) {

@@ -24,7 +24,8 @@ final class Recoveries {
 	}
 
 	/** Everything but the time that {@link Recovery} reads. Groups of nodes are sets of their indexes. */
-	private record State(BitSet flags, List<BitSet> groups, List<Part> disks, boolean lost) {
+	private record State(BitSet flags, List<BitSet> groups, List<Part> disks, boolean lost,
+			List<EffectiveNode> remotes) {
 	}
 
 	private final EffectiveCluster cluster;
@@ -61,11 +62,15 @@ final class Recoveries {
 				flags.set(next++, rack.isRunning(node) && rack.isAttached(node, network));
 			}
 		}
+		for (EffectiveNode remote : membership.lostRemotes()) {
+			flags.set(next++, membership.isWrittenOff(remote));
+		}
 		List<BitSet> groups = new ArrayList<>();
 		add(membership.partitions(), groups);
 		add(membership.acting(), groups);
 		mirrors.sides().forEach(sides -> add(sides, groups));
-		return new State(flags, groups, rack.disks().failed(), membership.lostAt().isPresent());
+		return new State(flags, groups, rack.disks().failed(), membership.lostAt().isPresent(),
+				membership.lostRemotes());
 	}
 
 	/** An empty set ends each list. */

@@ -65,6 +65,8 @@ final class Recovery {
 		workloads.all().forEach(l -> fates.add(workloads.home(l)
 				.map(home -> Schedule.isRemote(home) ? remote(l, home)
 						: rack.isRunning(home) ? running(l, home) : orphaned(l, home)).orElseGet(() -> idle(l))));
+		// The connection to a remote node that has failed is not missed.
+		membership.lostRemotes().forEach(remote -> fates.removeIf(fate -> fate.name().equals(remote.name().value())));
 		transition.ifPresent(known -> fates.addAll(known.clones(membership.now())));
 		return new Result(withDependencies(fates), spans, transition);
 	}
@@ -170,7 +172,8 @@ final class Recovery {
 		}
 		List<EffectiveNode> partition = membership.acting().getFirst();
 		if (isUnmanaged(load) || !membership.unclean(partition.getFirst()).isEmpty()) {
-			return alive ? stays : orphaned(load, host);
+			return alive ? stays : fate(load, Kind.BLOCKED, List.of(), membership.now(),
+					isUnmanaged(load) ? UNMANAGED : unfenced(membership.unclean(partition.getFirst())));
 		}
 		Optional<String> why = known.reboot(home, partition).or(() -> known.restart(load, partition));
 		return why.isEmpty() && known.target(load, partition).orElse(null) == home ? stays
@@ -231,7 +234,7 @@ final class Recovery {
 	}
 
 	private String remedy(Load load) {
-		if (!load.isOfService()) {
+		if (!load.isOfService() || load.service().isStated()) {
 			return ", and no rule moves it for that";
 		}
 		if (Settings.find(load.service().design(), "ping").isPresent()) {

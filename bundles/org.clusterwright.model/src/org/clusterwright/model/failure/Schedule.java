@@ -20,6 +20,7 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.Span;
 import org.clusterwright.model.placement.Layout;
 import org.clusterwright.model.placement.Scheduler;
 import org.clusterwright.model.placement.Situation;
@@ -28,6 +29,7 @@ import org.clusterwright.model.stack.Stacks;
 /** A Pacemaker cluster before anything fails: its final CIB, and where the resources run. */
 final class Schedule {
 	private static final int REMEMBERED = 256;
+	private static final long DEFAULT_TIMEOUT = 20_000;
 
 	/** {@code doubts} are the statements that could make it end differently. */
 	record Result(Layout layout, List<Doubt> doubts) {
@@ -106,6 +108,22 @@ final class Schedule {
 		RemoteNode node = graph.implied().node(remote.name().value()).orElseThrow();
 		return Stream.concat(node.container().stream(), Stream.of(node.connection()))
 				.flatMap(resource -> nodes(layout.nodes(resource)).stream()).filter(host -> !isRemote(host)).findFirst();
+	}
+
+	/** The remote nodes that were online and have failed. */
+	List<EffectiveNode> lostRemotes(Rack rack) {
+		return !rack.has(Part.Kind.REMOTE_NODE) ? List.of() : nodes(rack.failed().stream()
+				.filter(part -> part.kind() == Part.Kind.REMOTE_NODE).map(Part::title)
+				.filter(before.running()::containsKey).toList());
+	}
+
+	/** At most until a connection's next monitor has timed out. Absent if it has no monitor. */
+	Optional<Span> detection(EffectiveNode remote) {
+		return graph.resource(remote.name().value()).stream().flatMap(connection -> connection.element().all())
+				.filter(op -> op.tag().equals("op") && op.value("name").orElse("").equals("monitor")).findFirst()
+				.map(op -> new Span(op.value("interval").flatMap(Span::millis).orElse(0L)
+						+ op.value("timeout").flatMap(Span::millis).orElse(DEFAULT_TIMEOUT),
+						"interval and timeout of its monitor, at most", Optional.of(op.origin().element())));
 	}
 
 	/** The virtual machine or container that a node is. */
@@ -201,7 +219,7 @@ final class Schedule {
 			found.add("This site holds all tickets.");
 		}
 		if (graph.implied().nodes().stream().anyMatch(remote -> remote.container().isEmpty())) {
-			found.add("The remote nodes stay up, and every cluster node can reach and fence them.");
+			found.add("Every cluster node can reach the remote nodes that are up.");
 		}
 		return List.copyOf(found);
 	}

@@ -49,7 +49,7 @@ final class Transition {
 		before = cold ? Layout.EMPTY : schedule.before;
 		Map<String, Map<String, String>> attributes = schedule.monitors.values(membership.rack());
 		for (List<EffectiveNode> partition : membership.acting()) {
-			boolean same = !cold && partition.size() == cluster.nodes().size()
+			boolean same = !cold && partition.size() == cluster.nodes().size() && membership.lostRemotes().isEmpty()
 					&& attributes.equals(schedule.usual.attributes()) && workloads.all().stream()
 							.noneMatch(load -> workloads.home(load).filter(n -> fails.test(load, n)).isPresent());
 			layouts.put(partition, same ? before : run(new Situation(Schedule.unames(partition), attributes,
@@ -165,8 +165,10 @@ final class Transition {
 
 	/** Whether a remote node runs on without the cluster nodes that are outside a partition. */
 	boolean survives(EffectiveNode remote, List<EffectiveNode> partition) {
-		return schedule.container(remote).stream().flatMap(container -> schedule.nodes(before.nodes(container)).stream())
-				.allMatch(host -> Schedule.isRemote(host) || partition.contains(host));
+		return !membership.lostRemotes().contains(remote) && schedule.container(remote).stream()
+				.flatMap(container -> schedule.nodes(before.nodes(container)).stream())
+				.allMatch(host -> Schedule.isRemote(host) ? !membership.lostRemotes().contains(host)
+						: partition.contains(host));
 	}
 
 	/** All primitives, with those that Pacemaker adds for bundles and guest nodes. */
@@ -217,6 +219,8 @@ final class Transition {
 				}
 			}
 		}
+		schedule.lostRemotes(membership.rack())
+				.forEach(remote -> bans.put(remote.name().value(), Schedule.unames(partition)));
 		return bans;
 	}
 

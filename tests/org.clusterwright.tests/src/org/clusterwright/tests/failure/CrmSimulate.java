@@ -1,6 +1,7 @@
 package org.clusterwright.tests.failure;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.constraints.RemoteNode;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.tests.Tool;
 
@@ -55,7 +57,7 @@ final class CrmSimulate {
 	 */
 	Optional<SortedSet<String>> without(String node, boolean quorum) {
 		String votes = quorum ? "1" : "0";
-		return run("up.xml", List.of("-q", votes, "--node-fail=" + node, "-O", "down.xml")).map(begun -> {
+		return run(withoutScores(node), List.of("-q", votes, "--node-fail=" + node, "-O", "down.xml")).map(begun -> {
 			SortedSet<String> first = finish(begun, "down.xml", votes);
 			SortedSet<String> places = promotions(first) >= promotions(started) ? first
 					: run("down.xml", List.of("-q", votes)).filter(next -> promotions(next) > promotions(first)
@@ -63,6 +65,24 @@ final class CrmSimulate {
 			places.removeIf(place -> place.replace("*", "").endsWith("@" + node));
 			return places;
 		});
+	}
+
+	/** A replica that restarts elsewhere has lost its promotion score, as its agent set that on the lost node. */
+	private String withoutScores(String lost) {
+		if (remoteNodes.isEmpty()) {
+			return "up.xml";
+		}
+		try {
+			ResourceGraph graph = Cibs.graph(Files.readString(folder.resolve("up.xml")));
+			graph.cib().section("nodes").stream().filter(node -> node.value("uname").orElseThrow().equals(lost)
+					|| started.contains(node.id() + "@" + lost)
+							&& graph.implied().node(node.id()).filter(RemoteNode::isOfBundle).isPresent())
+					.flatMap(ConfigElement::all).filter(pair -> pair.value("name").orElse("").startsWith("master-"))
+					.forEach(pair -> pair.set("value", "1"));
+			return Files.writeString(folder.resolve("lost.xml"), Cibs.text(graph.cib().root())).toString();
+		} catch (IOException e) {
+			throw new UncheckedIOException(e);
+		}
 	}
 
 	/** The cluster nodes. */

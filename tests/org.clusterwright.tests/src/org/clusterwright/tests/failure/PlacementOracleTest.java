@@ -61,6 +61,10 @@ class PlacementOracleTest {
 		return ordinary().stream().filter(name -> Files.exists(Designs.root().resolve(name).resolve("nodes")));
 	}
 
+	static List<String> mechanisms() throws IOException {
+		return names("testdata/placement", ".*\\.cluster");
+	}
+
 	static LongStream seeds() {
 		return LongStream.range(0, SEEDS);
 	}
@@ -70,7 +74,7 @@ class PlacementOracleTest {
 	}
 
 	@ParameterizedTest
-	@MethodSource("examples")
+	@MethodSource({ "examples", "mechanisms" })
 	void anExample(String name) throws IOException {
 		EffectiveCluster cluster = Designs.effective(Designs.read(name).replace("stack rhcs3", "stack el9"));
 		compare(cluster, Cibs.text(CibTree.of(cluster)));
@@ -135,6 +139,11 @@ class PlacementOracleTest {
 	private static void compare(EffectiveCluster cluster, Fate fate, Set<String> expected) {
 		String id = fate.isOfService() ? CibTree.resourceId(cluster, fate.service()).orElseThrow() : fate.name();
 		CibResource resource = CibTree.graph(cluster).resource(id).orElseThrow();
+		if (resource.isBundle()) {
+			assertTrue(fate.on().stream().allMatch(node -> expected.stream().anyMatch(place -> place
+					.matches(id + "-podman-.@" + node.name().value() + "|.*@" + node.name().value() + "\\*"))), id);
+			return;
+		}
 		List<String> nodes = expected.stream().filter(p -> p.startsWith(resource.primitives().getFirst().id() + "@"))
 				.map(place -> place.replaceAll(".*@|\\*", "")).toList();
 		List<String> predicted = fate.on().stream().map(node -> node.uname().value()).toList();
