@@ -79,7 +79,8 @@ public final class ImpliedResources {
 			int number = replicas.size();
 			CibResource container = add(bundle.id() + "-" + type + "-" + number, "ocf:heartbeat:" + type, bundle);
 			replicas.add(new Bundle.Replica(container,
-					address.map(ip -> add(bundle.id() + "-ip-" + ip.replace(':', '.'), "ocf:heartbeat:IPaddr2", bundle)),
+					address.map(ip -> add(bundle.id() + "-ip-" + ip.replace(':', '.'),
+							"ocf:heartbeat:IPaddr2", bundle)),
 					inner.map(present -> connect(bundle.id() + "-" + number, container, bundle))));
 			address = address.flatMap(ImpliedResources::nextAddress);
 		}

@@ -113,7 +113,8 @@ final class Membership {
 	List<EffectiveNode> unclean(EffectiveNode member) {
 		List<EffectiveNode> partition = partitionOf(member);
 		return partition.size() == cluster.nodes().size() && lostRemotes.isEmpty() ? List.of()
-				: unclean.computeIfAbsent(partition, same -> Stream.concat(cluster.nodes().stream(), lostRemotes.stream())
+				: unclean.computeIfAbsent(partition,
+						same -> Stream.concat(cluster.nodes().stream(), lostRemotes.stream())
 						.filter(n -> !isWrittenOff(n) && !partition.contains(n)).toList());
 	}
 

@@ -51,7 +51,8 @@ record Outcome(EffectiveCluster cluster, Workloads workloads, Membership members
 		if (!membership.race().isEmpty()) {
 			return Verdict.RACE;
 		}
-		if (has(Kind.MOVED) || !membership.lostRemotes().isEmpty() || !cluster.nodes().stream().allMatch(rack::isRunning)) {
+		if (has(Kind.MOVED) || !membership.lostRemotes().isEmpty()
+				|| !cluster.nodes().stream().allMatch(rack::isRunning)) {
 			return Verdict.FAILOVER;
 		}
 		return timeline.weaknesses().isEmpty() && membership.partitions().size() == 1 ? Verdict.NO_EFFECT : Verdict.DEGRADED;
@@ -60,7 +61,8 @@ record Outcome(EffectiveCluster cluster, Workloads workloads, Membership members
 	/** The nodes that the cluster takes to be off although they never lost power: they run on, or may wake up. */
 	private List<EffectiveNode> undead() {
 		return Stream.concat(cluster.nodes().stream(), membership.lostRemotes().stream())
-				.filter(n -> membership.isWrittenOff(n) && membership.rack().isPowered(n) && !membership.acting().isEmpty()
+				.filter(n -> membership.isWrittenOff(n) && membership.rack().isPowered(n)
+						&& !membership.acting().isEmpty()
 				&& membership.fences().stream().noneMatch(f -> f.hit().contains(n))).toList();
 	}
 

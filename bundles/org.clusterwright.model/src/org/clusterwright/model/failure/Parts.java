@@ -54,7 +54,8 @@ public final class Parts {
 		cluster.nodes().forEach(this::addNode);
 		if (CibStatements.isWritten(cluster.design())) {
 			Stacks.resources(cluster).stream().flatMap(graph -> graph.implied().nodes().stream())
-					.filter(remote -> remote.container().isEmpty()).forEach(remote -> add(Kind.REMOTE_NODE, remote.name(),
+					.filter(remote -> remote.container().isEmpty())
+					.forEach(remote -> add(Kind.REMOTE_NODE, remote.name(),
 							remote.connection().element().origin().element(), remote.name()));
 		}
 	}

@@ -177,7 +177,8 @@ final class Recovery {
 		}
 		Optional<String> why = known.reboot(home, partition).or(() -> known.restart(load, partition));
 		return why.isEmpty() && known.target(load, partition).orElse(null) == home ? stays
-				: start(load, Kind.MOVED, partition::contains, why.isEmpty() ? Span.NONE : failover.start(load.service()),
+				: start(load, Kind.MOVED, partition::contains,
+						why.isEmpty() ? Span.NONE : failover.start(load.service()),
 						why.orElse(""));
 	}
 

@@ -107,7 +107,8 @@ final class Schedule {
 	Optional<EffectiveNode> host(Layout layout, EffectiveNode remote) {
 		RemoteNode node = graph.implied().node(remote.name().value()).orElseThrow();
 		return Stream.concat(node.container().stream(), Stream.of(node.connection()))
-				.flatMap(resource -> nodes(layout.nodes(resource)).stream()).filter(host -> !isRemote(host)).findFirst();
+				.flatMap(resource -> nodes(layout.nodes(resource)).stream()).filter(host -> !isRemote(host))
+				.findFirst();
 	}
 
 	/** The remote nodes that were online and have failed. */

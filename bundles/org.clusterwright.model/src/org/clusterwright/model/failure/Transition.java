@@ -192,7 +192,8 @@ final class Transition {
 				layout = before;
 			}
 			for (EffectiveNode node : schedule.nodes(layout == null ? List.of() : where.apply(layout))) {
-				if (Schedule.isRemote(node) ? layout != before || survives(node, partition) : partition.contains(node)) {
+				if (Schedule.isRemote(node) ? layout != before || survives(node, partition)
+						: partition.contains(node)) {
 					nodes.add(node);
 				}
 			}

@@ -96,8 +96,8 @@ record Following(Nodes nodes) {
 					() -> confine(dependent, List.of(), tie.isMandatory()));
 		} else if (tie.isMandatory()) {
 			confine(dependent, bundle.children.stream()
-					.filter(container -> tie.primaryRole() != Role.PROMOTED || container.role == Role.PROMOTED).toList(),
-					true);
+					.filter(container -> tie.primaryRole() != Role.PROMOTED || container.role == Role.PROMOTED)
+					.toList(), true);
 		} else {
 			bundle.children.forEach(container -> apply(dependent, container, tie));
 		}

@@ -38,7 +38,8 @@ final class Replicas {
 			Item container = owner.children.get(all.size());
 			container.number = all.size();
 			container.wasPromoted = replica.connection()
-					.filter(connection -> before.promotedOn(bundle.inner().get()).contains(connection.id())).isPresent();
+					.filter(connection -> before.promotedOn(bundle.inner().get()).contains(connection.id()))
+					.isPresent();
 			Parts parts = new Parts(container, replica.address().map(create), replica.connection().map(create));
 			parts.address().ifPresent(address -> Tie.of(address, container, Scores.INFINITY, true).register());
 			// Only a container that has to start anyway heeds what its connection prefers.

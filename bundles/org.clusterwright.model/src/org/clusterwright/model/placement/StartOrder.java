@@ -96,7 +96,8 @@ final class StartOrder {
 
 	private boolean isReady(Item first, Need need, Item then) {
 		// With clone-min, Pacemaker counts the instances on all nodes instead of pairing them.
-		int least = first.resource.isClone() ? Traits.count(first.resource, "clone-min", need.anyInstance() ? 1 : 0) : 0;
+		int least = first.resource.isClone()
+				? Traits.count(first.resource, "clone-min", need.anyInstance() ? 1 : 0) : 0;
 		boolean local = least == 0 && first.resource.hasInstances() && need.then().resource.hasInstances()
 				&& need.then().traits.interleaved();
 		long ready = instances(first).stream().filter(instance -> !local || instance.location() == then.location())
