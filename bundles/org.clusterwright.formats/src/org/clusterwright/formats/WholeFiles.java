@@ -6,6 +6,7 @@ import java.util.Optional;
 
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.ServiceAddresses;
 import org.clusterwright.model.effective.WholeTexts;
 import org.clusterwright.model.stack.linux.OwnFiles;
 
@@ -18,7 +19,7 @@ public final class WholeFiles {
 	public static List<NativeFile> of(EffectiveCluster cluster, Optional<EffectiveNode> node) {
 		List<NativeFile> files = new ArrayList<>();
 		WholeTexts.of(cluster, node.map(EffectiveNode::design)).forEach((path, raw) -> {
-			String text = raw.getText().startsWith("\n") ? raw.getText().substring(1) : raw.getText();
+			String text = ServiceAddresses.expand(raw, raw.getText().substring(raw.getText().startsWith("\n") ? 1 : 0));
 			TracedText content = new TracedWriter().put(RawFragments.origin(raw), text.isEmpty() || text.endsWith("\n") ? text : text + "\n").finish();
 			files.add(new NativeFile.Whole(new NativePath(path), mode(path, text), syntax(path), content, node));
 		});

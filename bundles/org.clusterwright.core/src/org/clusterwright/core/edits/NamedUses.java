@@ -26,6 +26,7 @@ import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.design.VolumeGroup;
+import org.clusterwright.model.edit.AddressUses;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Settings;
@@ -44,6 +45,7 @@ record NamedUses(Removal removal, Decisions decisions) {
 		if (!(EcoreUtil.getRootContainer(element) instanceof Cluster cluster)) {
 			return;
 		}
+		AddressUses.release(element);
 		Set<TextValue> values = new LinkedHashSet<>(values(cluster, element));
 		if (element instanceof DrbdResource resource) {
 			starting(resource).forEach(this::takeStorage);

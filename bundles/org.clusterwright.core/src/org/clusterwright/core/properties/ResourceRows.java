@@ -23,7 +23,7 @@ import org.eclipse.emf.ecore.EObject;
 public final class ResourceRows {
 	/** Not required by the agent, but hardly ever left out. */
 	private static final Map<String, List<String>> USUAL = Map.of("fs", List.of("device", "fstype", "options"), "netfs", List.of("fstype", "options"),
-			"exportfs", List.of("fsid", "options"), "ip", List.of("monitor-link"), "nfsserver", List.of("nfs-shared-infodir"), "pgsql", List.of("pgdata"), "mysql", List.of("datadir"));
+			"exportfs", List.of("fsid", "options"), "ip", List.of("monitor-link", "host-name"), "nfsserver", List.of("nfs-shared-infodir"), "pgsql", List.of("pgdata"), "mysql", List.of("datadir"));
 
 	private ResourceRows() {
 	}

@@ -8,19 +8,19 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
-import org.clusterwright.model.design.Host;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.ServiceAddresses;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.WholeTexts;
 import org.clusterwright.model.stack.Stacks;
-import org.clusterwright.model.values.Address;
 
 /** What a file server shares, with whom, and over which protocols. {@code floating} adds the service's address to a resource. */
 record FileServerQuestions(Interview ask, Cluster cluster, Network lan, String suffix, Function<Block, ServiceResource> floating) {
@@ -72,12 +72,10 @@ record FileServerQuestions(Interview ask, Cluster cluster, Network lan, String s
 			}
 		}
 		ServiceResource ip = floating.apply(server);
-		String address = ip.getName().replaceFirst("/.*", "");
 		// NFSv3 clients reclaim their locks only if the notification comes from the address that they mounted.
-		Parameters.set(Elements.start(ip, "nfsnotify", name + "_notify"), "source-host", address);
+		Parameters.set(Elements.start(ip, "nfsnotify", name + "_notify"), "source-host", ServiceAddresses.OWN);
 		// sm-notify refuses an address without a name.
-		Host host = ask.put(cluster, Elements.named(MAKE.createHost(), ask.required(id("address-name"), name.replace('_', '-'))), id("address-name"));
-		host.setAddress(Address.parse(address));
+		ask.set(ip, ServiceAddresses.HOST_NAME, ask.required(id("address-name"), name.replace('_', '-')), id("address-name"));
 		return ip;
 	}
 

@@ -12,6 +12,7 @@ import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.ServiceAddresses;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.IscsiNames;
@@ -27,9 +28,8 @@ record IscsiQuestions(Interview ask, Cluster cluster, String suffix, Function<Bl
 			+ "instead of an error.";
 
 	/** @param parent what must start first */
-	void build(Service service, Block parent, String address, String device) {
+	void build(Service service, Block parent, String device) {
 		String name = service.getName();
-		String ip = address.replaceFirst("/.*", "");
 		String proposal = prefix() + word(cluster.getName()) + "." + word(name);
 		String iqn = ask.value(id("iqn"), proposal, text -> name(text, false), proposal);
 		List<String> initiators = ask.optional(id("initiators"), prefix() + "client1",
@@ -43,14 +43,14 @@ record IscsiQuestions(Interview ask, Cluster cluster, String suffix, Function<Bl
 		boolean blocks = Stacks.of(cluster).unblocksPorts();
 		Block before = parent;
 		if (blocks) {
-			ServiceResource block = portBlock(parent, name, "block", ip);
+			ServiceResource block = portBlock(parent, name, "block");
 			ask.comments.put(block, WAITING);
 			before = floating.apply(block);
 		}
 		ServiceResource target = Elements.start(before, "iSCSITarget", name + "_target");
 		Parameters.set(target, "implementation", "lio-t");
 		ask.set(target, "iqn", iqn, id("iqn"));
-		Parameters.set(target, "portals", ip + ":" + PORT);
+		Parameters.set(target, "portals", ServiceAddresses.OWN + ":" + PORT);
 		ask.set(target, "allowed-initiators", String.join(" ", initiators), id("initiators"));
 		if (!user.isEmpty()) {
 			ask.set(target, "incoming-username", user, id("chap-user"));
@@ -64,17 +64,17 @@ record IscsiQuestions(Interview ask, Cluster cluster, String suffix, Function<Bl
 		Parameters.set(unit, "path", device);
 		Parameters.set(unit, "scsi-sn", serial(iqn));
 		if (blocks) {
-			portBlock(unit, name, "unblock", ip);
+			portBlock(unit, name, "unblock");
 		} else {
 			// LIO binds its portal with IP_FREEBIND, so the address need not be there yet.
 			ask.comments.put(floating.apply(unit), WAITING);
 		}
 	}
 
-	private static ServiceResource portBlock(Block parent, String service, String action, String ip) {
+	private static ServiceResource portBlock(Block parent, String service, String action) {
 		ServiceResource resource = Elements.start(parent, "portblock", service + "_" + action);
 		Parameters.set(resource, "action", action);
-		Parameters.set(resource, "ip", ip);
+		Parameters.set(resource, "ip", ServiceAddresses.OWN);
 		Parameters.set(resource, "portno", PORT);
 		Parameters.set(resource, "protocol", "tcp");
 		return resource;

@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
+import org.clusterwright.model.effective.ServiceAddresses;
 import org.clusterwright.model.effective.WholeTexts;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.PortRange;
@@ -53,7 +55,7 @@ record ProxyQuestions(Interview ask, Cluster cluster, Network lan, String suffix
 				"    group haproxy", "", "defaults", "    mode " + (isHttp ? "http" : "tcp"), "    log global",
 				"    option " + (isHttp ? "httplog" : "tcplog"), "    timeout connect 5s", "    timeout client " + idle,
 				"    timeout server " + idle, "", "frontend clients"));
-		ports.forEach(port -> lines.add("    bind " + address + ":" + port));
+		ports.forEach(port -> lines.add("    bind " + ServiceAddresses.placeholder(service.getName()) + ":" + port));
 		if (isHttp) {
 			lines.add("    option forwardfor");
 		}

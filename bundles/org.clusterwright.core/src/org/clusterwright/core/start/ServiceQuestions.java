@@ -6,10 +6,10 @@ import static org.clusterwright.core.start.Elements.named;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.edits.ServiceEdits;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
@@ -123,7 +123,7 @@ final class ServiceQuestions {
 			parent = Elements.start(service, "drbd", name);
 			device = "/dev/drbd" + Settings.text(replica(name, device, hosts), "minor").orElseThrow().value();
 		}
-		new IscsiQuestions(ask, cluster, suffix, block -> floating(block, address)).build(service, parent, address, device);
+		new IscsiQuestions(ask, cluster, suffix, block -> floating(block, address)).build(service, parent, device);
 	}
 
 	private DrbdResource replica(String name, String device, List<Node> hosts) {

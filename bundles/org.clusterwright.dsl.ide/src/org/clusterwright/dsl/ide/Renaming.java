@@ -16,6 +16,7 @@ import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.VolumeGroup;
+import org.clusterwright.model.edit.AddressUses;
 import org.clusterwright.model.edit.ConfigReferences;
 import org.clusterwright.model.edit.Names;
 import org.clusterwright.model.effective.Statements;
@@ -119,7 +120,7 @@ public final class Renaming {
 				on.forEach(n -> n.setNic(name));
 			}
 		}
-		NamesByValue.rename(element, name);
+		AddressUses.following(element, () -> NamesByValue.rename(element, name));
 		references.follow();
 	}
 

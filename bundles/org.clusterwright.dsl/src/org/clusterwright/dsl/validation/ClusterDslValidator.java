@@ -12,7 +12,7 @@ import org.eclipse.xtext.validation.ComposedChecks;
 /** The rules of the language, one class a theme. Those of a stack alone are in a package of their own. */
 @ComposedChecks(validators = { NameChecks.class, ParameterChecks.class, NetworkChecks.class, InterfaceChecks.class, BondChecks.class, HardwareChecks.class,
 		QuorumChecks.class, HeuristicChecks.class, FenceDeviceChecks.class, FenceMethodChecks.class, FenceTargetChecks.class, StorageFenceChecks.class, StorageChecks.class, DeviceChecks.class,
-		StableNameChecks.class, LetterCaseChecks.class, ServiceDataChecks.class, ProxyChecks.class,
+		StableNameChecks.class, LetterCaseChecks.class, ServiceDataChecks.class, ProxyChecks.class, AddressPlaceholderChecks.class,
 		DrbdChecks.class, DrbdOptionChecks.class, DrbdSafetyChecks.class, ReplicationLinkChecks.class, VolumeChecks.class, GroupLockChecks.class, FileSystemChecks.class, GuestChecks.class, ServiceChecks.class, PlacementChecks.class, ResourceOrderChecks.class,
 		ResourceChecks.class, ResourceValueChecks.class, MountChecks.class, FloatingAddressChecks.class, RawChecks.class, ShellSafetyChecks.class,
 		RoutedNetworkChecks.class, HypervisorChecks.class, IpVersionChecks.class, TimingChecks.class, SharedDiskChecks.class, ClientChecks.class })

@@ -1,6 +1,7 @@
 package org.clusterwright.dsl.validation;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -9,9 +10,12 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Firewall;
+import org.clusterwright.model.effective.ServiceAddresses;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.FixArg;
 import org.clusterwright.model.values.IpVersion;
 import org.clusterwright.model.values.Spelling;
 import org.eclipse.xtext.validation.Check;
@@ -29,12 +33,13 @@ public class ProxyChecks extends DslChecks {
 		if (!CONFIGURATION.equals(raw.getPath()) || raw.getText() == null) {
 			return;
 		}
-		ProxyText text = new ProxyText(raw.getText());
+		ProxyText text = new ProxyText(ServiceAddresses.expand(raw, raw.getText()));
 		backends(raw, text);
 		EffectiveCluster cluster = effective(raw);
+		List<?> own = cluster.servicePrograms().all().stream().filter(used -> used.program().script().equals("haproxy"))
+				.flatMap(used -> used.addresses().stream()).map(Effective::value).distinct().toList();
 		// Otherwise HAProxy may run on every node, and bind to addresses that are elsewhere.
-		if (cluster.servicePrograms().all().stream()
-				.noneMatch(used -> used.program().script().equals("haproxy") && !used.addresses().isEmpty())) {
+		if (own.isEmpty()) {
 			return;
 		}
 		Set<String> addresses = new HashSet<>();
@@ -43,8 +48,12 @@ public class ProxyChecks extends DslChecks {
 				.forEach(address -> addresses.add(address.value())));
 		for (ProxyText.Line line : text.lines().stream().filter(each -> each.keyword().equals("bind")).toList()) {
 			Stream.of(line.words().get(1).split(",")).map(ENDPOINT::matcher).filter(Matcher::matches)
-					.flatMap(endpoint -> fault(cluster, addresses, line, endpoint).stream()).findFirst()
-					.ifPresent(why -> report(Code.PROXY_BIND, raw, Literals.RAW__PATH, line.text(), why));
+					.filter(endpoint -> fault(cluster, addresses, line, endpoint).isPresent()).findFirst()
+					.ifPresent(endpoint -> report(Code.PROXY_BIND, raw, Literals.RAW__PATH, line.text(),
+							fault(cluster, addresses, line, endpoint).orElseThrow(), FixArg.of("floating", own),
+							FixArg.of("old", Stream.of(endpoint.group(1))
+									.filter(old -> !addresses.contains(old) && !old.matches("(0|127)\\..*"))
+									.toList())));
 		}
 	}
 

@@ -3,6 +3,7 @@ package org.clusterwright.formats.edits;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.formats.EditableFormat;
 import org.clusterwright.formats.NativeChange;
 import org.clusterwright.formats.NativeChange.DesignChange;
@@ -12,6 +13,7 @@ import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.formats.WholeFiles;
 import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.edit.AddressUses;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.WholeTexts;
@@ -51,7 +53,7 @@ public final class FileEditors {
 		@Override
 		public List<NativeChange> changes(EffectiveCluster cluster, EffectiveNode node, NativeFile file, String edited) {
 			Raw raw = WholeTexts.of(cluster, Optional.of(node.design())).get(file.path().text());
-			DesignChange way = new DesignChange(Reach.HERE, "change the raw text for " + file.path(), () -> raw.setText("\n" + edited));
+			DesignChange way = new DesignChange(Reach.HERE, "change the raw text for " + file.path(), () -> raw.setText("\n" + AddressUses.withPlaceholders(raw, edited)));
 			return List.of(NativeChange.of(Place.START, List.of(way), "A raw block cannot hold this text.", Optional.of(raw)));
 		}
 	}

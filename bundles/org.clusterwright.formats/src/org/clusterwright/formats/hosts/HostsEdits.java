@@ -6,10 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+
 import org.clusterwright.formats.DesignWords;
-import org.clusterwright.formats.NativeChange.Reach;
-import org.clusterwright.formats.NativeChange.DesignChange;
 import org.clusterwright.formats.NativeChange;
+import org.clusterwright.formats.NativeChange.DesignChange;
+import org.clusterwright.formats.NativeChange.Reach;
 import org.clusterwright.formats.NativeDiff;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeLine;
@@ -17,15 +18,18 @@ import org.clusterwright.formats.NativeToken;
 import org.clusterwright.formats.RawRegions;
 import org.clusterwright.formats.ReadError;
 import org.clusterwright.formats.ReadResult;
+import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Host;
+import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.NodeAddress;
 import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.Switch;
+import org.clusterwright.model.edit.AddressUses;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Effective;
@@ -34,6 +38,7 @@ import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.HostNames;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.ServiceAddresses;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.findings.Lines;
 import org.clusterwright.model.findings.Place;
@@ -156,6 +161,7 @@ final class HostsEdits {
 				case Pdu p -> p::setAddress;
 				case Switch w -> w::setAddress;
 				case Host h -> h::setAddress;
+				case Block ip when ServiceAddresses.address(ip).isPresent() -> a -> AddressUses.move((Named) ip, a);
 				default -> null;
 			};
 			case Origin.Derived d -> nodeAddress(d);
@@ -190,6 +196,10 @@ final class HostsEdits {
 		if (element instanceof Host host) {
 			changes.add(() -> rename(host, is));
 			return "host " + was.get(0) + ": names " + String.join(", ", is);
+		}
+		if (ServiceAddresses.address(element).isPresent()) {
+			changes.add(() -> Parameters.set(Settings.find((Block) element, ServiceAddresses.HOST_NAME).orElseThrow().getValues(), is));
+			return DesignWords.title(element) + ": names " + String.join(", ", is);
 		}
 		Optional<EffectiveNode> node = mainLineOf(was);
 		if (node.isEmpty()) {
@@ -244,6 +254,7 @@ final class HostsEdits {
 		Origin origin = origin(line.offset());
 		Optional<Runnable> removal = switch (origin.element()) {
 			case Host host -> Optional.of(() -> EcoreUtil.remove(host));
+			case Block ip when ServiceAddresses.address(ip).isPresent() -> Optional.of(() -> Parameters.unset(ip, ServiceAddresses.HOST_NAME));
 			case Pdu pdu when origin instanceof Origin.Set -> Optional.of(() -> pdu.setAddress(null));
 			case Switch device when origin instanceof Origin.Set -> Optional.of(() -> device.setAddress(null));
 			case NodeAddress address -> Optional.of(() -> EcoreUtil.remove(address));

@@ -6,6 +6,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+
+import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Host;
 import org.clusterwright.model.design.Pdu;
@@ -62,6 +64,7 @@ public final class AddressOwners {
 			case Pdu p -> new Owner(Kind.PDU, p, node, name, address);
 			case Switch s -> new Owner(Kind.SWITCH, s, node, name, address);
 			case Host h -> new Owner(Kind.HOST, h, node, name, address);
+			case Block ip when ServiceAddresses.address(ip).isPresent() -> new Owner(Kind.HOST, ip, node, name, address);
 			default -> new Owner(Kind.NODE, node.<EObject>map(EffectiveNode::design).orElse(element), node, nodeName, address);
 		};
 	}

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.DesignPackage;
@@ -51,8 +52,10 @@ public final class HostNames {
 				Statements.all(cluster.design(), Pdu.class).stream().map(p -> line(p, p.getAddress(), DesignPackage.Literals.PDU__ADDRESS, names(p, p.getName()))).toList());
 		add("Switches", "hosts(5)",
 				Statements.all(cluster.design(), Switch.class).stream().map(s -> line(s, s.getAddress(), DesignPackage.Literals.SWITCH__ADDRESS, names(s, s.getName()))).toList());
-		add("Other hosts", "hosts(5)", Statements.all(cluster.design(), Host.class).stream()
-				.map(h -> line(h, h.getAddress(), DesignPackage.Literals.HOST__ADDRESS, hostNames(h))).toList());
+		add("Other hosts", "hosts(5)", Stream.concat(Statements.all(cluster.design(), Host.class).stream()
+				.map(h -> line(h, h.getAddress(), DesignPackage.Literals.HOST__ADDRESS, hostNames(h))),
+				ServiceAddresses.in(cluster.design()).map(ip -> line(ip, ServiceAddresses.address(ip).orElseThrow(),
+						DesignPackage.Literals.NAMED__NAME, distinct(Settings.list(ip, ServiceAddresses.HOST_NAME))))).toList());
 	}
 
 	/** In the order of /etc/hosts: nodes, fence devices, switches, other hosts. Groups without lines are left out. */

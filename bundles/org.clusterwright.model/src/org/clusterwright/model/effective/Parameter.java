@@ -88,8 +88,9 @@ public record Parameter(String key, Optional<ValueType> type, Effective<String> 
 	}
 
 	private static String joined(List<Value> values) {
-		return values.size() == 1 ? Settings.text(values.get(0))
+		String text = values.size() == 1 ? Settings.text(values.get(0))
 				: String.join(",", values.stream().map(Settings::text).toList());
+		return values.isEmpty() ? text : ServiceAddresses.expand(values.get(0), text);
 	}
 
 	static Parameter of(Setting setting, ValueType type) {

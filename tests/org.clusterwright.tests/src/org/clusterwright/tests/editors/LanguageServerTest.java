@@ -143,7 +143,7 @@ class LanguageServerTest {
 	@Test
 	void completesNamesValuesAndTemplates() throws IOException {
 		String text = DESIGN.replace("files in prefer_node1", "files in pre")
-				.replace("    host files", "    no\n    host files");
+				.replace("    disk sdb", "    no\n    disk sdb");
 		try (Client client = new Client(PLAIN)) {
 			client.open(URI, DESIGN.replace("files in prefer_node1", "files in pre"));
 			JsonObject name = find(complete(client, "files in pre| {"), "label", "prefer_node1");

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.start.FloatingAddressTest;
 
 /** For each rule of the quick fixes a design that is wrong in the way it cures: an example with something changed, and what must be in the mended text. */
 record FixCase(String rule, String text, String expected) {
@@ -86,6 +87,10 @@ record FixCase(String rule, String text, String expected) {
 	}
 
 	private static void networks(List<FixCase> all) {
+		String nfs = FloatingAddressTest.spelledOut("nfs");
+		all.add(new FixCase("service-endpoint-differs", changed(nfs, "10.50/24", "10.60/24"), "host files 192.168.10.60"));
+		all.add(new FixCase("notify-address-unnamed", changed(nfs, "files 192.168.10.50", "files 192.168.10.60"), "host files 192.168.10.50"));
+		all.add(new FixCase("proxy-bind", changed(FloatingAddressTest.spelledOut("haproxy"), "10.50/24", "10.60/24"), "bind 192.168.10.60:80"));
 		all.add(two("address-outside-subnet", "psu psu1 on pdu2 outlet 1", "psu psu1 on pdu2 outlet 1", "address sn 10.99.0.1\n        psu psu1 on pdu2 outlet 1"));
 		all.add(two("address-outside-subnet/next-free", "address sn 10.10.0.1", "psu psu1 on pdu2 outlet 1", "address sn 10.99.0.1\n        psu psu1 on pdu2 outlet 1"));
 		all.add(two("address-not-a-host", "bmc 10.20.0.3 ", "bmc 10.20.1.1 ", "bmc 10.20.0.0 "));

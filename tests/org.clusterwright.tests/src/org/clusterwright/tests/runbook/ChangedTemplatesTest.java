@@ -27,7 +27,7 @@ class ChangedTemplatesTest {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', value = { "mariadb|mountpoint /var/lib/mysql|mountpoint /srv/db|data-stays-behind", "nfs|directory /srv/nfs/export|directory /srv/nfs|nfs-state-exported",
-			"nfs|host files 192.168.10.50|host files 192.168.10.51|notify-address-unnamed", "nfs|/srv/nfs/export|\"/srv/nfs/../../etc\"|bad-value", "nfs|rw,sync|rw *:/etc|bad-value",
+			"nfs|host-name files|id vip|notify-address-unnamed", "nfs|/srv/nfs/export|\"/srv/nfs/../../etc\"|bad-value", "nfs|rw,sync|rw *:/etc|bad-value",
 			"nfs|password secret bmc|privlvl operator|fence-password-missing", "custom|systemd redis-server|systemd mine|service-port-closed" })
 	void aRiskyChangeIsReported(String example, String old, String instead, String code) {
 		assertFalse(Designs.codes(changed(example, old, old)).contains(code));

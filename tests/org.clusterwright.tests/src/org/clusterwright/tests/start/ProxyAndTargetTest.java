@@ -84,7 +84,7 @@ class ProxyAndTargetTest {
 
 	@Test
 	void aBindLineMustFollowItsService() {
-		String design = Designs.read("examples/haproxy.cluster");
+		String design = FloatingAddressTest.spelledOut("haproxy");
 		assertFalse(Designs.codes(design).contains("proxy-bind"));
 		assertTrue(Designs.codes(design.replace("ip 192.168.10.50", "ip 192.168.10.51")).contains("proxy-bind"));
 		assertTrue(Designs.codes(design.replace("tcp-ports 80", "tcp-ports 8080")).contains("proxy-bind"));
@@ -106,7 +106,7 @@ class ProxyAndTargetTest {
 			haproxy | '(?<=50:|ports )80'       | 443                           | proxy-bind
 			""")
 	void whatMustAgreeIsCompared(String example, String pattern, String instead, String code) {
-		String design = Designs.read("examples/" + example + ".cluster");
+		String design = FloatingAddressTest.spelledOut(example);
 		String changed = design.replaceAll(pattern, instead);
 		assertNotEquals(design, changed);
 		assertEquals(Stream.ofNullable(code).toList(), Designs.codes(changed).stream().distinct()

@@ -9,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.constraints.CibResource;
@@ -16,18 +17,20 @@ import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.FixArg;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.Trait;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.IscsiNames;
 import org.eclipse.xtext.validation.Check;
 
-/** An iSCSI service repeats its address and port in several resources. These checks keep the copies alike. */
+/** An iSCSI or NFS service can repeat its address and port in several resources. These checks keep the copies alike. */
 @ForStack(family = StackFamily.PACEMAKER)
 public class IscsiChecks extends ResultChecks {
 	private static final String TARGET = "ocf:heartbeat:iSCSITarget";
 	private static final String UNIT = "ocf:heartbeat:iSCSILogicalUnit";
 	private static final String BLOCK = "ocf:heartbeat:portblock";
+	private static final String NOTIFY = "ocf:heartbeat:nfsnotify";
 	private static final String USUAL_PORT = "3260";
 	private static final Pattern PORTAL = Pattern.compile("\\[?([0-9.]+|(?<=\\[)[^]]+)]?(?::([0-9]{1,5}))?");
 
@@ -36,7 +39,9 @@ public class IscsiChecks extends ResultChecks {
 		List<CibResource> all = graph(design).resources().stream().filter(CibResource::isPrimitive).toList();
 		List<CibResource> blocks = all.stream().filter(resource -> resource.agent().equals(BLOCK)).toList();
 		List<CibResource> targets = all.stream().filter(resource -> resource.agent().equals(TARGET)).toList();
-		if (blocks.isEmpty() && targets.isEmpty()) {
+		List<CibResource> notifiers = all.stream().filter(resource -> resource.agent().equals(NOTIFY)
+				&& resource.top().all().flatMap(IscsiChecks::floating).findAny().isPresent()).toList();
+		if (blocks.isEmpty() && targets.isEmpty() && notifiers.isEmpty()) {
 			return;
 		}
 		Set<Address> known = all.stream().flatMap(IscsiChecks::floating).collect(Collectors.toSet());
@@ -45,6 +50,9 @@ public class IscsiChecks extends ResultChecks {
 				node -> cluster.networks().addresses(node, network).forEach(address -> known.add(address.value()))));
 		targets.forEach(target -> portals(target, known));
 		blocks.forEach(block -> blockedAddress(block, known));
+		notifiers.forEach(notifier -> Stream.of(notifier.parameter("source_host").orElse("").split(","))
+				.flatMap(IscsiChecks::address).filter(address -> !known.contains(address))
+				.forEach(address -> judge(notifier, "source_host", address, known)));
 		pairs(blocks);
 		Distribution system = Distribution.of(cluster.stack().name());
 		blocks.stream().filter(block -> system.has(Trait.PORTBLOCK_BUG))
@@ -91,7 +99,8 @@ public class IscsiChecks extends ResultChecks {
 		if (!(own.isEmpty() ? known : own).contains(address)) {
 			at(Code.SERVICE_ENDPOINT_DIFFERS, resource.parameters().get(parameter).origin(), resource.id(), address,
 					own.isEmpty() ? "no service or node has that address"
-							: "its service has " + own.stream().map(String::valueOf).collect(Collectors.joining(", ")));
+							: "its service has " + own.stream().map(String::valueOf).collect(Collectors.joining(", ")),
+					FixArg.of("old", List.of(address)), FixArg.of("floating", own));
 		}
 	}
 

@@ -23,12 +23,14 @@ import org.clusterwright.model.design.Configure;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Host;
 import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.pacemaker.CibTree;
@@ -151,9 +153,10 @@ public class ResourceSafetyChecks extends DslChecks {
 		Severity severity = effective.hostNames().isEmpty() && !CibStatements.addsDefaults(cluster) ? Severity.INFO : Severity.WARNING;
 		effective.services().defined().stream().filter(r -> r.type().equals("nfsnotify")).flatMap(r -> r.parameter("source-host").stream()).map(Parameter::value)
 				.forEach(source -> Stream.of(source.value().split(",")).filter(ValueType.ANY_IP::accepts)
-						.filter(address -> Statements.all(cluster, Host.class).stream().noneMatch(h -> Address.parseAny(address).equals(h.getAddress())))
+						.filter(address -> effective.addressOwners().of(address).filter(o -> o.kind() == AddressOwners.Kind.HOST).isEmpty()
+								&& Statements.all(cluster, Host.class).stream().noneMatch(h -> Address.parseAny(address).equals(h.getAddress())))
 						.filter(address -> Statements.all(cluster, Raw.class).stream().noneMatch(r -> "/etc/hosts".equals(r.getPath()) && String.valueOf(r.getText()).contains(address)))
-						.forEach(address -> reportValue(Code.NOTIFY_ADDRESS_UNNAMED, severity, source, source.origin().element(), address)));
+						.forEach(address -> reportValue(Code.NOTIFY_ADDRESS_UNNAMED, severity, source, source.origin().element(), Arg.of("address", address))));
 	}
 
 	/** Clients could read and delete the server's lock records. */

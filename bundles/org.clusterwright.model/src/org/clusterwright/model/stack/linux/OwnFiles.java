@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.effective.ServiceAddresses;
 import org.clusterwright.model.effective.WholeTexts;
 
 /** Files of the author's own that a bundle installs, such as smb.conf: where they may go, and what root might run because of them. */
@@ -50,7 +51,7 @@ public final class OwnFiles {
 	/** The first line that may run something. A file of an unknown kind may be a cron job or a unit, so all of it counts. */
 	public static Optional<String> rootCommand(Raw raw) {
 		if (raw.getPath().equals("/etc/haproxy/haproxy.cfg")) {
-			List<String> lines = raw.getText().lines().map(line -> line.strip().replaceAll("\\s+", " ")).toList();
+			List<String> lines = ServiceAddresses.expand(raw, raw.getText()).lines().map(line -> line.strip().replaceAll("\\s+", " ")).toList();
 			return lines.stream().filter(line -> !PLAIN_HAPROXY.matcher(line).matches()).findFirst()
 					.or(() -> Optional.of("all of HAProxy, without 'user haproxy'").filter(all -> !lines.contains("user haproxy")));
 		}

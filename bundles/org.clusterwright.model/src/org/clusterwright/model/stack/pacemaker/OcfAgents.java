@@ -20,6 +20,7 @@ import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.ServiceAddresses;
 
 /** The resource types and the daemons that they run, from the data files beside this class. */
 public final class OcfAgents implements ResourceAgents {
@@ -152,6 +153,10 @@ public final class OcfAgents implements ResourceAgents {
 				required.add(key);
 			}
 		});
+		if (type.equals("ip")) {
+			specs.put(ServiceAddresses.HOST_NAME, SettingSpec.of(ServiceAddresses.HOST_NAME, ValueType.HOST,
+					"The address's names in /etc/hosts", "hosts(5)").many());
+		}
 		ServiceSettings.OPERATIONS.forEach(s -> specs.put(s.key(), s));
 		specs.put(INLINE, IN_PLACE);
 		specs.putIfAbsent(ID.key(), ID);
