@@ -11,6 +11,7 @@ import org.clusterwright.model.cib.CibStyle;
 import org.clusterwright.model.cibedit.CibRewrite;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.effective.Origin;
 
 /** A constraint while it is added or edited. */
@@ -88,7 +89,6 @@ public final class ConstraintDraft {
 	public void addRule() {
 		DraftPart rule = part("rule");
 		rule.set("score", hasRules() ? "INFINITY" : head.take("score"));
-		// Pacemaker reads the role of a rule, and not that of its location.
 		rule.set("role", hasRules() ? "" : head.take("role"));
 		head.take("node");
 		rules.add(rule);
@@ -127,7 +127,9 @@ public final class ConstraintDraft {
 	private void replace(Cluster design, List<ConfigElement> replacement) {
 		CibRewrite.edit(design, cib -> {
 			List<ConfigElement> all = cib.section("constraints");
-			int index = isNew() ? all.size() : all.stream().map(ConfigElement::id).toList().indexOf(original.id());
+			// Statements come before what a configure block adds; any other place would need an entry there.
+			long stated = all.stream().takeWhile(each -> !(each.origin().element() instanceof ConfigEntry)).count();
+			int index = isNew() ? (int) stated : all.stream().map(ConfigElement::id).toList().indexOf(original.id());
 			if (index < 0) {
 				throw new RefusedEdit("The constraint " + original.id() + " is no longer in the design.");
 			}

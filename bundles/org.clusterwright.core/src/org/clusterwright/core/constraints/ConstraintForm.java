@@ -131,7 +131,8 @@ public final class ConstraintForm {
 		List<String> named = draft.kind().subjects().stream()
 				.map(each -> draft.head.get(each.resource()) + ":" + draft.head.get(each.qualifier())).toList();
 		return lines(draft).stream().flatMap(line -> line.inputs().stream()).map(input -> problem(draft, input))
-				.filter(problem -> !problem.isEmpty()).findFirst().or(() -> Optional.of("Choose two different resources.")
+				.filter(problem -> !problem.isEmpty()).findFirst()
+				.or(() -> Optional.of("Choose two different resources.")
 						.filter(any -> !draft.hasSets() && Set.copyOf(named).size() < named.size()));
 	}
 

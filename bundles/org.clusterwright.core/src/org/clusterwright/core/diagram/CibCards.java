@@ -205,8 +205,8 @@ final class CibCards {
 			int score = Scores.parse(rule.value("score").orElse(""));
 			return role(rule.value("role").map(Role::of).orElse(location.role()))
 					+ rule.value("score-attribute").map(name -> "by " + name).orElse(score == -Scores.INFINITY ? "never"
-							: score < 0 ? "avoids" : isExclusive(location) ? "only" : score == 0 ? "allowed" : "prefers")
-					+ " if " + condition(rule);
+							: score < 0 ? "avoids" : isExclusive(location) ? "only"
+							: score == 0 ? "allowed" : "prefers") + " if " + condition(rule);
 		}).collect(Collectors.joining("; "));
 	}
 

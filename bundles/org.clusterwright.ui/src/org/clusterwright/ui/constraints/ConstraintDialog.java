@@ -137,7 +137,8 @@ final class ConstraintDialog extends AreaDialog {
 		for (Input input : line.inputs()) {
 			Composite cell = row(row, 1);
 			GridDataFactory.fillDefaults().grab(input == line.inputs().getFirst(), false)
-					.hint(convertWidthInCharsToPixels(line.removable().isPresent() ? 16 : 24), SWT.DEFAULT).applyTo(cell);
+					.hint(convertWidthInCharsToPixels(line.removable().isPresent() ? 16 : 24), SWT.DEFAULT)
+					.applyTo(cell);
 			new Label(cell, SWT.NONE).setText(input.label());
 			Control field = !input.open() ? choice(cell, input)
 					: input.choices().isEmpty() ? text(cell, input) : suggesting(cell, input);

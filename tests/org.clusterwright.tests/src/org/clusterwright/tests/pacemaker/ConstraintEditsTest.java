@@ -140,7 +140,8 @@ class ConstraintEditsTest {
 		assertEquals(Optional.empty(), new ConstraintForm(before).problem(draft));
 		String result = edited(text, draft::apply);
 		EffectiveCluster after = effective(result);
-		ConstraintRow added = ConstraintRow.all(after).getLast();
+		List<String> old = ConstraintRow.all(before).stream().map(ConstraintRow::id).toList();
+		ConstraintRow added = ConstraintRow.all(after).stream().filter(r -> !old.contains(r.id())).findFirst().get();
 		assertEquals(draft.sentence(), added.draft().sentence());
 		assertEquals(cib(before, ""), cib(after, added.id()));
 		return result;
@@ -199,6 +200,15 @@ class ConstraintEditsTest {
 		String line = "location a rule \"defined x\" score=1";
 		String problem = new ConstraintForm(effective(DESIGN.formatted(line))).problem(draft(line, name, value)).get();
 		assertTrue(problem.contains(message), problem);
+	}
+
+	@Test
+	void aConfigureBlockChangesOnlyForItsOwnConstraints() {
+		String block = "configure cib { order o { first a  then g } }";
+		String text = DESIGN.formatted(block);
+		assertEquals(text.replace("then g", "then b"), edited(text, draft(block, "then", "b")::apply));
+		assertFalse(edited(text, draft(block, "then", "g")::delete).contains("order"));
+		assertTrue(add(text, ConstraintKind.ORDER, new Random(1)).contains(block));
 	}
 
 	@Test

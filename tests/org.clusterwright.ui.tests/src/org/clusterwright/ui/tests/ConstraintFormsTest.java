@@ -61,13 +61,27 @@ class ConstraintFormsTest {
 		String optional = DESIGN.replace("then web", "then web kind=Optional");
 		awaitText(optional::equals);
 
-		Clicks.dialogs(choose("first", "web"), choose("first-action", "stop"), choose("then", "db"), Clicks.button("OK"));
+		Clicks.dialogs(choose("first", "web"), choose("first-action", "stop"), choose("then", "db"),
+				Clicks.button("OK"));
 		Clicks.press("services.constraints.add");
 		awaitText(text -> text.contains("order web:stop then db\n"));
 		Workbench.await(() -> table.getSelectionIndex() == 1, "the new row is not selected");
 		Clicks.dialogs(Clicks.button("Remove"));
 		Clicks.press("services.constraints.remove");
 		awaitText(optional::equals);
+	}
+
+	@Test
+	void aGeneratedConstraintLeadsToItsSource() throws Exception {
+		editor = Workbench.open(Workbench.design("constraint-source", DESIGN.replace("node a id 1",
+				"fence-device b agent fence_ipmilan { ip 192.0.2.9 }\n"
+						+ "node a id 1 { method m { call b } }\nnode c id 2")));
+		editor.setActivePage("org.clusterwright.ui.page.services");
+		Table table = Workbench.find(Table.class, "services.constraints");
+		Workbench.await(() -> table.getItemCount() > 0, "no row");
+		assertEquals("from fence device b", WrappedCells.text(table.getItem(0), 2));
+		Clicks.press("services.constraints.edit");
+		assertEquals("fencing", editor.formPage().orElseThrow().key());
 	}
 
 	@Test
@@ -91,7 +105,8 @@ class ConstraintFormsTest {
 
 	private void select(String statement, String label) {
 		editor.source().selectAndReveal(DESIGN.indexOf(statement), 0);
-		Workbench.await(() -> Pictures.look().filter(canvas -> String.valueOf(canvas.getData("org.clusterwright.spoken"))
+		Workbench.await(() -> Pictures.look()
+				.filter(canvas -> String.valueOf(canvas.getData("org.clusterwright.spoken"))
 				.startsWith(label)).isPresent(), label + " is not selected");
 	}
 }

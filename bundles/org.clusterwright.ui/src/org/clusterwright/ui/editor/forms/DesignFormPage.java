@@ -387,7 +387,8 @@ public abstract class DesignFormPage extends FormPage {
 
 	/** Scrolls to the table in which an element is selected, without taking the focus. */
 	public final void scrollTo(ElementPath path) {
-		fields.stream().filter(f -> f instanceof ElementTree tree && tree.selected().equals(Optional.of(path))).findFirst()
+		fields.stream().filter(f -> f instanceof ElementTree tree && tree.selected().equals(Optional.of(path))
+				|| f instanceof ConstraintTable table && state().flatMap(s -> s.find(path)).filter(table::select).isPresent()).findFirst()
 				.ifPresent(f -> getManagedForm().getForm().showControl(f.control()));
 	}
 
