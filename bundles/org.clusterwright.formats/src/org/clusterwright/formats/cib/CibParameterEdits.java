@@ -184,8 +184,10 @@ final class CibParameterEdits {
 
 	/** A password is left to the configure block, whose check asks for a secret. */
 	private void parameter(ServiceResource started, String name, String value) {
-		Optional<EffectiveResource> defined = cluster.withoutStated().services().all().stream().flatMap(s -> s.all().stream())
-				.filter(resource -> resource.design() == started).findFirst().map(cluster.withoutStated().services()::definition);
+		Optional<EffectiveResource> defined = cluster.withoutStated().services().all().stream()
+				.flatMap(s -> s.all().stream())
+				.filter(resource -> resource.design() == started).findFirst()
+				.map(cluster.withoutStated().services()::definition);
 		if (defined.isEmpty() || Secrets.mayBePassword(name) || !(defined.get().design() instanceof Block block)) {
 			return;
 		}

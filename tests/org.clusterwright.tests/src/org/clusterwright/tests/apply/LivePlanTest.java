@@ -25,6 +25,7 @@ import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Step;
+import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.extension.Outlook;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.tests.Designs;
@@ -326,5 +327,16 @@ class LivePlanTest {
 		assertRefused(new SimulatedCluster(named, directory).planWithoutStorage(edited(named, "service mail",
 				"node three id 3 { nic eth0  bmc 192.168.10.113  method bmc { call bmc } } service mail")).plan(),
 				"Enter the MAC addresses of three first.");
+	}
+
+	@Test
+	void aCloneGoesOnWhileItsNodesAreTakenOutInTurn(@TempDir Path other) throws IOException {
+		String before = edited(DESIGN, "service mail", "service base per node { start Dummy agent1 }\nservice mail");
+		ChangePlan plan = new SimulatedCluster(before, other)
+				.plan(edited(before, "cluster { addresses", "cluster { gateway 192.168.10.1  addresses")).plan();
+		assertEquals(2, plan.steps().stream().filter(step -> step.kind() == StepKind.RESTART_NODE).count());
+		assertEquals(List.of("mail", "web"), plan.services().stream().sorted().toList());
+		assertFalse(plan.isOutage());
+		assertTrue(estimate(before, DESIGN).contains("base-clone"));
 	}
 }
