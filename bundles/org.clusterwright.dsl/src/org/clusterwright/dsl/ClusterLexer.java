@@ -37,6 +37,11 @@ public class ClusterLexer extends InternalClusterDslLexer {
 	@Override
 	public void mTokens() throws RecognitionException {
 		boolean path = input.LA(1) == '/' && isWordCharacter(input.LA(2));
+		if (input.LA(1) == '#' && !startsPair()) {
+			// The generated rule would fail in the middle of the word.
+			mRULE_ANY_OTHER();
+			return;
+		}
 		if (!path && !isLetterOrDigit(input.LA(1))) {
 			super.mTokens();
 			return;
@@ -54,6 +59,14 @@ public class ClusterLexer extends InternalClusterDslLexer {
 			state.type = path ? RULE_PATH : keywords.types.getOrDefault(word, RULE_WORD);
 		}
 		state.channel = DEFAULT_TOKEN_CHANNEL;
+	}
+
+	private boolean startsPair() {
+		int ahead = 2;
+		while (isWordCharacter(input.LA(ahead))) {
+			ahead++;
+		}
+		return input.LA(ahead) == '=';
 	}
 
 	private static boolean isLetterOrDigit(int c) {

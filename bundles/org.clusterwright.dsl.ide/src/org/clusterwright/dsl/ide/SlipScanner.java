@@ -19,7 +19,7 @@ final class SlipScanner {
 			"[\u201c\u201d\u201e\u00ab]([^\\r\\n\"\u201c\u201d\u00bb]*+)[\u201c\u201d\u00bb\"]"
 					+ "|\"([^\\r\\n\"\u201c\u201d]*+)[\u201c\u201d](?![^\\r\\n\"]*+\")"
 					+ "|['\u2018\u2019`]([^\\r\\n'\u2019`]*+)['\u2019`]");
-	private static final Pattern COMMENT = Pattern.compile("(#++|;++|--(?= ))[^\\r\\n]*+");
+	private static final Pattern COMMENT = Pattern.compile("(#++(?![\\w.-]++=)|;++|--(?= ))[^\\r\\n]*+");
 	private static final Pattern OPEN_COMMENT = Pattern.compile("/\\*(?!(?s:.*?)\\*/)[^\\r\\n]*+");
 	/** Up to what follows a label, or to the end of its line. */
 	private static final Pattern OPEN_STRING = Pattern.compile(

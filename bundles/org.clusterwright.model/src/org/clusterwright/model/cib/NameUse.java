@@ -64,7 +64,7 @@ public record NameUse(EObject owner, EAttribute feature, int start, String name,
 			case "link with", "link then", "id-ref",
 					"set-id-ref" -> find(element, Literals.TEXT_VALUE__TEXT, FIRST, false);
 			case "level devices" -> find(element, Literals.TEXT_VALUE__TEXT, LISTED, false);
-			case "link prefers", "link avoids", "level target", "pcmk_host_list" ->
+			case "link prefers", "link avoids", "level target", "pcmk_host_list", StatedElements.NODE_ORDER ->
 				find(element, Literals.TEXT_VALUE__TEXT, LISTED, true);
 			case "pcmk_host_map" -> find(element, Literals.TEXT_VALUE__TEXT, MAPPED, true);
 			default -> List.of();

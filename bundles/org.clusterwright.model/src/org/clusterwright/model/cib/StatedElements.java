@@ -32,6 +32,8 @@ public final class StatedElements {
 	public static final String CHECK_LEVEL = "OCF_CHECK_LEVEL";
 	/** For a pair that has only a name, which is not the same as an empty value. */
 	public static final String NO_VALUE = "@none";
+	/** Pacemaker lists nodes as they first joined, and corosync.conf as they were typed. */
+	public static final String NODE_ORDER = "node-order";
 	public static final String PROMOTABLE = "promotable";
 
 	private final Vocabulary words = ConfigFile.CIB.vocabulary();
@@ -203,6 +205,10 @@ public final class StatedElements {
 			if (kind.isSet()) {
 				words.attribute(kind, key)
 						.ifPresentOrElse(name -> attributes.set(element, name, pair), () -> put(element, key, pair));
+			} else if (key.equals(NODE_ORDER) && kind.tag().equals("cib")) {
+				List<String> names = List.of(CibStatements.value(pair).value().split("[\\s,]+")).reversed();
+				new CibView(element).section("nodes")
+						.sort(Comparator.comparingInt(node -> -names.indexOf(node.value("uname").orElse(""))));
 			} else if (key.equals(CHECK_LEVEL) && clause.getAction() != null) {
 				put(part(element, "instance_attributes").set("id", ""), key, pair);
 			} else {

@@ -30,6 +30,8 @@ final class ElementLifter {
 
 	/** The element that each statement was made from. */
 	final Map<Statement, ConfigElement> sources = new IdentityHashMap<>();
+	/** The remote nodes that the resources so far describe. */
+	final List<String> providedNodes = new ArrayList<>();
 
 	private final Vocabulary words = ConfigFile.CIB.vocabulary();
 	private final Spelled spelled;
@@ -96,6 +98,7 @@ final class ElementLifter {
 	}
 
 	private CibClause remoteNode(ConfigElement resource, ConfigElement node) {
+		providedNodes.add(node.id());
 		CibClause clause = clause("node");
 		clause.setLabel(node.id().equals(resource.id()) ? null : node.id());
 		clause.getPairs().addAll(spelled.corrections(new ConfigElement("node", node.origin()).set("id", node.id())

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.cib.CibStyle;
 import org.clusterwright.model.cib.StatedCib;
+import org.clusterwright.model.cib.StatedElements;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.design.Block;
@@ -133,12 +134,23 @@ final class LiftedCib {
 
 	private void root() {
 		CibClause clause = attributes(generated.root(), wanted.root());
+		List<String> members = nodeNames(generated);
+		List<String> listed = nodeNames(wanted);
+		List<String> usual = Stream.concat(members.stream(), lifter.providedNodes.stream()).filter(listed::contains)
+				.toList();
+		if (!listed.stream().filter(usual::contains).toList().equals(usual)) {
+			clause.getPairs().add(Spelled.pair(StatedElements.NODE_ORDER, String.join(" ", listed)));
+		}
 		wanted.root().child("configuration").stream().flatMap(all -> all.children().stream())
 				.filter(section -> OPTIONAL_SECTIONS.contains(section.tag()) && section.children().isEmpty())
 				.forEach(section -> clause.getStatements().add(ElementLifter.clause(section.tag())));
 		if (!clause.eContents().isEmpty()) {
 			top.add(clause);
 		}
+	}
+
+	private static List<String> nodeNames(CibView cib) {
+		return cib.section("nodes").stream().flatMap(node -> node.value("uname").stream()).toList();
 	}
 
 	private CibClause attributes(ConfigElement implied, ConfigElement element) {

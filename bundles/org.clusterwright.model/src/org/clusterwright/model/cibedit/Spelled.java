@@ -25,7 +25,7 @@ import org.clusterwright.model.edit.Parameters;
 /** Writes pairs, labels and rules. What the language has no words for is skipped, and ends up in {@code configure}. */
 public final class Spelled {
 	private static final Pattern LABEL = Pattern.compile("[A-Za-z][\\w.-]*+");
-	private static final Pattern PAIR_NAME = Pattern.compile("[A-Za-z0-9][\\w.:%+@-]*+");
+	private static final Pattern PAIR_NAME = Pattern.compile("[\\w#][\\w.:%+@-]*+");
 	private static final Pattern PLAIN_WORD = Pattern.compile(
 			"(?!(?:and|or|to|op|date|resource|defined|not_defined|string|integer|number|version)$)[^\\s()=]++");
 

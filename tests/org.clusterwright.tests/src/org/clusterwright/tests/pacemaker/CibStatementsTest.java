@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -156,5 +157,19 @@ class CibStatementsTest {
 			"utilization", "op", "rule", "set", "then", "with", "avoids", "needs" })
 	void theNewKeywordsAreStillNames(String word) {
 		assertEquals(List.of(), errors(design("service %s { start systemd x%1$s  option %1$s %1$s }".formatted(word))));
+	}
+
+	@Test
+	void whatLiveClustersHaveNeedsNoConfigureBlock() {
+		String design = edited(design(""), cib -> {
+			Collections.reverse(cib.section("nodes"));
+			ConfigElement set = element(cib, "1").add("instance_attributes", cib.root().origin()).set("id", "");
+			set.add("nvpair", set.origin()).set("id", "").set("name", "#health-azure").set("value", "0");
+			set.add("nvpair", set.origin()).set("id", "odd").set("name", "_bare");
+		});
+		assertEquals(List.of(), errors(design));
+		assertTrue(design.contains("attributes #health-azure=0 _bare=@none with-id odd")
+				&& !design.contains("configure"), design);
+		assertEquals("2", CibTree.view(Designs.effective(design)).section("nodes").getFirst().id());
 	}
 }

@@ -170,7 +170,8 @@ public class ConfigureChecks extends DslChecks {
 			complete(element);
 			element.attributes().forEach((name, value) -> {
 				problem(element, name, value, ids).ifPresent(why -> invalid(value.origin(), title(element), why));
-				if ((name.equals("node") || name.equals("target")) && !nodes.contains(value.value())) {
+				if ((name.equals("node") || name.equals("target")) && !nodes.contains(value.value())
+						&& cib.section("resources").stream().noneMatch(r -> r.tag().equals("bundle") && value.value().startsWith(r.id() + "-"))) {
 					at(Code.CONFIG_UNKNOWN_NODE, value.origin(), value.value(),
 							nodes.stream().filter(n -> n.startsWith(value.value() + ".")).sorted().findFirst().map(n -> "; use its full host name, " + n).orElse(""));
 				}
@@ -226,7 +227,7 @@ public class ConfigureChecks extends DslChecks {
 				Stream.of(value.split(",")).filter(id -> !ids.contains(id) && !id.equals("watchdog")).findFirst().map(id -> "nothing has the id " + id
 						+ Spelling.nearest(id, ids, 1).stream().findFirst().map(meant -> "; did you mean " + meant + "?").orElse(""));
 			case "name" -> unless(!element.tag().equals("nvpair") || PARAMETER.matcher(value).matches(), "a name cannot start with '-' or contain spaces or '='");
-			case "class" -> unless(!CibStatements.isStated(found.origin()) || !value.equals("ocf") || element.value("provider").isPresent(), "an OCF agent is ocf:PROVIDER:TYPE");
+			case "class" -> unless(!(found.origin().element() instanceof ResourceStatement) || !value.equals("ocf") || element.value("provider").isPresent(), "an OCF agent is ocf:PROVIDER:TYPE");
 			case "provider" -> unless(PROVIDER.matcher(value).matches(), "a provider is a name, not a path");
 			case "score" -> unless(SCORE.matcher(value).matches(), "score must be a number, INFINITY or \"-INFINITY\"");
 			case "interval", "timeout" -> unless(!isWritten(found.origin()) || TIME.matcher(value).matches(), name + " must be a time such as 30s");
