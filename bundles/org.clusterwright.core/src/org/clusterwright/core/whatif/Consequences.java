@@ -18,7 +18,6 @@ import org.clusterwright.core.diagram.Sign;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Pdu;
-import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -168,17 +167,17 @@ public final class Consequences {
 		if (ends && fate.kind().compareTo(Fate.Kind.MOVED) > 0) {
 			mark(name, node.design(), fate.atMillis(), Tone.TROUBLED, "in trouble", fate.name() + ": " + fate.why());
 		}
-		if (!(fate.service().design() instanceof VmService vm) || vm.getGuest() == null) {
+		if (fate.service().guest().isEmpty()) {
 			return;
 		}
 		String word = Cells.words(fate.kind());
 		String text = fate.name() + ": " + word + (fate.why().isEmpty() ? "" : "; " + fate.why());
 		boolean waits = home && fate.kind() == Fate.Kind.PAUSED;
-		mark(name, vm.getGuest(), 0, !home ? Tone.FAINT : !rack.isRunning(node) ? Tone.DOWN : waits ? Tone.TROUBLED : Tone.ACTIVE, waits ? word : "", text);
+		mark(name, fate.service().guest().orElseThrow(), 0, !home ? Tone.FAINT : !rack.isRunning(node) ? Tone.DOWN : waits ? Tone.TROUBLED : Tone.ACTIVE, waits ? word : "", text);
 		if (fate.kind().compareTo(Fate.Kind.MOVED) > 0 && (ends || home && fate.on().isEmpty())) {
-			mark(name, vm.getGuest(), fate.atMillis(), Tone.DOWN, word, text);
+			mark(name, fate.service().guest().orElseThrow(), fate.atMillis(), Tone.DOWN, word, text);
 		} else {
-			mark(name, vm.getGuest(), fate.atMillis(), ends ? Tone.ACTIVE : Tone.FAINT, ends && fate.kind() == Fate.Kind.MOVED ? "restarted" : "", text);
+			mark(name, fate.service().guest().orElseThrow(), fate.atMillis(), ends ? Tone.ACTIVE : Tone.FAINT, ends && fate.kind() == Fate.Kind.MOVED ? "restarted" : "", text);
 		}
 	}
 

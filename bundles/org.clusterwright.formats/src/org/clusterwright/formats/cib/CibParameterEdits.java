@@ -152,7 +152,8 @@ final class CibParameterEdits {
 	/** DRBD's primitive stems from the DRBD resource, but takes its times from where a service starts that. */
 	private Optional<Block> starter(DrbdResource replica) {
 		return cluster.withoutStated().services().all().stream().flatMap(service -> service.all().stream())
-				.filter(resource -> resource.type().equals("drbd") && cluster.withoutStated().services().definition(resource)
+				.filter(resource -> resource.type().equals("drbd") && cluster.withoutStated()
+						.services().definition(resource)
 						.parameter("resource").filter(name -> name.value().value().equals(replica.getName()))
 						.isPresent())
 				.map(EffectiveResource::design).filter(Block.class::isInstance).map(Block.class::cast).findFirst();
