@@ -70,6 +70,11 @@ final class ConstraintReader {
 
 	/** Inside a set each resource follows the one before it, but each set follows the one after it. */
 	private void colocation(ConfigElement constraint) {
+		if (Stream.of("rsc", "with-rsc").allMatch(side -> constraint.value(side)
+				.filter(id -> graph.named(id).stream().noneMatch(named -> named.id().equals(id))).isPresent())) {
+			// Pacemaker ignores a colocation between two tags or templates.
+			return;
+		}
 		int score = Scores.parse(constraint.value("score").orElse(""));
 		List<Members> sets = sets(constraint, side(constraint, "rsc", ""), side(constraint, "with-rsc", ""));
 		for (int i = 0; i < sets.size(); i++) {

@@ -9,7 +9,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
@@ -144,13 +143,16 @@ public final class WhatIf {
 		Recovery recovery = new Recovery(cluster, membership, mirrors, workloads);
 		List<Span> spans = cluster.failover().migratesLive(service) ? List.of(realStorage ? HANDOVER : EMPTY_HANDOVER, copying(service, to)) : List.of(cluster.failover().start(service));
 		timeline.add(0, Topic.SERVICES, service.name().value() + " is told to move to " + to.name().value(), service.design());
+		List<String> together = cluster.services().all().stream().filter(EffectiveService::isStated)
+				.map(whole -> cluster.stack().resourceIds(cluster, whole))
+				.filter(ids -> ids.contains(service.name().value())).flatMap(Collection::stream).toList();
 		List<Fate> fates = workloads.all().stream().map(load -> {
 			Optional<EffectiveNode> home = workloads.home(load);
-			boolean stays = load.service() != service || home.orElse(null) == to;
+			boolean stays = load.service() != service && !together.contains(load.name()) || home.orElse(null) == to;
 			Optional<String> obstacle = stays ? Optional.of("") : service.nodes().contains(to) ? recovery.obstacle(load, to) : Optional.of("it may not run on " + to.name().value());
 			Fate.Kind kind = cluster.failover().migratesLive(service) ? Fate.Kind.MIGRATED : Fate.Kind.MOVED;
 			return obstacle.map(why -> new Fate(load.service(), Fate.Kind.UNAFFECTED, home, home.stream().toList(), 0, why))
-					.orElseGet(() -> new Fate(service, kind, home, List.of(to), spans.stream().mapToLong(Span::millis).sum(), ""));
+					.orElseGet(() -> new Fate(load.service(), kind, home, List.of(to), spans.stream().mapToLong(Span::millis).sum(), ""));
 		}).toList();
 		return new Outcome(cluster, workloads, membership, timeline, fates, mirrors.end(fates), List.of())
 				.prediction(List.of(), f -> f.atMillis() > 0 ? spans : List.of(), List.of());

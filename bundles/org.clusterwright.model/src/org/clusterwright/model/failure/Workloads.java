@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.Effective;
@@ -74,7 +73,8 @@ final class Workloads {
 		schedule = cluster.failover().placesByCib() ? Optional.of(new Schedule(cluster, placed, allStarted))
 				: Optional.empty();
 		cluster.services().all().stream().filter(s -> !isOfOneNode(s)).map(this::load)
-				.filter(load -> schedule.isEmpty() || !load.primitives().isEmpty()).forEach(loads::add);
+				.filter(load -> schedule.isEmpty() || !load.primitives().isEmpty()).flatMap(this::byResource)
+				.forEach(loads::add);
 		schedule.ifPresent(this::addConfigured);
 		for (Load load : loads) {
 			Optional.ofNullable(placed.get(load.name())).filter(node -> !load.role())
@@ -82,6 +82,18 @@ final class Workloads {
 							: best(load, load.withDisks()::contains, homes.values()).stream().findFirst())
 					.ifPresent(n -> homes.put(load, n));
 		}
+	}
+
+	/** Stated resources that run together count as one service. They share its needs, but each has its own fate. */
+	private Stream<Load> byResource(Load load) {
+		List<CibResource> tops = load.primitives().stream().map(CibResource::top).distinct().toList();
+		if (!load.service().isStated() || load.service().isVm() || tops.size() < 2) {
+			return Stream.of(load);
+		}
+		return tops.stream().map(top -> new Load(
+				top.id().equals(load.name()) ? load.service() : ConfiguredLoads.standIn(cluster, top), load.ranks(),
+				load.withDisks(), load.replicas(), load.devices(), load.mounts(), load.networks(), load.locks(),
+				load.localData(), top.primitives(), false));
 	}
 
 	private void addConfigured(Schedule known) {

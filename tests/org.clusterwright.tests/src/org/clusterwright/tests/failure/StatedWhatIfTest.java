@@ -48,6 +48,12 @@ class StatedWhatIfTest {
 	}
 
 	@Test
+	void resourcesThatRunTogetherAreEachNamed() {
+		String design = with("primitive a Dummy\nprimitive b Dummy\ncolocation b with a\nlocation a prefers n3");
+		assertTrue(failure(design, "n3").summary().contains("a and b restart"));
+	}
+
+	@Test
 	void tooFewInstancesAreAnOutage() {
 		assertEquals(Verdict.OUTAGE, failure(design("clone-min"), "n1").verdict());
 	}
