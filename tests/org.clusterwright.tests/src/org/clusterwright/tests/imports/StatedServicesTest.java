@@ -38,7 +38,8 @@ class StatedServicesTest {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "ip=192.168.10.50, ip=10.9.9.9, floating-address-nowhere", "cidr_netmask=24, cidr_netmask=32, ''",
+	@CsvSource({ "ip=192.168.10.50, ip=10.9.9.9, floating-address-nowhere service-endpoint-differs",
+			"cidr_netmask=24, cidr_netmask=32, ''",
 			"device=/dev/drbd0, device=/dev/drbd7, resource-device", "fstype=xfs, fstyp=xfs, name-misspelled",
 			"stonith-enabled=true, stonith-enabled=false, unsafe-property",
 			"stonith-enabled=true, priority-fencing-delay=1m, priority-delay-unused",
