@@ -32,7 +32,9 @@ final class PairSlips {
 			depth += word.text().equals("{") ? 1 : word.text().equals("}") ? -1 : 0;
 			boolean starts = word.first() && !word.text().matches("(?s).*=.*|rule|then|with|[{}]")
 					&& !(i > 0 && words.get(i - 1).text().equals("\\"));
-			outer = starts && depth == 1 ? word.text() : outer;
+			// Several statements may share a line.
+			boolean follows = i > 0 && !words.get(i - 1).first() && START.matcher(word.text()).matches();
+			outer = (starts || follows) && depth == 1 ? word.text() : outer;
 			inLine = inLine && !starts || !outer.equals("configure") && INNER_START.matcher(word.text()).matches();
 			if (inLine || START.matcher(outer).matches()) {
 				stated.add(word);

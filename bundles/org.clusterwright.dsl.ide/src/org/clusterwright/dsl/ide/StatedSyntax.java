@@ -52,8 +52,9 @@ final class StatedSyntax {
 			case "order" -> "[ID:] A[:promote] then B [kind=Optional]";
 			case "colocation" -> "[ID:] A with B[:Promoted] [score=N]";
 			case "location" -> "[ID:] A prefers NODE [score=N], or avoids NODE, or rule \"EXPRESSION\" score=N";
+			case "alert" -> "ID: path=PROGRAM, or 'alerts { mail ADDRESS }'";
 			case "ticket", "tag" -> StatedConstraint.FORMS.get(word).example();
-			case "params", "meta", "utilization", "attributes", "property", "rsc_defaults", "op_defaults", "alert",
+			case "params", "meta", "utilization", "attributes", "property", "rsc_defaults", "op_defaults",
 					"fencing-level", "cib" -> "NAME=VALUE ...";
 			default -> null;
 		}).map(rest -> word + " " + rest);
