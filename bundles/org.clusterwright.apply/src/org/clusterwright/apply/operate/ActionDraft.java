@@ -97,6 +97,13 @@ final class ActionDraft {
 		if (!found.isEmpty()) {
 			return found;
 		}
+		// Scripts for earlier releases call a clone after one of its instances.
+		found = design.cluster().services().all().stream().filter(s -> s.name().value().equals(request.subject()))
+				.flatMap(service -> design.cluster().stack().resourceIds(design.cluster(), service).stream())
+				.flatMap(id -> list.resource(id).stream()).distinct().toList();
+		if (!found.isEmpty() && list.resource(request.subject()).isEmpty()) {
+			return found;
+		}
 		List<String> names = list.services().stream().map(Resource::name).toList();
 		return List.of(list.resource(request.subject()).orElseThrow(() -> new Refusal(
 				"The cluster has no service or resource " + request.subject()

@@ -19,6 +19,7 @@ import org.clusterwright.model.cib.StatedElements;
 import org.clusterwright.model.cib.SuggestedOperations;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigFile;
+import org.clusterwright.model.effective.SetupClause;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.xtext.conversion.IValueConverterService;
 
@@ -32,9 +33,9 @@ final class StatedProposals {
 	private static final Map<String, String> LINE_STARTS = Map.of(
 			"cluster", "primitive template group clone promotable bundle remote order colocation location ticket tag "
 					+ "property rsc_defaults op_defaults alert fencing-level",
-			"node", "attributes utilization", "fence-device", "op meta", "group", "primitive meta",
+			"node", "attributes utilization", "fence-device", "op meta", "group", "primitive meta setup",
 			"clone|promotable|master", "primitive group meta", "primitive|template|remote",
-					"params op meta utilization",
+					"params op meta utilization setup",
 			"bundle", "podman docker network storage-mapping primitive meta");
 
 	private final ClusterLanguage language;
@@ -108,6 +109,8 @@ final class StatedProposals {
 					.forEach(action -> add(action, "", Kind.VALUE));
 		} else if (StatedConstraint.FORMS.containsKey(first)) {
 			constraint(first, StatedConstraint.FORMS.get(first));
+		} else if (first.equals(SetupClause.WORD)) {
+			SetupClause.KEYS.forEach(key -> pair(key, List.of(), ""));
 		} else if (!RESOURCES.contains(first)) {
 			List<String> scopes = CibStatements.scopes(first, block(), blocks.peek().size() > 2 ? blocks.peek().get(2)
 					: "");

@@ -80,7 +80,7 @@ public class GuestChecks extends DslChecks {
 		if (cluster.guests().isOnlyNamed(design)) {
 			// A resource that says where the definition is leaves no doubt that this is meant.
 			boolean isLocated = cluster.stack().configurable().contains("cib") && cluster.services().all().stream()
-					.anyMatch(s -> s.guest().orElse(null) == design && Stream.of("path", "xmlfile").flatMap(key -> s.parameter(key).stream()).anyMatch(p -> p.value().isSet()));
+					.anyMatch(s -> s.isVm() && s.name().value().equals(design.getName()) && Stream.of("path", "xmlfile").flatMap(key -> s.parameter(key).stream()).anyMatch(p -> p.value().isSet()));
 			reportValue(Code.GUEST_UNDEFINED, isLocated ? Severity.INFO : Severity.WARNING, guest.name(), design, design.getName());
 		} else if (guest.disks().isEmpty() && !hasRaw(design, "<disk")) {
 			report(Code.GUEST_WITHOUT_DISK, design, DesignPackage.Literals.NAMED__NAME, design.getName());

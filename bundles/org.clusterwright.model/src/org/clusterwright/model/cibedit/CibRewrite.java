@@ -100,8 +100,8 @@ public final class CibRewrite {
 		LiftedCib before = new LiftedCib(design, generated, current, element -> elsewhere.contains(element.id()));
 		LiftedCib after = new LiftedCib(design, generated, new CibView(wanted), e -> elsewhere.contains(e.id()));
 		List.of(before, after).forEach(lifted -> lifted.sources.forEach((s, source) -> ids.put(s, source.id())));
-		after.statements.forEach((block, statements) -> new StatementMerge(ids::get)
-				.merge(block, before.statements.getOrDefault(block, List.of()), statements));
+		after.statements.forEach((block, statements) -> StatementMerge.run(block,
+				before.statements.getOrDefault(block, List.of()), statements, ids::get));
 		if (!CibStatements.addsDefaults(design)) {
 			sortResources(design, generated, new CibView(wanted));
 		}

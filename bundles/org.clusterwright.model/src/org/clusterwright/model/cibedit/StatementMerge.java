@@ -26,11 +26,52 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 /**
  * Changes written statements that amount to {@code before} so that they amount to {@code after}. Where the two agree,
  * the author's own spelling and comments stay.
- *
- * @param ids the ID of a constraint, whether it is written or derived
  */
-record StatementMerge(Function<Statement, String> ids) {
-	void merge(Block block, List<CibStatement> before, List<CibStatement> after) {
+final class StatementMerge {
+	private final Function<Statement, String> ids;
+	/** By name, since a resource that moves into or out of a group keeps its text. */
+	private final Map<String, CibStatement> writtenResources = new HashMap<>();
+	private final Map<String, CibStatement> earlierResources = new HashMap<>();
+
+	private StatementMerge(Function<Statement, String> ids) {
+		this.ids = ids;
+	}
+
+	/** @param ids the ID of a constraint, whether it is written or derived */
+	static void run(Block block, List<CibStatement> before, List<CibStatement> after, Function<Statement, String> ids) {
+		StatementMerge merge = new StatementMerge(ids);
+		index(block.getStatements(), merge.writtenResources);
+		index(before, merge.earlierResources);
+		merge.merge(block, before, after);
+	}
+
+	private static void index(List<? extends Statement> statements, Map<String, CibStatement> byName) {
+		for (Statement statement : statements) {
+			if (statement instanceof ResourceStatement resource) {
+				byName.putIfAbsent(resource.getName(), resource);
+				index(resource.getStatements(), byName);
+			}
+		}
+	}
+
+	private CibStatement movedOrNew(ResourceStatement wanted) {
+		CibStatement own = writtenResources.remove(wanted.getName());
+		if (own != null) {
+			EcoreUtil.remove(own);
+			return updated(own, earlierResources.getOrDefault(wanted.getName(), own), wanted);
+		}
+		Statements.all(wanted, ResourceStatement.class)
+				.forEach(member -> EcoreUtil.replace(member, movedOrNew(member)));
+		return wanted;
+	}
+
+	private CibStatement updated(CibStatement own, CibStatement old, CibStatement wanted) {
+		assign(own, old, wanted);
+		merge(own, Statements.all(old, CibStatement.class), Statements.all(wanted, CibStatement.class));
+		return own;
+	}
+
+	private void merge(Block block, List<CibStatement> before, List<CibStatement> after) {
 		Map<String, List<CibStatement>> was = families(before);
 		Map<String, List<CibStatement>> will = families(after);
 		Map<String, List<CibStatement>> written = families(Statements.all(block, CibStatement.class));
@@ -52,14 +93,13 @@ record StatementMerge(Function<Statement, String> ids) {
 			if (own != null) {
 				// A clause that the author has split into lines says only a part of its counterpart.
 				CibStatement old = sameLines || !(own instanceof CibClause) ? before.getOrDefault(key, own) : own;
-				List<CibStatement> oldParts = Statements.all(old, CibStatement.class);
-				assign(own, old, wanted);
-				merge(own, oldParts, Statements.all(wanted, CibStatement.class));
+				result.add(updated(own, old, wanted));
+			} else {
+				result.add(wanted instanceof ResourceStatement resource ? movedOrNew(resource) : wanted);
 			}
-			result.add(own != null ? own : wanted);
 		});
 		written.entrySet().stream().filter(e -> e.getValue() instanceof CibClause || before.containsKey(e.getKey()))
-				.forEach(entry -> EcoreUtil.remove(entry.getValue()));
+				.forEach(entry -> block.getStatements().remove(entry.getValue()));
 		place(block, result);
 	}
 

@@ -61,7 +61,7 @@ class StatedEditingTest {
 			'primitive x Filesystem { params fst'     | fstype=
 			'primitive x Dummy { op stop on-fail=fe'  | on-fail=fence
 			'clone x { meta inter'                    | interleave=
-			'group x { '                              | primitive meta
+			'group x { '                              | primitive meta setup
 			""")
 	void completionKnowsTheNames(String typed, String expected) {
 		int at = DESIGN.indexOf("group web");

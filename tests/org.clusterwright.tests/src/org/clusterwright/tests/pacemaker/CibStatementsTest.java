@@ -172,4 +172,16 @@ class CibStatementsTest {
 				&& !design.contains("configure"), design);
 		assertEquals("2", CibTree.view(Designs.effective(design)).section("nodes").getFirst().id());
 	}
+
+	@Test
+	void aResourceThatMovesKeepsItsText() {
+		String line = "primitive a ocf:heartbeat:Dummy { setup tcp-ports=80 /* Ours. */ }";
+		String design = edited(design(line), cib -> {
+			ConfigElement group = new ConfigElement("group", cib.root().origin()).set("id", "g");
+			group.children().add(cib.section("resources").set(1, group));
+		});
+		assertTrue(design.matches("(?s).*group g \\{\\s*" + Pattern.quote(line) + ".*"), design);
+		assertEquals(design(line).replaceAll("\\s", ""),
+				edited(design, cib -> cib.section("resources").set(1, element(cib, "a"))).replaceAll("\\s", ""));
+	}
 }
