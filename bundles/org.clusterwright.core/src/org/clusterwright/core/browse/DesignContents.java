@@ -21,6 +21,7 @@ import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.ConstraintStatement;
 import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.DrbdResource;
@@ -34,6 +35,7 @@ import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.RaidArray;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.design.Switch;
@@ -44,7 +46,8 @@ import org.clusterwright.model.findings.Severity;
 
 /** What a design consists of, grouped the way an administrator looks for it rather than in the order of the text. */
 public final class DesignContents {
-	private static final Set<Class<?>> PARTS = Set.of(Nic.class, Bmc.class, Disk.class, Partition.class, LogicalVolume.class);
+	private static final Set<Class<?>> PARTS = Set.of(Nic.class, Bmc.class, Disk.class, Partition.class,
+			LogicalVolume.class, ResourceStatement.class);
 
 	/**
 	 * A row of the tree. It has no offsets, so it stays equal while the user types elsewhere.
@@ -77,7 +80,8 @@ public final class DesignContents {
 	private Stream<Entry> groups() {
 		return Stream.of(group("Nodes", Node.class), group("Networks", Network.class, Switch.class), group("Fencing", FenceDevice.class, Pdu.class),
 				group("Storage", Disk.class, RaidArray.class, DrbdResource.class, VolumeGroup.class), group("Guests", Guest.class),
-				group("Services", Service.class, VmService.class));
+				group("Services", Service.class, VmService.class), group("Resources", ResourceStatement.class),
+				group("Constraints", ConstraintStatement.class));
 	}
 
 	private Entry group(String title, Class<?>... kinds) {
@@ -97,6 +101,9 @@ public final class DesignContents {
 		Optional<Severity> worst = Regions.of(statement)
 				.flatMap(region -> problems.subMap(region.offset(), region.offset() + Math.max(1, region.length())).values().stream().min(Comparator.naturalOrder()));
 		String detail = words.size() > 2 ? words.get(2).replaceFirst("^\"[^\"]*\" ", "") : "";
+		if (statement instanceof ResourceStatement resource && resource.getAgent() == null) {
+			detail = resource.getKind();
+		}
 		return new Entry(key, statement.eClass().getName(), label, detail, worst, Optional.of(ElementPath.of(statement)), Optional.empty(), parts);
 	}
 

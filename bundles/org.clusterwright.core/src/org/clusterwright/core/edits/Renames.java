@@ -5,20 +5,22 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.dsl.ide.Renaming;
 import org.clusterwright.dsl.validation.Wording;
 import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.RaidArray;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.edit.Names;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.effective.Statements;
+import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** Gives elements new names. References follow by themselves, since they are written by the name that their target has then. */
 public final class Renames {
@@ -29,6 +31,9 @@ public final class Renames {
 		complaint(element, name).ifPresent(c -> {
 			throw new RefusedEdit(c);
 		});
+		if (element instanceof ResourceStatement && !name.equals(element.getName())) {
+			CibResourceEdits.requireFree((Cluster) EcoreUtil.getRootContainer(element), name);
+		}
 		if (element instanceof Disk || element instanceof RaidArray) {
 			renameDisk((Block) element, name);
 		} else if (element instanceof ServiceResource started && "drbd".equals(started.getType()) && NextFree.names(element, Literals.DRBD_RESOURCE).contains(name)) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Partition;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Statement;
 import org.eclipse.emf.common.util.EList;
 import org.eclipse.emf.ecore.EObject;
@@ -57,6 +58,10 @@ public final class Reordering {
 	public static void into(Statement statement, Block parent) {
 		if (EcoreUtil.isAncestor(statement, parent)) {
 			throw new RefusedEdit("An element cannot be moved into itself.");
+		}
+		if (statement instanceof ResourceStatement resource) {
+			CibResourceEdits.moveInto(resource, parent);
+			return;
 		}
 		EcoreUtil.remove(statement);
 		parent.getStatements().add(statement);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -112,6 +113,16 @@ public final class ServiceEdits {
 				.orElseThrow(() -> new RefusedEdit("Select a service or one of its resources first."));
 		Block block = StorageFirst.parent(chosen, type);
 		return placed(Insertions.put(block, NewResources.make(block, type)));
+	}
+
+	/** Adds a resource of a type or, for a name with a colon, one that runs this agent. */
+	public static ServiceResource addOf(String typeOrAgent, Function<String, ServiceResource> add) {
+		boolean isAgent = typeOrAgent.contains(":");
+		ServiceResource made = add.apply(isAgent ? "agent" : typeOrAgent);
+		if (isAgent) {
+			Parameters.set(made, "type", typeOrAgent);
+		}
+		return made;
 	}
 
 	/** Adds a resource behind another of the same parent. Storage goes ahead of the servers. */

@@ -2,19 +2,18 @@ package org.clusterwright.core.facts;
 
 import java.util.List;
 import java.util.Optional;
-
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.constraints.CibResource;
-import org.clusterwright.model.design.ConfigEntry;
-import org.clusterwright.model.design.Configure;
+import org.clusterwright.model.design.DesignPackage;
+import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.effective.EffectiveCluster;
-import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.text.WordList;
 import org.eclipse.emf.ecore.EObject;
 
 /**
- * The resources of one kind that a design has only in its {@code configure} block, as imported designs do. The forms'
- * tables cannot list them.
+ * The resources of one kind that a design has only in Pacemaker's words, as imported designs do. The table for
+ * that kind cannot list them.
  *
  * @param first where the first of them is written
  */
@@ -27,14 +26,21 @@ public record ConfiguredResources(List<String> names, EObject first) {
 
 	/** Empty if there are none. */
 	public static Optional<ConfiguredResources> of(EffectiveCluster cluster, Kind kind) {
-		if (Statements.first(cluster.design(), Configure.class).isEmpty()) {
+		if (!CibStatements.isWritten(cluster.design())) {
 			return Optional.empty();
 		}
 		List<CibResource> found = Stacks.resources(cluster).stream().flatMap(graph -> graph.resources().stream())
 				.filter(resource -> resource.isPrimitive() && kind(resource) == kind
-						&& resource.element().origin().element() instanceof ConfigEntry).toList();
+						&& CibStatements.isWritten(resource.element().origin())
+						&& !isDescribed(cluster, resource)).toList();
 		return found.stream().findFirst().map(first -> new ConfiguredResources(
 				found.stream().map(ConfiguredResources::name).distinct().toList(), first.element().origin().element()));
+	}
+
+	private static boolean isDescribed(EffectiveCluster cluster, CibResource resource) {
+		return resource.parameter("drbd_resource")
+				.filter(name -> NextFree.names(cluster.design(), DesignPackage.Literals.DRBD_RESOURCE).contains(name))
+				.isPresent();
 	}
 
 	private static Kind kind(CibResource resource) {
@@ -54,7 +60,7 @@ public record ConfiguredResources(List<String> names, EObject first) {
 	}
 
 	public String sentence() {
-		return "In the configure block, and not listed here: " + (names.size() <= MOST_NAMES ? WordList.of(names)
+		return "Under Resources on the Services page: " + (names.size() <= MOST_NAMES ? WordList.of(names)
 				: String.join(", ", names.subList(0, MOST_NAMES)) + " and " + (names.size() - MOST_NAMES) + " more")
 				+ ".";
 	}

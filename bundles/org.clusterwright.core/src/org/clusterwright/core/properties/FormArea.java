@@ -1,6 +1,7 @@
 package org.clusterwright.core.properties;
 
 import org.clusterwright.model.design.Bonds;
+import org.clusterwright.model.design.ConstraintStatement;
 import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.FailoverDomain;
@@ -13,6 +14,7 @@ import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.RaidArray;
 import org.clusterwright.model.design.ResourceDefinition;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.Switch;
@@ -42,6 +44,8 @@ public enum FormArea {
 				case ResourceDefinition d -> SERVICES;
 				case Service s -> SERVICES;
 				case VmService v -> SERVICES;
+				case ResourceStatement s -> SERVICES;
+				case ConstraintStatement s -> SERVICES;
 				case Node n -> NETWORK;
 				case Network n -> NETWORK;
 				case Bonds b -> NETWORK;

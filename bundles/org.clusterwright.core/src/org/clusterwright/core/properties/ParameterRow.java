@@ -11,18 +11,21 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.facts.DrbdFacts;
 import org.clusterwright.core.facts.FenceFacts;
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.catalog.FenceWords;
 import org.clusterwright.model.catalog.SettingSpec;
+import org.clusterwright.model.cib.StatedCib;
 import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.CibClause;
+import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.design.FenceDevice;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -112,7 +115,11 @@ public record ParameterRow(String section, String key, Property property, boolea
 			if (section.equals("lvm")) {
 				continue; // has a table with the volumes
 			}
-			catalog.named(section).stream().map(s -> new ParameterRow(section, s.key(), SettingProperty.in(section, s.key()), false)).filter(r -> !but.contains(r.id())).forEach(rows::add);
+			StatedCib.SECTIONS.keySet().stream().filter(kind -> StatedCib.SECTIONS.get(kind).equals(section)).findAny()
+					.map(kind -> ClusterOptionProperty.rows((Cluster) cluster, kind))
+					.orElseGet(() -> catalog.named(section).stream()
+							.map(s -> new ParameterRow(section, s.key(), SettingProperty.in(section, s.key()), false)))
+					.filter(r -> !but.contains(r.id())).forEach(rows::add);
 		}
 		return rows;
 	}
@@ -161,7 +168,7 @@ public record ParameterRow(String section, String key, Property property, boolea
 		return switch (origin) {
 			case Origin.Set set -> inside(set.element(), owner) ? "set here" : whose(set.element());
 			case Origin.Derived derived -> "derived";
-			case Origin.Default fixed -> "default";
+			case Origin.Default fixed -> fixed.element() instanceof CibClause ? "suggested" : "default";
 		};
 	}
 
@@ -175,6 +182,12 @@ public record ParameterRow(String section, String key, Property property, boolea
 		words.put(Drbd.class, "all resources");
 		words.put(FenceDevice.class, "the device");
 		for (EObject e = element; e != null; e = e.eContainer()) {
+			if (e instanceof ResourceStatement resource) {
+				return resource.getName();
+			}
+			if (e instanceof CibClause clause && e.eContainer() instanceof Cluster) {
+				return clause.getKind();
+			}
 			for (Map.Entry<Class<?>, String> word : words.entrySet()) {
 				if (word.getKey().isInstance(e)) {
 					return word.getValue();

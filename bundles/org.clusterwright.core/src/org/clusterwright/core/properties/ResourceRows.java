@@ -33,12 +33,14 @@ public final class ResourceRows {
 		String type = String.valueOf(resource instanceof ServiceResource started ? started.getType() : ((ResourceDefinition) resource).getType());
 		List<String> required = Stacks.catalog(resource).resourceAgents().of(type).map(ResourceAgent::required).orElse(List.of());
 		List<String> first = Stream.concat(required.stream(), USUAL.getOrDefault(type, List.of()).stream()).toList();
-		return ParameterRow.of(resource, Set.of()).stream().map(ParameterRow::key).sorted(Comparator.comparingInt(key -> first.contains(key) ? first.indexOf(key) : first.size()))
+		Stream<ParameterRow> own = ParameterRow.of(resource, Set.of()).stream().map(ParameterRow::key)
+				.sorted(Comparator.comparingInt(key -> first.contains(key) ? first.indexOf(key) : first.size()))
 				.map(key -> {
 					SettingProperty property = property(key);
 					boolean missing = required.contains(key) && property.effective(cluster, resource).isEmpty();
 					return new ParameterRow("", key, missing ? property.about(Code.RESOURCE_INCOMPLETE) : property, first.contains(key));
-				}).toList();
+				});
+		return (type.equals("agent") ? Stream.concat(own, AgentOptionProperty.rows(cluster, resource)) : own).toList();
 	}
 
 	private static SettingProperty property(String key) {

@@ -85,7 +85,8 @@ public final class StatedElements {
 		return text.contains(":") ? text : (text.startsWith("fence_") ? "stonith:" : USUAL_PROVIDER) + text;
 	}
 
-	private static void agent(ConfigElement resource, Effective<String> agent) {
+	/** Sets the attributes that an agent's name, or {@code @TEMPLATE}, stands for. */
+	public static void agent(ConfigElement resource, Effective<String> agent) {
 		String text = agent.value();
 		if (text.startsWith("@")) {
 			resource.set("template", agent.map(v -> v.substring(1)));

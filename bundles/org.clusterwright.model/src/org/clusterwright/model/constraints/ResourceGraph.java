@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.clusterwright.model.cib.SuggestedOperations;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.Vocabulary;
@@ -66,6 +68,14 @@ public final class ResourceGraph {
 	/** A resource's own parameters, with the sets whose rule passes a test. */
 	public Map<String, Effective<String>> parameters(CibResource resource, Predicate<ConfigElement> holds) {
 		return values(resource.element().children("instance_attributes"), holds);
+	}
+
+	/** What {@code op_defaults} gives an operation of a resource with this agent. */
+	public Map<String, Effective<String>> operationDefaults(String agent, ConfigElement operation) {
+		ToLongFunction<ConfigElement> interval = op -> SuggestedOperations.seconds(op.value("interval").orElse("0"));
+		return values(cib.section("op_defaults"), rule -> holds(rule, agent,
+				asked -> asked.value("name").equals(operation.value("name")) && (asked.value("interval").isEmpty()
+						|| interval.applyAsLong(asked) == interval.applyAsLong(operation))));
 	}
 
 	public CibView cib() {
@@ -143,7 +153,7 @@ public final class ResourceGraph {
 	 * {@code agent} is for the rules that choose defaults by a resource's type.
 	 */
 	private Map<String, Effective<String>> values(List<ConfigElement> sets, String agent) {
-		return values(sets, rule -> holds(rule, agent));
+		return values(sets, rule -> holds(rule, agent, asked -> false));
 	}
 
 	private Map<String, Effective<String>> values(List<ConfigElement> sets, Predicate<ConfigElement> holds) {
@@ -160,8 +170,9 @@ public final class ResourceGraph {
 		return values;
 	}
 
-	private boolean holds(ConfigElement rule, String agent) {
-		Predicate<ConfigElement> test = part -> part.tag().equals("rule") ? holds(part, agent)
+	private boolean holds(ConfigElement rule, String agent, Predicate<ConfigElement> isOperation) {
+		Predicate<ConfigElement> test = part -> part.tag().equals("rule") ? holds(part, agent, isOperation)
+				: part.tag().equals("op_expression") ? isOperation.test(part)
 				: part.tag().equals("rsc_expression") && !agent.isEmpty()
 						&& part.value("class").map(name -> agent.startsWith(name + ":")).orElse(true)
 						&& part.value("provider").map(name -> agent.contains(":" + name + ":")).orElse(true)

@@ -70,9 +70,13 @@ public abstract class DesignFormPage extends FormPage {
 	private boolean rowsChanged;
 
 	protected DesignFormPage(FormHost editor, FormArea area, String title) {
-		super(editor.part(), "org.clusterwright.ui.page." + area.name().toLowerCase(Locale.ROOT), title.replace("&", "&&"));
+		super(editor.part(), id(area), title.replace("&", "&&"));
 		this.editor = editor;
 		this.area = area;
+	}
+
+	public static String id(FormArea area) {
+		return "org.clusterwright.ui.page." + area.name().toLowerCase(Locale.ROOT);
 	}
 
 	/** Makes the widgets: sections in columns. The page's state may be absent then. */

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-
 import org.clusterwright.core.edits.Decisions;
 import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.core.edits.Removal;
@@ -87,6 +87,10 @@ public final class ElementActions {
 				step(e.keyCode == SWT.ARROW_UP ? -1 : 1);
 			}
 		});
+	}
+
+	private Optional<EObject> changeable() {
+		return tree.selectedElement().filter(element -> !ElementColumn.isStandIn(element));
 	}
 
 	private boolean isWritable() {
@@ -171,6 +175,19 @@ public final class ElementActions {
 		}));
 	}
 
+	/** As {@link #move}, for a move that may have consequences for other elements. */
+	public ElementActions moveGuided(String id, String title, Predicate<Optional<EObject>> enabled,
+			BiConsumer<EObject, Decisions> move) {
+		return button(id, title, enabled, () -> tree.selected().ifPresent(path -> {
+			AtomicReference<ElementPath> moved = new AtomicReference<>();
+			GuidedDialog.run(tree.page(), title, title, (cluster, decisions) -> {
+				EObject element = path.find(cluster).orElseThrow(() -> new RefusedEdit(FormMessages.forms_gone));
+				move.accept(element, decisions);
+				moved.set(ElementPath.of(element));
+			}, result -> follow(result, moved));
+		}));
+	}
+
 	/** Does what the Insert key does. */
 	public void insert() {
 		if (isWritable()) {
@@ -185,7 +202,7 @@ public final class ElementActions {
 	}
 
 	private void update() {
-		Optional<EObject> selected = tree.selectedElement();
+		Optional<EObject> selected = changeable();
 		// Every other button acts on a single row.
 		actions.stream().filter(a -> !a.button().isDisposed())
 				.forEach(a -> a.button().setEnabled(isWritable() && (a.button() == editRows || !tree.hasSeveralSelected()) && a.enabled().test(selected)));
@@ -220,7 +237,7 @@ public final class ElementActions {
 	}
 
 	private void remove() {
-		tree.selectedElement().filter(e -> isWritable()).ifPresent(element -> {
+		changeable().filter(e -> isWritable()).ifPresent(element -> {
 			ElementPath path = ElementPath.of(element);
 			GuidedDialog.run(tree.page(), NLS.bind(FormMessages.forms_removeAsk, ElementNames.of(element)), FormMessages.forms_removeTitle,
 					(cluster, decisions) -> Removal.remove(path.find(cluster).orElseThrow(() -> new RefusedEdit(FormMessages.forms_gone)), decisions), result -> {
@@ -235,7 +252,7 @@ public final class ElementActions {
 	}
 
 	private void step(int step) {
-		tree.selectedElement().filter(e -> isWritable() && Reordering.neighbour(e, step).isPresent()).ifPresent(element -> {
+		changeable().filter(e -> isWritable() && Reordering.neighbour(e, step).isPresent()).ifPresent(element -> {
 			ElementPath path = ElementPath.of(element);
 			AtomicReference<ElementPath> moved = new AtomicReference<>();
 			tree.page().edit(FormMessages.step_move, path, e -> {
@@ -258,7 +275,7 @@ public final class ElementActions {
 	private final class Drag extends DragSourceAdapter {
 		@Override
 		public void dragStart(DragSourceEvent event) {
-			event.doit = isWritable() && tree.selected().isPresent() && !tree.hasSeveralSelected();
+			event.doit = isWritable() && changeable().isPresent() && !tree.hasSeveralSelected();
 			LocalSelectionTransfer.getTransfer().setSelection(tree.selected().map(StructuredSelection::new).orElse(StructuredSelection.EMPTY));
 		}
 

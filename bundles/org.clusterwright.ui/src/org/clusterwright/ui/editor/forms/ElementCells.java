@@ -107,7 +107,9 @@ final class ElementCells {
 		}
 
 		boolean isGrey(Object row) {
-			return !tree.page().isWritable() || column.property().isPresent() && typed(row).isEmpty() && element(row).flatMap(column.property().get()::written).isEmpty()
+			return !tree.page().isWritable() || element(row).filter(ElementColumn::isStandIn).isPresent()
+					|| column.property().isPresent() && typed(row).isEmpty()
+					&& element(row).flatMap(column.property().get()::written).isEmpty()
 					&& element(row).map(column.label()).orElse("").isEmpty();
 		}
 

@@ -25,8 +25,13 @@ public record ElementColumn(String title, int characters, Optional<Property> pro
 		return new ElementColumn(title, characters, Optional.empty(), label);
 	}
 
+	/** A row that is not in the text can only be looked at. */
+	static boolean isStandIn(EObject element) {
+		return element.eResource() == null;
+	}
+
 	/** Whether the cell of an element can be edited; a column may show elements of several kinds. */
 	boolean isEditable(EObject element) {
-		return property.filter(p -> p.appliesTo(element)).isPresent();
+		return !isStandIn(element) && property.filter(p -> p.appliesTo(element)).isPresent();
 	}
 }

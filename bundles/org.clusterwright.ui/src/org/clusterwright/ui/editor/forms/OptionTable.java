@@ -1,12 +1,17 @@
 package org.clusterwright.ui.editor.forms;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.clusterwright.core.properties.ParameterRow;
 import org.clusterwright.core.session.TypedValues.Typed;
 import org.clusterwright.dsl.ide.EditResult;
@@ -19,6 +24,7 @@ import org.eclipse.emf.ecore.EObject;
 import org.eclipse.jface.dialogs.InputDialog;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
+import org.eclipse.jface.layout.RowLayoutFactory;
 import org.eclipse.jface.layout.TableColumnLayout;
 import org.eclipse.jface.preference.JFacePreferences;
 import org.eclipse.jface.resource.JFaceResources;
@@ -38,6 +44,7 @@ import org.eclipse.swt.SWT;
 import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.Text;
 import org.eclipse.ui.PlatformUI;
@@ -54,10 +61,12 @@ public final class OptionTable implements Field {
 	private final Button more;
 	private final Button reset;
 	private final Button secret;
+	private final Map<Button, Predicate<EObject>> actions = new HashMap<>();
 	private final CellTyping typing;
 	private List<ParameterRow> rows = List.of();
 	private List<String> signature = List.of();
 	private ElementPath path;
+	private Label helpLine;
 
 	/** @param secrets whether values may be secrets */
 	public OptionTable(FormSection section, String id, int lines, boolean secrets, Function<EObject, List<ParameterRow>> source) {
@@ -126,6 +135,24 @@ public final class OptionTable implements Field {
 			}
 		});
 		section.page().add(this);
+	}
+
+	/** Adds a button; {@code enabled} is asked with the table's element. */
+	public void action(String id, String title, Predicate<EObject> enabled, Runnable run) {
+		actions.put(button(reset.getParent(), id() + "." + id, title, run), enabled);
+	}
+
+	/** Shows the selected row's help below the table. The buttons go there too, which leaves it the whole width. */
+	public void showHelp() {
+		Composite buttons = reset.getParent();
+		((GridData) control().getParent().getLayoutData()).horizontalSpan = 2;
+		Stream.of(buttons.getChildren()).forEach(button -> button.setLayoutData(null));
+		RowLayoutFactory.fillDefaults().spacing(4).applyTo(buttons);
+		GridDataFactory.fillDefaults().span(2, 1).grab(true, false).hint(1, SWT.DEFAULT).applyTo(buttons);
+		helpLine = section.toolkit().createLabel(buttons.getParent(), "\n", SWT.WRAP);
+		helpLine.moveAbove(buttons);
+		GridDataFactory.fillDefaults().span(2, 1).hint(1, helpLine.computeSize(SWT.DEFAULT, SWT.DEFAULT).y)
+				.applyTo(helpLine);
 	}
 
 	private String whyEmpty() {
@@ -250,6 +277,10 @@ public final class OptionTable implements Field {
 			viewer.setInput(rows);
 			rows.stream().filter(r -> r.id().equals(selected)).findFirst().ifPresent(r -> viewer.setSelection(new StructuredSelection(r)));
 			viewer.getTable().setTopIndex(top);
+		} else if (!viewer.isCellEditorActive()) {
+			// They look the same, but know where their values are in the new text.
+			rows = shown;
+			IntStream.range(0, rows.size()).forEach(i -> control().getItem(i).setData(rows.get(i)));
 		}
 		enable();
 	}
@@ -263,7 +294,7 @@ public final class OptionTable implements Field {
 				|| effective(row).filter(e -> !(e.origin() instanceof Origin.Default)).isPresent();
 	}
 
-	private Optional<ParameterRow> selectedRow() {
+	public Optional<ParameterRow> selectedRow() {
 		return viewer.getStructuredSelection().getFirstElement() instanceof ParameterRow row ? Optional.of(row) : Optional.empty();
 	}
 
@@ -275,6 +306,11 @@ public final class OptionTable implements Field {
 	private void enable() {
 		boolean writable = section.page().isWritable() && owner().isPresent();
 		reset.setEnabled(writable && selectedRow().filter(r -> owner().flatMap(r.property()::written).isPresent()).isPresent());
+		actions.forEach((button, enabled) -> button.setEnabled(writable && enabled.test(owner().orElseThrow())));
+		if (helpLine != null) {
+			helpLine.setText(selectedRow().or(() -> rows.stream().findFirst())
+					.flatMap(row -> owner().map(row.property()::help)).orElse("").replace("&", "&&"));
+		}
 		if (secret != null) {
 			secret.setEnabled(writable && selectedRow().isPresent());
 		}

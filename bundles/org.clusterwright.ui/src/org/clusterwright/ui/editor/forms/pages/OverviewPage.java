@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterwright.core.edits.ClusterEdits;
+import org.clusterwright.core.properties.ClusterOptionProperty;
 import org.clusterwright.core.properties.Derivation;
 import org.clusterwright.core.properties.FeatureProperty;
 import org.clusterwright.core.properties.FormArea;
@@ -104,11 +105,16 @@ public final class OverviewPage extends DesignFormPage {
 	}
 
 	private void pacemaker(FormSection section) {
-		section.choice("no-quorum-policy", OverviewMessages.overview_noQuorumPolicy, in("pacemaker", "no-quorum-policy"));
-		section.choice("stonith-action", OverviewMessages.overview_stonithAction, in("pacemaker", "stonith-action"));
-		section.text("stonith-timeout", OverviewMessages.overview_stonithTimeout, in("pacemaker", "stonith-timeout"));
-		section.text("priority-fencing-delay", OverviewMessages.overview_priorityDelay, in("pacemaker", "priority-fencing-delay"));
-		section.text("resource-stickiness", OverviewMessages.overview_stickiness, in("resource-defaults", "resource-stickiness"));
+		section.choice("no-quorum-policy", OverviewMessages.overview_noQuorumPolicy,
+				new ClusterOptionProperty("property", "no-quorum-policy"));
+		section.choice("stonith-action", OverviewMessages.overview_stonithAction,
+				new ClusterOptionProperty("property", "stonith-action"));
+		section.text("stonith-timeout", OverviewMessages.overview_stonithTimeout,
+				new ClusterOptionProperty("property", "stonith-timeout"));
+		section.text("priority-fencing-delay", OverviewMessages.overview_priorityDelay,
+				new ClusterOptionProperty("property", "priority-fencing-delay"));
+		section.text("resource-stickiness", OverviewMessages.overview_stickiness,
+				new ClusterOptionProperty("rsc_defaults", "resource-stickiness"));
 	}
 
 	private void alerts(FormSection section) {

@@ -17,10 +17,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.core.edits.ServiceEdits;
-import org.clusterwright.core.facts.ConfiguredResources;
+import org.clusterwright.core.facts.AgentFacts;
 import org.clusterwright.core.facts.ResourceTypes;
 import org.clusterwright.core.properties.ByKindProperty;
 import org.clusterwright.core.properties.FeatureProperty;
@@ -46,7 +45,6 @@ import org.clusterwright.model.effective.NodePattern;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
-import org.clusterwright.ui.editor.forms.ConfiguredNote;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.DiskServiceDialog;
 import org.clusterwright.ui.editor.forms.ElementActions;
@@ -58,6 +56,7 @@ import org.clusterwright.ui.editor.forms.OptionTable;
 import org.clusterwright.ui.editor.forms.SelectionError;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.osgi.util.NLS;
+import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 
 /** Services as trees of what starts after what, guests under rgmanager, and resources that several services share. */
@@ -71,6 +70,7 @@ final class ServiceSections {
 	private final FormSection vm;
 	private final FormSection resource;
 	private final FormSection parameters;
+	private final Button chooseAgent;
 	private FormSection definitionParameters;
 
 	ServiceSections(DesignFormPage page, Composite list, Composite details) {
@@ -80,14 +80,15 @@ final class ServiceSections {
 		tree = ElementTree.tree(all, "services", 10, s -> roots(s.cluster()), e -> Statements.all((Block) e, ServiceResource.class),
 				new ElementColumn(FormMessages.services_columnService, 24, Optional.of(name), ServiceSections::title), ElementColumn.shown(FormMessages.services_columnDomain, 14, ServiceSections::domain));
 		new SelectionError(tree);
-		new ConfiguredNote(tree, ConfiguredResources.Kind.SERVICES);
 		new ElementActions(tree).add("add", FormMessages.services_addService, ServiceEdits::addService)
 				.button("add-with-disk", FormMessages.services_addWithDisk, e -> true, () -> DiskServiceDialog.open(tree))
 				.add("add-vm", FormMessages.services_addVm, ServiceEdits::addVm)
 				.addAsking("add-child", FormMessages.services_addChild, e -> e.filter(o -> !(o instanceof VmService)).isPresent(),
-						() -> askForType(FormMessages.services_addInto).map(type -> (c, parent) -> ServiceEdits.addChild(parent, type)))
+						() -> askForType(FormMessages.services_addInto).map(type -> (c, parent) -> ServiceEdits
+								.addOf(type, kind -> ServiceEdits.addChild(parent, kind))))
 				.addAsking("add-sibling", FormMessages.services_addSibling, e -> e.filter(ServiceResource.class::isInstance).isPresent(),
-						() -> askForType(FormMessages.services_addBeside).map(type -> (c, beside) -> ServiceEdits.addSibling(beside, type))).removable()
+						() -> askForType(FormMessages.services_addBeside).map(type -> (c, beside) -> ServiceEdits
+								.addOf(type, kind -> ServiceEdits.addSibling(beside, kind)))).removable()
 				.movable().move("nest", FormMessages.services_nest, e -> e.filter(ServiceResource.class::isInstance).isPresent(), e -> ServiceEdits.nest((ServiceResource) e))
 				.move("unnest", FormMessages.services_unnest, e -> e.filter(o -> o.eContainer() instanceof ServiceResource).isPresent(), e -> ServiceEdits.unnest((ServiceResource) e));
 		service = page.section(details, FormMessages.services_service, only(Service.class));
@@ -111,6 +112,19 @@ final class ServiceSections {
 		names(resource);
 		parameters = page.section(details, FormMessages.services_parameters, tree::selected);
 		new OptionTable(parameters, "parameters", 7, true, this::parameters);
+		chooseAgent = resource.button("choose-agent", FormMessages.resources_agent, this::chooseAgent);
+	}
+
+	private void chooseAgent() {
+		TypeDialog.askOrType(tree.control().getShell(), FormMessages.resources_agentTitle, agents())
+				.ifPresent(agent -> page.edit(tree.selected().orElseThrow(),
+						child -> SettingProperty.of("type").write(child, agent), page::told));
+	}
+
+	private static Map<String, String> agents() {
+		Map<String, String> agents = AgentFacts.described();
+		agents.keySet().removeIf(agent -> agent.endsWith(":"));
+		return agents;
 	}
 
 	/** The name of some resources says what they run. */
@@ -144,8 +158,12 @@ final class ServiceSections {
 	/** @param where a message with the selected element's name */
 	private Optional<String> askForType(String where) {
 		Set<String> types = page.state().map(s -> s.effective().catalog().resourceAgents().types()).orElse(Set.of());
+		Map<String, String> described = ResourceTypes.described(types);
+		if (types.contains("agent")) {
+			described.putAll(agents());
+		}
 		return tree.selectedElement().flatMap(selected -> TypeDialog.ask(tree.control().getShell(), FormMessages.services_addTitle, NLS.bind(where, ElementNames.of(selected)),
-				NLS.bind(FormMessages.services_addAsk, types.contains("systemd") ? "systemd" : "script"), ResourceTypes.described(types)));
+				NLS.bind(FormMessages.services_addAsk, types.contains("systemd") ? "systemd" : "script"), described));
 	}
 
 	private static List<Statement> roots(Cluster cluster) {
@@ -200,6 +218,8 @@ final class ServiceSections {
 
 	/** Shows the sections of the selected kind only. */
 	void showSections() {
+		chooseAgent.setVisible(tree.selectedElement().orElse(null) instanceof ServiceResource child
+				&& "agent".equals(child.getType()));
 		parameters.setSubject(tree.selectedElement().map(ServiceSections::title));
 		vm.setSubject(tree.selectedElement().filter(VmService.class::isInstance).flatMap(ReferenceProperty.of(VM_SERVICE__GUEST)::written));
 		boolean changed = service.setShown(service.target().get().isPresent()) | vm.setShown(vm.target().get().isPresent()) | resource.setShown(resource.target().get().isPresent())

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-
 import org.clusterwright.core.edits.GuestEdits;
 import org.clusterwright.core.edits.ServiceEdits;
 import org.clusterwright.core.facts.ConfiguredResources;
@@ -29,12 +28,14 @@ import org.clusterwright.model.design.FailoverDomain;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
 import org.clusterwright.model.design.GuestNic;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.ui.constraints.ConstraintMessages;
 import org.clusterwright.ui.editor.forms.ConfiguredNote;
 import org.clusterwright.ui.editor.forms.ConstraintTable;
@@ -55,9 +56,11 @@ public final class ServicesPage extends DesignFormPage {
 	private static final Set<String> GUEST_FIELDS = Set.of("memory", "cpus", "image", "install", "os-variant", "autostart");
 
 	private final List<FormSection> guestSections = new ArrayList<>();
+	private List<FormSection> domainSections;
 	private ElementTree guests;
 	private ElementTree domains;
 	private ServiceSections services;
+	private ResourceSections resources;
 
 	public ServicesPage(FormHost editor) {
 		super(editor, FormArea.SERVICES, FormMessages.services_title);
@@ -65,7 +68,15 @@ public final class ServicesPage extends DesignFormPage {
 
 	@Override
 	protected void fill(Composite body) {
-		if (state().filter(state -> !hasGuests(state)).isPresent()) {
+		if (state().filter(ServicesPage::leadsWithResources).isPresent()) {
+			getManagedForm().getForm().setText(FormMessages.resources_heading);
+			resources = new ResourceSections(this, column(body, 1), column(body, 4));
+			Composite rest = continuation(body);
+			constraints(rest);
+			services = new ServiceSections(this, rest, rest);
+			domainsAndDefinitions(rest);
+			guestColumn(rest);
+		} else if (state().filter(state -> !hasGuests(state)).isPresent()) {
 			services = new ServiceSections(this, column(body, 1), column(body, 1));
 			Composite rest = continuation(body);
 			domainsAndDefinitions(rest);
@@ -76,6 +87,12 @@ public final class ServicesPage extends DesignFormPage {
 			services = new ServiceSections(this, right, right);
 			domainsAndDefinitions(right);
 		}
+	}
+
+	private static boolean leadsWithResources(FormState state) {
+		return Statements.first(state.cluster(), ResourceStatement.class).isPresent()
+				|| Stacks.resources(state.effective()).isPresent() && !hasGuests(state)
+						&& state.effective().services().all().isEmpty();
 	}
 
 	private static boolean hasGuests(FormState state) {
@@ -91,14 +108,19 @@ public final class ServicesPage extends DesignFormPage {
 	}
 
 	private void constraints(Composite column) {
-		new ConstraintTable(section(column, ConstraintMessages.title), () -> "");
+		new ConstraintTable(section(column, ConstraintMessages.title), resources::selected);
 	}
 
 	private void domainsAndDefinitions(Composite column) {
-		constraints(column);
+		if (resources == null) {
+			resources = new ResourceSections(this, column, column);
+			constraints(column);
+		}
 		domains(section(column, FormMessages.services_domains));
-		domain(section(column, FormMessages.services_domain, () -> domains.selected()));
-		members(section(column, FormMessages.services_members, () -> domains.selected()));
+		domainSections = List.of(section(column, FormMessages.services_domain, domains::selected),
+				section(column, FormMessages.services_members, domains::selected));
+		domain(domainSections.getFirst());
+		members(domainSections.getLast());
 		services.definitions(column);
 	}
 
@@ -110,8 +132,11 @@ public final class ServicesPage extends DesignFormPage {
 	@Override
 	protected void refreshed(FormState state) {
 		services.showSections();
+		resources.showSections(state);
 		guestSections.forEach(section -> section.setSubject(guests.selectedElement().map(guest -> ((Guest) guest).getName())));
-		if (guestSections.stream().map(section -> section.setShown(hasGuests(state))).toList().contains(true)) {
+		if (guestSections.stream().map(section -> section.setShown(hasGuests(state))).toList().contains(true)
+				| domainSections.stream().map(section -> section.setShown(domains.selected().isPresent())).toList()
+						.contains(true)) {
 			getManagedForm().reflow(true);
 		}
 	}

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-
+import org.clusterwright.core.facts.AgentFacts;
 import org.clusterwright.ui.AreaDialog;
 import org.clusterwright.ui.editor.forms.FormMessages;
 import org.eclipse.jface.layout.GridDataFactory;
@@ -26,6 +26,7 @@ final class TypeDialog extends AreaDialog {
 	private final Map<String, String> types;
 	private Table table;
 	private String chosen;
+	private boolean takesAny;
 
 	private TypeDialog(Shell parent, String window, String title, String message, Map<String, String> types) {
 		super(parent, window, 1);
@@ -40,6 +41,13 @@ final class TypeDialog extends AreaDialog {
 	 */
 	static Optional<String> ask(Shell parent, String window, String title, String message, Map<String, String> types) {
 		TypeDialog dialog = new TypeDialog(parent, window, title, message, types);
+		return dialog.open() == OK ? Optional.of(dialog.chosen) : Optional.empty();
+	}
+
+	/** Asks for an agent, which need not be one of the list. */
+	static Optional<String> askOrType(Shell parent, String title, Map<String, String> agents) {
+		TypeDialog dialog = new TypeDialog(parent, title, title, FormMessages.resources_agentAsk, agents);
+		dialog.takesAny = true;
 		return dialog.open() == OK ? Optional.of(dialog.chosen) : Optional.empty();
 	}
 
@@ -60,7 +68,7 @@ final class TypeDialog extends AreaDialog {
 		int height = Math.min(ROWS * table.getItemHeight(), area.getMonitor().getClientArea().height * 2 / 5);
 		GridDataFactory.fillDefaults().grab(true, true).hint(SWT.DEFAULT, height).applyTo(table);
 		filter.addListener(SWT.Modify, e -> {
-			show(filter.getText().strip().toLowerCase(Locale.ROOT));
+			show(filter.getText().strip());
 			getButton(OK).setEnabled(table.getItemCount() > 0);
 		});
 		filter.addListener(SWT.KeyDown, e -> {
@@ -74,13 +82,23 @@ final class TypeDialog extends AreaDialog {
 	}
 
 	/** The type of that very name comes first, then those that begin so, then any that mention it. */
-	private void show(String part) {
+	private void show(String typed) {
+		String part = typed.toLowerCase(Locale.ROOT);
 		table.removeAll();
 		types.keySet().stream().filter(type -> (type + " " + types.get(type)).toLowerCase(Locale.ROOT).contains(part))
-				.sorted(Comparator.comparing(type -> type.equalsIgnoreCase(part) ? 0
-						: type.toLowerCase(Locale.ROOT).startsWith(part) ? 1 : 2))
+				.sorted(Comparator.comparing(type -> type.equalsIgnoreCase(part) || bare(type).equals(part) ? 0
+						: bare(type).startsWith(part) ? 1 : 2))
 				.forEach(type -> new TableItem(table, SWT.NONE).setText(new String[] { type, types.get(type) }));
+		if (takesAny && typed.matches("\\S*[^\\s:]") && !types.containsKey(AgentFacts.fullName(typed))
+				&& (typed.contains(":") || table.getItemCount() == 0)) {
+			new TableItem(table, SWT.NONE)
+					.setText(new String[] { AgentFacts.fullName(typed), FormMessages.resources_typed });
+		}
 		table.setSelection(0);
+	}
+
+	private static String bare(String type) {
+		return type.replaceFirst(".*:(?=.)", "").toLowerCase(Locale.ROOT);
 	}
 
 	@Override

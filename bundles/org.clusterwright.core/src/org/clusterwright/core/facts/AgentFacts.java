@@ -1,0 +1,65 @@
+package org.clusterwright.core.facts;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+import org.clusterwright.model.cib.AgentCatalog;
+import org.clusterwright.model.cib.AgentCatalog.Parameter;
+import org.clusterwright.model.cib.StatedElements;
+import org.clusterwright.model.effective.EffectiveCluster;
+
+/** The agents that a form offers, and what they take. */
+public final class AgentFacts {
+	private static final List<String> COMMON = List.of("IPaddr2", "Filesystem", "systemd:", "LVM-activate",
+			"ocf:linbit:drbd", "ocf:pacemaker:ping", "VirtualDomain", "apache", "nfsserver", "exportfs");
+
+	private AgentFacts() {
+	}
+
+	/** The descriptions by full name, the most common first. A name that ends in a colon needs a unit after it. */
+	public static SequencedMap<String, String> described() {
+		SequencedMap<String, String> agents = new LinkedHashMap<>();
+		Stream.concat(COMMON.stream().map(AgentFacts::fullName), AgentCatalog.agents().stream())
+				.filter(agent -> !agent.startsWith("stonith:"))
+				.forEach(agent -> agents.put(agent, AgentCatalog.help(agent).orElse("")));
+		return agents;
+	}
+
+	/** With the class and provider that the language implies. */
+	public static String fullName(String agent) {
+		return agent.contains(":") || agent.startsWith("@") ? agent
+				: (agent.startsWith("fence_") ? "stonith:" : StatedElements.USUAL_PROVIDER) + agent;
+	}
+
+	/** The required ones come first. */
+	public static List<Parameter> parameters(EffectiveCluster cluster, String agent) {
+		Map<String, Parameter> all = new LinkedHashMap<>(AgentCatalog.parameters(agent));
+		if (agent.startsWith("stonith:")) {
+			cluster.catalog().fenceAgents().of(agent.substring("stonith:".length())).ifPresent(found -> found
+					.supportedParameters().forEach(one -> all.put(one.name(), Parameter.unknown(one.name()))));
+			all.putAll(AgentCatalog.parameters(AgentCatalog.FENCER));
+		}
+		return all.values().stream().sorted(Comparator.comparing(parameter -> !parameter.required())).toList();
+	}
+
+	/** The help for each parameter that a new resource cannot do without. */
+	public static SequencedMap<String, String> required(String agent) {
+		SequencedMap<String, String> required = new LinkedHashMap<>();
+		AgentCatalog.of(agent).ifPresent(found -> found.required()
+				.forEach(name -> required.put(name, AgentCatalog.help(agent, name).orElse(""))));
+		return required;
+	}
+
+	/** What a parameter means, takes and defaults to, in one paragraph. */
+	public static String help(String scope, Parameter parameter) {
+		String takes = parameter.choices().isEmpty() ? parameter.type() : String.join(", ", parameter.choices());
+		return parameter.name() + (takes.equals("string") ? "" : " (" + takes + ")")
+				+ AgentCatalog.help(scope.startsWith("stonith:") ? AgentCatalog.FENCER : scope, parameter.name())
+						.map(text -> ": " + text).orElse("")
+				+ "." + (parameter.required() ? " Required." : "")
+				+ parameter.byDefault().map(value -> " Default: " + value).orElse("");
+	}
+}
