@@ -40,7 +40,6 @@ public final class ConstraintForm {
 	public ConstraintForm(EffectiveCluster cluster) {
 		ResourceGraph graph = Stacks.resources(cluster).orElseThrow();
 		cib = graph.cib();
-		cluster.nodes().forEach(node -> nodes.add(node.name().value()));
 		cib.section("nodes").forEach(node -> node.value("uname").ifPresent(nodes::add));
 		for (CibResource resource : graph.resources()) {
 			// A constraint names a clone or a bundle, and not what is in it.

@@ -31,6 +31,7 @@ import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.edit.AddressUses;
 import org.clusterwright.model.edit.ConfigBlocks;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.edit.ServiceSetup;
@@ -130,6 +131,7 @@ public final class CibRewrite {
 		Map<String, EffectiveService> services = new HashMap<>();
 		before.withoutStated().services().all()
 				.forEach(service -> CibTree.resourceId(before, service).ifPresent(id -> services.put(id, service)));
+		AddressUses.spellOut(design);
 		ConfigFile.CIB.block(design).ifPresent(EcoreUtil::remove);
 		design.getStatements().removeIf(statement -> statement instanceof Service || statement instanceof VmService
 				|| statement instanceof ResourceDefinition || statement instanceof FailoverDomain

@@ -1,5 +1,6 @@
 package org.clusterwright.model.edit;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
@@ -8,6 +9,7 @@ import java.util.regex.Pattern;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.ConfigEntry;
+import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.Host;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Raw;
@@ -17,8 +19,10 @@ import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.effective.AddressOwners;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.ServiceAddresses;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Address;
 import org.eclipse.emf.ecore.EObject;
@@ -80,6 +84,20 @@ public final class AddressUses {
 			rewrite(EcoreUtil.getRootContainer(going), (place, text) -> ServiceAddresses.placeholders(text).stream()
 					.flatMap(placeholder -> ServiceAddresses.resource(place, placeholder).stream())
 					.anyMatch(ip -> EcoreUtil.isAncestor(going, ip)) ? ServiceAddresses.expand(place, text) : text);
+		}
+	}
+
+	/** Before the services become statements, writes out the texts and hosts that follow from their addresses. */
+	public static void spellOut(Cluster design) {
+		rewrite(design, ServiceAddresses::expand);
+		for (Block ip : ServiceAddresses.in(design).toList()) {
+			List<String> names = Settings.list(ip, ServiceAddresses.HOST_NAME).stream().map(Effective::value).toList();
+			if (!names.isEmpty()) {
+				Host host = Insertions.put(design, DesignFactory.eINSTANCE.createHost());
+				host.setName(names.getFirst());
+				host.setAddress(ServiceAddresses.address(ip).orElseThrow());
+				host.getAliases().addAll(names.subList(1, names.size()));
+			}
 		}
 	}
 

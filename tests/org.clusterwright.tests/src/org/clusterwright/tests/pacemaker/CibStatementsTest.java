@@ -184,4 +184,11 @@ class CibStatementsTest {
 		assertEquals(design(line).replaceAll("\\s", ""),
 				edited(design, cib -> cib.section("resources").set(1, element(cib, "a"))).replaceAll("\\s", ""));
 	}
+
+	@Test
+	void aFloatingAddressMustBeOne() {
+		String design = design("primitive vip IPaddr2 { params ip=192.0.2.50 }");
+		assertFalse(Designs.codes(design).contains("agent-misused"));
+		assertTrue(Designs.codes(design.replace("2.50", "2.500")).contains("agent-misused"));
+	}
 }

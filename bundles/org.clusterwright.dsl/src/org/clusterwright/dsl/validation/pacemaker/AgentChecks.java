@@ -2,15 +2,19 @@ package org.clusterwright.dsl.validation.pacemaker;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
+import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.text.WordList;
@@ -33,6 +37,10 @@ public class AgentChecks extends ResultChecks {
 				case "exportfs" -> follows(resource, later -> Purpose.type(later).equals("nfsserver"),
 						"the NFS server");
 				case "iSCSILogicalUnit" -> logicalUnit(resource, targets);
+				case "IPaddr2", "IPaddr" -> stated(resource, "ip")
+						.filter(ip -> AddressOwners.address(ip.value()).isEmpty())
+						.ifPresent(ip -> at(Code.AGENT_MISUSED, ip.origin(), resource.agent(),
+						"needs an address in ip; a prefix length goes into cidr_netmask"));
 				case "galera" -> galera(resource, nodes.size());
 				case "pgsql", "mariadb" -> nodeList(resource, nodes);
 				case "fence_scsi", "fence_mpath" -> {
@@ -54,6 +62,12 @@ public class AgentChecks extends ResultChecks {
 				}
 			}
 		}
+	}
+
+	/** A service's values have checks of their own. */
+	private static Optional<Effective<String>> stated(CibResource resource, String parameter) {
+		return Optional.ofNullable(resource.parameters().get(parameter))
+				.filter(value -> CibStatements.isStated(value.origin()));
 	}
 
 	private void follows(CibResource member, Predicate<CibResource> isProvider, String what) {
