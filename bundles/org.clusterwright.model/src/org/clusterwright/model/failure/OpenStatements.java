@@ -1,9 +1,11 @@
 package org.clusterwright.model.failure;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -15,6 +17,7 @@ import org.clusterwright.model.constraints.FencingProperties;
 import org.clusterwright.model.constraints.Location;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.placement.Guess;
+import org.clusterwright.model.placement.Lapse;
 import org.clusterwright.model.placement.Layout;
 import org.clusterwright.model.placement.Scheduler;
 import org.clusterwright.model.placement.Situation;
@@ -36,14 +39,19 @@ final class OpenStatements {
 	private record OpenRule(Doubt doubt, boolean dated, List<Variant> variants) {
 	}
 
+	private record OpenLapse(List<Doubt> doubts, Scheduler scheduler, Layout before) {
+	}
+
 	private final Scheduler scheduler;
 	private final ResourceGraph graph;
 	private final Monitors monitors;
 	private final Situation start;
 	private final List<OpenRule> rules = new ArrayList<>();
+	private final List<OpenLapse> lapses = new ArrayList<>();
 	private final List<Doubt> unsupported = new ArrayList<>();
 	private final List<Doubt> onDc = new ArrayList<>();
 	private final Set<String> unset = new LinkedHashSet<>();
+	private boolean dcDecidesSettings;
 
 	OpenStatements(Scheduler scheduler, Monitors monitors, Situation start) {
 		this.scheduler = scheduler;
@@ -57,6 +65,9 @@ final class OpenStatements {
 				.forEach(set -> set.child("rule").ifPresent(rule -> addSet(set, graph.referred(rule))));
 		graph.cib().section("nodes").stream().flatMap(node -> node.children().stream())
 				.forEach(set -> set.child("rule").ifPresent(rule -> addRule(set.id(), rule, graph.referred(rule))));
+		addLapse(Lapse.INSIDE_CLONE, "which Pacemaker ignores at a first start because it names a resource inside a"
+				+ " clone (name the clone instead)");
+		addLapse(Lapse.WITH_BLOCKED_GROUP, "which Pacemaker's versions follow differently when the group cannot start");
 	}
 
 	/** The attributes that rules ask for and that nothing in the CIB sets. */
@@ -70,9 +81,31 @@ final class OpenStatements {
 				&& scheduler.attribute(node, "#is_dc").filter(CibResource::isTrue).isPresent()).findFirst();
 	}
 
-	/** The rules whose effect is open once the nodes elect another DC. */
-	List<Doubt> afterElection() {
-		return onDc;
+	/** The situation with each node that may be elected DC. Empty if there is no election, or no rule asks. */
+	List<Situation> elections(Situation situation, boolean afterFullStop) {
+		if (onDc.isEmpty() || !afterFullStop && dc().filter(situation.online()::contains).isPresent()) {
+			return List.of();
+		}
+		return scheduler.nodes().stream().filter(situation.online()::contains).map(winner -> {
+			Map<String, Map<String, String>> attributes = new HashMap<>(situation.attributes());
+			attributes.put("#is_dc", scheduler.nodes().stream()
+					.collect(Collectors.toMap(node -> node, node -> String.valueOf(node.equals(winner)))));
+			return new Situation(situation.online(), attributes, situation.bans(), situation.enabled());
+		}).toList();
+	}
+
+	/** The rules on the DC, unless the layouts of all {@link #elections} are the same. */
+	List<Doubt> afterElection(List<Layout> layouts) {
+		return dcDecidesSettings || layouts.stream().anyMatch(other -> differ(layouts.getFirst(), other)) ? onDc
+				: List.of();
+	}
+
+	/** The constraints that Pacemaker does not always follow, if anything runs elsewhere when it does not. */
+	List<Doubt> lapsing(Layout before, Layout after, Situation situation) {
+		return lapses.stream().filter(lapse -> {
+			Layout from = before == Layout.EMPTY ? before : lapse.before();
+			return differ(before, from) || differ(after, lapse.scheduler().next(from, situation));
+		}).flatMap(lapse -> lapse.doubts().stream()).toList();
 	}
 
 	/** The rules that may change where something runs before the failure. */
@@ -112,6 +145,19 @@ final class OpenStatements {
 				.filter(resource -> resource.isPrimitive() && !resource.isFenceDevice());
 	}
 
+	private static boolean differ(Layout one, Layout other) {
+		return !one.running().equals(other.running()) || !one.promoted().equals(other.promoted());
+	}
+
+	private void addLapse(Lapse lapse, String why) {
+		List<Doubt> doubts = lapse.constraints(graph).stream()
+				.map(constraint -> doubt("the constraint " + constraint.id(), constraint, why)).toList();
+		if (!doubts.isEmpty()) {
+			Scheduler lapsing = scheduler.with(lapse);
+			lapses.add(new OpenLapse(doubts, lapsing, lapsing.first(start)));
+		}
+	}
+
 	private void addSet(ConfigElement set, ConfigElement rule) {
 		if (set.children(Vocabulary.PAIR).stream().map(pair -> pair.value("name").orElse(""))
 				.map(FencingProperties::oldName).anyMatch(OF_FENCING::contains)) {
@@ -124,6 +170,8 @@ final class OpenStatements {
 	private void addRule(String owner, ConfigElement statement, ConfigElement rule) {
 		if (isKnown("#is_dc") && rule.all().anyMatch(part -> part.value("attribute").orElse("").equals("#is_dc"))) {
 			onDc.add(doubt("the rule in " + owner, statement, "which asks which node is elected DC"));
+			// Only the rules of locations are evaluated again for each winner.
+			dcDecidesSettings |= !statement.tag().equals("rsc_location");
 		}
 		List<String> asked = rule.all().flatMap(part -> Stream.of("attribute", "score-attribute")
 				.flatMap(name -> part.value(name).stream())).filter(name -> !isKnown(name)).toList();

@@ -155,7 +155,8 @@ final class Schedule {
 	Result next(Situation situation) {
 		Result result = results.computeIfAbsent(situation, same -> {
 			Layout after = scheduler.next(before, situation);
-			return new Result(after, open().affecting(before, after, situation));
+			return new Result(after, Stream.concat(open().affecting(before, after, situation).stream(),
+					open().lapsing(before, after, situation).stream()).toList());
 		});
 		if (results.size() > REMEMBERED) {
 			results.pollFirstEntry();
@@ -166,7 +167,8 @@ final class Schedule {
 	/** The same after a full stop. */
 	Result start(Situation situation) {
 		Layout after = scheduler.next(Layout.EMPTY, situation);
-		return new Result(after, open().affectingStart(after, situation));
+		return new Result(after, Stream.concat(open().affectingStart(after, situation).stream(),
+				open().lapsing(Layout.EMPTY, after, situation).stream()).toList());
 	}
 
 	OpenStatements open() {

@@ -202,12 +202,14 @@ final class Transition {
 	}
 
 	private Layout run(Situation situation) {
-		Schedule.Result result = before == Layout.EMPTY ? schedule.start(situation) : schedule.next(situation);
-		doubts.addAll(result.doubts());
-		if (before == Layout.EMPTY || schedule.open().dc().filter(situation.online()::contains).isEmpty()) {
-			doubts.addAll(schedule.open().afterElection());
+		List<Situation> elections = schedule.open().elections(situation, before == Layout.EMPTY);
+		List<Schedule.Result> results = (elections.isEmpty() ? List.of(situation) : elections).stream()
+				.map(each -> before == Layout.EMPTY ? schedule.start(each) : schedule.next(each)).toList();
+		results.stream().flatMap(result -> result.doubts().stream()).distinct().forEach(doubts::add);
+		if (!elections.isEmpty()) {
+			doubts.addAll(schedule.open().afterElection(results.stream().map(Schedule.Result::layout).toList()));
 		}
-		return result.layout();
+		return results.getFirst().layout();
 	}
 
 	private Map<String, Set<String>> bans(List<EffectiveNode> partition, BiPredicate<Load, EffectiveNode> fails) {

@@ -26,6 +26,7 @@ final class Replicas {
 	private final Nodes nodes;
 	private final Item owner;
 	private final Bundle bundle;
+	private final boolean firstStart;
 	private final List<Parts> all = new ArrayList<>();
 
 	/** The owner has its containers already. {@code create} makes the item of an address or a connection. */
@@ -33,6 +34,7 @@ final class Replicas {
 		this.scheduler = scheduler;
 		this.nodes = nodes;
 		this.owner = owner;
+		firstStart = before.running().isEmpty();
 		bundle = scheduler.graph().implied().bundle(owner.resource);
 		for (Bundle.Replica replica : bundle.replicas()) {
 			Item container = owner.children.get(all.size());
@@ -51,6 +53,16 @@ final class Replicas {
 
 	int perHost() {
 		return bundle.perHost();
+	}
+
+	/** Pacemaker reads a promotion score from the host only once the container runs there. */
+	boolean defersPromotion() {
+		return firstStart && owner.traits.promotable() && keepsScoresOnHost() && active().findAny().isPresent();
+	}
+
+	private boolean keepsScoresOnHost() {
+		return bundle.inner().flatMap(inner -> inner.meta("container-attribute-target")).filter("host"::equals)
+				.isPresent();
 	}
 
 	Stream<Item> addresses() {
@@ -101,9 +113,8 @@ final class Replicas {
 
 	private int score(Parts parts) {
 		CibResource primitive = bundle.inner().orElseThrow();
-		boolean onHost = primitive.meta("container-attribute-target").filter("host"::equals).isPresent();
-		int own = new Promotion(nodes, owner).score(onHost ? parts.container().node : parts.node());
-		return scheduler.traits(primitive).neverPromoted() ? -Scores.INFINITY
+		int own = new Promotion(nodes, owner).score(keepsScoresOnHost() ? parts.container().node : parts.node());
+		return scheduler.traits(primitive).neverPromoted() || defersPromotion() ? -Scores.INFINITY
 				: Scores.add(own, owner.promotionBonus[parts.node()]);
 	}
 }

@@ -46,6 +46,9 @@ final class Round {
 		graph = scheduler.graph();
 		nodes = new Nodes(scheduler, situation, before, managesAll);
 		scheduler.tops().forEach(top -> tops.add(item(top, null, Item.NOWHERE)));
+		// Even a symmetric cluster does not admit a bundle's nodes, so they do not count when instances are spread.
+		graph.implied().nodes().stream().filter(RemoteNode::isOfBundle)
+				.forEach(remote -> tops.forEach(top -> top.scores[scheduler.index(remote.name())] = Item.ABSENT));
 		graph.locations().forEach(this::locate);
 		IntStream.range(0, nodes.count).forEach(this::weighHealth);
 		limitRemoteNodes();
@@ -61,10 +64,18 @@ final class Round {
 		return item != null && item.primitives.stream().allMatch(primitive -> primitive.scores[node] >= 0);
 	}
 
+	/** Whether the run has left the promotion of a bundle to the next transition. */
+	boolean defersPromotion() {
+		return tops.stream().anyMatch(top -> top.replicas != null && top.replicas.defersPromotion());
+	}
+
 	Layout run() {
 		graph.colocations().forEach(this::colocate);
 		roots.forEach(this::hold);
-		StartOrder order = new StartOrder(graph.orderings(), ties, this::item);
+		List<Tie> blocking = ties.stream()
+				.filter(tie -> !scheduler.has(Lapse.WITH_BLOCKED_GROUP) || !tie.primary().top().resource.isGroup())
+				.toList();
+		StartOrder order = new StartOrder(graph.orderings(), blocking, this::constrained);
 		roots.stream().flatMap(root -> root.primitives.stream()).forEach(item -> contain(item, order));
 		new Assignment(nodes, !scheduler.strategy().equals("default")).placeAll(tops);
 		order.apply(roots);
@@ -133,6 +144,13 @@ final class Round {
 		}
 	}
 
+	/** Null if Pacemaker does not find the resource that a constraint names. */
+	private Item constrained(CibResource resource) {
+		boolean hidden = scheduler.has(Lapse.INSIDE_CLONE) && resource.top().isClone() && !resource.isClone()
+				&& (before.running().isEmpty() || Traits.flag(resource.top(), "globally-unique", false));
+		return hidden ? null : item(resource);
+	}
+
 	/** What is written inside a clone or a bundle stands for the whole. */
 	private Item item(CibResource resource) {
 		return items.get(resource.top().isClone() || !items.containsKey(resource) ? resource.top() : resource);
@@ -185,7 +203,7 @@ final class Round {
 	}
 
 	private void locate(Location location) {
-		if (item(location.resource()) == null) {
+		if (constrained(location.resource()) == null) {
 			return;
 		}
 		location.node().map(scheduler::index).filter(node -> node != Item.NOWHERE)
@@ -242,8 +260,8 @@ final class Round {
 	}
 
 	private void colocate(Colocation colocation) {
-		Item dependent = item(colocation.dependent());
-		Item primary = item(colocation.primary());
+		Item dependent = constrained(colocation.dependent());
+		Item primary = constrained(colocation.primary());
 		if (dependent != null && primary != null && dependent != primary && colocation.score() != 0) {
 			ConfigElement constraint = colocation.constraint();
 			ties.add(new Tie(dependent, colocation.dependentRole(), primary, colocation.primaryRole(),

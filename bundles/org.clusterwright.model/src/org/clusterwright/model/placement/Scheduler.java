@@ -26,6 +26,7 @@ public final class Scheduler {
 
 	private final ResourceGraph graph;
 	private final Optional<Guess> guess;
+	private final Set<Lapse> lapses;
 	private final List<String> nodes = new ArrayList<>();
 	private final Map<String, Integer> indexes = new HashMap<>();
 	private final List<Map<String, String>> attributes = new ArrayList<>();
@@ -39,12 +40,13 @@ public final class Scheduler {
 	private final boolean stopsAll;
 
 	public Scheduler(ResourceGraph graph) {
-		this(graph, Optional.empty());
+		this(graph, Optional.empty(), Set.of());
 	}
 
-	private Scheduler(ResourceGraph graph, Optional<Guess> guess) {
+	private Scheduler(ResourceGraph graph, Optional<Guess> guess, Set<Lapse> lapses) {
 		this.graph = graph;
 		this.guess = guess;
+		this.lapses = lapses;
 		List<ConfigElement> listed = graph.cib().section("nodes");
 		listed.stream().filter(node -> node.value("type").filter("remote"::equals).isEmpty()
 				&& node.value("uname").flatMap(graph.implied()::node).isEmpty())
@@ -69,7 +71,16 @@ public final class Scheduler {
 	public Scheduler guessing(Guess other) {
 		boolean ofLocation = graph.locations().stream().flatMap(location -> location.rules().stream())
 				.anyMatch(rule -> graph.referred(rule) == other.rule());
-		return new Scheduler(ofLocation ? graph : graph.assuming(other.rule()), Optional.of(other));
+		return new Scheduler(ofLocation ? graph : graph.assuming(other.rule()), Optional.of(other), lapses);
+	}
+
+	/** The same CIB, where Pacemaker does not follow one kind of constraint. */
+	public Scheduler with(Lapse lapse) {
+		return new Scheduler(graph, guess, Set.of(lapse));
+	}
+
+	boolean has(Lapse lapse) {
+		return lapses.contains(lapse);
 	}
 
 	public ResourceGraph graph() {
@@ -88,13 +99,19 @@ public final class Scheduler {
 
 	/** Where everything runs after a first start, before anything was taken out of the cluster's management. */
 	public Layout first(Situation situation) {
-		return new Round(this, situation, Layout.EMPTY, true).run();
+		return run(situation, Layout.EMPTY, true);
 	}
 
 	/** Where everything runs after one transition. The nodes that are not online have been fenced. */
 	public Layout next(Layout before, Situation situation) {
 		boolean fences = property("stonith-enabled").map(CibResource::isTrue).orElse(true);
-		return new Round(this, situation, fences ? before : withoutLostNodes(before, situation), false).run();
+		return run(situation, fences ? before : withoutLostNodes(before, situation), false);
+	}
+
+	private Layout run(Situation situation, Layout before, boolean managesAll) {
+		Round round = new Round(this, situation, before, managesAll);
+		Layout started = round.run();
+		return round.defersPromotion() ? new Round(this, situation, started, managesAll).run() : started;
 	}
 
 	/** Without fencing, Pacemaker does not read what ran on a lost node, or behind its connections. */

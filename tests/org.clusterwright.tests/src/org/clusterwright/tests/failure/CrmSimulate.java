@@ -57,7 +57,7 @@ final class CrmSimulate {
 	 */
 	Optional<SortedSet<String>> without(String node, boolean quorum) {
 		String votes = quorum ? "1" : "0";
-		return run(withoutScores(node), List.of("-q", votes, "--node-fail=" + node, "-O", "down.xml")).map(begun -> {
+		return run(inputWithout(node), List.of("-q", votes, "--node-fail=" + node, "-O", "down.xml")).map(begun -> {
 			SortedSet<String> first = finish(begun, "down.xml", votes);
 			SortedSet<String> places = promotions(first) >= promotions(started) ? first
 					: run("down.xml", List.of("-q", votes)).filter(next -> promotions(next) > promotions(first)
@@ -67,18 +67,24 @@ final class CrmSimulate {
 		});
 	}
 
-	/** A replica that restarts elsewhere has lost its promotion score, as its agent set that on the lost node. */
-	private String withoutScores(String lost) {
-		if (remoteNodes.isEmpty()) {
-			return "up.xml";
-		}
+	/**
+	 * A replica that restarts elsewhere has lost its promotion score, as its agent set that on the lost node. A lost DC
+	 * gets a successor, because crm_simulate holds no election.
+	 */
+	private String inputWithout(String lost) {
 		try {
 			ResourceGraph graph = Cibs.graph(Files.readString(folder.resolve("up.xml")));
+			List<ConfigElement> survivors = graph.cib().section("nodes").stream().filter(node -> node.value("uname")
+					.filter(name -> !name.equals(lost) && !remoteNodes.contains(name)).isPresent()).toList();
+			if (!survivors.isEmpty() && graph.cib().root().value("dc-uuid")
+					.filter(dc -> survivors.stream().noneMatch(node -> node.id().equals(dc))).isPresent()) {
+				graph.cib().root().set("dc-uuid", survivors.getLast().id());
+			}
 			graph.cib().section("nodes").stream().filter(node -> node.value("uname").orElseThrow().equals(lost)
 					|| started.contains(node.id() + "@" + lost)
 							&& graph.implied().node(node.id()).filter(RemoteNode::isOfBundle).isPresent())
 					.flatMap(ConfigElement::all).filter(pair -> pair.value("name").orElse("").startsWith("master-"))
-					.forEach(pair -> pair.set("value", "1"));
+					.filter(pair -> !remoteNodes.isEmpty()).forEach(pair -> pair.set("value", "1"));
 			return Files.writeString(folder.resolve("lost.xml"), Cibs.text(graph.cib().root())).toString();
 		} catch (IOException e) {
 			throw new UncheckedIOException(e);

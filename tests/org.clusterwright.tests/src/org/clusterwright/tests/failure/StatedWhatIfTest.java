@@ -66,6 +66,27 @@ class StatedWhatIfTest {
 	}
 
 	@Test
+	void aConstraintOnTheInsideOfACloneIsOpenWhereItMatters() {
+		String clone = "clone cs {\nmeta clone-max=1\nprimitive c ocf:pacemaker:Dummy\n}\n"
+				+ "location cs prefers n2 score=5\n";
+		assertEquals(1, failure(with(clone + "location c prefers n3"), "n1").unknowns().size());
+		assertEquals(List.of(), failure(with(clone + "location c prefers n2"), "n1").unknowns());
+		assertEquals(List.of(), failure(with(clone + "location cs prefers n3"), "n1").unknowns());
+	}
+
+	@Test
+	void aColocationWithAGroupIsOpenOnlyIfTheGroupCannotStart() {
+		String design = with("""
+				primitive base ocf:pacemaker:Dummy { meta target-role=Stopped }
+				primitive rider ocf:pacemaker:Dummy
+				group team { primitive mate ocf:pacemaker:Dummy }
+				colocation rider with team
+				order base then team""");
+		assertEquals(1, failure(design, "n1").unknowns().size());
+		assertEquals(List.of(), failure(design.replace("=Stopped", "=Started"), "n1").unknowns());
+	}
+
+	@Test
 	void bothAgentsOfSbdTakeItsMsgwait() {
 		assertEquals(failure(remote.replace("fence_xvm", "fence_sbd"), "n1").millis(),
 				failure(remote.replace("fence_xvm", "external/sbd"), "n1").millis());
