@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.Catalog;
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Node;
@@ -76,6 +78,17 @@ public final class EffectiveCluster {
 	/** What the design says of its stack. */
 	public Effective<String> stackName() {
 		return Settings.text(design, "stack").orElseGet(() -> Effective.byDefault(stack.name().toString(), design, "Clusterwright"));
+	}
+
+	/** Whether plans, drift and bundles look after a part. A design that lists none manages all. */
+	public boolean manages(ManagedPart part) {
+		List<Effective<String>> listed = Settings.list(design, ManagedPart.KEY);
+		return listed.isEmpty() || listed.stream().anyMatch(word -> word.value().equals(part.word()));
+	}
+
+	/** The parts that the design only describes. */
+	public List<ManagedPart> unmanaged() {
+		return Stream.of(ManagedPart.values()).filter(part -> !manages(part)).toList();
 	}
 
 	/** The DNS domain of the nodes; absent where node names are complete by themselves. */

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.catalog.Unimported;
@@ -56,6 +57,7 @@ final class ClusterSettings {
 				of("domain", TEXT, "DNS domain of the nodes, PDUs and switches", source),
 				of("quorum", word("two-node", "majority", "with-disk"), "two-node lets one of two nodes carry on after fencing the other; majority counts votes", source),
 				PcsStyle.SETTING, PcsStyle.DEFAULTS,
+				ManagedPart.setting(),
 				Unimported.setting(Unimported.CIB, Unimported.COROSYNC_CONF, Unimported.NICS),
 				of("imported-from", PATH, "The files that the design was imported from", source).many());
 	}
