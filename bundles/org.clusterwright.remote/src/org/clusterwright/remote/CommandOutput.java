@@ -5,8 +5,10 @@ import com.jcraft.jsch.JSchException;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -27,12 +29,14 @@ final class CommandOutput extends FilterInputStream {
 	private boolean judged;
 	private long lineLength;
 
-	CommandOutput(ChannelExec channel, Duration patience) throws IOException, JSchException {
+	CommandOutput(ChannelExec channel, Duration patience, Optional<String> password) throws IOException, JSchException {
 		super(channel.getInputStream());
 		this.channel = channel;
 		this.patience = patience;
 		channel.setErrStream(complaints);
+		OutputStream input = password.isPresent() ? channel.getOutputStream() : OutputStream.nullOutputStream();
 		channel.connect();
+		Sudo.send(password, input);
 	}
 
 	@Override

@@ -6,13 +6,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import org.clusterwright.model.text.ShellQuote;
-import org.clusterwright.remote.sudo.RootCommand;
 
 /**
  * A host's log as one stream that never ends: it goes on over rotations and lost connections, behind the byte that was read last. Nothing is installed on the host; {@code follow.sh} is
@@ -98,9 +96,9 @@ public final class FollowedLog extends InputStream {
 		this(link, files, lines, Listener.NOBODY);
 	}
 
-	/** @param listener is told no host */
+	/** @param listener is told the host that the link has gone to so far, or null */
 	public FollowedLog(HostLink link, List<String> files, int lines, Listener listener) {
-		this(link, null, SshQuestions.NOBODY, files, lines, listener);
+		this(link, link.host().orElse(null), SshQuestions.NOBODY, files, lines, listener);
 	}
 
 	private FollowedLog(HostLink link, SshHost host, SshQuestions questions, List<String> files, int lines, Listener listener) {
@@ -275,11 +273,11 @@ public final class FollowedLog extends InputStream {
 		if (link == null) {
 			made.connect();
 		}
-		String command = RootCommand.of(script()) + " follow " + word + " " + inode + " "
-				+ (journal && cursor.isEmpty() ? lines : offset) + " " + ShellQuote.single(cursor) + " "
-				+ files.stream().map(ShellQuote::single).collect(Collectors.joining(" "));
+		List<String> words = new ArrayList<>(List.of("follow", word, String.valueOf(inode),
+				String.valueOf(journal && cursor.isEmpty() ? lines : offset), cursor));
+		words.addAll(files);
 		// A log may be quiet for hours.
-		text = made.read(command, Duration.ZERO);
+		text = made.readAsRoot(script(), words, Duration.ZERO);
 		if (entry.size() > 0) {
 			// The half that came before the connection was lost ends here; the whole one follows.
 			entry.reset();

@@ -93,7 +93,7 @@ public final class HostLink implements Closeable {
 
 	private synchronized LinkKeeper wanted() {
 		if (keeper == null) {
-			keeper = new LinkKeeper(this::find, new Asking(), this::publish);
+			keeper = new LinkKeeper(this::find, new Asking(user), this::publish);
 			keeper.start();
 		}
 		return keeper;
@@ -149,20 +149,31 @@ public final class HostLink implements Closeable {
 
 	/** Keeps what nobody needs to answer. */
 	private final class Asking implements SshQuestions {
+		private final SshQuestions answering;
+
+		Asking(SshQuestions answering) {
+			this.answering = answering;
+		}
+
+		@Override
+		public SshQuestions forJumpHost() {
+			return new Asking(answering.forJumpHost());
+		}
+
 		@Override
 		public boolean trusts(SshHost of, String keyType, String fingerprint) {
-			return user.trusts(of, keyType, fingerprint);
+			return answering.trusts(of, keyType, fingerprint);
 		}
 
 		@Override
 		public Optional<String> secret(SecretRequest asked) {
-			return user.secret(asked);
+			return answering.secret(asked);
 		}
 
 		@Override
 		public void warn(String text) {
 			warnings.add(text);
-			user.warn(text);
+			answering.warn(text);
 		}
 	}
 }

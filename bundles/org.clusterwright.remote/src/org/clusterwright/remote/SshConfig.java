@@ -88,6 +88,11 @@ public final class SshConfig {
 		return ownMachine ? List.of(SYSTEM.resolve("ssh_known_hosts"), SYSTEM.resolve("ssh_known_hosts2")) : List.of();
 	}
 
+	/** Whether it has this keyword, in lower case, for a host. */
+	public boolean sets(String keyword, String host) throws IOException {
+		return of(host, false).first(keyword).isPresent();
+	}
+
 	/** Whether it says where a host is. */
 	public boolean names(String host) throws IOException {
 		return of(host, false).first("hostname").isPresent();

@@ -26,6 +26,7 @@ public final class SshConnection implements Closeable {
 	private final SshHost host;
 	private final SshQuestions questions;
 	private final Dialling dialling;
+	private final Sudo sudo;
 	private SshConnection jump;
 	private Session session;
 	private volatile SshConnection further;
@@ -40,6 +41,7 @@ public final class SshConnection implements Closeable {
 		this.host = host;
 		this.questions = questions;
 		this.dialling = new Dialling(host.timeout(), this::hear);
+		this.sudo = new Sudo(this, questions);
 	}
 
 	public SshHost host() {
@@ -209,12 +211,40 @@ public final class SshConnection implements Closeable {
 
 	/** Reading fails if the command writes nothing for as long as {@code patience}; zero means no limit. */
 	public InputStream read(String command, Duration patience) throws IOException {
+		return read(command, patience, Optional.empty());
+	}
+
+	/**
+	 * As {@link #read(String, Duration)}, for a shell script. It runs as root if sudo allows that, and otherwise as the
+	 * user who has logged in. If sudo wants a password, the first call asks for it.
+	 *
+	 * @param words the script's $0 and arguments
+	 */
+	public InputStream readAsRoot(String script, List<String> words, Duration patience) throws IOException {
+		Optional<String> password = sudo.password();
+		return read(Sudo.command(script, words, password), patience, password);
+	}
+
+	/** As {@link #readAsRoot}; {@code out} takes what the script writes, as in {@link #run}. */
+	public SshProcess runAsRoot(String script, List<String> words, OutputStream out) throws IOException {
+		Optional<String> password = sudo.password();
+		SshProcess process = run(Sudo.command(script, words, password), out, OutputStream.nullOutputStream());
+		Sudo.send(password, process.input());
+		return process;
+	}
+
+	/** What sudo has accepted here, asked for if necessary; empty if it wants none, or the user has none. */
+	public Optional<String> sudoPassword() throws IOException {
+		return sudo.password();
+	}
+
+	InputStream read(String command, Duration patience, Optional<String> password) throws IOException {
 		try {
 			ChannelExec channel = (ChannelExec) session.openChannel("exec");
 			channel.setCommand(command);
-			return running(channel, new CommandOutput(channel, patience));
+			return running(channel, new CommandOutput(channel, patience, password));
 		} catch (JSchException e) {
-			return further(e).read(command, patience);
+			return further(e).read(command, patience, password);
 		}
 	}
 

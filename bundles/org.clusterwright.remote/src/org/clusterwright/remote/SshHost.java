@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 public record SshHost(String name, String address, int port, String user, List<String> keyNames, List<Path> keys, boolean onlyKeys, Optional<Path> agent, List<SshHost> via, List<Path> knownHosts,
 		NewKeys newKeys, Duration timeout, Optional<Duration> keepAlive, Algorithms algorithms, SshSecurity security) {
 	private static final List<String> USUAL_KEYS = List.of("id_ed25519", "id_ecdsa", "id_rsa", "id_dsa");
-	private static final Pattern HOP = Pattern.compile("(?:ssh://)?(?:([^@]+)@)?(\\[[^\\]]+]|[^:]+)(?::(\\d+))?");
+	private static final Pattern HOP = Pattern.compile("(?:ssh://)?(?:(.+)@)?(\\[[^\\]]+]|[^:]+)(?::(\\d+))?");
 	/** The old way to write a jump host. */
 	private static final Pattern FORWARDER = Pattern.compile("(?:\\S*/)?ssh\\s+(?:-[qxTaA]+\\s+)*(?:-W\\s+\\[?%h]?:%p\\s+(\\S+)|(\\S+)\\s+-W\\s+\\[?%h]?:%p)\\s*");
 	private static final int MOST_HOPS = 8;
@@ -155,6 +155,22 @@ public record SshHost(String name, String address, int port, String user, List<S
 	public SshHost at(String other) {
 		return new SshHost(name, other, port, user, Stream.concat(Stream.of(other), keyNames.stream()).distinct().toList(), keys, onlyKeys, agent, via, knownHosts, newKeys, timeout, keepAlive, algorithms,
 				security.at(other));
+	}
+
+	/** The same host, reached through another one. */
+	public SshHost behind(SshHost jump) {
+		return with(keys, Stream.concat(jump.via.stream(), Stream.of(jump)).toList());
+	}
+
+	/** The same host with the keys and, unless it has its own, the jump hosts of one that stands beside it. */
+	public SshHost beside(SshHost other) {
+		return with(Stream.concat(other.keys.stream(), keys.stream()).distinct().toList(),
+				via.isEmpty() ? other.via : via);
+	}
+
+	private SshHost with(List<Path> otherKeys, List<SshHost> otherVia) {
+		return new SshHost(name, address, port, user, keyNames, otherKeys, onlyKeys, agent, otherVia, knownHosts,
+				newKeys, timeout, keepAlive, algorithms, security);
 	}
 
 	/** The same host for another of its users. */

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.operate.ActionPlan;
 import org.clusterwright.apply.operate.ActionResult;
@@ -15,6 +14,8 @@ import org.clusterwright.apply.operate.Request.Kind;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.core.extension.Command;
 import org.clusterwright.core.extension.Invocation;
+import org.clusterwright.core.imports.ConnectedCluster;
+import org.clusterwright.core.imports.SshSource;
 
 /** Lists what runs where, and carries out an operator's actions. */
 final class OperateCommand implements Command {
@@ -32,7 +33,7 @@ final class OperateCommand implements Command {
 
 	@Override
 	public String synopsis() {
-		return "FILE [ACTION] [--dry-run] [--yes] [--allow-outage] [--json]";
+		return "FILE|ssh://HOST [ACTION] [--dry-run] [--yes] [--allow-outage] [--json]";
 	}
 
 	@Override
@@ -45,6 +46,7 @@ final class OperateCommand implements Command {
 		return """
 				Without an action, lists the nodes, services and resources. An action shows its commands and their
 				predicted effect, asks, runs them, and reads the result back. See docs/actions.md.
+				With ssh://[user@]host[:port] in place of a design, it finds the other nodes from that one.
 				  move SERVICE [NODE]        move it, or migrate it live; no constraint stays behind (also: migrate)
 				  standby NODE               empty the node; unstandby NODE brings it back
 				  maintenance on|off [NAME]  for the cluster, a node or a service
@@ -78,9 +80,14 @@ final class OperateCommand implements Command {
 	}
 
 	@Override
+	public boolean takesAddress() {
+		return true;
+	}
+
+	@Override
 	public int run(Invocation call) throws IOException {
 		if (call.operands().isEmpty()) {
-			throw call.usageError("specify a file");
+			throw call.usageError("specify a file, or ssh://HOST");
 		}
 		String file = call.operands().getFirst();
 		List<String> words = call.operands().subList(1, call.operands().size());
@@ -102,13 +109,23 @@ final class OperateCommand implements Command {
 			Request request = request(call, words);
 			work = session -> act(session, request);
 		}
+		if (SshSource.isRemote(file)) {
+			Design found = Design.despiteErrors(call.connect(file, ConnectedCluster.Depth.CLUSTER, true))
+					.orElseThrow(() -> new IOException("the cluster's configuration cannot be interpreted; "
+							+ "\"clusterwright validate " + file + "\" says why"));
+			return Session.run(call, call.language(), Optional.of(found), file, work);
+		}
 		// A rule that the design breaks must not keep anybody from moving a service at night.
 		return Session.run(call, call.language(), Design.despiteErrors(call.readDesign(file)), file, work);
 	}
 
 	private static ClusterActions actions(Session session) throws IOException {
-		return new ClusterActions(session.changes().shells(), session.design(), session.readOnlyMark(),
-				Session.skipped(session.call()));
+		ClusterActions actions = new ClusterActions(session.changes().shells(), session.design(),
+				session.readOnlyMark(), Session.skipped(session.call()));
+		if (SshSource.isRemote(session.call().operands().getFirst())) {
+			actions.trustIdentities();
+		}
+		return actions;
 	}
 
 	private static Request request(Invocation call, List<String> words) throws IOException {

@@ -11,16 +11,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.clusterwright.apply.ClusterChanges;
+import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.SshShell;
 import org.clusterwright.apply.operate.ReadOnlyMark;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.core.extension.Invocation;
+import org.clusterwright.core.imports.SshSource;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.core.write.SecretFile;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
+import org.clusterwright.remote.HostLink;
+import org.clusterwright.remote.SecretRequest;
+import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.SshQuestions;
 
 /** What the commands have in common: a design, the way to its nodes, and how a refusal ends. */
@@ -47,17 +52,17 @@ final class Session {
 	private final JsonObject json = new JsonObject();
 	private final Map<String, String> typedSecrets = new HashMap<>();
 	private Optional<SecretFile> secretFile = Optional.empty();
-	private Optional<String> sudoPassword;
 
 	private Session(Invocation call, ClusterLanguage language, Design design, String name) throws IOException {
 		this.call = call;
 		this.design = design;
-		file = Optional.of(name).filter(n -> !n.equals("-") && !n.isEmpty()).map(Path::of);
-		SshQuestions questions = call.questions();
+		boolean isAddress = SshSource.isRemote(name);
+		file = Optional.of(name).filter(n -> !n.equals("-") && !n.isEmpty() && !isAddress).map(Path::of);
+		// A password file that cannot be read ends the command here.
+		call.questions();
 		// With -F, the practice cluster is one of the user's own.
-		changes = new ClusterChanges(language, node -> new SshShell(call.host(name, node), questions,
-				this::sudoPassword),
-				place(), file.filter(f -> call.value("-F").isEmpty()));
+		changes = new ClusterChanges(language, node -> isAddress ? shell(call.link(node.name()))
+				: shell(call.host(name, node)), place(), file.filter(f -> call.value("-F").isEmpty()));
 		changes.skip(skipped(call));
 		json.addProperty("place", place().name().toLowerCase(Locale.ROOT));
 	}
@@ -105,17 +110,13 @@ final class Session {
 		return exit;
 	}
 
-	private synchronized Optional<String> sudoPassword() {
-		if (sudoPassword == null) {
-			try {
-				Optional<String> given = call.value("--password-file");
-				sudoPassword = given.isPresent() ? Optional.of(SecretFile.firstLine(Path.of(given.get())))
-						: call.ask("Password for sudo on the nodes: ", true);
-			} catch (IOException e) {
-				sudoPassword = Optional.empty();
-			}
-		}
-		return sudoPassword;
+	private static NodeShell shell(HostLink link) {
+		return new SshShell(link.host().orElseThrow(), link);
+	}
+
+	private NodeShell shell(SshHost host) throws IOException {
+		SshQuestions questions = call.questions();
+		return new SshShell(host, questions, () -> questions.secret(SecretRequest.forSudo(host, false)));
 	}
 
 	Invocation call() {

@@ -9,18 +9,20 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.clusterwright.apply.support.SupportCase;
 import org.clusterwright.core.extension.Command;
 import org.clusterwright.core.extension.Invocation;
 import org.clusterwright.core.files.FileReplacement;
+import org.clusterwright.core.imports.ConnectedCluster;
+import org.clusterwright.core.imports.ImportSources;
+import org.clusterwright.core.imports.SshSource;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.core.logs.LogMoment;
 import org.clusterwright.core.logs.VisibleText;
-import org.clusterwright.core.write.SecretFile;
+import org.clusterwright.remote.HostLink;
+import org.clusterwright.remote.SshHost;
 
 /** Writes one HTML page for a support case. */
 final class SupportCommand implements Command {
@@ -35,7 +37,7 @@ final class SupportCommand implements Command {
 
 	@Override
 	public String synopsis() {
-		return "[FILE] [SOURCE...] -o PAGE [--since TIME] [--until TIME] [--json]";
+		return "[FILE|ssh://HOST] [SOURCE...] -o PAGE [--since TIME] [--until TIME] [--json]";
 	}
 
 	@Override
@@ -48,8 +50,9 @@ final class SupportCommand implements Command {
 		return """
 				The page has the verdicts and the timeline of "logs --events", the status, the drift, the design, the
 				generated files and those on the nodes. It changes nothing on the nodes. See docs/support.md.
-				With a SOURCE, no node is asked, and the design is optional. A SOURCE is a log, a CIB or another
-				configuration file, or the folder or archive of a crm_report or sosreport.
+				With ssh://[user@]host[:port] in place of a design, it finds the other nodes from that one.
+				With a SOURCE, no node is asked, and the design is optional. A SOURCE is a log, or anything that
+				"import" reads: a configuration file, the text of pcs or crmsh, a folder, a tar or zip archive.
 				  -o PAGE        the file to write
 				  --since TIME   start the logs at this time, as for "logs"; by default, a day ago on the nodes
 				  --until TIME   end the logs at this time
@@ -69,16 +72,26 @@ final class SupportCommand implements Command {
 	}
 
 	@Override
+	public boolean takesAddress() {
+		return true;
+	}
+
+	@Override
 	public int run(Invocation call) throws IOException {
-		List<String> designs = call.operands().stream().filter(o -> o.endsWith(".cluster") || o.equals("-")).toList();
-		List<Path> sources = call.operands().stream().filter(o -> !designs.contains(o)).map(Path::of).toList();
-		if (call.operands().isEmpty() || designs.size() > 1) {
-			throw call.usageError("specify one design, saved logs or reports, or both");
+		List<String> designs = call.operands().stream()
+				.filter(o -> o.endsWith(".cluster") || o.equals("-") || SshSource.isRemote(o)).toList();
+		List<Path> sources = call.operands().stream().filter(o -> !designs.contains(o)).map(ImportSources::path)
+				.toList();
+		boolean isAddress = designs.stream().anyMatch(SshSource::isRemote);
+		if (call.operands().isEmpty() || designs.size() > 1 || isAddress && !sources.isEmpty()) {
+			throw call.usageError(isAddress ? "specify one ssh://HOST by itself; the other nodes are found from it"
+					: "specify one design, saved logs or reports, or both");
 		}
 		Path file = output(call);
 		SupportCase.Period period = new SupportCase.Period(time(call, SINCE), time(call, UNTIL));
 		Optional<String> design = designs.isEmpty() ? Optional.empty()
-				: Optional.of(call.readDesign(designs.getFirst()).text());
+				: Optional.of((isAddress ? call.connect(designs.getFirst(), ConnectedCluster.Depth.EVERYTHING, false)
+						: call.readDesign(designs.getFirst())).text());
 		SupportCase support = new SupportCase(call.language(), design, period, step -> call.print(step + "..."));
 		SupportCase.Page page = sources.isEmpty() ? support.ofNodes(access(call, designs.getFirst()))
 				: support.ofFiles(sources);
@@ -103,7 +116,8 @@ final class SupportCommand implements Command {
 		if (Files.isDirectory(file) || !Files.isDirectory(file.toAbsolutePath().getParent())) {
 			throw new IOException(file + " is a directory, or is in one that does not exist");
 		}
-		for (Path operand : call.operands().stream().filter(o -> !o.equals("-")).map(Path::of).toList()) {
+		for (Path operand : call.operands().stream().filter(o -> !o.equals("-") && !SshSource.isRemote(o))
+				.map(ImportSources::path).toList()) {
 			if (!Files.exists(operand)) {
 				throw new NoSuchFileException(operand.toString());
 			}
@@ -124,11 +138,14 @@ final class SupportCommand implements Command {
 	}
 
 	private static SupportCase.Access access(Invocation call, String design) throws IOException {
-		Optional<String> file = call.value("--password-file");
-		Optional<String> given = file.isEmpty() ? file : Optional.of(SecretFile.firstLine(Path.of(file.get())));
-		Map<String, Optional<String>> typed = new ConcurrentHashMap<>();
-		return new SupportCase.Access(call.has("--practice") ? Place.PRACTICE : Place.SITE,
-				node -> call.host(design, node), call.questions(), host -> given.or(() -> typed
-						.computeIfAbsent("Password for sudo on the nodes: ", question -> call.ask(question, true))));
+		if (SshSource.isRemote(design)) {
+			return new SupportCase.Access(Place.SITE, node -> call.link(node.name()), false);
+		}
+		// A password file that cannot be read ends the command here.
+		call.questions();
+		return new SupportCase.Access(call.has("--practice") ? Place.PRACTICE : Place.SITE, node -> {
+			SshHost host = call.host(design, node).givenUpAfter(SshHost.SHORT_SILENCE);
+			return new HostLink(() -> host, call.questions());
+		}, true);
 	}
 }

@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-
 import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.SshConnection;
 import org.clusterwright.remote.SshHost;
@@ -44,9 +43,15 @@ public final class SshShell implements NodeShell {
 		this.sudoPassword = sudoPassword;
 	}
 
-	/** Works over a connection that somebody else keeps, and gives sudo no password. */
+	/** Works over a connection that somebody else keeps, and that knows what sudo wants there. */
 	public SshShell(SshHost host, HostLink link) {
-		this(host, link, Optional::empty);
+		this(host, link, () -> {
+			try {
+				return link.connection().sudoPassword();
+			} catch (IOException e) {
+				return Optional.empty();
+			}
+		});
 	}
 
 	/** Works over a connection that somebody else keeps. */

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.plan.IdentityCheck;
@@ -29,6 +28,7 @@ public final class ClusterActions {
 	private final Design design;
 	private final ReadOnlyMark mark;
 	private final Set<Skip> skipped;
+	private boolean areIdentitiesKnown;
 
 	/** A planned action, with the planners that also have a part in running it. */
 	private record Planned(ActionDraft draft, Optional<FenceDeviceCheck> fencing, Optional<SplitBrain> splitBrain) {
@@ -39,6 +39,11 @@ public final class ClusterActions {
 		this.design = design;
 		this.mark = mark;
 		this.skipped = Set.copyOf(skipped);
+	}
+
+	/** For a design that was just read from these very machines, whatever their host names and systems are. */
+	public void trustIdentities() {
+		areIdentitiesKnown = true;
 	}
 
 	/** @throws Refusal if the cluster's manager runs nowhere */
@@ -89,6 +94,9 @@ public final class ClusterActions {
 	}
 
 	private void checkIdentity(ClusterState state) throws IOException {
+		if (areIdentitiesKnown) {
+			return;
+		}
 		Draft draft = new Draft(new Draft.Inputs(state.isSimulated() ? design.simulated() : design, Optional.empty(),
 				state, SecretSource.NONE, false, false));
 		for (NodeState node : state.nodes()) {

@@ -43,6 +43,8 @@ final class Evidence {
 	final List<ConfigFile> live = new ArrayList<>();
 	/** What crm_mon printed for a report. */
 	final List<ConfigFile> savedStatus = new ArrayList<>();
+	/** False if the design was only read from the nodes. Then there is no drift, and nothing is generated. */
+	boolean hasDesign = true;
 	Optional<ParsedDesign> parsed = Optional.empty();
 	Optional<EffectiveCluster> cluster = Optional.empty();
 	Optional<Design> design = Optional.empty();
@@ -55,7 +57,9 @@ final class Evidence {
 	/** For any thread. */
 	synchronized void missing(String why, Part... parts) {
 		for (Part part : parts) {
-			gaps.add(new Gap(part, why));
+			if (hasDesign || part != Part.DRIFT) {
+				gaps.add(new Gap(part, why));
+			}
 		}
 	}
 

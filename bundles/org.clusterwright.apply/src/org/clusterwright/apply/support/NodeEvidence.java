@@ -2,20 +2,14 @@ package org.clusterwright.apply.support;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-
 import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.drift.Drift;
@@ -33,34 +27,38 @@ import org.clusterwright.core.live.NodeLogs;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.core.logs.LogMoment;
 import org.clusterwright.core.status.ClusterStatus;
-import org.clusterwright.core.status.NodeState;
-import org.clusterwright.core.status.NodeWatch;
+import org.clusterwright.core.status.NodeWatches;
 import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.remote.HostLink;
-import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.SshQuestions;
 
 /** Collects from the running nodes, and changes nothing there. A node that cannot be reached is tried only once. */
 final class NodeEvidence {
 	private static final Duration STATUS_PATIENCE = Duration.ofSeconds(15);
-	private static final int STEP_MILLIS = 500;
 
 	private final Evidence evidence;
 	private final SupportCase.Access access;
-	private final SshQuestions questions;
-	private final Map<String, SshHost> reached = new LinkedHashMap<>();
+	private final Map<String, HostLink> reached = new LinkedHashMap<>();
 	private final Map<String, String> unreached = new ConcurrentHashMap<>();
 
 	NodeEvidence(Evidence evidence, SupportCase.Access access) {
 		this.evidence = evidence;
 		this.access = access;
-		questions = new RememberedAnswers(access.questions());
 	}
 
 	void collect(ClusterLanguage language, long since, long until, Consumer<String> progress)
+			throws InterruptedIOException {
+		try {
+			ask(language, since, until, progress);
+		} finally {
+			reached.values().forEach(HostLink::close);
+		}
+	}
+
+	private void ask(ClusterLanguage language, long since, long until, Consumer<String> progress)
 			throws InterruptedIOException {
 		progress.accept("Asking the nodes for their status");
 		evidence.attempt(() -> status(evidence.cluster.orElseThrow()), Part.STATUS);
@@ -78,46 +76,48 @@ final class NodeEvidence {
 	}
 
 	private void status(EffectiveCluster cluster) throws IOException, InterruptedException {
-		Map<String, SshHost> hosts = new LinkedHashMap<>();
 		Map<String, HostLink> links = new LinkedHashMap<>();
-		List<NodeWatch> watches = new ArrayList<>();
-		Semaphore news = new Semaphore(0);
-		try {
+		try (NodeWatches watches = new NodeWatches()) {
 			for (DesignNode node : DesignNode.of(cluster)) {
-				try {
-					SshHost host = access.hosts().on(node).givenUpAfter(SshHost.SHORT_SILENCE);
-					HostLink link = new HostLink(() -> host, questions);
-					hosts.put(node.name(), host);
-					links.put(node.name(), link);
-					watches.add(new NodeWatch(node::name, link, Clock.systemUTC(), news::release));
-				} catch (IOException e) {
-					unreached.put(node.name(), IoMessages.of(e));
-				}
+				links.put(node.name(), link(node));
+				watches.add(node.name(), links.get(node.name()));
 			}
 			Shells.inParallel(links.keySet(), node -> connect(node, links.get(node)));
-			hosts.keySet().removeAll(unreached.keySet());
-			reached.putAll(hosts);
+			reached.putAll(links);
+			reached.keySet().removeAll(unreached.keySet());
 			unreached.forEach((node, why) -> evidence.missing(why.contains(node) ? why : node + ": " + why,
 					Part.STATUS));
 			long deadline = System.nanoTime() + STATUS_PATIENCE.toNanos();
-			while (System.nanoTime() - deadline < 0 && watches.stream().map(NodeWatch::state)
-					.anyMatch(state -> reached.containsKey(state.name()) && !state.isComplete())) {
-				news.tryAcquire(STEP_MILLIS, TimeUnit.MILLISECONDS);
+			while (System.nanoTime() - deadline < 0 && watches.states().stream()
+					.anyMatch(state -> reached.containsKey(state.name()) && !state.hasSaidAll())) {
+				watches.awaitNews();
 			}
-			List<NodeState> states = watches.stream().map(NodeWatch::state).toList();
 			if (!reached.isEmpty()) {
-				evidence.status = Optional.of(new ClusterStatus(PlannedCluster.of(cluster), states, Instant.now(),
-						access.place() == Place.PRACTICE));
+				PlannedCluster planned = PlannedCluster.of(cluster);
+				evidence.status = Optional.of(access.hasDesign()
+						? new ClusterStatus(planned, watches.states(), Instant.now(), access.place() == Place.PRACTICE)
+						: ClusterStatus.withoutDesign(planned, watches.states(), Instant.now()));
 			}
 		} finally {
-			watches.forEach(NodeWatch::close);
-			links.values().forEach(HostLink::close);
+			links.values().stream().filter(link -> !reached.containsValue(link)).forEach(HostLink::close);
+		}
+	}
+
+	/** A node that there is no way to still has its column in the status. */
+	private HostLink link(DesignNode node) {
+		try {
+			return access.links().on(node);
+		} catch (IOException e) {
+			return new HostLink(() -> {
+				throw e;
+			}, SshQuestions.NOBODY);
 		}
 	}
 
 	private boolean connect(String node, HostLink link) {
 		try {
-			link.connection();
+			// The user's time for typing it must not count against the node.
+			link.connection().sudoPassword();
 			return true;
 		} catch (IOException e) {
 			unreached.put(node, IoMessages.of(e));
@@ -129,8 +129,8 @@ final class NodeEvidence {
 		if (!reached.containsKey(node.name())) {
 			throw new IOException(unreached.getOrDefault(node.name(), "it is no longer in the design"));
 		}
-		SshHost host = reached.get(node.name());
-		return new SshShell(host, questions, () -> access.sudoPassword().apply(host));
+		HostLink link = reached.get(node.name());
+		return new SshShell(link.host().orElseThrow(), link);
 	}
 
 	private void configuration(ClusterLanguage language) throws IOException {
@@ -140,6 +140,9 @@ final class NodeEvidence {
 			Draft.Inputs survey = changes.survey(design, SecretSource.NONE, false);
 			survey.previous().ifPresent(previous -> evidence.mask.learn(previous.parsed().text()));
 			keepFiles(survey.state(), design);
+			if (!access.hasDesign()) {
+				return;
+			}
 			evidence.attempt(() -> {
 				if (design.parsed().hasErrors()) {
 					throw new IOException("the design has errors");
@@ -173,12 +176,10 @@ final class NodeEvidence {
 
 	private void logs(long since, long until) throws IOException, InterruptedException {
 		Duration back = Duration.ofMillis(Math.max(LogMoment.of(Instant.now()) - since, 0));
-		try (NodeLogs nodes = new NodeLogs()) {
-			LogDigest digest = new LogDigest(since, until, evidence.mask);
-			digest.read(nodes.since(back, List.copyOf(reached.values()), questions,
-					(host, failure) -> evidence.missing(IoMessages.of(failure), Part.LOGS)),
-					(name, failure) -> evidence.missing(SavedEvidence.unread(name, failure), Part.LOGS));
-			evidence.logs = Optional.of(digest);
-		}
+		LogDigest digest = new LogDigest(since, until, evidence.mask);
+		digest.read(NodeLogs.since(back, reached,
+				(node, failure) -> evidence.missing(IoMessages.of(failure), Part.LOGS)),
+				(name, failure) -> evidence.missing(SavedEvidence.unread(name, failure), Part.LOGS));
+		evidence.logs = Optional.of(digest);
 	}
 }

@@ -75,7 +75,7 @@ final class SavedEvidence {
 			evidence.missing("no logs found in " + source, Part.LOGS);
 		}
 		// For an import, a large log is a file that is too large.
-		if (Files.isDirectory(source) || source.toString().matches(".*\\.(tar|t[gbx]z2?)(\\.\\w+)?")) {
+		if (Files.isDirectory(source) || source.toString().matches(".*\\.(zip|tar|t[gbx]z2?)(\\.\\w+)?")) {
 			failure.ifPresent(e -> evidence.missing(IoMessages.of(e), Part.LIVE));
 		}
 	}
@@ -83,7 +83,7 @@ final class SavedEvidence {
 	private static boolean isConfiguration(FoundFile file) {
 		boolean isLog = file.text().lines().findFirst().orElse("").matches(".{0,30}\\d\\d:\\d\\d:\\d\\d.*");
 		return !file.alone() && !OTHER_TEXT.matcher(file.fileName()).matches()
-				|| !isLog && CONFIGURATION.matcher(file.text()).find();
+				|| !isLog && (CONFIGURATION.matcher(file.text()).find() || ImportSources.isConfiguration(file));
 	}
 
 	private void keep(FoundFile file) {

@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.WrittenPasswords;
@@ -22,8 +21,7 @@ import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.stack.Stacks;
-import org.clusterwright.remote.SshHost;
-import org.clusterwright.remote.SshQuestions;
+import org.clusterwright.remote.HostLink;
 
 /**
  * Makes the page for a support case. It is slow, and ends early when the thread is interrupted.
@@ -34,9 +32,13 @@ import org.clusterwright.remote.SshQuestions;
 public record SupportCase(ClusterLanguage language, Optional<String> design, Period period, Consumer<String> progress) {
 	private static final long DAY = Duration.ofDays(1).toMillis();
 
-	/** How the nodes are reached. {@code sudoPassword} is called only if sudo wants one. */
-	public record Access(Place place, Shells.Work<DesignNode, SshHost> hosts, SshQuestions questions,
-			Function<SshHost, Optional<String>> sudoPassword) {
+	/**
+	 * How the nodes are reached.
+	 *
+	 * @param links     they are closed afterward
+	 * @param hasDesign false if the design was only read from the nodes, so that nothing can differ from it
+	 */
+	public record Access(Place place, Shells.Work<DesignNode, HostLink> links, boolean hasDesign) {
 	}
 
 	/** Of the logs; each is a time that {@link LogMoment#of(String, long)} reads. */
@@ -58,7 +60,7 @@ public record SupportCase(ClusterLanguage language, Optional<String> design, Per
 	}
 
 	public Page ofNodes(Access access) throws InterruptedIOException {
-		Evidence evidence = readDesign();
+		Evidence evidence = readDesign(access.hasDesign());
 		if (evidence.cluster.filter(cluster -> !cluster.nodes().isEmpty()).isPresent()) {
 			long now = LogMoment.of(Instant.now());
 			long until = period.end(now);
@@ -72,14 +74,15 @@ public record SupportCase(ClusterLanguage language, Optional<String> design, Per
 
 	/** Asks no node. */
 	public Page ofFiles(List<Path> sources) throws InterruptedIOException {
-		Evidence evidence = readDesign();
+		Evidence evidence = readDesign(true);
 		progress.accept("Reading the saved files");
 		new SavedEvidence(evidence).collect(sources, period);
 		return page(evidence, "saved files");
 	}
 
-	private Evidence readDesign() throws InterruptedIOException {
+	private Evidence readDesign(boolean hasDesign) throws InterruptedIOException {
 		Evidence evidence = new Evidence();
+		evidence.hasDesign = hasDesign;
 		if (design.isEmpty()) {
 			evidence.missing("no design was given", Part.DESIGN, Part.GENERATED);
 			return evidence;
@@ -89,6 +92,9 @@ public record SupportCase(ClusterLanguage language, Optional<String> design, Per
 		evidence.attempt(() -> {
 			evidence.cluster = parsed.root().map(Stacks::effective);
 			evidence.design = Design.despiteErrors(parsed);
+			if (!hasDesign) {
+				return;
+			}
 			Design whole = evidence.design.filter(d -> !parsed.hasErrors())
 					.orElseThrow(() -> new IOException("the design has errors"));
 			whole.nodeNames().forEach(node -> whole.files(node).stream().filter(NativeFile.Whole.class::isInstance)

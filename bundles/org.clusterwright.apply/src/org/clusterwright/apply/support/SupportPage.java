@@ -53,16 +53,20 @@ final class SupportPage {
 		chapter("Status", Part.STATUS);
 		evidence.status.ifPresent(this::status);
 		files(evidence.savedStatus, Set.of());
-		chapter(Part.DRIFT.title, Part.DRIFT);
-		evidence.drift.ifPresent(this::drift);
+		if (evidence.hasDesign) {
+			chapter(Part.DRIFT.title, Part.DRIFT);
+			evidence.drift.ifPresent(this::drift);
+		}
 		chapter("Timeline", Part.LOGS);
 		evidence.logs.ifPresent(this::timeline);
-		chapter(Part.DESIGN.title, Part.DESIGN);
+		chapter(evidence.hasDesign ? Part.DESIGN.title : "The cluster, as imported", Part.DESIGN);
 		evidence.parsed.ifPresent(this::design);
 		chapter(Part.LIVE.title, Part.LIVE);
 		files(evidence.live, Set.of());
-		chapter(Part.GENERATED.title, Part.GENERATED);
-		files(evidence.generated, Set.copyOf(evidence.live));
+		if (evidence.hasDesign) {
+			chapter(Part.GENERATED.title, Part.GENERATED);
+			files(evidence.generated, Set.copyOf(evidence.live));
+		}
 		chapter("Log lines", Part.LOGS);
 		evidence.logs.filter(logs -> !logs.excerpt().isEmpty())
 				.ifPresent(logs -> out.log("Each event and problem, with "

@@ -3,10 +3,12 @@ package org.clusterwright.core.cli;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.clusterwright.core.extension.Command;
 import org.clusterwright.core.extension.Extension;
+import org.clusterwright.core.imports.SshSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 
 /** A command of another bundle. */
@@ -44,6 +46,10 @@ record AddedVerb(Command command, Supplier<ClusterLanguage> language) implements
 		flags.addAll(command.flags());
 		flags.add("--json");
 		Arguments arguments = Arguments.parse(words, valued, flags);
+		Optional<String> address = arguments.operands().stream().filter(SshSource::isRemote).findFirst();
+		if (address.isPresent() && !command.takesAddress()) {
+			throw new IOException(DesignInput.importFirst(address.get()));
+		}
 		try (CommandCall call = new CommandCall(name(), arguments, streams, language)) {
 			return command.run(call);
 		}

@@ -10,13 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.clusterwright.core.extension.Invocation;
+import org.clusterwright.core.imports.ConnectedCluster;
 import org.clusterwright.core.live.ClusterLogin;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.core.live.Place;
+import org.clusterwright.core.live.SharedAnswers;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.findings.Finding;
+import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.SshConfig;
 import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.SshQuestions;
@@ -30,6 +33,8 @@ final class CommandCall implements Invocation, AutoCloseable {
 	private final FindingReport report = new FindingReport();
 	private LocalTerminal terminal;
 	private StopSignal signal;
+	private SharedAnswers answers;
+	private RunningNodes running;
 
 	CommandCall(String name, Arguments arguments, Streams streams, Supplier<ClusterLanguage> language) {
 		this.name = name;
@@ -98,8 +103,35 @@ final class CommandCall implements Invocation, AutoCloseable {
 	}
 
 	@Override
+	public ParsedDesign connect(String address, ConnectedCluster.Depth depth, boolean needsResources)
+			throws IOException {
+		try {
+			running = RunningNodes.at(NodeLogin.at(address, arguments, answers()), depth, language,
+					ConnectedCluster.Listener.NOBODY);
+		} catch (UsageException e) {
+			throw usageError(e.getMessage());
+		}
+		if (needsResources) {
+			running.requireResources();
+		}
+		return running.parsed();
+	}
+
+	@Override
+	public HostLink link(String node) throws IOException {
+		return running.answering(node);
+	}
+
+	@Override
 	public SshQuestions questions() throws IOException {
-		return NodeLogin.questions(terminal(), arguments);
+		return answers().forLink();
+	}
+
+	private synchronized SharedAnswers answers() throws IOException {
+		if (answers == null) {
+			answers = NodeLogin.answers(terminal(), arguments);
+		}
+		return answers;
 	}
 
 	@Override
@@ -153,6 +185,9 @@ final class CommandCall implements Invocation, AutoCloseable {
 
 	@Override
 	public void close() {
+		if (running != null) {
+			running.close();
+		}
 		streams.out().flush();
 		streams.err().flush();
 		if (signal != null) {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.clusterwright.core.files.OutputFile;
+import org.clusterwright.core.imports.SshSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.TextLimits;
@@ -22,6 +23,9 @@ record DesignInput(String name, TextLimits.Decoded content) {
 	static DesignInput read(String name, Streams streams) throws IOException {
 		if (name.equals(STANDARD_INPUT)) {
 			return new DesignInput(name, decode(streams.in()));
+		}
+		if (SshSource.isRemote(name)) {
+			throw new IOException(importFirst(name));
 		}
 		Path file = Path.of(name);
 		if (!Files.exists(file)) {
@@ -38,6 +42,12 @@ record DesignInput(String name, TextLimits.Decoded content) {
 		}
 	}
 
+	/** An address that cannot be parsed is not repeated, since it may hold a password. */
+	static String importFirst(String address) {
+		return "this command needs a design. Import the cluster first: clusterwright import "
+				+ (address.matches("[^:]*://[^:]*:.*@.*") ? "ssh://HOST" : address) + " -o FILE.cluster";
+	}
+
 	/** Writes what was made of the design to a file, or where none is named to standard output. What somebody wrote into that file is kept, and never is the design replaced. */
 	void deliver(byte[] made, Optional<Path> file, Streams streams) throws UsageException, IOException {
 		if (file.isEmpty()) {
@@ -49,7 +59,7 @@ record DesignInput(String name, TextLimits.Decoded content) {
 	}
 
 	void checkOutput(Path file) throws UsageException, IOException {
-		if (!name.equals(STANDARD_INPUT) && Files.exists(file) && Files.isSameFile(file, Path.of(name))) {
+		if (!name.equals(STANDARD_INPUT) && !SshSource.isRemote(name) && Files.exists(file) && Files.isSameFile(file, Path.of(name))) {
 			throw new UsageException("that would overwrite the design; choose another file for -o");
 		}
 	}

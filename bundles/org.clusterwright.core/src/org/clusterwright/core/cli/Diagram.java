@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.diagram.ConstraintScene;
 import org.clusterwright.core.diagram.DiagramOptions;
 import org.clusterwright.core.diagram.DiagramOptions.Layer;
@@ -75,12 +74,13 @@ final class Diagram implements Verb {
 				  --comment        start each line with #, for use as a file header (txt)
 				  --scale N        scale factor, 0.5 to 8 (png; default: 2)
 				A design with errors is drawn as far as possible; the errors are printed and the exit code is 1.
-				""";
+				""" + NodeLogin.ADDRESS_DETAILS + NodeLogin.HOST_DETAILS;
 	}
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(words, Set.of("--kind", "--format", Arguments.OUTPUT, "--scale", "--nodes", "--hide"), Set.of("--sizes", "--dark", "--comment"));
+		Arguments arguments = Arguments.parse(words, NodeLogin.union(Set.of("--kind", "--format", Arguments.OUTPUT, "--scale", "--nodes", "--hide"), NodeLogin.HOST_VALUED),
+				NodeLogin.union(Set.of("--sizes", "--dark", "--comment"), NodeLogin.HOST_PLAIN));
 		if (arguments.operands().size() != 1) {
 			throw new UsageException("specify one file");
 		}
@@ -91,7 +91,7 @@ final class Diagram implements Verb {
 			throw new UsageException("--comment requires --format txt");
 		}
 		double scale = scale(arguments);
-		DesignInput source = DesignInput.read(arguments.operands().get(0), streams);
+		DesignInput source = RunningNodes.input(arguments.operands().get(0), arguments, language, streams);
 		ParsedDesign design = source.validate(language.get());
 		List<Finding> errors = design.findings().stream().filter(Finding::isError).toList();
 		FindingReport report = new FindingReport();

@@ -10,7 +10,8 @@ record GivenPassword(String password, SshQuestions user) implements SshQuestions
 	@Override
 	public Optional<String> secret(SecretRequest asked) {
 		// A wrong one is not sent twice: accounts are locked for less.
-		return asked.kind() != SecretRequest.Kind.PASSWORD ? user.secret(asked) : asked.again() ? Optional.empty() : Optional.of(password);
+		boolean isPassword = asked.kind() == SecretRequest.Kind.PASSWORD || asked.kind() == SecretRequest.Kind.SUDO;
+		return !isPassword ? user.secret(asked) : asked.again() ? Optional.empty() : Optional.of(password);
 	}
 
 	@Override

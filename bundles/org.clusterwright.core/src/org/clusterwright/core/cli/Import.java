@@ -11,18 +11,19 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.files.OutputFile;
+import org.clusterwright.core.imports.AddressLogin;
+import org.clusterwright.core.imports.ConnectedCluster;
 import org.clusterwright.core.imports.DesignImport;
 import org.clusterwright.core.imports.ImportRefused;
 import org.clusterwright.core.imports.ImportSources;
 import org.clusterwright.core.imports.ImportedDesign;
 import org.clusterwright.core.imports.SshSource;
+import org.clusterwright.core.live.SharedAnswers;
 import org.clusterwright.core.write.SecretFile;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.formats.imports.FoundFile;
-import org.clusterwright.remote.SshConnection;
-import org.clusterwright.remote.SshHost;
+import org.clusterwright.remote.HostLink;
 
 /** Creates a design from the files of an existing cluster. */
 final class Import implements Verb {
@@ -55,7 +56,7 @@ final class Import implements Verb {
 	public String details() {
 		return """
 				SOURCE is a configuration file with any name; a folder with the root or /etc of one or more nodes; a tar or zip archive of such a folder (a sosreport, a crm
-				report, a bundle); or ssh://[user@]host[:port], which is only read. Write NODE=SOURCE if a source does not say which node it is from.
+				report, a bundle); or ssh://[user@]host[:port], which is only read. One such address by itself stands for all nodes of its cluster. Write NODE=SOURCE if a source does not say which node it is from.
 				A file can also hold the output of pcs config or crm configure show, or pcs and crm commands, which are not run.
 				The source - reads one such file from standard input.
 				The stack is detected from the files; --stack NAME overrides that.
@@ -103,6 +104,9 @@ final class Import implements Verb {
 	private ImportedDesign design(Arguments arguments, Streams streams) throws UsageException, IOException {
 		List<FoundFile> found = new ArrayList<>();
 		List<String> local = new ArrayList<>();
+		// Looking for the terminal starts a program.
+		Optional<SharedAnswers> answers = arguments.operands().stream().anyMatch(SshSource::isRemote)
+				? Optional.of(NodeLogin.answers(new LocalTerminal(streams), arguments)) : Optional.empty();
 		for (String source : arguments.operands()) {
 			if (ImportSources.isStandardInput(source)) {
 				found.addAll(ImportSources.read("standard input", ImportSources.node(source), streams.in()));
@@ -110,7 +114,7 @@ final class Import implements Verb {
 			} else if (ImportSources.isContent(source) && !Files.exists(ImportSources.path(source))) {
 				throw new UsageException("a source is no existing file; to import text, pipe it to 'import -'");
 			}
-			List<FoundFile> files = SshSource.isRemote(source) ? fetch(source, arguments, streams) : ImportSources.read(source);
+			List<FoundFile> files = SshSource.isRemote(source) ? fetch(NodeLogin.at(source, arguments, answers.orElseThrow()), arguments, streams) : ImportSources.read(source);
 			if (files.isEmpty() && arguments.operands().size() > 1) {
 				streams.warn("no cluster configuration found in " + source);
 			}
@@ -126,11 +130,21 @@ final class Import implements Verb {
 		}
 	}
 
-	private static List<FoundFile> fetch(String source, Arguments arguments, Streams streams) throws UsageException, IOException {
-		SshHost host = NodeLogin.adjusted(SshSource.host(source, NodeLogin.config(arguments)), arguments);
-		try (SshConnection connection = new SshConnection(host, NodeLogin.questions(new LocalTerminal(streams), arguments))) {
-			connection.connect();
-			return SshSource.read(source, connection);
+	private List<FoundFile> fetch(AddressLogin login, Arguments arguments, Streams streams) throws IOException {
+		if (arguments.operands().size() > 1 || ImportSources.node(login.address()).isPresent()) {
+			try (HostLink link = login.link(login.host())) {
+				return SshSource.read(login.address(), link.connection());
+			}
+		}
+		try (ConnectedCluster cluster = new ConnectedCluster(login, ConnectedCluster.Depth.EVERYTHING, ConnectedCluster.Listener.NOBODY)) {
+			// It loads while the nodes are read.
+			language.get();
+			RunningNodes.warnOfUnread(cluster, streams);
+			Optional<String> unknown = cluster.whyNoResources();
+			if (!cluster.members().isEmpty()) {
+				unknown.ifPresent(streams::warn);
+			}
+			return cluster.files();
 		}
 	}
 

@@ -28,6 +28,7 @@ final class LocalTerminal implements SshQuestions {
 	private final boolean there;
 	private final Set<String> warned = new HashSet<>();
 	private Optional<String> before = Optional.empty();
+	private volatile boolean isAsking;
 
 	LocalTerminal(Streams streams) {
 		this.streams = streams;
@@ -93,10 +94,16 @@ final class LocalTerminal implements SshQuestions {
 		}
 	}
 
+	/** Whether a question waits for the user's answer. */
+	boolean isAsking() {
+		return isAsking;
+	}
+
 	synchronized Optional<String> ask(String question, boolean hidden) {
 		if (!there) {
 			return Optional.empty();
 		}
+		isAsking = true;
 		if (hidden) {
 			stty("-echo");
 		}
@@ -106,6 +113,7 @@ final class LocalTerminal implements SshQuestions {
 		} catch (IOException e) {
 			return Optional.empty();
 		} finally {
+			isAsking = false;
 			if (hidden) {
 				stty("echo");
 				warnLine("");

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,10 +17,14 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import org.clusterwright.core.extension.DriftVerdict;
 import org.clusterwright.core.files.IoMessages;
+import org.clusterwright.core.imports.ConnectedCluster;
+import org.clusterwright.core.imports.SshSource;
 import org.clusterwright.core.incidents.Configuration;
 import org.clusterwright.core.incidents.Verdicts;
 import org.clusterwright.core.live.NodeLogs;
+import org.clusterwright.core.live.SharedAnswers;
 import org.clusterwright.core.logs.EventRules;
 import org.clusterwright.core.logs.EventWatch;
 import org.clusterwright.core.logs.LiveLogs;
@@ -40,8 +44,8 @@ import org.clusterwright.core.logs.Severity;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.remote.FollowedLog;
+import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.SshHost;
-import org.clusterwright.remote.SshQuestions;
 
 /** Shows the logs of several hosts as one, or what happened to the cluster in them. */
 final class Logs implements Verb {
@@ -79,8 +83,8 @@ final class Logs implements Verb {
 	@Override
 	public String details() {
 		return """
-				SOURCE is a log file, a folder or an archive, as made by logrotate, sosreport or crm_report (tar, gzip, bzip2, xz), or - for standard input. In folders and archives,
-				all files whose lines begin with a timestamp are read. A design (FILE.cluster) stands for its running nodes: their system logs are read over SSH, for the last day or from --since.
+				SOURCE is a log file, a folder or an archive, as made by logrotate, sosreport or crm_report (tar, zip, gzip, bzip2, xz), or - for standard input. In folders and archives,
+				all files whose lines begin with a timestamp are read. A design (FILE.cluster) stands for its running nodes, and ssh://[user@]host[:port] for all nodes of that cluster: their system logs are read over SSH, for the last day or from --since.
 				  --events       a verdict for each incident: what happened, the likeliest cause with its lines, and what to do. Then the cluster's events, each incident
 				                 in one line, the errors and warnings that no rule explains, and what the events mean. From standard input, the events come first
 				  --design FILE  with --events: name the settings of this design that bear on each verdict. Without it, those of a design or a cib.xml among the sources
@@ -91,7 +95,7 @@ final class Logs implements Verb {
 				  --severity S   minimum severity: emerg, alert, crit, err, warning, notice, info or debug. If a log has no severities, they are guessed from the message text
 				  --grep REGEX   only lines that match this regular expression, such as 'fence|drbd'; start with (?i) to ignore case
 				  --json         one JSON object per line: time, host, program and text; with --events also event, means, look, and seconds if the start was logged too; the incidents come last
-				  --follow       keep following the nodes of a design, across log rotation and lost connections, until Ctrl+C
+				  --follow       keep following the running nodes, across log rotation and lost connections, until Ctrl+C
 				  --save ARCHIVE write the lines to ARCHIVE (tar.gz) for sharing: the log of each node, the merged log and a summary of events. Passwords and keys are masked
 				If timestamps have no year, it is taken from the date of the file. Lines from one file stay in order. Control characters are shown as <1B>.
 				""" + NodeLogin.DETAILS;
@@ -99,32 +103,38 @@ final class Logs implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(words, union(Set.of("--since", "--until", "--around", "--host", "--severity", "--grep", "--save", "--design"), NodeLogin.VALUED), union(Set.of("--events", "--json", "--follow"), NodeLogin.PLAIN), Set.of("--host"));
-		List<String> designs = arguments.operands().stream().filter(o -> o.endsWith(DESIGN)).toList();
+		Arguments arguments = Arguments.parse(words, NodeLogin.union(Set.of("--since", "--until", "--around", "--host", "--severity", "--grep", "--save", "--design"), NodeLogin.VALUED), NodeLogin.union(Set.of("--events", "--json", "--follow"), NodeLogin.PLAIN), Set.of("--host"));
+		List<String> designs = arguments.operands().stream().filter(o -> o.endsWith(DESIGN) || SshSource.isRemote(o)).toList();
 		if (arguments.operands().isEmpty()) {
-			throw new UsageException("specify log files, folders, archives or a design");
+			throw new UsageException("specify log files, folders, archives, a design or ssh://HOST");
 		}
 		if (arguments.has("--follow") && designs.size() < arguments.operands().size()) {
-			throw new UsageException("--follow works only for the nodes of a design; to follow a file, use: tail -f FILE | clusterwright logs -");
+			throw new UsageException("--follow works only for the nodes of a design or of ssh://HOST; to follow a file, use: tail -f FILE | clusterwright logs -");
 		}
 		if (arguments.has("--follow") && arguments.value("--save").isPresent()) {
 			throw new UsageException("--save cannot be combined with --follow");
 		}
 		LogFilter lines = LogFilter.ALL.ofHosts(arguments.values("--host")).matching(pattern(arguments.value("--grep")).orElse(null)).atLeast(severity(arguments.value("--severity")));
-		List<SshHost> hosts = new ArrayList<>();
+		Map<String, HostLink> links = new LinkedHashMap<>();
+		List<RunningNodes> clusters = new ArrayList<>();
 		Optional<Configuration> designed = Optional.empty();
 		if (arguments.value("--design").isPresent()) {
 			designed = configuration(arguments.value("--design").get(), NodeLogin.read(arguments.value("--design").get(), arguments, language.get(), streams));
 		}
-		for (String design : designs) {
-			NodeLogin.ReadDesign read = NodeLogin.read(design, arguments, language.get(), streams);
-			designed = designed.isPresent() || !arguments.has("--events") ? designed : configuration(design, read);
-			NodeLogin.hosts(design, read.cluster(), arguments).stream().filter(h -> LogFilter.isWanted(h.name(), arguments.values("--host"))).forEach(hosts::add);
-		}
-		SshQuestions questions = NodeLogin.questions(new LocalTerminal(streams), arguments);
+		SharedAnswers answers = NodeLogin.answers(new LocalTerminal(streams), arguments);
 		LogPrinter printer = LogPrinter.of(streams.out(), arguments.has("--events"), arguments.has("--json"),
 				arguments.has("--follow") || arguments.operands().contains(DesignInput.STANDARD_INPUT));
-		try (LogFiles sources = new LogFiles((name, failure) -> streams.complain(unread(name, failure))); NodeLogs nodes = new NodeLogs()) {
+		try (LogFiles sources = new LogFiles((name, failure) -> streams.complain(unread(name, failure)))) {
+			for (String design : designs) {
+				clusters.add(RunningNodes.of(design, arguments, language, streams, answers, ConnectedCluster.Listener.NOBODY));
+				designed = designed.isPresent() || !arguments.has("--events") ? designed : configuration(design, clusters.getLast().design());
+				for (Map.Entry<String, DriftVerdict.Node> node : clusters.getLast().nodes().entrySet()) {
+					if (LogFilter.isWanted(node.getKey(), arguments.values("--host"))) {
+						// Two clusters may have nodes of the same name.
+						links.put(links.containsKey(node.getKey()) ? node.getKey() + " of " + design : node.getKey(), node.getValue().link());
+					}
+				}
+			}
 			for (String operand : arguments.operands()) {
 				if (operand.equals(DesignInput.STANDARD_INPUT)) {
 					sources.add("standard input", new PromptInput(streams.in(), streams.out()));
@@ -141,9 +151,9 @@ final class Logs implements Verb {
 			LogFilter filter = lines.between(since, moment("--until", arguments, last).or(() -> around.map(a -> a + AFTER)).orElse(Long.MAX_VALUE));
 			Printing printing = new Printing(filter, arguments.has("--events"), printer, new EventWatch(EventRules.ours()), new ArrayList<>(), new TreeMap<>(), new OtherProblems(), configuration);
 			if (arguments.has("--follow")) {
-				follow(hosts, questions, arguments.value("--since").isPresent() ? ALL_LINES : LAST_LINES, printing, streams);
+				follow(links, arguments.value("--since").isPresent() ? ALL_LINES : LAST_LINES, printing, streams);
 			} else {
-				files.addAll(nodes.since(Duration.ofMillis(Math.max(now - since, 0)), hosts, questions, (host, failure) -> complain(streams, failure)));
+				files.addAll(NodeLogs.since(Duration.ofMillis(Math.max(now - since, 0)), links, (host, failure) -> complain(streams, failure)));
 				if (arguments.value("--save").isPresent()) {
 					save(Path.of(arguments.value("--save").get()), files, filter, streams);
 				} else {
@@ -154,6 +164,8 @@ final class Logs implements Verb {
 			throw new IOException("cancelled", e);
 		} catch (UncheckedIOException e) {
 			throw e.getCause();
+		} finally {
+			clusters.forEach(RunningNodes::close);
 		}
 		return streams.errors().isEmpty() ? OK : FAILED;
 	}
@@ -172,12 +184,6 @@ final class Logs implements Verb {
 			streams.warn(VisibleText.of(sources.cib().get().name()) + " is not a whole CIB, so the verdicts name no settings");
 		}
 		return read;
-	}
-
-	private static Set<String> union(Set<String> one, Set<String> other) {
-		Set<String> all = new HashSet<>(one);
-		all.addAll(other);
-		return all;
 	}
 
 	private static void complain(Streams streams, IOException failure) {
@@ -234,8 +240,8 @@ final class Logs implements Verb {
 		}
 	}
 
-	private static void follow(List<SshHost> hosts, SshQuestions questions, int before, Printing printing, Streams streams) throws IOException, InterruptedException {
-		List<LogFile> files = NodeLogs.followed(before, hosts, questions, new Connections(streams));
+	private static void follow(Map<String, HostLink> links, int before, Printing printing, Streams streams) throws IOException, InterruptedException {
+		List<LogFile> files = NodeLogs.followed(before, links, new Connections(streams));
 		try (LiveLogs lines = new LiveLogs(files, (name, failure) -> complain(streams, failure))) {
 			for (LogLine line = lines.next(); line != null && !streams.out().isClosed(); line = lines.next()) {
 				printing.print(line);

@@ -4,13 +4,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.clusterwright.core.imports.AddressLogin;
 import org.clusterwright.core.live.ClusterLogin;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.core.live.Place;
+import org.clusterwright.core.live.SharedAnswers;
 import org.clusterwright.core.practice.PracticeCluster;
 import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.core.write.SecretFile;
@@ -28,16 +31,21 @@ final class NodeLogin {
 	static final Set<String> PLAIN = Set.of("--el6", "--practice");
 	/** The options for hosts that are named directly rather than by a design. */
 	static final Set<String> HOST_PLAIN = Set.of("--el6");
+	static final Set<String> HOST_VALUED = Set.of("-F", "--password-file");
+	/** For the commands that need a node only if they are given an address. */
+	static final String ADDRESS_DETAILS = """
+			In place of a design, ssh://[user@]host[:port] reads the running cluster of that node, and changes nothing there.
+			""";
 	static final String HOST_DETAILS = """
 			  -F CONFIG       read this instead of ~/.ssh/config
-			  --password-file FILE  log in with the password in the first line of FILE (mode 0600)
+			  --password-file FILE  log in, and use sudo, with the password in the first line of FILE (mode 0600)
 			  --el6           allow the legacy algorithms of EL6's sshd
 			""";
 	static final String DETAILS = """
 			Connections follow your ~/.ssh/config; without an entry there, they go to root at the node's address on the cluster network. known_hosts, keys, the agent and ProxyJump work as they do with ssh.
 			  -F CONFIG      read this instead of ~/.ssh/config
 			  --practice     use the design's practice cluster, or with -F another test cluster, never the real one; your own keys, agent and known_hosts are not used
-			  --password-file F  log in with the password in the first line of F, which only you may read (mode 0600); a jump host never gets it
+			  --password-file F  log in, and use sudo, with the password in the first line of F, which only you may read (mode 0600); a jump host never gets it
 			  --user U       log in as this user
 			  --network N    use the nodes' addresses on this network of the design
 			  --el6          allow the legacy algorithms of EL6's sshd
@@ -50,6 +58,19 @@ final class NodeLogin {
 	static SshQuestions questions(LocalTerminal terminal, Arguments arguments) throws IOException {
 		Optional<String> file = arguments.value("--password-file");
 		return file.isEmpty() ? terminal : new GivenPassword(SecretFile.firstLine(Path.of(file.get())), terminal);
+	}
+
+	/** For a command with several connections: each question is asked once. */
+	static SharedAnswers answers(LocalTerminal terminal, Arguments arguments) throws IOException {
+		return new SharedAnswers(questions(terminal, arguments));
+	}
+
+	/** How to log in to {@code ssh://[user@]host[:port]}, and from there to the other nodes. */
+	static AddressLogin at(String address, Arguments arguments, SharedAnswers answers) throws UsageException {
+		if (arguments.has("--practice") || arguments.value("--network").isPresent()) {
+			throw new UsageException((arguments.has("--practice") ? "--practice" : "--network") + " needs a design in place of the address");
+		}
+		return new AddressLogin(address, config(arguments), host -> adjusted(host, arguments), answers::forLink);
 	}
 
 	/** @throws UsageException when the design cannot be read as far as its nodes */
@@ -128,6 +149,12 @@ final class NodeLogin {
 			throw new UsageException("-F: " + own.get() + " cannot be read");
 		}
 		return own;
+	}
+
+	static Set<String> union(Set<String> one, Set<String> other) {
+		Set<String> all = new HashSet<>(one);
+		all.addAll(other);
+		return all;
 	}
 
 	/** The host with the user and algorithms that the options ask for. */

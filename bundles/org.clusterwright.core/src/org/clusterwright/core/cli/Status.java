@@ -1,34 +1,27 @@
 package org.clusterwright.core.cli;
 
 import java.io.IOException;
-import java.time.Clock;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.clusterwright.core.extension.DriftVerdict;
+import org.clusterwright.core.imports.ConnectedCluster;
+import org.clusterwright.core.imports.FoundMember;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.NodeState.Contact;
-import org.clusterwright.core.status.NodeWatch;
+import org.clusterwright.core.status.NodeWatches;
 import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.core.status.Probe;
 import org.clusterwright.dsl.ide.ClusterLanguage;
-import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Severity;
-import org.clusterwright.remote.HostLink;
-import org.clusterwright.remote.SshHost;
-import org.clusterwright.remote.SshQuestions;
 
 /** Says how the running cluster of a design is. */
 final class Status implements Verb {
 	private static final int PATIENCE_MILLIS = 15_000;
-	private static final int STEP_MILLIS = 500;
 
 	private final Supplier<ClusterLanguage> language;
 
@@ -43,7 +36,7 @@ final class Status implements Verb {
 
 	@Override
 	public String synopsis() {
-		return "FILE [--watch] [--json]";
+		return "FILE|ssh://HOST [--watch] [--json]";
 	}
 
 	@Override
@@ -57,10 +50,11 @@ final class Status implements Verb {
 				Queries all nodes of a design over SSH: membership and quorum, services and guests, DRBD, bonds. The answers are compared with each other and with the design. The report says what is
 				wrong, what it means and what to do. Nothing is installed or changed on the nodes.
 				Its first line answers whether a node's services would come back if it died now: yes, no or unknown, with the reasons.
-				It includes the verdict of "drift". It needs root, or sudo without a password; what it may not read is unknown.
+				It includes the verdict of "drift". It needs root or sudo; what it may not read is unknown.
+				With ssh://[user@]host[:port] in place of a design, it finds the other nodes from that one, and there is no drift.
 				  --watch        keep running and print the status whenever it changes, until Ctrl+C
 				  --json         one JSON object: that answer, nodes, services and judgements, each with its severity, summary, meaning and what to do
-				The exit code is 1 if there is an error, and 2 if no node could be queried.
+				The exit code is 1 if there is an error, and otherwise 2 if it could not read enough to answer.
 				""" + NodeLogin.DETAILS;
 	}
 
@@ -70,35 +64,27 @@ final class Status implements Verb {
 		plain.addAll(Set.of("--watch", "--json"));
 		Arguments arguments = Arguments.parse(words, NodeLogin.VALUED, plain);
 		if (arguments.operands().size() != 1) {
-			throw new UsageException("specify one design");
+			throw new UsageException("specify one design, or ssh://HOST");
 		}
 		if (arguments.has("--watch") && arguments.has("--json")) {
 			throw new UsageException("--json cannot be combined with --watch");
 		}
-		NodeLogin.ReadDesign read = NodeLogin.read(arguments.operands().get(0), arguments, language.get(), streams);
-		EffectiveCluster cluster = read.cluster();
-		PlannedCluster design = PlannedCluster.of(cluster);
-		boolean practice = arguments.has("--practice");
-		StatusPrinter printer = new StatusPrinter(streams.out());
 		LocalTerminal terminal = new LocalTerminal(streams);
-		SshQuestions questions = NodeLogin.questions(terminal, arguments);
-		Semaphore news = new Semaphore(0);
-		List<HostLink> links = new ArrayList<>();
-		List<NodeWatch> watches = new ArrayList<>();
-		Map<String, DriftVerdict.Node> nodes = new HashMap<>();
-		Place place = practice ? Place.PRACTICE : Place.SITE;
-		try (DriftCheck drift = new DriftCheck(read.language(), read.text(), place, nodes)) {
-			for (SshHost host : NodeLogin.hosts(arguments.operands().get(0), cluster, arguments)) {
-				HostLink link = new HostLink(() -> host.givenUpAfter(SshHost.SHORT_SILENCE), questions);
-				links.add(link);
-				watches.add(new NodeWatch(host::name, link, Clock.systemUTC(), news::release));
-				nodes.put(host.name(), new DriftVerdict.Node(host, link));
-				link.connect();
+		try (NodeWatches watches = new NodeWatches();
+				RunningNodes running = RunningNodes.of(arguments.operands().get(0), arguments, language, streams, NodeLogin.answers(terminal, arguments), early(watches));
+				DriftCheck drift = new DriftCheck(running.design().language(), running.design().text(), arguments.has("--practice") ? Place.PRACTICE : Place.SITE, running.nodes())) {
+			running.nodes().forEach((name, node) -> watches.add(name, node.link()));
+			if (running.hasDesign()) {
+				running.nodes().values().forEach(node -> node.link().connect());
+				drift.start();
 			}
-			drift.start();
-			Supplier<ClusterStatus> now = () -> new ClusterStatus(design, watches.stream().map(NodeWatch::state).toList(), Clock.systemUTC().instant(), practice);
-			ClusterStatus first = first(now, news);
-			DriftVerdict verdict = drift.await();
+			PlannedCluster design = PlannedCluster.of(running.design().cluster());
+			Supplier<ClusterStatus> now = () -> running.hasDesign() ? new ClusterStatus(design, watches.states(), Instant.now(), arguments.has("--practice"))
+					: ClusterStatus.withoutDesign(design, watches.states(), Instant.now());
+			ClusterStatus first = first(now, watches, terminal);
+			DriftVerdict verdict = running.hasDesign() ? drift.await() : DriftVerdict.notChecked("there is no design");
+			int exit = exit(first, verdict, streams);
+			StatusPrinter printer = new StatusPrinter(streams.out());
 			if (arguments.has("--json")) {
 				new FindingReport().printJson(streams, json -> StatusPrinter.json(first, verdict, json));
 			} else {
@@ -107,30 +93,47 @@ final class Status implements Verb {
 			if (arguments.has("--watch")) {
 				boolean screen = terminal.isInteractive();
 				while (!streams.out().isClosed()) {
-					news.tryAcquire(STEP_MILLIS, TimeUnit.MILLISECONDS);
-					news.drainPermits();
-					printer.printChanges(now.get(), drift.latest(), screen);
+					watches.awaitNews();
+					printer.printChanges(now.get(), running.hasDesign() ? drift.latest() : verdict, screen);
 				}
 			}
-			boolean hasError = StatusPrinter.judgements(first, verdict).stream()
-					.anyMatch(judgement -> judgement.severity() == Severity.ERROR);
-			boolean isBlind = first.nodes().stream().noneMatch(node -> node.answers()
-					&& (node.facts().knows(Probe.MEMBERS) || node.facts().knows(Probe.SERVICES)));
-			return isBlind ? FAILED : hasError ? FINDINGS : OK;
+			return exit;
 		} catch (InterruptedException e) {
 			throw new IOException("cancelled", e);
-		} finally {
-			watches.forEach(NodeWatch::close);
-			links.forEach(HostLink::close);
 		}
 	}
 
+	/** The nodes of an address are asked while their files are still being imported. */
+	private static ConnectedCluster.Listener early(NodeWatches watches) {
+		return new ConnectedCluster.Listener() {
+			@Override
+			public void found(FoundMember member) {
+				watches.begin(member.link());
+			}
+		};
+	}
+
+	private static int exit(ClusterStatus status, DriftVerdict drift, Streams streams) {
+		boolean isBlind = status.nodes().stream().noneMatch(node -> node.answers()
+				&& (node.facts().knows(Probe.MEMBERS) || node.facts().knows(Probe.SERVICES)));
+		if (!isBlind && StatusPrinter.judgements(status, drift).stream().anyMatch(judgement -> judgement.severity() == Severity.ERROR)) {
+			return FINDINGS;
+		}
+		if (isBlind || status.isPartlyUnread()) {
+			streams.complain((isBlind ? "the" : "part of the") + " cluster's state could not be read");
+			return FAILED;
+		}
+		return OK;
+	}
+
 	/** As soon as each node has said all or cannot be reached. */
-	private static ClusterStatus first(Supplier<ClusterStatus> now, Semaphore news) throws InterruptedException {
+	private static ClusterStatus first(Supplier<ClusterStatus> now, NodeWatches watches, LocalTerminal terminal) throws InterruptedException {
 		long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS);
 		ClusterStatus status = now.get();
 		while (System.nanoTime() < end && !status.nodes().stream().allMatch(n -> n.hasSaidAll() || n.contact() == Contact.LOST)) {
-			news.tryAcquire(STEP_MILLIS, TimeUnit.MILLISECONDS);
+			watches.awaitNews();
+			// The user's time is not the nodes'.
+			end = terminal.isAsking() ? System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS) : end;
 			status = now.get();
 		}
 		return status;

@@ -76,11 +76,13 @@ final class StatusPrinter {
 			}
 		}
 		if (judgements.isEmpty() && status.isCertain() && status.failover().reply() != Reply.NO) {
-			lines.add(drift.state() == DriftVerdict.State.NONE ? "Everything matches the design."
+			lines.add(!status.hasDesign() ? "No problem was found." : drift.state() == DriftVerdict.State.NONE ? "Everything matches the design."
 					: "No problem was found, but not everything was compared with the design.");
 		}
-		lines.addAll(judgements.isEmpty() ? List.of() : List.of(""));
-		lines.add("Drift: " + VisibleText.of(drift.summary()));
+		if (status.hasDesign()) {
+			lines.addAll(judgements.isEmpty() ? List.of() : List.of(""));
+			lines.add("Drift: " + VisibleText.of(drift.summary()));
+		}
 		lines.add("");
 		lines.addAll(table(StatusTable.of(status), load));
 		return lines;

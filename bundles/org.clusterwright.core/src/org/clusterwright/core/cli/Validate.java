@@ -47,12 +47,12 @@ final class Validate implements Verb {
 				  --apart  the clusters are on separate sites: check each design separately
 				  --json   print the problems as one JSON object instead
 				  --sarif  print them as SARIF 2.1.0 instead, for code scanning; see docs/pipelines.md
-				""";
+				""" + NodeLogin.ADDRESS_DETAILS + "Its line numbers are those of the design that \"import\" makes of it.\n" + NodeLogin.HOST_DETAILS;
 	}
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(words, Set.of(), Set.of("--apart", "--json", "--sarif"));
+		Arguments arguments = Arguments.parse(words, NodeLogin.HOST_VALUED, NodeLogin.union(Set.of("--apart", "--json", "--sarif"), NodeLogin.HOST_PLAIN));
 		if (arguments.has("--json") && arguments.has("--sarif")) {
 			throw new UsageException("--json and --sarif cannot both go to standard output");
 		}
@@ -64,7 +64,7 @@ final class Validate implements Verb {
 		Map<String, ParsedDesign> designs = new LinkedHashMap<>();
 		for (String file : arguments.operands()) {
 			try {
-				designs.put(file, DesignInput.read(file, streams).validate(language.get()));
+				designs.put(file, RunningNodes.input(file, arguments, language, streams).validate(language.get()));
 			} catch (IOException e) {
 				streams.complain(IoMessages.of(e));
 				unread = true;

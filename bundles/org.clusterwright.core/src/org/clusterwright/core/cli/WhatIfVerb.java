@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.whatif.Matrix;
 import org.clusterwright.core.whatif.Predictions;
 import org.clusterwright.dsl.ide.ClusterLanguage;
@@ -62,16 +61,17 @@ final class WhatIfVerb implements Verb {
 				  --cold-start    start the cluster after a full stop, with the given parts broken
 				  --move SERVICE  move a service or guest to the node given as PART
 				  --json          print one object, with every prediction in full
-				Nothing is run and no node is contacted. A design with errors is predicted as far as possible; the
+				No part is made to fail. A design with errors is predicted as far as possible; the
 				errors are printed and the exit code is 1. The outcome does not affect the exit code.
-				""";
+				""" + NodeLogin.ADDRESS_DETAILS + NodeLogin.HOST_DETAILS;
 	}
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(words, Set.of(MOVE), Set.of(PAIRS, LIST, COLD_START, JSON));
+		Arguments arguments = Arguments.parse(words, NodeLogin.union(Set.of(MOVE), NodeLogin.HOST_VALUED),
+				NodeLogin.union(Set.of(PAIRS, LIST, COLD_START, JSON), NodeLogin.HOST_PLAIN));
 		check(arguments);
-		DesignInput source = DesignInput.read(arguments.operands().getFirst(), streams);
+		DesignInput source = RunningNodes.input(arguments.operands().getFirst(), arguments, language, streams);
 		ParsedDesign design = source.validate(language.get());
 		List<Finding> errors = design.findings().stream().filter(Finding::isError).toList();
 		FindingReport report = new FindingReport();

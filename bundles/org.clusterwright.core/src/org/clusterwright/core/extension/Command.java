@@ -20,6 +20,11 @@ public interface Command {
 
 	Set<String> flags();
 
+	/** Whether {@code ssh://[user@]host[:port]} may stand in place of the design. */
+	default boolean takesAddress() {
+		return false;
+	}
+
 	/** Returns the exit code. An exception is printed, and ends the command with exit code 2. */
 	int run(Invocation call) throws IOException;
 }

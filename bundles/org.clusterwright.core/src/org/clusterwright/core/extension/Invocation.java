@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.clusterwright.core.imports.ConnectedCluster;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.SshQuestions;
 
@@ -36,6 +38,21 @@ public interface Invocation {
 	 */
 	SshHost host(String design, DesignNode node) throws IOException;
 
+	/**
+	 * Finds the cluster at {@code ssh://[user@]host[:port]}, and describes it as an import would, unchecked.
+	 *
+	 * @param needsResources whether to fail if they cannot be read
+	 */
+	ParsedDesign connect(String address, ConnectedCluster.Depth depth, boolean needsResources) throws IOException;
+
+	/**
+	 * The connection that {@link #connect} has made to a node. It ends with the command.
+	 *
+	 * @throws IOException if the node has not answered
+	 */
+	HostLink link(String node) throws IOException;
+
+	/** For one connection. Each question is asked once for all of them. */
 	SshQuestions questions() throws IOException;
 
 	/** Asks at the terminal; empty if there is none. */

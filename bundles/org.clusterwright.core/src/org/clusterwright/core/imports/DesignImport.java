@@ -15,7 +15,6 @@ import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.imports.ImportedLine.Outcome;
 import org.clusterwright.core.plan.ParallelTask;
 import org.clusterwright.core.plan.Plan;
@@ -78,13 +77,8 @@ public final class DesignImport {
 		DesignDraft draft = filled.draft();
 		TextSources texts = filled.texts();
 		Map<ImportableFormat, List<FoundFile>> read = filled.read();
-		MissingParts.mark(draft, read.keySet(), texts.isPartial());
-		Map<String, String> secrets = new LinkedHashMap<>(draft.secrets());
-		secrets.keySet().retainAll(Secrets.usedIn(draft.design()).keySet());
-		if (!secrets.values().stream().allMatch(DesignDraft::isMasked) && !sources.isEmpty()) {
-			draft.design().getStatements().add(0, Parameters.setting(SOURCES, sources.stream().map(Parameters::text).toList()));
-		}
-		ParsedDesign design = parsed(CONTROL.matcher(editor.print(draft.design(), draft::comments)).replaceAll("\uFFFD"));
+		Map<String, String> secrets = new LinkedHashMap<>();
+		ParsedDesign design = written(filled, secrets, sources);
 		ParallelTask<ParsedDesign> checked = ParallelTask.of(() -> language.check(design, () -> false));
 		checked.start();
 		EffectiveCluster cluster = Stacks.effective(design.root().orElseThrow());
@@ -109,6 +103,23 @@ public final class DesignImport {
 		notes.sort(Comparator.comparing(ImportNote::file).thenComparingInt(n -> n.place().line()));
 		notes.addAll(unsourced(cluster, imported));
 		return new ImportedDesign(design.text(), secrets, notes, imported, checked.result().findings(), ResourceCount.of(cluster), Optional.of(filled.stack()));
+	}
+
+	/** The design that {@link #read} would make, unchecked, and without the cost of the report. */
+	ParsedDesign design(List<FoundFile> files) {
+		return written(fill(files), new LinkedHashMap<>(), List.of());
+	}
+
+	/** @param secrets gets the values of the design's secrets */
+	private ParsedDesign written(Filled filled, Map<String, String> secrets, List<String> sources) {
+		DesignDraft draft = filled.draft();
+		MissingParts.mark(draft, filled.read().keySet(), filled.texts().isPartial());
+		secrets.putAll(draft.secrets());
+		secrets.keySet().retainAll(Secrets.usedIn(draft.design()).keySet());
+		if (!secrets.values().stream().allMatch(DesignDraft::isMasked) && !sources.isEmpty()) {
+			draft.design().getStatements().add(0, Parameters.setting(SOURCES, sources.stream().map(Parameters::text).toList()));
+		}
+		return parsed(CONTROL.matcher(editor.print(draft.design(), draft::comments)).replaceAll("\uFFFD"));
 	}
 
 	/** The secrets that {@link #read} would find, without the cost of the design's text and the report. */

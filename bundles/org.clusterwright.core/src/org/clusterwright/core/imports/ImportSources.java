@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.formats.stacks.NativeFormats;
 
 /** Reads a local source: a file of any name, a folder or an archive. An operand is {@code SOURCE} or {@code NODE=SOURCE}. {@link SshSource} reads running nodes. */
 public final class ImportSources {
@@ -71,6 +72,12 @@ public final class ImportSources {
 			throw new IOException(name + (content.length == 0 ? " is empty" : " is an archive; name its file instead"));
 		}
 		return single(name, "/" + name, node, content, tree);
+	}
+
+	/** Whether an import would read a file: one of a format that it knows, or the text of pcs or crmsh. */
+	public static boolean isConfiguration(FoundFile file) {
+		return TextSources.isText(file) || NativeFormats.importable().stream()
+				.anyMatch(format -> (file.alone() || format.wants(file.path())) && format.recognises(file));
 	}
 
 	/** Whether an operand is {@code -} or {@code NODE=-}. */

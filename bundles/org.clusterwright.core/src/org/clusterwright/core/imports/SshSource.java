@@ -22,7 +22,6 @@ import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.remote.SshConfig;
 import org.clusterwright.remote.SshConnection;
 import org.clusterwright.remote.SshHost;
-import org.clusterwright.remote.sudo.RootCommand;
 
 /** Reads a running node with one read-only command. Nothing is written on either side. */
 public final class SshSource {
@@ -48,12 +47,26 @@ public final class SshSource {
 			output() { mark file "$1"; $limit sh -c "$2"; [ $? -ne 137 ] || mark failed "$1"; }
 			""";
 
+	/** What describes the cluster itself. The disks and the other system files take the longest to read and import. */
+	private static final Pattern OF_CLUSTER = Pattern.compile("/etc/(?:hostname|hosts|os-release|redhat-release|"
+			+ "corosync/.*|cluster/.*|drbd.*|netplan/.*|network/.*|NetworkManager/.*|sysconfig/network.*)|.*/cib\\.xml"
+			+ "|/proc/net/bonding/.*");
+	private static final String MACHINE = """
+			mark machine /; id -u; uname -n
+			ip -o addr show scope global | sed -n 's,.* inet6* \\([^/ ]*\\).*,\\1,p'
+			""";
+
 	private SshSource() {
 	}
 
 	/** Whether an operand is {@code ssh://...} or {@code NODE=ssh://...}. */
 	public static boolean isRemote(String operand) {
 		return ImportSources.location(operand).startsWith("ssh://");
+	}
+
+	/** The user that the address names. */
+	static Optional<String> user(String operand) {
+		return Optional.of(URL.matcher(ImportSources.location(operand))).filter(Matcher::matches).map(url -> url.group(1));
 	}
 
 	/** The host of {@code ssh://[user@]host[:port]}. The user is root unless the URL or the configuration names another. */
@@ -71,10 +84,15 @@ public final class SshSource {
 
 	/** Reads the files over an established connection; closing it from another thread cancels. */
 	public static List<FoundFile> read(String operand, SshConnection connection) throws IOException {
+		return machine(operand, connection, true).files();
+	}
+
+	/** @param isWhole whether to read the disks and system files too */
+	static ReadMachine machine(String operand, SshConnection connection, boolean isWhole) throws IOException {
 		String marker = UUID.randomUUID().toString();
 		String source = ImportSources.location(operand).replaceFirst("/$", "");
 		String answer;
-		try (InputStream in = connection.read(RootCommand.of(script(marker)), SILENCE)) {
+		try (InputStream in = connection.readAsRoot(script(marker, isWhole), List.of(), SILENCE)) {
 			answer = answer(in);
 		} catch (IOException e) {
 			throw new IOException(source + ": " + e.getMessage(), e);
@@ -85,11 +103,15 @@ public final class SshSource {
 		}
 		SourceTree tree = new SourceTree(source, ImportSources.node(operand));
 		String[] parts = answer.substring(0, end).split("\n" + marker + " ");
-		// The first part is whatever the login scripts print.
-		for (int i = 1; i < parts.length; i++) {
+		// The first part is whatever the login scripts print, and the second is about the machine.
+		List<String> machine = parts.length < 2 ? List.of() : parts[1].lines().skip(1).toList();
+		if (machine.size() < 2) {
+			throw new IOException(source + " does not tell its name; copy its /etc and import that");
+		}
+		for (int i = 2; i < parts.length; i++) {
 			add(parts[i], tree);
 		}
-		return tree.files();
+		return new ReadMachine(machine.get(0).equals("0"), machine.get(1), machine.subList(2, machine.size()), tree.files());
 	}
 
 	private static String answer(InputStream in) throws IOException {
@@ -110,7 +132,7 @@ public final class SshSource {
 		String head = part.substring(0, body).strip();
 		String path = head.substring(head.indexOf(' ') + 1);
 		if (head.startsWith("denied ")) {
-			tree.skip(path, "permission denied; log in as root, or allow sudo without a password, to import it");
+			tree.skip(path, "permission denied; log in as root, or as a user who may use sudo, to import it");
 		} else if (head.startsWith("failed ")) {
 			tree.skip(path, "reading it failed or timed out");
 		} else if (tree.wants(path)) {
@@ -118,11 +140,14 @@ public final class SshSource {
 		}
 	}
 
-	private static String script(String marker) {
-		StringBuilder script = new StringBuilder("marker=" + marker + " size=" + (LargeCib.MAX_BYTES + 1) + "\n" + FUNCTIONS);
+	private static String script(String marker, boolean isWhole) {
+		StringBuilder script = new StringBuilder("marker=" + marker + " size=" + (LargeCib.MAX_BYTES + 1) + "\n" + FUNCTIONS + MACHINE);
+		// On EL6 the shared file systems are mounted outside the cluster's configuration.
+		String optional = isWhole ? "" : "[ ! -e /etc/cluster/cluster.conf ] || ";
 		Stream<Probe> probes = NativeFormats.importable().stream().flatMap(f -> f.probes().stream());
 		Stream.concat(Stream.of(Probe.command("/etc/hostname", "uname -n"), Probe.files("/etc/os-release")), probes).distinct()
-				.forEach(p -> script.append(p.command().map(c -> "output " + p.path() + " " + ShellWords.quote(c)).orElse("files " + p.path())).append('\n'));
+				.forEach(p -> script.append(OF_CLUSTER.matcher(p.path()).matches() ? "" : optional)
+						.append(p.command().map(c -> "output " + p.path() + " " + ShellWords.quote(c)).orElse("files " + p.path())).append('\n'));
 		return script.append("mark end /").toString();
 	}
 }

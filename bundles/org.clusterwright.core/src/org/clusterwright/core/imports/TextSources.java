@@ -61,7 +61,7 @@ final class TextSources {
 		return files;
 	}
 
-	private static boolean isText(FoundFile file) {
+	static boolean isText(FoundFile file) {
 		if (!file.alone() && !CibText.wants(file.path())) {
 			return false;
 		}

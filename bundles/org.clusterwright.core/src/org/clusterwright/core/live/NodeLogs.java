@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.clusterwright.core.logs.JournalText;
@@ -16,10 +18,10 @@ import org.clusterwright.core.logs.LogFile;
 import org.clusterwright.core.logs.LogMoment;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.remote.FollowedLog;
+import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.SshConnection;
 import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.SshQuestions;
-import org.clusterwright.remote.sudo.RootCommand;
 
 /** The system logs of running nodes. */
 public final class NodeLogs implements AutoCloseable {
@@ -39,7 +41,7 @@ public final class NodeLogs implements AutoCloseable {
 			exec journalctl --no-pager -o json --since "-%1$d min"
 			""";
 
-	private final List<SshConnection> connections = Collections.synchronizedList(new ArrayList<>());
+	private final List<HostLink> own = Collections.synchronizedList(new ArrayList<>());
 
 	/**
 	 * The logs of the hosts, with rotated ones, as far back as asked for. All hosts are asked at the same time.
@@ -47,21 +49,28 @@ public final class NodeLogs implements AutoCloseable {
 	 * @param failed told of hosts that cannot be reached; the others go on
 	 */
 	public List<LogFile> since(Duration back, List<SshHost> hosts, SshQuestions questions, BiConsumer<SshHost, IOException> failed) throws InterruptedException {
-		String command = RootCommand.of(READ.formatted(back.plus(SLACK).toMinutes()));
+		Map<String, HostLink> links = new LinkedHashMap<>();
+		hosts.forEach(host -> links.put(host.name(), new HostLink(() -> host, questions)));
+		own.addAll(links.values());
+		return since(back, links, (name, failure) -> failed
+				.accept(hosts.stream().filter(host -> host.name().equals(name)).findFirst().orElseThrow(), failure));
+	}
+
+	/** The same over connections that somebody else keeps, by the nodes' names. */
+	public static List<LogFile> since(Duration back, Map<String, HostLink> links,
+			BiConsumer<String, IOException> failed) throws InterruptedException {
+		String script = READ.formatted(back.plus(SLACK).toMinutes());
 		List<LogFile> logs = Collections.synchronizedList(new ArrayList<>());
 		List<Thread> asking = new ArrayList<>();
-		for (SshHost host : hosts) {
-			asking.add(Thread.ofPlatform().daemon().name("log in to " + host.name()).start(() -> {
-				SshConnection connection = new SshConnection(host, questions);
-				connections.add(connection);
-				try {
-					connection.connect();
-					logs.add(log(host, () -> new JournalText(some(host, connection.read(command)))));
-				} catch (IOException e) {
-					failed.accept(host, e);
-				}
-			}));
-		}
+		links.forEach((node, link) -> asking.add(Thread.ofPlatform().daemon().name("log in to " + node).start(() -> {
+			try {
+				SshConnection connection = link.connection();
+				logs.add(log(node, () -> new JournalText(
+						some(node, connection.readAsRoot(script, List.of(), Duration.ofMinutes(1))))));
+			} catch (IOException e) {
+				failed.accept(node, e);
+			}
+		})));
 		for (Thread thread : asking) {
 			thread.join();
 		}
@@ -69,11 +78,11 @@ public final class NodeLogs implements AutoCloseable {
 	}
 
 	/** No lines at all are not good news: either there is no log, or nobody writes it. */
-	private static InputStream some(SshHost host, InputStream text) throws IOException {
+	private static InputStream some(String node, InputStream text) throws IOException {
 		PushbackInputStream some = new PushbackInputStream(text);
 		int first = some.read();
 		if (first < 0) {
-			throw new IOException(host.name() + ": no log lines found for this time. " + LOOKED);
+			throw new IOException(node + ": no log lines found for this time. " + LOOKED);
 		}
 		some.unread(first);
 		return some;
@@ -86,7 +95,16 @@ public final class NodeLogs implements AutoCloseable {
 
 	/** The logs of the hosts from now on, after their last lines; see {@link FollowedLog}. */
 	public static List<LogFile> followed(int lines, List<SshHost> hosts, SshQuestions questions, FollowedLog.Listener listener) {
-		return hosts.stream().map(h -> log(h, () -> new JournalText(new FollowedLog(h, questions, FILES, lines, listener)))).toList();
+		return hosts.stream().map(h -> log(h.name(), () -> new JournalText(new FollowedLog(h, questions, FILES, lines, listener)))).toList();
+	}
+
+	/** The same over connections that somebody else keeps, by the nodes' names. */
+	public static List<LogFile> followed(int lines, Map<String, HostLink> links, FollowedLog.Listener listener) {
+		return links.entrySet().stream().map(node -> log(node.getKey(), () -> {
+			// A node that cannot be reached at the start is reported, and not waited for.
+			node.getValue().connection();
+			return new JournalText(new FollowedLog(node.getValue(), FILES, lines, listener));
+		})).toList();
 	}
 
 	/**
@@ -147,13 +165,13 @@ public final class NodeLogs implements AutoCloseable {
 		return Math.abs(ahead) <= shortest ? 0 : ahead;
 	}
 
-	private static LogFile log(SshHost host, LogFile.Content content) {
+	private static LogFile log(String node, LogFile.Content content) {
 		Instant now = Instant.now();
-		return new LogFile(host.name(), now, LogMoment.of(now), host.name(), content);
+		return new LogFile(node, now, LogMoment.of(now), node, content);
 	}
 
 	@Override
 	public void close() {
-		List.copyOf(connections).forEach(SshConnection::close);
+		List.copyOf(own).forEach(HostLink::close);
 	}
 }

@@ -13,11 +13,11 @@ import org.clusterwright.remote.SshQuestions;
  * Asks the user once for what several connections need: the two of a node, those that are made again after a loss, and all that use the same key. What he says stays in memory until
  * {@link #forget}.
  */
-final class SharedAnswers {
+public final class SharedAnswers {
 	private final SshQuestions user;
 	private final Map<String, Question> questions = new ConcurrentHashMap<>();
 
-	SharedAnswers(SshQuestions user) {
+	public SharedAnswers(SshQuestions user) {
 		this.user = user;
 	}
 
@@ -26,8 +26,8 @@ final class SharedAnswers {
 	}
 
 	/** For one connection. */
-	SshQuestions forLink() {
-		return new ForLink();
+	public SshQuestions forLink() {
+		return new ForLink(user);
 	}
 
 	/** Something that is asked, and the last answer. */
@@ -38,21 +38,35 @@ final class SharedAnswers {
 	}
 
 	private final class ForLink implements SshQuestions {
+		private final SshQuestions answering;
 		/** What this connection was told, and was wrong when it asks again. */
 		private final Map<String, String> told = new ConcurrentHashMap<>();
 
+		ForLink(SshQuestions answering) {
+			this.answering = answering;
+		}
+
+		/** A node that is the jump host for another gets the password that it has already taken. */
+		@Override
+		public SshQuestions forJumpHost() {
+			return new ForLink(answering.forJumpHost());
+		}
+
 		@Override
 		public boolean trusts(SshHost host, String keyType, String fingerprint) {
-			return shared("key " + host + " " + fingerprint, false, () -> user.trusts(host, keyType, fingerprint) ? Optional.of("yes") : Optional.empty()).isPresent();
+			return shared("key " + host + " " + fingerprint, false, () -> answering.trusts(host, keyType, fingerprint) ? Optional.of("yes") : Optional.empty()).isPresent();
 		}
 
 		@Override
 		public Optional<String> secret(SecretRequest asked) {
 			return switch (asked.kind()) {
-				case PASSWORD -> shared("password " + asked.host().user() + "@" + asked.host().address() + ":" + asked.host().port(), asked.again(), () -> user.secret(asked));
-				case PASSPHRASE -> shared("passphrase " + asked.prompt(), asked.again(), () -> user.secret(asked));
+				case PASSWORD -> shared("password " + asked.host().user() + "@" + asked.host().address() + ":" + asked.host().port(), asked.again(), () -> answering.secret(asked));
+				case PASSPHRASE -> shared("passphrase " + asked.prompt(), asked.again(), () -> answering.secret(asked));
+				// Doing without sudo is an answer too, or each new connection would ask, or try a wrong password.
+				case SUDO -> shared("sudo " + asked.host().user(), asked.again(),
+						() -> answering.secret(asked).or(() -> Optional.of(""))).filter(given -> !given.isEmpty());
 				// A code is good once.
-				case OTHER -> user.secret(asked);
+				case OTHER -> answering.secret(asked);
 			};
 		}
 
@@ -81,7 +95,7 @@ final class SharedAnswers {
 
 		@Override
 		public void warn(String text) {
-			user.warn(text);
+			answering.warn(text);
 		}
 	}
 }

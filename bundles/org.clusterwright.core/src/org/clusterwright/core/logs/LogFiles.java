@@ -30,12 +30,14 @@ import java.util.function.BiConsumer;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
 import org.clusterwright.core.files.UntrustedTar;
 
 /**
- * Finds the logs in files, folders and archives (tar, gzip, bzip2, xz: what {@code logrotate}, {@code sosreport} and {@code crm report} make). In folders and archives a log is what
+ * Finds the logs in files, folders and archives (tar, zip, gzip, bzip2, xz: what {@code logrotate}, {@code sosreport} and {@code crm report} make). In folders and archives a log is what
  * has time stamps at the beginnings of its first lines. Names of an archive are shown, never opened or written.
  */
 public final class LogFiles implements Closeable {
@@ -146,6 +148,8 @@ public final class LogFiles implements Closeable {
 			byte[] head = head(text);
 			if (isTar(head)) {
 				addArchive(file.toString(), text);
+			} else if (isZip(head)) {
+				addZip(file);
 			} else if (isCib(file.toString(), head, named)) {
 				addCib(file.toString(), text);
 			} else if (UntidyLog.isOne(head, named)) {
@@ -177,6 +181,35 @@ public final class LogFiles implements Closeable {
 			}
 		}
 		found.subList(before, found.size()).sort(Comparator.comparing(Found::name));
+	}
+
+	private void addZip(Path archive) throws IOException {
+		int before = found.size();
+		try (ZipFile zip = ZipFile.builder().setPath(archive).get()) {
+			for (ZipArchiveEntry entry : Collections.list(zip.getEntriesInPhysicalOrder())) {
+				if (entry.isDirectory() || entry.isUnixSymlink()) {
+					continue;
+				}
+				checkSize(unpackedBytes, archive.toString());
+				String name = archive + "/" + entry.getName().replace('\\', '/');
+				if (entry.getGeneralPurposeBit().usesEncryption() || entry.getMethod() != ZipArchiveEntry.STORED && entry.getMethod() != ZipArchiveEntry.DEFLATED) {
+					failed.accept(name, new IOException(name + " is encrypted or compressed in an unusual way; unpack the archive and open the folder"));
+					continue;
+				}
+				try (InputStream content = zip.getInputStream(entry)) {
+					addEntry(name, Instant.ofEpochMilli(entry.getTime()), unpack(content));
+				} catch (IOException e) {
+					failed.accept(name, e);
+				}
+			}
+		} catch (IllegalArgumentException e) {
+			throw new IOException(archive + " is a damaged zip archive; copy it again", e);
+		}
+		found.subList(before, found.size()).sort(Comparator.comparing(Found::name));
+	}
+
+	private static boolean isZip(byte[] head) {
+		return head.length > 3 && head[0] == 'P' && head[1] == 'K' && head[2] < 8 && head[3] == head[2] + 1;
 	}
 
 	private void addEntry(String name, Instant written, BufferedInputStream saved) throws IOException {

@@ -52,11 +52,14 @@ public final class ClusterStatus {
 	/** Nodes say something every two seconds. */
 	private static final Duration LATE = Duration.ofSeconds(4);
 	private static final Duration STALE = Duration.ofSeconds(5);
+	private static final Set<FailoverObstacle> UNREAD = Set.of(FailoverObstacle.NO_ANSWER, FailoverObstacle.NOT_READABLE, FailoverObstacle.PARTLY_KNOWN,
+			FailoverObstacle.NOT_SIMULATED, FailoverObstacle.VOTES_UNKNOWN, FailoverObstacle.DRBD_UNKNOWN, FailoverObstacle.STRANGER);
 
 	private final PlannedCluster design;
 	private final List<NodeState> nodes;
 	private final Instant time;
 	private final boolean practice;
+	private final boolean hasDesign;
 	private final Map<String, Set<String>> sight = new LinkedHashMap<>();
 	private final Map<String, String> unames = new LinkedHashMap<>();
 	private final List<Placed> services;
@@ -66,6 +69,16 @@ public final class ClusterStatus {
 
 	/** @param practice the cluster is one without real disks, so none are missed */
 	public ClusterStatus(PlannedCluster design, List<NodeState> nodes, Instant time, boolean practice) {
+		this(design, nodes, time, practice, true);
+	}
+
+	/** For a cluster that was only read from its nodes, so that nothing can differ from a design. */
+	public static ClusterStatus withoutDesign(PlannedCluster read, List<NodeState> nodes, Instant time) {
+		return new ClusterStatus(read, nodes, time, false, false);
+	}
+
+	private ClusterStatus(PlannedCluster design, List<NodeState> nodes, Instant time, boolean practice, boolean hasDesign) {
+		this.hasDesign = hasDesign;
 		this.design = design;
 		this.nodes = List.copyOf(nodes);
 		this.time = time;
@@ -84,8 +97,9 @@ public final class ClusterStatus {
 		new NetworkJudge(this, found).judge();
 		new ServiceJudge(this, found).judge();
 		new PacemakerJudge(this, found).judge();
-		List<Judgement> all = found.ordered();
-		FailoverOutlook outlook = new FailoverJudge(this, all).outlook();
+		List<Judgement> all = hasDesign ? found.ordered() : NoDesign.judgements(found.ordered());
+		FailoverOutlook judged = new FailoverJudge(this, all).outlook();
+		FailoverOutlook outlook = hasDesign ? judged : NoDesign.outlook(judged);
 		this.apply = ApplyState.of(nodes);
 		Optional<ApplyJudge> judge = apply.map(state -> new ApplyJudge(this, state));
 		this.judgements = judge.map(j -> j.judgements(all)).orElse(all);
@@ -114,6 +128,17 @@ public final class ClusterStatus {
 
 	public Instant time() {
 		return time;
+	}
+
+	/** False if {@link #design} is only what was read from the nodes. */
+	public boolean hasDesign() {
+		return hasDesign;
+	}
+
+	/** Whether the failover answer is unknown, or a part of the state is, because a node could not be read. */
+	public boolean isPartlyUnread() {
+		return nodes.stream().anyMatch(n -> n.answers() && n.facts().problems().values().stream().anyMatch(Answer::isDenied))
+				|| failover.reply() == FailoverOutlook.Reply.UNKNOWN && failover.reasons().stream().anyMatch(r -> UNREAD.contains(r.obstacle()));
 	}
 
 	public boolean isPractice() {

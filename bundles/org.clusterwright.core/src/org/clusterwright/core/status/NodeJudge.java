@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-
 import org.clusterwright.core.readers.Clustat;
 import org.clusterwright.core.status.Judgement.Thing;
 import org.clusterwright.core.status.NodeState.Contact;
@@ -106,7 +105,7 @@ final class NodeJudge {
 		Answer first = node.facts().problems().get(probes.getFirst());
 		node(Concern.UNREADABLE, node.name(), "things", Judgements.listed(probes.stream().map(Probe::subject).toList()),
 				"why", first.code() == 0 ? "the answer is incomplete" : sentence(first.complaint()), "advice",
-				first.isDenied() ? "Log in as root, or as a user who may use sudo without a password."
+				first.isDenied() ? "Log in as root, or as a user who may use sudo, and give its password if it wants one."
 						: "If it lasts, read the node's log.");
 	}
 

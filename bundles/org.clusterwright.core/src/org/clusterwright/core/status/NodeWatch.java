@@ -3,12 +3,12 @@ package org.clusterwright.core.status;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.clusterwright.core.status.NodeState.Contact;
@@ -16,7 +16,6 @@ import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.LinkState;
 import org.clusterwright.remote.Obstacle;
 import org.clusterwright.remote.SshProcess;
-import org.clusterwright.remote.sudo.RootCommand;
 
 /**
  * Asks a node how it is for as long as its link is up. {@code probe.sh} is sent with the command; nothing is installed on the node or left there, and what runs there ends with the connection. Whether the node is
@@ -25,7 +24,7 @@ import org.clusterwright.remote.sudo.RootCommand;
 public final class NodeWatch implements Closeable {
 	/** A node says something every two seconds; SSH itself notices much later that it is dead. */
 	private static final Duration SILENCE = Duration.ofSeconds(8);
-	private static final String COMMAND = command();
+	private static final String SCRIPT = script();
 
 	private record Lost(Obstacle obstacle, String why) {
 	}
@@ -60,10 +59,9 @@ public final class NodeWatch implements Closeable {
 		follow();
 	}
 
-	private static String command() {
+	private static String script() {
 		try (InputStream in = NodeWatch.class.getResourceAsStream("probe.sh")) {
-			String script = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-			return RootCommand.of(script) + " probe";
+			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
 		} catch (IOException e) {
 			throw new UncheckedIOException(e);
 		}
@@ -99,7 +97,7 @@ public final class NodeWatch implements Closeable {
 	private void ask() {
 		try {
 			ProbeReader fresh = new ProbeReader(clock, changed);
-			SshProcess running = link.connection().run(COMMAND, fresh, OutputStream.nullOutputStream());
+			SshProcess running = link.connection().runAsRoot(SCRIPT, List.of("probe"), fresh);
 			boolean late;
 			synchronized (this) {
 				asked = asked == null || reader.hasHeard() ? clock.instant() : asked;

@@ -3,6 +3,7 @@ package org.clusterwright.core.trial;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,6 @@ import org.clusterwright.core.logs.LogMoment;
 import org.clusterwright.core.logs.MergedLogs;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.remote.LinkState;
-import org.clusterwright.remote.sudo.RootCommand;
 
 /** What the nodes log about the cluster during a test. It goes by the size that their logs had at its beginning, or for a journal by the node's own time, since clocks differ. */
 public final class TestLog {
@@ -51,11 +51,15 @@ public final class TestLog {
 	}
 
 	private static Optional<String> command(LiveNode node) throws IOException {
-		try (InputStream answer = node.watch().connection().read(RootCommand.of(SIZE))) {
+		try (InputStream answer = read(node, SIZE)) {
 			String text = new String(answer.readNBytes(100), StandardCharsets.US_ASCII).strip();
 			return Optional.of(text).filter(t -> t.matches("@?[0-9]{1,18}"))
-					.map(t -> t.startsWith("@") ? RootCommand.of(JOURNAL + t) : RootCommand.of(REST.formatted(Long.parseLong(t))));
+					.map(t -> t.startsWith("@") ? JOURNAL + t : REST.formatted(Long.parseLong(t)));
 		}
+	}
+
+	private static InputStream read(LiveNode node, String script) throws IOException {
+		return node.watch().connection().readAsRoot(script, List.of(), Duration.ofMinutes(1));
 	}
 
 	/** The lines that tell of the cluster, merged by time; blocks. Nodes that are not back yet are left out. */
@@ -65,7 +69,7 @@ public final class TestLog {
 		for (LiveNode node : connected()) {
 			String command = commands.get(node);
 			if (command != null) {
-				logs.add(new LogFile(node.name(), now, LogMoment.of(now), node.name(), () -> node.watch().connection().read(command)));
+				logs.add(new LogFile(node.name(), now, LogMoment.of(now), node.name(), () -> read(node, command)));
 			}
 		}
 		List<String> lines = new ArrayList<>();

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-
 import org.clusterwright.formats.NativeLine;
 import org.clusterwright.formats.NativeReader;
 import org.clusterwright.formats.ReadError;
@@ -33,7 +32,7 @@ public final class CorosyncParser implements NativeReader<NativeLine> {
 	}
 
 	/** The second {@code token} of a section is called {@code token:2}; no key can contain a colon. */
-	static ParsedConfig parse(String text) {
+	public static ParsedConfig parse(String text) {
 		ParsedConfig parsed = new ParsedConfig(ConfigFile.COROSYNC, "");
 		Lines places = new Lines(text);
 		Deque<ConfigElement> open = new ArrayDeque<>(List.of(parsed.root()));

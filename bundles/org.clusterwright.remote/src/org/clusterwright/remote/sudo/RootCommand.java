@@ -10,6 +10,11 @@ public final class RootCommand {
 	private RootCommand() {
 	}
 
+	/** As {@link #of}, for a sudo that reads the password from the first line of standard input. */
+	public static String withPassword(String script) {
+		return "exec sudo -k -S -p '' sh -c " + ShellQuote.single(script);
+	}
+
 	/** A command for the login shell. Words appended to it become the script's $0 and arguments. */
 	public static String of(String script) {
 		return "exec sh -c " + ShellQuote.single(LAUNCHER) + " sh " + ShellQuote.single(script);

@@ -5,13 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
-
 import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Wait;
@@ -19,10 +21,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonParser;
 
 /** plan, apply, history and rollback from the command line, on rhcs3, with real SSH, sudo and install.sh. */
 @StartsPrograms
@@ -204,7 +202,7 @@ class ApplyOverSshTest {
 				echo "$(LC_ALL=C date '+%b %e %T') $(hostname) fenced[1]: for root only" > /var/log/messages
 				"""));
 		Cli denied = run("status", "--user", "administrator").assertSays("membership is unknown for one and two")
-				.assertSays("sudo without a password").assertExit(2);
+				.assertSays("a user who may use sudo").assertExit(2);
 		assertFalse(denied.out().contains("not in the cluster"), denied.out());
 
 		Stream.of("one", "two").forEach(node -> hosts.run(node,

@@ -4,14 +4,13 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.clusterwright.apply.support.SupportCase;
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.model.catalog.StackName;
-import org.clusterwright.remote.SecretRequest;
+import org.clusterwright.remote.HostLink;
+import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.ui.changes.Changes;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
 import org.clusterwright.remote.ui.practice.Practice;
@@ -21,7 +20,6 @@ import org.eclipse.core.commands.AbstractHandler;
 import org.eclipse.core.commands.ExecutionEvent;
 import org.eclipse.core.commands.ExecutionException;
 import org.eclipse.jface.dialogs.MessageDialog;
-import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.FileDialog;
 import org.eclipse.swt.widgets.Shell;
@@ -59,10 +57,10 @@ public final class SupportHandler extends AbstractHandler {
 	}
 
 	private static SupportCase.Access access(LiveCluster cluster) {
-		Map<String, Optional<String>> typed = new ConcurrentHashMap<>();
-		return new SupportCase.Access(cluster.place(), cluster.login()::host, cluster.questions(),
-				host -> typed.computeIfAbsent(NLS.bind(Messages.sudoPrompt, host.user()), prompt -> cluster.questions()
-						.secret(new SecretRequest(host, SecretRequest.Kind.OTHER, prompt, false))));
+		return new SupportCase.Access(cluster.place(), node -> {
+			SshHost host = cluster.login().host(node).givenUpAfter(SshHost.SHORT_SILENCE);
+			return new HostLink(() -> host, cluster.questions());
+		}, true);
 	}
 
 	private static List<Path> chooseSources(Shell shell) {
