@@ -15,6 +15,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 
+import org.clusterwright.apply.drift.Drift;
+import org.clusterwright.apply.drift.FoundDesign;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.plan.BuildProbe;
@@ -111,7 +113,7 @@ public final class ClusterChanges implements AutoCloseable {
 			throw new IOException("no node can be reached. " + String.join(". ", new LinkedHashSet<>(state.unreachable()
 					.values())));
 		}
-		Design design = state.isSimulated() ? given.simulated() : given;
+		Design design = given.on(state);
 		Optional<Design> previous = known.isPresent() ? known : previous(design, state);
 		List<DesignNode> leaving = Membership.leavingNodes(design, previous, state);
 		Set<String> oldPaths = new TreeSet<>();
@@ -154,7 +156,7 @@ public final class ClusterChanges implements AutoCloseable {
 			if (!inputs.state().unreachable().isEmpty() && addPracticeNodes(inputs.design())) {
 				continue;
 			}
-			Proposal proposal = plan(inputs, rollback);
+			Proposal proposal = plan(FoundDesign.addedTo(inputs, language), rollback);
 			// Under a lock, it is busy with somebody's apply.
 			if (!proposal.result().isSettling() || inputs.state().lock().isPresent()
 					|| System.nanoTime() - deadline > 0) {
@@ -166,6 +168,15 @@ public final class ClusterChanges implements AutoCloseable {
 				throw new InterruptedIOException("cancelled");
 			}
 		}
+	}
+
+	/**
+	 * Asks the nodes, and changes nothing.
+	 *
+	 * @throws IOException if no node answers; a {@code Refusal} if the nodes are not those of the design
+	 */
+	public Drift drift(Design design) throws IOException {
+		return Drift.of(survey(design, SecretSource.NONE, false), Optional.of(shells));
 	}
 
 	private Proposal plan(Draft.Inputs inputs, int rollback) throws IOException {

@@ -53,7 +53,7 @@ public final class ChangeCommands implements Extension {
 
 	@Override
 	public List<String> outlook(ParsedDesign earlier, ParsedDesign later) {
-		Optional<Design> design = Design.of(later);
+		Optional<Design> design = later.hasErrors() ? Optional.empty() : Design.of(later);
 		Optional<Design> old = design.flatMap(known -> Design.despiteErrors(earlier));
 		if (old.isEmpty() || old.get().nodeNames().isEmpty() || design.get().nodeNames().isEmpty()) {
 			return List.of();

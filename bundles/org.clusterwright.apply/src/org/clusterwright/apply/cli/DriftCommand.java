@@ -91,7 +91,7 @@ final class DriftCommand implements Command {
 	}
 
 	private static int show(Session session) throws IOException {
-		Drift drift = Drift.of(session.changes(), session.design());
+		Drift drift = session.changes().drift(session.design());
 		addJson(session, drift);
 		session.say(session.place() + " " + session.design().name() + ": " + drift.verdict());
 		Kind kind = null;

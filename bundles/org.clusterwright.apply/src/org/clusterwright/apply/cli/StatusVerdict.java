@@ -34,7 +34,7 @@ final class StatusVerdict {
 				.map(known -> new SshShell(known.host(), known.link()))
 				.orElseThrow(() -> new IOException("status has no connection to it"));
 		try (ClusterChanges changes = new ClusterChanges(language, login, place, Optional.empty())) {
-			return of(Drift.of(changes, design), design.name());
+			return of(changes.drift(design), design.name());
 		}
 	}
 

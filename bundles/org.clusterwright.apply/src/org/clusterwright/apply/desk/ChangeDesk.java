@@ -25,6 +25,7 @@ import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.core.live.Place;
+import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.findings.Finding;
@@ -94,13 +95,13 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 
 	public Drift drift(String text) throws IOException {
 		try (ClusterChanges changes = open()) {
-			return Drift.of(changes, design(text));
+			return changes.drift(design(text));
 		}
 	}
 
 	public Adoption adopt(String text, List<Drift.Item> items) throws IOException {
 		try (ClusterChanges changes = open()) {
-			return Adoption.of(language.get(), changes, design(text), items);
+			return Adoption.of(language.get(), changes.survey(design(text), SecretSource.NONE, false), items);
 		}
 	}
 

@@ -21,7 +21,9 @@ import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.core.nativeedit.EditableDesign;
 import org.clusterwright.core.nativeedit.NativeEdit;
 import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.ClusterLanguage;
+import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.formats.Passwords;
@@ -42,13 +44,26 @@ final class Adopter {
 	private final Draft.Inputs inputs;
 	private final Comparison first;
 	private final Map<String, String> reasons = new LinkedHashMap<>();
+	private final boolean isRecord;
 	private Comparison current;
 
-	Adopter(ClusterLanguage language, Draft.Inputs inputs) throws Refusal {
+	/** @param isRecord whether the result only records the cluster, with whatever errors and holds that has */
+	Adopter(ClusterLanguage language, Draft.Inputs inputs, boolean isRecord) throws Refusal {
+		this.isRecord = isRecord;
 		this.language = language;
 		this.inputs = inputs;
 		first = new Comparison(inputs);
 		current = first;
+	}
+
+	List<Item> items() {
+		return first.findings().drift().items();
+	}
+
+	/** Whether every node is a member, and has shown its configuration. */
+	boolean isComparable() {
+		return first.members().size() == design().nodeNames().size()
+				&& (!design().software().hasCib() || inputs.state().cib().isPresent());
 	}
 
 	Adoption adopt(Collection<Item> chosen) throws IOException {
@@ -124,7 +139,7 @@ final class Adopter {
 		if (id.startsWith("cib:")) {
 			String node = design().nodeNames().getFirst();
 			String text = CibTakeover.text(current.cib().orElseThrow().cib(), generated(node, Cib.PATH.text()),
-					first.cib().orElseThrow().ownersById().get(id));
+					first.cib().orElseThrow().ownersById().get(id), isRecord);
 			accept(id, editable().propose(node, Cib.PATH, text), "");
 			return;
 		}
@@ -161,7 +176,9 @@ final class Adopter {
 	}
 
 	private EditableDesign editable() {
-		return new EditableDesign(language, design().parsed().text());
+		String text = design().parsed().text();
+		return isRecord || design().parsed().hasErrors() ? EditableDesign.despiteHazards(language, text)
+				: new EditableDesign(language, text);
 	}
 
 	private String generated(String node, String path) {
@@ -196,14 +213,15 @@ final class Adopter {
 				.anyMatch(f -> f.code() == Code.LITERAL_PASSWORD || f.code() == Code.DRBD_SECRET_LITERAL)) {
 			return Optional.of("It would put a password into the design. Add it by hand, with \"secret NAME\".");
 		}
-		Optional<Design> edited = Design.of(language.validate(proposal.design()));
-		if (edited.isEmpty()) {
+		ParsedDesign parsed = language.validate(proposal.design());
+		Optional<Design> edited = Design.despiteErrors(parsed);
+		if (edited.isEmpty() || !isRecord && !ClusterEditor.newErrors(design().parsed(), parsed).isEmpty()) {
 			return Optional.of("It would cause an error in the design.");
 		}
 		Comparison next;
 		try {
-			next = new Comparison(new Draft.Inputs(inputs.state().isSimulated() ? edited.get().simulated()
-					: edited.get(), inputs.previous(), inputs.state(), SecretSource.NONE, false, false));
+			next = new Comparison(new Draft.Inputs(edited.get().on(inputs.state()), inputs.previous(), inputs.state(),
+					SecretSource.NONE, false, false));
 		} catch (Refusal refusal) {
 			return Optional.of("The design would no longer fit the nodes: " + refusal.getMessage());
 		}

@@ -3,11 +3,9 @@ package org.clusterwright.apply.drift;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
-import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.core.diff.TextLines;
-import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 
 /**
@@ -25,16 +23,10 @@ public record Adoption(String text, List<Drift.Item> adopted, List<String> left)
 		left = List.copyOf(left);
 	}
 
-	/** Asks the nodes again, and changes nothing. Too slow for the UI thread. */
-	public static Adoption of(ClusterLanguage language, ClusterChanges changes, Design design,
-			Collection<Drift.Item> chosen) throws IOException {
-		return of(language, changes.survey(design, SecretSource.NONE, false), chosen);
-	}
-
 	/** Where the design has changed too, the cluster's version of a chosen item replaces the design's. */
 	public static Adoption of(ClusterLanguage language, Draft.Inputs survey, Collection<Drift.Item> chosen)
 			throws IOException {
-		return new Adopter(language, survey).adopt(chosen);
+		return new Adopter(language, survey, false).adopt(chosen);
 	}
 
 	/** What changes in the design, without the passwords that it may have written out. */

@@ -15,11 +15,15 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildStep.Handling;
 import org.clusterwright.formats.setup.BuildSteps;
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.text.WordList;
 
 /** Finds the build steps that are not done, and the kernel modules that a node could not load. */
 record BuildDrift(Draft draft, List<NodeState> nodes, Findings findings) {
 	void find() {
+		if (!draft.design().manages(ManagedPart.SYSTEM)) {
+			return;
+		}
 		BuildState state = new BuildState(draft.cluster(), nodes);
 		state.unknowns().forEach(fact -> fact.whyUnknown()
 				.ifPresent(reason -> findings.unchecked("Not everything was compared: " + reason + ".")));

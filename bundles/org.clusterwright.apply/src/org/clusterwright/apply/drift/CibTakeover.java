@@ -27,8 +27,10 @@ final class CibTakeover {
 	private final CibElement generated;
 	private final Map<String, CibElement> generatedIds;
 	private final Set<String> owners;
+	private final boolean takesHolds;
 
-	private CibTakeover(LiveCib cib, CibElement generated, Set<String> owners) {
+	private CibTakeover(LiveCib cib, CibElement generated, Set<String> owners, boolean takesHolds) {
+		this.takesHolds = takesHolds;
 		this.cib = cib;
 		this.generated = generated;
 		this.owners = owners;
@@ -38,9 +40,10 @@ final class CibTakeover {
 	/**
 	 * @param generated the design's CIB, with its placeholders
 	 * @param owners    what to take, as {@link CibDrift#name} names it
+	 * @param takesHolds whether to take those that an apply would not keep, as on a resource that it deletes
 	 */
-	static String text(LiveCib cib, String generated, Set<String> owners) {
-		return new CibTakeover(cib, CibElement.parse(generated).orElseThrow(), owners).text();
+	static String text(LiveCib cib, String generated, Set<String> owners, boolean takesHolds) {
+		return new CibTakeover(cib, CibElement.parse(generated).orElseThrow(), owners, takesHolds).text();
 	}
 
 	private String text() {
@@ -108,7 +111,7 @@ final class CibTakeover {
 
 	/** A copy of what the design lacks here; empty if nothing is left of it. */
 	private Optional<CibElement> fresh(CibElement live) {
-		if (live.tag().equals("nvpair") && (CibMerge.isClusters(live) || isHold(live))) {
+		if (live.tag().equals("nvpair") && (CibMerge.isClusters(live) || !takesHolds && isHold(live))) {
 			return Optional.empty();
 		}
 		CibElement copy = new CibElement(live.tag());

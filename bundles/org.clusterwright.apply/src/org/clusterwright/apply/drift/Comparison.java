@@ -15,6 +15,7 @@ import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.EffectiveNode;
 
 /** Compares a design with what the nodes have answered. It asks them nothing more. */
@@ -31,8 +32,11 @@ final class Comparison {
 		checkIdentity(inputs.state());
 		members = draft.members().stream().map(draft::node).toList();
 		inputs.state().unreachable().forEach((name, why) -> findings.unchecked(name + " does not answer: " + why));
-		inputs.state().nodes().forEach(node -> node.unknowns().values()
-				.forEach(reason -> findings.unchecked("Not everything was compared: " + reason + ".")));
+		inputs.state().nodes().forEach(node -> node.unknowns().forEach((heading, reason) -> {
+			if (!heading.equals("packages") || draft.design().manages(ManagedPart.PACKAGES)) {
+				findings.unchecked("Not everything was compared: " + reason + ".");
+			}
+		}));
 		for (String name : draft.newNodes()) {
 			if (inputs.state().node(name).filter(node -> node.unknowns().isEmpty()).isPresent()) {
 				findings.add(new Item(Kind.FILE, "node:" + name, name + " has not joined the cluster", "", false,
@@ -75,7 +79,8 @@ final class Comparison {
 	}
 
 	private Optional<CibDrift> compareCib(Draft.Inputs inputs) {
-		if (!draft.design().software().hasCib() || members.isEmpty()) {
+		if (!draft.design().software().hasCib() || !draft.design().manages(ManagedPart.RESOURCES)
+				|| members.isEmpty()) {
 			return Optional.empty();
 		}
 		if (draft.state().cib().isEmpty()) {

@@ -7,13 +7,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.plan.LiveCib;
-import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.core.extension.DriftVerdict;
-import org.clusterwright.core.write.SecretSource;
 
 /**
  * Where a cluster differs from its design, and what operators have set in it. No text in it holds a secret.
@@ -83,15 +80,6 @@ public record Drift(List<Item> items, List<String> unchecked) {
 	public Drift {
 		items = items.stream().sorted(Comparator.comparing(Item::kind)).toList();
 		unchecked = List.copyOf(unchecked);
-	}
-
-	/**
-	 * Asks the nodes, and changes nothing. Too slow for the UI thread.
-	 *
-	 * @throws IOException if no node answers; a {@code Refusal} if the nodes are not those of the design
-	 */
-	public static Drift of(ClusterChanges changes, Design design) throws IOException {
-		return of(changes.survey(design, SecretSource.NONE, false), Optional.of(changes.shells()));
 	}
 
 	/** @param shells for what a survey does not tell: the running firewall, and what the holds do */

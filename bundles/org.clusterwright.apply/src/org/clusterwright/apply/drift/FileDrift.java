@@ -1,7 +1,6 @@
 package org.clusterwright.apply.drift;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,13 +11,13 @@ import java.util.stream.Collectors;
 import org.clusterwright.apply.drift.Drift.Cause;
 import org.clusterwright.apply.drift.Drift.Item;
 import org.clusterwright.apply.drift.Drift.Kind;
-import org.clusterwright.apply.plan.CorosyncSettings;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.formats.NativeFile;
+import org.clusterwright.formats.stacks.FileMeaning;
 import org.clusterwright.model.text.WordList;
 
 /** Finds the files on the nodes that are not the design's. Nodes with the same difference share an item. */
@@ -80,15 +79,7 @@ final class FileDrift {
 
 	/** Whether two versions of a file differ only in comments, spacing, or an order that means nothing. */
 	static boolean saysTheSame(String path, String one, String other) {
-		return switch (FileKind.of(path)) {
-			case COROSYNC -> CorosyncSettings.parse(one).equals(CorosyncSettings.parse(other));
-			case HOSTS -> hosts(one).equals(hosts(other));
-			default -> FileChange.statements(one).equals(FileChange.statements(other));
-		};
-	}
-
-	private static Set<String> hosts(String text) {
-		return new HashSet<>(FileChange.statements(text.replaceAll("#.*", "")));
+		return FileMeaning.isSame(path, one, other) || FileChange.statements(one).equals(FileChange.statements(other));
 	}
 
 	private Cause cause(FileChange file) {

@@ -17,7 +17,10 @@ import org.clusterwright.apply.plan.CorosyncSettings;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.formats.NativeFile;
+import org.clusterwright.formats.stacks.FileMeaning;
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.text.WordList;
 
 /** Finds what must be the same on all nodes, and is not. */
@@ -35,10 +38,14 @@ final class NodeDifferences {
 	void find() {
 		if (!nodes.isEmpty()) {
 			draft.design().files(nodes.getFirst().name()).stream().map(Design::target)
-					.filter(path -> isClusterWide(draft.design(), path)).forEach(this::compareFile);
-			draft.cluster().keyFiles().forEach(key -> compareKey(key.path().value()));
-			draft.cluster().packages().forEach(required -> comparePackage(required.name()));
-			compareCorosync();
+					.filter(path -> isClusterWide(draft.design(), path))
+					.filter(path -> draft.design().managesAll() || FileKind.of(path) != FileKind.CIB)
+					.forEach(this::compareFile);
+			draft.design().keyFiles().forEach(key -> compareKey(key.path().value()));
+			draft.design().packages().forEach(this::comparePackage);
+			if (draft.design().manages(ManagedPart.COROSYNC)) {
+				compareCorosync();
+			}
 			compareCman();
 		}
 	}
@@ -55,7 +62,9 @@ final class NodeDifferences {
 	private void compareFile(String path) {
 		Map<Optional<String>, List<String>> versions = group(nodes.stream().filter(node -> node.hasSeen(path)).toList(),
 				node -> node.file(path));
-		if (versions.size() > 1) {
+		Optional<String> first = versions.keySet().stream().findFirst().flatMap(text -> text);
+		if (versions.size() > 1 && !versions.keySet().stream().allMatch(
+				text -> text.isPresent() && first.isPresent() && FileMeaning.isSame(path, text.get(), first.get()))) {
 			add("nodes:" + path, path + " differs " + between(versions), "", false, "");
 		}
 	}

@@ -19,6 +19,7 @@ import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.storage.StorageSteps;
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.text.WordList;
 
@@ -37,17 +38,19 @@ final class RunningDrift {
 	}
 
 	void find() {
-		if (draft.design().software().hasCib()) {
-			compareCorosync();
-		} else {
+		if (!draft.design().software().hasCib()) {
 			new CmanDrift(draft, nodes, findings).compareVersion();
+		} else if (draft.design().manages(ManagedPart.COROSYNC)) {
+			compareCorosync();
 		}
 		TimeZoneChange.wanted(draft.cluster()).ifPresent(this::compareTimeZone);
 		if (draft.isSimulated() || nodes.isEmpty()) {
 			return;
 		}
-		compareDrbd();
-		draft.cluster().packages().forEach(required -> findPackage(required.name()));
+		if (draft.design().manages(ManagedPart.STORAGE)) {
+			compareDrbd();
+		}
+		draft.design().packages().forEach(this::findPackage);
 		if (draft.design().software().hasUnits()) {
 			compareBoot(draft, nodes, "units", RunningDrift::unitStartsAtBoot, findings);
 		}
@@ -177,6 +180,6 @@ final class RunningDrift {
 	}
 
 	static List<BootServices.Service> bootServices(Draft draft, String node) {
-		return draft.cluster().bootServices().of(draft.design().node(node).orElseThrow());
+		return draft.design().bootServices(node);
 	}
 }

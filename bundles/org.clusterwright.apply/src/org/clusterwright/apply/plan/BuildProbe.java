@@ -1,6 +1,5 @@
 package org.clusterwright.apply.plan;
 
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +12,7 @@ import org.clusterwright.apply.state.Skip;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildStep.Phase;
 import org.clusterwright.formats.setup.BuildSteps;
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.effective.RequiredPackage;
@@ -35,18 +35,19 @@ public final class BuildProbe {
 		if (!design.software().hasCib() || design.node(node).isEmpty()) {
 			return "";
 		}
+		boolean hasSteps = design.manages(ManagedPart.SYSTEM) && !skipped.contains(Skip.SYSTEM);
 		StringBuilder script = new StringBuilder("\n" + Scripts.resource(BuildProbe.class, "build.sh"));
-		if (!skipped.contains(Skip.SYSTEM)) {
+		if (hasSteps) {
 			tested(cluster, node).forEach(step -> script.append(ask(STEP + step.id(), "show_step", step.test())));
 		}
-		if (Collections.disjoint(skipped, Set.of(Skip.SYSTEM, Skip.STORAGE))) {
+		if (hasSteps && !skipped.contains(Skip.STORAGE)) {
 			modules(cluster, node).forEach(module -> script.append(ask(MODULE + module, "show_module", module,
 					KernelModules.drbdSigner(cluster).filter(signer -> module.equals("drbd")).orElse(""))));
 		}
-		if (!skipped.contains(Skip.DNS)) {
+		if (design.manages(ManagedPart.NETWORK) && !skipped.contains(Skip.DNS)) {
 			script.append(ask(NAME_SERVERS, "show_name_servers"));
 		}
-		if (!skipped.contains(Skip.PACKAGES)) {
+		if (design.manages(ManagedPart.PACKAGES) && !skipped.contains(Skip.PACKAGES)) {
 			String tool = cluster.stack().packaging().format() == Packaging.Format.DEB ? "apt" : "dnf";
 			String test = BuildSteps.of(cluster).in(Phase.PACKAGES).getFirst().test();
 			script.append(ask(REPOSITORIES, Stream.concat(Stream.of("show_repositories", tool, test),

@@ -29,7 +29,7 @@ final class BuildWork {
 	/** Before any step has taken its files. */
 	BuildWork(Draft draft) {
 		this.draft = draft;
-		steps = draft.isSimulated() ? new BuildSteps(List.of()) : BuildSteps.of(draft.cluster());
+		steps = draft.isSimulated() ? new BuildSteps(List.of()) : draft.design().buildSteps();
 		state = new BuildState(draft.cluster(), draft.design().nodeNames().stream().map(draft::node).toList());
 		added = draft.newNodes();
 		files = draft.files(file -> !file.isCosmetic());

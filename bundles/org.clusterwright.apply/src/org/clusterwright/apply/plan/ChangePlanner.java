@@ -12,6 +12,7 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.storage.StorageSteps;
+import org.clusterwright.model.catalog.ManagedPart;
 
 /** Plans a change. It runs nothing on the nodes but Pacemaker's simulator. */
 public final class ChangePlanner {
@@ -50,12 +51,14 @@ public final class ChangePlanner {
 		new IdentityCheck(draft).run();
 		if (!draft.isRefused()) {
 			new KnowledgeCheck(draft).run();
+			new ScopeCheck(draft).check();
 		}
 		if (!draft.isRefused() && draft.design().software().hasCib()) {
 			return new ChangePlanner(draft, shells).plan();
 		}
 		if (!draft.isRefused()) {
 			new CmanSteps(draft).add();
+			new ScopeCheck(draft).noteWhatCannotBeUndone();
 		}
 		return new Result(draft.build(List.of()), Fingerprint.of(inputs.state(), Optional.empty()), Set.of(),
 				draft.isSettling());
@@ -64,13 +67,16 @@ public final class ChangePlanner {
 	private Result plan() throws IOException {
 		NodeSetup setup = new NodeSetup(draft);
 		membership.check();
-		corosync.check();
+		if (draft.design().manages(ManagedPart.COROSYNC)) {
+			corosync.check();
+		}
 		storage.check();
 		boolean isPossible = !draft.isRefused();
 		// The steps are worth reading while a repository or a module is still missing.
 		setup.check();
 		if (isPossible) {
 			addSteps(setup);
+			new ScopeCheck(draft).noteWhatCannotBeUndone();
 			if (!draft.isOffline()) {
 				draft.markCompared();
 				new HealthCheck(draft, cib, membership, forecast, storage).run();
@@ -108,8 +114,10 @@ public final class ChangePlanner {
 				outages.addRolling(restarting);
 			}
 			membership.addMaintenance(cib, forecast);
-			corosyncSteps.add();
-			corosync.noteWhatLingers();
+			if (draft.design().manages(ManagedPart.COROSYNC)) {
+				corosyncSteps.add();
+				corosync.noteWhatLingers();
+			}
 			membership.addJoin(forecast);
 			if (!corosync.addsLink()) {
 				outages.addRolling(restarting);

@@ -119,9 +119,9 @@ final class FileSteps {
 			NodeState node = draft.node(name);
 			// A new package enables its own units.
 			boolean getsPackages = !NodeSetup.missingPackages(draft, name).isEmpty();
-			List<BootServices.Service> services = draft.cluster().bootServices().of(draft.design().node(name)
-					.orElseThrow()).stream().filter(service -> node.startsAtBoot(service.name())
-					.map(on -> on != service.on().value()).orElse(getsPackages)).toList();
+			List<BootServices.Service> services = draft.design().bootServices(name).stream()
+					.filter(service -> node.startsAtBoot(service.name()).map(on -> on != service.on().value())
+							.orElse(getsPackages)).toList();
 			services.forEach(service -> wrong.put(service.name(), service.on().value()));
 			if (!services.isEmpty() && draft.design().step(name, Procedure.BOOT_SERVICES).isPresent()) {
 				nodes.add(name);

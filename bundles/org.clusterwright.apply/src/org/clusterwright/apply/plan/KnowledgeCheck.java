@@ -6,6 +6,7 @@ import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
+import org.clusterwright.model.catalog.ManagedPart;
 
 /** Refuses to plan from answers with gaps. A question counts unless it is named here, so a new one is covered. */
 record KnowledgeCheck(Draft draft) {
@@ -38,7 +39,7 @@ record KnowledgeCheck(Draft draft) {
 	private boolean isNeeded(NodeState node, String heading) {
 		boolean plansSoftware = draft.design().software().hasUnits() && !draft.state().skips(Skip.PACKAGES);
 		return switch (heading) {
-			case "packages" -> plansSoftware;
+			case "packages" -> plansSoftware && draft.design().manages(ManagedPart.PACKAGES);
 			// A new node gets all of its units set.
 			case "units" -> plansSoftware && draft.members().contains(node.name());
 			default -> true;

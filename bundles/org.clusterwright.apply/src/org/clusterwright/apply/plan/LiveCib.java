@@ -21,6 +21,7 @@ import org.clusterwright.apply.step.Marks;
 import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.formats.cib.Cib;
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.stack.ManagedService;
 
@@ -42,19 +43,44 @@ public final class LiveCib {
 		this.draft = draft;
 		CibElement template = CibElement.parse(draft.design().text(draft.design().nodeNames().getFirst(), PATH))
 				.orElseThrow();
-		base = draft.members().stream().flatMap(name -> draft.node(name).activeFile(PATH).stream()).findFirst()
-				.flatMap(CibElement::parse);
-		secrets = new CibSecrets(template, base);
+		Optional<CibElement> earlier = earlierText(draft).flatMap(CibElement::parse);
+		secrets = new CibSecrets(template, earlier);
 		// Before a build, the nodes may have the CIB of Debian's sample cluster.
 		Optional<CibElement> found = draft.state().cib().filter(cib -> !draft.isBuild() || draft.design().nodeNames()
 				.stream().allMatch(name -> draft.node(name).hasMark(Marks.NEW) && draft.node(name).runs("pacemakerd")));
 		SecretSource fallback = name -> Optional.of(PracticePlan.PASSWORD).filter(value -> draft.isSimulated());
-		design = secrets.fill(draft.givenSecrets(), found, fallback);
-		draft.needs(Secrets.namesIn(design.xml()));
 		live = found.orElseGet(template::withoutChildren);
+		if (draft.design().manages(ManagedPart.RESOURCES)) {
+			design = secrets.fill(draft.givenSecrets(), found, fallback);
+			draft.needs(Secrets.namesIn(design.xml()));
+		} else {
+			design = live.copy();
+		}
+		base = isAsImported() ? Optional.of(withoutClustersPairs(live)) : earlier;
 		Stream.concat(draft.previous().stream(), Stream.of(draft.design())).map(Design::cluster)
 				.flatMap(cluster -> ManagedService.all(cluster).stream())
 				.forEach(service -> service.ids().forEach(id -> services.put(id, service.name())));
+	}
+
+	/** The CIB of the design that the cluster had last. Only a design that manages everything leaves a copy. */
+	private static Optional<String> earlierText(Draft draft) {
+		if (draft.design().managesAll() && draft.previous().filter(old -> !old.managesAll()).isEmpty()) {
+			return draft.members().stream().flatMap(name -> draft.node(name).activeFile(PATH).stream()).findFirst();
+		}
+		return draft.previous().filter(old -> old.manages(ManagedPart.RESOURCES) && !old.nodeNames().isEmpty())
+				.map(old -> old.text(old.nodeNames().getFirst(), PATH));
+	}
+
+	/** An import's version is the CIB's epoch. While that stands, a hold that the design lacks was edited out of it. */
+	private boolean isAsImported() {
+		return !draft.design().managesAll() && !draft.state().knowsDesign() && !draft.isOffline()
+				&& live.get("epoch").equals(String.valueOf(draft.cluster().version().value()));
+	}
+
+	private static CibElement withoutClustersPairs(CibElement cib) {
+		CibElement copy = cib.copy();
+		copy.configuration().all("nvpair").filter(CibMerge::isClusters).toList().forEach(CibElement::remove);
+		return copy;
 	}
 
 	/** With its status. An empty one if there is no cluster yet. */

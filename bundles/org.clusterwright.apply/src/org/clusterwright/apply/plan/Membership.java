@@ -22,6 +22,7 @@ import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.edits.RenamedNics;
 import org.clusterwright.core.live.DesignNode;
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 import org.clusterwright.model.text.WordList;
@@ -74,6 +75,10 @@ public final class Membership {
 
 	void check() {
 		draft.newNodes().forEach(name -> draft.check(new NodeIsBlank(name, draft.isBuild())));
+		if (!leaving.isEmpty() && !draft.design().manages(ManagedPart.COROSYNC)) {
+			draft.refuse("The cluster has " + WordList.of(leaving.values()) + ", and the design does not. Add that to "
+					+ "the design. To remove a node, the design must manage corosync.");
+		}
 		if (joining.size() + leaving.size() > 1) {
 			draft.refuse("Add or remove one node at a time, so that the others keep quorum. This design adds "
 					+ (joining.isEmpty() ? "none" : WordList.of(joining)) + " and removes "

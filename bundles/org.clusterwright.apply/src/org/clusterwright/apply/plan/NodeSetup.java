@@ -20,8 +20,8 @@ import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildSteps;
 import org.clusterwright.formats.setup.SoftwareSteps;
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.KeyFile;
-import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.Sbd;
 import org.clusterwright.model.text.WordList;
@@ -50,7 +50,7 @@ final class NodeSetup {
 
 	static List<String> missingPackages(Draft draft, String node) {
 		Set<String> installed = draft.node(node).packages().ifKnown().orElse(Map.of()).keySet();
-		return draft.cluster().packages().stream().map(RequiredPackage::name)
+		return draft.design().packages().stream()
 				.filter(name -> !draft.isSimulated() && !draft.state().skips(Skip.PACKAGES))
 				.filter(name -> !installed.contains(name)).toList();
 	}
@@ -121,7 +121,7 @@ final class NodeSetup {
 	}
 
 	void addKeys() {
-		for (KeyFile key : draft.cluster().keyFiles()) {
+		for (KeyFile key : draft.design().keyFiles()) {
 			String path = key.path().value();
 			List<String> holders = draft.members().stream().filter(node -> draft.node(node).key(path).isPresent())
 					.toList();
@@ -152,7 +152,7 @@ final class NodeSetup {
 					+ "themselves. Follow \"SBD\" in the runbook, or run \"pcs stonith sbd disable\", and install the "
 					+ "bundle by hand.");
 		}
-		if (draft.isSimulated()) {
+		if (draft.isSimulated() || !draft.design().manages(ManagedPart.SYSTEM)) {
 			return;
 		}
 		work.addSteps();

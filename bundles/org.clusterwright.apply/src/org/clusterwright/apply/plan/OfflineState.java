@@ -41,10 +41,10 @@ public final class OfflineState {
 			sections.putAll(BuildProbe.assumedAnswers(cluster, later.cluster(), name));
 		}
 		// A patch stands for the file that it edits.
-		earlier.files(name).forEach(file -> sections.put("file " + Design.target(file), file.content().text()));
+		earlier.describedFiles(name).forEach(file -> sections.put("file " + Design.target(file), file.content().text()));
 		later.files(name).forEach(file -> sections.put("patched " + Design.target(file), file.content().text()));
 		if (old.isPresent()) {
-			sections.put("modes", lines(earlier.files(name).stream().filter(NativeFile.Whole.class::isInstance)
+			sections.put("modes", lines(earlier.describedFiles(name).stream().filter(NativeFile.Whole.class::isInstance)
 					.map(file -> Integer.toOctalString(file.mode()) + " 0 " + Design.target(file))));
 			sections.put("processes", "corosync\npacemakerd\n");
 			sections.put("packages", lines(cluster.packages().stream().map(RequiredPackage::name)));

@@ -9,6 +9,7 @@ import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.services.TimeZoneStep;
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 
@@ -18,7 +19,7 @@ public final class TimeZoneChange {
 	}
 
 	public static Optional<String> wanted(EffectiveCluster cluster) {
-		return TimeZoneStep.zone(cluster).map(Effective::value);
+		return TimeZoneStep.zone(cluster).filter(zone -> cluster.manages(ManagedPart.CLOCK)).map(Effective::value);
 	}
 
 	/** Empty if the node's /etc/localtime is of no zone that it can name. */

@@ -82,6 +82,11 @@ public record ClusterState(List<NodeState> nodes, Map<String, String> unreachabl
 		return entries.stream().max(JournalEntry.PROGRESS);
 	}
 
+	/** Whether an apply or a bundle has left a design on a node. */
+	public boolean knowsDesign() {
+		return nodes.stream().anyMatch(node -> !node.section("design").isBlank());
+	}
+
 	/** The text of the design that was last applied to its end, or that the nodes were built from. */
 	public Optional<String> appliedDesign() throws Refusal {
 		Optional<JournalEntry> last = lastEntry();

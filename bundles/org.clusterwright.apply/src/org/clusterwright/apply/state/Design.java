@@ -7,20 +7,32 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterwright.core.plan.ManagedFiles;
+import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.plan.Planner;
 import org.clusterwright.core.practice.PracticePlan;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Procedure;
+import org.clusterwright.formats.TracedText;
+import org.clusterwright.formats.TracedWriter;
+import org.clusterwright.formats.corosync.CorosyncLayout;
+import org.clusterwright.formats.setup.BuildSteps;
+import org.clusterwright.model.catalog.ManagedPart;
+import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.KeyFile;
+import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.secrets.StandIns;
 import org.clusterwright.model.stack.Stacks;
 
 /** A design without errors, with the files that it gives each node. For one thread. */
 public final class Design {
 	private static final Pattern NUMBERED_STAND_IN = Pattern.compile("secret " + StandIns.PREFIX + "\\d+(?![\\w.-])");
+	private static final String COROSYNC_CONF = "/etc/corosync/corosync.conf";
 	private static final String VALUE = "(?:\"(?:[^\"\\\\]++|\\\\.)*+\"|[\\w.:%+@/-]+)";
 
 	private final ParsedDesign parsed;
@@ -31,15 +43,26 @@ public final class Design {
 	private String masked;
 
 	private Design(ParsedDesign parsed, EffectiveCluster cluster, Plan generated, Optional<PracticePlan> practice) {
+		this(parsed, cluster, generated, practice, practice.map(PracticePlan::files).orElse(generated));
+	}
+
+	private Design(ParsedDesign parsed, EffectiveCluster cluster, Plan generated, Optional<PracticePlan> practice,
+			Plan plan) {
 		this.parsed = parsed;
 		this.cluster = cluster;
 		this.generated = generated;
 		this.practice = practice;
-		plan = practice.map(PracticePlan::files).orElse(generated);
+		this.plan = plan;
 	}
 
-	/** Empty if the design has errors. */
+	/**
+	 * Empty if the design has errors, unless its cluster may have them too. Planning finds out whether it does, and
+	 * refuses otherwise.
+	 */
 	public static Optional<Design> of(ParsedDesign parsed) {
+		if (parsed.hasErrors() && parsed.mayDescribeRunningCluster()) {
+			return despiteErrors(parsed);
+		}
 		return parsed.hasErrors() || parsed.root().isEmpty() ? Optional.empty() : Optional.of(generate(parsed));
 	}
 
@@ -67,6 +90,56 @@ public final class Design {
 	public Design simulated() throws IOException {
 		return practice.isPresent() ? this : new Design(parsed, cluster, generated,
 				Optional.of(PracticePlan.of(parsed)));
+	}
+
+	/** The same design, with the files that these nodes are to have. */
+	public Design on(ClusterState state) throws IOException {
+		return (state.isSimulated() ? simulated() : this).inLayoutOf(state);
+	}
+
+	/** On somebody else's machines, corosync.conf is edited and not replaced. */
+	private Design inLayoutOf(ClusterState state) {
+		return managesAll() ? this : new Design(parsed, cluster, generated, practice, new Plan(plan.cluster(), plan
+				.trees().stream().map(tree -> new NodeTree(tree.node(), tree.files().stream()
+						.map(file -> inLayoutOf(state.node(tree.name()), file)).toList())).toList()));
+	}
+
+	private NativeFile inLayoutOf(Optional<NodeState> node, NativeFile file) {
+		String path = target(file);
+		Optional<String> own = node.filter(known -> path.equals(COROSYNC_CONF)).flatMap(known -> known.file(path));
+		if (own.isEmpty() || !file.secrets().isEmpty()) {
+			return file;
+		}
+		TracedText edited = new TracedWriter().put(new Origin.Default(cluster.design(), "the node's file"),
+				CorosyncLayout.edit(own.get(), file.content().text())).finish();
+		return new NativeFile.Whole(file.path(), node.get().mode(path).orElse(file.mode()), file.syntax(), edited,
+				file.node());
+	}
+
+	public boolean manages(ManagedPart part) {
+		return cluster.manages(part);
+	}
+
+	public boolean managesAll() {
+		return cluster.unmanaged().isEmpty();
+	}
+
+	/** None if it does not manage them. So it is with the next three. */
+	public List<String> packages() {
+		return manages(ManagedPart.PACKAGES) ? cluster.packages().stream().map(RequiredPackage::name).toList()
+				: List.of();
+	}
+
+	public List<BootServices.Service> bootServices(String node) {
+		return node(node).filter(known -> manages(ManagedPart.BOOT)).map(cluster.bootServices()::of).orElse(List.of());
+	}
+
+	public List<KeyFile> keyFiles() {
+		return cluster.keyFiles().stream().filter(key -> manages(ManagedFiles.partOf(key.path().value()))).toList();
+	}
+
+	public BuildSteps buildSteps() {
+		return manages(ManagedPart.SYSTEM) ? BuildSteps.of(cluster) : new BuildSteps(List.of());
 	}
 
 	public ParsedDesign parsed() {
@@ -102,27 +175,36 @@ public final class Design {
 		return cluster.nodes().stream().filter(node -> node.name().value().equals(name)).findFirst();
 	}
 
-	/** A node's whole files and patches; none for a node that the design lacks. */
+	/** The whole files and patches that it manages on a node; none for a node that the design lacks. */
 	public List<NativeFile> files(String node) {
-		return tree(node).filter(file -> !(file instanceof NativeFile.Step)).toList();
+		return tree(node).flatMap(tree -> ManagedFiles.in(tree, cluster).stream())
+				.filter(file -> !(file instanceof NativeFile.Step)).toList();
+	}
+
+	/** The same with those that it only describes. */
+	public List<NativeFile> describedFiles(String node) {
+		return tree(node).flatMap(tree -> tree.files().stream()).filter(file -> !(file instanceof NativeFile.Step))
+				.toList();
 	}
 
 	public Optional<NativeFile> file(String node, String path) {
 		return files(node).stream().filter(file -> target(file).equals(path)).findFirst();
 	}
 
-	/** The text of a whole file; empty if there is none. */
+	/** The text of a whole file, managed or not; empty if there is none. */
 	public String text(String node, String path) {
-		return file(node, path).map(file -> file.content().text()).orElse("");
+		return describedFiles(node).stream().filter(file -> target(file).equals(path)).findFirst()
+				.map(file -> file.content().text()).orElse("");
 	}
 
 	/** @param name one of {@link Procedure} */
 	public Optional<NativeFile> step(String node, String name) {
-		return tree(node).filter(file -> file instanceof NativeFile.Step step && step.name().equals(name)).findFirst();
+		return tree(node).flatMap(tree -> ManagedFiles.in(tree, cluster).stream())
+				.filter(file -> file instanceof NativeFile.Step step && step.name().equals(name)).findFirst();
 	}
 
-	private Stream<NativeFile> tree(String node) {
-		return plan.trees().stream().filter(tree -> tree.name().equals(node)).flatMap(tree -> tree.files().stream());
+	private Stream<NodeTree> tree(String node) {
+		return plan.trees().stream().filter(tree -> tree.name().equals(node));
 	}
 
 	/** The path on the node of the file that a generated file is, or edits. */

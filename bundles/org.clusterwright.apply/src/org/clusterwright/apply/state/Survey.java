@@ -23,9 +23,9 @@ import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.formats.NativeFile;
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.effective.EffectiveCluster;
-import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.text.ShellQuote;
 
 /** Asks all nodes at once what they have. */
@@ -102,7 +102,7 @@ public final class Survey {
 		}
 		return variable("state", List.of(Scripts.STATE)) + variable("node", List.of(node)) + variable("paths", paths)
 				+ variable("cluster_file", List.of(cluster.stack().configuration().path()))
-				+ variable("keys", cluster.keyFiles().stream().map(key -> key.path().value()).toList())
+				+ variable("keys", design.keyFiles().stream().map(key -> key.path().value()).toList())
 				+ variable("designs", designs) + Scripts.resource(Survey.class, "survey.sh")
 				+ (place == Place.PRACTICE ? ASK_PRACTICE : "")
 				+ onRealNodes(software(design, node))
@@ -117,11 +117,10 @@ public final class Survey {
 	}
 
 	private static String software(Design design, String node) {
-		EffectiveCluster cluster = design.cluster();
-		List<String> units = design.node(node).stream().flatMap(n -> cluster.bootServices().of(n).stream())
-				.map(BootServices.Service::name).toList();
+		List<String> units = design.bootServices(node).stream().map(BootServices.Service::name).toList();
+		// Whoever installs corosync, a reload across its versions is refused.
 		return "ask packages show_packages "
-				+ Scripts.words(cluster.packages().stream().map(RequiredPackage::name).toList()) + "\n"
+				+ Scripts.words(design.manages(ManagedPart.PACKAGES) ? design.packages() : List.of("corosync")) + "\n"
 				+ (units.isEmpty() || !design.software().hasUnits() ? ""
 						: "ask units limited systemctl show -p Names -p UnitFileState " + Scripts.words(units) + "\n");
 	}

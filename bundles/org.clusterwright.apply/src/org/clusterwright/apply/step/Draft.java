@@ -51,6 +51,9 @@ public final class Draft {
 		trace = new DesignTrace(design());
 		FileComparison comparison = new FileComparison(design(), previous(), inputs.secrets());
 		design().nodeNames().forEach(name -> state().node(name).ifPresent(node -> files.addAll(comparison.of(node))));
+		// Pacemaker never reads the copy, so somebody else's machines get none. A procedure loads the CIB from it.
+		files.removeIf(file -> file.kind() == FileKind.CIB && !design().managesAll() && !isOffline()
+				&& clusterName(node(file.node())).isPresent() && !node(file.node()).isPending(file.path()));
 		files.forEach(file -> needs(file.missingSecrets()));
 	}
 

@@ -17,9 +17,11 @@ import org.clusterwright.apply.cib.CibSecrets;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.core.diff.TextLines;
+import org.clusterwright.core.plan.ManagedFiles;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Passwords;
+import org.clusterwright.formats.stacks.FileMeaning;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.secrets.PasswordFinder;
 import org.clusterwright.model.secrets.StandIns;
@@ -50,7 +52,8 @@ public final class FileComparison {
 			}
 		}
 		for (String path : node.paths()) {
-			if (design.file(node.name(), path).isEmpty() && isLeftOver(node, path)) {
+			if (design.file(node.name(), path).isEmpty() && design.manages(ManagedFiles.partOf(path))
+					&& isLeftOver(node, path)) {
 				String diff = diff(node, path, node.file(path).orElseThrow(), "");
 				changes.add(new FileChange(node.name(), path, node.file(path), Optional.empty(), diff, Set.of(), false,
 						mountPoint(path).isPresent()));
@@ -97,7 +100,9 @@ public final class FileComparison {
 		boolean hasNewSecret = Stream.of(node.file(path), node.activeFile(path)).flatMap(Optional::stream)
 				.anyMatch(text -> hasOtherSecret(text, file));
 		Optional<Integer> otherMode = node.mode(path).filter(mode -> !isPatch && mode != file.mode());
-		if (current.equals(Optional.of(wanted)) && !node.isPending(path) && !hasNewSecret && otherMode.isEmpty()) {
+		boolean isSame = current.filter(text -> text.equals(wanted) || !isPatch && isRespelled(node, file, text))
+				.isPresent();
+		if (isSame && !node.isPending(path) && !hasNewSecret && otherMode.isEmpty()) {
 			return Optional.empty();
 		}
 		// After an interrupted change to another design, the daemons may have either version.
@@ -118,6 +123,18 @@ public final class FileComparison {
 		missing.retainAll(file.secrets());
 		return Optional.of(new FileChange(node.name(), path, before, Optional.of(wanted), diff, missing, hasNewSecret,
 				mountPoint(path).isPresent()));
+	}
+
+	/**
+	 * Whether somebody else has written the same settings in another way. If the file is the last design's, then it is
+	 * the user who has changed a comment or the like, and wants it on the nodes.
+	 */
+	private boolean isRespelled(NodeState node, NativeFile file, String text) {
+		String path = Design.target(file);
+		return previous.filter(old -> old.text(node.name(), path).equals(text)).isEmpty()
+				&& file.secrets().stream().flatMap(name -> given.value(name).stream())
+						.allMatch(value -> node.file(path).orElseThrow().contains('"' + value + '"'))
+				&& FileMeaning.isSame(path, text, file.content().text());
 	}
 
 	/** In a file that changes, a password is kept only if one line fits it alone, and is not another owner's. */

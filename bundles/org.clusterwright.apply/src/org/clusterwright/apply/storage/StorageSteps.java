@@ -24,6 +24,7 @@ import org.clusterwright.apply.storage.StorageChanges.Kind;
 import org.clusterwright.apply.storage.StorageChanges.Work;
 import org.clusterwright.core.export.Manuals;
 import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.text.WordList;
@@ -55,7 +56,9 @@ public final class StorageSteps {
 	}
 
 	private static boolean isPlanned(Design design) {
-		return design.software().changesStorage() && design.practice().isEmpty() && !design.nodeNames().isEmpty();
+		// Whoever manages DRBD, no node may stop while it has the only current copy.
+		return design.software().changesStorage() && design.practice().isEmpty() && !design.nodeNames().isEmpty()
+				&& (design.manages(ManagedPart.STORAGE) || !design.cluster().replication().resources().isEmpty());
 	}
 
 	private static RunbookCluster runbook(Design design) {
@@ -86,6 +89,10 @@ public final class StorageSteps {
 	 * there turns out to be nothing to do.
 	 */
 	public void check() {
+		if (!draft.design().manages(ManagedPart.STORAGE)) {
+			site.ifPresent(this::isKnown);
+			return;
+		}
 		if (draft.state().skips(Skip.STORAGE) && !drbdFiles.isEmpty()) {
 			draft.refuse("DRBD's files change, which cannot be judged with --skip storage.");
 		}

@@ -20,9 +20,11 @@ import org.clusterwright.core.diagram.StorageScene;
 import org.clusterwright.core.diagram.SvgPicture;
 import org.clusterwright.core.diagram.TextFigure;
 import org.clusterwright.core.document.Document;
+import org.clusterwright.core.plan.ManagedFiles;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.ParallelTask;
 import org.clusterwright.formats.NativeFile;
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Packaging;
@@ -58,7 +60,7 @@ final class BundleContents {
 		cluster = Stacks.effective(request.design().root().orElseThrow());
 		gates = new InstallGuards(cluster);
 		sources = new FileSources(request.design());
-		needed = cluster.packages();
+		needed = cluster.manages(ManagedPart.PACKAGES) ? cluster.packages() : List.of();
 		Packaging packaging = cluster.stack().packaging();
 		List<PackageFiles.Found> found = request.packages().isPresent() ? PackageFiles.in(request.packages().get(), packaging.format()) : List.of();
 		packages = found.stream().filter(p -> p.facts().unfit(packaging.release()).isEmpty()).toList();
@@ -90,11 +92,12 @@ final class BundleContents {
 		entries.addAll(scripts);
 		packages.forEach(p -> entries.add(p.entry()));
 		Set<String> secrets = new TreeSet<>();
+		List<NativeFile> files = ManagedFiles.in(tree, cluster);
 		// Including those that a step fills in: they are piped to it from secrets.gpg.
-		tree.files().forEach(f -> secrets.addAll(Secrets.namesIn(f.content().text())));
+		files.forEach(f -> secrets.addAll(Secrets.namesIn(f.content().text())));
 		Manifest manifest = new Manifest(gates, sources);
 		manifest.head(cluster, node, secrets, needed);
-		for (NativeFile file : tree.files()) {
+		for (NativeFile file : files) {
 			BundleEntry entry = entry(file);
 			entries.add(entry);
 			manifest.file(file, entry);

@@ -30,6 +30,7 @@ import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.write.FlushedDirectory;
 import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.stack.Stacks;
@@ -290,6 +291,11 @@ public final class BundleExport {
 		if (!absent.isEmpty()) {
 			warnings.add("the exported files still list " + String.join(", ", absent) + ". The cluster counts the votes of absent nodes and tries to fence them before it starts any service."
 					+ " To go live without them, remove them from the design for now; see \"Add a node\" in the runbook");
+		}
+		List<String> unmanaged = contents.cluster().unmanaged().stream().map(ManagedPart::word).toList();
+		if (!unmanaged.isEmpty()) {
+			warnings.add("the bundles leave out what the design does not manage: " + String.join(", ", unmanaged)
+					+ ". To build a cluster from them, delete the line 'manages'");
 		}
 		request.literalPasswords().map(f -> f.place().line()).distinct()
 				.forEach(l -> warnings.add("line " + l + " of the design has a plain-text password, which ends up in the bundles; use a secret instead"));

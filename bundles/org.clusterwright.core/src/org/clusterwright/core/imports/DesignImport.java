@@ -15,7 +15,9 @@ import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.imports.ImportedLine.Outcome;
+import org.clusterwright.core.plan.ManagedFiles;
 import org.clusterwright.core.plan.ParallelTask;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.trace.TraceIndex;
@@ -114,6 +116,7 @@ public final class DesignImport {
 	private ParsedDesign written(Filled filled, Map<String, String> secrets, List<String> sources) {
 		DesignDraft draft = filled.draft();
 		MissingParts.mark(draft, filled.read().keySet(), filled.texts().isPartial());
+		ImportedScope.mark(draft, filled.read().keySet());
 		secrets.putAll(draft.secrets());
 		secrets.keySet().retainAll(Secrets.usedIn(draft.design()).keySet());
 		if (!secrets.values().stream().allMatch(DesignDraft::isMasked) && !sources.isEmpty()) {
@@ -141,6 +144,7 @@ public final class DesignImport {
 		Set<String> read = imported.stream().map(ImportedFile::format).collect(Collectors.toSet());
 		return NativeFormats.importable(cluster.stack()).stream().filter(f -> f instanceof SettingsPatch && !read.contains(f.id()))
 				.flatMap(f -> f.compared(cluster).stream()).map(f -> f.path().text()).distinct()
+				.filter(path -> cluster.manages(ManagedFiles.partOf(path)))
 				.map(path -> new ImportNote(path, Place.START, Kind.ADDED, "the design also changes this file, which is not among the sources")).toList();
 	}
 

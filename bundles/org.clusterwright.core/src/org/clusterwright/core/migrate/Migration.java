@@ -18,6 +18,7 @@ import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.model.catalog.FenceWords;
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.FenceCall;
@@ -65,6 +66,9 @@ public record Migration(String cluster, StackName from, StackName to, List<Migra
 			renameFenceParameters(root, Stacks.named(to).catalog().fenceAgents().words(), notes);
 			notes.add(Kind.EDIT, Settings.find(root, "stack").map(EObject.class::cast).orElse(root), "stack", "Becomes " + to + ".");
 			Parameters.set(root, "stack", to.toString());
+			Settings.find(root, ManagedPart.KEY).ifPresent(setting -> notes.add(Kind.EDIT, setting, ManagedPart.KEY,
+					"Is removed, because the new cluster is built from blank machines."));
+			Parameters.unset(root, ManagedPart.KEY);
 			return List.of();
 		});
 		List<Replacement> edits = switch (result) {

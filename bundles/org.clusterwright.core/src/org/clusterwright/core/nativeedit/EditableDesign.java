@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterwright.core.diff.TextLines;
@@ -50,8 +51,20 @@ public final class EditableDesign {
 	private final Optional<EffectiveCluster> effective;
 	private final Optional<Plan> plan;
 	private final Map<String, EditableFormat> editors = new HashMap<>();
+	/** The errors that keep a design, as it is or as it would become, from being edited this way. */
+	private final Predicate<Finding> isObstacle;
 
 	public EditableDesign(ClusterLanguage language, String text) {
+		this(language, text, Finding::isError);
+	}
+
+	/** For a design of a cluster that runs, with whatever dangers it has. The caller judges those. */
+	public static EditableDesign despiteHazards(ClusterLanguage language, String text) {
+		return new EditableDesign(language, text, f -> f.isError() && !f.code().isHazard());
+	}
+
+	private EditableDesign(ClusterLanguage language, String text, Predicate<Finding> isObstacle) {
+		this.isObstacle = isObstacle;
 		this.language = Objects.requireNonNull(language);
 		this.text = Objects.requireNonNull(text);
 		this.parsed = language.validate(text);
@@ -98,7 +111,7 @@ public final class EditableDesign {
 		EditableFormat format = editors.computeIfAbsent(node + path, k -> FileEditors.of(NativeFormats.of(cluster.stack()), cluster, tree.get().name(), path));
 		List<NativeChange> changes = format.changes(cluster, tree.get().node(), file.get(), edited);
 		String before = file.get().content().text();
-		Search search = new Search(tree.get().name(), path, edited, changes, new ReverseSearch(language, format, text, tree.get().name(), path, before, edited, changes));
+		Search search = new Search(tree.get().name(), path, edited, changes, new ReverseSearch(language, format, text, tree.get().name(), path, before, edited, changes, isObstacle));
 		NativeEdit result = search.result();
 		return result instanceof Refused refused && refused.offers().stream().noneMatch(o -> o.kind() == OfferKind.RAW) ? withCommentsAtTheEnd(refused, format, tree.get(), file.get(), edited) : result;
 	}
@@ -114,7 +127,7 @@ public final class EditableDesign {
 			return refused;
 		}
 		List<NativeChange> changes = format.changes(effective.orElseThrow(), tree.node(), file, moved);
-		ReverseSearch attempts = new ReverseSearch(language, format, text, tree.name(), file.path(), file.content().text(), moved, changes);
+		ReverseSearch attempts = new ReverseSearch(language, format, text, tree.name(), file.path(), file.content().text(), moved, changes, isObstacle);
 		Optional<Proposal> kept = attempts.run(ChangeSelection.RAW) instanceof Attempt.Made made ? new Search(tree.name(), file.path(), moved, changes, attempts).proposal(made, moved) : Optional.empty();
 		List<Offer> offers = new ArrayList<>(refused.offers());
 		kept.ifPresent(p -> offers.add(new Offer(OfferKind.RAW, p, moved)));
@@ -125,8 +138,8 @@ public final class EditableDesign {
 		return new Refused(place, reason, Optional.empty(), List.of());
 	}
 
-	private static Optional<Plan> plan(EffectiveCluster cluster, ParsedDesign design) {
-		return new Planner().plan(cluster, design.findings()) instanceof Plan p ? Optional.of(p) : Optional.empty();
+	private Optional<Plan> plan(EffectiveCluster cluster, ParsedDesign design) {
+		return new Planner().plan(cluster, design.findings().stream().filter(isObstacle).toList()) instanceof Plan p ? Optional.of(p) : Optional.empty();
 	}
 
 	private static Optional<String> content(Plan plan, String node, NativePath path) {

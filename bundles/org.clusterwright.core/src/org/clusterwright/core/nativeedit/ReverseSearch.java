@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.clusterwright.core.diff.TextLines;
@@ -45,6 +46,7 @@ final class ReverseSearch {
 	private final String edited;
 	private final Set<String> before;
 	private final List<NativeChange> changes;
+	private final Predicate<Finding> isObstacle;
 	/** Several choices often come to the same design. */
 	private final Map<String, ParsedDesign> checked = new HashMap<>();
 
@@ -52,7 +54,9 @@ final class ReverseSearch {
 	 * @param before the file's text as it was edited from
 	 * @param changes what differs in the text, on a model that nobody changes
 	 */
-	ReverseSearch(ClusterLanguage language, EditableFormat format, String text, String node, NativePath path, String before, String edited, List<NativeChange> changes) {
+	ReverseSearch(ClusterLanguage language, EditableFormat format, String text, String node, NativePath path, String before, String edited, List<NativeChange> changes,
+			Predicate<Finding> isObstacle) {
+		this.isObstacle = isObstacle;
 		this.language = language;
 		this.editor = new ClusterEditor(language);
 		this.format = format;
@@ -109,7 +113,7 @@ final class ReverseSearch {
 				}
 				round.applied.stream().map(DesignChange::description).filter(d -> !said.contains(d)).forEach(said::add);
 				parsed = checked.computeIfAbsent(design, language::validate);
-				Optional<Finding> error = parsed.findings().stream().filter(Finding::isError).findFirst();
+				Optional<Finding> error = parsed.findings().stream().filter(isObstacle).findFirst();
 				if (error.isPresent()) {
 					return failed("This would cause an error in the design: " + error.get().message());
 				}

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Finding;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.xtext.resource.XtextResource;
 
 /**
@@ -41,6 +43,15 @@ public record ParsedDesign(String text, Optional<Cluster> root, List<Finding> fi
 
 	public boolean hasErrors() {
 		return findings.stream().anyMatch(Finding::isError);
+	}
+
+	/**
+	 * Whether its errors, if it has any, may be those of a cluster that runs as it says. That is so for a design that
+	 * leaves parts of its cluster to others, if its files still say what it says.
+	 */
+	public boolean mayDescribeRunningCluster() {
+		return isWhole() && !new EffectiveCluster(root.get(), Stacks.of(root.get())).unmanaged().isEmpty()
+				&& findings.stream().noneMatch(f -> f.isError() && !f.code().isHazard());
 	}
 
 	/** Whether the parser read all of the text and found all that it refers to. This is known before any rule has run, when there are no findings yet. */

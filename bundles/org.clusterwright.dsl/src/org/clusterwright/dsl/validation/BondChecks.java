@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.design.Bonds;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
@@ -81,7 +82,7 @@ public class BondChecks extends DslChecks {
 			Map<String, EffectiveNic> byName = new HashMap<>();
 			for (EffectiveNic nic : effective.hardware().nics(node)) {
 				byName.put(nic.name().value(), nic);
-				if (nic.mac().isEmpty() && !EffectiveNic.isNamedBySlot(nic.name().value()) && (nic.design().getBond() != null || !nic.networks().isEmpty())
+				if (effective.manages(ManagedPart.NETWORK) && nic.mac().isEmpty() && !EffectiveNic.isNamedBySlot(nic.name().value()) && (nic.design().getBond() != null || !nic.networks().isEmpty())
 						&& !NetworkOwner.leavesAlone(cluster, nic.networks().stream().map(EffectiveNetwork::design).toList())) {
 					report(Code.NIC_WITHOUT_MAC, nic.design(), DesignPackage.Literals.NAMED__NAME, nic.name().value(), Arg.of("node", node.name().value()));
 				}

@@ -56,7 +56,9 @@ import org.clusterwright.formats.services.TimeZoneStep;
 import org.clusterwright.formats.setup.BuildScripts;
 import org.clusterwright.formats.sysctl.RawSysctl;
 import org.clusterwright.formats.sysctl.SysctlPatch;
+import org.clusterwright.formats.systemd.EnabledUnits;
 import org.clusterwright.formats.systemd.HostnameFile;
+import org.clusterwright.formats.systemd.LinkAddresses;
 import org.clusterwright.formats.systemd.LinkFiles;
 import org.clusterwright.formats.systemd.NfsServerDropIn;
 import org.clusterwright.formats.systemd.UnitSteps;
@@ -111,7 +113,7 @@ public final class NativeFormats {
 				firewall, new NfsConf(), new CorosyncConf(), new Cib(),
 				new InstallSources(), new LibvirtDomains(), new HostnameFile(), new Hosts(), network, new LinkFiles(), new RawSysctl(),
 				new DrbdConf(), new RaidArrays(), new MultipathDisks(), new PartitionTables(), new VolumeGroups(), new Fstab(), new LvmConf(), new DlmConf(),
-				TimeZoneStep.SYSTEMD));
+				TimeZoneStep.SYSTEMD, new EnabledUnits(), new LinkAddresses(network)));
 	}
 
 	/** Netplan names the NICs itself. */

@@ -102,12 +102,12 @@ class DamagedSurveyTest {
 	@Test
 	void driftNamesWhatItCouldNotCompareAndInventsNothing() throws IOException {
 		RecordedCluster cluster = new RecordedCluster("built", directory);
-		Drift whole = Drift.of(cluster.changes, DESIGN);
+		Drift whole = cluster.changes.drift(DESIGN);
 		assertEquals(List.of(), whole.items());
 		for (String heading : cluster.sections("node2").get("asked").lines().filter(l -> !l.equals(".")).toList()) {
 			cluster.become("built");
 			cluster.sections("node2").put(STATUS + heading, "1\nInput/output error\n");
-			Drift drift = Drift.of(cluster.changes, DESIGN);
+			Drift drift = cluster.changes.drift(DESIGN);
 			assertEquals(List.of(), drift.items(), heading);
 			assertTrue(drift.unchecked().toString().contains("Input/output error"), heading);
 		}

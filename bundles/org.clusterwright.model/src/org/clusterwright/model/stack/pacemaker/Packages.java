@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
@@ -88,17 +89,19 @@ final class Packages {
 	}
 
 	private void system() {
-		add("time synchronization", BASE, "chrony", "chrony");
+		if (cluster.manages(ManagedPart.CLOCK)) {
+			add("time synchronization", BASE, "chrony", "chrony");
+		}
 		add("unpacking the bundle", BASE, "tar", "");
 		if (cluster.replication().design().isPresent() || !cluster.guests().all().isEmpty()) {
 			add("SELinux settings", BASE, "policycoreutils-python-utils", "");
 		}
 		add("copying between nodes", BASE, "openssh-clients rsync", "openssh-client openssh-server rsync");
 		MailAlerts.of(cluster).ifPresent(a -> add("alerts by email", BASE, "postfix", "postfix"));
-		if (cluster.firewall().managed().value()) {
+		if (cluster.firewall().managed().value() && cluster.manages(ManagedPart.FIREWALL)) {
 			add("the firewall", BASE, "firewalld", "nftables");
 		}
-		cluster.nodes().stream().flatMap(n -> cluster.interfaces().of(n).stream()).forEach(device -> {
+		cluster.nodes().stream().filter(n -> cluster.manages(ManagedPart.NETWORK)).flatMap(n -> cluster.interfaces().of(n).stream()).forEach(device -> {
 			distribution.network().packages(device).forEach(name -> add("the network", BASE, name, name));
 			device.network().filter(n -> !cluster.networks().dns(n).isEmpty()).ifPresent(n -> distribution.network()
 					.nameServerPackages().forEach(name -> add("name servers", BASE, name, name)));

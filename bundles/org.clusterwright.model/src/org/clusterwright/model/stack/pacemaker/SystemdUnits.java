@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -57,14 +58,16 @@ final class SystemdUnits implements BootServices {
 
 	private void system() {
 		if (!cluster.networks().all().isEmpty()) {
-			if (!NetworkOwner.isAllExternal(cluster.design())) {
+			if (!NetworkOwner.isAllExternal(cluster.design()) && cluster.manages(ManagedPart.NETWORK)) {
 				add(distribution.network().unit(), usual(true), "", false);
 			}
-			if (cluster.firewall().managed().value()) {
+			if (cluster.firewall().managed().value() && cluster.manages(ManagedPart.FIREWALL)) {
 				add(distribution.choose("firewalld", "nftables"), usual(true), "", false);
 			}
 		}
-		add(distribution.choose("chronyd", "chrony"), usual(true), "Logs from different nodes only line up if their clocks agree.", true);
+		if (cluster.manages(ManagedPart.CLOCK)) {
+			add(distribution.choose("chronyd", "chrony"), usual(true), "Logs from different nodes only line up if their clocks agree.", true);
+		}
 		add("pcsd", usual(true), "pcs reaches the other nodes through it.", true);
 		if (!cluster.guests().all().isEmpty()) {
 			add(distribution.choose("virtqemud", "libvirtd"), usual(true), "", true);

@@ -1,0 +1,108 @@
+package org.clusterwright.formats.stacks;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.clusterwright.formats.NativeLine;
+import org.clusterwright.formats.NativeReader;
+import org.clusterwright.formats.corosync.CorosyncLayout;
+import org.clusterwright.formats.drbd.DrbdConf;
+import org.clusterwright.formats.drbd.DrbdParser;
+import org.clusterwright.formats.firewalls.FirewalldZones;
+import org.clusterwright.formats.guests.LibvirtDomains;
+import org.clusterwright.formats.ifcfg.Ifcfg;
+import org.clusterwright.formats.ifcfg.IfcfgParser;
+import org.clusterwright.formats.ifupdown.InterfacesFile;
+import org.clusterwright.formats.ifupdown.InterfacesParser;
+import org.clusterwright.formats.imports.ImportableFormat;
+import org.clusterwright.formats.imports.NativeFact;
+import org.clusterwright.formats.ini.IniParser;
+import org.clusterwright.formats.keyfiles.Keyfiles;
+import org.clusterwright.formats.services.NfsConf;
+import org.clusterwright.formats.systemd.LinkFiles;
+import org.clusterwright.formats.xml.XmlParser;
+import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.netplan.NetplanDevice;
+import org.clusterwright.model.netplan.NetplanText;
+
+/** Tells whether two versions of a file say the same to the program that reads it. */
+public final class FileMeaning {
+	/** Those in which the order of the settings means nothing. */
+	private static final List<Kind> BY_FACTS = List.of(new Kind(new DrbdConf(), new DrbdParser()),
+			new Kind(new InterfacesFile(), new InterfacesParser()), new Kind(new Keyfiles(), new IniParser()),
+			new Kind(new Ifcfg(), new IfcfgParser()), new Kind(new LinkFiles(), new IniParser()),
+			new Kind(new NfsConf(), new IniParser()), new Kind(new FirewalldZones(), new XmlParser()),
+			new Kind(new LibvirtDomains(), new XmlParser()));
+	/** Their lines count in order, but comments and spacing do not. */
+	private static final String BY_LINES = "/etc/(nftables\\.conf|chrony.*\\.conf|(sysctl|modprobe|modules-load)\\.d/.*"
+			+ "|hostname|dlm/dlm\\.conf)";
+
+	/** @param reader finds the damage that the facts pass over */
+	private record Kind(ImportableFormat format, NativeReader<?> reader) {
+	}
+
+	private FileMeaning() {
+	}
+
+	/**
+	 * A file of a kind that is not understood is the same only byte for byte.
+	 *
+	 * @param wanted a placeholder in it stands for whatever value the other has there
+	 */
+	public static boolean isSame(String path, String found, String wanted) {
+		if (found.equals(wanted)) {
+			return true;
+		} else if (path.equals("/etc/corosync/corosync.conf")) {
+			return CorosyncLayout.edit(found, wanted).equals(found);
+		} else if (path.equals("/etc/hosts")) {
+			return lookups(found).equals(lookups(wanted));
+		} else if (path.startsWith(NetplanDevice.DIRECTORY + "/")) {
+			return NetplanText.isSame(found, wanted);
+		} else if (path.matches(BY_LINES)) {
+			return words(found).equals(words(wanted));
+		}
+		return BY_FACTS.stream().filter(kind -> kind.format.wants(path)).limit(1)
+				.anyMatch(kind -> kind.reader.read(found).errors().isEmpty()
+						&& haveSameFacts(facts(kind.format, path, found), facts(kind.format, path, wanted)));
+	}
+
+	private static Map<String, List<String>> facts(ImportableFormat format, String path, String text) {
+		List<NativeFact> facts = format.facts(path, text);
+		// Without facts, it is not the kind of file that its path suggests.
+		return facts.isEmpty() ? Map.of("", List.of(words(text).toString()))
+				: facts.stream().collect(Collectors.toMap(NativeFact::key, fact -> List.of(fact.value()),
+						FileMeaning::joined));
+	}
+
+	private static List<String> joined(List<String> first, List<String> second) {
+		return Stream.concat(first.stream(), second.stream()).distinct().toList();
+	}
+
+	private static boolean haveSameFacts(Map<String, List<String>> found, Map<String, List<String>> wanted) {
+		return found.keySet().equals(wanted.keySet()) && wanted.entrySet().stream().allMatch(
+				fact -> fact.getValue().equals(found.get(fact.getKey())) || fact.getValue().size() == 1
+						&& Secrets.PLACEHOLDER.matcher(fact.getValue().getFirst().replace("\"", "")).matches());
+	}
+
+	private static List<List<String>> words(String text) {
+		return NativeLine.split(text).stream().map(NativeLine::key).filter(line -> !line.isEmpty())
+				.map(line -> List.of(line.split("\\s+"))).toList();
+	}
+
+	/** A name leads to its addresses in their order, and an address to the first name on its first line. */
+	private static Map<String, List<String>> lookups(String hosts) {
+		Map<String, List<String>> answers = new HashMap<>();
+		for (List<String> line : words(hosts.replaceAll("#.*", "").toLowerCase(Locale.ROOT))) {
+			String address = line.getFirst();
+			answers.putIfAbsent("address " + address, line.stream().skip(1).limit(1).toList());
+			// The two versions of IP are looked up separately.
+			line.stream().skip(1).forEach(name -> answers.merge(address.contains(":") + " " + name, List.of(address),
+					FileMeaning::joined));
+		}
+		return answers;
+	}
+}

@@ -1,0 +1,169 @@
+package org.clusterwright.tests.apply;
+
+import static org.clusterwright.tests.apply.RecordedCluster.NODES;
+import static org.clusterwright.tests.apply.SimulatedCluster.design;
+import static org.clusterwright.tests.apply.SimulatedCluster.edited;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import org.clusterwright.apply.drift.Drift;
+import org.clusterwright.apply.drift.FoundDesign;
+import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.plan.ChangePlanner;
+import org.clusterwright.apply.run.Proposal;
+import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.step.ChangePlan;
+import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Install;
+import org.clusterwright.apply.step.Step;
+import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.core.bundle.BundleEntry;
+import org.clusterwright.core.export.BundleExport;
+import org.clusterwright.core.imports.DesignImport;
+import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.StartsPrograms;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Imports the recorded machines after they have lost every trace of an apply, and have been edited by hand. */
+@StartsPrograms
+class TakeoverTest {
+	private static final String COROSYNC = "file /etc/corosync/corosync.conf";
+	private static final String MANAGES = "manages resources, corosync";
+	private static final String DISABLED = "<meta_attributes id=\"off\"><nvpair id=\"off-role\" name=\"target-role\" "
+			+ "value=\"Stopped\"/></meta_attributes>";
+
+	private RecordedCluster cluster;
+
+	@BeforeEach
+	void forgetHistory(@TempDir Path directory) {
+		cluster = new RecordedCluster("built", directory);
+		for (String node : NODES) {
+			List.of("entry", "design", "installed", "packages").forEach(heading -> cluster.answer(node, heading, ""));
+			cluster.answer(node, "file /etc/pacemaker/cib.xml", "");
+			cluster.sections(node).put("status of file /etc/pacemaker/cib.xml", "222\n");
+		}
+		cluster.editAll(COROSYNC, "(?m)^ +", "\t");
+		cluster.editAll(COROSYNC, "(?m)^totem \\{", "totem {\n\t# Ask before you change this.");
+		cluster.editAll("file /etc/hosts", " +", "\t");
+		cluster.editAll("units", "UnitFileState=disabled", "UnitFileState=enabled");
+	}
+
+	private String imported() {
+		List<FoundFile> files = new ArrayList<>();
+		for (String node : NODES) {
+			cluster.sections(node).forEach((heading, text) -> {
+				String path = heading.equals("cib") ? "/var/lib/pacemaker/cib/cib.xml" : heading.replace("file ", "");
+				if (path.startsWith("/") && !text.isEmpty()) {
+					files.add(new FoundFile(node + path, path, Optional.of(node), text, false, node, Optional.empty()));
+				}
+			});
+			files.add(new FoundFile(node + "/etc/os-release", "/etc/os-release", Optional.of(node),
+					cluster.sections(node).get("os-release"), false, node, Optional.empty()));
+		}
+		return new DesignImport(Designs.LANGUAGE).read(files, List.of()).text();
+	}
+
+	private Proposal plan(String text) throws IOException {
+		Design design = Design.of(Designs.LANGUAGE.validate(text)).orElseThrow();
+		Draft.Inputs inputs = FoundDesign.addedTo(cluster.changes.survey(design, SecretSource.NONE, false),
+				Designs.LANGUAGE);
+		return new Proposal("test", inputs, ChangePlanner.plan(inputs, Optional.of(cluster.shells())), 0);
+	}
+
+	private static List<String> installed(ChangePlan plan) {
+		return plan.steps().stream().flatMap(step -> step.actions().stream())
+				.flatMap(action -> action instanceof Install install ? install.files().stream() : null)
+				.map(file -> file.path()).distinct().toList();
+	}
+
+	@Test
+	void anImportChangesNothingAndIsNoDrift() throws IOException {
+		String text = imported();
+		assertTrue(text.contains(MANAGES), text);
+		assertEquals("Nothing to change: cluster1 is as designed.", plan(text).plan().summary());
+		Drift drift = cluster.changes.drift(design(text));
+		assertEquals(List.of(), drift.items());
+		assertEquals("no drift", drift.verdict());
+	}
+
+	@Test
+	void oneMorePartIsOneEditAndItsSpellingIsNoChange() throws IOException {
+		String text = imported();
+		assertEquals(List.of(), plan(edited(text, MANAGES, MANAGES + ", hosts")).plan().steps());
+		assertEquals(List.of("Install packages"), plan(edited(text, MANAGES, MANAGES + ", packages")).plan().steps()
+				.stream().filter(step -> step.kind() != StepKind.CHECK).map(Step::title).toList());
+	}
+
+	@Test
+	void theFirstChangeTouchesNoFileAndKnowsTheWayBack() throws IOException {
+		String text = imported();
+		Proposal proposal = plan(edited(text, "rw,sync", "ro,sync"));
+		assertEquals(List.of(), proposal.plan().obstacles());
+		assertEquals(List.of(), installed(proposal.plan()));
+		assertEquals(text, proposal.inputs().previous().orElseThrow().parsed().text());
+	}
+
+	@Test
+	void corosyncConfKeepsItsLayout() throws IOException {
+		String text = imported();
+		Proposal proposal = plan(edited(text, MANAGES, MANAGES + "\n    totem { token 9s }"));
+		assertEquals(List.of("/etc/corosync/corosync.conf"), installed(proposal.plan()));
+		assertEquals(cluster.sections("node1").get(COROSYNC),
+				proposal.design().text("node1", "/etc/corosync/corosync.conf").replace("\ttoken: 9000\n", ""));
+		assertEquals(List.of(), plan(proposal.inputs().previous().orElseThrow().parsed().text()).plan().steps());
+	}
+
+	@Test
+	void aResourceThatWasDisabledAtTheImportCanBeEnabledInTheDesign() throws IOException {
+		cluster.editAll("cib", "(<group id=\"files\"[^>]*>)", "$1" + DISABLED);
+		String text = imported();
+		Proposal proposal = plan(text.replaceFirst("meta off: target-role=Stopped.*", ""));
+		assertTrue(proposal.plan().steps().stream().anyMatch(step -> step.diff().contains("target-role")), text);
+		assertTrue(proposal.inputs().previous().orElseThrow().parsed().text().contains("target-role=Stopped"));
+	}
+
+	@Test
+	void anErrorThatTheClusterHasDoesNotStopAPlan() throws IOException {
+		cluster.editAll("cib", "(?s)<primitive [^>]*class=\"stonith\".*?</primitive>", "");
+		cluster.editAll("cib", "(?s)<rsc_location [^>]*rsc=\"fence[^>]*/>|<fencing-topology>.*</fencing-topology>", "");
+		String text = imported();
+		assertTrue(Designs.LANGUAGE.validate(text).hasErrors());
+		assertEquals(List.of(), plan(text).plan().steps());
+		assertFalse(plan(edited(text, "rw,sync", "ro,sync")).plan().steps().isEmpty());
+	}
+
+	@Test
+	void anErrorThatTheEditBringsIsRefused() {
+		String text = edited(imported(), MANAGES, MANAGES + "\n    property more: stonith-enabled=false");
+		Refusal refusal = assertThrows(Refusal.class, () -> plan(text));
+		assertTrue(refusal.getMessage().contains("an error that the cluster is not known to have"));
+	}
+
+	@Test
+	void blankMachinesAreNotSetUp() throws IOException {
+		String text = imported();
+		cluster.become("blank");
+		assertTrue(plan(text).plan().obstacles().getFirst().contains("the design must also manage storage, network"));
+	}
+
+	@Test
+	void aBundleHasOnlyWhatIsManaged() throws IOException {
+		Design design = design(imported());
+		assertFalse(design.text("node1", "/etc/hosts").isEmpty());
+		assertEquals(List.of("files/etc/corosync/corosync.conf", "files/etc/pacemaker/cib.xml"),
+				BundleExport.installers(design.parsed(), design.plan()).getFirst().entries().stream()
+						.map(BundleEntry::path).filter(path -> path.matches("(files|patches)/.*")).sorted().toList());
+	}
+}
