@@ -24,6 +24,7 @@ import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Raw;
+import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
@@ -131,6 +132,12 @@ public class GuestChecks extends DslChecks {
 		effective(design).services().all().forEach(vm -> imagesFollow(effective(design), vm));
 	}
 
+	/** @deprecated The check runs on the whole design, to see stated guests too. */
+	@Deprecated
+	public void imagesFollowTheGuest(VmService vm) {
+		effective(vm).services().instances(vm).forEach(service -> imagesFollow(effective(vm), service));
+	}
+
 	private void imagesFollow(EffectiveCluster cluster, EffectiveService vm) {
 		cluster.guests().runBy(vm).stream().flatMap(g -> g.diskPaths().stream())
 				.filter(p -> p.value().startsWith("/") && !p.value().startsWith("/dev/") && cluster.volumes().sharedAt(p.value()).isEmpty())
@@ -216,9 +223,18 @@ public class GuestChecks extends DslChecks {
 
 	@Check
 	public void definitionIsFound(Cluster design) {
-		Guests guests = effective(design).guests();
-		effective(design).services().all().forEach(vm -> vm.guest().filter(guest -> !guests.isOnlyNamed(guest))
-				.ifPresent(guest -> definitionIsIn(guests.definitions(guest).value(), vm)));
+		effective(design).services().all().forEach(vm -> definitionIsFound(effective(design).guests(), vm));
+	}
+
+	/** @deprecated The check runs on the whole design, to see stated guests too. */
+	@Deprecated
+	public void definitionIsFound(VmService vm) {
+		effective(vm).services().instances(vm).forEach(service -> definitionIsFound(effective(vm).guests(), service));
+	}
+
+	private void definitionIsFound(Guests guests, EffectiveService vm) {
+		vm.guest().filter(guest -> !guests.isOnlyNamed(guest))
+				.ifPresent(guest -> definitionIsIn(guests.definitions(guest).value(), vm));
 	}
 
 	private void definitionIsIn(String directory, EffectiveService vm) {
