@@ -123,7 +123,7 @@ class ExtendingTest {
 	@Test
 	void anAddressIsAFreeOneThatClientsReach() {
 		add("nfs", "ip");
-		assertEquals(List.of("monitor-link=yes"), rows("192.168.1.22/24"));
+		assertEquals(List.of("monitor-link=yes", "host-name="), rows("192.168.1.22/24"));
 		text = DESIGN.replace("start ip 192.168.1.20/24", "");
 		add("nfs", "ip");
 		assertEquals("ip 192.168.1.10/24", started().getLast());
