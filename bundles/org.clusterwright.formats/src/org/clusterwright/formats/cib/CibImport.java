@@ -92,6 +92,9 @@ final class CibImport {
 		boolean whole = file.alone() && cib.root().value("epoch").isPresent();
 		if (!whole) {
 			dropState();
+		} else if (cib.root().child("status").isEmpty()) {
+			// A missing section means the same as an empty one, and is not worth a configure block.
+			cib.root().add("status", cib.root().origin());
 		}
 		hidePasswords(cib.root(), "password");
 		List<ConfigElement> status = cib.root().children("status").stream().filter(s -> !s.children().isEmpty()).toList();

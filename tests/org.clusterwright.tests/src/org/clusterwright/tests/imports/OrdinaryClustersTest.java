@@ -116,6 +116,15 @@ class OrdinaryClustersTest {
 	}
 
 	@Test
+	void aCibWithoutItsStatusNeedsNoConfigureBlock() throws IOException {
+		String cib = TEMPLATE.formatted(primitive("job", "ocf:pacemaker:Dummy"), "");
+		ImportedDesign design = DesignImportTest
+				.read(Files.writeString(directory.resolve("cib.xml"), cib.replace("<status/>", "")));
+		assertFalse(design.text().contains("configure"), design.text());
+		assertEquals(Meaning.ofXml(cib), Meaning.ofXml(generated(design)));
+	}
+
+	@Test
 	void withoutNetworksTheLossOfASwitchIsUnknown() throws IOException {
 		EffectiveCluster cluster = Designs.effective(DesignImportTest.read(CLUSTERS.resolve("apache-drbd/nodes"))
 				.text());
