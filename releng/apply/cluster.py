@@ -45,21 +45,13 @@ class Answer:
         return self.output + self.errors
 
 
-class Cluster:
-    def __init__(self, design: Design, directory: pathlib.Path) -> None:
-        # The design that the nodes have.
-        self.design = design
-        self.directory = directory
-        self.file = directory / "trial.cluster"
-        self.ssh_config = ""
+class Commands:
+    """Runs Clusterwright here, and scripts as root on the nodes."""
+
+    def __init__(self, ssh_config: str = "") -> None:
+        self.ssh_config = ssh_config
         # All that the commands have printed.
         self.transcript: list[str] = []
-        self.secrets: list[str] = []
-        self.seen_events = 0
-        self.write(design)
-
-    def write(self, design: Design) -> None:
-        self.file.write_text(design.text())
 
     @staticmethod
     def command(*arguments: str | pathlib.Path) -> list[str]:
@@ -74,6 +66,31 @@ class Cluster:
             self.transcript.append(f"$ clusterwright {words}\n{answer.text}")
         expect(answer.exit in exits, f"{words}: exit code {answer.exit}\n{answer.text}")
         return answer
+
+    def attempt(self, node: str, script: str) -> Answer:
+        done = subprocess.run(["ssh", "-F", self.ssh_config, "-o", "ConnectTimeout=30", node, "sh"], input=script,
+                              capture_output=True, text=True, errors="replace", timeout=PATIENCE)
+        return Answer(done.returncode, done.stdout, done.stderr)
+
+    def on(self, node: str, script: str) -> str:
+        answer = self.attempt(node, script)
+        expect(answer.exit == 0, f"{node}: {script}: exit code {answer.exit}\n{answer.text}")
+        return answer.output
+
+
+class Cluster(Commands):
+    def __init__(self, design: Design, directory: pathlib.Path) -> None:
+        super().__init__()
+        # The design that the nodes have.
+        self.design = design
+        self.directory = directory
+        self.file = directory / "trial.cluster"
+        self.secrets: list[str] = []
+        self.seen_events = 0
+        self.write(design)
+
+    def write(self, design: Design) -> None:
+        self.file.write_text(design.text())
 
     def up(self) -> None:
         answer = self.run("practice", self.file, "up", exits=(0, 1, 2))
@@ -91,16 +108,6 @@ class Cluster:
 
     def members(self) -> list[str]:
         return [f"node{number}" for number in self.design.nodes]
-
-    def attempt(self, node: str, script: str) -> Answer:
-        done = subprocess.run(["ssh", "-F", self.ssh_config, "-o", "ConnectTimeout=30", node, "sh"], input=script,
-                              capture_output=True, text=True, errors="replace", timeout=PATIENCE)
-        return Answer(done.returncode, done.stdout, done.stderr)
-
-    def on(self, node: str, script: str) -> str:
-        answer = self.attempt(node, script)
-        expect(answer.exit == 0, f"{node}: {script}: exit code {answer.exit}\n{answer.text}")
-        return answer.output
 
     def on_any(self, script: str) -> str:
         return self.on(self.members()[0], script)

@@ -48,11 +48,15 @@ def run(name: str, words: list[str]) -> bool:
     return True
 
 
-def main() -> int:
-    name, *words = sys.argv[1:] or [""]
-    # So that the cluster is taken down.
+def exit_on_signals() -> None:
+    """So that the cluster is taken down."""
     for number in signal.SIGINT, signal.SIGTERM, signal.SIGHUP:
         signal.signal(number, lambda *_: sys.exit(130))
+
+
+def main() -> int:
+    name, *words = sys.argv[1:] or [""]
+    exit_on_signals()
     start = time.monotonic()
     try:
         if not run(name, words):

@@ -15,16 +15,20 @@ def is_complete(snapshot: Path) -> bool:
     return (snapshot / "state.json").exists()
 
 
+def hardware_digest(rack: Rack, system: object) -> str:
+    # These files decide what QEMU's devices look like, and a snapshot only loads into the same ones.
+    code = [Path(__file__).with_name(name).read_bytes() for name in ("machine.py", "disks.py")]
+    hardware = [machine.hardware for machine in rack.machines.values()]
+    return digest(code, hardware, system, rack.clock.stretch, has_kvm())
+
+
 class Snapshots:
     """One of the blank machines and one of the built cluster. Each takes gigabytes, so older ones are deleted."""
 
     def __init__(self, rack: Rack, by_apply: bool, site: Site | None) -> None:
-        # These files decide what QEMU's devices look like, and a snapshot only loads into the same ones.
-        code = [Path(__file__).with_name(name).read_bytes() for name in ("machine.py", "disks.py")]
-        hardware = [machine.hardware for machine in rack.machines.values()]
         folder = image.cache() / f"snapshots-{rack.design.name}-{rack.design.stack}{'-stock' if site else ''}"
         system = (rack.image, site.repository, INSTALLER, LOCK_ROOT) if site else rack.image
-        self.blank = folder / digest(code, hardware, system, rack.clock.stretch, has_kvm()) / "blank"
+        self.blank = folder / hardware_digest(rack, system) / "blank"
         # The built machines depend on what is installed, run and typed, not on the prose of the manuals.
         files = [(name, text) for bundle in rack.design.bundles.values() for name, text in read_bundle(bundle).items()
                  if "/" in name or name.endswith(".sh")]
