@@ -20,7 +20,8 @@ SYSTEM = r"""set -e
 find /etc -printf 'entry %p %y %m %u:%g %l\n'
 find /etc -type f -exec sha256sum {} + | sed -E 's/^(\S+)  (.*)/content \2 \1/'
 dpkg-query --show --showformat 'package ${Package} ${Version} ${db:Status-Abbrev}\n'
-systemctl list-unit-files --no-legend --state=enabled,masked | awk '{ print "unit", $1, $2 }'
+units=$(systemctl --root=/ list-unit-files --no-legend --state=enabled,masked)
+echo "$units" | awk '{ print "unit", $1, $2 }'
 echo "processes $(pidof corosync pacemakerd)"
 """
 # What the site's name service would answer with this node. Floating addresses are not in its files.
@@ -111,25 +112,29 @@ class Takeover:
         found = self.built()
         with self.check("import"):
             self.run("import", *self.sources(), "-o", self.design)
-        if self.design.exists():
-            self.expect_no_change(self.design, "after the import")
+        unchanged = self.design.exists() and self.expect_no_change(self.design, "after the import")
         with self.check("looking has changed nothing"):
             self.expect_same(found, self.state())
             written = "".join(self.site.on_each("find /var/lib -maxdepth 1 -name 'clusterwright*'"))
             expect(not written, f"the nodes now have {written}")
         for number, edit in enumerate(self.style.edits, 1):
             # Otherwise, apply would do whatever that plan has listed.
-            if not self.faults:
-                self.edit_and_roll_back(edit, self.folder / f"edit{number}.cluster")
+            if unchanged:
+                unchanged = self.edit_and_roll_back(edit, self.folder / f"edit{number}.cluster")
 
-    def expect_no_change(self, design: pathlib.Path, when: str) -> None:
+    def expect_no_change(self, design: pathlib.Path, when: str) -> bool:
+        """Whether the plan is empty."""
+        earlier = len(self.faults)
         with self.check(f"plan has nothing to change {when}"):
             said = self.run("plan", design).text
             expect("Nothing to change" in said, f"it says:\n{said}")
+        empty = len(self.faults) == earlier
         with self.check(f"drift finds none {when}"):
             self.run("drift", design)
+        return empty
 
-    def edit_and_roll_back(self, edit: Edit, edited: pathlib.Path) -> None:
+    def edit_and_roll_back(self, edit: Edit, edited: pathlib.Path) -> bool:
+        """Whether the imported design has an empty plan again."""
         before = self.state()
         applied = False
         with self.check(f"{edit.old} -> {edit.new} changes that value and nothing else"):
@@ -140,12 +145,12 @@ class Takeover:
             applied = True
             self.expect_same(before, self.state(), edit)
         if not applied:
-            return
+            return False
         self.expect_no_change(edited, "after the edit")
         with self.check("rollback undoes it"):
             self.run("rollback", edited, "--yes")
             self.expect_same(before, self.state(), edit, undone=True)
-        self.expect_no_change(self.design, "after the rollback")
+        return self.expect_no_change(self.design, "after the rollback")
 
     def expect_same(self, before: State, after: State, edit: Edit | None = None, undone: bool = False) -> None:
         """Except for the edit."""

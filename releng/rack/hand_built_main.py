@@ -58,12 +58,19 @@ def restore_built(rack: Rack, script: str, logs: Path) -> None:
     if not is_complete(built):
         shutil.rmtree(built.parent, ignore_errors=True)
         built.mkdir(parents=True)
-        rack.restore(blank)
+        restore(rack, blank)
         build(rack, script, logs)
         expect_unharmed(rack)
         say("saving a snapshot")
         rack.save(built)
-    rack.restore(built)
+    restore(rack, built)
+
+
+def restore(rack: Rack, snapshot: Path) -> None:
+    rack.restore(snapshot)
+    # On a busy host, the first login can take longer than ssh waits.
+    in_parallel(lambda console: rack.clock.wait_until(console.connect, 120, f"{console.name} answers"),
+                rack.consoles.values())
 
 
 def expect_unharmed(rack: Rack) -> None:
