@@ -89,7 +89,7 @@ public final class StepScript {
 			List<String> what) {
 		StepScript script = new StepScript(owner, nodes, fixed, what, "");
 		for (EffectiveNode node : nodes) {
-			String host = node.uname().value();
+			String host = node.systemName().value();
 			String others = Stream.of(host.split("\\.", 2)[0], node.name().value()).filter(n -> !n.equals(host))
 					.distinct().map(n -> " " + n).collect(Collectors.joining());
 			if (!others.isEmpty()) {
@@ -129,7 +129,7 @@ public final class StepScript {
 
 	private void hosts(List<EffectiveNode> nodes, String between, UnaryOperator<String> word) {
 		for (int i = 0; i < nodes.size(); i++) {
-			Effective<String> uname = nodes.get(i).uname();
+			Effective<String> uname = nodes.get(i).systemName();
 			out.put(fixed, i == 0 ? "" : between).put(uname.origin(), word.apply(uname.value()));
 		}
 	}

@@ -48,7 +48,7 @@ public final class IdentityCheck {
 	}
 
 	private boolean checkMachine(EffectiveNode node, NodeState state) {
-		String uname = node.uname().value();
+		String uname = node.systemName().value();
 		if (!List.of(uname, uname.split("\\.")[0], state.name()).contains(state.fact("uname"))) {
 			draft.refuse("The machine that answers for " + state.name() + " is " + state.fact("uname") + ", not "
 					+ uname + ". Check the address and your SSH configuration. A node is never renamed: remove it and "

@@ -115,7 +115,7 @@ public final class LiveCib {
 		CibElement cib = live;
 		for (NodeState node : draft.state().nodes()) {
 			if (node.hasMark(Marks.STANDBY)) {
-				cib = CibEdits.withStandby(cib, node.fact("uname"), false);
+				cib = CibEdits.withStandby(cib, draft.uname(node), false);
 			}
 		}
 		cib = draft.state().hasMark(Marks.MAINTENANCE) ? CibEdits.withProperty(cib, MAINTENANCE_MODE, false) : cib;

@@ -120,7 +120,7 @@ public final class Membership {
 
 	void addLeave(NodeOutages outages) throws IOException {
 		for (String uname : leaving.values()) {
-			Optional<NodeState> node = draft.state().nodes().stream().filter(n -> n.fact("uname").equals(uname))
+			Optional<NodeState> node = draft.state().nodes().stream().filter(n -> draft.uname(n).equals(uname))
 					.findAny();
 			boolean isOnline = draft.isOffline() || draft.state().speaker().flatMap(NodeState::monitor)
 					.filter(monitor -> monitor.online().contains(uname)).isPresent();

@@ -59,7 +59,7 @@ final class NodeOutages {
 						"corosync has " + members + (members == 1 ? " node" : " nodes"), JOIN)
 				.run(nodes, "systemctl start pacemaker")
 				.await(nodes, ClusterMonitor.COMMAND
-				+ " | grep \"<node name=.$(uname -n). .*online=.true.*pending=.false\"",
+				+ " | grep \"<node name=.$(crm_node -n). .*online=.true.*pending=.false\"",
 						"Pacemaker has the node online", JOIN);
 	}
 
@@ -134,7 +134,7 @@ final class NodeOutages {
 	}
 
 	private void endStandby(StepBuilder step, String name) {
-		String uname = draft.node(name).fact("uname");
+		String uname = draft.uname(draft.node(name));
 		step.run(List.of(name), standby(uname, "--delete")).add(Marks.clear(List.of(name), Marks.STANDBY));
 		forecast.note(c -> CibEdits.withStandby(c, uname, false));
 	}

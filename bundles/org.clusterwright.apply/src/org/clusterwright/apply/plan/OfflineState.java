@@ -34,7 +34,7 @@ public final class OfflineState {
 		Optional<EffectiveNode> old = earlier.node(name);
 		boolean hasDevice = old.isPresent() && earlier.software().hasCib()
 				&& CorosyncSettings.parse(earlier.text(name, CorosyncSettings.PATH)).hasQuorumDevice();
-		sections.put("facts", "uname " + old.or(() -> later.node(name)).orElseThrow().uname().value()
+		sections.put("facts", "uname " + old.or(() -> later.node(name)).orElseThrow().systemName().value()
 				+ (hasDevice ? "\nqdevice-certificates yes" : "") + "\ntimezone "
 				+ old.flatMap(node -> TimeZoneChange.wanted(cluster)).orElse(""));
 		if (later.practice().isEmpty()) {

@@ -116,6 +116,13 @@ public final class Draft {
 		return nodes.stream().map(name -> design().node(name).orElseThrow().uname().value()).toList();
 	}
 
+	/** The name that the cluster has for a node, which may have left the design. */
+	public String uname(NodeState node) {
+		return design().node(node.name()).or(() -> previous().flatMap(old -> old.node(node.name())))
+				.filter(known -> !known.systemName().value().equals(known.uname().value()))
+				.map(known -> known.uname().value()).orElseGet(() -> node.fact("uname"));
+	}
+
 	/** Whether the whole cluster is still to be built. */
 	public boolean isBuild() {
 		return members().isEmpty();

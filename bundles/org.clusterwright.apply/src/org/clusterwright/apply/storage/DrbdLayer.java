@@ -144,7 +144,7 @@ final class DrbdLayer {
 		NodeStorage storage = site.on(node);
 		String name = resource.name().value();
 		// Only the installed path of a disk that gets a stable name has been looked at.
-		String installed = storage.drbd().hosts(name).getOrDefault(node.uname().value(), Map.of())
+		String installed = storage.drbd().hosts(name).getOrDefault(node.systemName().value(), Map.of())
 				.getOrDefault(volume.number() + " backing", "");
 		return volume.on(node).flatMap(copy -> copy.disk().map(disk -> storage.drbd().isAttached(name, volume.number())
 				|| (copy.metaDevice().isPresent()

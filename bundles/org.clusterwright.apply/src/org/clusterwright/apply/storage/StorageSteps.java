@@ -175,7 +175,7 @@ public final class StorageSteps {
 	/** Where Pacemaker must stop DRBD before {@link #addSteps}. */
 	public List<Eviction> evictions() {
 		return moves.stream().flatMap(move -> draft.cluster().nodes().stream()
-				.filter(node -> move.gone().contains(node.uname().value()))
+				.filter(node -> move.gone().contains(node.systemName().value()))
 				.map(node -> new Eviction(move.name(), node.name().value()))).toList();
 	}
 

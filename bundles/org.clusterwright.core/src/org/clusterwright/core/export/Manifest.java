@@ -31,7 +31,7 @@ final class Manifest {
 		line("cluster", cluster.name().value());
 		line("config_version", String.valueOf(cluster.version().value()));
 		line("node", node.name().value());
-		line("host", node.uname().value());
+		line("host", node.systemName().value());
 		cluster.hardware().nics(node).stream().flatMap(n -> n.mac().stream()).map(m -> m.value().lowerCase()).distinct().forEach(m -> line("mac", m));
 		secrets.forEach(s -> line("secret", s));
 		packages.forEach(p -> line("package", p.name()));

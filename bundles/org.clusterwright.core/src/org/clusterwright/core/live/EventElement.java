@@ -44,6 +44,7 @@ public final class EventElement {
 
 	private static boolean is(EffectiveNode node, String called) {
 		return LogFilter.isNamed(node.name().value(), called) || LogFilter.isNamed(node.hostName().value(), called) || LogFilter.isNamed(node.uname().value(), called)
+				|| LogFilter.isNamed(node.systemName().value(), called)
 				|| String.valueOf(node.id().value()).equals(called);
 	}
 

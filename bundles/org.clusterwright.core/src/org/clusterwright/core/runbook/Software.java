@@ -25,7 +25,7 @@ public final class Software {
 	public static void system(RunbookCluster site, DocumentBuilder out) {
 		out.section("The operating system");
 		out.text("A minimal installation is enough. In the installer, give " + (site.nodes().size() == 1 ? "the machine its full name:" : "each machine its full host name, exactly as shown:"));
-		out.table(List.of("Node", "Host name"), site.nodes().stream().map(n -> List.of(RunbookCluster.code(n), RunbookCluster.code(n.uname()))).toList());
+		out.table(List.of("Node", "Host name"), site.nodes().stream().map(n -> List.of(RunbookCluster.code(n), RunbookCluster.code(n.systemName()))).toList());
 		disks(site, out);
 		arrays(site, out);
 		List<EffectiveVolume> volumes = site.cluster().volumes().all().stream().filter(site.cluster().volumes()::isInstalled).toList();

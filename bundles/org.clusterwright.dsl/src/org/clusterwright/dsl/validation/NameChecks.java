@@ -56,6 +56,9 @@ public class NameChecks extends DslChecks {
 				reportValue(Code.BAD_VALUE, Severity.ERROR, uname, node, Arg.of("parameter", "uname"), taken ? "another node has the same host name" : "not a valid host name");
 			}
 		});
+		Settings.text(node, "system-name").filter(name -> !Names.isSafe(node, name.value()))
+				.ifPresent(name -> reportValue(Code.BAD_VALUE, Severity.ERROR, name, node,
+						Arg.of("parameter", "system-name"), "not a valid host name"));
 	}
 
 	/** Sections too: a second {@code totem} block would be two answers to one question. */

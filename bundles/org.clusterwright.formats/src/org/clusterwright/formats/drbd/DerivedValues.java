@@ -86,7 +86,7 @@ final class DerivedValues {
 		EffectiveCluster cluster = draft.effective();
 		for (DrbdPeer peer : peers().toList()) {
 			EffectiveNode node = cluster.node(peer.getNode()).orElseThrow();
-			unset(peer, "uname", node.uname().value());
+			unset(peer, "uname", node.systemName().value());
 			unset(peer, "node-id", String.valueOf(node.id().value()));
 			cluster.networks().replicationNetwork().flatMap(n -> cluster.networks().address(node, n)).ifPresent(a -> unset(peer, "address", a.value().toString()));
 			if (peer.getStatements().isEmpty() && peer.getDisk() == null) {

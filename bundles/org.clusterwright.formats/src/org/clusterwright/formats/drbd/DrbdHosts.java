@@ -24,7 +24,7 @@ final class DrbdHosts {
 
 	/** The node with this name, address or short name, or else a new one. */
 	Node find(String name, String address) {
-		return found.computeIfAbsent(name, n -> draft.node(name).or(() -> first(node -> node.uname().value().equals(name))).or(() -> first(node -> hasAddress(node, address)))
+		return found.computeIfAbsent(name, n -> draft.node(name).or(() -> first(node -> node.systemName().value().equals(name))).or(() -> first(node -> hasAddress(node, address)))
 				.or(() -> first(node -> shortName(node.name().value()).equals(shortName(name)))).orElseGet(() -> add(name)));
 	}
 

@@ -80,7 +80,7 @@ final class GroupImport {
 
 	/** EL6's installer calls the system's group vg_HOST, without the hyphens. */
 	private boolean isNamedAfterNode(FoundGroup group) {
-		return cluster.nodes().stream().flatMap(n -> Stream.of(n.name(), n.uname()))
+		return cluster.nodes().stream().flatMap(n -> Stream.of(n.name(), n.uname(), n.systemName()))
 				.anyMatch(n -> group.name().text().replace("-", "").equalsIgnoreCase("vg_" + n.value().replaceAll("\\..*|-", "")));
 	}
 

@@ -239,7 +239,7 @@ final class PartitionStep {
 	}
 
 	private void onlyOn(EffectiveNode node, TracedWriter out) {
-		out.line(node.uname().origin(), "writer=" + ShellWords.quote(node.uname().value()));
+		out.line(node.systemName().origin(), "writer=" + ShellWords.quote(node.systemName().value()));
 		out.line(disk.shared().origin(), "[ ! -b \"$disk\" ] || [ \"$(uname -n)\" = \"$writer\" ] || die \"$disk is shared: run this script on $writer first; nothing was changed\"");
 	}
 

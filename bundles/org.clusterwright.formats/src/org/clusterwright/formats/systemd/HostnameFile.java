@@ -37,7 +37,7 @@ public final class HostnameFile implements ImportableFormat {
 	@Override
 	public List<NativeFile> compared(EffectiveCluster cluster) {
 		return cluster.nodes().stream().<NativeFile>map(node -> new NativeFile.Whole(PATH, 0644, NativeSyntax.PLAIN,
-				new TracedWriter().line(node.uname().origin(), ShellWords.comment(node.uname().value())).finish(), Optional.of(node))).toList();
+				new TracedWriter().line(node.systemName().origin(), ShellWords.comment(node.systemName().value())).finish(), Optional.of(node))).toList();
 	}
 
 	@Override
@@ -70,10 +70,13 @@ public final class HostnameFile implements ImportableFormat {
 		if (Statements.all(draft.design(), Node.class).isEmpty() && domains.size() == 1 && !domains.getFirst().isEmpty()) {
 			Parameters.set(draft.design(), "domain", domains.getFirst());
 		}
+		// Corosync or Pacemaker has named these. A node that is listed by its address is called like its machine.
+		List<Node> named = Statements.all(draft.design(), Node.class).stream()
+				.filter(node -> !node.getName().matches("[0-9.]+|.*:.*")).toList();
 		for (FoundFile file : files) {
 			Node node = draft.nodeOf(file.withNode(file.node().or(() -> Optional.of(name(file).split("\\.")[0]))));
-			if (!draft.effective().node(node).orElseThrow().uname().value().equals(name(file))) {
-				Parameters.set(node, "uname", name(file));
+			if (!draft.effective().node(node).orElseThrow().systemName().value().equals(name(file))) {
+				Parameters.set(node, named.contains(node) ? "system-name" : "uname", name(file));
 			}
 		}
 	}

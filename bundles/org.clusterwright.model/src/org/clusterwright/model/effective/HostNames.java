@@ -72,7 +72,7 @@ public final class HostNames {
 	/** The networks over which nodes reach each other by their host names: the cluster network, unless {@code names} puts them elsewhere. */
 	public List<EffectiveNetwork> hostNetworks() {
 		if (hostNetworks == null) {
-			hostNetworks = cluster.nodes().stream().flatMap(n -> network(n, n.uname().value()).or(cluster.networks()::clusterNetwork).stream()).distinct().toList();
+			hostNetworks = cluster.nodes().stream().flatMap(n -> network(n, n.systemName().value()).or(cluster.networks()::clusterNetwork).stream()).distinct().toList();
 		}
 		return hostNetworks;
 	}
@@ -98,7 +98,7 @@ public final class HostNames {
 
 	/** What uname -n prints on the node, without the domain. */
 	public static String shortUname(EffectiveNode node) {
-		return node.uname().value().replaceFirst("\\..*", "");
+		return node.systemName().value().replaceFirst("\\..*", "");
 	}
 
 	private Effective<String> usualName(EffectiveNode node, EffectiveNetwork network) {

@@ -14,7 +14,7 @@ public record ReplicaHost(EffectiveNode node, Optional<DrbdPeer> peer, Optional<
 
 	/** The name after {@code on}: what uname -n prints. */
 	public Effective<String> name() {
-		return peer.flatMap(p -> Settings.text(p, "uname")).orElse(node.uname());
+		return peer.flatMap(p -> Settings.text(p, "uname")).orElse(node.systemName());
 	}
 
 	/** DRBD 9 stores it in the metadata, so it follows the node's id and never the order of the hosts. */

@@ -13,6 +13,7 @@ import org.clusterwright.core.imports.DesignImport;
 import org.clusterwright.core.plan.ComparedFiles;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,17 @@ class RunningSystemImportTest {
 		assertTrue(with.contains("mac 02:00:00:00:00:11") && with.contains("mac 02:00:00:00:00:2A"), with);
 		assertEquals(List.of(), generated(with).stream().filter(not(generated(without)::contains)).toList());
 		assertEquals(generated(without).size(), generated(with).size());
+	}
+
+	@Test
+	void theClusterMayKnowAMachineByAnotherName() {
+		List<FoundFile> files = files(StackName.DEBIAN12);
+		files.replaceAll(file -> !file.path().equals("/etc/hostname") ? file
+				: file(file.root(), file.path(), "db-" + file.root() + ".example.com\n"));
+		String design = imported(StackName.DEBIAN12, files);
+		assertFalse(design.contains("configure"), design);
+		EffectiveNode node = Designs.effective(design).nodes().getFirst();
+		assertEquals(List.of("n1", "db-n1.example.com"), List.of(node.uname().value(), node.systemName().value()));
 	}
 
 	@Test

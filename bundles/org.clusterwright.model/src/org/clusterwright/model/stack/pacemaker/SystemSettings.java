@@ -27,7 +27,7 @@ final class SystemSettings {
 			Map.entry("bonds as-written", "Whether only the parameters of this block are set. The mode then defaults to balance-rr."),
 			Map.entry("nic as-written", "Whether the NIC already has this name on the node, so that no .link file is generated for it."),
 			Map.entry("ethtool", "Link settings in the syntax of ethtool -s, as in \"speed 1000 duplex full autoneg on\"."),
-			Map.entry("uname", "What uname -n prints on the node, if that is not its name in corosync.conf."),
+			Map.entry("uname", "The node's host name, also in corosync.conf and the CIB, if that is not its name and domain."),
 			Map.entry("ring1-name", "The node's name or address on the second corosync link. The default comes from the network with the role ring1."),
 			Map.entry("manage", "Whether to generate the firewall configuration."));
 
@@ -39,6 +39,9 @@ final class SystemSettings {
 		NetworkSettings.BLOCKS.forEach((block, specs) -> common.put(block, specs.stream().map(s -> described(block, s, distribution)).toList()));
 		return Stream.of(common, distribution.network().deviceSettings(), Map.of(
 				"cluster", distribution.network().clusterSettings(),
+				"node", List.of(SettingSpec.of("system-name", ValueType.TEXT,
+						"What uname -n prints on the node, if corosync and Pacemaker know it by another name.",
+						"corosync.conf(5)")),
 				"bonds", List.of(
 						bond("xmit-hash-policy", "How packets are distributed across links.", "layer2 layer3+4 layer2+3 encap2+3 encap3+4 vlan+srcmac 0 1 2 3 4 5"),
 						bond("arp-validate", "Which links' ARP replies are validated.", "none active backup all filter filter_active filter_backup 0 1 2 3 4 5 6")),
