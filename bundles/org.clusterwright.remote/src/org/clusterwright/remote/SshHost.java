@@ -173,6 +173,12 @@ public record SshHost(String name, String address, int port, String user, List<S
 				newKeys, timeout, keepAlive, algorithms, security);
 	}
 
+	/** The same host under another name for people. Its key may be known under that name too. */
+	public SshHost named(String other) {
+		return new SshHost(other, address, port, user, Stream.concat(keyNames.stream(), Stream.of(other)).distinct().toList(),
+				keys, onlyKeys, agent, via, knownHosts, newKeys, timeout, keepAlive, algorithms, security);
+	}
+
 	/** The same host for another of its users. */
 	public SshHost as(String other) {
 		return new SshHost(name, address, port, other, keyNames, keys, onlyKeys, agent, via, knownHosts, newKeys, timeout, keepAlive, algorithms, security);

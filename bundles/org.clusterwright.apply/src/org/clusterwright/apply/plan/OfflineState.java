@@ -44,7 +44,8 @@ public final class OfflineState {
 		earlier.describedFiles(name).forEach(file -> sections.put("file " + Design.target(file), file.content().text()));
 		later.files(name).forEach(file -> sections.put("patched " + Design.target(file), file.content().text()));
 		if (old.isPresent()) {
-			sections.put("modes", lines(earlier.describedFiles(name).stream().filter(NativeFile.Whole.class::isInstance)
+			sections.put("modes", lines(earlier.describedFiles(name).stream()
+					.filter(NativeFile.Whole.class::isInstance)
 					.map(file -> Integer.toOctalString(file.mode()) + " 0 " + Design.target(file))));
 			sections.put("processes", "corosync\npacemakerd\n");
 			sections.put("packages", lines(cluster.packages().stream().map(RequiredPackage::name)));

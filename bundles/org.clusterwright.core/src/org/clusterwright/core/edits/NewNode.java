@@ -36,7 +36,7 @@ record NewNode(Cluster cluster, Node made, Decisions decisions) {
 	/** Takes out what was true only of the node that it was copied from. */
 	void forget(Node like) {
 		FenceDelays.in(made).stream().filter(delay -> !isEverywhere(delay)).toList().forEach(EcoreUtil::remove);
-		Stream.of("aliases", "host-name", "serial").forEach(key -> Parameters.unset(made, key));
+		Stream.of("aliases", "host-name", "serial", "system-name", "ssh").forEach(key -> Parameters.unset(made, key));
 		Statements.all(made, Disk.class).forEach(disk -> Parameters.unset(disk, "serial"));
 		// A hypervisor's fence agent is told the machine's name.
 		Pattern name = Pattern.compile("(?<![A-Za-z0-9])" + Pattern.quote(String.valueOf(like.getName()))

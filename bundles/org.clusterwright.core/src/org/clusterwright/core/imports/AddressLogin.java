@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.clusterwright.model.catalog.SshHop;
 import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.SshConfig;
 import org.clusterwright.remote.SshHost;
@@ -72,6 +73,31 @@ public record AddressLogin(String address, SshConfig config, UnaryOperator<SshHo
 			}
 		}
 		return Stream.concat(answering(direct).stream(), jumps.stream()).toList();
+	}
+
+	/** What a design has to say of the way to a member; nothing if the SSH configuration says it all. */
+	List<SshHop> routeToKeep(FoundMember member) throws IOException {
+		SshHost host = member.host();
+		String name = member.name();
+		if (config.names(name) && !name.contains(".")
+				&& SshHost.of(name, new SshHost.Known(Optional.empty(), "root"), config).user().equals(host.user())) {
+			return List.of();
+		}
+		List<SshHop> route = new ArrayList<>();
+		// An entry brings its own jump hosts, and so does the nearest of them.
+		if (!config.names(host.name()) && !host.via().isEmpty()) {
+			route.add(hop(host.via().getLast()));
+		}
+		route.add(hop(host));
+		return route;
+	}
+
+	private SshHop hop(SshHost host) throws IOException {
+		boolean hasEntry = config.names(host.name());
+		int usual = hasEntry ? SshHost.of(host.name(), new SshHost.Known(Optional.empty(), host.user()), config).port()
+				: USUAL_PORT;
+		return new SshHop(host.user(), hasEntry ? host.name() : host.address(),
+				Optional.of(host.port()).filter(port -> port != usual));
 	}
 
 	private SshHost host(String name, SshHost first, Map<String, String> options) throws IOException {

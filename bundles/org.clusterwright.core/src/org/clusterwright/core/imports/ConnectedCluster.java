@@ -12,7 +12,9 @@ import java.util.stream.Stream;
 import org.clusterwright.core.imports.ClusterFinder.Visit;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.formats.hosts.SshRoute;
 import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.model.catalog.SshHop;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.remote.SshHost;
@@ -65,7 +67,16 @@ public final class ConnectedCluster implements Closeable {
 	/** The files of all nodes that have answered; of a host without a cluster, its own. */
 	public List<FoundFile> files() throws IOException {
 		List<Visit> all = ClusterFinder.await(visits);
-		return all.isEmpty() ? finder.first().files() : machines().flatMap(read -> read.files().stream()).toList();
+		List<FoundFile> files = new ArrayList<>(all.isEmpty() ? finder.first().files() : List.of());
+		for (Visit visit : all) {
+			List<FoundFile> own = visit.machine().map(ReadMachine::files).orElse(List.of());
+			files.addAll(own);
+			List<SshHop> route = login.routeToKeep(visit.member());
+			if (!own.isEmpty() && !route.isEmpty()) {
+				files.add(SshRoute.file(own.getFirst(), route));
+			}
+		}
+		return files;
 	}
 
 	private Stream<ReadMachine> machines() throws IOException {

@@ -1,9 +1,11 @@
 package org.clusterwright.core.live;
 
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.clusterwright.model.catalog.SshHop;
 import org.clusterwright.remote.SshConfig;
 import org.clusterwright.remote.SshHost;
 
@@ -35,9 +37,26 @@ public record ClusterLogin(Place place, SshConfig config, Optional<String> netwo
 			// Its address in the design is that of the real one.
 			throw new IOException("the practice cluster is not running, or has no node " + node.name());
 		}
-		SshHost host = SshHost.of(node.name(), new SshHost.Known(node.address(), USER), with);
+		List<SshHop> route = place == Place.PRACTICE ? List.of() : node.route();
+		boolean isOverridden = config.names(node.name()) || chosen.address().isPresent() || network.isPresent();
+		SshHost host = route.isEmpty() || isOverridden ? SshHost.of(node.name(),
+				new SshHost.Known(node.address(), route.isEmpty() ? USER : route.getLast().user()), with)
+				: along(route, chosen.options()).named(node.name());
 		Optional<String> wanted = place == Place.PRACTICE || chosen.address().isPresent() ? Optional.empty() : network.map(node.addresses()::get);
 		host = wanted.map(host::at).orElse(host);
 		return chosen.el6() ? host.withEl6() : host;
+	}
+
+	/** @param chosen the user's options for the last hop */
+	private SshHost along(List<SshHop> route, Map<String, String> chosen) throws IOException {
+		SshHop last = route.getLast();
+		Map<String, String> options = new HashMap<>(chosen);
+		last.port().ifPresent(port -> options.putIfAbsent("port", String.valueOf(port)));
+		SshHost host = SshHost.of(last.host(), new SshHost.Known(Optional.empty(), last.user()), config.with(options));
+		if (route.size() == 1) {
+			return host;
+		}
+		SshHost jump = along(route.subList(0, route.size() - 1), Map.of());
+		return host.beside(jump).behind(jump);
 	}
 }

@@ -24,6 +24,7 @@ import org.clusterwright.formats.guests.LibvirtDomains;
 import org.clusterwright.formats.guests.ProvisionScripts;
 import org.clusterwright.formats.guests.RunningGuestCheck;
 import org.clusterwright.formats.hosts.Hosts;
+import org.clusterwright.formats.hosts.SshRoute;
 import org.clusterwright.formats.ifcfg.Ifcfg;
 import org.clusterwright.formats.ifcfg.RouteFiles;
 import org.clusterwright.formats.ifupdown.InterfacesFile;
@@ -102,7 +103,7 @@ public final class NativeFormats {
 					new NetworkHost(), new Hosts(), new RouteFiles(), new Ifcfg(),
 					new PersistentNetRules(), new BondingStatus(), new BondingAliases(), new SysctlPatch(), new NfsPorts(),
 					new DrbdConf(), new RaidArrays(), new MultipathDisks(), new PartitionTables(), new VolumeGroups(), new Fstab(), new LvmConf(), new SystemRelease(),
-					TimeZoneStep.SYSCONFIG);
+					TimeZoneStep.SYSCONFIG, new SshRoute());
 			case PACEMAKER -> pacemakerReaders(network(Distribution.of(stack)), firewall(Distribution.of(stack)));
 		};
 	}
@@ -113,7 +114,7 @@ public final class NativeFormats {
 				firewall, new NfsConf(), new CorosyncConf(), new Cib(),
 				new InstallSources(), new LibvirtDomains(), new HostnameFile(), new Hosts(), network, new LinkFiles(), new RawSysctl(),
 				new DrbdConf(), new RaidArrays(), new MultipathDisks(), new PartitionTables(), new VolumeGroups(), new Fstab(), new LvmConf(), new DlmConf(),
-				TimeZoneStep.SYSTEMD, new EnabledUnits(), new LinkAddresses(network)));
+				TimeZoneStep.SYSTEMD, new EnabledUnits(), new LinkAddresses(network), new SshRoute()));
 	}
 
 	/** Netplan names the NICs itself. */

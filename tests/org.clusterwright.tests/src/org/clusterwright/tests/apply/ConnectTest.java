@@ -78,6 +78,9 @@ class ConnectTest {
 		run("logs", address, right).assertExit(0).assertSays("one.example.com fenced")
 				.assertSays("two.example.com fenced");
 		run("validate", address, right).assertExit(1).assertSays(address + ":");
+		String design = directory.resolve("site.cluster").toString();
+		run("import", address, "-o", design, right).assertExit(0);
+		assertTrue(Files.readString(Path.of(design)).contains("administrator@two"));
 		run("what-if", address, "--list", right).assertSays("two");
 		run("operate", address, "disable", "web", "--yes", right).assertExit(0).assertSays("web is disabled.");
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 import org.clusterwright.model.catalog.SettingSpec;
+import org.clusterwright.model.catalog.SshHop;
 import org.clusterwright.model.catalog.ValueType;
 
 /** Parameters of networks, bonds, switches and nodes. */
@@ -131,6 +132,7 @@ public final class NetworkSettings {
 
 	private static List<SettingSpec> node() {
 		return List.of(
+				SshHop.setting(),
 				SettingSpec.of("uname", ValueType.TEXT, "The output of uname -n, if it differs from the node's name in the cluster.", "cman(5)"),
 				SettingSpec.of("aliases", ValueType.TEXT, "Extra /etc/hosts names for the node's address on the cluster network.", "hosts(5)").many(),
 				SettingSpec.of("ring1-name", ValueType.TEXT, "The node's name on the second ring (altname). The default comes from the network with the role ring1.", "cman(5)"),
