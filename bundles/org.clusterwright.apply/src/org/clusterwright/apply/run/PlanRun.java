@@ -100,7 +100,8 @@ public final class PlanRun {
 		StringBuilder script = new StringBuilder();
 		if (previous.isPresent()) {
 			String text = previous.get().textWithoutPasswords();
-			if (last == 0) {
+			// A cluster that is found as designed needs no entry before this one.
+			if (last == 0 && (state.knowsDesign() || previous.get() != proposal.design())) {
 				JournalEntry found = new JournalEntry(JournalEntry.FORMAT_VERSION, ++last, who, now(), now(),
 						JournalEntry.FOUND,
 						previous.get().cluster().version().value(), 0, "", "The design that the nodes were built from.",

@@ -144,8 +144,9 @@ public final class DesignImport {
 		Set<String> read = imported.stream().map(ImportedFile::format).collect(Collectors.toSet());
 		return NativeFormats.importable(cluster.stack()).stream().filter(f -> f instanceof SettingsPatch && !read.contains(f.id()))
 				.flatMap(f -> f.compared(cluster).stream()).map(f -> f.path().text()).distinct()
-				.filter(path -> cluster.manages(ManagedFiles.partOf(path)))
-				.map(path -> new ImportNote(path, Place.START, Kind.ADDED, "the design also changes this file, which is not among the sources")).toList();
+				.map(path -> new ImportNote(path, Place.START, Kind.ADDED, cluster.manages(ManagedFiles.partOf(path))
+						? "the design also changes this file, which is not among the sources"
+						: "the design would change this file if it managed it; it is not among the sources")).toList();
 	}
 
 	private ParsedDesign parsed(String text) {
