@@ -92,13 +92,10 @@ final class CibImport {
 		boolean whole = file.alone() && cib.root().value("epoch").isPresent();
 		if (!whole) {
 			dropState();
-		} else if (cib.root().child("status").isEmpty()) {
-			// A missing section means the same as an empty one, and is not worth a configure block.
-			cib.root().add("status", cib.root().origin());
 		}
 		hidePasswords(cib.root(), "password");
 		List<ConfigElement> status = cib.root().children("status").stream().filter(s -> !s.children().isEmpty()).toList();
-		cib.root().children().removeAll(status);
+		cib.root().children().replaceAll(e -> status.contains(e) ? new ConfigElement("status", e.origin()) : e);
 		Lifting lifting = new Lifting(draft, parsed, CibTree::derived);
 		ResourceGraph graph = new ResourceGraph(cib);
 		EffectiveCluster cluster = draft.effective();
@@ -112,6 +109,7 @@ final class CibImport {
 		status.stream().limit(1).forEach(s -> CibRewrite.keepStatus(draft.design(), s));
 		ConfigFile.STATUS.block(draft.design())
 				.ifPresent(block -> draft.comment(block, List.of("The state of the cluster when the CIB was saved. It is never loaded; delete it unless you use crm_simulate.")));
+		cib.root().children().removeIf(e -> !status.isEmpty() && e.tag().equals("status"));
 		cib.root().children().addAll(status);
 		lifting.finish();
 	}

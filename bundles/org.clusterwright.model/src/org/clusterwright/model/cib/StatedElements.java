@@ -210,6 +210,9 @@ public final class StatedElements {
 				List<String> names = List.of(CibStatements.value(pair).value().split("[\\s,]+")).reversed();
 				new CibView(element).section("nodes")
 						.sort(Comparator.comparingInt(node -> -names.indexOf(node.value("uname").orElse(""))));
+			} else if (key.equals("status") && kind.tag().equals("cib")
+					&& CibStatements.value(pair).value().equals(NO_VALUE)) {
+				element.children().removeAll(element.children("status"));
 			} else if (key.equals(CHECK_LEVEL) && clause.getAction() != null) {
 				put(part(element, "instance_attributes").set("id", ""), key, pair);
 			} else {

@@ -141,6 +141,9 @@ final class LiftedCib {
 		if (!listed.stream().filter(usual::contains).toList().equals(usual)) {
 			clause.getPairs().add(Spelled.pair(StatedElements.NODE_ORDER, String.join(" ", listed)));
 		}
+		if (wanted.root().child("status").isEmpty()) {
+			clause.getPairs().add(Spelled.pair("status", StatedElements.NO_VALUE));
+		}
 		wanted.root().child("configuration").stream().flatMap(all -> all.children().stream())
 				.filter(section -> OPTIONAL_SECTIONS.contains(section.tag()) && section.children().isEmpty())
 				.forEach(section -> clause.getStatements().add(ElementLifter.clause(section.tag())));

@@ -117,9 +117,9 @@ class OrdinaryClustersTest {
 
 	@Test
 	void aCibWithoutItsStatusNeedsNoConfigureBlock() throws IOException {
-		String cib = TEMPLATE.formatted(primitive("job", "ocf:pacemaker:Dummy"), "");
+		String cib = TEMPLATE.formatted(primitive("job", "ocf:pacemaker:Dummy"), "").replace("<status/>", "");
 		ImportedDesign design = DesignImportTest
-				.read(Files.writeString(directory.resolve("cib.xml"), cib.replace("<status/>", "")));
+				.read(Files.writeString(directory.resolve("cib.xml"), cib));
 		assertFalse(design.text().contains("configure"), design.text());
 		assertEquals(Meaning.ofXml(cib), Meaning.ofXml(generated(design)));
 	}

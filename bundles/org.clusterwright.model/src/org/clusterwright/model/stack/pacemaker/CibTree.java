@@ -75,7 +75,7 @@ public final class CibTree {
 		PcsStyle.apply(cib);
 		if (withStatements) {
 			stated.ifPresent(statements -> statements.addTo(root).forEach(m -> cib.report(Code.CONFIG_INVALID, m.origin(), m.what(), m.why())));
-			Overrides.apply(ConfigFile.STATUS, cluster.design(), root.child("status").orElseThrow());
+			root.child("status").ifPresent(status -> Overrides.apply(ConfigFile.STATUS, cluster.design(), status));
 		} else {
 			UsualIds.fill(CibStyle.of(cluster.design()), root);
 		}
