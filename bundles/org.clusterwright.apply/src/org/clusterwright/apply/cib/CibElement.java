@@ -1,8 +1,10 @@
 package org.clusterwright.apply.cib;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -134,6 +136,25 @@ public final class CibElement {
 		Map<String, Integer> positions = new HashMap<>();
 		other.children.forEach(child -> positions.putIfAbsent(child.id(), positions.size()));
 		children.sort(Comparator.comparing(child -> positions.getOrDefault(child.id(), Integer.MAX_VALUE)));
+	}
+
+	/** Takes another element's order of attributes, and of kinds of children. Those of one kind keep their order. */
+	void layOutLike(CibElement other) {
+		Map<String, String> own = new LinkedHashMap<>(attributes);
+		attributes.clear();
+		other.attributes.keySet().stream().filter(own::containsKey).forEach(name -> set(name, own.get(name)));
+		attributes.putAll(own);
+		Map<String, Deque<CibElement>> byTag = new HashMap<>();
+		children.forEach(child -> byTag.computeIfAbsent(child.tag, key -> new ArrayDeque<>()).add(child));
+		// The schema fixes the order of some kinds, and the other's order says nothing about a new one.
+		if (tags().equals(other.tags())) {
+			children.clear();
+			other.children.forEach(child -> children.add(byTag.get(child.tag).remove()));
+		}
+	}
+
+	private List<String> tags() {
+		return children.stream().map(CibElement::tag).sorted().toList();
 	}
 
 	public void remove() {

@@ -44,6 +44,7 @@ public final class CibMerge {
 			}
 		}
 		keepOrder();
+		merged.layOutLike(live.configuration());
 	}
 
 	/** Where order means nothing, the patch need not move anything. */
@@ -54,6 +55,9 @@ public final class CibMerge {
 				element.orderLike(live.configuration().section(element.tag()));
 			} else if (element.children("nvpair").findAny().isPresent() && liveIds.containsKey(element.id())) {
 				element.orderLike(liveIds.get(element.id()));
+			}
+			if (!element.id().isEmpty() && liveIds.containsKey(element.id())) {
+				element.layOutLike(liveIds.get(element.id()));
 			}
 		}
 	}

@@ -18,6 +18,7 @@ import org.clusterwright.apply.drift.Drift;
 import org.clusterwright.apply.drift.FoundDesign;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.plan.ChangePlanner;
+import org.clusterwright.apply.plan.LiveCib;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.ChangePlan;
@@ -113,6 +114,16 @@ class TakeoverTest {
 		assertEquals(List.of(), proposal.plan().obstacles());
 		assertEquals(List.of(), installed(proposal.plan()));
 		assertEquals(text, proposal.inputs().previous().orElseThrow().parsed().text());
+	}
+
+	@Test
+	void theRestOfTheCibStaysAsOtherToolsWroteIt() throws IOException {
+		cluster.editAll("cib", "<nvpair (id=\"[^\"]*\") (name=[^>]*?)/>", "<nvpair $2 $1/>");
+		cluster.editAll("cib", "(?s)(<instance_attributes .*?</instance_attributes>)(\\s*<operations>.*?</operations>)",
+				"$2$1");
+		LiveCib cib = new LiveCib(new Draft(plan(edited(imported(), "rw,sync", "ro,sync")).inputs()));
+		assertEquals(cib.live().configuration().xml().replace("rw,sync", "ro,sync"),
+				cib.merge(cib.live(), cib.design()).result().configuration().xml());
 	}
 
 	@Test
