@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.cib.KnownAgents;
 import org.clusterwright.model.cib.SuggestedOperations;
 import org.clusterwright.model.cibedit.CibRewrite;
 import org.clusterwright.model.config.CibView;
@@ -58,7 +59,7 @@ public final class CibResourceEdits {
 			new CibSlot.Agent().set(graph, made, agent);
 			parameters.forEach((key, text) -> new CibSlot.Pair("instance_attributes", key).set(graph, made,
 					value(key, text)));
-			SuggestedOperations.of(CibView.agent(made)).filter(found -> !found.isEmpty())
+			SuggestedOperations.of(CibView.agent(made), KnownAgents.of(design)).filter(found -> !found.isEmpty())
 					.orElse(agent.startsWith("@") ? List.of() : List.of(Map.of("name", "monitor")))
 					.forEach(op -> new OperationSlot(op.get("name"), 0, "").add(graph, made, op));
 		});

@@ -8,6 +8,7 @@ import java.util.SequencedMap;
 import java.util.stream.Stream;
 import org.clusterwright.model.cib.AgentCatalog;
 import org.clusterwright.model.cib.AgentCatalog.Parameter;
+import org.clusterwright.model.cib.KnownAgents;
 import org.clusterwright.model.cib.StatedElements;
 import org.clusterwright.model.effective.EffectiveCluster;
 
@@ -20,11 +21,11 @@ public final class AgentFacts {
 	}
 
 	/** The descriptions by full name, the most common first. A name that ends in a colon needs a unit after it. */
-	public static SequencedMap<String, String> described() {
+	public static SequencedMap<String, String> described(KnownAgents known) {
 		SequencedMap<String, String> agents = new LinkedHashMap<>();
-		Stream.concat(COMMON.stream().map(AgentFacts::fullName), AgentCatalog.agents().stream())
+		Stream.concat(COMMON.stream().map(AgentFacts::fullName), known.agents().stream())
 				.filter(agent -> !agent.startsWith("stonith:"))
-				.forEach(agent -> agents.put(agent, AgentCatalog.help(agent).orElse("")));
+				.forEach(agent -> agents.put(agent, known.help(agent).orElse("")));
 		return agents;
 	}
 
@@ -36,28 +37,29 @@ public final class AgentFacts {
 
 	/** The required ones come first. */
 	public static List<Parameter> parameters(EffectiveCluster cluster, String agent) {
-		Map<String, Parameter> all = new LinkedHashMap<>(AgentCatalog.parameters(agent));
+		Map<String, Parameter> all = KnownAgents.of(cluster).parameters(agent);
 		if (agent.startsWith("stonith:")) {
 			cluster.catalog().fenceAgents().of(agent.substring("stonith:".length())).ifPresent(found -> found
-					.supportedParameters().forEach(one -> all.put(one.name(), Parameter.unknown(one.name()))));
+					.supportedParameters().forEach(one -> all.computeIfAbsent(one.name(), Parameter::unknown)));
 			all.putAll(AgentCatalog.parameters(AgentCatalog.FENCER));
 		}
 		return all.values().stream().sorted(Comparator.comparing(parameter -> !parameter.required())).toList();
 	}
 
 	/** The help for each parameter that a new resource cannot do without. */
-	public static SequencedMap<String, String> required(String agent) {
+	public static SequencedMap<String, String> required(KnownAgents known, String agent) {
 		SequencedMap<String, String> required = new LinkedHashMap<>();
-		AgentCatalog.of(agent).ifPresent(found -> found.required()
-				.forEach(name -> required.put(name, AgentCatalog.help(agent, name).orElse(""))));
+		known.agent(agent).ifPresent(found -> found.required()
+				.forEach(name -> required.put(name, known.help(agent, name).orElse(""))));
 		return required;
 	}
 
 	/** What a parameter means, takes and defaults to, in one paragraph. */
-	public static String help(String scope, Parameter parameter) {
+	public static String help(KnownAgents known, String scope, Parameter parameter) {
 		String takes = parameter.choices().isEmpty() ? parameter.type() : String.join(", ", parameter.choices());
 		return parameter.name() + (takes.equals("string") ? "" : " (" + takes + ")")
-				+ AgentCatalog.help(scope.startsWith("stonith:") ? AgentCatalog.FENCER : scope, parameter.name())
+				+ known.help(scope, parameter.name()).or(() -> known.help(AgentCatalog.FENCER, parameter.name())
+						.filter(text -> scope.startsWith("stonith:")))
 						.map(text -> ": " + text).orElse("")
 				+ "." + (parameter.required() ? " Required." : "")
 				+ parameter.byDefault().map(value -> " Default: " + value).orElse("");

@@ -11,6 +11,7 @@ import org.clusterwright.core.facts.AgentFacts;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.dsl.ide.Regions.Region;
 import org.clusterwright.model.cib.AgentCatalog.Parameter;
+import org.clusterwright.model.cib.KnownAgents;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Option;
@@ -76,6 +77,6 @@ record AgentOptionProperty(String agent, Parameter parameter, Set<Code> codes) i
 
 	@Override
 	public String help(EObject owner) {
-		return AgentFacts.help(agent, parameter);
+		return AgentFacts.help(KnownAgents.of(owner), agent, parameter);
 	}
 }

@@ -9,8 +9,8 @@ import org.clusterwright.core.edits.CibSlot;
 import org.clusterwright.core.facts.AgentFacts;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.dsl.ide.Regions.Region;
-import org.clusterwright.model.cib.AgentCatalog;
 import org.clusterwright.model.cib.AgentCatalog.Parameter;
+import org.clusterwright.model.cib.KnownAgents;
 import org.clusterwright.model.design.CibPair;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.ResourceStatement;
@@ -27,7 +27,7 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
  * One value of a stated resource. It is read from the finished CIB, so it is good for one state of the design; it can
  * be written to any.
  *
- * @param scope where {@link AgentCatalog} has its help
+ * @param scope where {@link KnownAgents} has its help
  * @param value what the CIB of that state has
  */
 public record CibProperty(CibSlot slot, String scope, Parameter parameter, Optional<Effective<String>> value)
@@ -93,7 +93,14 @@ public record CibProperty(CibSlot slot, String scope, Parameter parameter, Optio
 
 	@Override
 	public String help(EObject owner) {
-		return slot instanceof CibSlot.Agent ? AgentCatalog.help(scope).orElse("") : AgentFacts.help(scope, parameter);
+		KnownAgents known = KnownAgents.of(owner);
+		if (slot instanceof CibSlot.Agent) {
+			return known.help(scope).orElse("");
+		}
+		String suggested = slot instanceof OperationSlot op && owner instanceof ResourceStatement resource
+				? known.suggestion(AgentFacts.fullName(String.valueOf(resource.getAgent())), op.action()) : "";
+		return (suggested.isEmpty() ? "" : "The agent suggests " + suggested + ". ")
+				+ AgentFacts.help(known, scope, parameter);
 	}
 
 	/** Agents take more words than their metadata admits, such as force_unmount=safe. */

@@ -12,6 +12,7 @@ import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.cib.AgentCatalog;
 import org.clusterwright.model.cib.AgentCatalog.Parameter;
 import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.cib.KnownAgents;
 import org.clusterwright.model.cib.StatedCib;
 import org.clusterwright.model.cibedit.CibRewrite;
 import org.clusterwright.model.config.ConfigElement;
@@ -138,7 +139,7 @@ public record ClusterOptionProperty(String kind, String key) implements Property
 
 	@Override
 	public String help(EObject owner) {
-		return isPair(owner) ? AgentFacts.help(scope(), parameter()) : setting().help(owner);
+		return isPair(owner) ? AgentFacts.help(KnownAgents.of(owner), scope(), parameter()) : setting().help(owner);
 	}
 
 	@Override

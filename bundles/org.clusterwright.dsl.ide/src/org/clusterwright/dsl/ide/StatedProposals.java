@@ -5,20 +5,25 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.clusterwright.dsl.ide.Proposals.Kind;
 import org.clusterwright.dsl.ide.Proposals.Proposal;
 import org.clusterwright.dsl.ide.SlipScanner.Word;
-import org.clusterwright.model.cib.AgentCatalog;
+import org.clusterwright.model.catalog.AgentSection;
 import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.cib.KnownAgents;
 import org.clusterwright.model.cib.NameUse;
 import org.clusterwright.model.cib.StatedConstraint;
 import org.clusterwright.model.cib.StatedElements;
 import org.clusterwright.model.cib.SuggestedOperations;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigFile;
+import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.SetupClause;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.xtext.conversion.IValueConverterService;
@@ -30,6 +35,7 @@ import org.eclipse.xtext.conversion.IValueConverterService;
 final class StatedProposals {
 	private static final Set<String> RESOURCES = Set.of("primitive", "template", "group", "clone", "promotable",
 			"master", "bundle", "remote");
+	private static final Pattern AGENTS = Pattern.compile("(?m)^\\h*+" + AgentSection.NAME + "\\s*+\\{");
 	private static final Map<String, String> LINE_STARTS = Map.of(
 			"cluster", "primitive template group clone promotable bundle remote order colocation location ticket tag "
 					+ "property rsc_defaults op_defaults alert fencing-level",
@@ -100,11 +106,15 @@ final class StatedProposals {
 
 	private void continueLine(String first) {
 		if (first.matches("primitive|template") && line.size() == 2) {
-			AgentCatalog.agents().forEach(agent -> add(prefix.startsWith("ocf:") ? agent
-					: agent.replace(StatedElements.USUAL_PROVIDER, ""), AgentCatalog.help(agent).orElse(""),
+			KnownAgents known = known();
+			known.agents().forEach(agent -> add(prefix.startsWith("ocf:") ? agent
+					: agent.replace(StatedElements.USUAL_PROVIDER, ""), known.help(agent).orElse(""),
 					Kind.VALUE));
 			add("systemd:", "a systemd unit", Kind.VALUE);
 		} else if (first.equals("op") && line.size() == 1) {
+			known().operations(StatedElements.fullAgent(agent())).stream().filter(operation -> operation.size() > 1)
+					.forEach(operation -> add(operation.get("name") + " " + KnownAgents.pairs(operation),
+							"as the agent suggests", Kind.VALUE));
 			Stream.of("monitor", "start", "stop", "promote", "demote", SuggestedOperations.WORD)
 					.forEach(action -> add(action, "", Kind.VALUE));
 		} else if (StatedConstraint.FORMS.containsKey(first)) {
@@ -112,11 +122,11 @@ final class StatedProposals {
 		} else if (first.equals(SetupClause.WORD)) {
 			SetupClause.KEYS.forEach(key -> pair(key, List.of(), ""));
 		} else if (!RESOURCES.contains(first)) {
-			List<String> scopes = CibStatements.scopes(first, block(), blocks.peek().size() > 2 ? blocks.peek().get(2)
-					: "");
-			scopes.forEach(scope -> AgentCatalog.parameters(scope).values()
+			List<String> scopes = CibStatements.scopes(first, block(), agent());
+			KnownAgents known = known();
+			scopes.forEach(scope -> known.parameters(scope).values()
 					.forEach(parameter -> pair(parameter.name(), parameter.choices(),
-					(parameter.required() ? "Required. " : "") + AgentCatalog.help(scope, parameter.name())
+					(parameter.required() ? "Required. " : "") + known.help(scope, parameter.name())
 							.orElse(""))));
 			if (scopes.isEmpty()) {
 				attributes(first, List.of());
@@ -142,11 +152,26 @@ final class StatedProposals {
 	}
 
 	/** Without the unfinished line, the rest of the design can be read. */
-	private void names(boolean nodes) {
+	private Optional<Cluster> rest() {
 		int end = text.indexOf('\n', offset);
-		String rest = text.substring(0, text.lastIndexOf('\n', offset - 1) + 1) + (end < 0 ? "" : text.substring(end));
+		return language.parse(text.substring(0, text.lastIndexOf('\n', offset - 1) + 1)
+				+ (end < 0 ? "" : text.substring(end))).root();
+	}
+
+	private String agent() {
+		return blocks.peek().size() > 2 ? blocks.peek().get(2) : "";
+	}
+
+	/** The section is read by itself, because a design with an unfinished line may not be readable as far as that. */
+	private KnownAgents known() {
+		Matcher section = AGENTS.matcher(text);
+		return KnownAgents.of(section.find()
+				? language.parse("cluster c {\n" + text.substring(section.start())).root().orElse(null) : null);
+	}
+
+	private void names(boolean nodes) {
 		IValueConverterService words = language.injector().getInstance(IValueConverterService.class);
-		language.parse(rest).root().map(Stacks::effective).flatMap(Stacks::resources)
+		rest().map(Stacks::effective).flatMap(Stacks::resources)
 				.ifPresent(graph -> NameUse.targets(graph.cib(), nodes)
 				.forEach((name, target) -> add(words.toString(name, "CibName"),
 						(target.tag() + " " + CibView.agent(target)).strip(), Kind.REFERENCE)));

@@ -2,6 +2,7 @@ package org.clusterwright.dsl.validation;
 
 import java.util.List;
 
+import org.clusterwright.model.catalog.AgentSection;
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.Silences;
@@ -66,6 +67,8 @@ public class ParameterChecks extends DslChecks {
 				String hint = Wording.didYouMean(setting.getKey().replace('_', '-'), catalog(block).specs(block).stream().map(SettingSpec::key).toList());
 				if (block instanceof Cluster && CIB_WORDS.contains(setting.getKey()) && effective(block).stack().configurable().contains("cib")) {
 					hint = "; constraints and resources of your own go in 'configure cib { ... }'";
+				} else if (AgentSection.isSection(block)) {
+					hint = "; write the agent's full name, as ocf:PROVIDER:TYPE or stonith:TYPE";
 				} else if (block instanceof Cluster && setting.getKey().equals("ping") && catalog(block).spec("service", "ping").isPresent()) {
 					hint = "; set it in each service or vm";
 				} else if (block instanceof Cluster && setting.getKey().matches("alerts?|mail") && catalog(block).sections("").contains("alerts")) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.clusterwright.formats.NativeFormat;
+import org.clusterwright.formats.cib.AgentMetadata;
 import org.clusterwright.formats.cib.Cib;
 import org.clusterwright.formats.clusterconf.ClusterConf;
 import org.clusterwright.formats.corosync.CorosyncConf;
@@ -111,7 +112,7 @@ public final class NativeFormats {
 	private static List<ImportableFormat> pacemakerReaders(ImportableFormat network, ImportableFormat firewall) {
 		return withoutLinkFilesForNetplan(List.of(
 				// The firewall and NFS finish after whatever makes services and DRBD resources.
-				firewall, new NfsConf(), new CorosyncConf(), new Cib(),
+				firewall, new NfsConf(), new CorosyncConf(), new Cib(), new AgentMetadata(),
 				new InstallSources(), new LibvirtDomains(), new HostnameFile(), new Hosts(), network, new LinkFiles(), new RawSysctl(),
 				new DrbdConf(), new RaidArrays(), new MultipathDisks(), new PartitionTables(), new VolumeGroups(), new Fstab(), new LvmConf(), new DlmConf(),
 				TimeZoneStep.SYSTEMD, new EnabledUnits(), new LinkAddresses(network), new SshRoute()));

@@ -99,12 +99,12 @@ public final class Catalog {
 		return switch (block) {
 			case ServiceResource r -> resourceAgents.of(r.getType()).isPresent();
 			case ResourceDefinition d -> resourceAgents.of(d.getType()).isPresent();
-			default -> Silences.isSection(block) || blocks.containsKey(blockName(block));
+			default -> Silences.isSection(block) || AgentSection.isSection(block) || blocks.containsKey(blockName(block));
 		};
 	}
 
 	public Optional<SettingSpec> spec(Block block, String key) {
-		return Optional.ofNullable(parameters(block).get(key));
+		return AgentSection.isSection(block) ? AgentSection.spec(key) : Optional.ofNullable(parameters(block).get(key));
 	}
 
 	/** The parameter of a kind of block by the kind's name: {@code totem}, {@code service}. */

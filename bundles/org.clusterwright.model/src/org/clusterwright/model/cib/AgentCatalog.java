@@ -133,7 +133,7 @@ public final class AgentCatalog {
 		return new Agent(Collections.unmodifiableMap(details), fields[0].endsWith("+"));
 	}
 
-	private static Parameter parameter(String field) {
+	static Parameter parameter(String field) {
 		MatchResult parts = PARAMETER.matcher(field).results().findFirst().orElseThrow();
 		return new Parameter(parts.group(1), parts.group(2) != null, Objects.toString(parts.group(3), "string"),
 				Optional.ofNullable(parts.group(4)));

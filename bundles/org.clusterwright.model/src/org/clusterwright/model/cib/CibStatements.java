@@ -84,7 +84,7 @@ public final class CibStatements {
 	public static List<String> scopes(String clause, String resourceKind, String agent) {
 		String full = resourceKind.equals("remote") ? StatedElements.REMOTE : StatedElements.fullAgent(agent);
 		return switch (clause) {
-			case "params" -> List.of(full.startsWith("stonith:") ? AgentCatalog.FENCER : full);
+			case "params" -> full.startsWith("stonith:") ? List.of(full, AgentCatalog.FENCER) : List.of(full);
 			case "meta", "rsc_defaults" -> resourceKind.matches("clone|promotable|master")
 					? List.of(AgentCatalog.CLONE, AgentCatalog.RESOURCE) : List.of(AgentCatalog.RESOURCE);
 			case "op", "op_defaults" -> List.of(AgentCatalog.OPERATION);

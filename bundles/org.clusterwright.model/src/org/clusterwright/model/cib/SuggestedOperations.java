@@ -49,9 +49,17 @@ public final class SuggestedOperations {
 	public static Optional<List<Map<String, String>>> of(String agent) {
 		String line = agent.startsWith("stonith:") ? ""
 				: LINES.get(agent.startsWith("ocf:") ? agent : agent.split(":", 2)[0]);
-		if (line == null) {
-			return Optional.empty();
-		}
+		return Optional.ofNullable(line).map(SuggestedOperations::read);
+	}
+
+	/** The same, or else those that a design describes. {@code op defaults} never stands for these. */
+	public static Optional<List<Map<String, String>>> of(String agent, KnownAgents known) {
+		return of(agent).or(() -> Optional.of(read(known.operations(agent).stream()
+				.map(operation -> (operation.get("name") + " " + KnownAgents.pairs(operation)).replace(' ', ','))
+				.collect(Collectors.joining(" ")))).filter(operations -> !operations.isEmpty()));
+	}
+
+	private static List<Map<String, String>> read(String line) {
 		List<Map<String, String>> operations = new ArrayList<>();
 		Set<String> intervals = new HashSet<>();
 		for (String word : line.isEmpty() ? List.<String>of() : List.of(line.split(" "))) {
@@ -67,7 +75,7 @@ public final class SuggestedOperations {
 			}
 			operations.add(operation);
 		}
-		return Optional.of(operations);
+		return operations;
 	}
 
 	/** An interval as pcs reads it, or -1. */

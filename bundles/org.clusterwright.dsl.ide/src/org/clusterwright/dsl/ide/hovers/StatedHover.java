@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.model.cib.AgentCatalog;
 import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.cib.KnownAgents;
+import org.clusterwright.model.cib.StatedElements;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.CibClause;
 import org.clusterwright.model.design.CibPair;
@@ -27,6 +28,10 @@ final class StatedHover {
 		if (part instanceof CibPair pair && pair.eContainer() instanceof CibClause clause) {
 			return pair(String.valueOf(pair.getKey()), clause, facts);
 		}
+		if (part instanceof CibClause op && op.eContainer() instanceof ResourceStatement owner) {
+			facts.add("The agent suggests", KnownAgents.of(cluster).suggestion(
+					StatedElements.fullAgent(String.valueOf(owner.getAgent())), String.valueOf(op.getAction())));
+		}
 		Stacks.resources(cluster).stream().flatMap(graph -> graph.cib().root().all())
 				.filter(element -> element.origin().element() == part).forEach(element -> {
 					if (element.tag().equals("op")) {
@@ -42,7 +47,8 @@ final class StatedHover {
 					.flatMap(graph -> graph.resource(statement.getName()));
 			resource.ifPresent(known -> known.meta().forEach(facts::add));
 			return resource.filter(CibResource::isPrimitive)
-					.map(known -> known.agent() + AgentCatalog.help(known.agent()).map(help -> ": " + help).orElse(""))
+					.map(known -> known.agent()
+							+ KnownAgents.of(cluster).help(known.agent()).map(help -> ": " + help).orElse(""))
 					.orElseGet(() -> "It holds "
 					+ WordList.of(Statements.all(statement, ResourceStatement.class).stream().map(CibStatements::title)
 					.toList()));
@@ -54,12 +60,13 @@ final class StatedHover {
 		List<String> scopes = clause.eContainer() instanceof ResourceStatement resource
 				? CibStatements.scopes(clause.getKind(), resource.getKind(), String.valueOf(resource.getAgent()))
 				: CibStatements.scopes(clause.getKind(), "", "");
-		scopes.stream().map(scope -> AgentCatalog.parameters(scope).get(name)).filter(Objects::nonNull).limit(1)
+		KnownAgents known = KnownAgents.of(clause);
+		scopes.stream().map(scope -> known.parameters(scope).get(name)).filter(Objects::nonNull).limit(1)
 				.forEach(parameter -> {
 			facts.add("Type", parameter.type() + (parameter.required() ? ", required" : ""));
 			parameter.byDefault().ifPresent(value -> facts.add("Default", value));
 		});
-		return scopes.stream().flatMap(scope -> AgentCatalog.help(scope, name).stream()).findFirst()
+		return scopes.stream().flatMap(scope -> known.help(scope, name).stream()).findFirst()
 				.orElse("It reaches the CIB as it is written") + ".";
 	}
 }

@@ -1,5 +1,6 @@
 package org.clusterwright.dsl.validation.pacemaker;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,8 @@ import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.cib.KnownAgents;
+import org.clusterwright.model.cib.StatedElements;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.Block;
@@ -135,6 +138,18 @@ public class CibChecks extends DslChecks {
 						advised -> atLeast(stated, Map.of("start", advised.start(), "stop", advised.stop(), "monitor", advised.monitor())));
 			}
 		}
+	}
+
+	/** The same for the agents that the design describes. */
+	@Check
+	public void describedOperationsHaveTime(ResourceStatement resource) {
+		Map<String, String> advised = new HashMap<>();
+		for (Map<String, String> op : KnownAgents.of(effective(resource)).operations(StatedElements.fullAgent(String.valueOf(resource.getAgent())))) {
+			// Of several monitors, the shortest.
+			OperationChecks.millis(op.getOrDefault("timeout", "")).filter(millis -> millis >= 1000 && millis <= 86_400_000).ifPresent(millis -> advised
+					.merge(op.get("name"), millis / 1000 + "s", (a, b) -> Duration.parse(a).millis() < Duration.parse(b).millis() ? a : b));
+		}
+		atLeast(resource, advised);
 	}
 
 	@Check

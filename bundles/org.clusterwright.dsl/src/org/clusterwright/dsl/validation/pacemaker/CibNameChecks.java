@@ -15,7 +15,9 @@ import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.catalog.FenceWords;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.cib.AgentCatalog;
+import org.clusterwright.model.cib.AgentCatalog.Parameter;
 import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.cib.KnownAgents;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.FencingProperties;
@@ -75,11 +77,29 @@ public class CibNameChecks extends ResultChecks {
 					parameter(resource, name, value, known).ifPresent(explained::add);
 				}
 			});
+			KnownAgents.of(effective(design)).ownParameters(resource.agent()).values().stream()
+					.filter(described -> parameters.containsKey(described.name()))
+					.forEach(described -> type(resource, described, parameters.get(described.name())));
 			meta.forEach(this::value);
 			meta.forEach((name, value) -> meta(resource, name, value, known).ifPresent(explained::add));
 			if (untyped && !hasRules(resource)) {
 				required(effective(design), resource, explained);
 			}
+		}
+	}
+
+	/** Only a note, because agents often take more than their metadata admits. */
+	private void type(CibResource resource, Parameter parameter, Effective<String> value) {
+		String text = value.value();
+		boolean fits = switch (parameter.type()) {
+			case "integer" -> text.matches("[+-]?[0-9]+");
+			case "boolean" -> text.matches("(?i)true|false|yes|no|on|off|y|n|1|0");
+			default -> parameter.choices().isEmpty() || parameter.choices().contains(text);
+		};
+		if (!fits && !text.isEmpty() && !text.contains("@")) {
+			at(Code.AGENT_MISUSED, Severity.INFO, value.origin(), resource.agent(), "expects "
+					+ (parameter.choices().isEmpty() ? "an integer" : String.join(" or ", parameter.choices()))
+					+ " for " + parameter.name());
 		}
 	}
 
@@ -144,7 +164,9 @@ public class CibNameChecks extends ResultChecks {
 				.filter(name -> name.equals("devices") || words.isAddress(name) && !present.contains("port_as_ip")))
 				.orElseGet(() -> Distribution.of(cluster.stack().name()).requiredParameters(resource.agent()).stream());
 		// fence_sbd falls back on the devices in SBD's own configuration.
-		List<String> missing = required
+		List<String> missing = Stream.concat(required, KnownAgents.of(cluster).ownParameters(resource.agent()).values()
+				.stream().filter(Parameter::required).map(Parameter::name)
+				.map(name -> resource.isFenceDevice() ? words.current(name) : name)).distinct()
 				.filter(name -> !present.contains(name) && !Purpose.type(resource).equals("fence_sbd")).toList();
 		if (!missing.isEmpty()) {
 			at(Code.AGENT_MISUSED, origin(resource.element(), "type"), resource.agent(),
@@ -215,8 +237,11 @@ public class CibNameChecks extends ResultChecks {
 	}
 
 	private static Optional<Set<String>> known(EffectiveCluster cluster, CibResource resource) {
-		Optional<Set<String>> own = fenceAgent(cluster, resource).map(agent -> agent.parameters().keySet())
-				.or(() -> AgentCatalog.of(resource.agent()).map(AgentCatalog.Agent::parameters));
+		KnownAgents agents = KnownAgents.of(cluster);
+		Optional<Set<String>> own = fenceAgent(cluster, resource).map(agent -> Stream
+				.concat(agent.parameters().keySet().stream(), agents.ownParameters(resource.agent()).keySet().stream())
+				.collect(Collectors.toSet()))
+				.or(() -> agents.agent(resource.agent()).map(AgentCatalog.Agent::parameters));
 		return !resource.isFenceDevice() ? own : own.map(names -> Stream
 				.concat(names.stream(), AgentCatalog.fencerParameters().stream()).collect(Collectors.toSet()));
 	}

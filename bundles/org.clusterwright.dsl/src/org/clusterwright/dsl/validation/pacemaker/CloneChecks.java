@@ -9,6 +9,7 @@ import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.cib.AgentCatalog;
 import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.cib.KnownAgents;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.Ordering;
 import org.clusterwright.model.design.Cluster;
@@ -46,7 +47,8 @@ public class CloneChecks extends ResultChecks {
 	/** An OCF agent that the table lacks gets the benefit of the doubt. */
 	private static boolean canBePromoted(CibResource primitive) {
 		return primitive.agent().startsWith("ocf:")
-				&& AgentCatalog.of(primitive.agent()).map(AgentCatalog.Agent::promotable).orElse(true);
+				&& KnownAgents.of(primitive.element().origin().element()).agent(primitive.agent())
+						.map(AgentCatalog.Agent::promotable).orElse(true);
 	}
 
 	@Check

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
-import org.clusterwright.model.cib.AgentCatalog;
 import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.cib.KnownAgents;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.design.Cluster;
@@ -72,14 +72,14 @@ public class DistributionChecks extends DslChecks {
 			boolean declared = cluster.fencing().devices().stream()
 					.anyMatch(device -> agent.equals("stonith:" + device.agent().value()));
 			if (type != null && !declared && seen.add(agent)) {
-				agent(distribution(design), agent, type.origin());
+				agent(distribution(design), KnownAgents.of(cluster), agent, type.origin());
 			}
 		}
 	}
 
-	private void agent(Distribution distribution, String agent, Origin origin) {
+	private void agent(Distribution distribution, KnownAgents agents, String agent, Origin origin) {
 		Optional<String> addOn = PackagedAgents.addOn(distribution, agent);
-		boolean known = AgentCatalog.of(agent).isPresent() || Stream.of(Distribution.values())
+		boolean known = agents.agent(agent).isPresent() || Stream.of(Distribution.values())
 				.anyMatch(any -> PackagedAgents.packageOf(any, agent).isPresent());
 		if (addOn.isPresent()) {
 			reportSource(Code.AGENT_IN_ADD_ON, origin, agent, addOn.get());
@@ -95,7 +95,7 @@ public class DistributionChecks extends DslChecks {
 	/** A slip in the name, or a provider that was left out. Vendors do reuse our names under their own provider. */
 	private Optional<String> meant(String agent, Origin origin) {
 		String type = agent.substring(agent.lastIndexOf(':'));
-		return Stream.concat(AgentCatalog.agents().stream(),
+		return Stream.concat(KnownAgents.of(origin.element()).agents().stream(),
 				catalog(origin.element()).fenceAgents().names().stream().map(name -> "stonith:" + name))
 				.filter(other -> !other.equals(agent))
 				.filter(other -> other.equalsIgnoreCase(agent) || Spelling.distance(other, agent) <= 1

@@ -11,6 +11,7 @@ import org.clusterwright.core.edits.CibResourceEdits;
 import org.clusterwright.core.facts.AgentFacts;
 import org.clusterwright.core.properties.CibRows;
 import org.clusterwright.dsl.ide.RefusedEdit;
+import org.clusterwright.model.cib.KnownAgents;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.ResourceStatement;
@@ -27,7 +28,7 @@ record ResourceDialogs(ElementTree tree) {
 	private static final String PARENT = "#parent";
 
 	void add() {
-		Map<String, String> agents = AgentFacts.described();
+		Map<String, String> agents = AgentFacts.described(KnownAgents.of(design()));
 		agents.put(CibResourceEdits.BUNDLE, FormMessages.resources_bundle);
 		TypeDialog.askOrType(tree.control().getShell(), FormMessages.resources_agentTitle, agents).ifPresent(this::add);
 	}
@@ -41,7 +42,7 @@ record ResourceDialogs(ElementTree tree) {
 		if (agent.endsWith(":")) {
 			dialog.text("unit", FormMessages.services_unit, "", "");
 		}
-		(isBundle ? Map.of("image", "") : AgentFacts.required(agent))
+		(isBundle ? Map.of("image", "") : AgentFacts.required(KnownAgents.of(design()), agent))
 				.forEach((key, help) -> dialog.text(key, key, Secrets.isPassword(key) ? "secret " + name : "", help));
 		if (!isBundle) {
 			dialog.choice(PARENT, FormMessages.resources_parent, parentsAfter(""), true).optional();

@@ -31,6 +31,7 @@ import org.clusterwright.core.properties.SettingProperty;
 import org.clusterwright.core.properties.WordProperty;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.ElementsInText;
+import org.clusterwright.model.cib.KnownAgents;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
@@ -121,8 +122,8 @@ final class ServiceSections {
 						child -> SettingProperty.of("type").write(child, agent), page::told));
 	}
 
-	private static Map<String, String> agents() {
-		Map<String, String> agents = AgentFacts.described();
+	private Map<String, String> agents() {
+		Map<String, String> agents = AgentFacts.described(KnownAgents.of(page.state().orElseThrow().effective()));
 		agents.keySet().removeIf(agent -> agent.endsWith(":"));
 		return agents;
 	}
