@@ -444,5 +444,6 @@
   <extension point="org.eclipse.ui.startup">
     <startup class="org.clusterwright.remote.ui.status.StatusStartup"/>
   </extension>
+  <extension point="org.clusterwright.ui.machineLogin"><login class="org.clusterwright.remote.ui.cluster.SshMachines"/></extension>
   <extension point="org.clusterwright.ui.remoteReader"><reader class="org.clusterwright.remote.ui.cluster.SshReader"/></extension>
 </plugin>

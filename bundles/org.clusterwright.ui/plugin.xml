@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <?eclipse version="3.4"?>
 <plugin>
+  <extension-point id="machineLogin" name="Reads new machines for the wizard"/>
   <extension-point id="remoteReader" name="Reads running nodes for the import wizard"/>
 
   <!-- ===== the design: content type, editor, documents ===== -->

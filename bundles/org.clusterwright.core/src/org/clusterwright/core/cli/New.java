@@ -1,6 +1,7 @@
 package org.clusterwright.core.cli;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,19 +12,26 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.imports.SshSource;
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.machines.Machine;
+import org.clusterwright.core.machines.MachineAnswers;
+import org.clusterwright.core.machines.MachineReader;
 import org.clusterwright.core.start.NewDesign;
 import org.clusterwright.core.start.NewDesignReview;
+import org.clusterwright.core.start.NewDesignReview.Remark;
 import org.clusterwright.core.start.Question;
 import org.clusterwright.core.start.SimilarDesign;
 import org.clusterwright.core.start.Template;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.remote.SshHost;
 
 /** Creates a design from a template: the wizard without a display. */
 final class New implements Verb {
 	private static final String LIKE = "--like";
+	private static final String FROM = "--from";
 	private static final String QUESTIONS = "--questions";
 
 	private final Supplier<ClusterLanguage> language;
@@ -41,7 +49,7 @@ final class New implements Verb {
 
 	@Override
 	public String synopsis() {
-		return "TEMPLATE [KEY=VALUE]... [-o FILE] [--like FILE] [--questions]";
+		return "TEMPLATE [KEY=VALUE]... [-o FILE] [--from ssh://HOST]... [--like FILE] [--questions]";
 	}
 
 	@Override
@@ -54,15 +62,16 @@ final class New implements Verb {
 		return """
 				Example: clusterwright new nfs --stack debian12 name=files net.lan.subnet=192.168.5.0/24 -o files.cluster
 				  -o FILE      the file to create; never overwritten. Default: standard output
+				  --from ssh://[user@]host[:port]  read a machine's system, name, NICs, addresses and blank disks; once for each node, in their order
 				  --like FILE  take networks, fence devices and disks from this design, with the next free addresses
 				  --questions  list the keys with their current values; some answers add more keys
-				Templates:
-				""" + Stream.of(Template.values()).map(t -> "  %-12s %s\n".formatted(t.id(), t.label())).collect(Collectors.joining());
+				""" + NodeLogin.HOST_DETAILS + "Templates:\n" + Stream.of(Template.values()).map(t -> "  %-12s %s\n".formatted(t.id(), t.label())).collect(Collectors.joining());
 	}
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Arguments arguments = Arguments.parse(words, Set.of(Arguments.OUTPUT, LIKE), Set.of(QUESTIONS));
+		Arguments arguments = Arguments.parse(words, NodeLogin.union(Set.of(Arguments.OUTPUT, LIKE, FROM), NodeLogin.HOST_VALUED),
+				NodeLogin.union(Set.of(QUESTIONS), NodeLogin.HOST_PLAIN), Set.of(FROM));
 		Map<String, String> given = answers(arguments);
 		Map<String, String> answers = new HashMap<>();
 		if (arguments.value(LIKE).isPresent()) {
@@ -72,15 +81,21 @@ final class New implements Verb {
 		} else if (!given.containsKey("template")) {
 			throw new UsageException("name a template: " + Stream.of(Template.values()).map(Template::id).collect(Collectors.joining(", ")));
 		}
-		answers.putAll(given);
-		NewDesign draft = new NewDesign(answers);
+		MachineAnswers found = MachineAnswers.of(machines(arguments, streams), answers, given);
+		NewDesign draft = found.draft();
 		if (arguments.has(QUESTIONS)) {
 			draft.questions().stream().flatMap(New::describe).forEach(streams.out()::line);
+			found.remarks().forEach(r -> print(r, streams));
 			return OK;
 		}
-		NewDesignReview review = NewDesignReview.of(draft, language.get(), () -> false);
-		review.remarks().stream().filter(r -> r.severity() != Severity.INFO)
-				.forEach(r -> streams.err().line(r.severity().label() + ": " + r.question().map(q -> q.id() + ": ").orElse("") + VisibleText.of(r.message())));
+		// What follows from such an obstacle would only bury it.
+		Optional<Remark> obstacle = found.remarks().stream().filter(r -> r.severity() == Severity.ERROR).findFirst();
+		if (obstacle.isPresent()) {
+			print(obstacle.get(), streams);
+			return FINDINGS;
+		}
+		NewDesignReview review = found.addTo(NewDesignReview.of(draft, language.get(), () -> false));
+		review.remarks().stream().filter(r -> r.severity() != Severity.INFO || found.remarks().contains(r)).forEach(r -> print(r, streams));
 		for (String key : given.keySet()) {
 			if (draft.question(key).isEmpty()) {
 				throw new UsageException("the key " + key + " does not apply to this design; " + QUESTIONS + " lists those that do");
@@ -95,6 +110,18 @@ final class New implements Verb {
 			streams.out().write(review.text());
 		}
 		return OK;
+	}
+
+	private static List<Machine> machines(Arguments arguments, Streams streams) throws UsageException, IOException {
+		List<SshHost> hosts = new ArrayList<>();
+		for (String url : arguments.values(FROM)) {
+			hosts.add(NodeLogin.adjusted(SshSource.host(url, NodeLogin.config(arguments)), arguments));
+		}
+		return hosts.isEmpty() ? List.of() : MachineReader.read(hosts, NodeLogin.answers(new LocalTerminal(streams), arguments), machine -> { });
+	}
+
+	private static void print(Remark remark, Streams streams) {
+		streams.err().line(remark.severity().label() + ": " + remark.question().map(q -> q.id() + ": ").orElse("") + VisibleText.of(remark.message()));
 	}
 
 	/** Choices that explain themselves share the question's line; the others get a line each. */

@@ -135,6 +135,7 @@ final class StorageQuestions {
 			ask.reject("label", "This disk is too large for MBR; choose GPT");
 		}
 		nameStably("data", "device");
+		ownSizes();
 		if (use.equals("data")) {
 			return;
 		}
@@ -151,6 +152,19 @@ final class StorageQuestions {
 		boot.setBoot(isMsdos());
 		partition(Elements.amount(ask.size("root", "40GiB")), "root").setMountPoint("/");
 		ask.optional("swap", "4GiB", TypedSize::binary).ifPresent(swap -> partition(Elements.amount(swap), "swap").setSwap(true));
+	}
+
+	/** Only asked where machines that were read have disks of different sizes. */
+	private void ownSizes() {
+		if (ask.peek("node.1.size").isEmpty()) {
+			return;
+		}
+		for (Node node : nodes) {
+			String id = "node." + node.getNodeId() + ".size";
+			ask.row(node.getName());
+			ask.optional(id, "", TypedSize::parse).filter(own -> own.bytes() != disk.getSize().bytes())
+					.ifPresent(own -> ask.put(node, named(MAKE.createDisk(), disk.getName()), id).setSize(own));
+		}
 	}
 
 	private void describeLun(String suffix, String usual) {

@@ -59,7 +59,10 @@ final class AnswerPage extends WizardPage {
 		sash.setTabList(new Control[] { left });
 		sash.addListener(SWT.Resize, e -> fit());
 		if (topic == Question.Topic.CLUSTER) {
-			LikeButton.create(left, model);
+			Composite buttons = new Composite(left, SWT.NONE);
+			GridLayoutFactory.fillDefaults().numColumns(2).extendedMargins(5, 0, 0, 0).applyTo(buttons);
+			MachinesDialog.addButton(buttons, model);
+			LikeButton.create(buttons, model);
 		}
 		help = new Label(page, SWT.WRAP);
 		GridDataFactory.fillDefaults().indent(5, 0).hint(1, convertHeightInCharsToPixels(2) + 2).applyTo(help);

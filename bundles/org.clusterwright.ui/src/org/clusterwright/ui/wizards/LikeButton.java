@@ -14,7 +14,6 @@ import org.clusterwright.ui.design.DesignFiles;
 import org.eclipse.core.runtime.Status;
 import org.eclipse.core.runtime.jobs.Job;
 import org.eclipse.jface.dialogs.MessageDialog;
-import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.Button;
@@ -31,7 +30,6 @@ final class LikeButton {
 		Button button = new Button(parent, SWT.PUSH);
 		button.setText(Messages.like);
 		button.setToolTipText(Messages.like_tip);
-		GridDataFactory.swtDefaults().indent(5, 0).applyTo(button);
 		button.addListener(SWT.Selection, e -> {
 			FileDialog dialog = new FileDialog(button.getShell(), SWT.OPEN);
 			dialog.setFilterExtensions(new String[] { "*." + DesignFiles.EXTENSION });

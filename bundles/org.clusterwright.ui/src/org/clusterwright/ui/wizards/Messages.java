@@ -20,6 +20,15 @@ public final class Messages extends NLS {
 	public static String like_chosen;
 	public static String like_tip;
 	public static String like_unreadable;
+	public static String machines;
+	public static String machines_ask;
+	public static String machines_chosen;
+	public static String machines_legacy;
+	public static String machines_many;
+	public static String machines_progress;
+	public static String machines_read;
+	public static String machines_tip;
+	public static String machines_window;
 	public static String review_description;
 	public static String review_errors;
 	public static String review_title;

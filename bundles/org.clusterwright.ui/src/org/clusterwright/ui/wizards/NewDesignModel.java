@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import org.clusterwright.core.machines.Machine;
+import org.clusterwright.core.machines.MachineAnswers;
 import org.clusterwright.core.start.NewDesign;
 import org.clusterwright.core.start.NewDesignReview;
 import org.clusterwright.ui.DesignServices;
@@ -22,6 +24,7 @@ final class NewDesignModel implements AutoCloseable {
 	private final Display display = Display.getCurrent();
 	private final Map<String, String> typed = new HashMap<>();
 	private Map<String, String> inherited = Map.of();
+	private List<Machine> machines = List.of();
 	private NewDesign draft;
 	private NewDesign reviewed;
 	private NewDesignReview review;
@@ -36,7 +39,7 @@ final class NewDesignModel implements AutoCloseable {
 	}
 
 	boolean isAnswered() {
-		return !typed.isEmpty();
+		return !typed.isEmpty() || !machines.isEmpty();
 	}
 
 	/** May be older than the answers. */
@@ -67,19 +70,25 @@ final class NewDesignModel implements AutoCloseable {
 		rebuild();
 	}
 
+	/** Takes what the machines say wherever the user has given no answer. */
+	void describe(List<Machine> read) {
+		machines = read;
+		rebuild();
+	}
+
 	private void rebuild() {
 		Map<String, String> answers = new HashMap<>();
 		Preferences.stack().ifPresent(s -> answers.put("stack", s.toString()));
 		Preferences.domain().ifPresent(d -> answers.put("domain", d));
 		answers.putAll(inherited);
-		answers.putAll(typed);
-		NewDesign asked = new NewDesign(answers);
+		MachineAnswers described = MachineAnswers.of(machines, answers, typed);
+		NewDesign asked = described.draft();
 		draft = asked;
 		if (job != null) {
 			job.cancel();
 		}
 		job = Job.createSystem(Messages.window, monitor -> {
-			NewDesignReview found = NewDesignReview.of(asked, DesignServices.language(), monitor::isCanceled);
+			NewDesignReview found = described.addTo(NewDesignReview.of(asked, DesignServices.language(), monitor::isCanceled));
 			if (!monitor.isCanceled() && !display.isDisposed()) {
 				display.asyncExec(() -> publish(asked, found));
 			}
