@@ -38,7 +38,8 @@ final class DiskProposal {
 		if (proposal.draft().question(DEVICE).isPresent()) {
 			boolean beside = !proposal.value("disk").equals("data");
 			proposal.given(DEVICE).map(name -> named(DEVICE, name, disk -> disk.isBlank() || beside))
-					.orElseGet(() -> beside ? onEach(node -> node.disks().stream().filter(FoundDisk::holdsSystem)) : blank())
+					.orElseGet(() -> beside ? onEach(node -> node.disks().stream().filter(FoundDisk::holdsSystem))
+							: blank())
 					.ifPresent(this::take);
 			proposal.given("other-disk").filter(name -> !name.isEmpty())
 					.flatMap(name -> named("other-disk", name, FoundDisk::isBlank))
@@ -90,7 +91,8 @@ final class DiskProposal {
 			proposal.answer(DEVICE, "");
 			proposal.note(Severity.ERROR, DEVICE, nodes.stream().filter(node -> local(node).isEmpty())
 					.map(node -> node.host() + " has no blank disk of its own" + inventory(node) + ". ")
-					.collect(Collectors.joining()) + "Add or wipe a disk, name the device, or choose another disk layout");
+					.collect(Collectors.joining())
+					+ "Add or wipe a disk, name the device, or choose another disk layout");
 		} else if (nodes.stream().anyMatch(node -> local(node).size() > 1)) {
 			proposal.note(Severity.WARNING, DEVICE, "Assumed that the data goes on " + chosen.get().getFirst().name()
 					+ ". Blank disks: " + MachineAnswers.each(nodes, "has", node -> WordList.of(local(node).stream()

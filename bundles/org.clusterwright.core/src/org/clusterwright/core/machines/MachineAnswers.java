@@ -65,8 +65,8 @@ public record MachineAnswers(NewDesign draft, List<Remark> remarks) {
 			List<Machine> others = machines.stream()
 					.filter(machine -> !machine.stack().map(StackName::toString).equals(given)).toList();
 			if (!others.isEmpty()) {
-				proposal.note(Severity.WARNING, "stack", each(others, "runs", Machine::system) + "; install the system of "
-						+ given.get() + " before you build the cluster");
+				proposal.note(Severity.WARNING, "stack", each(others, "runs", Machine::system)
+						+ "; install the system of " + given.get() + " before you build the cluster");
 			}
 		} else if (stacks.contains(Optional.empty())) {
 			proposal.note(Severity.ERROR, "stack", each(machines.stream().filter(m -> m.stack().isEmpty()).toList(),
@@ -90,7 +90,7 @@ public record MachineAnswers(NewDesign draft, List<Remark> remarks) {
 					+ WordList.of(machines.stream().skip(count).map(Machine::host).toList()));
 		} else if (count > machines.size()) {
 			proposal.note(Severity.WARNING, "nodes", "The design has " + count + " nodes, but only " + machines.size()
-					+ " could be described. Check the names and addresses of the others, and enter their MAC addresses");
+					+ " could be described. Check the others' names and addresses, and enter their MAC addresses");
 		}
 		return machines.stream().limit(count).toList();
 	}
@@ -103,7 +103,10 @@ public record MachineAnswers(NewDesign draft, List<Remark> remarks) {
 		List<String> names = nodes.stream().map(machine -> machine.name().orElse("")).toList();
 		List<String> domains = names.stream().filter(name -> name.contains(".")).map(name -> name.split("\\.", 2)[1])
 				.distinct().toList();
-		proposal.answer("domain", domains.size() == 1 ? domains.getFirst() : "");
+		proposal.fallBack("domain", "");
+		if (!domains.isEmpty()) {
+			proposal.answer("domain", domains.size() == 1 ? domains.getFirst() : "");
+		}
 		boolean full = domains.size() > 1 && proposal.value("domain").isEmpty();
 		List<String> own = names.stream().map(name -> full ? name : name.split("\\.")[0]).toList();
 		for (int i = 0; i < nodes.size(); i++) {
@@ -129,7 +132,8 @@ public record MachineAnswers(NewDesign draft, List<Remark> remarks) {
 			proposal.answer("fencing", "vmware");
 		}
 		List<Machine> guests = nodes.stream().filter(machine -> machine.hypervisor().isPresent()).toList();
-		if (!guests.isEmpty() && proposal.given("machines").isEmpty() && !proposal.value("machines").equals("virtual")) {
+		if (!guests.isEmpty() && proposal.given("machines").isEmpty()
+				&& !proposal.value("machines").equals("virtual")) {
 			proposal.note(Severity.WARNING, "machines", each(guests, "is", machine -> "a virtual machine")
 					+ ", but the design fences every node as a physical one; change the fence methods in the design");
 		}

@@ -105,7 +105,8 @@ final class MachineNetwork {
 				.filter(link -> link.kind().equals("card") || link.kind().equals("usb") && addressed.contains(link))
 				.toList();
 		Stream<Link> candidates = !real.isEmpty() ? real.stream()
-				: links.values().stream().filter(link -> link.kind().equals("software") && below(link.name()).isEmpty());
+				: links.values().stream().filter(link -> link.kind().equals("software")
+						&& below(link.name()).isEmpty());
 		// Hyper-V puts a second NIC with the same MAC address below the one to configure.
 		Set<String> hidden = new HashSet<>();
 		real.forEach(link -> hidden.addAll(below(link.name())));

@@ -38,7 +38,7 @@ public final class MachineReader {
 		List<SshConnection> connections = hosts.stream()
 				.map(host -> new SshConnection(host, answers.forLink())).toList();
 		List<FutureTask<Machine>> tasks = connections.stream().map(connection -> new FutureTask<>(() -> {
-			Machine machine = read(connection);
+			Machine machine = read(connection, name(connection.host(), hosts));
 			done.accept(machine);
 			return machine;
 		})).toList();
@@ -76,8 +76,13 @@ public final class MachineReader {
 		return machines;
 	}
 
-	private static Machine read(SshConnection connection) throws IOException {
-		String name = connection.host().name();
+	/** Machines behind one address differ in their forwarded ports. */
+	private static String name(SshHost host, List<SshHost> all) {
+		return all.stream().anyMatch(other -> other.name().equals(host.name()) && other.port() != host.port())
+				? host.name() + ":" + host.port() : host.name();
+	}
+
+	private static Machine read(SshConnection connection, String name) throws IOException {
 		connection.connect();
 		String answer;
 		try (InputStream in = connection.readAsRoot(script(), List.of(), SILENCE)) {

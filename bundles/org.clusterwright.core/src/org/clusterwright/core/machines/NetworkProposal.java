@@ -67,7 +67,8 @@ final class NetworkProposal {
 	/** Behind the NAT of a hypervisor, all machines have the same address; that is no network between them. */
 	private Optional<List<Attachment>> onAll(Attachment first) {
 		return Optional.of(nodes.stream().flatMap(node -> node.network().attachments().stream()
-				.filter(own -> own.subnet().equals(first.subnet()) && own.vlan().equals(first.vlan())).limit(1)).toList())
+				.filter(own -> own.subnet().equals(first.subnet()) && own.vlan().equals(first.vlan())).limit(1))
+				.toList())
 				.filter(all -> all.getFirst() == first
 						&& all.stream().map(Attachment::address).distinct().count() == nodes.size());
 	}
@@ -86,7 +87,8 @@ final class NetworkProposal {
 		if (proposal.given(subnet(LAN)).isEmpty()) {
 			proposal.note(Severity.ERROR, subnet(LAN), "The machines have no IPv4 subnet in common: "
 					+ MachineAnswers.each(nodes, "has", node -> node.network().attachments().isEmpty() ? "no address"
-							: WordList.of(node.network().attachments().stream().map(NetworkProposal::describe).toList()))
+							: WordList.of(node.network().attachments().stream().map(NetworkProposal::describe)
+									.toList()))
 					+ ". Give them addresses in one subnet, or enter the LAN's subnet");
 			return false;
 		}
@@ -126,18 +128,20 @@ final class NetworkProposal {
 			proposal.answer("gateway", all.stream().map(Attachment::gateway).filter(via -> !via.isEmpty()).findFirst()
 					.orElse(""));
 		} else if (proposal.given(subnet(name)).isEmpty()) {
-			proposal.note(Severity.INFO, subnet(name), "Assumed that " + first.subnet() + " is the " + name + " network");
+			proposal.note(Severity.INFO, subnet(name), "Assumed that " + first.subnet() + " is the " + name
+					+ " network");
 		}
 		owner(name, all);
 	}
 
-	/** For virtual machines the templates have no bonds or VLANs, so such a network is left as it is. */
+	/** For virtual machines the templates have no bonds or VLANs, so where they have any, their networks stay. */
 	private void owner(String name, List<Attachment> all) {
 		String id = "net." + name;
 		boolean leased = all.stream().anyMatch(Attachment::leased);
 		if (virtual) {
 			proposal.answer(id + ".by", leased ? "dhcp" : nodes.stream().anyMatch(Machine::usesCloudInit) ? "cloud-init"
-					: all.stream().anyMatch(own -> own.isBonded() || !own.vlan().isEmpty()) ? "other" : "design");
+					: found.values().stream().flatMap(List::stream)
+							.anyMatch(own -> own.isBonded() || !own.vlan().isEmpty()) ? "other" : "design");
 		} else if (leased && proposal.given(id + ".first").isEmpty()) {
 			proposal.note(Severity.WARNING, id + ".first", "These addresses come from DHCP, and the design makes them "
 					+ "static. Take them out of the DHCP server's pool, or enter others");

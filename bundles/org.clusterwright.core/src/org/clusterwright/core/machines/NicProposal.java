@@ -74,13 +74,15 @@ final class NicProposal {
 			List<Port> ports = chosen.stream().map(own -> own.get(row)).toList();
 			String name = answer(row, ports);
 			if (proposal.given(row.id() + ".name").isEmpty() && nodes.stream().anyMatch(node -> Optional
-					.ofNullable(ports.get(nodes.indexOf(node))).filter(node.network().idlePorts()::contains).isPresent())) {
+					.ofNullable(ports.get(nodes.indexOf(node))).filter(node.network().idlePorts()::contains)
+					.isPresent())) {
 				assumed.computeIfAbsent(row.network(), network -> new ArrayList<>()).add(name);
 			}
 		}
 		if (!assumed.isEmpty()) {
-			proposal.note(Severity.WARNING, rows.getFirst().id() + ".name", "Assumed from the order of the NICs without "
-					+ "an address: " + String.join("; ", assumed.entrySet().stream().map(network -> WordList
+			proposal.note(Severity.WARNING, rows.getFirst().id() + ".name",
+					"Assumed from the order of the NICs without an address: "
+					+ String.join("; ", assumed.entrySet().stream().map(network -> WordList
 							.of(network.getValue()) + " on " + network.getKey()).toList()) + ". Check the cabling");
 		}
 		nodes.forEach(node -> unused(node, chosen.get(nodes.indexOf(node))));
@@ -113,7 +115,8 @@ final class NicProposal {
 		List<Attachment> all = found.getOrDefault(name, List.of());
 		return networks.stream().takeWhile(other -> !other.equals(name)).filter(other -> !all.isEmpty()
 				&& found.containsKey(other) && found.get(other).getFirst().ports().equals(all.getFirst().ports()))
-				.findFirst().or(() -> Optional.of(BOND).filter(bond -> all.stream().anyMatch(own -> own.ports().size() > 1)));
+				.findFirst().or(() -> Optional.of(BOND)
+						.filter(bond -> all.stream().anyMatch(own -> own.ports().size() > 1)));
 	}
 
 	/** What the user has named comes first, then what is configured, then the first node's names, then the order. */
@@ -184,7 +187,8 @@ final class NicProposal {
 			List<String> dropped = all.get(nodes.indexOf(node)).ports().stream()
 					.filter(port -> !chosen.containsValue(port)).map(Port::name).toList();
 			if (!dropped.isEmpty() && chosen.containsKey(new Row(network, 1))) {
-				proposal.note(Severity.WARNING, "net." + network + ".on", node.host() + " also has " + WordList.of(dropped)
+				proposal.note(Severity.WARNING, "net." + network + ".on", node.host() + " also has "
+						+ WordList.of(dropped)
 						+ " on the " + network + " network, which the design leaves out");
 			}
 		});

@@ -18,6 +18,7 @@ final class Proposal {
 	private final Map<String, String> answers;
 	private final Map<String, String> given;
 	private final List<Note> notes = new ArrayList<>();
+	private NewDesign draft;
 
 	Proposal(Map<String, String> defaults, Map<String, String> given) {
 		this.given = given;
@@ -32,7 +33,14 @@ final class Proposal {
 	void answer(String id, Object value) {
 		if (!given.containsKey(id)) {
 			answers.put(id, value.toString());
+			draft = null;
 		}
+	}
+
+	/** Unlike an answer, this yields to the defaults too. */
+	void fallBack(String id, String value) {
+		answers.putIfAbsent(id, value);
+		draft = null;
 	}
 
 	void note(Severity severity, String question, String text) {
@@ -45,7 +53,10 @@ final class Proposal {
 
 	/** The design of the answers so far, which decide what else is asked. */
 	NewDesign draft() {
-		return new NewDesign(answers);
+		if (draft == null) {
+			draft = new NewDesign(answers);
+		}
+		return draft;
 	}
 
 	/** The answer, or else what the template proposes; empty if it does not ask. */

@@ -14,7 +14,7 @@ system() {
 	uname -n | tagged name
 	limited hostname -f | tagged full-name
 	{ cat /etc/os-release || cat /usr/lib/os-release; } | tagged os
-	cat /etc/redhat-release | tagged redhat
+	tagged redhat < /etc/redhat-release
 	if command -v systemd-detect-virt > /dev/null; then
 		systemd-detect-virt --vm | grep -vx none | tagged virtual
 	elif grep -qw hypervisor /proc/cpuinfo; then

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.clusterwright.core.edits.CibResourceEdits;
 import org.clusterwright.core.edits.CibSlot;
+import org.clusterwright.core.edits.OperationSlot;
 import org.clusterwright.core.facts.AgentFacts;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.dsl.ide.Regions.Region;

@@ -2,6 +2,7 @@ package org.clusterwright.ui.wizards;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.logs.VisibleText;
@@ -50,7 +51,7 @@ final class MachinesDialog extends Dialog {
 		button.setToolTipText(Messages.machines_tip);
 		button.setData(AnswerField.ID, "newDesign.read");
 		button.addListener(SWT.Selection, e -> {
-			MachinesDialog dialog = new MachinesDialog(button.getShell(), button.getData() instanceof String s ? s : "");
+			MachinesDialog dialog = new MachinesDialog(button.getShell(), Objects.toString(button.getData(), ""));
 			if (dialog.open() == OK) {
 				button.setData(dialog.typed);
 				List<String> hosts = dialog.machines.stream().map(Machine::host).toList();
@@ -71,7 +72,8 @@ final class MachinesDialog extends Dialog {
 	@Override
 	protected Control createDialogArea(Composite parent) {
 		Composite area = (Composite) super.createDialogArea(parent);
-		GridDataFactory wide = GridDataFactory.fillDefaults().hint(convertWidthInCharsToPixels(WIDTH_CHARS), SWT.DEFAULT);
+		GridDataFactory wide = GridDataFactory.fillDefaults()
+				.hint(convertWidthInCharsToPixels(WIDTH_CHARS), SWT.DEFAULT);
 		Label label = new Label(area, SWT.WRAP);
 		label.setText(Messages.machines_ask);
 		wide.applyTo(label);
@@ -89,7 +91,8 @@ final class MachinesDialog extends Dialog {
 		message = new Text(area, SWT.MULTI | SWT.WRAP | SWT.READ_ONLY | SWT.V_SCROLL);
 		message.setData(AnswerField.ID, "newDesign.reading");
 		message.setBackground(area.getBackground());
-		wide.hint(convertWidthInCharsToPixels(WIDTH_CHARS), convertHeightInCharsToPixels(MESSAGE_LINES)).applyTo(message);
+		wide.hint(convertWidthInCharsToPixels(WIDTH_CHARS), convertHeightInCharsToPixels(MESSAGE_LINES))
+				.applyTo(message);
 		return area;
 	}
 

@@ -55,7 +55,8 @@ class NewFromMachinesTest {
 			assertTrue(made.err().contains("eno2 on lan; eno3 and eno4 on cluster"), made.err());
 			assertFalse((made.out() + made.err()).contains("10.88."), made.err());
 
-			CommandLine twice = CommandLine.run("new", "nfs", "-F", config, "--from", "ssh://a", "--from", "ssh://again");
+			CommandLine twice = CommandLine.run("new", "nfs", "-F", config, "--from", "ssh://a", "--from",
+					"ssh://again");
 			assertTrue(twice.exit() != 0 && twice.out().isEmpty()
 					&& twice.err().contains("a and again are the same machine"), twice.err());
 		}

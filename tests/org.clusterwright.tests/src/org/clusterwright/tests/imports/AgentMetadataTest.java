@@ -37,9 +37,10 @@ class AgentMetadataTest {
 	private static final String CIB = """
 			<cib validate-with="pacemaker-3.9" epoch="5" num_updates="0" admin_epoch="0"><configuration><crm_config/>
 			<nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes><resources>
-			<primitive id="shop" class="ocf" provider="acme" type="shop"><instance_attributes id="a">
-			<nvpair id="a1" name="port" value="8080"/></instance_attributes>
-			<operations><op id="o" name="start" interval="0s" timeout="2min"/></operations></primitive>
+			<primitive id="shop" class="ocf" provider="acme" type="shop">
+			<instance_attributes id="shop-instance_attributes">
+			<nvpair id="shop-instance_attributes-port" name="port" value="8080"/></instance_attributes><operations>
+			<op id="shop-start-interval-0s" name="start" interval="0s" timeout="2min"/></operations></primitive>
 			<primitive type="Dummy"
 			 provider="heartbeat" class="ocf" id="dummy"><instance_attributes id="b">
 			<nvpair id="b1" name="brand_new" value="1"/></instance_attributes></primitive>
@@ -103,7 +104,8 @@ class AgentMetadataTest {
 		assertHas(problems(design.replace("port=8080", "mode=slow colour=red").replace("2min", "30s")),
 				"needs the parameter port", "expects fast or safe for mode", "'colour' is not a known parameter",
 				"shorter than the 90s");
-		assertHas(problems(design.replace("port=8080", "prot=8080 port=http modes=safe")), "expects an integer for port",
+		assertHas(problems(design.replace("port=8080", "prot=8080 port=http modes=safe")),
+				"expects an integer for port",
 				"'mode'");
 		assertHas(problems(design.replace("\"op start", "\"op: start")), "is not \"NAME");
 	}
@@ -111,7 +113,8 @@ class AgentMetadataTest {
 	@Test
 	void theEditorAndTheFormKnowTheAgent() {
 		String design = imported(ANSWER);
-		assertHas(Hovers.at(Designs.LANGUAGE.parse(design), design.indexOf("port=")), "port & more", "integer, required");
+		assertHas(Hovers.at(Designs.LANGUAGE.parse(design), design.indexOf("port=")), "port & more",
+				"integer, required");
 		assertHas(Hovers.at(Designs.LANGUAGE.parse(design), design.indexOf("op start")), "timeout=90");
 		Map.of("params mo", "mode=", "op mon", "monitor interval=15s timeout=20s").forEach((typed, expected) -> {
 			String text = design.replace("params port=8080", "\n" + typed + "\n");

@@ -33,13 +33,15 @@ class MachineAnswersTest {
 			disk sda 480103981056 512 system
 			""";
 	private static final String DISK = "disk sdb 1099511627776 512 blank\n";
-	private static final String LAN = address("eno1", "192.0.2.%5/24") + "route default via 192.0.2.1 dev eno1 onlink\n";
+	private static final String LAN = address("eno1", "192.0.2.%5/24")
+			+ "route default via 192.0.2.1 dev eno1 onlink\n";
 	private static final String USUAL = SYSTEM + DISK + LAN + nics(2);
 
 	private NewDesignReview review;
 
 	private static String nics(int count) {
-		return IntStream.rangeClosed(1, count).mapToObj(i -> "link eno" + i + " card 00:00:5e:00:53:%" + i + ",1500,,,\n")
+		return IntStream.rangeClosed(1, count)
+				.mapToObj(i -> "link eno" + i + " card 00:00:5e:00:53:%" + i + ",1500,,,\n")
 				.collect(Collectors.joining());
 	}
 
@@ -62,7 +64,8 @@ class MachineAnswersTest {
 	}
 
 	private String all() {
-		return review.text() + review.remarks().stream().map(remark -> remark.severity().label() + ": " + remark.message())
+		return review.text() + review.remarks().stream()
+				.map(remark -> remark.severity().label() + ": " + remark.message())
 				.collect(Collectors.joining("\n"));
 	}
 
@@ -100,7 +103,8 @@ class MachineAnswersTest {
 	void theUsersAnswersWinAndTheRestAdapts() {
 		String machine = SYSTEM + DISK + "disk sdc 10737418240 512 signature:xfs\n" + LAN + nics(4);
 		make("networks=3 nic.storage1.name=eno2 device=sdc node.1.name=x", machine, machine);
-		assertSound("node x id 1", "node n2", "storage 10.10.0.0/24 on nic eno2", "nic eno3 mac 00:00:5E:00:53:23 in bond0",
+		assertSound("node x id 1", "node n2", "storage 10.10.0.0/24 on nic eno2",
+				"nic eno3 mac 00:00:5E:00:53:23 in bond0",
 				"disk sdc size 10GiB", "sdc has a signature (xfs)");
 		make("net.lan.subnet=10.20.0.0/16 networks=1", machine, machine);
 		assertSound("gateway 10.20.0.1", "changes their addresses", "nic eno1 mac 00:00:5E:00:53:11");
@@ -131,7 +135,8 @@ class MachineAnswersTest {
 				details 7: bond0.7@bond0: <UP> mtu 1400 \\    vlan protocol 802.1Q id 7 <REORDER_HDR> addrgenmode eui64
 				""" + LAN.replace("eno1", "br0") + address("bond0.7", "10.10.0.%/24");
 		make("template=guests", machine, machine);
-		assertSound("on bond0 bridge br0", "cluster 10.10.0.0/24 vlan 7 on bond0", "mtu 1400", "bond bond0 { mode 802.3ad",
+		assertSound("on bond0 bridge br0", "cluster 10.10.0.0/24 vlan 7 on bond0", "mtu 1400",
+				"bond bond0 { mode 802.3ad",
 				"bond bond1 { mode active-backup", "nic eno2 mac 00:00:5E:00:53:22 in bond0", "storage 172.30.60.0/24");
 	}
 

@@ -31,6 +31,7 @@ class ReadMachinesTest {
 	/** Returns when the dialog has closed. */
 	private static void read(String addresses, Runnable then) {
 		DialogWait.when("the dialog", () -> Workbench.look(Text.class, "newDesign.addresses"), field -> {
+			Text m = Workbench.find(Text.class, "newDesign.reading"); m.addListener(SWT.Modify, e -> System.out.println("MSG " + new java.util.Date() + m.getText())); //TMP
 			field.setText(addresses);
 			field.getShell().getDefaultButton().notifyListeners(SWT.Selection, new Event());
 			then.run();
@@ -63,6 +64,7 @@ class ReadMachinesTest {
 				server.add("m" + number, "ForceCommand sh " + SCRIPT + " "
 						+ number + " ID=debian VERSION_ID=12");
 			}
+			server.configure("*", "ConnectTimeout " + Workbench.PATIENCE_MILLIS / 1000);
 			dialog.open();
 			Workbench.find(Text.class, "newDesign.node.1.name").setText("mine");
 
@@ -84,7 +86,8 @@ class ReadMachinesTest {
 			Workbench.until(1500, () -> false); Workbench.picture("read-machines-nics"); //TMP
 			dialog.showPage(wizard.getPage("review")); Workbench.until(1500, () -> false); Workbench.picture("read-machines-review"); //TMP
 		} finally {
-			List<String> done = Clicks.dialogs(shell -> dialog.getShell() == null || Clicks.button("Discard").test(shell));
+			List<String> done = Clicks.dialogs(shell -> dialog.getShell() == null
+					|| Clicks.button("Discard").test(shell));
 			dialog.close();
 			Workbench.await(() -> !done.isEmpty(), "the wizard stays open");
 		}
