@@ -31,7 +31,6 @@ class ReadMachinesTest {
 	/** Returns when the dialog has closed. */
 	private static void read(String addresses, Runnable then) {
 		DialogWait.when("the dialog", () -> Workbench.look(Text.class, "newDesign.addresses"), field -> {
-			Text m = Workbench.find(Text.class, "newDesign.reading"); m.addListener(SWT.Modify, e -> System.out.println("MSG " + new java.util.Date() + m.getText())); //TMP
 			field.setText(addresses);
 			field.getShell().getDefaultButton().notifyListeners(SWT.Selection, new Event());
 			then.run();
@@ -80,11 +79,8 @@ class ReadMachinesTest {
 			read("m1, ssh://m2", () -> { });
 			assertEquals(List.of("example.org", "mine", "new2"),
 					List.of(shown("domain"), shown("node.1.name"), shown("node.2.name")));
-			Idle.await(); Workbench.until(2500, () -> false); Workbench.picture("read-machines-first"); //TMP
 			dialog.showPage(wizard.getPage("nics"));
 			assertEquals("00:00:5E:00:53:24", shown("nic.cluster2.2.mac"));
-			Workbench.until(1500, () -> false); Workbench.picture("read-machines-nics"); //TMP
-			dialog.showPage(wizard.getPage("review")); Workbench.until(1500, () -> false); Workbench.picture("read-machines-review"); //TMP
 		} finally {
 			List<String> done = Clicks.dialogs(shell -> dialog.getShell() == null
 					|| Clicks.button("Discard").test(shell));
