@@ -8,8 +8,11 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.DeviceNames;
+import org.clusterwright.model.effective.StableName;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.model.values.Size;
 
@@ -141,7 +144,8 @@ final class DiskProposal {
 			}
 		}
 		if (proposal.given(DEVICE).isEmpty() && disks.stream().anyMatch(disk -> !disk.name().equals(first.name()))) {
-			boolean stable = DeviceNames.dependsOnOrder(first.name()) && !proposal.value("stack").equals("rhcs3");
+			boolean stable = DeviceNames.dependsOnOrder(first.name()) && StackName.of(proposal.value("stack"))
+					.flatMap(stack -> Stacks.named(stack).catalog().spec("disk", StableName.KEY)).isPresent();
 			proposal.note(stable ? Severity.INFO : Severity.ERROR, DEVICE, "The disks' names differ: "
 					+ listed.apply(FoundDisk::name) + (stable ? ". The design says " + first.name()
 							+ "; each node finds its disk by size, and from then on by its stable name"
