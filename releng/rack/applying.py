@@ -36,7 +36,7 @@ class Applier:
         self.write_secrets(design)
         while True:
             try:
-                self.run("apply", file, folder, "--yes", "--destroy-data")
+                self.run("apply", file, folder, "--yes", "--destroy-data", "--allow-delete", "--allow-undo")
                 self.run("plan", file, folder)
                 return
             except Failure as failure:

@@ -22,6 +22,7 @@ import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.plan.BuildProbe;
 import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.Membership;
+import org.clusterwright.apply.review.Reviewer;
 import org.clusterwright.apply.run.ClusterLock;
 import org.clusterwright.apply.run.Journal;
 import org.clusterwright.apply.run.Outcome;
@@ -38,6 +39,7 @@ import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.state.Survey;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Review;
 import org.clusterwright.apply.storage.StorageSteps;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.core.live.Place;
@@ -53,7 +55,7 @@ public final class ClusterChanges implements AutoCloseable {
 
 	/** What a plain yes does not cover. */
 	public enum Consent {
-		OUTAGE, DESTROYED_DATA;
+		OUTAGE, DESTROYED_DATA, DELETED_SERVICE, UNDONE_CHANGE;
 
 		public static Set<Consent> neededFor(ChangePlan plan) {
 			Set<Consent> needed = EnumSet.noneOf(Consent.class);
@@ -63,7 +65,24 @@ public final class ClusterChanges implements AutoCloseable {
 			if (plan.destroysData()) {
 				needed.add(DESTROYED_DATA);
 			}
+			Review review = plan.review();
+			if (review.isProtected() && !plan.consequences().deletedServices().isEmpty()) {
+				needed.add(DELETED_SERVICE);
+			}
+			if (review.isProtected() && review.undoesOthers() && !review.isRollback()) {
+				needed.add(UNDONE_CHANGE);
+			}
 			return needed;
+		}
+
+		/** Completes "This". */
+		public String phrase(ChangePlan plan) {
+			return switch (this) {
+				case OUTAGE -> "is an outage";
+				case DESTROYED_DATA -> "destroys data";
+				case DELETED_SERVICE -> "deletes " + WordList.of(plan.consequences().deletedServices());
+				case UNDONE_CHANGE -> WordList.of(plan.review().phrases());
+			};
 		}
 	}
 
@@ -72,6 +91,7 @@ public final class ClusterChanges implements AutoCloseable {
 	private final Place place;
 	private final Optional<Path> designFile;
 	private Set<Skip> skipped = Set.of();
+	private String copy = "";
 
 	/** @param designFile identifies the practice cluster, whose simulated hardware follows the design */
 	public ClusterChanges(ClusterLanguage language, Shells.Login login, Place place, Optional<Path> designFile) {
@@ -84,6 +104,11 @@ public final class ClusterChanges implements AutoCloseable {
 	/** Leaves these out of all later plans. */
 	public void skip(Set<Skip> more) {
 		skipped = Set.copyOf(more);
+	}
+
+	/** Names the user's copy of the design for the journal, which tells their own applies from others' by it. */
+	public void setCopy(Path file) {
+		copy = file.toAbsolutePath().normalize().toString();
 	}
 
 	public Shells shells() {
@@ -160,7 +185,7 @@ public final class ClusterChanges implements AutoCloseable {
 			// Under a lock, it is busy with somebody's apply.
 			if (!proposal.result().isSettling() || inputs.state().lock().isPresent()
 					|| System.nanoTime() - deadline > 0) {
-				return proposal;
+				return Reviewer.review(language, shells, proposal);
 			}
 			try {
 				Thread.sleep(Duration.ofSeconds(2));
@@ -181,7 +206,7 @@ public final class ClusterChanges implements AutoCloseable {
 
 	private Proposal plan(Draft.Inputs inputs, int rollback) throws IOException {
 		return new Proposal(UUID.randomUUID().toString(), inputs, ChangePlanner.plan(inputs, Optional.of(shells)),
-				rollback);
+				rollback, copy);
 	}
 
 	/** A node that the design adds is put into the practice cluster's rack, blank. */
@@ -206,7 +231,8 @@ public final class ClusterChanges implements AutoCloseable {
 			throw new Refusal(String.join(" ", plan.obstacles()));
 		}
 		if (!consents.containsAll(Consent.neededFor(plan))) {
-			throw new Refusal("an outage, and destroying data, must each be agreed to");
+			throw new Refusal("an outage, destroying data, deleting a service and undoing another's change must each "
+					+ "be agreed to");
 		}
 		if (!plan.steps().isEmpty() && !plan.secrets().isEmpty()) {
 			throw new Refusal("the cluster has no value for the secret " + WordList.of(plan.secrets()));

@@ -1,14 +1,18 @@
 package org.clusterwright.apply;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.ClusterChanges.Consent;
 import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.step.ChangePlan;
+import org.clusterwright.apply.step.Consequences;
 import org.clusterwright.apply.step.Precondition;
+import org.clusterwright.apply.step.Review;
 import org.clusterwright.apply.step.Step;
 
 import com.google.gson.Gson;
@@ -27,6 +31,11 @@ public final class PlanJson {
 		JsonObject json = new JsonObject();
 		json.addProperty("cluster", plan.cluster());
 		json.addProperty("summary", plan.summary());
+		json.add("changes", GSON.toJsonTree(plan.steps().isEmpty() ? List.of() : plan.changes()));
+		json.add("undoes", array(plan.review().undone(), PlanJson::of));
+		json.add("consents", GSON.toJsonTree(Consent.neededFor(plan).stream()
+				.map(consent -> consent.name().toLowerCase(Locale.ROOT).replace('_', '-')).toList()));
+		add(plan.consequences(), json);
 		json.addProperty("effect", plan.effect().id());
 		json.addProperty("outage", plan.isOutage());
 		json.addProperty("destroysData", plan.destroysData());
@@ -60,6 +69,7 @@ public final class PlanJson {
 		json.addProperty("effect", step.effect().id());
 		json.addProperty("outage", step.isOutage());
 		json.add("services", GSON.toJsonTree(step.services()));
+		add(step.consequences(), json);
 		json.add("resources", array(step.changes(), PlanJson::of));
 		json.addProperty("diff", step.diff());
 		json.add("designLines", GSON.toJsonTree(step.lines()));
@@ -76,6 +86,25 @@ public final class PlanJson {
 		json.addProperty("interrupts", change.interrupts());
 		json.add("from", GSON.toJsonTree(change.from()));
 		json.add("to", GSON.toJsonTree(change.to()));
+		json.add("promoted", GSON.toJsonTree(change.promoted()));
+		return json;
+	}
+
+	private static void add(Consequences consequences, JsonObject json) {
+		json.add("deletes", GSON.toJsonTree(consequences.deletedServices()));
+		json.add("deletesParts", GSON.toJsonTree(consequences.deletedParts()));
+		json.add("starts", GSON.toJsonTree(consequences.started()));
+		json.add("promotes", GSON.toJsonTree(consequences.promoted()));
+		json.add("reboots", GSON.toJsonTree(consequences.rebooted()));
+	}
+
+	private static JsonObject of(Review.Undone undone) {
+		JsonObject json = new JsonObject();
+		json.addProperty("kind", undone.kind().id());
+		json.addProperty("text", undone.heading());
+		json.addProperty("who", undone.who());
+		json.addProperty("when", undone.when());
+		json.add("changes", GSON.toJsonTree(undone.changes()));
 		return json;
 	}
 

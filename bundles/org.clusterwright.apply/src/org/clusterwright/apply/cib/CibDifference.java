@@ -17,6 +17,9 @@ import java.util.regex.Pattern;
  * @param after  its start tag; empty if it goes away
  */
 public record CibDifference(String owner, String id, String before, String after) {
+	/** Stands for a password that gets another value. */
+	public static final String CHANGED = "(changed)";
+	private static final String HEADING = "--- the live CIB\n";
 	private static final Pattern SET = Pattern
 			.compile("instance_attributes|meta_attributes|utilization|cluster_property_set|operations");
 
@@ -41,8 +44,8 @@ public record CibDifference(String owner, String id, String before, String after
 			} else if (!was.exact().equals(fact.exact())) {
 				String shown = fact.shown();
 				differences.add(of(fact.element(), was.shown(), !shown.equals(was.shown()) ? shown
-						: shown.contains(CibSecrets.HIDDEN) ? shown.replace(CibSecrets.HIDDEN, "(changed)")
-								: shown + " (changed)"));
+						: shown.contains(CibSecrets.HIDDEN) ? shown.replace(CibSecrets.HIDDEN, CHANGED)
+								: shown + " " + CHANGED));
 			}
 		});
 		return differences;
@@ -111,6 +114,23 @@ public record CibDifference(String owner, String id, String before, String after
 		}
 	}
 
+	/**
+	 * Like {@link #text}, with one line for each owner that comes or goes as a whole.
+	 *
+	 * @param isNew whether all of it is new, so that the owners are only counted
+	 */
+	public static String shortText(List<CibDifference> differences, boolean isNew) {
+		if (isNew && !differences.isEmpty()) {
+			return "--- the live CIB (" + differences.size() + " new or changed elements)\n";
+		}
+		Map<String, String> whole = new LinkedHashMap<>();
+		differences.stream().filter(d -> d.before.isEmpty() != d.after.isEmpty()
+				&& (d.before + d.after).startsWith("<" + d.owner.split(" ")[0] + " "))
+				.forEach(d -> whole.put(d.owner, (d.before.isEmpty() ? "+" : "-") + d.owner + "\n"));
+		String rest = text(differences.stream().filter(d -> !whole.containsKey(d.owner)).toList());
+		return whole.isEmpty() ? rest : HEADING + String.join("", whole.values()) + rest.replace(HEADING, "");
+	}
+
 	/** In the form of a unified diff, with each owner as the heading of a hunk. */
 	public static String text(List<CibDifference> differences) {
 		Map<String, StringBuilder> hunks = new LinkedHashMap<>();
@@ -123,6 +143,6 @@ public record CibDifference(String owner, String id, String before, String after
 				hunk.append('+').append(difference.after).append('\n');
 			}
 		}
-		return hunks.isEmpty() ? "" : "--- the live CIB\n" + String.join("", hunks.values());
+		return hunks.isEmpty() ? "" : HEADING + String.join("", hunks.values());
 	}
 }

@@ -6,7 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
@@ -38,6 +41,10 @@ public final class Simulation {
 
 	/** @param events options of crm_simulate for what happens first, such as {@code --node-up NAME} */
 	public Outcome of(CibElement cib, String... events) throws IOException {
+		return of(cib, true, events);
+	}
+
+	private Outcome of(CibElement cib, boolean mayClear, String... events) throws IOException {
 		Sections sections = new Sections();
 		NodeShell.Result result = shells.query(node, sections.function() + Scripts.WORK_DIRECTORY
 				+ Scripts.print(cib.xml()) + " > \"$work/input\"\nset -- " + Scripts.words(List.of(events)) + "\n"
@@ -51,21 +58,61 @@ public final class Simulation {
 		}
 		Map<String, List<Operation>> operations = new LinkedHashMap<>();
 		List<ResourceChange> changes = new ArrayList<>();
+		CibElement cleared = cib.copy();
+		boolean hasCleared = false;
 		int round = 0;
 		for (Map.Entry<String, String> answer : answers.entrySet()) {
 			if (answer.getKey().startsWith("graph")) {
-				read(CibElement.parse(answer.getValue()).orElseThrow(
+				CibElement graph = CibElement.parse(answer.getValue()).orElseThrow(
 						() -> new Refusal("the result of crm_simulate on " + node + " cannot be read. Check that it "
-								+ "works there, and that /dev/shm has room")), round++,
-						operations, changes);
+								+ "works there, and that /dev/shm has room"));
+				read(graph, round++, operations, changes);
+				hasCleared |= clearFailures(graph, cleared);
 			}
 		}
+		if (hasCleared && mayClear) {
+			Outcome later = of(cleared, false, events);
+			Set<String> known = Set.copyOf(operations.keySet());
+			// What happens before the failures are cleared still does.
+			return new Outcome(Stream.concat(changes(cib, operations, changes).stream(), later.changes().stream()
+					.filter(change -> change.kind() != ResourceChange.Kind.FENCE && !known.contains(change.resource())))
+					.toList(), later.after(), later.running());
+		}
+		return new Outcome(changes(cib, operations, changes), after.get(), monitor.get().running());
+	}
+
+	/**
+	 * Pacemaker clears the failures of a resource whose parameters change, and may then start it. crm_simulate only
+	 * confirms that action, so this does what handle_failcount_op does in the controller.
+	 *
+	 * @return whether there was anything to clear
+	 */
+	private static boolean clearFailures(CibElement graph, CibElement cib) {
+		List<CibElement> failures = new ArrayList<>();
+		graph.all("action_set").flatMap(set -> set.children("crm_event"))
+				.filter(event -> event.get("operation").equals("clear_failcount")).forEach(event -> {
+					String id = Pattern.quote(event.get("operation_key")
+							.replaceFirst("(:\\d+)?_clear_failcount_0$", ""));
+					cib.section("status").children("node_state")
+							.filter(state -> state.get("uname").equals(event.get("on_node")))
+							.flatMap(state -> state.all().stream())
+							.filter(entry -> entry.id().matches(id + "(:\\d+)?_last_failure_0")
+									|| entry.get("name").matches("(fail-count|last-failure)-" + id + "(:\\d+)?(#.*)?"))
+							.forEach(failures::add);
+				});
+		failures.forEach(CibElement::remove);
+		return !failures.isEmpty();
+	}
+
+	private List<ResourceChange> changes(CibElement cib, Map<String, List<Operation>> operations,
+			List<ResourceChange> fences) {
+		List<ResourceChange> changes = new ArrayList<>(fences);
 		Map<String, CibElement> resources = cib.configuration().byId();
 		for (CibElement primitive : cib.configuration().all("primitive").toList()) {
 			change(primitive.id(), primitive, operations.remove(primitive.id())).ifPresent(changes::add);
 		}
 		operations.forEach((id, done) -> change(id, resources.get(id), done).ifPresent(changes::add));
-		return new Outcome(List.copyOf(changes), after.get(), monitor.get().running());
+		return List.copyOf(changes);
 	}
 
 	private static void read(CibElement graph, int round, Map<String, List<Operation>> operations,
@@ -114,7 +161,7 @@ public final class Simulation {
 		// Only fence devices are deleted while they run.
 		boolean isFenceDevice = resource == null || resource.isFenceDevice();
 		String service = resource == null ? id : serviceNames.apply(resource.topResource().id());
-		return Optional.of(new ResourceChange(kind, id, service, isFenceDevice, from, to));
+		return Optional.of(new ResourceChange(kind, id, service, isFenceDevice, from, to, nodes(done, "promote")));
 	}
 
 	/** A resource that moves, and then restarts there for new parameters, did not come from that node. */

@@ -5,11 +5,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.ClusterChanges.Consent;
 import org.clusterwright.apply.SavedPlan;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.run.ChangeSummary;
 import org.clusterwright.apply.run.Outcome;
 import org.clusterwright.apply.run.Progress;
 import org.clusterwright.apply.run.Proposal;
@@ -28,14 +31,18 @@ final class Application implements Progress {
 	private static final String YES = "--yes";
 	private static final String BREAK_LOCK = "--break-lock";
 	private static final Map<Consent, String> CONSENT_FLAGS = Map.of(Consent.OUTAGE, "--allow-outage",
-			Consent.DESTROYED_DATA, "--destroy-data");
+			Consent.DESTROYED_DATA, "--destroy-data", Consent.DELETED_SERVICE, "--allow-delete", Consent.UNDONE_CHANGE,
+			"--allow-undo");
 	static final Set<String> OPTIONS = Set.of(Session.SECRETS, Session.SKIP, BREAK_LOCK);
-	static final Set<String> FLAGS = Set.of(YES, CONSENT_FLAGS.get(Consent.OUTAGE),
-			CONSENT_FLAGS.get(Consent.DESTROYED_DATA));
+	static final Set<String> FLAGS = Stream.concat(Stream.of(YES, PlanPrinter.DIFF), CONSENT_FLAGS.values().stream())
+			.collect(Collectors.toUnmodifiableSet());
 	static final String HELP = """
-			  --yes          do not ask. This covers restarts that the plan names, but neither of the next two.
+			  --yes          do not ask. This covers restarts that the plan names, but none of the next four.
 			  --allow-outage  agree to a full stop, or to a service that is left with nowhere to run
 			  --destroy-data  agree to partitioning and formatting blank disks
+			  --allow-delete  agree to deleting services, if the design says "protect yes"
+			  --allow-undo   agree to undoing another's change, if the design says "protect yes"
+			  --diff         show new files and resources in full, not as one line each
 			  --break-lock ID  first remove the lock of an apply that has died
 			  --json         print the plan and the outcome as one JSON object; the log goes to standard error
 			""" + Session.PLANNING_HELP
@@ -99,9 +106,12 @@ final class Application implements Progress {
 
 	private void confirm(ChangePlan plan) throws Refusal {
 		List<Consent> lacking = Consent.neededFor(plan).stream().filter(c -> !call.has(CONSENT_FLAGS.get(c))).toList();
+		if (!lacking.isEmpty() || !call.has(YES)) {
+			// The top of the plan may have scrolled away.
+			call.print(ChangeSummary.of(plan) + ".");
+		}
 		if (!lacking.isEmpty()) {
-			String what = WordList.of(lacking.stream().map(c -> c == Consent.OUTAGE ? "is an outage" : "destroys data")
-					.toList());
+			String what = WordList.of(lacking.stream().map(consent -> consent.phrase(plan)).toList());
 			Optional<String> typed = call.ask("This " + what + " on " + session.place()
 					+ ". To go on, type the cluster's name: ", false);
 			if (typed.filter(name -> name.strip().equals(plan.cluster())).isEmpty()) {

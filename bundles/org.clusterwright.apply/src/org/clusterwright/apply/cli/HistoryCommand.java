@@ -83,6 +83,7 @@ final class HistoryCommand implements Command {
 					+ entry.rollback()));
 			session.say("     " + entry.summary());
 			entry.moreChanges().forEach(change -> session.say("       " + change));
+			entry.undone().forEach(work -> session.say("     " + work));
 			if (!entry.impact().isEmpty()) {
 				session.say("     " + entry.impact());
 			}

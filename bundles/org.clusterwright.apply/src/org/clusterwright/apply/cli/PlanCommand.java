@@ -22,7 +22,7 @@ final class PlanCommand implements Command {
 
 	@Override
 	public String synopsis() {
-		return "FILE [-o PLAN] [--secrets F] [--json]";
+		return "FILE [-o PLAN] [--secrets F] [--diff] [--json]";
 	}
 
 	@Override
@@ -33,9 +33,11 @@ final class PlanCommand implements Command {
 	@Override
 	public String details() {
 		return """
-				Compares the design with the nodes, and lists the steps in order, each with its diff, the design's
-				lines behind it, and its effect: none, reload, restarts these services, one node at a time, full stop,
-				or destroys data. Restarts come from the cluster's own crm_simulate. It changes nothing.
+				Compares the design with the nodes. It lists the changes with their old and new values, what they undo
+				of other people's work, and the steps in order, each with its diff, the design's lines behind it, and
+				its effect: none, reload, restarts these services, one node at a time, full stop, or destroys data.
+				Restarts come from the cluster's own crm_simulate. It changes nothing.
+				  --diff         show new files and resources in full, not as one line each
 				  -o PLAN        save the plan, for "apply PLAN"; it holds no passwords
 				  --json         print the plan as one JSON object
 				""" + Session.PLANNING_HELP
@@ -51,7 +53,7 @@ final class PlanCommand implements Command {
 
 	@Override
 	public Set<String> flags() {
-		return Set.of();
+		return Set.of(PlanPrinter.DIFF);
 	}
 
 	@Override

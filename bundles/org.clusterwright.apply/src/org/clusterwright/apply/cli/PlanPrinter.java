@@ -10,6 +10,7 @@ import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.state.Lock;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Effect;
+import org.clusterwright.apply.step.Review;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.model.text.WordList;
 
@@ -17,6 +18,7 @@ import com.google.gson.Gson;
 
 /** Shows a plan. */
 final class PlanPrinter {
+	static final String DIFF = "--diff";
 	private static final String INDENT = "     ";
 
 	private PlanPrinter() {
@@ -33,11 +35,16 @@ final class PlanPrinter {
 		out.accept(session.place() + " " + plan.cluster() + ", design version " + proposal.design().cluster().version()
 				.value());
 		plan.practiceWarning().ifPresent(warning -> out.accept("Warning: " + warning));
+		printChanges(plan, out);
+		boolean isWhole = session.call().has(DIFF);
 		for (int i = 0; i < plan.steps().size(); i++) {
 			out.accept("");
-			print(i + 1, plan.steps().get(i), out);
+			print(i + 1, plan.steps().get(i), isWhole, out);
 		}
 		out.accept("");
+		if (!isWhole && plan.steps().stream().anyMatch(step -> !step.shortDiff().equals(step.diff()))) {
+			out.accept("Note: " + DIFF + " shows in full what is new or removed.");
+		}
 		plan.holds().forEach(hold -> out.accept("Kept: " + hold.sentence() + "."));
 		plan.notes().forEach(note -> out.accept("Note: " + note));
 		unfinished.ifPresent(entry -> out.accept("Note: Apply " + entry.number() + ", by " + entry.who() + ", has done "
@@ -56,14 +63,31 @@ final class PlanPrinter {
 		}
 	}
 
-	private static void print(int number, Step step, Consumer<String> out) {
+	private static void printChanges(ChangePlan plan, Consumer<String> out) {
+		if (plan.steps().isEmpty()) {
+			return;
+		}
+		out.accept("");
+		out.accept("Changes:");
+		plan.changes().forEach(change -> out.accept("  " + change));
+		for (Review.Undone work : plan.review().undone()) {
+			out.accept(work.heading() + (work.changes().isEmpty() ? "." : ":"));
+			work.changes().forEach(change -> out.accept("  " + change));
+		}
+	}
+
+	private static void print(int number, Step step, boolean isWhole, Consumer<String> out) {
 		out.accept("%3d. %s".formatted(number, step.title()));
 		out.accept(INDENT + "Effect: " + step.effectText() + (step.isOutage() && step.effect() != Effect.FULL_STOP
 				? " (an outage)" : ""));
-		step.lines().forEach(line -> out.accept(INDENT + "Design, line " + line.number() + ": " + line.text()));
+		String diff = isWhole ? step.diff() : step.shortDiff();
+		// The design's lines explain a diff, so they go where that does.
+		if (diff.equals(step.diff()) || diff.lines().anyMatch(line -> line.matches("@@ .*|\\+\\w+ \\S+"))) {
+			step.lines().forEach(line -> out.accept(INDENT + "Design, line " + line.number() + ": " + line.text()));
+		}
 		step.changes().forEach(change -> out.accept(INDENT + "Pacemaker will " + change.text()));
 		step.preconditions().forEach(condition -> out.accept(INDENT + "Checks that " + condition.text()));
 		step.notes().forEach(note -> out.accept(INDENT + note));
-		step.diff().lines().forEach(line -> out.accept(INDENT + "| " + line));
+		diff.lines().forEach(line -> out.accept(INDENT + "| " + line));
 	}
 }

@@ -64,6 +64,7 @@ final class Session {
 		changes = new ClusterChanges(language, node -> isAddress ? shell(call.link(node.name()))
 				: shell(call.host(name, node)), place(), file.filter(f -> call.value("-F").isEmpty()));
 		changes.skip(skipped(call));
+		file.ifPresent(changes::setCopy);
 		json.addProperty("place", place().name().toLowerCase(Locale.ROOT));
 	}
 

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.nodes.Refusal;
-import org.clusterwright.apply.run.ChangeSummary;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
@@ -25,11 +24,10 @@ import org.clusterwright.model.effective.Stack;
  * @param secretNames all that the design uses
  * @param unfinished  the latest apply, if it has not come to its end
  * @param isRecorded  whether the history ends with this design
- * @param changes     as the history will say them; empty without steps
  */
 public record PlanReport(Place place, Proposal proposal, String text, Optional<String> previous, Stack stack,
 		List<String> secretNames, Optional<Lock> lock, Optional<JournalEntry> unfinished, boolean isRecorded,
-		AffectedServices affected, Optional<ChangeSummary.Description> changes) {
+		AffectedServices affected) {
 
 	static PlanReport of(Place place, Proposal proposal) throws Refusal {
 		Design design = proposal.design();
@@ -38,8 +36,7 @@ public record PlanReport(Place place, Proposal proposal, String text, Optional<S
 				design.cluster().stack(), Secrets.usedIn(design.cluster().design()).keySet().stream().sorted().toList(),
 				proposal.state().lock(), proposal.state().lastEntry().filter(entry -> !entry.isComplete()),
 				ClusterChanges.isRecorded(proposal), AffectedServices.of(proposal.plan(),
-						Stream.concat(previous.stream(), Stream.of(design)).map(Design::cluster).toList()),
-				proposal.plan().steps().isEmpty() ? Optional.empty() : Optional.of(ChangeSummary.of(proposal)));
+						Stream.concat(previous.stream(), Stream.of(design)).map(Design::cluster).toList()));
 	}
 
 	public ChangePlan plan() {

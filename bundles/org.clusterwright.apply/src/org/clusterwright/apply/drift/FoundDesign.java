@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 
 import org.clusterwright.apply.drift.Drift.Item;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.core.plan.ManagedFiles;
@@ -49,6 +50,29 @@ public final class FoundDesign {
 		}
 		return new Draft.Inputs(inputs.design(), inputs.previous().or(() -> found), inputs.state(), inputs.secrets(),
 				false, false);
+	}
+
+	/**
+	 * The design that was applied last, with as much as it can say of what has been changed by hand since.
+	 *
+	 * @param most if more items differ, the design stays as it is, since each takes a while
+	 */
+	public static Design withHandEdits(ClusterLanguage language, Design applied, ClusterState state, int most)
+			throws IOException {
+		Adopter adopter;
+		try {
+			adopter = new Adopter(language, new Draft.Inputs(applied, Optional.of(applied), state, SecretSource.NONE,
+					false, false), true);
+		} catch (Refusal refusal) {
+			// The user's design has been corrected for the nodes, and this one has not.
+			return applied;
+		}
+		List<Item> items = adopter.items().stream().filter(item -> partOf(item).isPresent()).toList();
+		if (items.isEmpty() || items.size() > most) {
+			return applied;
+		}
+		Optional<Design> found = Design.despiteErrors(language.validate(adopter.adopt(items).text()));
+		return found.isPresent() ? found.get().on(state) : applied;
 	}
 
 	/**

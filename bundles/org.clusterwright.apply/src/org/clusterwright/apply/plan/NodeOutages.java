@@ -216,7 +216,7 @@ final class NodeOutages {
 			return Optional.of(change);
 		}
 		return Optional.of(new ResourceChange(ResourceChange.Kind.DEMOTE, change.resource(), change.service(), false,
-				change.from(), List.of()))
+				change.from(), List.of(), change.promoted()))
 				.filter(demotion -> OperationHistory.isPromoted(change.resource(), uname, before));
 	}
 

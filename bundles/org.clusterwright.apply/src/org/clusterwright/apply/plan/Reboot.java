@@ -31,7 +31,7 @@ record Reboot(List<String> nodes) implements Action {
 			// The NICs get their names in the initramfs.
 			step.run(nodes, "update-initramfs -u");
 		}
-		step.add(new Reboot(nodes));
+		step.add(new Reboot(nodes)).reboots(nodes);
 	}
 
 	@Override

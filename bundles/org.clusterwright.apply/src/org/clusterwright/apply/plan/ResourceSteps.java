@@ -126,10 +126,20 @@ final class ResourceSteps {
 			step.note("This turns maintenance mode off again.");
 		}
 		step.activated(copies);
+		ResourceNames names = new ResourceNames(cib);
+		names.addDeletions(step, before);
+		Set<String> known = before.configuration().byId().keySet();
 		if (forecast.isPossible()) {
 			judge(step, joined(changes), differences);
+			names.addStarts(step, joined(changes));
 		} else if (!forecast.isStopped()) {
 			estimate(step, before, differences);
+		}
+		if (cib.holds().stream().noneMatch(hold -> hold.subject().equals("cluster"))) {
+			names.addFirstPromotions(step, known);
+			if (!forecast.isPossible()) {
+				names.addStarts(step, r -> !known.contains(r.topResource().id()) && !CibPush.isDisabled(r));
+			}
 		}
 	}
 
@@ -185,7 +195,8 @@ final class ResourceSteps {
 				boolean moves = Collections.disjoint(stop.get().from(), change.to());
 				joined.set(joined.indexOf(stop.get()), new ResourceChange(
 						moves ? ResourceChange.Kind.MOVE : ResourceChange.Kind.RESTART, change.resource(),
-						stop.get().service(), change.isFenceDevice(), stop.get().from(), change.to()));
+						stop.get().service(), change.isFenceDevice(), stop.get().from(), change.to(),
+						change.promoted()));
 			} else {
 				joined.add(change);
 			}

@@ -60,6 +60,9 @@ final class RgmanagerSteps {
 				draft.refuse(old.name() + " is frozen, and this change would not leave it alone. Unfreeze it first: "
 						+ "clusvcadm -U " + quote(old.id()));
 			}
+			if (next.isEmpty()) {
+				step.deletes(old.name());
+			}
 			if (next.isPresent()) {
 				keepDisabled(reload, next.get());
 				keepRunning(reload, old, next.get(), isTouched);
@@ -68,6 +71,8 @@ final class RgmanagerSteps {
 						+ "guest. To shut it down, disable it first: clusvcadm -d " + quote(old.id()));
 			}
 		}
+		after.services().stream().filter(next -> before.service(next.id()).isEmpty() && next.startsByItself())
+				.forEach(next -> step.starts(next.name()));
 		after.services().stream().filter(next -> before.service(next.id()).isEmpty() && !next.startsByItself())
 				.forEach(next -> step.note(next.name() + " is new, and stays disabled because autostart is off."));
 	}

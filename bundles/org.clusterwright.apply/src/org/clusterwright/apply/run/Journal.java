@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.clusterwright.apply.nodes.NodeShell;
+import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.nodes.Shells;
@@ -14,6 +15,12 @@ import org.clusterwright.apply.state.JournalEntry;
 /** The history of a cluster, which every node keeps: for each apply, an entry and the design. */
 public final class Journal {
 	private static final String DIRECTORY = Scripts.STATE + "/journal";
+	/** Designs can be large, so only this many are compared with a plan's. */
+	private static final int RECENT = 100;
+
+	/** @param design its text, without passwords */
+	public record Recorded(JournalEntry entry, String design) {
+	}
 
 	private Journal() {
 	}
@@ -50,6 +57,33 @@ public final class Journal {
 			for (String json : sections.read(result.output()).values()) {
 				JournalEntry.parse(json).ifPresent(entry -> entries.merge(entry.number(), entry,
 						(one, other) -> JournalEntry.PROGRESS.compare(one, other) < 0 ? other : one));
+			}
+		}
+		return List.copyOf(entries.values());
+	}
+
+	/** The latest entries with their designs, oldest first. */
+	public static List<Recorded> recent(Shells shells, List<String> nodes) throws IOException {
+		Sections sections = new Sections();
+		Map<Integer, Recorded> entries = new TreeMap<>();
+		String script = sections.function() + "set -- " + DIRECTORY + "/*\n[ $# -le " + RECENT + " ] || shift $(($# - "
+				+ RECENT + "))\n" + """
+				for entry; do
+					[ -f "$entry/entry.json" ] && [ -f "$entry/design.cluster" ] || continue
+					section "entry $entry"; cat "$entry/entry.json" || exit
+					section "design $entry"; cat "$entry/design.cluster" || exit
+				done""";
+		for (NodeShell.Result result : Shells.inParallel(nodes, node -> shells.query(node, script)).values()) {
+			if (!result.isOk()) {
+				throw new Refusal("the journal cannot be read, so it is not known whose work this would undo: "
+						+ result.lastWords());
+			}
+			Map<String, String> answers = sections.read(result.output());
+			for (String heading : answers.keySet().stream().filter(key -> key.startsWith("entry /")).toList()) {
+				String design = answers.getOrDefault(heading.replaceFirst("entry", "design"), "");
+				JournalEntry.parse(answers.get(heading)).ifPresent(entry -> entries.merge(entry.number(),
+						new Recorded(entry, design),
+						(one, other) -> JournalEntry.PROGRESS.compare(one.entry(), other.entry()) < 0 ? other : one));
 			}
 		}
 		return List.copyOf(entries.values());

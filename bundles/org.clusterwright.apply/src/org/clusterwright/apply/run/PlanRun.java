@@ -23,7 +23,7 @@ import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
-import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Review;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.core.bundle.Bundle;
@@ -60,7 +60,8 @@ public final class PlanRun {
 		nodes = proposal.state().nodes().stream().map(NodeState::name).toList();
 	}
 
-	private static String who() {
+	/** The user as the journal and the lock name them. */
+	public static String who() {
 		String user = System.getProperty("user.name");
 		try {
 			return VisibleText.of(user + "@" + Files.readString(Path.of("/proc/sys/kernel/hostname")).strip());
@@ -110,14 +111,15 @@ public final class PlanRun {
 			}
 			script.append(Journal.writeApplied(text));
 		}
-		ChangeSummary.Description described = ChangeSummary.describe(previous, proposal.design(),
-				new Draft(proposal.inputs()).isBuild(), proposal.plan().steps());
 		entry = new JournalEntry(JournalEntry.FORMAT_VERSION, last + 1, who, now(), "", JournalEntry.UNFINISHED,
-				proposal.design().cluster().version().value(), proposal.rollback(), proposal.id(), described.line(),
+				proposal.design().cluster().version().value(), proposal.rollback(), proposal.id(),
+				ChangeSummary.of(proposal.plan()),
 				proposal.plan().steps().stream()
 						.map(step -> new JournalEntry.StepRecord(step.title(), step.effect().id(), step.services(),
 								false, step.kind().id(), step.nodes(), step.replicas())).toList(),
-				proposal.plan().summary(), described.changes());
+				proposal.plan().summary(), proposal.plan().changes(),
+				proposal.plan().review().undone().stream().map(Review.Undone::sentence).toList(),
+				proposal.designFile());
 		script.append(Journal.writeDesign(entry, proposal.design().textWithoutPasswords()))
 				.append(Journal.writeEntry(entry));
 		Map<String, String> uploads = proposal.plan().steps().isEmpty() ? Map.of() : uploads();

@@ -5,14 +5,20 @@ import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Review;
 
 /**
  * A plan, with what it was made from.
  *
- * @param id       tells it from other plans
- * @param rollback the number of the journal entry whose design it goes back to, or 0
+ * @param id         tells it from other plans
+ * @param rollback   the number of the journal entry whose design it goes back to, or 0
+ * @param designFile the absolute path of the user's copy of the design; empty if it is not known
  */
-public record Proposal(String id, Draft.Inputs inputs, ChangePlanner.Result result, int rollback) {
+public record Proposal(String id, Draft.Inputs inputs, ChangePlanner.Result result, int rollback, String designFile) {
+	public Proposal(String id, Draft.Inputs inputs, ChangePlanner.Result result, int rollback) {
+		this(id, inputs, result, rollback, "");
+	}
+
 	public ChangePlan plan() {
 		return result.plan();
 	}
@@ -26,6 +32,11 @@ public record Proposal(String id, Draft.Inputs inputs, ChangePlanner.Result resu
 	}
 
 	public Proposal withId(String other) {
-		return new Proposal(other, inputs, result, rollback);
+		return new Proposal(other, inputs, result, rollback, designFile);
+	}
+
+	public Proposal withReview(Review review) {
+		return new Proposal(id, inputs, new ChangePlanner.Result(plan().withReview(review), result.fingerprint(),
+				result.secretValues(), result.isSettling()), rollback, designFile);
 	}
 }

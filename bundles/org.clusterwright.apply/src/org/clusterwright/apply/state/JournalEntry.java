@@ -25,10 +25,12 @@ import com.google.gson.JsonParser;
  * @param summary  what changes. In an entry without {@code impact}, it is that instead.
  * @param impact   what the change does to services, in a sentence; or empty
  * @param changes  every change as a phrase, also those that the summary only counts; empty in older entries
+ * @param undone   the earlier work that it took back, in sentences
+ * @param designFile the path of the design on the machine of {@code who}; or empty
  */
 public record JournalEntry(int formatVersion, int number, String who, String started, String ended, String outcome,
 		long designVersion, int rollback, String plan, String summary, List<StepRecord> steps, String impact,
-		List<String> changes) {
+		List<String> changes, List<String> undone, String designFile) {
 
 	public static final int FORMAT_VERSION = 1;
 	/** It runs, or has died. */
@@ -60,12 +62,14 @@ public record JournalEntry(int formatVersion, int number, String who, String sta
 	public JournalEntry {
 		impact = Objects.requireNonNullElse(impact, "");
 		changes = changes == null ? List.of() : changes.stream().filter(Objects::nonNull).toList();
+		undone = undone == null ? List.of() : undone.stream().filter(Objects::nonNull).toList();
+		designFile = Objects.requireNonNullElse(designFile, "");
 	}
 
 	public JournalEntry(int formatVersion, int number, String who, String started, String ended, String outcome,
 			long designVersion, int rollback, String plan, String summary, List<StepRecord> steps, String impact) {
 		this(formatVersion, number, who, started, ended, outcome, designVersion, rollback, plan, summary, steps, impact,
-				List.of());
+				List.of(), List.of(), "");
 	}
 
 	public JournalEntry(int formatVersion, int number, String who, String started, String ended, String outcome,
@@ -115,11 +119,11 @@ public record JournalEntry(int formatVersion, int number, String who, String sta
 		next.set(index, new StepRecord(step.title(), step.effect(), step.services(), true, step.kind(), step.nodes(),
 				step.drbdResources()));
 		return new JournalEntry(formatVersion, number, who, started, ended, outcome, designVersion, rollback, plan,
-				summary, next, impact, changes);
+				summary, next, impact, changes, undone, designFile);
 	}
 
 	public JournalEntry endedAs(String how, String when) {
 		return new JournalEntry(formatVersion, number, who, started, when, how, designVersion, rollback, plan, summary,
-				steps, impact, changes);
+				steps, impact, changes, undone, designFile);
 	}
 }

@@ -2,7 +2,9 @@ package org.clusterwright.apply.state;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
@@ -33,11 +35,13 @@ public final class WrittenPasswords {
 	private final List<String> values = new ArrayList<>();
 	private final Set<String> names = new HashSet<>();
 	private final StringBuilder masked = new StringBuilder();
+	private final Map<ILeafNode, String> maskedWords = new IdentityHashMap<>();
 
 	public WrittenPasswords(ParsedDesign design) {
 		design.root().ifPresent(root -> {
 			names.addAll(Secrets.usedIn(root).keySet());
-			NodeModelUtils.getNode(root).getRootNode().getLeafNodes().forEach(leaf -> masked.append(mask(leaf)));
+			NodeModelUtils.getNode(root).getRootNode().getLeafNodes()
+					.forEach(leaf -> masked.append(maskedWords.computeIfAbsent(leaf, this::mask)));
 		});
 	}
 
@@ -47,6 +51,11 @@ public final class WrittenPasswords {
 
 	public String maskedText() {
 		return masked.toString();
+	}
+
+	/** A word of the design as {@link #maskedText} has it. */
+	public String masked(ILeafNode word) {
+		return maskedWords.get(word);
 	}
 
 	private String mask(ILeafNode leaf) {

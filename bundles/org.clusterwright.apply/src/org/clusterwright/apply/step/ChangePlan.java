@@ -25,11 +25,33 @@ import org.clusterwright.model.text.WordList;
  */
 public record ChangePlan(String cluster, List<Step> steps, List<String> obstacles, List<Hold> holds, List<String> notes,
 		List<String> secrets, List<String> siteObstacles, List<String> siteWork, List<String> warnings,
-		boolean isOnlyUnwell) {
+		boolean isOnlyUnwell, Review review) {
+
+	public ChangePlan(String cluster, List<Step> steps, List<String> obstacles, List<Hold> holds, List<String> notes,
+			List<String> secrets, List<String> siteObstacles, List<String> siteWork, List<String> warnings,
+			boolean isOnlyUnwell) {
+		this(cluster, steps, obstacles, holds, notes, secrets, siteObstacles, siteWork, warnings, isOnlyUnwell,
+				Review.NONE);
+	}
 
 	public ChangePlan(String cluster, List<Step> steps, List<String> obstacles, List<Hold> holds, List<String> notes,
 			List<String> secrets) {
 		this(cluster, steps, obstacles, holds, notes, secrets, List.of(), List.of(), List.of(), false);
+	}
+
+	public ChangePlan withReview(Review other) {
+		return new ChangePlan(cluster, steps, obstacles, holds, notes, secrets, siteObstacles, siteWork, warnings,
+				isOnlyUnwell, other);
+	}
+
+	/** In the design's words. Where it has none, as for a missing package, the steps' titles stand in. */
+	public List<String> changes() {
+		return !review.changes().isEmpty() ? review.changes()
+				: steps.stream().filter(step -> step.kind() != StepKind.CHECK).map(Step::title).distinct().toList();
+	}
+
+	public Consequences consequences() {
+		return Consequences.of(steps);
 	}
 
 	/** That real nodes would refuse what this practice cluster takes, with the first reason. It is shown first. */
@@ -75,10 +97,17 @@ public record ChangePlan(String cluster, List<Step> steps, List<String> obstacle
 					: "This change to " + cluster + " concerns only real nodes; a practice cluster just records it.";
 		}
 		List<String> impacts = new ArrayList<>(impacts());
+		impacts.addAll(consequences().phrases(services()));
 		if (destroysData()) {
 			impacts.add("formats new storage");
 		}
-		return "This change to " + cluster + " " + WordList.of(impacts) + ".";
+		impacts.addAll(review.phrases());
+		// Commas would run the lists of names into each other.
+		boolean hasLists = impacts.size() > 1 && impacts.stream().anyMatch(impact -> impact.contains(" and "));
+		String between = impacts.size() > 2 ? "; " : ", ";
+		return "This change to " + cluster + " " + (!hasLists ? WordList.of(impacts)
+				: String.join(between, impacts.subList(0, impacts.size() - 1)) + between + "and " + impacts.getLast())
+				+ ".";
 	}
 
 	private List<String> impacts() {
@@ -96,10 +125,12 @@ public record ChangePlan(String cluster, List<Step> steps, List<String> obstacle
 			impacts.add(has(Effect.RESTARTS) ? "may restart services" : "interrupts no service");
 		}
 		// A service whose every interrupted resource only stops does not come back by itself.
-		List<String> stopped = services.stream().filter(service -> steps.stream().flatMap(s -> s.changes().stream())
+		List<String> deleted = consequences().deletedServices();
+		List<String> staying = services.stream().filter(service -> !deleted.contains(service)).toList();
+		List<String> stopped = staying.stream().filter(service -> steps.stream().flatMap(s -> s.changes().stream())
 				.filter(change -> change.service().equals(service)).map(ResourceChange::kind)
 				.collect(Collectors.toSet()).equals(Set.of(ResourceChange.Kind.STOP))).toList();
-		List<String> others = services.stream().filter(service -> !stopped.contains(service)).toList();
+		List<String> others = staying.stream().filter(service -> !stopped.contains(service)).toList();
 		if (!stopped.isEmpty()) {
 			impacts.add("stops all or part of " + WordList.of(stopped));
 		}

@@ -1,12 +1,12 @@
 package org.clusterwright.apply.step;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 import org.clusterwright.apply.cib.ResourceChange;
-import org.clusterwright.model.text.WordList;
 
 /**
  * One step of a plan. Nothing in it but the actions may hold a secret.
@@ -18,6 +18,7 @@ import org.clusterwright.model.text.WordList;
  * @param isOutage     whether it stops the cluster, or leaves a service that the design keeps with nowhere to run
  * @param isUnpredicted whether it may interrupt services that could not be named
  * @param diff         in the form of a unified diff, without line numbers
+ * @param shortDiff    the same, with one line for what is new as a whole
  * @param edits        a checksum for each thing that it changes, made of what is shown of it, with its name
  * @param lines        the lines of the design behind it
  * @param notes        sentences on what else to know
@@ -26,7 +27,7 @@ import org.clusterwright.model.text.WordList;
 public record Step(StepKind kind, String title, List<String> nodes, List<String> replicas, Effect effect,
 		List<String> services, List<ResourceChange> changes, boolean isOutage, boolean isUnpredicted, String diff,
 		Map<String, String> edits, List<DesignLine> lines, List<String> notes, List<String> irreversible,
-		List<Action> actions) {
+		List<Action> actions, Consequences consequences, String shortDiff) {
 
 	/** @param number counts from 1 */
 	public record DesignLine(int number, String text) {
@@ -38,19 +39,22 @@ public record Step(StepKind kind, String title, List<String> nodes, List<String>
 				.flatMap(check -> ((Check) check).preconditions().stream()).distinct().toList();
 	}
 
-	/** Such as "restarts web and db". */
+	/** Such as "restarts web and db; starts www". */
 	public String effectText() {
-		if (services.isEmpty()) {
-			return effect == Effect.RESTARTS ? "may restart services"
-					: effect.words() + (isUnpredicted ? "; services move" : "");
+		List<String> staying = services.stream().filter(name -> !consequences.deletedServices().contains(name))
+				.toList();
+		List<String> more = consequences.phrases(services);
+		List<String> phrases = new ArrayList<>();
+		if (effect == Effect.RESTARTS) {
+			Consequences.add(phrases, "may restart", services.isEmpty() ? List.of("services") : List.of());
+			Consequences.add(phrases, "restarts", staying.stream().filter(name -> !onlyStops(name)).toList());
+			Consequences.add(phrases, "stops", staying.stream().filter(this::onlyStops).toList());
+		} else if (effect != Effect.NONE || more.isEmpty()) {
+			phrases.add(effect.words() + (isUnpredicted && services.isEmpty() ? "; services move" : ""));
+			Consequences.add(phrases, "interrupts", staying);
 		}
-		if (effect != Effect.RESTARTS) {
-			return effect.words() + "; interrupts " + WordList.of(services);
-		}
-		List<String> stopped = services.stream().filter(this::onlyStops).toList();
-		List<String> restarted = services.stream().filter(service -> !stopped.contains(service)).toList();
-		return (restarted.isEmpty() ? "" : "restarts " + WordList.of(restarted) + (stopped.isEmpty() ? "" : "; "))
-				+ (stopped.isEmpty() ? "" : "stops " + WordList.of(stopped));
+		phrases.addAll(more);
+		return String.join("; ", phrases);
 	}
 
 	private boolean onlyStops(String service) {

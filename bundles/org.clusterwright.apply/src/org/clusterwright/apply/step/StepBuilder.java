@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.CibEdits;
@@ -36,6 +37,12 @@ public final class StepBuilder {
 	private final Set<String> services = new LinkedHashSet<>();
 	private final List<ResourceChange> changes = new ArrayList<>();
 	private final StringBuilder diff = new StringBuilder();
+	private final StringBuilder shortDiff = new StringBuilder();
+	private final Set<String> deletedServices = new LinkedHashSet<>();
+	private final Set<String> deletedParts = new LinkedHashSet<>();
+	private final Set<String> started = new LinkedHashSet<>();
+	private final Set<String> promoted = new LinkedHashSet<>();
+	private final Set<String> rebooted = new LinkedHashSet<>();
 	private final Set<Step.DesignLine> lines = new TreeSet<>(Comparator.comparing(Step.DesignLine::number));
 	private final Set<String> notes = new LinkedHashSet<>();
 	private final List<String> irreversible = new ArrayList<>();
@@ -111,18 +118,38 @@ public final class StepBuilder {
 
 	/** Adds the diffs of files, and the design's lines behind them. */
 	public StepBuilder show(List<FileChange> files) {
-		Map<List<String>, List<String>> nodes = new LinkedHashMap<>();
-		files.forEach(f -> nodes.computeIfAbsent(List.of(f.path(), f.diff()), k -> new ArrayList<>()).add(f.node()));
-		nodes.forEach((file, where) -> diff.append("--- " + file.get(0) + " on " + WordList.of(where) + "\n"
-				+ file.get(1)));
+		diff.append(text(files, file -> "\n" + file.diff()));
+		shortDiff.append(text(files, this::shortForm));
 		files.forEach(file -> lines.addAll(draft.trace().of(file)));
 		// A new node gets all of its files, whatever its packages have put there meanwhile.
 		files.forEach(file -> edit(file.toString(), kind == StepKind.ADD_NODE ? "" : file.diff()));
 		return this;
 	}
 
+	/** Nodes with the same text share it. */
+	private static String text(List<FileChange> files, Function<FileChange, String> form) {
+		Map<List<String>, List<String>> nodes = new LinkedHashMap<>();
+		files.forEach(file -> nodes.computeIfAbsent(List.of(file.path(), form.apply(file)), key -> new ArrayList<>())
+				.add(file.node()));
+		StringBuilder text = new StringBuilder();
+		nodes.forEach((file, where) -> text.append("--- " + file.get(0) + " on " + WordList.of(where) + file.get(1)));
+		return text.toString();
+	}
+
+	/** What a node has before it is in a cluster is only what its installer left there. */
+	private String shortForm(FileChange file) {
+		if (file.isRemoved()) {
+			return " (removed)\n";
+		}
+		if (file.before().isEmpty()) {
+			return " (new)\n";
+		}
+		return draft.newNodes().contains(file.node()) ? " (changed)\n" : "\n" + file.diff();
+	}
+
 	public StepBuilder show(List<CibDifference> differences, String path) {
 		diff.append(CibDifference.text(differences));
+		shortDiff.append(CibDifference.shortText(differences, draft.isBuild()));
 		differences.stream().filter(difference -> !CibEdits.isTemporary(difference.id())).forEach(
 				difference -> edit(difference.owner() + " in the CIB",
 						difference.before() + "\n" + difference.after()));
@@ -135,8 +162,10 @@ public final class StepBuilder {
 		if (!before.isEmpty()) {
 			edit(what, before + "\n" + after);
 		}
-		diff.append("--- " + what + "\n" + (before.isEmpty() ? "" : "-" + before + "\n")
-				+ (after.isEmpty() ? "" : "+" + after + "\n"));
+		String text = "--- " + what + "\n" + (before.isEmpty() ? "" : "-" + before + "\n")
+				+ (after.isEmpty() ? "" : "+" + after + "\n");
+		diff.append(text);
+		shortDiff.append(text);
 		return this;
 	}
 
@@ -153,6 +182,7 @@ public final class StepBuilder {
 	/** Adds what Pacemaker will do, and raises the effect to match. */
 	public StepBuilder causes(List<ResourceChange> more) {
 		changes.addAll(more);
+		more.stream().filter(change -> !change.promoted().isEmpty()).forEach(change -> promotes(change.service()));
 		interrupts(ResourceChange.interruptedServices(more));
 		return atLeast(more.stream().anyMatch(change -> change.kind() != ResourceChange.Kind.START
 				&& change.kind() != ResourceChange.Kind.PROMOTE) ? Effect.RELOAD : Effect.NONE);
@@ -161,6 +191,33 @@ public final class StepBuilder {
 	public StepBuilder interrupts(Collection<String> more) {
 		services.addAll(more);
 		return atLeast(more.isEmpty() ? Effect.NONE : Effect.RESTARTS);
+	}
+
+	/** For a service or guest that leaves the cluster's configuration. */
+	public StepBuilder deletes(String service) {
+		deletedServices.add(service);
+		return this;
+	}
+
+	/** For a fence device, or a resource of a service that stays. */
+	public StepBuilder deletesPart(String resource) {
+		deletedParts.add(resource);
+		return this;
+	}
+
+	public StepBuilder starts(String service) {
+		started.add(service);
+		return this;
+	}
+
+	public StepBuilder promotes(String service) {
+		promoted.add(service);
+		return this;
+	}
+
+	public StepBuilder reboots(Collection<String> nodes) {
+		rebooted.addAll(nodes);
+		return this;
 	}
 
 	/** For a change whose effect on the services cannot be predicted. */
@@ -197,6 +254,8 @@ public final class StepBuilder {
 		return new Step(kind, title, nodes, List.copyOf(replicas), effect, List.copyOf(services), List.copyOf(changes),
 				isOutage || effect == Effect.FULL_STOP, isUnpredicted, diff.toString(),
 				Collections.unmodifiableMap(edits), lines.stream().limit(MOST_LINES).toList(), List.copyOf(notes),
-				List.copyOf(irreversible), List.copyOf(actions));
+				List.copyOf(irreversible), List.copyOf(actions),
+				new Consequences(List.copyOf(deletedServices), List.copyOf(deletedParts), List.copyOf(started),
+						List.copyOf(promoted), List.copyOf(rebooted)), shortDiff.toString());
 	}
 }

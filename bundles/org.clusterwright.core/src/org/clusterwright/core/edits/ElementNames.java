@@ -55,7 +55,8 @@ public final class ElementNames {
 		return resource instanceof ServiceResource r ? service(r.eContainer()) : resource;
 	}
 
-	private static String own(EObject element) {
+	/** Without what it is of: "partition 1". */
+	public static String own(EObject element) {
 		return switch (element) {
 			case Bmc b -> "BMC";
 			case Nic n -> "NIC " + n.getName();

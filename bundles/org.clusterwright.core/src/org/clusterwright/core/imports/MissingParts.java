@@ -8,6 +8,7 @@ import org.clusterwright.formats.corosync.CorosyncConf;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.ImportNote;
 import org.clusterwright.formats.imports.ImportableFormat;
+import org.clusterwright.model.catalog.Protection;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.catalog.Unimported;
 import org.clusterwright.model.design.FenceDevice;
@@ -50,12 +51,19 @@ final class MissingParts {
 				&& nodes.stream().map(node -> Statements.first(node, Nic.class).isEmpty()).distinct().count() > 1) {
 			missing.add(Unimported.NICS);
 		}
-		if (!missing.isEmpty()) {
-			List<Statement> statements = draft.design().getStatements();
-			statements.add(Settings.find(draft.design(), "stack").map(statements::indexOf).orElse(-1) + 1,
-					Parameters.setting(Unimported.KEY,
-					missing.stream().map(Unimported::word).map(Parameters::text).toList()));
+		// Services that were read are those of a cluster that somebody else may work on.
+		if (resources) {
+			addAtTop(draft, Protection.KEY, List.of("yes"));
 		}
+		if (!missing.isEmpty()) {
+			addAtTop(draft, Unimported.KEY, missing.stream().map(Unimported::word).toList());
+		}
+	}
+
+	private static void addAtTop(DesignDraft draft, String key, List<String> words) {
+		List<Statement> statements = draft.design().getStatements();
+		statements.add(Settings.find(draft.design(), "stack").map(statements::indexOf).orElse(-1) + 1,
+				Parameters.setting(key, words.stream().map(Parameters::text).toList()));
 	}
 
 	static List<String> messages(List<Finding> findings) {

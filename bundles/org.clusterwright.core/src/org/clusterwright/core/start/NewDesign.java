@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.catalog.Protection;
 import org.clusterwright.model.catalog.Silences;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Block;
@@ -48,6 +49,7 @@ public final class NewDesign {
 		cluster.setName(ask.required("name", "cluster1"));
 		cluster.setVersion(1L);
 		Parameters.set(cluster, "stack", ask.pick("stack", StackName.EL9.toString(), Stream.of(StackName.values()).map(NewDesign::choice).toList()));
+		Parameters.set(cluster, Protection.KEY, "yes");
 		Template template = template("template", t -> true);
 		Template workload = template.isWorkload() ? template : template("workload", t -> t.isWorkload()
 				&& (t != Template.GFS2 && t != Template.HAPROXY || template == Template.QNETD));

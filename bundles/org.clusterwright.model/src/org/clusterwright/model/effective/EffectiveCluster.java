@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.ManagedPart;
+import org.clusterwright.model.catalog.Protection;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Node;
@@ -89,6 +90,11 @@ public final class EffectiveCluster {
 	/** The parts that the design only describes. */
 	public List<ManagedPart> unmanaged() {
 		return Stream.of(ManagedPart.values()).filter(part -> !manages(part)).toList();
+	}
+
+	/** Whether deleting a service, or undoing another's change, needs a consent of its own. */
+	public boolean isProtected() {
+		return Settings.flag(design, Protection.KEY).map(Effective::value).orElse(false);
 	}
 
 	/** The DNS domain of the nodes; absent where node names are complete by themselves. */

@@ -107,7 +107,8 @@ class ChangeProcedureTest {
 	void aNewLinkComesAfterItsNetworkAndGoesBeforeIt() throws IOException {
 		String linked = edited(edited(DESIGN, "{ nic eno1", "{ nic eno1  nic eno2"), "fence-device", LINK);
 		List<String> rolling = Stream.of("one", "two")
-				.map(node -> "Take " + node + " out, change it, and bring it back: one node at a time; services move")
+				.map(node -> "Take " + node + " out, change it, and bring it back: one node at a time; services move; "
+						+ "reboots " + node)
 				.toList();
 		List<String> added = steps(DESIGN, linked);
 		assertEquals(rolling, added.subList(added.size() - 3, added.size() - 1));

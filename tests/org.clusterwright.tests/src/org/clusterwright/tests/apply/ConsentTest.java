@@ -80,6 +80,24 @@ class ConsentTest {
 		run("apply", "--secrets", secrets, "--destroy-data").assertSays("use --yes. Nothing was changed");
 		run("apply", "--secrets", secrets, "--yes", "--destroy-data").assertSays(AGREED);
 		run("rollback", "--yes").assertSays("no earlier design");
+		run("apply", "--secrets", secrets).assertSays("build the cluster on node1 and node2")
+				.assertSays("reboots node1 and node2").assertSays("corosync.conf on node1 and node2 (");
+		run("apply", "--secrets", secrets, "--diff").assertSays("| +totem {");
+	}
+
+	@Test
+	void aProtectedDesignUndoesAHandEditOnlyWithItsOwnFlag() throws IOException {
+		RecordedCluster cluster = new RecordedCluster("built", directory);
+		cluster.edit("node2", "file /etc/hosts", "192.168.10.50", "192.168.10.55");
+		// These nodes have no simulator, and a stopped cluster needs none.
+		cluster.stopEverywhere();
+		NODES.forEach(node -> cluster.answer(node, "marks", Marks.STOPPED + "\n"));
+		serve(cluster);
+		run("apply", "--yes", "--allow-outage").assertSays("undoes another's change, which needs --allow-undo");
+		run("apply", "--yes", "--allow-outage", "--allow-undo").assertSays(AGREED);
+		Files.writeString(directory.resolve("files.cluster"), TEXT.replace("protect yes", ""));
+		run("apply", "--yes", "--allow-outage").assertSays("Undoes an edit of /etc/hosts on node2, last modified at ")
+				.assertSays(AGREED);
 	}
 
 	@Test

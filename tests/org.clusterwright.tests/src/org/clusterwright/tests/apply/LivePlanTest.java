@@ -312,11 +312,13 @@ class LivePlanTest {
 				node three id 3 { nic eno1  bmc 192.168.10.113  method bmc { call bmc } }
 				service www { start ip 192.168.10.70/24 { start ip 192.168.10.71/24 } }
 				service mail""");
-		assertEquals("This change to shop interrupts no service.", cluster.plan(more).plan().summary());
-		assertEquals("This change to shop interrupts no service.", estimate(DESIGN, more));
+		String adds = ", reboots three and starts www.";
+		assertEquals("This change to shop interrupts no service" + adds, cluster.plan(more).plan().summary());
+		assertEquals("This change to shop interrupts no service" + adds, estimate(DESIGN, more));
 		UnaryOperator<String> loose = text -> edited(text, "service mail {", "service mail { stickiness 0 ");
-		assertEquals("This change to shop may restart services.", estimate(loose.apply(DESIGN), loose.apply(more)));
-		assertEquals("This change to shop may restart services.", estimate(DESIGN, edited(more, "service mail",
+		assertEquals("This change to shop may restart services" + adds,
+				estimate(loose.apply(DESIGN), loose.apply(more)));
+		assertEquals("This change to shop may restart services" + adds, estimate(DESIGN, edited(more, "service mail",
 				"failover-domain new restricted { member three } service mail in new")));
 	}
 

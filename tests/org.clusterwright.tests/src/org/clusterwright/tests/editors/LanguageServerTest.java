@@ -201,9 +201,9 @@ class LanguageServerTest {
 					.endsWith("line " + (DESIGN.lines().count() + 1) + "."));
 			client.open(URI, DESIGN.replace("node node1", "node node1 ,"));
 			String refusal = text(rename(client, URI, "pdu |pdu1", "x").get("error"), "message");
-			assertTrue(refusal.startsWith("Cannot rename until line 20"), refusal);
+			assertTrue(refusal.startsWith("Cannot rename until line 21"), refusal);
 			assertEquals(new JsonArray(), client.result("textDocument/formatting", client.at(URI, "|")));
-			assertTrue(text(client.told("window/showMessage"), "message").startsWith("Cannot format until line 20"));
+			assertTrue(text(client.told("window/showMessage"), "message").startsWith("Cannot format until line 21"));
 		}
 	}
 

@@ -105,7 +105,7 @@ class ChangesViewTest {
 	private void assertHistoryListsWhatItCounts() {
 		nodes.entry = new JournalEntry(JournalEntry.FORMAT_VERSION, 1, "root@desk", "", "", JournalEntry.DONE, 9, 0, "",
 				"Add node n3; and 2 more changes", List.of(), "",
-				List.of("add node n3", "change node n1", "unset quorum")).json();
+				List.of("add node n3", "change node n1", "unset quorum"), List.of(), "").json();
 		CTabFolder tabs = Workbench.find(CTabFolder.class, "changes.tabs");
 		tabs.setSelection(tabs.getItemCount() - 1);
 		tabs.notifyListeners(SWT.Selection, new Event());
@@ -192,7 +192,8 @@ class ChangesViewTest {
 		press("changes.apply");
 		Idle.await();
 		for (String guest : List.of("vm1", "vm2", "vm3", "vm4")) {
-			assertTrue(shown.getFirst().lines().anyMatch(line -> line.matches("\u2022 change .*" + guest)),
+			assertTrue(shown.getFirst().lines().anyMatch(line ->
+					line.matches("\u2022 .*" + guest + ": recovery restart \u2192 relocate")),
 					shown::toString);
 		}
 	}

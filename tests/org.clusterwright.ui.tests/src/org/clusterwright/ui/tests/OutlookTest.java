@@ -38,7 +38,8 @@ class OutlookTest {
 				}).isPresent(), Clicks.button("Cancel"));
 		Clicks.press("network.nodes.add");
 		Workbench.await(() -> done.size() == 2, done::toString);
-		assertTrue(texts.contains("This change to ha-apache interrupts no service and formats new storage."),
+		assertTrue(texts.stream().anyMatch(text -> text.matches(
+				"This change to ha-apache interrupts no service, reboots \\S+ and formats new storage\\.")),
 				texts::toString);
 		assertEquals(List.of(SWT.NONE), modes);
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 import org.clusterwright.model.catalog.ManagedPart;
+import org.clusterwright.model.catalog.Protection;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.catalog.Unimported;
@@ -58,6 +59,7 @@ final class ClusterSettings {
 				of("quorum", word("two-node", "majority", "with-disk"), "two-node lets one of two nodes carry on after fencing the other; majority counts votes", source),
 				PcsStyle.SETTING, PcsStyle.DEFAULTS,
 				ManagedPart.setting(),
+				Protection.setting(),
 				Unimported.setting(Unimported.CIB, Unimported.COROSYNC_CONF, Unimported.NICS),
 				of("imported-from", PATH, "The files that the design was imported from", source).many());
 	}

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.clusterwright.model.catalog.ManagedPart;
+import org.clusterwright.model.catalog.Protection;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.catalog.Unimported;
@@ -50,6 +51,7 @@ final class ClusterSettings {
 						"How quorum is decided: two-node relies on fencing, majority counts votes, and with-disk adds the votes of a quorum disk (quorumd section)",
 						"cman(5); derived from the number of nodes"),
 				ManagedPart.setting(),
+				Protection.setting(),
 				Unimported.setting(Unimported.CLUSTER_CONF, Unimported.NICS),
 				SettingSpec.of("imported-from", PATH, "The files that the design was imported from. generate --for-comparison reads secret values from them", "clusterwright import").many());
 	}

@@ -4,9 +4,11 @@ import java.util.List;
 import java.util.Set;
 import org.clusterwright.apply.ClusterChanges.Consent;
 import org.clusterwright.apply.desk.PlanReport;
-import org.clusterwright.apply.run.ChangeSummary.Description;
+import org.clusterwright.apply.run.ChangeSummary;
 import org.clusterwright.apply.step.ChangePlan;
+import org.clusterwright.apply.step.Review;
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.model.text.WordList;
 import org.clusterwright.remote.ui.cluster.PlaceBadge;
 import org.clusterwright.remote.ui.cluster.Places;
 import org.clusterwright.ui.ButtonOrder;
@@ -24,7 +26,7 @@ import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Shell;
 import org.eclipse.swt.widgets.Text;
 
-/** The question before an apply. An outage, or destroying data, needs the cluster's name typed. */
+/** The question before an apply. What a plain yes does not cover needs the cluster's name typed. */
 final class ApplyDialog extends Dialog {
 	private static final int COLUMNS = 64;
 	private static final int MOST_LINES = 12;
@@ -55,7 +57,9 @@ final class ApplyDialog extends Dialog {
 		plan.practiceWarning().ifPresent(warning -> label(area, warning)
 				.setFont(JFaceResources.getFontRegistry().getBold(JFaceResources.DIALOG_FONT)));
 		label(area, plan.summary()).setFont(JFaceResources.getFontRegistry().getBold(JFaceResources.DIALOG_FONT));
-		report.changes().ifPresent(changes -> label(area, changes.line() + "."));
+		if (!plan.steps().isEmpty()) {
+			label(area, ChangeSummary.of(plan) + ".");
+		}
 		label(area, plan.steps().isEmpty() ? Messages.planUnrecorded : plan.undoSentence());
 		if (report.rollback() > 0) {
 			label(area, NLS.bind(Messages.planRollback, report.rollback()));
@@ -65,8 +69,8 @@ final class ApplyDialog extends Dialog {
 		}
 		createDetails(area);
 		if (!consents.isEmpty()) {
-			String risk = consents.size() > 1 ? Messages.applyOutageAndData
-					: consents.contains(Consent.OUTAGE) ? Messages.applyOutage : Messages.applyData;
+			String risk = NLS.bind(Messages.applyRisk,
+					WordList.of(consents.stream().map(consent -> consent.phrase(plan)).toList()));
 			String prompt = risk + " " + NLS.bind(Messages.applyTypeName, plan.cluster());
 			label(area, prompt);
 			name = new Text(area, SWT.BORDER);
@@ -80,12 +84,14 @@ final class ApplyDialog extends Dialog {
 	/** The plan's notes may ask for a backup, and the line above may only count some of the changes. */
 	private void createDetails(Composite area) {
 		List<String> notes = report.plan().notes();
-		List<String> changes = report.changes().map(Description::changes).filter(all -> all.size() > 1)
-				.orElse(List.of());
-		if (notes.isEmpty() && changes.isEmpty()) {
+		List<String> changes = report.plan().steps().isEmpty() || report.plan().changes().size() < 2 ? List.of()
+				: report.plan().changes();
+		List<Review.Undone> undone = report.plan().review().undone();
+		if (notes.isEmpty() && changes.isEmpty() && undone.isEmpty()) {
 			return;
 		}
 		StyledLines lines = new StyledLines();
+		undone.forEach(work -> lines.warning(work.sentence()));
 		notes.forEach(lines::plain);
 		if (!changes.isEmpty()) {
 			lines.heading(Messages.applyChanges);

@@ -118,6 +118,7 @@ final class HistoryPage extends ChangesPage {
 	private static void describe(JournalEntry entry, StyledLines lines) {
 		lines.heading(entry.summary());
 		entry.moreChanges().forEach(change -> lines.plain("\u2022 " + change));
+		entry.undone().forEach(lines::plain);
 		if (!entry.impact().isEmpty()) {
 			lines.plain(entry.impact());
 		}

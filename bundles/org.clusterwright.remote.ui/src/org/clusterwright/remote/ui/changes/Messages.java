@@ -8,9 +8,7 @@ public final class Messages extends NLS {
 	public static String adoptNothing;
 	public static String applyButton;
 	public static String applyChanges;
-	public static String applyData;
-	public static String applyOutage;
-	public static String applyOutageAndData;
+	public static String applyRisk;
 	public static String applyTitle;
 	public static String applyTypeName;
 	public static String applyUnsaved;

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.clusterwright.apply.desk.PlanReport;
+import org.clusterwright.apply.run.ChangeSummary;
 import org.clusterwright.apply.state.Lock;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Effect;
@@ -88,6 +89,10 @@ final class PlanPage extends ChangesPage {
 		shown.lock().ifPresent(lock -> lines.error(holder(lock)));
 		if (shown.rollback() > 0) {
 			lines.heading(NLS.bind(Messages.planRollback, shown.rollback()));
+		}
+		if (!change.steps().isEmpty()) {
+			lines.plain(ChangeSummary.of(change) + ".");
+			change.review().undone().forEach(work -> lines.warning(work.sentence()));
 		}
 		if (change.obstacles().isEmpty()) {
 			lines.heading(change.summary());

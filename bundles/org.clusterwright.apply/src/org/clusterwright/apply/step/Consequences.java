@@ -1,0 +1,50 @@
+package org.clusterwright.apply.step;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
+
+import org.clusterwright.model.text.WordList;
+
+/**
+ * What a step or a plan does beside interrupting services. A part of a service is named like "www_fs in www".
+ *
+ * @param deletedServices those that leave the cluster's configuration as a whole, and guests
+ * @param deletedParts    fence devices, and resources of services that stay
+ */
+public record Consequences(List<String> deletedServices, List<String> deletedParts, List<String> started,
+		List<String> promoted, List<String> rebooted) {
+
+	public static final Consequences NONE = new Consequences(List.of(), List.of(), List.of(), List.of(), List.of());
+
+	static Consequences of(List<Step> steps) {
+		return new Consequences(all(steps, Consequences::deletedServices), all(steps, Consequences::deletedParts),
+				all(steps, Consequences::started), all(steps, Consequences::promoted),
+				all(steps, Consequences::rebooted));
+	}
+
+	private static List<String> all(List<Step> steps, Function<Consequences, List<String>> part) {
+		return steps.stream().map(Step::consequences).map(part).flatMap(List::stream).distinct().toList();
+	}
+
+	/** Such as "stops and deletes web" and "reboots node1". */
+	List<String> phrases(Collection<String> interrupted) {
+		List<String> phrases = new ArrayList<>();
+		add(phrases, "stops and deletes", deletedServices.stream().filter(interrupted::contains).toList());
+		List<String> deleted = new ArrayList<>(deletedServices);
+		deleted.removeAll(interrupted);
+		deleted.addAll(deletedParts);
+		add(phrases, "deletes", deleted);
+		add(phrases, "reboots", rebooted);
+		add(phrases, "starts", started);
+		add(phrases, "promotes", promoted);
+		return phrases;
+	}
+
+	static void add(List<String> phrases, String verb, List<String> names) {
+		if (!names.isEmpty()) {
+			phrases.add(verb + " " + WordList.of(names));
+		}
+	}
+}

@@ -1,0 +1,61 @@
+package org.clusterwright.apply.step;
+
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * What a colleague needs to know of a plan beside its steps. It holds no passwords.
+ *
+ * @param changes     against what the cluster has, in the design's words, with old and new values
+ * @param isProtected whether deleting a service, and undoing another's change, each need consent
+ */
+public record Review(List<String> changes, List<Undone> undone, boolean isProtected, boolean isRollback) {
+	public static final Review NONE = new Review(List.of(), List.of(), false, false);
+
+	/**
+	 * Earlier work that a plan takes back.
+	 *
+	 * @param what    completes "Undoes", with who and when
+	 * @param who     empty if nothing records it
+	 * @param when    as the nodes have recorded it; or empty
+	 * @param changes those of the plan that undo it
+	 */
+	public record Undone(Kind kind, String what, String who, String when, List<String> changes) {
+		public enum Kind {
+			/** A hand edit of the CIB. Who and when are those of its last write. */
+			CIB,
+			FILE,
+			APPLY,
+			/** An apply by the same user, from the same file. */
+			OWN_APPLY,
+			/** The CIB is newer than an imported design, and nothing says in what. */
+			UNKNOWN;
+
+			/** As in JSON. */
+			public String id() {
+				return name().toLowerCase(Locale.ROOT).replace('_', '-');
+			}
+		}
+
+		/** Without its changes, and without a period. */
+		public String heading() {
+			return (kind == Kind.UNKNOWN ? "May undo " : "Undoes ") + what;
+		}
+
+		public String sentence() {
+			return heading() + (changes.isEmpty() ? "" : ": " + String.join("; ", changes)) + ".";
+		}
+	}
+
+	/** Whether it undoes, or may undo, what somebody else did. */
+	public boolean undoesOthers() {
+		return undone.stream().anyMatch(work -> work.kind() != Undone.Kind.OWN_APPLY);
+	}
+
+	/** For the closing sentence; empty if it undoes nothing of others. */
+	public List<String> phrases() {
+		boolean isCertain = undone.stream()
+				.anyMatch(work -> work.kind() != Undone.Kind.OWN_APPLY && work.kind() != Undone.Kind.UNKNOWN);
+		return undoesOthers() ? List.of((isCertain ? "undoes" : "may undo") + " another's change") : List.of();
+	}
+}
