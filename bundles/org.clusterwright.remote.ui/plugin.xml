@@ -56,6 +56,8 @@
   <extension point="org.eclipse.ui.menus">
     <menuContribution locationURI="menu:org.eclipse.ui.main.menu?after=org.clusterwright.ui.design">
       <menu id="org.clusterwright.remote.ui.menu" label="%menu.cluster">
+        <command commandId="org.clusterwright.remote.ui.connectToCluster"/>
+        <separator name="design" visible="true"/>
         <command commandId="org.clusterwright.remote.ui.connectAll"/>
         <command commandId="org.clusterwright.remote.ui.disconnectAll"/>
         <separator name="open" visible="true"/>
@@ -402,6 +404,13 @@
     <menuContribution locationURI="toolbar:org.clusterwright.ui.toolbar?after=org.clusterwright.ui.exportBundles">
       <command commandId="org.clusterwright.remote.ui.planChanges"/>
     </menuContribution>
+  </extension>
+
+  <!-- ===== a cluster without a design ===== -->
+  <extension point="org.eclipse.ui.commands">
+    <command id="org.clusterwright.remote.ui.connectToCluster" name="%command.connectToCluster"
+        description="%command.connectToCluster.description" categoryId="org.clusterwright.remote.ui.operate"
+        defaultHandler="org.clusterwright.remote.ui.connect.ConnectHandler"/>
   </extension>
 
   <!-- ===== support ===== -->

@@ -386,6 +386,8 @@ public final class Messages extends NLS {
 	public static String unsaved_write;
 	public static String welcome_again;
 	public static String welcome_close;
+	public static String welcome_connect;
+	public static String welcome_connectText;
 	public static String welcome_import;
 	public static String welcome_importText;
 	public static String welcome_learn;

@@ -1,8 +1,10 @@
 package org.clusterwright.core.imports;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterwright.model.catalog.SshHop;
@@ -32,6 +36,8 @@ public record AddressLogin(String address, SshConfig config, UnaryOperator<SshHo
 	/** An address that nothing answers at within this time is taken to be on a network that only the nodes are in. */
 	private static final int DIALING_MILLIS = 2000;
 	private static final int USUAL_PORT = 22;
+	private static final int MOST_BYTES = 1 << 16;
+	private static final Pattern LAST_PORT = Pattern.compile(" (\\d{1,5})\\s*\\z");
 
 	/** The host that the address names. */
 	public SshHost host() throws IOException {
@@ -47,8 +53,9 @@ public record AddressLogin(String address, SshConfig config, UnaryOperator<SshHo
 	 * The ways to a member, the best first. An entry in the SSH configuration is the only one.
 	 *
 	 * @param addresses those that the first host knows for it
+	 * @param link      to the first host
 	 */
-	List<SshHost> routes(ReadMachine.Listed member, List<String> addresses) throws IOException {
+	List<SshHost> routes(ReadMachine.Listed member, List<String> addresses, HostLink link) throws IOException {
 		List<String> names = Stream.concat(Stream.of(member.name(), ReadMachine.shortName(member.name())),
 				Stream.concat(member.addresses().stream(), addresses.stream())).distinct().toList();
 		SshHost first = host();
@@ -57,22 +64,34 @@ public record AddressLogin(String address, SshConfig config, UnaryOperator<SshHo
 				return List.of(host(name, first, Map.of()));
 			}
 		}
-		// The first host's port may be the cluster's own, or one that is forwarded to it.
-		List<Integer> ports = config.sets("port", member.name()) ? List.of(host(member.name(), first, Map.of()).port())
-				: Stream.of(first.port(), USUAL_PORT).distinct().toList();
+		boolean hasPort = config.sets("port", member.name());
+		int inside = hasPort ? host(member.name(), first, Map.of()).port() : listeningPort(first, link);
 		List<SshHost> direct = new ArrayList<>();
-		List<SshHost> jumps = new ArrayList<>();
 		for (String at : Stream.concat(Stream.of(member.name()), addresses.stream()).distinct().toList()) {
-			for (int port : ports) {
-				SshHost host = host(member.name(), first, Map.of("hostname", at, "port", String.valueOf(port)))
-						.beside(first);
-				direct.add(host);
-				if (addresses.contains(at)) {
-					jumps.add(host.behind(first));
-				}
+			for (int port : Stream.of(inside, hasPort ? inside : first.port()).distinct().toList()) {
+				direct.add(unlisted(member, at, port, first));
 			}
 		}
-		return Stream.concat(answering(direct).stream(), jumps.stream()).toList();
+		List<SshHost> routes = new ArrayList<>(answering(direct).stream().toList());
+		for (String at : addresses) {
+			routes.add(unlisted(member, at, inside, first).behind(first));
+		}
+		return routes;
+	}
+
+	/** The port that the user has named may only be forwarded to the one that sshd has. */
+	private static int listeningPort(SshHost first, HostLink link) throws IOException {
+		if (first.port() == USUAL_PORT) {
+			return USUAL_PORT;
+		}
+		try (InputStream in = link.connection().read("exec sh -c 'echo \"$SSH_CONNECTION\"'")) {
+			Matcher port = LAST_PORT.matcher(new String(in.readNBytes(MOST_BYTES), StandardCharsets.UTF_8));
+			return port.find() ? Integer.parseInt(port.group(1)) : first.port();
+		}
+	}
+
+	private SshHost unlisted(ReadMachine.Listed member, String at, int port, SshHost first) throws IOException {
+		return host(member.name(), first, Map.of("hostname", at, "port", String.valueOf(port))).beside(first);
 	}
 
 	/** What a design has to say of the way to a member; nothing if the SSH configuration says it all. */

@@ -52,7 +52,8 @@ final class ClusterFinder implements Closeable {
 		listener.step("Reading " + WordList.of(members.stream().map(Listed::name).toList()));
 		List<FutureTask<Visit>> tasks = members.stream().map(listed -> start(() -> {
 			Visit visit = self.equals(Optional.of(listed)) ? new Visit(listed,
-					new FoundMember(listed.name(), host, link, Optional.empty()), Optional.of(first)) : visit(listed);
+					new FoundMember(listed.name(), host, link, Optional.empty()), Optional.of(first))
+					: visit(listed, link);
 			listener.found(visit.member());
 			return visit;
 		})).toList();
@@ -70,17 +71,17 @@ final class ClusterFinder implements Closeable {
 		return visits;
 	}
 
-	private Visit visit(Listed listed) throws IOException {
+	private Visit visit(Listed listed, HostLink toFirst) throws IOException {
 		List<SshHost> routes;
 		try {
-			routes = login.routes(listed, first.addressesOf(listed));
+			routes = login.routes(listed, first.addressesOf(listed), toFirst);
 		} catch (IOException e) {
 			return refused(listed, login.host(), e.getMessage());
 		}
 		Visit best = null;
 		for (SshHost host : routes) {
 			long start = System.nanoTime();
-			Visit visit = visit(listed, host);
+			Visit visit = attempt(listed, host);
 			// That something has answered and refused says more than silence elsewhere.
 			boolean isBetter = best == null || visit.member().failure().isEmpty() || !isRefused(best);
 			if (best != null) {
@@ -101,7 +102,7 @@ final class ClusterFinder implements Closeable {
 		return visit.member().link().state() instanceof LinkState.Failed;
 	}
 
-	private Visit visit(Listed listed, SshHost host) throws IOException {
+	private Visit attempt(Listed listed, SshHost host) throws IOException {
 		HostLink link = kept(login.link(host));
 		ReadMachine machine;
 		try {

@@ -2,7 +2,9 @@ package org.clusterwright.ui.imports;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.clusterwright.core.files.IoMessages;
+import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.ui.design.EditedDesign;
 import org.eclipse.core.runtime.CoreException;
 import org.eclipse.jface.dialogs.ErrorDialog;
@@ -18,9 +20,24 @@ public final class ImportWizard extends Wizard {
 	private final IWorkbenchPage page;
 	private final ImportModel model;
 	private final SavePage save;
+	private final Runnable saved;
 	private final DifferencesPage differences;
 
+	/** Only saves what has been read already. */
+	private ImportWizard(IWorkbenchPage page, Reading reading, Runnable saved) {
+		this.page = page;
+		this.saved = saved;
+		model = new ImportModel(Optional.empty());
+		model.reading = reading;
+		save = new SavePage(model);
+		differences = new DifferencesPage(model);
+		List.of(new FilesPage(model), new ReviewPage(model), save).forEach(this::addPage);
+		setWindowTitle(Messages.window);
+		setNeedsProgressMonitor(true);
+	}
+
 	private ImportWizard(IWorkbenchPage page, List<String> sources) {
+		saved = () -> { };
 		this.page = page;
 		model = new ImportModel(EditedDesign.of(page.getActiveEditor()).filter(design -> design.document() != null));
 		save = new SavePage(model);
@@ -33,6 +50,20 @@ public final class ImportWizard extends Wizard {
 	/** Opens the wizard with these paths as its first sources, and returns at once. */
 	public static void open(IWorkbenchWindow window, List<String> sources) {
 		new ImportDialog(window.getShell(), new ImportWizard(window.getActivePage(), sources)).open();
+	}
+
+	/**
+	 * Imports files that were read from running nodes, which is slow. The result opens the wizard for them, on the UI thread.
+	 *
+	 * @param saved called once the new design is the active editor
+	 * @throws IOException if no design can be made of them
+	 */
+	public static Runnable prepare(IWorkbenchWindow window, String address, List<FoundFile> files, Runnable saved) throws IOException {
+		Reading reading = Reading.of(List.of(new Source(address, Optional.empty(), files, Optional.empty(), false)), Optional.empty());
+		if (reading.refusal().isPresent()) {
+			throw new IOException(reading.refusal().get());
+		}
+		return () -> new ImportDialog(window.getShell(), new ImportWizard(window.getActivePage(), reading, saved)).open();
 	}
 
 	private ImportPage last() {
@@ -55,7 +86,11 @@ public final class ImportWizard extends Wizard {
 	@Override
 	public boolean performFinish() {
 		try {
-			return model.merging ? differences.finish() : save.finish(page);
+			boolean finished = model.merging ? differences.finish() : save.finish(page);
+			if (finished) {
+				saved.run();
+			}
+			return finished;
 		} catch (IOException e) {
 			last().setErrorMessage(NLS.bind(Messages.save_failed, IoMessages.of(e)));
 			return false;

@@ -181,6 +181,7 @@ public final class WelcomePart extends IntroPart {
 
 	private void start(Composite column) {
 		first = entry(column, "step", "tour", Messages.welcome_tour, Messages.welcome_tourText, () -> run("org.clusterwright.ui.startTour"));
+		entry(column, "live", "connect", Messages.welcome_connect, Messages.welcome_connectText, () -> run("org.clusterwright.remote.ui.connectToCluster"));
 		entry(column, "design", "newDesign", Messages.welcome_newDesign, Messages.welcome_newDesignText, () -> run("org.clusterwright.ui.createDesign"));
 		entry(column, "import", "import", Messages.welcome_import, Messages.welcome_importText, () -> ImportWizard.open(window(), List.of()));
 		entry(column, "file", "openFile", Messages.welcome_openFile, "", () -> run("org.clusterwright.rcp.openFile"));

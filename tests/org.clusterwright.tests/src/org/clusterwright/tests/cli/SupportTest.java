@@ -7,11 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
@@ -86,6 +89,21 @@ class SupportTest {
 				"Cluster Summary:",
 				"resource r0 { net {", "/etc/corosync/corosync.conf (node1, node2)",
 				"Missing: the nodes were not asked");
+	}
+
+	@Test
+	void aZipAndTheTextOfPcsAreReadAsAnImportReadsThem() throws Exception {
+		Path zip = directory.resolve("report.zip");
+		try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(zip))) {
+			out.putNextEntry(new ZipEntry("n1/var/log/messages"));
+			out.write("""
+					2026-03-02T10:00:01.000000+00:00 n1 pacemaker-controld[90]:  notice: Node n2 state is now lost
+					2026-03-02T10:00:02.000000+00:00 n1 pacemaker-fenced[91]:  error: tried Zq-in-pcs
+					""".getBytes(StandardCharsets.UTF_8));
+		}
+		Path pcs = Files.writeString(directory.resolve("setup.txt"),
+				"pcs stonith create bmc fence_ipmilan ip=192.0.2.1 password=Zq-in-pcs\n");
+		assertHas(page(zip.toString(), pcs.toString()), "state is now lost", "pcs stonith create bmc", "tried *****");
 	}
 
 	@Test

@@ -40,6 +40,18 @@ final class ReplayedNodes {
 		server.add(node, "ForceCommand exec bash " + directory.resolve("login") + " " + node + " " + recorded);
 	}
 
+	/** From now on an import finds this folder as each node's /etc, and the recorded node's name as the machine's. */
+	void serveEtc(Path etc) throws IOException {
+		Path login = directory.resolve("login");
+		Files.writeString(login, """
+				case $SSH_ORIGINAL_COMMAND in *marker=*)
+					script=${SSH_ORIGINAL_COMMAND//uname -n/echo $2}
+					eval "${script//\\/etc\\//%1$s/}" | sed 's,%1$s/,/etc/,'
+					exit ;;
+				esac
+				""".formatted(etc) + Files.readString(login));
+	}
+
 	/** @param moment a folder of {@code testdata/status} */
 	void replay(String moment) throws IOException {
 		Path next = Files.createSymbolicLink(directory.resolve("next"), Path.of("../../testdata/status", moment).toRealPath());

@@ -11,6 +11,8 @@ import org.clusterwright.apply.nodes.SshShell;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.core.live.LiveNode;
+import org.clusterwright.remote.HostLink;
+import org.clusterwright.remote.LinkState;
 import org.clusterwright.remote.SecretRequest;
 import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.SshQuestions;
@@ -50,6 +52,9 @@ final class NodeLogin implements Shells.Login {
 		asking.lock();
 		try {
 			Optional<String> known = sudoPassword;
+			if (known == null && accepted(host).isPresent()) {
+				return accepted(host);
+			}
 			if (known == null) {
 				known = questions.secret(new SecretRequest(host, SecretRequest.Kind.OTHER,
 						NLS.bind(Messages.sudoPrompt, host.user()), false));
@@ -58,6 +63,17 @@ final class NodeLogin implements Shells.Login {
 			return known;
 		} finally {
 			asking.unlock();
+		}
+	}
+
+	/** What the user has typed for the status already. */
+	private Optional<String> accepted(SshHost host) {
+		Optional<HostLink> link = cluster.node(host.name()).map(LiveNode::watch)
+				.filter(watch -> watch.state() instanceof LinkState.Up);
+		try {
+			return link.isPresent() ? link.get().connection().sudoPassword() : Optional.empty();
+		} catch (IOException e) {
+			return Optional.empty();
 		}
 	}
 

@@ -3,7 +3,6 @@ package org.clusterwright.remote.ui.resources;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-
 import org.clusterwright.apply.operate.ResourceRow;
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.core.logs.VisibleText;
@@ -25,14 +24,14 @@ import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeColumn;
 
 /** The rows of the list. What is selected and expanded stays so while the cluster changes. */
-final class ResourceTree {
+public final class ResourceTree {
 	private static final int COLUMN_GAP = 12;
 
 	private final TreeViewer viewer;
 	private List<ResourceRow> rows = List.of();
 	private boolean isCurrent = true;
 
-	ResourceTree(Composite parent, Runnable selected) {
+	public ResourceTree(Composite parent, Runnable selected) {
 		Composite holder = new Composite(parent, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, true).hint(0, 0).applyTo(holder);
 		holder.setLayout(new FillLayout());
@@ -99,11 +98,11 @@ final class ResourceTree {
 		return viewer.getTree();
 	}
 
-	Optional<ResourceRow> selected() {
+	public Optional<ResourceRow> selected() {
 		return Optional.ofNullable((ResourceRow) viewer.getStructuredSelection().getFirstElement());
 	}
 
-	void show(List<ResourceRow> next, boolean isNextCurrent) {
+	public void show(List<ResourceRow> next, boolean isNextCurrent) {
 		if (next.equals(rows) && isCurrent == isNextCurrent) {
 			return;
 		}

@@ -9,12 +9,12 @@ import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Composite;
 
 /** Says whether services would come back if a node died now, and the limits of a yes. */
-final class FailoverHeadline {
+public final class FailoverHeadline {
 	private static final int NARROW = 120;
 
 	private final StyledText text;
 
-	FailoverHeadline(Composite parent) {
+	public FailoverHeadline(Composite parent) {
 		text = new StyledText(parent, SWT.MULTI | SWT.WRAP | SWT.READ_ONLY);
 		text.setMargins(8, 4, 8, 2);
 		text.setCaret(null);
@@ -22,7 +22,7 @@ final class FailoverHeadline {
 		GridDataFactory.fillDefaults().grab(true, false).hint(NARROW, SWT.DEFAULT).applyTo(text);
 	}
 
-	void show(FailoverOutlook outlook) {
+	public void show(FailoverOutlook outlook) {
 		String next = (outlook.headline() + " " + String.join(" ", outlook.notes())).strip();
 		if (next.equals(text.getText())) {
 			return;

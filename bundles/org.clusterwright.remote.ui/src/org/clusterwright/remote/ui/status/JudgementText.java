@@ -18,14 +18,14 @@ import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 
 /** What is wrong with the cluster, the worst first: in a coloured line, and below it what that means and what to do. Text that can be copied into a mail at night. */
-final class JudgementText {
+public final class JudgementText {
 	private static final int INDENT = 18;
 	private static final int GAP = 8;
 
 	private final StyledText text;
 	private String shown = "";
 
-	JudgementText(Composite parent) {
+	public JudgementText(Composite parent) {
 		text = new StyledText(parent, SWT.MULTI | SWT.WRAP | SWT.READ_ONLY | SWT.V_SCROLL);
 		text.setMargins(8, 6, 8, 6);
 		text.setCaret(null);
@@ -39,7 +39,7 @@ final class JudgementText {
 		return text;
 	}
 
-	void show(ClusterStatus status) {
+	public void show(ClusterStatus status) {
 		StringBuilder words = new StringBuilder();
 		List<StyleRange> styles = new ArrayList<>();
 		List<Integer> indented = new ArrayList<>();

@@ -21,14 +21,14 @@ import org.eclipse.swt.widgets.TableColumn;
 import org.eclipse.swt.widgets.TableItem;
 
 /** The nodes side by side, a row for each thing. */
-final class NodeColumns {
+public final class NodeColumns {
 	private static final int MARGIN = 36;
 	private static final int LEAST_CHARACTERS = 15;
 
 	private final Table table;
 	private StatusTable shown;
 
-	NodeColumns(Composite parent) {
+	public NodeColumns(Composite parent) {
 		table = new Table(parent, SWT.FULL_SELECTION | SWT.V_SCROLL | SWT.H_SCROLL);
 		table.setHeaderVisible(true);
 		table.setLinesVisible(true);
@@ -36,11 +36,11 @@ final class NodeColumns {
 		table.addListener(SWT.Resize, e -> widths());
 	}
 
-	Table control() {
+	public Table control() {
 		return table;
 	}
 
-	void show(StatusTable next) {
+	public void show(StatusTable next) {
 		if (next.equals(shown)) {
 			return;
 		}

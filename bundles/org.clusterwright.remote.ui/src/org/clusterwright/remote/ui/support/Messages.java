@@ -13,7 +13,6 @@ public final class Messages extends NLS {
 	public static String noDesign;
 	public static String open;
 	public static String saved;
-	public static String sudoPrompt;
 	public static String task;
 	public static String title;
 
