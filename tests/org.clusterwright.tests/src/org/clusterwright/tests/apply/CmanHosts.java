@@ -103,7 +103,7 @@ final class CmanHosts implements AutoCloseable {
 					SET_UP, "-", name + ".example.com", Files.createDirectory(directory.resolve(name)).toString()),
 					"AuthorizedKeysFile /etc/cluster/id_ed25519.pub");
 			servers.put(name, server);
-			config.append("Host " + name + "\n Port " + server.port + "\n");
+			config.append("Host " + name + " " + name + ".example.com\n Port " + server.port + "\n");
 			known.append(Tool.run(directory, "sh", "-c", "ssh-keyscan -T 120 -t ed25519 -p " + server.port
 					+ " 127.0.0.1 2> /dev/null")
 					.assertOk().output());

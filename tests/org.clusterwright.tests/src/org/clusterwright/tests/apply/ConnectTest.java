@@ -45,9 +45,6 @@ class ConnectTest {
 	void build() throws IOException, InterruptedException {
 		hosts = new CmanHosts(directory, "one", "two");
 		Files.writeString(hosts.version(), "1");
-		// Its entries are for the nodes' full names too.
-		Files.writeString(hosts.config(),
-				Files.readString(hosts.config()).replaceAll("(?m)^Host (one|two)$", "Host $1 $1.example.com"));
 		Stream.of("one", "two").forEach(node -> hosts.run(node, SET_UP));
 	}
 
