@@ -48,7 +48,8 @@ public final class Simulation {
 		Sections sections = new Sections();
 		NodeShell.Result result = shells.query(node, sections.function() + Scripts.WORK_DIRECTORY
 				+ Scripts.print(cib.xml()) + " > \"$work/input\"\nset -- " + Scripts.words(List.of(events)) + "\n"
-				+ Scripts.resource(Simulation.class, "simulate.sh"));
+				+ Scripts.resource(Simulation.class, "simulate.sh")
+				+ "\nsection monitor\nCIB_file=$work/input " + ClusterMonitor.COMMAND + "\n");
 		Map<String, String> answers = sections.read(result.output());
 		Optional<CibElement> after = CibElement.parse(answers.getOrDefault("after", ""));
 		Optional<ClusterMonitor> monitor = ClusterMonitor.parse(answers.getOrDefault("monitor", ""));

@@ -12,5 +12,3 @@ for round in 1 2 3; do
 done
 section after
 cat "$work/input"
-section monitor
-CIB_file=$work/input crm_mon --one-shot --inactive --output-as=xml

@@ -4,6 +4,7 @@ import static org.clusterwright.formats.ShellWords.quote;
 
 import java.util.Optional;
 
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.text.XmlEscape;
 
 /** Command lines of Pacemaker's own tools, which every Pacemaker stack has, unlike pcs and crm. */
@@ -15,6 +16,11 @@ final class PacemakerCommands {
 	static final String LIFETIME = " --lifetime PT" + (WAIT_MINUTES + 5) + "M";
 
 	private PacemakerCommands() {
+	}
+
+	/** The option that limits a move or ban to the promoted role. */
+	static String promoted(EffectiveCluster cluster) {
+		return cluster.stack().versions(cluster).orElseThrow().pacemakerIsBefore("2.1") ? " --master" : " --promoted";
 	}
 
 	/** Unlike "crm_resource --clear", it leaves the other constraints of the resource. */

@@ -73,7 +73,8 @@ final class PacemakerMove {
 
 	private boolean tryMove(Node target) throws IOException {
 		String command = "crm_resource --move --resource " + quote(resource.id()) + " --node " + quote(target.uname())
-				+ (resource.is(Mark.PROMOTABLE) ? " --promoted" : "") + PacemakerCommands.LIFETIME;
+				+ (resource.is(Mark.PROMOTABLE) ? PacemakerCommands.promoted(draft.design.cluster()) : "")
+				+ PacemakerCommands.LIFETIME;
 		Prediction moved = Prediction.start(draft).then(draft, List.of(command));
 		if (!isOn(moved.after(), target)) {
 			return false;

@@ -153,7 +153,7 @@ final class SplitBrain {
 			throw new Refusal(clone.get().id() + " has a move or ban. Clear it first.");
 		}
 		String ban = "crm_resource --ban --resource " + quote(clone.get().id()) + " --node " + quote(uname)
-				+ " --promoted" + PacemakerCommands.LIFETIME;
+				+ PacemakerCommands.promoted(draft.design.cluster()) + PacemakerCommands.LIFETIME;
 		Prediction banned = Prediction.start(draft).then(draft, List.of(ban));
 		List<String> migrating = banned.changes().stream().filter(c -> c.kind() == ResourceChange.Kind.MIGRATE)
 				.map(ResourceChange::service).toList();

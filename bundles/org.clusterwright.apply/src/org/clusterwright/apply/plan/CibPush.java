@@ -178,7 +178,8 @@ record CibPush(String node, LiveCib cib, UnaryOperator<CibElement> edit, Expecte
 	private static boolean awaitsPromotion(Snapshot before, Snapshot now) {
 		return now.cib().configuration().all("primitive").anyMatch(r -> !before.monitor().running().containsKey(r.id())
 				&& now.monitor().running().containsKey(r.id())
-				&& r.topResource().pair("meta_attributes", "promotable").isPresent());
+				&& (r.topResource().tag().equals("master")
+						|| r.topResource().pair("meta_attributes", "promotable").isPresent()));
 	}
 
 	/** Whether it, or what it is in, has the target role Stopped. */
@@ -191,7 +192,7 @@ record CibPush(String node, LiveCib cib, UnaryOperator<CibElement> edit, Expecte
 	@Override
 	public void describe(DocumentBuilder out) {
 		if (!manual.isEmpty()) {
-			out.run(Action.on(List.of(node)), manual + "\n" + SETTLE + " && pcs status");
+			out.run(Action.on(List.of(node)), manual + "\n" + SETTLE + " && crm_mon -1");
 		}
 	}
 }

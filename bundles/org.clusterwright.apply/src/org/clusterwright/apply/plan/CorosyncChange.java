@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.text.WordList;
 
 /**
@@ -22,7 +23,11 @@ import org.clusterwright.model.text.WordList;
 final class CorosyncChange {
 	private static final Pattern READ_ONLY = Pattern.compile("totem\\.(transport|cluster_name|ip_version|netmtu|version"
 			+ "|ip_dscp)|quorum\\.provider|system\\.(sched_rr|priority|state_dir)");
-	private static final Pattern OF_LINK = Pattern.compile("nodelist\\.node\\.(\\d+)\\.ring(\\d)_addr"
+	/** Reloading these came with 3.1. */
+	private static final Pattern CRYPTO = Pattern.compile("totem\\.(secauth|crypto_\\w+|key|keyfile)");
+	private static final Pattern READ_ONLY_IN_2 = Pattern.compile("totem\\.(rrp_mode|threads|vsftype|nodeid"
+			+ "|clear_node_high_bit|interface\\..*)|qb\\.ipc_type");
+	private static final Pattern OF_LINK = Pattern.compile("nodelist\\.node\\.(-?\\d+)\\.ring(\\d)_addr"
 			+ "|totem\\.interface\\.(\\d)\\.(mcastport|knet_transport)");
 	/** What corosync takes for a setting that it reads only when it starts, if the file lacks it. */
 	private static final Map<String, String> DEFAULTS = Map.of("quorum.last_man_standing", "0",
@@ -74,6 +79,16 @@ final class CorosyncChange {
 		}
 	}
 
+	ClusterVersions versions() {
+		return draft.cluster().stack().versions(draft.cluster()).orElseThrow();
+	}
+
+	private boolean isReadAtStart(String key) {
+		return READ_ONLY.matcher(key).matches() || CorosyncSettings.isIgnoredByReload(key)
+				|| versions().corosyncIsBefore("3.1") && CRYPTO.matcher(key).matches()
+				|| versions().corosyncIsBefore("3") && READ_ONLY_IN_2.matcher(key).matches();
+	}
+
 	CorosyncSettings wanted() {
 		return wanted;
 	}
@@ -122,10 +137,10 @@ final class CorosyncChange {
 
 	private void check(String node) {
 		CorosyncSettings old = running.get(node);
-		boolean isKnet = wanted.get("totem.transport").matches("knet|");
+		boolean isKnet = wanted.get("totem.transport").matches("knet|") && !versions().corosyncIsBefore("3");
 		for (String key : keysThatDiffer(node)) {
 			Matcher link = OF_LINK.matcher(key);
-			if (READ_ONLY.matcher(key).matches() || CorosyncSettings.isIgnoredByReload(key)) {
+			if (isReadAtStart(key)) {
 				draft.requireFullStop("corosync reads " + key + " only when it starts");
 			} else if (link.matches()) {
 				String number = link.group(link.group(1) == null ? 3 : 2);

@@ -20,24 +20,26 @@ import org.clusterwright.apply.step.FileChange;
 
 /**
  * The settings of corosync.conf, with keys as cmap has them, except that a node goes by its ID instead of its
- * position: {@code nodelist.node.ID.name}.
+ * position: {@code nodelist.node.ID.name}. Nodes that the file gives no ID are numbered -1, -2 and so on.
  */
 public record CorosyncSettings(SortedMap<String, String> values) {
 	public static final String PATH = "/etc/corosync/corosync.conf";
-	private static final Pattern NODE_KEY = Pattern.compile("nodelist\\.node\\.(\\d+)\\.(.*)");
+	private static final Pattern NODE_KEY = Pattern.compile("nodelist\\.node\\.(-?\\d+)\\.(.*)");
 
 	public static CorosyncSettings parse(String text) {
 		SortedMap<String, String> values = new TreeMap<>();
 		Deque<String> path = new ArrayDeque<>();
 		Map<String, String> own = new HashMap<>();
+		int nodes = 0;
 		for (String line : FileChange.statements(text)) {
 			String section = String.join(".", path);
 			boolean isNumbered = section.matches("nodelist\\.node|totem\\.interface|logging\\.logger_subsys");
 			if (line.endsWith("{")) {
 				path.addLast(line.substring(0, line.length() - 1).strip());
 			} else if (line.equals("}")) {
+				String position = section.equals("nodelist.node") ? "-" + ++nodes : "0";
 				String number = Stream.of("nodeid", "linknumber", "ringnumber", "subsys").map(own::get)
-						.filter(Objects::nonNull).findFirst().orElse("0");
+						.filter(Objects::nonNull).findFirst().orElse(position);
 				own.forEach((key, value) -> values.put(section + "." + number + "." + key, value));
 				own.clear();
 				path.pollLast();
@@ -69,12 +71,15 @@ public record CorosyncSettings(SortedMap<String, String> values) {
 				.forEach(keys::add);
 		keys.stream().filter(CorosyncSettings::isShownByCmap)
 				.forEach(key -> values.compute(key, (k, old) -> cmap.get(k)));
+		// Corosync 3 adds the IDs that it has made from the addresses.
+		boolean hasIds = values.keySet().stream().noneMatch(key -> key.startsWith("nodelist.node.-"));
 		values.keySet().removeIf(NODE_KEY.asMatchPredicate());
 		cmap.forEach((key, value) -> {
 			Matcher match = NODE_KEY.matcher(key);
-			if (match.matches()) {
-				String id = cmap.getOrDefault("nodelist.node." + match.group(1) + ".nodeid", "0");
-				values.put("nodelist.node." + id + "." + match.group(2), value);
+			if (match.matches() && (hasIds || !match.group(2).equals("nodeid"))) {
+				String position = "-" + (Long.parseLong(match.group(1)) + 1);
+				String id = cmap.getOrDefault("nodelist.node." + match.group(1) + ".nodeid", position);
+				values.put("nodelist.node." + (hasIds ? id : position) + "." + match.group(2), value);
 			}
 		});
 		node.quorum("Flags").ifPresent(flags -> Map
@@ -91,6 +96,11 @@ public record CorosyncSettings(SortedMap<String, String> values) {
 	static boolean isIgnoredByReload(String key) {
 		return key.matches("totem\\.link_mode|quorum\\.(wait_for_all|last_man_standing.*|auto_tie_breaker.*"
 				+ "|allow_downscale|expected_votes_tracking)");
+	}
+
+	/** Whether a key of {@link #nodes} is an ID that the file states. */
+	static boolean isNodeId(String id) {
+		return !id.startsWith("-");
 	}
 
 	/** Empty if it is not set. */

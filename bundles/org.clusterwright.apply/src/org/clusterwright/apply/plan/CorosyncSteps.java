@@ -44,7 +44,9 @@ final class CorosyncSteps {
 			}
 			step.requires(new NodesAreOnline(draft.unames(members), List.of()));
 			// One reload makes every node read its own copy, and its exit code says nothing about the others.
-			step.run(members.subList(0, 1), "corosync -t -c files" + CorosyncSettings.PATH).install(files)
+			step.run(members.subList(0, 1), change.versions().corosyncIsBefore("3")
+					? "COROSYNC_MAIN_CONFIG_FILE=files" + CorosyncSettings.PATH + " corosync -t"
+					: "corosync -t -c files" + CorosyncSettings.PATH).install(files)
 					.reload(members.subList(0, 1), "corosync-cfgtool -R")
 					.await(members, readBack(), "corosync has the new settings", PATIENCE);
 			addQuorumDevice(() -> step, change.keys().stream().anyMatch(key -> key.startsWith("quorum.device.")));

@@ -44,6 +44,6 @@ record FenceCheck(List<Query> queries) implements Action {
 
 	@Override
 	public void describe(DocumentBuilder out) {
-		out.run(Action.on(queries.getFirst().nodes().subList(0, 1)), "pcs stonith status");
+		out.run(Action.on(queries.getFirst().nodes().subList(0, 1)), "crm_mon -1 --inactive");
 	}
 }

@@ -47,7 +47,7 @@ final class HealthCheck {
 		List<String> stopped = expected.stream().filter(name -> !draft.node(name).runs("pacemakerd")).toList();
 		if (!stopped.isEmpty()) {
 			draft.refuse("The cluster is not running on " + WordList.of(stopped)
-					+ ". Find out why, and start it there: pcs cluster start");
+					+ ". Find out why, and start it there: systemctl start pacemaker");
 			return;
 		}
 		Optional<ClusterMonitor> monitor = state.quorateMonitor();

@@ -11,6 +11,7 @@ import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.formats.osrelease.OsRelease;
+import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.effective.EffectiveNode;
 
 /** Refuses unless each name leads to the right machine, and the design is the right one for it. */
@@ -74,6 +75,9 @@ public final class IdentityCheck {
 
 	private boolean checkStack(NodeState state) {
 		String wanted = draft.cluster().stack().name().toString();
+		if (!draft.cluster().stack().name().hasSystem() && !draft.isOffline() && !state.isSimulated()) {
+			return checkVersions(state);
+		}
 		Optional<String> stack = draft.isOffline()
 				? draft.previous().map(previous -> previous.cluster().stack().name().toString())
 				: state.practiceStack().or(() -> stackOf(state, wanted));
@@ -92,6 +96,36 @@ public final class IdentityCheck {
 		return false;
 	}
 
+	/** Any system will do, if it has a cluster of the generation that the design states. */
+	private boolean checkVersions(NodeState state) {
+		String answer = state.answer("versions").value().orElse("");
+		Optional<ClusterVersions> reported = ClusterVersions.pacemakerIn(answer).flatMap(pacemaker -> ClusterVersions
+				.corosyncIn(answer).map(corosync -> new ClusterVersions(pacemaker, corosync)));
+		Optional<String> why = reported.isPresent() ? whyNot(reported.get())
+				: Optional.of(" does not tell its versions of Pacemaker and corosync. Check that \""
+						+ ClusterVersions.COMMAND + "\" works there. Clusterwright cannot install them, because "
+						+ ClusterVersions.NO_SYSTEM + ".");
+		why.ifPresent(text -> draft.refuse(state.name() + text));
+		return why.isEmpty();
+	}
+
+	private Optional<String> whyNot(ClusterVersions found) {
+		ClusterVersions wanted = draft.cluster().stack().versions(draft.cluster()).orElseThrow();
+		String has = " has Pacemaker " + found.pacemaker() + " and corosync " + found.corosync();
+		if (found.pacemakerIsBefore("1.1.13") || found.corosyncIsBefore("2.3")) {
+			return Optional.of(has + ". Only the tools of Pacemaker 1.1.13, corosync 2.3 and later versions can check "
+					+ "and make a change. Use \"clusterwright generate\", and load the files yourself.");
+		}
+		if (found.pacemakerGeneration().equals(wanted.pacemakerGeneration())
+				&& found.corosyncGeneration().equals(wanted.corosyncGeneration())) {
+			return Optional.empty();
+		}
+		return Optional.of(has + ", and the design is for " + wanted.pacemaker() + " and " + wanted.corosync()
+				+ ". If all nodes have those, write \"" + ClusterVersions.PACEMAKER_KEY + " " + found.pacemaker()
+				+ "\" and \"" + ClusterVersions.COROSYNC_KEY + " " + found.corosync()
+				+ "\" in the design. Otherwise finish the update first.");
+	}
+
 	/** If there is none, the draft is refused. */
 	private Optional<String> stackOf(NodeState state, String wanted) {
 		Optional<String> unknown = state.osRelease().whyUnknown().or(state.redhatRelease()::whyUnknown);
@@ -106,13 +140,22 @@ public final class IdentityCheck {
 			String title = Stream.of(system.title(), redhat).flatMap(String::lines).findFirst()
 					.orElse("an unknown system");
 			draft.refuse(state.name() + " runs " + title + ", and the design is for " + wanted
-					+ ". No stack is made for that system. Check that it is the right machine, or reinstall it.");
+					+ ". No stack is made for that system. Check that it is the right machine, or reinstall it. "
+					+ "If it runs Pacemaker already, write \"stack other\".");
 		}
 		return stack;
 	}
 
+	/** A corosync.conf needs no cluster_name. Then only the nodes' names tell which cluster it is. */
+	private static boolean isNameless(String corosyncConf) {
+		CorosyncSettings settings = CorosyncSettings.parse(corosyncConf);
+		return !settings.values().isEmpty() && settings.get("totem.cluster_name").isEmpty();
+	}
+
 	private void checkCluster(NodeState state) {
-		Optional<String> other = draft.clusterName(state).filter(name -> !name.equals(draft.design().name()));
+		Optional<String> other = draft.clusterName(state).filter(name -> !name.equals(draft.design().name()))
+				.filter(name -> !isNameless(state.file(CorosyncSettings.PATH).orElse(""))
+						|| !isNameless(draft.design().text(state.name(), CorosyncSettings.PATH)));
 		if (other.isPresent()) {
 			draft.refuse(state.name() + " belongs to the cluster " + other.get() + ", and the design is for "
 					+ draft.design().name() + ". A cluster is never renamed or taken over; see --replace-cluster "

@@ -23,7 +23,11 @@ import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.edits.RenamedNics;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.model.catalog.ManagedPart;
+import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.effective.AddressOwners;
+import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 import org.clusterwright.model.text.WordList;
 
@@ -40,7 +44,10 @@ public final class Membership {
 		this.draft = draft;
 		unames = draft.design().nodeNames().stream().map(this::uname).toList();
 		joining = draft.isBuild() ? List.of() : draft.newNodes();
-		draft.members().forEach(name -> known.putAll(nodeList(draft.node(name)).nodes()));
+		draft.members().forEach(name -> known.putAll(unames(draft.design(), nodeList(draft.node(name)))));
+		// Pacemaker has the name of a node that corosync knows only by its address.
+		live.configuration().section("nodes").children("node").forEach(node -> known.computeIfPresent(node.id(),
+				(id, name) -> AddressOwners.address(name).isPresent() ? node.get("uname") : name));
 		leaving.putAll(known);
 		live.configuration().section("nodes").children("node").filter(node -> !node.get("type").equals("remote"))
 				.forEach(node -> leaving.putIfAbsent(node.id(), node.get("uname")));
@@ -51,13 +58,26 @@ public final class Membership {
 		return CorosyncSettings.running(node, CorosyncSettings.parse(""));
 	}
 
+	/** By ID. An entry without a name is the design's node that has its address. */
+	private static Map<String, String> unames(Design design, CorosyncSettings list) {
+		Map<String, String> nodes = list.nodes();
+		List<ConfigElement> entries = Stacks.corosync(design.cluster()).flatMap(tree -> tree.child("nodelist"))
+				.map(section -> section.children("node")).orElse(List.of());
+		for (ConfigElement entry : entries) {
+			design.cluster().nodes().stream().filter(node -> entry.origin().element() == node.design())
+					.forEach(node -> nodes.replaceAll((id, name) -> entry.value("ring0_addr").equals(Optional.of(name))
+							&& list.get("nodelist.node." + id + ".name").isEmpty() ? node.uname().value() : name));
+		}
+		return nodes;
+	}
+
 	/** The nodes that corosync has and the design lacks, to be asked too. */
 	public static List<DesignNode> leavingNodes(Design design, Optional<Design> previous, ClusterState state) {
 		Set<String> unames = design.cluster().nodes().stream().map(n -> n.uname().value()).collect(Collectors.toSet());
 		Map<String, DesignNode> nodes = new TreeMap<>();
 		for (CorosyncSettings list : state.nodes().stream().map(Membership::nodeList)
 				.filter(list -> list.get("totem.cluster_name").equals(design.name())).toList()) {
-			list.nodes().forEach((id, uname) -> {
+			unames(design, list).forEach((id, uname) -> {
 				if (!unames.contains(uname)) {
 					nodes.put(uname, previous.stream().flatMap(p -> DesignNode.of(p.cluster()).stream()
 							.filter(node -> p.node(node.name()).orElseThrow().uname().value().equals(uname)))
@@ -74,6 +94,11 @@ public final class Membership {
 	}
 
 	void check() {
+		if (!draft.newNodes().isEmpty() && !draft.cluster().stack().name().hasSystem()) {
+			draft.refuse(WordList.of(draft.newNodes()) + " cannot be set up, because " + ClusterVersions.NO_SYSTEM
+					+ ". Build the cluster or add the node with the distribution's tools, and import it again.");
+			return;
+		}
 		draft.newNodes().forEach(name -> draft.check(new NodeIsBlank(name, draft.isBuild())));
 		if (!leaving.isEmpty() && !draft.design().manages(ManagedPart.COROSYNC)) {
 			draft.refuse("The cluster has " + WordList.of(leaving.values()) + ", and the design does not. Add that to "
@@ -87,7 +112,8 @@ public final class Membership {
 		for (EffectiveNode node : draft.cluster().nodes()) {
 			String name = node.name().value();
 			known.forEach((id, uname) -> {
-				if (uname.equals(node.uname().value()) && !id.equals(String.valueOf(node.id().value()))) {
+				if (uname.equals(node.uname().value()) && CorosyncSettings.isNodeId(id)
+						&& !id.equals(String.valueOf(node.id().value()))) {
 					draft.refuse(name + " has the ID " + id
 							+ ", and Pacemaker knows it by that. Give it that ID in the design.");
 				}

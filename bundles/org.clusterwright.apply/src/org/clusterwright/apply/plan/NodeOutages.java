@@ -54,8 +54,8 @@ final class NodeOutages {
 	static void start(Draft draft, StepBuilder step, List<String> nodes, int members) {
 		String device = QuorumDevice.of(draft.cluster()).isPresent() ? " corosync-qdevice" : "";
 		step.run(nodes, "systemctl start corosync" + device)
-				.await(nodes, "[ \"$(corosync-cmapctl runtime.members. | grep -c 'status.* = joined')\" -ge " + members
-				+ " ]",
+				.await(nodes, "[ \"$(corosync-cmapctl runtime. | grep -c 'members.*status.* = joined')\" -ge "
+						+ members + " ]",
 						"corosync has " + members + (members == 1 ? " node" : " nodes"), JOIN)
 				.run(nodes, "systemctl start pacemaker")
 				.await(nodes, ClusterMonitor.COMMAND

@@ -19,7 +19,7 @@ public record ClusterSoftware(boolean hasCib, boolean hasUnits, boolean changesS
 
 	private static final String CLUSTER_CONF = "/etc/cluster/cluster.conf";
 	private static final ClusterSoftware PACEMAKER = new ClusterSoftware(true, true, true, false,
-			List.of("/etc/corosync/corosync.conf", CLUSTER_CONF), "pcs status", "drbdadm status");
+			List.of("/etc/corosync/corosync.conf", CLUSTER_CONF), "crm_mon -1", "drbdadm status");
 	private static final ClusterSoftware CMAN = new ClusterSoftware(false, false, false, true, List.of(CLUSTER_CONF),
 			"clustat", "cat /proc/drbd");
 

@@ -22,9 +22,11 @@ import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.core.live.Place;
+import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.BootServices;
+import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.text.ShellQuote;
 
@@ -106,6 +108,9 @@ public final class Survey {
 				+ variable("designs", designs) + Scripts.resource(Survey.class, "survey.sh")
 				+ (place == Place.PRACTICE ? ASK_PRACTICE : "")
 				+ onRealNodes(software(design, node))
+				+ "show_monitor() { limited " + CrmMon.COMMAND + "; }\n"
+				+ (cluster.stack().name().hasSystem() ? ""
+						: "ask versions limited sh -c " + quote(ClusterVersions.COMMAND) + "\n")
 				+ (design.software().hasCib() ? "ask_pacemaker\n" : "ask_cman\n")
 				+ (paths.contains("/etc/nftables.conf") ? "ask_nftables\n" : "") + patches + moreQuestions.apply(node)
 				+ "\n" + Sections.END;

@@ -130,7 +130,7 @@ ask_pacemaker() {
 	ask quorum from_daemon corosync corosync-quorumtool -s
 	ask cib from_daemon pacemakerd cibadmin --query
 	if [ "$ask_status" = 0 ]; then
-		ask monitor limited crm_mon --one-shot --inactive --output-as=xml
+		ask monitor show_monitor
 	else
 		ask stored-cib show_file /var/lib/pacemaker/cib/cib.xml
 	fi

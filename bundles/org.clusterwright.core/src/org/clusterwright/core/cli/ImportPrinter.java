@@ -48,8 +48,8 @@ record ImportPrinter(ImportedDesign design, Optional<Path> file, Streams streams
 		}
 		design.notes().stream().filter(n -> n.kind() == ImportNote.Kind.TRUNCATED).limit(NOTES_PER_FILE)
 				.forEach(n -> streams.warn(printable(n.file()) + " is truncated, so the design may be incomplete"));
-		design.stack().filter(StackChoice::guessed)
-				.ifPresent(s -> streams.note("guessed the stack " + s.name() + ": " + s.reason() + ". To choose another, add --stack NAME"));
+		design.stack().filter(s -> s.guessed() || s.versions().isPresent())
+				.ifPresent(s -> streams.note((s.guessed() ? "guessed" : "chose") + " the stack " + s.name() + ": " + s.reason() + ". To choose another, add --stack NAME"));
 		design.missingParts().forEach(message -> streams.note(printable(message)));
 		passwords(secretsSaved);
 		long errors = design.findings().stream().filter(Finding::isError).count();

@@ -65,7 +65,7 @@ final class Migrate implements Verb {
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
 		Arguments arguments = Arguments.parse(words, Set.of(Arguments.OUTPUT), Set.of("--json"));
 		if (arguments.operands().size() != 1 || target.get().isEmpty()) {
-			throw new UsageException("specify one design and the new stack: --stack " + String.join("|", StackName.all()));
+			throw new UsageException("specify one design and the new stack: --stack " + String.join("|", StackName.withSystem().stream().map(StackName::toString).toList()));
 		}
 		DesignInput source = DesignInput.read(arguments.operands().getFirst(), streams);
 		ParsedDesign design = source.validate(language.get());

@@ -31,6 +31,7 @@ import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.write.FlushedDirectory;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.catalog.ManagedPart;
+import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.stack.Stacks;
@@ -91,6 +92,9 @@ public final class BundleExport {
 			return new Result.Refused(incomplete.get());
 		}
 		Stack stack = Stacks.of(request.design().root().get());
+		if (request.format() == BundleFormat.RPM && !stack.name().hasSystem()) {
+			return new Result.Refused("No RPM can be made, because " + ClusterVersions.NO_SYSTEM + "; export tar.gz archives or directories instead");
+		}
 		if (request.format() == BundleFormat.RPM && stack.packaging().format() != Packaging.Format.RPM) {
 			return new Result.Refused(stack.programs().system() + " does not use RPM packages; export tar.gz archives or directories instead");
 		}

@@ -38,6 +38,7 @@ import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.formats.stacks.StackChoice;
 import org.clusterwright.formats.stacks.StackDetection;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Stack;
@@ -177,11 +178,16 @@ public final class DesignImport {
 		List<FoundFile> given = texts.translate(pasted);
 		given.stream().flatMap(file -> Truncation.of(file).stream()).forEach(draft::note);
 		texts.notes().forEach(draft::note);
-		StackChoice choice = language.stack().map(StackChoice::chosen).orElseGet(() -> StackDetection.choose(given));
+		StackChoice choice = language.stack().map(name -> StackDetection.chosen(name, given)).orElseGet(() -> StackDetection.choose(given));
 		Stack stack = Stacks.named(choice.name());
 		if (stack != Stacks.of(draft.design()) || language.stack().isPresent()) {
 			Stacks.choose(draft.design(), stack.name());
 		}
+		texts.adaptTo(choice);
+		choice.versions().ifPresent(versions -> {
+			Parameters.set(draft.design(), ClusterVersions.PACEMAKER_KEY, versions.pacemaker());
+			Parameters.set(draft.design(), ClusterVersions.COROSYNC_KEY, versions.corosync());
+		});
 		List<ImportableFormat> formats = NativeFormats.importable(stack);
 		Map<String, ImportableFormat> kinds = new HashMap<>();
 		TranslatedFiles translated = new TranslatedFiles(given, formats, draft);

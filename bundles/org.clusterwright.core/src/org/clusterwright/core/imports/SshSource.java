@@ -19,6 +19,8 @@ import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.Probe;
 import org.clusterwright.formats.stacks.NativeFormats;
+import org.clusterwright.formats.stacks.StackDetection;
+import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.remote.SshConfig;
 import org.clusterwright.remote.SshConnection;
 import org.clusterwright.remote.SshHost;
@@ -145,7 +147,8 @@ public final class SshSource {
 		// On EL6 the shared file systems are mounted outside the cluster's configuration.
 		String optional = isWhole ? "" : "[ ! -e /etc/cluster/cluster.conf ] || ";
 		Stream<Probe> probes = NativeFormats.importable().stream().flatMap(f -> f.probes().stream());
-		Stream.concat(Stream.of(Probe.command("/etc/hostname", "uname -n"), Probe.files("/etc/os-release")), probes).distinct()
+		Stream.concat(Stream.of(Probe.command("/etc/hostname", "uname -n"), Probe.files("/etc/os-release"),
+				Probe.command(StackDetection.SYSINFO, ClusterVersions.COMMAND)), probes).distinct()
 				.forEach(p -> script.append(OF_CLUSTER.matcher(p.path()).matches() ? "" : optional)
 						.append(p.command().map(c -> "output " + p.path() + " " + ShellWords.quote(c)).orElse("files " + p.path())).append('\n'));
 		return script.append("mark end /").toString();

@@ -17,6 +17,7 @@ import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportNote;
 import org.clusterwright.formats.imports.ImportNote.Kind;
 import org.clusterwright.formats.stacks.NativeFormats;
+import org.clusterwright.formats.stacks.StackChoice;
 import org.clusterwright.model.findings.Place;
 
 /**
@@ -93,6 +94,16 @@ final class TextSources {
 		cib = new FoundFile(first.name() + " (as a CIB)", "/var/lib/pacemaker/cib/cib.xml", Optional.empty(),
 				translation.xml(), false, first.root(), Optional.empty());
 		files.add(cib);
+	}
+
+	/** Rewrites the CIB among the files that {@link #translate} has returned, once the stack is known. */
+	void adaptTo(StackChoice stack) {
+		if (cib != null) {
+			int place = files.indexOf(cib);
+			cib = new FoundFile(cib.name(), cib.path(), Optional.empty(), stack.adapt(cib.text()), false, cib.root(),
+					Optional.empty());
+			files.set(place, cib);
+		}
 	}
 
 	/** Whether the texts are the output of a command that shows neither fence devices nor properties. */

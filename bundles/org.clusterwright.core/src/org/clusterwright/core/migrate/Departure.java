@@ -10,7 +10,7 @@ interface Departure {
 	static Departure from(StackName stack) {
 		return switch (stack.family()) {
 			case RHCS -> new LeavingRhcs3();
-			case PACEMAKER -> new LeavingPacemaker();
+			case PACEMAKER -> new LeavingPacemaker(stack);
 		};
 	}
 

@@ -25,6 +25,7 @@ import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.findings.Code;
@@ -49,7 +50,8 @@ public record Migration(String cluster, StackName from, StackName to, List<Migra
 	private static Optional<String> obstacle(ParsedDesign design, StackName to) {
 		return design.findings().stream().filter(f -> f.isError() && !f.code().isHazard()).findFirst().map(f -> "Fix line " + f.place().line() + " first: " + f.message() + ".")
 				.or(() -> design.root().isEmpty() ? Optional.of("The file contains no design.") : Optional.empty())
-				.or(() -> design.root().filter(r -> Stacks.of(r).name() == to).map(r -> "The design already uses " + to + "."));
+				.or(() -> design.root().filter(r -> Stacks.of(r).name() == to).map(r -> "The design already uses " + to + "."))
+				.or(() -> Optional.of("No cluster can be built to move to, because " + ClusterVersions.NO_SYSTEM + ". Choose another stack.").filter(why -> !to.hasSystem()));
 	}
 
 	/** @throws RefusedEdit with a reason for the user, if the design is broken or already uses that stack */

@@ -114,13 +114,14 @@ public final class PracticePlan {
 			return Optional.of("a practice cluster has at most " + MOST_NETWORKS + " networks");
 		}
 		return runs(cluster.stack()) ? Optional.empty()
-				: Optional.of("the daemons of " + cluster.stack().name() + " cannot run in a practice cluster; practice the design on "
+				: Optional.of((cluster.stack().name().hasSystem() ? "the daemons of " + cluster.stack().name() : "the design's own versions of Pacemaker and corosync")
+						+ " cannot run in a practice cluster; practice the design on "
 						+ stacks().stream().map(StackName::toString).collect(Collectors.joining(", ")).replaceFirst(", (?=\\w+$)", " or ") + " instead");
 	}
 
 	/** Whether the image has the programs that read this stack's files. */
 	public static boolean runs(Stack stack) {
-		return stack.configuration().path().equals(CIB);
+		return stack.configuration().path().equals(CIB) && stack.name().hasSystem();
 	}
 
 	/** The stacks that can be practiced. */

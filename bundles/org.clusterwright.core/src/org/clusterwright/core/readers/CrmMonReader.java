@@ -106,7 +106,8 @@ final class CrmMonReader {
 				root.children("bans", "ban").map(ban -> new Ban(ban.get("id"), ban.get("resource"), ban.get("node"),
 						score(ban.get("weight")), ban.is("promoted-only") || ban.is("master_only"))).toList(),
 				Element.in(root.body()).flatMap(section -> section.children("fence_event"))
-						.map(event -> new Fencing(event.get("target"), event.get("action"), event.get("status"),
+						.map(event -> new Fencing(event.get("target"), event.get("action"),
+								event.attributes().getOrDefault("status", event.get("state")),
 								event.get("delegate"), event.get("completed"), event.get("exit-reason"))).toList());
 	}
 
@@ -125,8 +126,9 @@ final class CrmMonReader {
 			top.ids().add(element.id());
 		}
 		if (element.name().equals("resource")) {
-			top.instances().add(new Instance(element.get("id"), top.id(), group, element.get("resource_agent"),
-					element.get("role"), element.children("node").map(node -> node.get("name")).toList(),
+			top.instances().add(new Instance(element.get("id"), top.id(), group,
+					element.get("resource_agent").replace("::", ":"), element.get("role"),
+					element.children("node").map(node -> node.get("name")).toList(),
 					element.get("target_role"), element.get("pending"), isDisabled,
 					!element.get("managed").equals("false") && !element.is("maintenance"), element.flags()));
 		} else {

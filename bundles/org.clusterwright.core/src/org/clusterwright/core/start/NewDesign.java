@@ -25,6 +25,7 @@ import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.effective.NetworkOwner;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
@@ -48,7 +49,10 @@ public final class NewDesign {
 		ask = new Interview(this.answers);
 		cluster.setName(ask.required("name", "cluster1"));
 		cluster.setVersion(1L);
-		Parameters.set(cluster, "stack", ask.pick("stack", StackName.EL9.toString(), Stream.of(StackName.values()).map(NewDesign::choice).toList()));
+		if (StackName.of(answers.getOrDefault("stack", "")).filter(stack -> !stack.hasSystem()).isPresent()) {
+			ask.reject("stack", "no cluster can be built, because " + ClusterVersions.NO_SYSTEM + ". Build it with the distribution's tools, and import it");
+		}
+		Parameters.set(cluster, "stack", ask.pick("stack", StackName.EL9.toString(), StackName.withSystem().stream().map(NewDesign::choice).toList()));
 		Parameters.set(cluster, Protection.KEY, "yes");
 		Template template = template("template", t -> true);
 		Template workload = template.isWorkload() ? template : template("workload", t -> t.isWorkload()

@@ -22,13 +22,18 @@ has() { command -v "$1" > /dev/null; }
 
 members() { if has cman_tool; then cman_tool status && cman_tool nodes; else corosync-quorumtool -s; fi; }
 fencing() { ! has fence_tool || fence_tool ls; }
+# Before 2.0.3, crm_mon answers --output-as with its help, and exits with 0.
+xml=--output-as=xml
+! crm_mon --version 2>&1 | grep -Eq '^Pacemaker (1[.]|2[.]0[.][0-2])' || xml=--as-xml
 services() {
   if has clustat; then clustat -x; return; fi
-  # Pacemaker 1.1 knows only the older option. The time of the answer would make each one new.
+  # The time of the answer would make each one new.
   has crm_mon || { crm_mon; return; }
   # With operations, it leaves out the fail count of a resource that was only probed on that node.
-  x=$(crm_mon -1 --output-as=xml --exclude=operations 2>&1); code=$?
-  [ $code -ne 64 ] || { x=$(crm_mon -1 --as-xml 2>&1); code=$?; }
+  code=64
+  [ $xml = --as-xml ] || { x=$(crm_mon -1 $xml --exclude=operations 2>&1); code=$?; }
+  # 2.0.3 lacks --exclude.
+  [ $code -ne 64 ] || { x=$(crm_mon -1 $xml 2>&1); code=$?; }
   printf '%s\n' "$x" | grep -v -e '<last_update' -e '<pacemakerd '
   return $code
 }
@@ -53,7 +58,7 @@ system() {
   ps -C corosync,fenced,dlm_controld,rgmanager,clvmd,lvmlockd,pacemakerd,libvirtd -o comm= | sort -u
 }
 # What Pacemaker would do if this node died, in parts that end with "==". The copy of the CIB has passwords, and stays here.
-placed() { CIB_file=$1 crm_mon -1 --inactive --output-as=xml > "$work/placed" && sed -n '/<resources/,/<\/resources>/p' "$work/placed"; echo ==; }
+placed() { CIB_file=$1 crm_mon -1 --inactive $xml > "$work/placed" && sed -n '/<resources/,/<\/resources>/p' "$work/placed"; echo ==; }
 failover() {
   ! has clustat || return 0
   me=$(crm_node --name) && work=$(mktemp -d) || return
@@ -84,7 +89,7 @@ alerts() {
   paths=$(cibadmin --query --scope alerts 2> /dev/null | sed -n 's/.*<alert .*path="\([^"]*\)".*/\1/p')
   [ -n "$paths" ] || return 0
   for path in $paths; do [ -x "$path" ] || echo "missing $path"; done
-  journalctl -q -o cat -t pacemaker-execd --since -1h 2> /dev/null | grep -e 'Could not send alert' -e 'Alert .* exited with status' | tail -n 1 | sed 's/^/failed /'
+  journalctl -q -o cat -t pacemaker-execd -t lrmd --since -1h 2> /dev/null | grep -e 'Could not send alert' -e 'Alert .* exited with status' | tail -n 1 | sed 's/^/failed /'
 }
 # The lock, the marks and the last journal entry of apply. Its holder touches the lock with each command, and holds "busy" during one.
 apply() {

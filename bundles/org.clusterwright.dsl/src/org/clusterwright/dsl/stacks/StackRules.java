@@ -27,6 +27,7 @@ import org.clusterwright.dsl.validation.pacemaker.RetiredChecks;
 import org.clusterwright.dsl.validation.pacemaker.SbdChecks;
 import org.clusterwright.dsl.validation.pacemaker.StonithChecks;
 import org.clusterwright.dsl.validation.pacemaker.StorageToolChecks;
+import org.clusterwright.dsl.validation.pacemaker.VersionChecks;
 import org.clusterwright.dsl.validation.rhcs3.BootChecks;
 import org.clusterwright.dsl.validation.rhcs3.ClusterConfChecks;
 import org.clusterwright.dsl.validation.rhcs3.DrbdHandlerChecks;
@@ -51,7 +52,7 @@ import org.eclipse.xtext.validation.ComposedChecks;
 		// the finished CIB and corosync.conf
 		ConstraintChecks.class, CloneChecks.class, AgentChecks.class,
 		CibNameChecks.class, OperationChecks.class, StonithChecks.class,
-		CorosyncResultChecks.class,
+		CorosyncResultChecks.class, VersionChecks.class,
 
 		// the system
 		BootChecks.class, NetworkScriptChecks.class, DeviceFileChecks.class, NetplanChecks.class, DebianChecks.class,

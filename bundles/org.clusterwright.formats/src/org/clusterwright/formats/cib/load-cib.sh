@@ -122,6 +122,9 @@ if [ "$mode" != --replace ]; then
 fi
 
 # ---------------------------------------------------------------- predict
+# Before 2.0.3, crm_mon answers --output-as with its help, and exits with 0.
+as_xml=--output-as=xml
+! crm_mon --version 2>&1 | grep -Eq '^Pacemaker (1[.]|2[.]0[.][0-2])' || as_xml=--as-xml
 assemble() { # configuration, status; writes input.xml
 	{ cat "$work/head" "$work/$1" "$work/$2"; say '</cib>'; } > "$work/input.xml"
 }
@@ -203,7 +206,7 @@ state=status
 if [ -s "$work/removed" ]; then
 	simulate stopping status
 	state=stopping.status
-	monitor=$(CIB_file=$work/output.xml crm_mon --output-as=xml) || refuse "crm_mon failed. $outcome"
+	monitor=$(CIB_file=$work/output.xml crm_mon "$as_xml") || refuse "crm_mon failed. $outcome"
 	active=$(say "$monitor" | still_active)
 	[ -z "$active" ] || refuse "Pacemaker would not stop these before they are removed:$active." \
 		"End maintenance mode, manage them again or clear their failures first. $outcome"
@@ -271,7 +274,7 @@ if [ -s "$work/stopping.actions" ]; then
 	crm_resource --wait < /dev/null || refuse "the cluster did not settle. $outcome"
 fi
 if [ -s "$work/removed" ]; then
-	monitor=$(crm_mon --output-as=xml) || refuse "crm_mon failed. $outcome"
+	monitor=$(crm_mon "$as_xml") || refuse "crm_mon failed. $outcome"
 	active=$(say "$monitor" | still_active)
 	[ -z "$active" ] || refuse "these did not stop:$active. $outcome"
 fi

@@ -44,6 +44,7 @@ public record OsRelease(Map<String, String> fields) {
 			case EL -> get("PLATFORM_ID").equals("platform:el" + distribution.release());
 			case DEBIAN -> is("debian", distribution.release());
 			case UBUNTU -> is("ubuntu", distribution.release());
+			case OTHER -> false;
 		}).findFirst();
 	}
 

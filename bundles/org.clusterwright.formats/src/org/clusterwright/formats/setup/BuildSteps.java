@@ -12,12 +12,13 @@ import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.PackageFamily;
 
-/** The build steps of a design, in the order in which they are done. A design for rhcs3 has none. */
+/** The build steps of a design, in the order in which they are done. The stacks rhcs3 and other have none. */
 public record BuildSteps(List<BuildStep> all) {
 	public static BuildSteps of(EffectiveCluster cluster) {
 		return cluster.theme(BuildSteps.class, () -> new BuildSteps(switch (cluster.stack().name().family()) {
 			case RHCS -> List.of();
-			case PACEMAKER -> collect(cluster, Distribution.of(cluster.stack().name()));
+			case PACEMAKER -> cluster.stack().name().hasSystem()
+					? collect(cluster, Distribution.of(cluster.stack().name())) : List.of();
 		}));
 	}
 

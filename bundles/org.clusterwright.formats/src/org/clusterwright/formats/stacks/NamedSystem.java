@@ -18,7 +18,7 @@ import org.clusterwright.model.stack.pacemaker.Vendor;
  */
 record NamedSystem(FoundFile file, Vendor vendor, Optional<String> release) {
 	/** Most reliable first. Ubuntu has a debian_version too, with a Debian code name in it. */
-	static final List<String> FILES = List.of("/etc/os-release", "/etc/sysinfo.txt", "/etc/debian_version");
+	static final List<String> FILES = List.of("/etc/os-release", StackDetection.SYSINFO, "/etc/debian_version");
 
 	private static final Pattern RED_HAT = Pattern.compile("rhel|red ?hat|fedora|centos|alma|rocky");
 	private static final Pattern RELEASE = Pattern.compile("\\A\\D{0,80}([0-9]{1,2})(?![0-9])(\\.[0-9]{1,2})?");

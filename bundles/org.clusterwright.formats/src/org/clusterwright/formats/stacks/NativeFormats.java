@@ -85,6 +85,9 @@ public final class NativeFormats {
 			new LibvirtDomains(), new ProvisionScripts(RunningGuestCheck.CLUSTAT), new ServiceFileSystemStep(), new ServiceSteps(), new NfsPorts(), TimeServers.NTPD,
 			TimeZoneStep.SYSCONFIG);
 
+	/** The files that are the same on every distribution. */
+	private static final List<NativeFormat> ANY_SYSTEM = List.of(new Hosts(), new CorosyncConf(), new KeySteps(), new Cib(), new DrbdConf(), new LibvirtDomains(), new DlmConf());
+
 	private NativeFormats() {
 	}
 
@@ -127,7 +130,7 @@ public final class NativeFormats {
 	public static List<NativeFormat> of(Stack stack) {
 		return switch (stack.name().family()) {
 			case RHCS -> RHCS3;
-			case PACEMAKER -> pacemaker(system(Distribution.of(stack.name())));
+			case PACEMAKER -> stack.name().hasSystem() ? pacemaker(system(Distribution.of(stack.name()))) : ANY_SYSTEM;
 		};
 	}
 

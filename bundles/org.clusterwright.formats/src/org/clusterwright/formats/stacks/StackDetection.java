@@ -24,8 +24,11 @@ import org.clusterwright.model.text.WordList;
 
 /** Works out which stack some files come from. */
 public final class StackDetection {
+	/** A crm report's file about the system. Import over SSH puts the programs' versions there too. */
+	public static final String SYSINFO = "/etc/sysinfo.txt";
+
 	private final List<String> reasons = new ArrayList<>();
-	private List<StackName> stacks = List.of(StackName.values());
+	private List<StackName> stacks = StackName.withSystem();
 
 	private StackDetection() {
 	}
@@ -38,6 +41,11 @@ public final class StackDetection {
 	/** The stack that {@link #choose} finds. */
 	public static StackName of(List<FoundFile> files) {
 		return choose(files).name();
+	}
+
+	/** The stack that the user has chosen, with the versions that the files show if it needs them. */
+	public static StackChoice chosen(StackName name, List<FoundFile> files) {
+		return name.hasSystem() ? StackChoice.chosen(name) : new OtherSystem(files).choice(false, "it was chosen");
 	}
 
 	/**
@@ -53,6 +61,12 @@ public final class StackDetection {
 		Optional<NamedSystem> named = NamedSystem.in(files);
 		if (named.filter(NamedSystem::hasStack).isPresent()) {
 			return new StackChoice(named.get().nearest().stack(), false, named.get().file().fileName() + " names it");
+		}
+		if (!detection.stacks.contains(StackName.RHCS3)) {
+			Optional<StackChoice> other = new OtherSystem(files).choice();
+			if (other.isPresent()) {
+				return other.get();
+			}
 		}
 		// Ubuntu had ifupdown before netplan, and only Debian's stacks read its file.
 		if (named.filter(system -> system.vendor() == Vendor.UBUNTU).isPresent() && read(StackName.DEBIAN12, files, InterfacesFile.class::isInstance) > 0) {

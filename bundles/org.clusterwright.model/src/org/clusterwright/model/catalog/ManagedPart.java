@@ -33,6 +33,11 @@ public enum ManagedPart {
 				"Clusterwright").many();
 	}
 
+	/** Whether only a stack that knows the operating system can manage it. */
+	public boolean needsSystem() {
+		return this != RESOURCES && this != COROSYNC;
+	}
+
 	/** As a design writes it. */
 	public String word() {
 		return name().toLowerCase(Locale.ROOT);

@@ -1,5 +1,6 @@
 package org.clusterwright.model.catalog;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,7 +18,9 @@ public enum StackName {
 	/** RHEL 10 and its rebuilds, with corosync 3 and Pacemaker 3. */
 	EL10(StackFamily.PACEMAKER),
 	/** Ubuntu 24.04 with corosync 3 and Pacemaker. */
-	UBUNTU2404(StackFamily.PACEMAKER);
+	UBUNTU2404(StackFamily.PACEMAKER),
+	/** Any other system that runs Pacemaker already. The design states the versions of Pacemaker and corosync. */
+	OTHER(StackFamily.PACEMAKER);
 
 	private final StackFamily family;
 
@@ -28,6 +31,16 @@ public enum StackName {
 	/** The cluster software that it runs, which decides most of its checks. */
 	public StackFamily family() {
 		return family;
+	}
+
+	/** Whether the packages, paths and units of its operating system are known, so that nodes can be built. */
+	public boolean hasSystem() {
+		return this != OTHER;
+	}
+
+	/** The stacks on which a new cluster can be built. */
+	public static List<StackName> withSystem() {
+		return Stream.of(values()).filter(StackName::hasSystem).toList();
 	}
 
 	/** As a design writes it. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.values.Duration;
@@ -36,7 +37,13 @@ public final class Daemons {
 		Optional<Effective<String>> written = section(section).flatMap(s -> Settings.text(s, key)).or(() -> stated(section, key))
 				.map(v -> v.map(t -> cluster.catalog().spec(section, key).map(p -> p.type().designText(t)).orElse(t)));
 		Block where = section(section).map(Block.class::cast).orElse(cluster.design());
-		return written.or(() -> cluster.catalog().spec(section, key).flatMap(s -> s.defaultText().map(d -> Effective.byDefault(d, where, s.source()))));
+		return written.or(() -> cluster.catalog().spec(section, key).flatMap(s -> byDefault(section, key).map(d -> Effective.byDefault(d, where, s.source()))));
+	}
+
+	/** What holds where the design is silent, in its spelling. */
+	public Optional<String> byDefault(String section, String key) {
+		return cluster.stack().defaultOfVersion(cluster, section, key)
+				.or(() -> cluster.catalog().spec(section, key).flatMap(SettingSpec::defaultText));
 	}
 
 	private Optional<Effective<String>> stated(String section, String key) {

@@ -81,8 +81,11 @@ public final class EffectiveCluster {
 		return Settings.text(design, "stack").orElseGet(() -> Effective.byDefault(stack.name().toString(), design, "Clusterwright"));
 	}
 
-	/** Whether plans, drift and bundles look after a part. A design that lists none manages all. */
+	/** Whether plans, drift and bundles look after a part. A design that lists none manages all that its stack can. */
 	public boolean manages(ManagedPart part) {
+		if (part.needsSystem() && !stack().name().hasSystem()) {
+			return false;
+		}
 		List<Effective<String>> listed = Settings.list(design, ManagedPart.KEY);
 		return listed.isEmpty() || listed.stream().anyMatch(word -> word.value().equals(part.word()));
 	}

@@ -19,6 +19,16 @@ public interface Stack {
 
 	Limits limits();
 
+	/** Those of the stack, or those that the design states. Only a stack with Pacemaker has them. */
+	default Optional<ClusterVersions> versions(EffectiveCluster cluster) {
+		return Optional.empty();
+	}
+
+	/** The default of a daemon's parameter, if the design's versions have another one than the catalog. */
+	default Optional<String> defaultOfVersion(EffectiveCluster cluster, String section, String key) {
+		return Optional.empty();
+	}
+
 	Conventions conventions();
 
 	/** The default; {@link Replication#dialect()} is what a design uses. */

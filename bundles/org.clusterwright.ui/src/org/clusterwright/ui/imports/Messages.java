@@ -88,6 +88,7 @@ public final class Messages extends NLS {
 	public static String sources_remove;
 	public static String sources_detect;
 	public static String sources_guessed;
+	public static String sources_chosen;
 	public static String sources_stack;
 	public static String sources_summary;
 	public static String sources_title;

@@ -15,7 +15,6 @@ import org.clusterwright.core.imports.ImportedDesign;
 import org.clusterwright.core.imports.ImportedFile;
 import org.clusterwright.core.imports.SshSource;
 import org.clusterwright.formats.imports.FoundFile;
-import org.clusterwright.formats.stacks.StackChoice;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.Icons;
@@ -297,7 +296,8 @@ final class SourcesPage extends ImportPage {
 	/** What was guessed, and what the sources lack. */
 	private static String doubts(ImportedDesign design) {
 		List<String> lines = new ArrayList<>();
-		design.stack().filter(StackChoice::guessed).ifPresent(guess -> lines.add(NLS.bind(Messages.sources_guessed, guess.name(), guess.reason())));
+		design.stack().filter(choice -> choice.guessed() || choice.versions().isPresent()).ifPresent(choice -> lines
+				.add(NLS.bind(choice.guessed() ? Messages.sources_guessed : Messages.sources_chosen, choice.name(), choice.reason())));
 		design.missingParts().forEach(message -> lines.add(message + "."));
 		return String.join("\n", lines);
 	}

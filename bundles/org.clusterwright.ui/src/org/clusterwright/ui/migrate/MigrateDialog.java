@@ -76,7 +76,7 @@ final class MigrateDialog extends Dialog {
 		stacks = new Combo(area, SWT.READ_ONLY);
 		stacks.setData("org.clusterwright.id", "migrate.stack");
 		Optional<StackName> current = session.lastReadable().flatMap(ClusterSnapshot::effective).map(c -> c.stack().name());
-		List<StackName> all = new ArrayList<>(List.of(StackName.values()));
+		List<StackName> all = new ArrayList<>(StackName.withSystem());
 		// The oldest stack is the least likely target.
 		Collections.rotate(all, -1);
 		current.ifPresent(all::remove);

@@ -66,7 +66,8 @@ class BuildCoverageTest {
 				Stream.of("workloads/file-server", "workloads/images", "workloads/replicated-postgresql",
 						"virtual/sbd").map(name -> "testdata/" + name))
 				.filter(name -> !name.matches(".*(an-clusterA|three-nodes)"))
-				.flatMap(name -> Stream.of(Distribution.values()).map(system -> Arguments.of(name, system)));
+				.flatMap(name -> Stream.of(Distribution.values()).filter(system -> system.stack().hasSystem())
+						.map(system -> Arguments.of(name, system)));
 	}
 
 	/** The plan for freshly installed machines, which give these answers besides. */

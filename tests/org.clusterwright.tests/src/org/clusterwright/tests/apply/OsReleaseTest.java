@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,11 +30,15 @@ class OsReleaseTest {
 				.filter(line -> line.startsWith(name + "() ")).findFirst().orElseThrow() + "\n";
 	}
 
+	private static List<Distribution> known() {
+		return Stream.of(Distribution.values()).filter(distribution -> distribution.stack().hasSystem()).toList();
+	}
+
 	/** Prints the stacks whose scripts accept the file "system". */
 	private static String script() {
 		StringBuilder script = new StringBuilder(function("os_release", "parts/common.sh")
 				.replace("/etc/os-release", "system"));
-		for (Distribution distribution : Distribution.values()) {
+		for (Distribution distribution : known()) {
 			String file = distribution.vendor().name().toLowerCase(Locale.ROOT) + ".sh";
 			script.append(function("right_system", "platforms/" + file, "parts/" + file)
 					.replaceAll("@RELEASE@|\\$debian_release", distribution.release()))
@@ -83,7 +88,7 @@ class OsReleaseTest {
 
 	@Test
 	void eachDistributionHasASample() {
-		for (Distribution distribution : Distribution.values()) {
+		for (Distribution distribution : known()) {
 			assertEquals(Optional.of(distribution),
 					OsRelease.read(Designs.read("testdata/systems/" + distribution.stack())).distribution());
 		}

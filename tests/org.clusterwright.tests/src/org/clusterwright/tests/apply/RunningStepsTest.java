@@ -109,7 +109,7 @@ class RunningStepsTest {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			is-system-running | node1 is not back 30 minutes after its reboot
-			runtime.members.  | it is not true after 300 s that corosync has 2 nodes
+			members.*status   | it is not true after 300 s that corosync has 2 nodes
 			drbdsetup events2 | has not been syncing for 10 minutes
 			""")
 	void aNodeThatDoesNotComeBackEndsTheApply(String command, String words) throws IOException {

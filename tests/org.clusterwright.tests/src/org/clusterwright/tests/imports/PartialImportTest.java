@@ -126,13 +126,13 @@ class PartialImportTest {
 		assertGuess(StackName.EL9, "version 9", "/r0.res", DRBD.replace(".sh", ".9.sh"));
 		String cib = "<cib><crm_config><nvpair name=\"dc-version\" value=\"%s\"/></crm_config></cib>";
 		assertGuess(StackName.DEBIAN12, "dc-version", "/cib.xml", cib.formatted("2.1.5-a3f44794f94"));
-		assertGuess(StackName.EL9, "dc-version", "/cib.xml", cib.formatted("2.1.2-4.el8-ada5c3b"), "/r0.res", DRBD);
+		assertGuess(StackName.EL9, "dc-version", "/cib.xml", cib.formatted("2.1.2-4.el9-ada5c3b"), "/r0.res", DRBD);
 		assertGuess(StackName.EL10, "dc-version", "/cib.xml", cib.formatted("3.0.0-5.1.el10_0-8818a21"));
 		assertGuess(StackName.UBUNTU2404, "dc-version", "/cib.xml", cib.formatted("2.1.6-6fdc9deea29"));
-		assertGuess(StackName.DEBIAN12, "ifupdown", "/c", COROSYNC, "/etc/os-release", "ID=ubuntu\nVERSION_ID=16.04\n",
+		assertGuess(StackName.DEBIAN12, "ifupdown", "/etc/os-release", "ID=ubuntu\nVERSION_ID=16.04\n",
 				"/etc/network/interfaces", "auto eth0\niface eth0 inet static\n\taddress 10.0.0.1/24\n");
-		assertGuess(StackName.EL9, "nearest", "/c", COROSYNC, "/etc/os-release", "ID=centos\nVERSION_ID=\"7\"\n");
-		assertGuess(StackName.UBUNTU2404, "nearest", "/c", COROSYNC, "/etc/os-release",
+		assertGuess(StackName.EL9, "nearest", "/r0.res", DRBD, "/etc/os-release", "ID=centos\nVERSION_ID=\"7\"\n");
+		assertGuess(StackName.UBUNTU2404, "nearest", "/r0.res", DRBD, "/etc/os-release",
 				"ID=ubuntu\nVERSION_ID=\"22.04\"\n");
 		assertEquals(new StackChoice(StackName.EL9, false, "os-release names it"),
 				StackDetection.choose(files("/c", COROSYNC, "/etc/os-release", "ID=rocky\nVERSION_ID=\"9.4\"\n")));

@@ -87,7 +87,7 @@ class NewDesignTest {
 	}
 
 	static Stream<String> templates() {
-		return Stream.of(StackName.values()).flatMap(s -> Stream.of(Template.values()).filter(t -> t.isAvailable(Stacks.named(s).catalog()))
+		return StackName.withSystem().stream().flatMap(s -> Stream.of(Template.values()).filter(t -> t.isAvailable(Stacks.named(s).catalog()))
 				.filter(t -> t != Template.GFS2 || Stacks.named(s).hasLockManager()).map(t -> "stack=" + s + " template=" + t.id()));
 	}
 

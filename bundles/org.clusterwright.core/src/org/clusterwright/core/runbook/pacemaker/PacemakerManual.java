@@ -71,6 +71,10 @@ public final class PacemakerManual implements Manual {
 
 	@Override
 	public void runbook(RunbookCluster site, DocumentBuilder out) {
+		if (!site.cluster().stack().name().hasSystem()) {
+			ShortRunbook.write(site, out);
+			return;
+		}
 		Resources resources = new Resources(site);
 		new Troubleshooting(site, out, resources).write();
 		new Maintenance(site, out, resources, system).write();

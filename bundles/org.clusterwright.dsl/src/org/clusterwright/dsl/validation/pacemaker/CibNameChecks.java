@@ -34,6 +34,7 @@ import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.pacemaker.Distribution;
+import org.clusterwright.model.stack.pacemaker.StatedVersions;
 import org.clusterwright.model.stack.pacemaker.Trait;
 import org.clusterwright.model.text.WordList;
 import org.eclipse.xtext.validation.Check;
@@ -184,7 +185,8 @@ public class CibNameChecks extends ResultChecks {
 			if (DROPPED.containsKey(name)) {
 				at(Code.NAME_MISPLACED, key(value), name, DROPPED.get(name));
 			} else if (!FencingProperties.oldName(name).equals(name)
-					&& !Distribution.of(effective(design).stack().name()).has(Trait.NEW_FENCING_NAMES)) {
+					&& !Distribution.of(effective(design).stack().name()).has(Trait.NEW_FENCING_NAMES)
+					&& StatedVersions.of(effective(design)).pacemakerIsBefore("3.0.2")) {
 				String old = FencingProperties.oldName(name);
 				Optional<String> inForce = Optional.ofNullable(cib.settings("crm_config").get(old))
 						.map(Effective::value).or(() -> Optional.ofNullable(AgentCatalog

@@ -148,7 +148,8 @@ public class ConfigureChecks extends DslChecks {
 	}
 
 	private void syntax(ConfigElement element, Pattern name, Pattern forbidden) {
-		if (!element.tag().isEmpty() && !name.matcher(element.tag()).matches()) {
+		// Corosync starts with a section such as "interface: {", and ignores it.
+		if (!element.tag().isEmpty() && !name.matcher(element.tag().replaceFirst("(?<=.):$", "")).matches()) {
 			invalid(element.origin(), element.tag(), "that name is not allowed in this file");
 		}
 		element.attributes().forEach((key, value) -> {

@@ -23,7 +23,7 @@ import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 import org.clusterwright.model.stack.pacemaker.Totem;
 import org.eclipse.xtext.validation.Check;
 
-/** Links, encryption and quorum of corosync 3; from corosync.conf(5), votequorum(5) and corosync-qdevice(8). */
+/** Links, encryption and quorum of corosync; from corosync.conf(5), votequorum(5) and corosync-qdevice(8). */
 @ForStack(family = StackFamily.PACEMAKER)
 public class CorosyncChecks extends DslChecks {
 	/** The default before corosync 3.1, which was raised because it fenced busy nodes. */
@@ -44,8 +44,8 @@ public class CorosyncChecks extends DslChecks {
 	public void totemIsConsistent(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
 		Totem totem = new Totem(effective);
-		if (!totem.isKnet()) {
-			Stream.of(totem.cipher(), totem.hash()).filter(c -> !c.value().equals("none")).forEach(c -> refuse(c, "only the knet transport encrypts"));
+		if (!totem.isKnet() && !totem.hasRings()) {
+			Stream.of(totem.cipher(), totem.hash()).filter(c -> !c.value().equals("none")).forEach(c -> refuse(c, "only the knet transport encrypts" + CorosyncRefusals.AS_IN_2));
 		} else if (totem.hash().value().equals("none") && !totem.cipher().value().equals("none")) {
 			refuse(totem.hash(), "encryption needs a hash; also set 'crypto-cipher none'");
 		}
@@ -61,8 +61,8 @@ public class CorosyncChecks extends DslChecks {
 		if (addresses.isEmpty()) {
 			return;
 		}
-		if (!totem.isKnet()) {
-			refuse(totem.transport(), "only the knet transport supports a second link");
+		if (!totem.isKnet() && !totem.hasRings()) {
+			refuse(totem.transport(), "only the knet transport supports a second link" + CorosyncRefusals.AS_IN_2);
 		} else if (addresses.size() < effective.nodes().size()) {
 			refuse(addresses.getFirst(), "every node needs an address on the second link");
 		}

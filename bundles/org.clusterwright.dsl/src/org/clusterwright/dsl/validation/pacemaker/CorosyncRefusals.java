@@ -16,13 +16,17 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Origin;
 
 /**
- * Why corosync 3 would not start with a configuration. The rules are those of coroparse.c, totemconfig.c, logconfig.c
- * and votequorum.c in corosync 3.1.7; CorosyncRefusalsTest compares them with {@code corosync -t}.
+ * Why corosync would not start with a configuration. The rules are those of coroparse.c, totemconfig.c, logconfig.c and
+ * votequorum.c in 3.1.7 and 2.4.5; CorosyncRefusalsTest compares them with {@code corosync -t}.
  */
 final class CorosyncRefusals {
 	/** {@code causes} are the values that do not go together, the likeliest culprit first. */
 	record Refusal(String reason, List<Origin> causes) {
 	}
+
+	/** Follows the reason for refusing what is usual in corosync 2. */
+	static final String AS_IN_2 = " in corosync 3. To move from corosync 2, use knet, give each node a name and a "
+			+ "nodeid, and restart the whole cluster. To stay on it, write 'stack other' and 'corosync-version 2'";
 
 	private static final long LEAST_MILLIS = 30;
 	private static final int LINKS = 8;
@@ -43,6 +47,13 @@ final class CorosyncRefusals {
 			Map.entry("logging syslog_priority", LEVELS), Map.entry("logging logfile_priority", LEVELS),
 			Map.entry("logging syslog_facility", "auth cron daemon kern lpr mail news syslog user uucp "
 					+ "local0 local1 local2 local3 local4 local5 local6 local7"));
+	/** It takes other words for the default, or ignores the key. */
+	private static final Map<String, String> CHOICES_OF_2 = Map.of("totem version", "2",
+			"totem crypto_cipher", "none aes256 aes192 aes128 3des",
+			"totem crypto_hash", CHOICES.get("totem crypto_hash"), "totem rrp_mode", "none active passive",
+			"logging debug", "on off trace", "logging timestamp", "on off", "logging fileline", "on off",
+			"logging syslog_priority", LEVELS, "logging logfile_priority", LEVELS,
+			"logging syslog_facility", CHOICES.get("logging syslog_facility"));
 	private static final Pattern NUMBERS = Pattern.compile("totem (?:nodeid|threads|token(?:_.*)?|hold|(?:send_)?join"
 			+ "|consensus|merge|downcheck|.*_const|heartbeat_failures_allowed|max_.*|window_size|netmtu|knet_mtu"
 			+ "|knet_pmtud_interval|knet_compression_threshold|config_version)|node (?:nodeid|quorum_votes)"
@@ -53,15 +64,17 @@ final class CorosyncRefusals {
 
 	private final ConfigElement root;
 	private final ConfigElement totem;
+	private final boolean isVersion2;
 	private final List<Refusal> refusals = new ArrayList<>();
 
-	private CorosyncRefusals(ConfigElement root) {
+	private CorosyncRefusals(ConfigElement root, boolean isVersion2) {
 		this.root = root;
+		this.isVersion2 = isVersion2;
 		totem = root.child("totem").orElseGet(() -> new ConfigElement("totem", root.origin()));
 	}
 
-	static List<Refusal> of(ConfigElement root) {
-		CorosyncRefusals check = new CorosyncRefusals(root);
+	static List<Refusal> of(ConfigElement root, boolean isVersion2) {
+		CorosyncRefusals check = new CorosyncRefusals(root, isVersion2);
 		root.all().forEach(section -> section.attributes().forEach((key, value) -> check.value(section, key, value)));
 		check.transport();
 		check.times();
@@ -75,7 +88,8 @@ final class CorosyncRefusals {
 			return; // cannot be written at all, which has a finding of its own
 		}
 		String path = section.tag() + " " + key;
-		List<String> choices = CHOICES.containsKey(path) ? List.of(CHOICES.get(path).split(" ")) : List.of();
+		Map<String, String> known = isVersion2 ? CHOICES_OF_2 : CHOICES;
+		List<String> choices = known.containsKey(path) ? List.of(known.get(path).split(" ")) : List.of();
 		// syslog's names are the only ones in which case does not matter.
 		String text = key.matches(".*_(?:priority|facility)") ? value.value().toLowerCase(Locale.ROOT) : value.value();
 		long most = BYTES.matcher(path).matches() ? 255 : path.equals("interface mcastport") ? 65_535 : Long.MAX_VALUE;
@@ -92,21 +106,23 @@ final class CorosyncRefusals {
 		if (totem.value("version").isEmpty()) {
 			refusals.add(new Refusal("the totem section needs 'version 2'", List.of(totem.origin())));
 		}
-		boolean secauth = totem.value("secauth").filter("on"::equals).isPresent();
+		boolean secauth = totem.value("secauth").map(on -> isVersion2 ? !on.equals("off") : on.equals("on"))
+				.orElse(isVersion2);
 		boolean cipher = totem.value("crypto_cipher").map(name -> !name.equals("none")).orElse(secauth);
 		boolean hash = totem.value("crypto_hash").map(name -> !name.equals("none")).orElse(secauth);
-		String transport = totem.value("transport").orElse("knet");
-		if (transport.startsWith("udp") && (cipher || hash)) {
-			refuse("only the knet transport encrypts, not " + transport + "; use knet, or turn encryption off",
-					totem, "transport", cipher ? "crypto_cipher" : "crypto_hash", "secauth");
+		String transport = totem.value("transport").orElse(isVersion2 ? "udp" : "knet");
+		if (transport.startsWith("udp") && (cipher || hash) && !isVersion2) {
+			refuse("only the knet transport encrypts" + AS_IN_2, totem, "transport",
+					cipher ? "crypto_cipher" : "crypto_hash", "secauth");
 		} else if (cipher && !hash) {
 			refuse("encryption needs a crypto_hash other than none", totem, "crypto_hash", "crypto_cipher");
 		}
+		int most = isVersion2 ? 2 : LINKS;
 		for (ConfigElement link : totem.children("interface")) {
 			// A section that sets nothing is not looked at.
-			if (number(link, "linknumber").or(() -> number(link, "ringnumber")).orElse(0L) >= LINKS
+			if (number(link, "linknumber").or(() -> number(link, "ringnumber")).orElse(0L) >= most
 					&& link.attributes().size() > 1) {
-				refuse("links are numbered 0 to " + (LINKS - 1), link, "linknumber", "ringnumber");
+				refuse("links are numbered 0 to " + (most - 1), link, "linknumber", "ringnumber");
 			}
 			if (!transport.equals("udp") && number(link, "ttl").orElse(1L) != 1) {
 				refuse("only the multicast transport udp has a ttl", link, "ttl");
@@ -122,7 +138,8 @@ final class CorosyncRefusals {
 			}
 		}
 		long further = Math.max(0, root.child("nodelist").map(list -> list.children("node").size()).orElse(0) - 2);
-		long token = positive("token", 3000) + further * number(totem, "token_coefficient").orElse(650L);
+		long token = positive("token", isVersion2 ? 1000 : 3000)
+				+ further * number(totem, "token_coefficient").orElse(650L);
 		double retransmit = positive("token_retransmit",
 				(long) (token / (positive("token_retransmits_before_loss_const", 4) + 0.2)));
 		if (token < LEAST_MILLIS || retransmit < LEAST_MILLIS && totem.value("token_retransmit").isEmpty()) {
@@ -138,9 +155,13 @@ final class CorosyncRefusals {
 
 	private void nodes() {
 		List<ConfigElement> nodes = root.child("nodelist").map(list -> list.children("node")).orElse(List.of());
-		boolean knet = totem.value("transport").orElse("knet").equals("knet");
+		boolean knet = !isVersion2 && totem.value("transport").orElse("knet").equals("knet");
+		if (isVersion2) {
+			rings(nodes);
+		} else if (nodes.isEmpty()) {
+			refusals.add(new Refusal("a nodelist is required" + AS_IN_2, List.of(root.origin())));
+		}
 		if (nodes.isEmpty()) {
-			refusals.add(new Refusal("corosync 3 needs a nodelist", List.of(root.origin())));
 			return;
 		}
 		Set<String> ids = new HashSet<>();
@@ -155,14 +176,26 @@ final class CorosyncRefusals {
 			if (links.size() != usual.size()) {
 				ConfigElement more = links.size() > usual.size() ? node : nodes.getFirst();
 				refuse("every node needs an address on each link", more, links(more).getLast());
-			} else if (links.size() > 1 && !knet) {
-				refuse("only the knet transport supports a second link", node, links.getLast());
-			} else if (links.size() > 1 && node.value("name").isEmpty()) {
+			} else if (links.size() > 1 && !knet && !isVersion2) {
+				refuse("only the knet transport supports a second link" + AS_IN_2, node, links.getLast());
+			} else if (links.size() > 1 && knet && node.value("name").isEmpty()) {
 				refuse("with several links, every node needs a name", node);
 			}
 			links.stream().filter(link -> Stream.of(node, nodes.getFirst()).flatMap(each -> each.value(link).stream())
 					.flatMap(text -> AddressOwners.address(text).map(address -> text.contains(":")).stream())
 					.distinct().count() > 1).forEach(link -> refuse(link + " mixes IPv4 and IPv6", node, link));
+		}
+	}
+
+	/** Corosync 2 has a ring for each address of a node, and for each interface with a bindnetaddr. */
+	private void rings(List<ConfigElement> nodes) {
+		long rings = Math.max(nodes.isEmpty() ? 0 : links(nodes.getFirst()).size(),
+				totem.children("interface").stream().filter(ring -> ring.value("bindnetaddr").isPresent()).count());
+		if (rings == 0) {
+			refusals.add(new Refusal("it needs a nodelist, or an interface with a bindnetaddr",
+					List.of(root.origin())));
+		} else if (rings > 1 && totem.value("rrp_mode").orElse("none").equals("none")) {
+			refuse("a second ring needs an rrp_mode of passive or active", totem, "rrp_mode");
 		}
 	}
 

@@ -11,11 +11,13 @@ import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Option;
+import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;
 import org.clusterwright.model.stack.pacemaker.CorosyncTree;
+import org.clusterwright.model.stack.pacemaker.StatedVersions;
 import org.eclipse.xtext.validation.Check;
 
 /** Whether corosync and Pacemaker start with the finished corosync.conf. */
@@ -28,10 +30,16 @@ public class CorosyncResultChecks extends ResultChecks {
 	public void corosyncStarts(Cluster design) {
 		EffectiveCluster cluster = effective(design);
 		ConfigElement result = CorosyncTree.of(cluster);
-		List<CorosyncRefusals.Refusal> refusals = CorosyncRefusals.of(result);
-		Set<String> ofStatements = refusals.isEmpty() ? Set.of() : CorosyncRefusals.of(CorosyncTree.derived(cluster))
-				.stream().filter(refusal -> !isPassedThrough(refusal)).map(CorosyncRefusals.Refusal::reason)
-				.collect(Collectors.toSet());
+		ClusterVersions versions = StatedVersions.of(cluster);
+		if (versions.corosyncIsBefore("2")) {
+			return; // Pacemaker is its plugin, or runs on cman; neither has these rules
+		}
+		boolean isVersion2 = versions.corosyncIsBefore("3");
+		List<CorosyncRefusals.Refusal> refusals = CorosyncRefusals.of(result, isVersion2);
+		Set<String> ofStatements = refusals.isEmpty() ? Set.of()
+				: CorosyncRefusals.of(CorosyncTree.derived(cluster), isVersion2).stream()
+						.filter(refusal -> !isPassedThrough(refusal)).map(CorosyncRefusals.Refusal::reason)
+						.collect(Collectors.toSet());
 		Set<String> told = new HashSet<>(ofStatements);
 		for (CorosyncRefusals.Refusal refusal : refusals) {
 			if (told.add(refusal.reason())) {

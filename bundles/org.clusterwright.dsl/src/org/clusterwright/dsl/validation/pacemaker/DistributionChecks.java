@@ -29,6 +29,7 @@ import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.PackageNames;
 import org.clusterwright.model.stack.pacemaker.PackagedAgents;
+import org.clusterwright.model.stack.pacemaker.StatedVersions;
 import org.clusterwright.model.values.Spelling;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
@@ -147,6 +148,9 @@ public class DistributionChecks extends DslChecks {
 	}
 
 	private static Optional<String> instead(Distribution distribution, String path) {
+		if (!distribution.stack().hasSystem()) {
+			return Optional.empty();
+		}
 		List<ForeignPath> foreign = switch (distribution.family()) {
 			case EL -> List.of(
 					new ForeignPath("/usr/lib/postgresql/.*", distribution.postgresPrograms()),
@@ -163,7 +167,7 @@ public class DistributionChecks extends DslChecks {
 
 	@Check
 	public void pacemaker3SupportsTheCib(Cluster design) {
-		if (distribution(design).pacemaker() >= 3) {
+		if (!StatedVersions.of(effective(design)).pacemakerIsBefore("3")) {
 			CibTree.view(effective(design)).root().all().forEach(this::checkSupport);
 		}
 	}

@@ -71,7 +71,7 @@ public class LockManagerChecks extends DslChecks {
 
 	private void report(Effective<String> where, String what, Distribution distribution, String instead) {
 		List<StackName> others = Stream.of(Distribution.values()).filter(other -> !other.has(Trait.NO_LOCK_MANAGER))
-				.map(Distribution::stack).toList();
+				.map(Distribution::stack).filter(StackName::hasSystem).toList();
 		Object[] args = { what, distribution.title(), instead, WordList.of(others) };
 		if (where.origin().element() instanceof ConfigEntry entry) {
 			report(Code.NO_LOCK_MANAGER, entry, Literals.CONFIG_ENTRY__KEY, args);

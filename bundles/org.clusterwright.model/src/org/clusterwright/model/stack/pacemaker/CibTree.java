@@ -79,6 +79,7 @@ public final class CibTree {
 		} else {
 			UsualIds.fill(CibStyle.of(cluster.design()), root);
 		}
+		StatedVersions.adapt(cluster, root);
 	}
 
 	/** Whether the fence methods become levels unasked. One call for each node works without them. */

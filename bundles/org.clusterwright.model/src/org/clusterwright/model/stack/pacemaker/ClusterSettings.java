@@ -13,6 +13,7 @@ import static org.clusterwright.model.catalog.ValueType.word;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.catalog.Protection;
@@ -39,6 +40,10 @@ final class ClusterSettings {
 		Map<String, List<SettingSpec>> blocks = new HashMap<>(Map.of("cluster", cluster(), "totem", totem(), "votequorum", votequorum(), "qdevice", qdevice(), "heuristic", List.of(),
 				"pacemaker", properties(), "resource-defaults", resourceDefaults(), "op-defaults", operationDefaults(), "logging", logging(logFile), "dlm", dlm()));
 		blocks.put("alerts", alerts());
+		if (!distribution.stack().hasSystem()) {
+			blocks.put("cluster", Stream.concat(cluster().stream(), StatedVersions.SETTINGS.stream()).toList());
+			blocks.put("logging", logging(""));
+		}
 		return blocks;
 	}
 
@@ -67,7 +72,7 @@ final class ClusterSettings {
 	private static List<SettingSpec> totem() {
 		String source = "corosync.conf(5)";
 		return List.of(
-				of("transport", word("knet", "udpu", "udp"), "Only knet supports encryption and several links", source).orElse("knet"),
+				of("transport", word("knet", "udpu", "udp"), "In corosync 3, only knet supports encryption and several links", source).orElse("knet"),
 				of("crypto-cipher", word("aes256", "aes192", "aes128", "none"), "Encryption of cluster traffic", source).orElse("aes256"),
 				of("crypto-hash", word("sha256", "sha384", "sha512", "sha1", "md5", "none"), "Authentication of cluster traffic", source).orElse("sha256"),
 				of("keyfile", PATH, "The shared key", source).orElse("/etc/corosync/authkey"),
@@ -143,11 +148,13 @@ final class ClusterSettings {
 				of("record-pending", FLAG, "Show operations in the status while they run", source).orElse("yes"));
 	}
 
+	/** {@code file} is empty if it is not known which directory the system has for it. */
 	private static List<SettingSpec> logging(String file) {
 		String source = "corosync.conf(5)";
+		SettingSpec logFile = of("logfile", WRITTEN, "The log file", source);
 		return List.of(
-				of("to-logfile", FLAG, "Log to a file", source).orElse("yes"),
-				of("logfile", WRITTEN, "The log file", source).orElse(file),
+				of("to-logfile", FLAG, "Log to a file", source).orElse(file.isEmpty() ? "no" : "yes"),
+				file.isEmpty() ? logFile : logFile.orElse(file),
 				of("to-syslog", FLAG, "Log to syslog", source).orElse("yes"),
 				of("timestamp", word("on", "off", "hires"), "Timestamps in the log file", source).orElse("on"),
 				of("syslog-facility", word("daemon", "local0", "local1", "local2", "local3", "local4", "local5", "local6", "local7"), "Syslog facility", source).orElse("daemon"),

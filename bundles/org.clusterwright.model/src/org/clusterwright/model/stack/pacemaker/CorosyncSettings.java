@@ -5,7 +5,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.effective.Effective;
@@ -97,7 +96,7 @@ final class CorosyncSettings {
 	}
 
 	private Optional<String> byDefault(String section, String key) {
-		return cluster.catalog().spec(section, key).flatMap(SettingSpec::defaultText);
+		return cluster.daemons().byDefault(section, key);
 	}
 
 	private Optional<ConfigElement> device() {

@@ -58,21 +58,28 @@ public final class CorosyncTree {
 
 	private void totem(ConfigElement section) {
 		section.set("version", "2").set("cluster_name", cluster.name()).set("transport", totem.transport()).set("crypto_cipher", totem.cipher()).set("crypto_hash", totem.hash());
+		if (totem.hasRings() && cluster.nodes().stream().anyMatch(node -> secondAddress(node).isPresent())) {
+			section.set("rrp_mode", "passive");
+		}
 		written("totem", "on", "off").forEach(section::set);
 		section.attributes().remove("port");
 		Effective<Long> port = cluster.quorum().port();
 		for (int link = 0; port.isSet() && link < Math.max(1, totem.links().size()); link++) {
-			section.add("interface", fixed).set("linknumber", String.valueOf(link)).set("mcastport", new Effective<>(String.valueOf(port.value() + link), port.origin()));
+			section.add("interface", fixed).set(totem.hasRings() ? "ringnumber" : "linknumber", String.valueOf(link)).set("mcastport", new Effective<>(String.valueOf(port.value() + link), port.origin()));
 		}
 	}
 
 	private void node(ConfigElement section, EffectiveNode node) {
 		section.set("ring0_addr", address(node, cluster.networks().clusterNetwork()).orElse(node.hostName()));
-		Settings.text(node.design(), "ring1-name").or(() -> address(node, cluster.networks().withRole(NetworkRole.RING1))).ifPresent(a -> section.set("ring1_addr", a));
+		secondAddress(node).ifPresent(a -> section.set("ring1_addr", a));
 		section.set("name", node.uname()).set("nodeid", node.id().map(String::valueOf));
 		if (node.votes().isSet()) {
 			section.set("quorum_votes", node.votes().map(String::valueOf));
 		}
+	}
+
+	private Optional<Effective<String>> secondAddress(EffectiveNode node) {
+		return Settings.text(node.design(), "ring1-name").or(() -> address(node, cluster.networks().withRole(NetworkRole.RING1)));
 	}
 
 	private Optional<Effective<String>> address(EffectiveNode node, Optional<EffectiveNetwork> network) {
@@ -110,7 +117,7 @@ public final class CorosyncTree {
 	}
 
 	private void logging(ConfigElement section) {
-		Stream.of("to-logfile", "logfile", "to-syslog", "timestamp").forEach(key -> section.set(Parameter.nativeName(key), cluster.daemons().value("logging", key).orElseThrow()));
+		Stream.of("to-logfile", "logfile", "to-syslog", "timestamp").forEach(key -> cluster.daemons().value("logging", key).ifPresent(value -> section.set(Parameter.nativeName(key), value)));
 		written("logging", "yes", "no").forEach(section::set);
 		Optional.ofNullable(written("logging", "on", "off").get("debug")).ifPresent(debug -> section.set("debug", debug));
 	}

@@ -18,7 +18,9 @@ public enum Distribution {
 	EL10(StackName.EL10, Vendor.EL, "10", "3.0.0", 16, DrbdDialect.V9, Trait.NO_LOCK_MANAGER, Trait.CONFINED_KERNEL,
 			Trait.NEW_FENCING_NAMES),
 	UBUNTU2404(StackName.UBUNTU2404, Vendor.UBUNTU, "24.04", "2.1.6", 16, DrbdDialect.V8_4, Trait.SPLIT_KERNEL_MODULES,
-			Trait.RESTARTS_AFTER_UPDATES, Trait.PORTBLOCK_BUG);
+			Trait.RESTARTS_AFTER_UPDATES, Trait.PORTBLOCK_BUG),
+	/** Its design states the version of Pacemaker; this one is the default. */
+	OTHER(StackName.OTHER, Vendor.OTHER, "", "2.1", 13, DrbdDialect.V8_4);
 
 	private final StackName stack;
 	private final Vendor vendor;

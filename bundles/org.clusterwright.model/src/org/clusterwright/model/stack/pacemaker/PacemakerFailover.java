@@ -254,7 +254,7 @@ final class PacemakerFailover implements Failover {
 	@Override
 	public Optional<Span> fenceTimeout(EffectiveFenceCall call) {
 		long most = time(call, "pcmk_delay_max", 0).millis();
-		boolean addsFixedDelay = !Distribution.of(cluster.stack().name()).pacemakerVersion().equals("2.1.5");
+		boolean addsFixedDelay = !StatedVersions.of(cluster).pacemakerIsBefore("2.1.6");
 		long added = most > 0 ? most : addsFixedDelay ? delay(call).millis() : 0;
 		return agentTimeout(call).map(timeout -> added == 0 ? timeout
 				: timeout.lasting(timeout.millis() + added, timeout.source() + " plus the delay"));

@@ -15,6 +15,7 @@ import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.effective.ClusterFile;
+import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.effective.Conventions;
 import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.Effective;
@@ -36,7 +37,7 @@ import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.effective.StorageTools;
 import org.eclipse.emf.ecore.EObject;
 
-/** Corosync 3 and Pacemaker on one distribution. Each theme has a class of its own. */
+/** Corosync and Pacemaker on one distribution. Each theme has a class of its own. */
 public final class PacemakerStack implements Stack {
 	private static final Map<Distribution, Stack> STACKS = Stream.of(Distribution.values())
 			.collect(Collectors.toMap(distribution -> distribution, PacemakerStack::new));
@@ -73,6 +74,16 @@ public final class PacemakerStack implements Stack {
 	@Override
 	public StackName name() {
 		return distribution.stack();
+	}
+
+	@Override
+	public Optional<ClusterVersions> versions(EffectiveCluster cluster) {
+		return Optional.of(StatedVersions.of(cluster));
+	}
+
+	@Override
+	public Optional<String> defaultOfVersion(EffectiveCluster cluster, String section, String key) {
+		return section.equals("totem") && !name().hasSystem() ? StatedVersions.totemDefault(cluster, key) : Optional.empty();
 	}
 
 	@Override
@@ -152,7 +163,7 @@ public final class PacemakerStack implements Stack {
 
 	@Override
 	public List<RequiredPackage> packages(EffectiveCluster cluster) {
-		return Packages.of(cluster, distribution);
+		return name().hasSystem() ? Packages.of(cluster, distribution) : List.of();
 	}
 
 	@Override

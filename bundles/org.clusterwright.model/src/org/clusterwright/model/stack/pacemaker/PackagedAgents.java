@@ -31,7 +31,8 @@ public final class PackagedAgents {
 
 	/** Whether the distribution lacks an agent of a kind that the list covers. Other providers are not judged. */
 	public static boolean isMissing(Distribution distribution, String agent) {
-		return Stream.of("stonith:fence_", "ocf:heartbeat:", "ocf:pacemaker:").anyMatch(agent::startsWith)
+		return distribution.stack().hasSystem()
+				&& Stream.of("stonith:fence_", "ocf:heartbeat:", "ocf:pacemaker:").anyMatch(agent::startsWith)
 				&& packageOf(distribution, agent).isEmpty() && addOn(distribution, agent).isEmpty();
 	}
 

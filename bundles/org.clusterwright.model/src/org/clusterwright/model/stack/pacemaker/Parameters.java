@@ -7,6 +7,7 @@ import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.DataLines;
 import org.clusterwright.model.catalog.MountOptions;
 import org.clusterwright.model.catalog.RetiredWords;
+import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.stack.linux.VolumeSettings;
 
 /** The catalogue of a distribution, gathered from its themes. */
@@ -22,6 +23,7 @@ final class Parameters {
 						StorageTheme.settings(distribution)).flatMap(s -> s),
 				Stream.of(ClusterSettings.SECTIONS, SystemSettings.SECTIONS, StorageTheme.SECTIONS).flatMap(List::stream).toList(),
 				Stonith.agents(), OcfAgents.on(distribution.stack()), new MountOptions(DataLines.of(VolumeSettings.class, "mount-options.txt")),
-				new RetiredWords(DataLines.of(Parameters.class, "retired.txt")));
+				new RetiredWords(DataLines.of(Parameters.class, "retired.txt").stream()
+						.filter(line -> distribution.stack().hasSystem() || !line.contains(ClusterVersions.PACEMAKER_KEY)).toList()));
 	}
 }

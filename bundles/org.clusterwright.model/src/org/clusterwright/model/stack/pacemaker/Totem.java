@@ -19,6 +19,11 @@ public record Totem(EffectiveCluster cluster) {
 		return transport().value().equals("knet");
 	}
 
+	/** Before version 3, corosync has no knet. Every transport encrypts, and a second link is a redundant ring. */
+	public boolean hasRings() {
+		return StatedVersions.of(cluster).corosyncIsBefore("3");
+	}
+
 	public Effective<String> cipher() {
 		return crypto("crypto-cipher");
 	}
@@ -43,7 +48,7 @@ public record Totem(EffectiveCluster cluster) {
 
 	private Effective<String> crypto(String key) {
 		Effective<String> value = value(key);
-		return value.isSet() || isKnet() ? value : Effective.derived("none", value.origin().element(), "only knet encrypts", transport().origin());
+		return value.isSet() || isKnet() || hasRings() ? value : Effective.derived("none", value.origin().element(), "only knet encrypts", transport().origin());
 	}
 
 	private Effective<String> value(String key) {

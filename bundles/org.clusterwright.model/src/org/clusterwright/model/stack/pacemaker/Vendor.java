@@ -7,7 +7,9 @@ import java.util.stream.Stream;
 public enum Vendor {
 	EL("EL", PackageFamily.EL, new NetworkManager()),
 	DEBIAN("Debian ", PackageFamily.DEBIAN, new Ifupdown()),
-	UBUNTU("Ubuntu ", PackageFamily.DEBIAN, new Netplan());
+	UBUNTU("Ubuntu ", PackageFamily.DEBIAN, new Netplan()),
+	/** Unknown. Its parts only give a design the words to describe a system; none of their files is generated. */
+	OTHER("the nodes' system", PackageFamily.EL, new NetworkManager());
 
 	private final String titlePrefix;
 	private final PackageFamily family;

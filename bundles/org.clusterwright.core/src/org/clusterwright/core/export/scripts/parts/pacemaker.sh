@@ -6,6 +6,9 @@ daemon=corosync stop_cluster='systemctl stop pacemaker corosync' \
 
 cluster_runs() { process_runs corosync || process_runs pacemakerd; }
 
+# A corosync.conf needs no cluster_name. Then only the node's name tells which cluster it is.
+is_nameless() { [ -s "$1" ] && awk '/^[ \t]*cluster_name/ { exit 1 }' "$1"; }
+
 # Sets $there_name from corosync.conf and $there_version from the last bundle's cib.xml. Each is empty without its file and "?" if it is unclear.
 # The sample configuration that Debian's package installs is no cluster.
 # shellcheck disable=SC2034 # rollback.sh does not need them
@@ -16,6 +19,7 @@ cluster_there() {
 		sub(/^cluster_name[ \t]*:[ \t]*/, "") { name = $0; names++ }
 		sub(/^ring0_addr[ \t]*:[ \t]*/, "") { addresses = addresses $0 }
 		END { if (names != 1 || name == "") print "?"; else if (name != "debian" || addresses != "127.0.0.1") print name }' ".$name_file") || there_name="?"
+	if is_nameless ".$name_file" && is_nameless "$here/files$name_file"; then there_name=$cluster; fi
 	if [ -s ".$version_file" ]; then
 		there_version=$(sed -n 's/^<cib\( .*\)* epoch="\([0-9]\{1,18\}\)".*/\2/p' ".$version_file" | head -n 1)
 		there_version=${there_version:-?}
