@@ -16,7 +16,7 @@ import java.util.Set;
 public record CrmMon(boolean hasController, boolean hasQuorum, Map<String, String> options, List<Node> nodes,
 		List<Resource> resources, List<Failure> failures, List<FailCount> failCounts, List<Ban> bans,
 		List<Fencing> fencings) {
-	/** Before 2.0.3, crm_mon answers --output-as with its help, and exits with 0. */
+	/** Before 2.0.3, crm_mon has only --as-xml. */
 	public static final String COMMAND = "crm_mon --one-shot --inactive $(crm_mon --version 2>&1 "
 			+ "| grep -Eq '^Pacemaker (1[.]|2[.]0[.][0-2])' && echo --as-xml || echo --output-as=xml)";
 	/** Pacemaker's INFINITY. */

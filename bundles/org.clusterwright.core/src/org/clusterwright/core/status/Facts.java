@@ -51,8 +51,8 @@ public record Facts(Optional<Membership> membership, Optional<List<ServiceState>
 
 	/** From the last answer of each probe. */
 	public static Facts of(Map<Probe, Answer> answers) {
-		Optional<Membership> membership = text(answers, Probe.MEMBERS).flatMap(Membership::of);
 		Optional<CrmMon> report = text(answers, Probe.SERVICES).flatMap(CrmMon::read);
+		Optional<Membership> membership = text(answers, Probe.MEMBERS).flatMap(Membership::of).map(seen -> report.map(seen::namedBy).orElse(seen));
 		Optional<List<ServiceState>> services = report.map(ServiceState::of)
 				.or(() -> text(answers, Probe.SERVICES).flatMap(ServiceState::ofClustat));
 		Map<Probe, Answer> problems = new EnumMap<>(Probe.class);

@@ -5,10 +5,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
+import org.clusterwright.core.readers.CrmMon;
 
 /**
  * The cluster as one of its nodes sees it: {@code cman_tool status} and {@code nodes}, or {@code corosync-quorumtool -s}.
@@ -22,7 +25,7 @@ public record Membership(String cluster, OptionalLong version, boolean quorate, 
 
 	private static final Pattern FIELD = Pattern.compile("\\s*([A-Z][A-Za-z ]{1,40}):\\s*(.*)");
 	private static final Pattern CMAN_NODE = Pattern.compile("\\s*(\\d{1,9})\\s+(\\S)\\s+\\d+\\s+(?:\\d{4}-\\S+\\s+\\S+\\s+)?(\\S+)\\s*");
-	private static final Pattern COROSYNC_NODE = Pattern.compile("\\s*(0x[0-9a-fA-F]{1,8}|\\d{1,10})\\s+\\d+\\s+(?:[A-Z]{1,3}(?:,[A-Z]{1,3})*\\s+)?(\\S+)(?:\\s+\\(local\\))?\\s*");
+	private static final Pattern COROSYNC_NODE = Pattern.compile("\\s*(0x[0-9a-fA-F]{1,8}|\\d{1,10})\\s+\\d+(?:\\s+[A-Z]{1,3}(?:,[A-Z]{1,3})*)?(?:\\s+([^\\s(]\\S*))?(?:\\s+\\(local\\))?\\s*");
 
 	public Membership {
 		members = List.copyOf(members);
@@ -55,6 +58,13 @@ public record Membership(String cluster, OptionalLong version, boolean quorate, 
 		return Optional.of(new Membership(fields.getOrDefault("cluster name", ""), number(fields.getOrDefault("config version", "")), quorate, members));
 	}
 
+	/** Corosync 2 shows an address, or nothing, for a node that it cannot resolve. Pacemaker has its name. */
+	Membership namedBy(CrmMon report) {
+		return new Membership(cluster, version, quorate, members.stream().map(member -> report.nodes().stream()
+				.filter(node -> node.id().equals(String.valueOf(member.id())) && !Character.isLetter(member.name().charAt(0))).findFirst()
+				.map(node -> new Member(member.id(), node.name(), member.present())).orElse(member)).toList());
+	}
+
 	private static Optional<Member> member(Matcher node, boolean corosync) {
 		if (!corosync) {
 			return Optional.of(new Member(Long.parseLong(node.group(1)), node.group(3), node.group(2).equals("M")));
@@ -62,7 +72,7 @@ public record Membership(String cluster, OptionalLong version, boolean quorate, 
 		String id = node.group(1);
 		long number = id.startsWith("0x") ? Long.parseLong(id.substring(2), 16) : Long.parseLong(id);
 		// The quorum device is in the list too.
-		return number == 0 ? Optional.empty() : Optional.of(new Member(number, node.group(2), true));
+		return number == 0 ? Optional.empty() : Optional.of(new Member(number, Objects.toString(node.group(2), id), true));
 	}
 
 	private static OptionalLong number(String text) {

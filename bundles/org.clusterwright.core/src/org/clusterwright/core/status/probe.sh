@@ -22,7 +22,7 @@ has() { command -v "$1" > /dev/null; }
 
 members() { if has cman_tool; then cman_tool status && cman_tool nodes; else corosync-quorumtool -s; fi; }
 fencing() { ! has fence_tool || fence_tool ls; }
-# Before 2.0.3, crm_mon answers --output-as with its help, and exits with 0.
+# Before 2.0.3, crm_mon has only --as-xml.
 xml=--output-as=xml
 ! crm_mon --version 2>&1 | grep -Eq '^Pacemaker (1[.]|2[.]0[.][0-2])' || xml=--as-xml
 services() {

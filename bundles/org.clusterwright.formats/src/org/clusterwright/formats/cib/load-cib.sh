@@ -122,7 +122,7 @@ if [ "$mode" != --replace ]; then
 fi
 
 # ---------------------------------------------------------------- predict
-# Before 2.0.3, crm_mon answers --output-as with its help, and exits with 0.
+# Before 2.0.3, crm_mon has only --as-xml.
 as_xml=--output-as=xml
 ! crm_mon --version 2>&1 | grep -Eq '^Pacemaker (1[.]|2[.]0[.][0-2])' || as_xml=--as-xml
 assemble() { # configuration, status; writes input.xml
