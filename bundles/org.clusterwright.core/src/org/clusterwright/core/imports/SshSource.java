@@ -50,7 +50,7 @@ public final class SshSource {
 			""";
 
 	/** What describes the cluster itself. The disks and the other system files take the longest to read and import. */
-	private static final Pattern OF_CLUSTER = Pattern.compile("/etc/(?:hostname|hosts|os-release|redhat-release|"
+	private static final Pattern OF_CLUSTER = Pattern.compile("/etc/(?:hostname|hosts|os-release|redhat-release|sysinfo.txt|"
 			+ "corosync/.*|cluster/.*|drbd.*|netplan/.*|network/.*|NetworkManager/.*|sysconfig/network.*)|.*/cib\\.xml"
 			+ "|/proc/net/bonding/.*");
 	private static final String MACHINE = """

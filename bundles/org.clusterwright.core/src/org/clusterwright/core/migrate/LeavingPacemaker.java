@@ -4,7 +4,6 @@ import java.util.stream.Stream;
 
 import org.clusterwright.core.migrate.MigrationNote.Kind;
 import org.clusterwright.formats.ShellWords;
-import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.ClusterVersions;
@@ -43,8 +42,6 @@ final class LeavingPacemaker implements Departure {
 			notes.add(Kind.CHANGE, before.design(), "corosync", "Corosync 3 uses knet. Its links replace redundant rings, and each node needs a name and a nodeid: "
 					+ "remove rrp_mode, bindnetaddr and such 'without' lines from the 'configure corosync' block.");
 		}
-		Settings.find(before.design(), ManagedPart.KEY).filter(list -> !after.unmanaged().isEmpty()).ifPresent(list -> notes.add(Kind.DECISION, list,
-				ManagedPart.KEY, "To build the new nodes from this design, describe their networks and storage, and remove this line."));
 	}
 
 	/** An unknown system may not have pcs. */
