@@ -146,16 +146,8 @@ public final class IdentityCheck {
 		return stack;
 	}
 
-	/** A corosync.conf needs no cluster_name. Then only the nodes' names tell which cluster it is. */
-	private static boolean isNameless(String corosyncConf) {
-		CorosyncSettings settings = CorosyncSettings.parse(corosyncConf);
-		return !settings.values().isEmpty() && settings.get("totem.cluster_name").isEmpty();
-	}
-
 	private void checkCluster(NodeState state) {
-		Optional<String> other = draft.clusterName(state).filter(name -> !name.equals(draft.design().name()))
-				.filter(name -> !isNameless(state.file(CorosyncSettings.PATH).orElse(""))
-						|| !isNameless(draft.design().text(state.name(), CorosyncSettings.PATH)));
+		Optional<String> other = draft.clusterName(state).filter(name -> !name.equals(draft.design().name()));
 		if (other.isPresent()) {
 			draft.refuse(state.name() + " belongs to the cluster " + other.get() + ", and the design is for "
 					+ draft.design().name() + ". A cluster is never renamed or taken over; see --replace-cluster "

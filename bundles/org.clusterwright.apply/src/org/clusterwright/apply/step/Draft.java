@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 import org.clusterwright.apply.cib.Hold;
@@ -134,9 +135,12 @@ public final class Draft {
 				.filter(text -> !text.matches("(?s).*cluster_name:\\s*debian\\s.*ring0_addr:\\s*127\\.0\\.0\\.1\\s.*"))
 				.findFirst();
 		Pattern name = Pattern.compile("(?m)^\\s*cluster_name\\s*:\\s*(\\S+)|<cluster\\s[^>]*\\bname=\"([^\"]*)\"");
+		// A corosync.conf needs no cluster_name. If the design's has none either, only the nodes' names tell.
+		Supplier<String> nameless = () -> design().software().hasCib() && !name.matcher(design().text(node.name(),
+				design().software().namingFiles().getFirst())).find() ? design().name() : "without a name";
 		return file.filter(text -> !text.isBlank())
 				.map(text -> name.matcher(text).results().map(m -> m.group(m.group(1) == null ? 2 : 1)).findFirst()
-						.orElse("without a name"));
+						.orElseGet(nameless));
 	}
 
 	/** The changed files that no step has taken yet. */
