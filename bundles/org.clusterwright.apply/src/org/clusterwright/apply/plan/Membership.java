@@ -23,7 +23,6 @@ import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.edits.RenamedNics;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.model.catalog.ManagedPart;
-import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -61,12 +60,10 @@ public final class Membership {
 	/** By ID. An entry without a name is the design's node that has its address. */
 	private static Map<String, String> unames(Design design, CorosyncSettings list) {
 		Map<String, String> nodes = list.nodes();
-		List<ConfigElement> entries = Stacks.corosync(design.cluster()).flatMap(tree -> tree.child("nodelist"))
-				.map(section -> section.children("node")).orElse(List.of());
-		for (ConfigElement entry : entries) {
-			design.cluster().nodes().stream().filter(node -> entry.origin().element() == node.design())
-					.forEach(node -> nodes.replaceAll((id, name) -> entry.value("ring0_addr").equals(Optional.of(name))
-							&& list.get("nodelist.node." + id + ".name").isEmpty() ? node.uname().value() : name));
+		for (EffectiveNode node : design.cluster().nodes()) {
+			Stacks.corosyncAddress(design.cluster(), node).ifPresent(address -> nodes.replaceAll((id, name) -> name
+					.equals(address) && list.get("nodelist.node." + id + ".name").isEmpty() ? node.uname().value()
+							: name));
 		}
 		return nodes;
 	}

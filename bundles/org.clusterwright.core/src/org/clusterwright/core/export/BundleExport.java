@@ -299,7 +299,8 @@ public final class BundleExport {
 		List<String> unmanaged = contents.cluster().unmanaged().stream().map(ManagedPart::word).toList();
 		if (!unmanaged.isEmpty()) {
 			warnings.add("the bundles leave out what the design does not manage: " + String.join(", ", unmanaged)
-					+ ". To build a cluster from them, delete the line 'manages'");
+					+ (contents.cluster().stack().name().hasSystem() ? ". To build a cluster from them, delete the line 'manages'"
+							: ". They cannot build a cluster, because " + ClusterVersions.NO_SYSTEM));
 		}
 		request.literalPasswords().map(f -> f.place().line()).distinct()
 				.forEach(l -> warnings.add("line " + l + " of the design has a plain-text password, which ends up in the bundles; use a secret instead"));

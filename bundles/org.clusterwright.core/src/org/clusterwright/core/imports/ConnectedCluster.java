@@ -17,6 +17,7 @@ import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.model.catalog.SshHop;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.remote.SshHost;
 
 /**
@@ -123,6 +124,8 @@ public final class ConnectedCluster implements Closeable {
 		for (EffectiveNode node : cluster.nodes()) {
 			left.stream().filter(visit -> visit.listed().isCalled(node.hostName().value())).findFirst()
 					.or(() -> left.stream().filter(visit -> visit.listed().isCalled(node.name().value())).findFirst())
+					.or(() -> Stacks.corosyncAddress(cluster, node).flatMap(address -> left.stream()
+							.filter(visit -> visit.listed().isCalled(address)).findFirst()))
 					.ifPresent(visit -> {
 						left.remove(visit);
 						nodes.put(node.name().value(), visit.member());

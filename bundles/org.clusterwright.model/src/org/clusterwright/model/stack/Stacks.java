@@ -16,6 +16,7 @@ import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.stack.pacemaker.CibTree;
@@ -92,6 +93,12 @@ public final class Stacks {
 	/** The finished corosync.conf of a design; empty on a stack that has none. */
 	public static Optional<ConfigElement> corosync(EffectiveCluster cluster) {
 		return cluster.stack() instanceof PacemakerStack ? Optional.of(CorosyncTree.of(cluster)) : Optional.empty();
+	}
+
+	/** A node's {@code ring0_addr}, which is all that corosync.conf may call it. */
+	public static Optional<String> corosyncAddress(EffectiveCluster cluster, EffectiveNode node) {
+		return corosync(cluster).flatMap(tree -> tree.child("nodelist")).stream().flatMap(list -> list.children("node").stream())
+				.filter(entry -> entry.origin().element() == node.design()).findFirst().flatMap(entry -> entry.value("ring0_addr"));
 	}
 
 	/** The files that {@code configure} blocks can change, as they are without those blocks. */

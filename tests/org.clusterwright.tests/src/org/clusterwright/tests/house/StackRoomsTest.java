@@ -60,7 +60,8 @@ class StackRoomsTest {
 			"apply.plan.CorosyncSteps", "apply.plan.LiveCib", "apply.plan.Membership", "apply.plan.NodeOutages", "apply.plan.NodeSetup", "apply.plan.ResourceSteps",
 			"formats.setup", "apply.plan.BuildObstacles", "apply.plan.BuildProbe",
 			"apply.drift.Failover");
-	private static final String CONSTANT = "(?:StackName\\.|Distribution\\.)?(?:" + String.join("|", StackName.all()).toUpperCase(Locale.ROOT) + ")\\b";
+	/** Many enums have an OTHER, so that one counts only with its class. */
+	private static final String CONSTANT = "(?:StackName\\.|Distribution\\.|(?!OTHER))(?:" + String.join("|", StackName.all()).toUpperCase(Locale.ROOT) + ")\\b";
 	private static final String NAME = "(?:" + CONSTANT + "|\"(?:" + String.join("|", StackName.all()) + ")\"|Stacks\\.usual\\(\\)(?!\\.))";
 	private static final Pattern QUESTION = Pattern.compile(String.join("|", "(?:[=!]= |case |equals\\()" + NAME, "(?<![\\w.])" + NAME + "(?: [=!]=|\\.equals|::equals)",
 			"\\b(?:is|uses)(?:Legacy|Modern|Pacemaker|Rhcs3|Debian|El[0-9])\\w*\\(", "manager\\(\\)\\.equals\\(\"", "programs\\(\\)\\.(?:system|membership|services)\\(\\)\\.(?:equals|startsWith|contains)",
