@@ -39,11 +39,12 @@ startup_settings() { # corosync.conf
 	awk '
 		function setting(name, value, kind) { print name "\t" value "\t" kind }
 		function or_else(key, usual) { return key in own ? own[key] : usual }
-		function end_node(    link) {
-			setting("node " own["nodeid"], own["name"], "")
-			if ("name" in own) setting("nodeid of " own["name"], own["nodeid"], "existing")
+		function end_node(    link, id) {
+			id = or_else("nodeid", or_else("ring0_addr", ""))
+			setting("node " id, or_else("name", ""), "")
+			if ("name" in own) setting("nodeid of " own["name"], id, "existing")
 			for (link = 0; link < 8; link++) if (("ring" link "_addr") in own) {
-				setting("ring" link "_addr of node " own["nodeid"], own["ring" link "_addr"], "rejected")
+				setting("ring" link "_addr of node " id, own["ring" link "_addr"], "rejected")
 				links[link] = 1
 			}
 		}
