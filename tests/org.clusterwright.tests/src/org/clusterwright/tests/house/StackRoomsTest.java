@@ -42,6 +42,7 @@ class StackRoomsTest {
 			"ui.editor.forms.pages.OverviewPage",
 			// They speak with machines of any stack, whose own answers say what runs there.
 			"core.logs.LogReader", "core.logs.OtherProblems", "core.status", "core.readers.Clustat", "core.runbook.RunbookStep",
+			"core.imports.ConnectedCluster", "core.imports.ReadMachine", "core.imports.SshSource",
 			// What apply and drift do on rhcs3, and the facts by which they choose that.
 			"apply.plan.CmanHealth", "apply.plan.RgmanagerResource", "apply.plan.RgmanagerState", "apply.plan.RgmanagerSteps", "apply.plan.RgmanagerWatch",
 			"apply.plan.CmanSteps", "apply.drift.CmanDrift", "apply.state.ClusterSoftware",
