@@ -20,8 +20,8 @@ SYSTEM = r"""set -e
 find /etc -printf 'entry %p %y %m %u:%g %l\n'
 find /etc -type f -exec sha256sum {} + | sed -E 's/^(\S+)  (.*)/content \2 \1/'
 dpkg-query --show --showformat 'package ${Package} ${Version} ${db:Status-Abbrev}\n'
-units=$(systemctl --root=/ list-unit-files --no-legend --state=enabled,masked)
-echo "$units" | awk '{ print "unit", $1, $2 }'
+# Units are enabled by links, here or in /etc. Under emulation, systemctl takes minutes to list them.
+find /run/systemd/system -type l -printf 'unit %p %l\n'
 echo "processes $(pidof corosync pacemakerd)"
 """
 # What the site's name service would answer with this node. Floating addresses are not in its files.
