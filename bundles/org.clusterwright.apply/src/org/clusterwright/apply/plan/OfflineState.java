@@ -41,7 +41,8 @@ public final class OfflineState {
 			sections.putAll(BuildProbe.assumedAnswers(cluster, later.cluster(), name));
 		}
 		// A patch stands for the file that it edits.
-		earlier.describedFiles(name).forEach(file -> sections.put("file " + Design.target(file), file.content().text()));
+		earlier.describedFiles(name).forEach(
+				file -> sections.put("file " + Design.target(file), file.content().text()));
 		later.files(name).forEach(file -> sections.put("patched " + Design.target(file), file.content().text()));
 		if (old.isPresent()) {
 			sections.put("modes", lines(earlier.describedFiles(name).stream()

@@ -19,7 +19,8 @@ public final class SshRoute implements ImportableFormat {
 	/** @param beside a file of the same machine */
 	public static FoundFile file(FoundFile beside, List<SshHop> hops) {
 		return new FoundFile(beside.root() + " (the way there)", PATH, beside.node(),
-				String.join("\n", hops.stream().map(SshHop::toString).toList()), false, beside.root(), Optional.empty());
+				String.join("\n", hops.stream().map(SshHop::toString).toList()), false, beside.root(),
+				Optional.empty());
 	}
 
 	@Override

@@ -26,11 +26,13 @@ public record SshHop(String user, String host, Optional<Integer> port) {
 	public static Optional<SshHop> parse(String text) {
 		Matcher parts = FORM.matcher(text);
 		return !parts.matches() ? Optional.empty() : Optional.of(new SshHop(parts.group(1),
-				parts.group(parts.group(2) == null ? 3 : 2), Optional.ofNullable(parts.group(4)).map(Integer::valueOf)));
+				parts.group(parts.group(2) == null ? 3 : 2),
+				Optional.ofNullable(parts.group(4)).map(Integer::valueOf)));
 	}
 
 	@Override
 	public String toString() {
-		return user + "@" + (host.contains(":") ? "[" + host + "]" : host) + port.map(number -> ":" + number).orElse("");
+		return user + "@" + (host.contains(":") ? "[" + host + "]" : host)
+				+ port.map(number -> ":" + number).orElse("");
 	}
 }
