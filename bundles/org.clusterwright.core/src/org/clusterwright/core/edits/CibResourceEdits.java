@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.cib.KnownAgents;
+import org.clusterwright.model.cib.StatedCib;
 import org.clusterwright.model.cib.SuggestedOperations;
 import org.clusterwright.model.cibedit.CibRewrite;
 import org.clusterwright.model.config.CibView;
@@ -17,6 +18,7 @@ import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
+import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.SecretValue;
@@ -155,6 +157,17 @@ public final class CibResourceEdits {
 	public static void change(ResourceStatement resource, BiConsumer<ResourceGraph, ConfigElement> change) {
 		CibRewrite.edit(design(resource),
 				cib -> change.accept(new ResourceGraph(cib), require(cib, resource.getName())));
+	}
+
+	/** The same for all resources that a fence device generates. */
+	public static void change(FenceDevice device, BiConsumer<ResourceGraph, ConfigElement> change) {
+		CibRewrite.edit(design(device),
+				cib -> generated(device, cib).forEach(element -> change.accept(new ResourceGraph(cib), element)));
+	}
+
+	public static List<ConfigElement> generated(FenceDevice device, CibView cib) {
+		return cib.section("resources").stream()
+				.filter(element -> StatedCib.owner(element).filter(owner -> owner == device).isPresent()).toList();
 	}
 
 	/** What the CIB gets for a typed text. */

@@ -3,6 +3,7 @@ package org.clusterwright.core.properties;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import org.clusterwright.model.cib.AgentCatalog.Parameter;
 import org.clusterwright.model.cib.KnownAgents;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignPackage;
+import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.edit.TypedText;
@@ -36,6 +38,13 @@ record AgentOptionProperty(String agent, Parameter parameter, Set<Code> codes) i
 		return all.values().stream().map(one -> new ParameterRow("option", one.name(), new AgentOptionProperty(agent,
 				one, one.required() && !written.contains(one.name()) ? Set.of(Code.AGENT_MISUSED) : Set.of()),
 				one.required()));
+	}
+
+	/** The options that a fence device has. */
+	static Stream<ParameterRow> rows(FenceDevice device) {
+		return Statements.all(device, Option.class).stream().map(Option::getKey).filter(Objects::nonNull)
+				.map(key -> new ParameterRow("", key, new AgentOptionProperty("stonith:" + device.getAgent(),
+						Parameter.unknown(key), Set.of()), true));
 	}
 
 	private Optional<Option> option(EObject owner) {

@@ -3,6 +3,7 @@ package org.clusterwright.core.properties;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import org.clusterwright.core.edits.CibResourceEdits;
 import org.clusterwright.core.edits.CibSlot;
@@ -12,8 +13,11 @@ import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.dsl.ide.Regions.Region;
 import org.clusterwright.model.cib.AgentCatalog.Parameter;
 import org.clusterwright.model.cib.KnownAgents;
+import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.design.CibPair;
 import org.clusterwright.model.design.DesignPackage;
+import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.edit.TypedText;
@@ -59,7 +63,12 @@ public record CibProperty(CibSlot slot, String scope, Parameter parameter, Optio
 	@Override
 	public void write(EObject owner, String text) {
 		String wanted = CibResourceEdits.value(parameter.name(), text);
-		CibResourceEdits.change((ResourceStatement) owner, (graph, element) -> slot.set(graph, element, wanted));
+		BiConsumer<ResourceGraph, ConfigElement> change = (graph, element) -> slot.set(graph, element, wanted);
+		if (owner instanceof FenceDevice device) {
+			CibResourceEdits.change(device, change);
+		} else {
+			CibResourceEdits.change((ResourceStatement) owner, change);
+		}
 	}
 
 	@Override

@@ -22,6 +22,7 @@ import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
+import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -48,6 +49,15 @@ public final class CibRows {
 		return Stacks.resources(cluster).flatMap(graph -> graph.cib().resources().stream()
 				.filter(element -> element.id().equals(resource.getName())).findFirst()
 				.map(element -> new CibRows(graph, element).all(cluster))).orElse(List.of());
+	}
+
+	/** The operations and meta attributes of a fence device; none on a stack without a CIB. */
+	public static List<ParameterRow> of(EffectiveCluster cluster, FenceDevice device) {
+		return Stacks.resources(cluster).stream().flatMap(graph -> CibResourceEdits.generated(device, graph.cib())
+				.stream().limit(1).flatMap(element -> new CibRows(graph, element).all(cluster).stream()))
+				.filter(row -> row.section().matches("op .*|meta")).map(row -> new ParameterRow(row.section(),
+						row.key(), row.property(), row.common() && row.section().startsWith("op monitor")))
+				.toList();
 	}
 
 	/** Sets a pair that may have no row yet, in one of {@link #SETS}. */

@@ -64,6 +64,15 @@ public record ParameterRow(String section, String key, Property property, boolea
 
 	/** The parameters of a fence device: first what the agent cannot work without. */
 	public static List<ParameterRow> of(FenceDevice device) {
+		// An option wins over the parameter of its name, so it takes that row's place.
+		FenceWords words = Stacks.fenceWords(device);
+		Map<String, ParameterRow> rows = new LinkedHashMap<>();
+		settings(device).forEach(row -> rows.merge(words.current(row.key()), row, (first, second) -> first));
+		AgentOptionProperty.rows(device).forEach(row -> rows.put(words.current(row.key()), row));
+		return List.copyOf(rows.values());
+	}
+
+	private static List<ParameterRow> settings(FenceDevice device) {
 		return FenceFacts.agent(device).map(a -> {
 			List<ParameterRow> rows = new ArrayList<>();
 			Set<String> needed = new LinkedHashSet<>(List.of(a.words().user(), a.words().password()));

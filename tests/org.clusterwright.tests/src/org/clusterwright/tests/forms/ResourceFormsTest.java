@@ -41,11 +41,13 @@ import org.clusterwright.model.cib.AgentCatalog;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.tests.Designs;
@@ -247,6 +249,26 @@ class ResourceFormsTest {
 		assertEquals(Set.of(""), Set.copyOf(
 				edit("b", r -> CibResourceEdits.removeOperation(r, new OperationSlot("stop", 0, ""))).values()));
 		assertEquals("20s, default", shown("b", "op stop.timeout"));
+	}
+
+	@Test
+	void aFenceDeviceHasItsOptionsAndOperations() {
+		design("fence-device bmc agent fence_ipmilan { ip 192.0.2.1  option pcmk_delay_base 10s\n"
+				+ "op monitor interval=60s timeout=30s }\n"
+				+ "fence-device ilo per node agent fence_ilo4 { op monitor interval=90s timeout=30s }");
+		open(text.replace("n1 id 1", "n1 id 1 { bmc 192.0.2.11  method a { call bmc }  method b { call ilo } }")
+				.replace("n2 id 2", "n2 id 2 { bmc 192.0.2.12  method b { call ilo } }"));
+		assertEquals(List.of("20s"), setOnDevice(0, "pcmk_delay_base", "10s", "20s"));
+		assertEquals(List.of("45s"), setOnDevice(0, "op monitor.timeout", "30s", "45s"));
+		assertEquals(List.of("50s", "50s"), setOnDevice(1, "op monitor.timeout", "30s", "50s"));
+	}
+
+	private List<String> setOnDevice(int index, String id, String old, String value) {
+		FenceDevice device = Statements.all(cluster.design(), FenceDevice.class).get(index);
+		Property property = Stream.concat(ParameterRow.of(device).stream(), CibRows.of(cluster, device).stream())
+				.filter(row -> row.id().equals(id)).findFirst().orElseThrow().property();
+		assertEquals(Optional.of(old), property.written(device));
+		return List.copyOf(edit(device, FenceDevice.class, edited -> property.write(edited, value)).values());
 	}
 
 	@Test

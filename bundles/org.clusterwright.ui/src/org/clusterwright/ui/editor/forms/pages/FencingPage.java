@@ -21,6 +21,7 @@ import org.clusterwright.core.facts.FenceFacts;
 import org.clusterwright.core.facts.FenceTexts;
 import org.clusterwright.core.properties.ByKindProperty;
 import org.clusterwright.core.properties.CallParameterProperty;
+import org.clusterwright.core.properties.CibRows;
 import org.clusterwright.core.properties.FeatureProperty;
 import org.clusterwright.core.properties.FormArea;
 import org.clusterwright.core.properties.ParameterRow;
@@ -74,12 +75,17 @@ public final class FencingPage extends DesignFormPage {
 		super(editor, FormArea.FENCING, FormMessages.fencing_title);
 	}
 
+	private List<ParameterRow> deviceRows(FenceDevice device) {
+		return Stream.concat(ParameterRow.of(device).stream(),
+				state().stream().flatMap(state -> CibRows.of(state.effective(), device).stream())).toList();
+	}
+
 	@Override
 	protected void fill(Composite body) {
 		Composite left = column(body, 1);
 		devices(section(left, FormMessages.fencing_devices));
 		device(section(left, FormMessages.fencing_device, devices::selected));
-		new OptionTable(section(left, FormMessages.fencing_parameters, devices::selected), "parameters", 8, true, o -> o instanceof FenceDevice d ? ParameterRow.of(d) : List.of());
+		new OptionTable(section(left, FormMessages.fencing_parameters, devices::selected), "parameters", 8, true, o -> o instanceof FenceDevice d ? deviceRows(d) : List.of());
 		Composite right = column(body, 1);
 		nodes(section(right, FormMessages.fencing_nodes));
 		methods(section(right, FormMessages.fencing_methods));

@@ -76,7 +76,7 @@ final class ValuesDialog extends AreaDialog {
 		setTitle(title);
 		setMessage(message);
 		for (Asked one : asked) {
-			new Label(area, SWT.NONE).setText(one.label() + ":");
+			new Label(area, SWT.NONE).setText(one.label().replaceFirst(":?$", ":"));
 			Control field = field(area, one);
 			field.setData("org.clusterwright.id", "values." + one.key());
 			field.addListener(SWT.Modify, e -> setErrorMessage(null));
