@@ -26,6 +26,8 @@ final class RgmanagerSteps {
 	private final RgmanagerConfiguration after;
 	/** Empty for a change procedure, which takes every service to run. */
 	private final Optional<RgmanagerState> live;
+	/** The guests that a change procedure shuts down, because their storage stops. */
+	private final Set<String> shutDown = new TreeSet<>();
 	private final Set<String> running = new TreeSet<>();
 	private final Map<String, RgmanagerWatch.Start> starts = new TreeMap<>();
 	private final Map<String, List<String>> marks = new TreeMap<>();
@@ -111,8 +113,13 @@ final class RgmanagerSteps {
 				&& stops.stream().anyMatch(stop -> stop.resource().isStorageOf(guest)))
 				.map(RgmanagerResource::name).toList();
 		if (!guests.isEmpty()) {
-			step.outage().note("Before this step, disable " + WordList.of(guests) + " with clusvcadm -d vm:NAME. "
-					+ "Afterward, enable each with clusvcadm -e vm:NAME.");
+			if (live.isPresent()) {
+				step.outage().note("Before this step, disable " + WordList.of(guests) + " with clusvcadm -d vm:NAME. "
+						+ "Afterward, enable each with clusvcadm -e vm:NAME.");
+			} else {
+				step.outage().interrupts(guests);
+				shutDown.addAll(guests);
+			}
 			draft.warn("The storage of " + service.name() + " is stopped under " + WordList.of(guests)
 					+ ". Disable the guests first: storage that is in use fails to stop, or is taken from them.");
 		}
@@ -151,11 +158,11 @@ final class RgmanagerSteps {
 			draft.refuse(old.name() + " runs outside its new domain, where it could not be enabled again. "
 					+ CmanHealth.howToMove(after, next));
 		}
-		if (live.isPresent() ? isTouched : isReplaced && !next.startsByItself()) {
+		if (live.isPresent() ? isTouched : isReplaced && !next.startsByItself() || isShutDown(old)) {
 			starts.put(old.id(), new RgmanagerWatch.Start(old.id(),
 					Optional.of(places.getFirst()).filter(node -> mayStay && places.size() == 1), isReplaced));
 		}
-		if (isReplaced) {
+		if (isReplaced && !isShutDown(old)) {
 			marks.put(Marks.running(old.id()), designNames(places));
 			step.note("rgmanager removes " + old.name() + " and adds it anew."
 					+ (old.isBareGuest() ? " The guest keeps running." : "")
@@ -163,8 +170,18 @@ final class RgmanagerSteps {
 		}
 	}
 
+	private boolean isShutDown(RgmanagerResource service) {
+		return service.type().equals("vm") && shutDown.contains(service.name());
+	}
+
 	/** Notes on the nodes what ran, for an apply that has to finish this one. */
 	void addMarks() {
+		if (!shutDown.isEmpty()) {
+			step.note("Note where " + WordList.of(shutDown) + " run. They are shut down before the reload, and "
+					+ "enabled again after it.");
+			step.run(draft.design().nodeNames().subList(0, 1),
+					shutDown.stream().map(name -> "clusvcadm -d " + quote("vm:" + name)).toArray(String[]::new));
+		}
 		marks.forEach((mark, nodes) -> step.add(Marks.set(nodes, mark)));
 	}
 

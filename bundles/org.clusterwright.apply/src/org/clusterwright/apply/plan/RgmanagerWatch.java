@@ -49,7 +49,8 @@ record RgmanagerWatch(String node, Duration pollInterval, List<Start> starts) im
 
 		@Override
 		public void describe(DocumentBuilder out) {
-			out.check(List.of(), "in `clustat`, what ran before is `started`, and what was `disabled` still is");
+			out.check(List.of(), "in `clustat`, what ran before and is still in the design is `started`, and what "
+					+ "was `disabled` before this procedure still is");
 		}
 	}
 
