@@ -28,6 +28,7 @@ import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.formats.Passwords;
 import org.clusterwright.formats.cib.Cib;
+import org.clusterwright.formats.corosync.CorosyncLayout;
 import org.clusterwright.formats.imports.NativePasswords;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.findings.Code;
@@ -150,9 +151,15 @@ final class Adopter {
 			return;
 		}
 		// The text that the node should have is the base, so a practice cluster's own lines are no edit.
-		NativeEdit edit = editable().propose(file.node(), new NativePath(file.path()), file.after().orElseThrow(),
-				file.before().orElseThrow());
+		NativeEdit edit = editable().propose(file.node(), new NativePath(file.path()),
+				asGenerated(file, file.after().orElseThrow()), asGenerated(file, file.before().orElseThrow()));
 		accept(id, edit, NodeDifferences.isClusterWide(design(), file.path()) ? file.path() : "");
+	}
+
+	/** An edit can be traced only in the generated layout, and a corosync.conf that is edited in place has another. */
+	private String asGenerated(FileChange file, String text) {
+		return file.kind() != FileKind.COROSYNC || design().managesAll() ? text
+				: CorosyncLayout.edit(generated(file.node(), file.path()), text);
 	}
 
 	private Optional<String> obstacle(FileChange file) {

@@ -51,15 +51,24 @@ record ScopeCheck(Draft draft) {
 			return;
 		}
 		Optional<Design> previous = draft.previous();
-		String kept = words(part -> draft.design().manages(part)
-				&& previous.filter(old -> !old.manages(part)).isPresent());
+		String kept = words(part -> isChanged(part) && previous.filter(old -> !old.manages(part)).isPresent());
 		if (previous.isEmpty()) {
 			draft.note("No design says what the nodes have now, so a rollback cannot come back to it. To have one, "
 					+ "import the cluster first and keep that file.");
 		} else if (!kept.isEmpty()) {
-			draft.note("A rollback will not undo changes to " + kept + ", which the history's last design does not "
-					+ "manage. Files that are replaced are backed up below /var/lib/clusterwright.");
+			draft.lastStep().irreversible("the change to " + kept + ", which the history's last design does not "
+					+ "manage (the old files are backed up below /var/lib/clusterwright)");
 		}
+	}
+
+	private boolean isChanged(ManagedPart part) {
+		return draft.design().manages(part) && (part == ManagedPart.BOOT ? changesBoot()
+				: draft.allFiles().stream().anyMatch(file -> ManagedFiles.partOf(file.path()) == part));
+	}
+
+	private boolean changesBoot() {
+		return draft.members().stream().anyMatch(node -> draft.design().bootServices(node).stream().anyMatch(
+				unit -> draft.node(node).startsAtBoot(unit.name()).equals(Optional.of(!unit.on().value()))));
 	}
 
 	private static String words(Predicate<ManagedPart> wanted) {

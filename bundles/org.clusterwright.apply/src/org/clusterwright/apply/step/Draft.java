@@ -143,6 +143,11 @@ public final class Draft {
 						.orElseGet(nameless));
 	}
 
+	/** The changed files, whether or not a step has taken them. */
+	public List<FileChange> allFiles() {
+		return List.copyOf(files);
+	}
+
 	/** The changed files that no step has taken yet. */
 	public List<FileChange> files(Predicate<FileChange> wanted) {
 		return files.stream().filter(file -> !taken.contains(file)).filter(wanted).toList();
@@ -164,6 +169,10 @@ public final class Draft {
 		StepBuilder step = new StepBuilder(this, kind, title);
 		steps.add(index, step);
 		return step;
+	}
+
+	public StepBuilder lastStep() {
+		return steps.getLast();
 	}
 
 	public int stepCount() {

@@ -78,8 +78,9 @@ public final class CorosyncLayout {
 
 	private static String edit(Piece own, Piece wanted) {
 		if (!own.isSection()) {
-			String head = own.line.substring(0, own.line.indexOf(':') + 1);
-			return own.value.equals(wanted.value) ? own.line : head + " " + wanted.value + "\n";
+			String words = own.line.stripTrailing();
+			return words.substring(0, words.length() - own.value.length()) + wanted.value
+					+ own.line.substring(words.length());
 		}
 		List<Piece> lacking = new ArrayList<>(wanted.body.stream().filter(Piece::saysSomething).toList());
 		List<String> texts = new ArrayList<>();

@@ -57,6 +57,7 @@ class TakeoverTest {
 		}
 		cluster.editAll(COROSYNC, "(?m)^ +", "\t");
 		cluster.editAll(COROSYNC, "(?m)^totem \\{", "totem {\n\t# Ask before you change this.");
+		cluster.editAll(COROSYNC, "(?s)\\A(.*?)(quorum \\{.*?\\}\n)", "$2$1");
 		cluster.editAll("file /etc/hosts", " +", "\t");
 		cluster.editAll("units", "UnitFileState=disabled", "UnitFileState=enabled");
 	}
@@ -108,12 +109,22 @@ class TakeoverTest {
 	}
 
 	@Test
+	void thePlanSaysWhatARollbackWouldLeave() throws IOException {
+		String text = imported();
+		cluster.editAll("file /etc/hostname", "(?s).+", "");
+		NODES.forEach(node -> cluster.sections(node).put("status of file /etc/hostname", "222\n"));
+		ChangePlan plan = plan(edited(text, MANAGES, MANAGES + ", network")).plan();
+		assertTrue(plan.undoSentence().startsWith("This cannot be undone: the change to network"), plan.toString());
+	}
+
+	@Test
 	void theFirstChangeTouchesNoFileAndKnowsTheWayBack() throws IOException {
 		String text = imported();
 		Proposal proposal = plan(edited(text, "rw,sync", "ro,sync"));
 		assertEquals(List.of(), proposal.plan().obstacles());
 		assertEquals(List.of(), installed(proposal.plan()));
 		assertEquals(text, proposal.inputs().previous().orElseThrow().parsed().text());
+		assertEquals("Every step can be undone.", proposal.plan().undoSentence());
 	}
 
 	@Test
@@ -133,7 +144,9 @@ class TakeoverTest {
 		assertEquals(List.of("/etc/corosync/corosync.conf"), installed(proposal.plan()));
 		assertEquals(cluster.sections("node1").get(COROSYNC),
 				proposal.design().text("node1", "/etc/corosync/corosync.conf").replace("\ttoken: 9000\n", ""));
-		assertEquals(List.of(), plan(proposal.inputs().previous().orElseThrow().parsed().text()).plan().steps());
+		String found = proposal.inputs().previous().orElseThrow().parsed().text();
+		assertTrue(found.contains(MANAGES), found);
+		assertEquals(List.of(), plan(found).plan().steps());
 	}
 
 	@Test

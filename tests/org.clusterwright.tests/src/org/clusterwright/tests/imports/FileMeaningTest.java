@@ -30,7 +30,7 @@ class FileMeaningTest {
 			}
 			totem {
 			\t# slow links
-			\ttoken: 5000
+			\ttoken:   5000
 			}""";
 	private static final String GENERATED = """
 			totem {
@@ -58,7 +58,7 @@ class FileMeaningTest {
 		assertEquals(BY_HAND, CorosyncLayout.edit(BY_HAND, GENERATED));
 		assertEquals(BY_HAND.replace("5000", "9000") + "\n",
 				CorosyncLayout.edit(BY_HAND, GENERATED.replace("5000", "9000")));
-		assertEquals(BY_HAND.replace("\ttoken: 5000\n", "\tjoin: 60\n") + "\n",
+		assertEquals(BY_HAND.replace("\ttoken:   5000\n", "\tjoin: 60\n") + "\n",
 				CorosyncLayout.edit(BY_HAND, GENERATED.replace("token: 5000", "join: 60")));
 		assertEquals(BY_HAND.replace("addr: a\n", "addr: a\n\t\tring1_addr: c\n") + "\n",
 				CorosyncLayout.edit(BY_HAND, GENERATED.replace("addr: a\n", "addr: a\n        ring1_addr: c\n")));

@@ -136,7 +136,9 @@ public final class FencingPage extends DesignFormPage {
 
 	private static String at(EObject device) {
 		FenceDevice d = (FenceDevice) device;
-		return d.isPerNode() ? FormMessages.fencing_eachNode : Optional.ofNullable(d.getPdu()).map(Pdu::getName).orElse("");
+		return d.isPerNode() ? FormMessages.fencing_eachNode : Optional.ofNullable(d.getPdu()).map(Pdu::getName)
+				.or(() -> ParameterRow.of(d).stream().filter(row -> Stacks.fenceWords(d).isAddress(row.key()))
+						.flatMap(row -> row.property().written(d).stream()).findFirst()).orElse("");
 	}
 
 	/** Asks for an agent; the list narrows while one types. */
