@@ -89,7 +89,7 @@ final class CibTakeover {
 			}
 		});
 		if (isTaken) {
-			// The order of members is the cluster's.
+			// The order of members is the cluster's. So is that of operations, or "op defaults" would not fit.
 			lives.keySet().stream().filter(key -> children.containsKey(key) && isMember(lives.get(key)))
 					.forEach(key -> children.put(key, children.remove(key)));
 		}
@@ -152,7 +152,7 @@ final class CibTakeover {
 	}
 
 	private static boolean isMember(CibElement element) {
-		return element.isResource() || element.tag().matches("resource_ref|resource_set");
+		return element.isResource() || element.tag().matches("resource_ref|resource_set|op");
 	}
 
 	/** Tools name sets and pairs as they like, so those go by their position and name. */

@@ -19,6 +19,7 @@ import org.clusterwright.apply.drift.FoundDesign;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.LiveCib;
+import org.clusterwright.apply.review.Reviewer;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.ChangePlan;
@@ -125,6 +126,26 @@ class TakeoverTest {
 		assertEquals(List.of(), installed(proposal.plan()));
 		assertEquals(text, proposal.inputs().previous().orElseThrow().parsed().text());
 		assertEquals("Every step can be undone.", proposal.plan().undoSentence());
+	}
+
+	@Test
+	void anOperationWithAnotherIdIsOneChange() throws IOException {
+		cluster.editAll("cib", "</resources>", """
+				<primitive id="job" class="ocf" provider="pacemaker" type="Dummy"><operations>
+				<op id="job-migrate_from-interval-0s" interval="0s" name="migrate_from" timeout="20s"/>
+				<op id="job-migrate_to-interval-0s" interval="0s" name="migrate_to" timeout="20s"/>
+				<op id="job-monitor-interval-15s" interval="15s" name="monitor"/>
+				<op id="job-reload-interval-0s" interval="0s" name="reload" timeout="20s"/>
+				<op id="job-reload-agent-interval-0s" interval="0s" name="reload-agent" timeout="20s"/>
+				<op id="job-start-interval-0s" interval="0s" name="start" timeout="20s"/>
+				<op id="job-stop-interval-0s" interval="0s" name="stop" timeout="20s"/>
+				</operations></primitive></resources>""");
+		String text = imported();
+		assertTrue(text.contains("op defaults"), text);
+		Design edited = design(text.replaceFirst("(?s)(primitive job.*?interval=)15s", "$125s"));
+		Design found = FoundDesign.addedTo(cluster.changes.survey(edited, SecretSource.NONE, false), Designs.LANGUAGE)
+				.previous().orElseThrow();
+		assertEquals(List.of("primitive job: op monitor interval 15s \u2192 25s"), Reviewer.changes(found, edited));
 	}
 
 	@Test
