@@ -33,8 +33,6 @@ END
 }
 
 first() {
-  # On a busy host, pcsd needs more than the usual minute.
-  pcs() { command pcs --request-timeout=300 "$@"; }
   retry 90 pcs host auth web1 web2 -u hacluster -p by-the-book
   pcs cluster setup storefront web1 addr=web1-priv addr=web1 web2 addr=web2-priv addr=web2 \
     transport knet link linknumber=0 link_priority=10 link linknumber=1 link_priority=5 totem token=20000 --enable
