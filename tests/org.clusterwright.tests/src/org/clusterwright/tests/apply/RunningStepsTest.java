@@ -194,7 +194,7 @@ class RunningStepsTest {
 
 	@Test
 	void aResourceThatDoesNotStopIsNotRemoved() throws IOException {
-		assertStops(step(RecordedCluster.changed("start nfsnotify files_notify { source-host 192.168.10.50 }", ""),
+		assertStops(step(RecordedCluster.changed("start nfsnotify files_notify { source-host \"@ADDRESS@\" }", ""),
 				"Change the cluster's"), "files_notify-nfsnotify did not stop");
 	}
 }
