@@ -28,8 +28,8 @@ import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.formats.Passwords;
 import org.clusterwright.formats.cib.Cib;
-import org.clusterwright.formats.corosync.CorosyncLayout;
 import org.clusterwright.formats.imports.NativePasswords;
+import org.clusterwright.formats.stacks.FileMeaning;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.findings.Code;
 
@@ -156,10 +156,10 @@ final class Adopter {
 		accept(id, edit, NodeDifferences.isClusterWide(design(), file.path()) ? file.path() : "");
 	}
 
-	/** An edit can be traced only in the generated layout, and a corosync.conf that is edited in place has another. */
+	/** An edit can be traced only in the generated layout, and a file that is edited in place has another. */
 	private String asGenerated(FileChange file, String text) {
-		return file.kind() != FileKind.COROSYNC || design().managesAll() ? text
-				: CorosyncLayout.edit(generated(file.node(), file.path()), text);
+		return design().managesAll() ? text
+				: FileMeaning.edit(file.path(), generated(file.node(), file.path()), text).orElse(text);
 	}
 
 	private Optional<String> obstacle(FileChange file) {

@@ -17,8 +17,8 @@ import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.TracedText;
 import org.clusterwright.formats.TracedWriter;
-import org.clusterwright.formats.corosync.CorosyncLayout;
 import org.clusterwright.formats.setup.BuildSteps;
+import org.clusterwright.formats.stacks.FileMeaning;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -32,7 +32,6 @@ import org.clusterwright.model.stack.Stacks;
 /** A design without errors, with the files that it gives each node. For one thread. */
 public final class Design {
 	private static final Pattern NUMBERED_STAND_IN = Pattern.compile("secret " + StandIns.PREFIX + "\\d+(?![\\w.-])");
-	private static final String COROSYNC_CONF = "/etc/corosync/corosync.conf";
 	private static final String VALUE = "(?:\"(?:[^\"\\\\]++|\\\\.)*+\"|[\\w.:%+@/-]+)";
 
 	private final ParsedDesign parsed;
@@ -97,7 +96,7 @@ public final class Design {
 		return (state.isSimulated() ? simulated() : this).inLayoutOf(state);
 	}
 
-	/** On somebody else's machines, corosync.conf is edited and not replaced. */
+	/** On somebody else's machines, corosync.conf and /etc/hosts are edited and not replaced. */
 	private Design inLayoutOf(ClusterState state) {
 		return managesAll() ? this : new Design(parsed, cluster, generated, practice, new Plan(plan.cluster(), plan
 				.trees().stream().map(tree -> new NodeTree(tree.node(), tree.files().stream()
@@ -106,12 +105,13 @@ public final class Design {
 
 	private NativeFile inLayoutOf(Optional<NodeState> node, NativeFile file) {
 		String path = target(file);
-		Optional<String> own = node.filter(known -> path.equals(COROSYNC_CONF)).flatMap(known -> known.file(path));
-		if (own.isEmpty() || !file.secrets().isEmpty()) {
+		Optional<String> text = node.flatMap(known -> known.file(path))
+				.flatMap(own -> FileMeaning.edit(path, own, file.content().text()));
+		if (text.isEmpty() || !file.secrets().isEmpty() || !(file instanceof NativeFile.Whole)) {
 			return file;
 		}
-		TracedText edited = new TracedWriter().put(new Origin.Default(cluster.design(), "the node's file"),
-				CorosyncLayout.edit(own.get(), file.content().text())).finish();
+		TracedText edited = new TracedWriter().put(new Origin.Default(cluster.design(), "the node's file"), text.get())
+				.finish();
 		return new NativeFile.Whole(file.path(), node.get().mode(path).orElse(file.mode()), file.syntax(), edited,
 				file.node());
 	}

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -14,6 +15,7 @@ import org.clusterwright.formats.drbd.DrbdConf;
 import org.clusterwright.formats.drbd.DrbdParser;
 import org.clusterwright.formats.firewalls.FirewalldZones;
 import org.clusterwright.formats.guests.LibvirtDomains;
+import org.clusterwright.formats.hosts.HostsLayout;
 import org.clusterwright.formats.ifcfg.Ifcfg;
 import org.clusterwright.formats.ifcfg.IfcfgParser;
 import org.clusterwright.formats.ifupdown.InterfacesFile;
@@ -31,6 +33,8 @@ import org.clusterwright.model.netplan.NetplanText;
 
 /** Tells whether two versions of a file say the same to the program that reads it. */
 public final class FileMeaning {
+	private static final String COROSYNC_CONF = "/etc/corosync/corosync.conf";
+	private static final String HOSTS = "/etc/hosts";
 	/** Those in which the order of the settings means nothing. */
 	private static final List<Kind> BY_FACTS = List.of(new Kind(new DrbdConf(), new DrbdParser()),
 			new Kind(new InterfacesFile(), new InterfacesParser()), new Kind(new Keyfiles(), new IniParser()),
@@ -56,9 +60,9 @@ public final class FileMeaning {
 	public static boolean isSame(String path, String found, String wanted) {
 		if (found.equals(wanted)) {
 			return true;
-		} else if (path.equals("/etc/corosync/corosync.conf")) {
+		} else if (path.equals(COROSYNC_CONF)) {
 			return CorosyncLayout.edit(found, wanted).equals(found);
-		} else if (path.equals("/etc/hosts")) {
+		} else if (path.equals(HOSTS)) {
 			return lookups(found).equals(lookups(wanted));
 		} else if (path.startsWith(NetplanDevice.DIRECTORY + "/")) {
 			return NetplanText.isSame(found, wanted);
@@ -68,6 +72,16 @@ public final class FileMeaning {
 		return BY_FACTS.stream().filter(kind -> kind.format.wants(path)).limit(1)
 				.anyMatch(kind -> kind.reader.read(found).errors().isEmpty()
 						&& haveSameFacts(facts(kind.format, path, found), facts(kind.format, path, wanted)));
+	}
+
+	/** The settings of {@code wanted} in the layout of {@code own}. Empty if this kind of file is only replaced. */
+	public static Optional<String> edit(String path, String own, String wanted) {
+		return switch (path) {
+			case COROSYNC_CONF -> Optional.of(CorosyncLayout.edit(own, wanted));
+			case HOSTS -> Stream.of(own, HostsLayout.edit(own, wanted)).filter(text -> isSame(path, text, wanted))
+					.findFirst();
+			default -> Optional.empty();
+		};
 	}
 
 	private static Map<String, List<String>> facts(ImportableFormat format, String path, String text) {

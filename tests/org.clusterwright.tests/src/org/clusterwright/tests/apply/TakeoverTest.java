@@ -110,6 +110,14 @@ class TakeoverTest {
 	}
 
 	@Test
+	void aNewHostIsOneLine() throws IOException {
+		Proposal proposal = plan(edited(imported(), MANAGES, MANAGES + ", hosts\n    host backup 192.168.10.99"));
+		assertEquals(cluster.sections("node1").get("file /etc/hosts") + "192.168.10.99 backup\n",
+				proposal.design().text("node1", "/etc/hosts"));
+		assertEquals("Every step can be undone.", proposal.plan().undoSentence());
+	}
+
+	@Test
 	void thePlanSaysWhatARollbackWouldLeave() throws IOException {
 		String text = imported();
 		cluster.editAll("file /etc/hostname", "(?s).+", "");

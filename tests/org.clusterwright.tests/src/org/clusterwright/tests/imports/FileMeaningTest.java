@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Optional;
+
 import org.clusterwright.formats.corosync.CorosyncLayout;
 import org.clusterwright.formats.stacks.FileMeaning;
 import org.junit.jupiter.api.Test;
@@ -80,6 +82,14 @@ class FileMeaningTest {
 				hosts));
 		assertFalse(FileMeaning.isSame("/etc/hosts", "10.0.0.1 a a.example.com\n10.0.0.2 b\n10.0.0.3 b\n", hosts));
 		assertFalse(FileMeaning.isSame("/etc/hosts", "10.0.0.1 a.example.com a\n10.0.0.3 b\n10.0.0.2 b\n", hosts));
+	}
+
+	@Test
+	void hostsAreEditedWhereTheyDiffer() {
+		String own = "# ours\n10.0.0.1\ta  # first\n10.0.0.9 vip   # ticket 411\n10.0.0.7 gone\n";
+		assertEquals(Optional.of("# ours\n10.0.0.1\ta  # first\n10.0.0.8 vip   # ticket 411\n10.0.0.2 b\n"),
+				FileMeaning.edit("/etc/hosts", own, "# a\n10.0.0.1 a\n10.0.0.2 b\n10.0.0.8 vip\n"));
+		assertEquals(Optional.empty(), FileMeaning.edit("/etc/hosts", "10.0.0.1 a\n", "10.0.0.2 a\n10.0.0.1 a\n"));
 	}
 
 	@Test
