@@ -130,7 +130,7 @@ class PacemakerImportTest {
 	@Test
 	void aRootHasItsCibBelowVar() throws IOException {
 		write("var/lib/pacemaker/cib/cib.xml", CIB);
-		write("etc/os-release", "ID=ubuntu\n");
+		write("etc/os-release", "ID=ubuntu\nVERSION_ID=24.04\n");
 		String design = DesignImportTest.read(directory).text();
 		assertTrue(design.contains("stack ubuntu2404") && design.contains("group web"), design);
 	}
@@ -141,8 +141,8 @@ class PacemakerImportTest {
 			os-release     | ID=debian~VERSION_ID="12" | debian12
 			os-release     | ID=ubuntu~ID_LIKE=debian~VERSION_ID="24.04" | ubuntu2404
 			os-release     | ID=rocky~VERSION_ID="10.1" | el10
-			os-release     | ID=fedora~VERSION_ID=42   | el10
-			os-release     | ID=debian~VERSION_ID="14" | debian13
+			os-release     | ID=fedora~VERSION_ID=42   | other
+			os-release     | ID=debian~VERSION_ID="14" | other
 			sysinfo.txt    | Distribution: Description: Ubuntu 24.04.3 LTS | ubuntu2404
 			debian_version | 13.1                      | debian13
 			debian_version | trixie/sid                | debian12
