@@ -42,13 +42,13 @@ class StackRoomsTest {
 			"ui.editor.forms.pages.OverviewPage",
 			// They speak with machines of any stack, whose own answers say what runs there.
 			"core.logs.LogReader", "core.logs.OtherProblems", "core.status", "core.readers.Clustat", "core.runbook.RunbookStep",
-			"core.imports.ConnectedCluster", "core.imports.ReadMachine", "core.imports.SshSource",
+			"core.imports.ConnectedCluster", "core.imports.ReadMachine", "core.imports.SshSource", "formats.stacks.OtherSystem",
 			// What apply and drift do on rhcs3, and the facts by which they choose that.
 			"apply.plan.CmanHealth", "apply.plan.RgmanagerResource", "apply.plan.RgmanagerState", "apply.plan.RgmanagerSteps", "apply.plan.RgmanagerWatch",
 			"apply.plan.CmanSteps", "apply.drift.CmanDrift", "apply.state.ClusterSoftware",
 			"apply.operate.ClustatReader", "apply.operate.RgmanagerActions",
 			// They offer the old algorithms of EL6's sshd.
-			"remote.Algorithms", "remote.ConnectFailure", "remote.ui.cluster", "core.live.ClusterLogin", "core.live.LoginChoices", "core.cli.NodeLogin", "core.cli.Ssh");
+			"remote.Algorithms", "remote.ConnectFailure", "remote.ui.cluster", "remote.ui.connect.ClusterVisit", "core.live.ClusterLogin", "core.live.LoginChoices", "core.cli.NodeLogin", "core.cli.Ssh");
 	private static final Pattern PROGRAMS = Pattern.compile("(?i)(?<![a-z_])(cman|rgmanager|clvmd|ricci|modclusterd|chkconfig|el6)(?![a-z])|/etc/(rc\\.d/)?init\\.d|cluster\\.conf|obliterate-peer");
 	/** They map a stack's name to its parts. */
 	private static final List<String> REGISTRIES = List.of("model.stack", "formats.stacks", "formats.osrelease", "core.export.Manuals", "core.migrate.Departure");
