@@ -27,6 +27,7 @@ public final class EffectiveCluster {
 	private final boolean hidesStated;
 	private EffectiveCluster withoutStated;
 	private List<EffectiveNode> nodes;
+	private List<Effective<String>> managed;
 	private Map<Node, EffectiveNode> byDesign;
 
 	/** {@code stack} is the one that the design is for, as {@code model.stack.Stacks} knows. */
@@ -86,8 +87,10 @@ public final class EffectiveCluster {
 		if (part.needsSystem() && !stack().name().hasSystem()) {
 			return false;
 		}
-		List<Effective<String>> listed = Settings.list(design, ManagedPart.KEY);
-		return listed.isEmpty() || listed.stream().anyMatch(word -> word.value().equals(part.word()));
+		if (managed == null) {
+			managed = Settings.list(design, ManagedPart.KEY);
+		}
+		return managed.isEmpty() || managed.stream().anyMatch(word -> word.value().equals(part.word()));
 	}
 
 	/** The parts that the design only describes. */

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.ValueType;
@@ -91,7 +92,13 @@ public final class Guests {
 
 	/** Whether the design has nothing but the name of a guest that the cluster manages. Its definition on the nodes must not be replaced. */
 	public boolean isOnlyNamed(Guest guest) {
-		return guest.getStatements().isEmpty() && cluster.services().all().stream().anyMatch(s -> s.isVm() && s.name().value().equals(guest.getName()));
+		return guest.getStatements().isEmpty() && cluster.theme(ManagedNames.class, () -> new ManagedNames(cluster.services()
+				.all().stream().filter(EffectiveService::isVm).map(s -> s.name().value()).collect(Collectors.toSet())))
+				.names().contains(guest.getName());
+	}
+
+	/** Checks ask for every guest, so the names are collected once. */
+	private record ManagedNames(Set<String> names) {
 	}
 
 	/** The guest that uses a DRBD resource directly. */
