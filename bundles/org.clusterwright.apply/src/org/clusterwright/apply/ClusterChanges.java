@@ -91,6 +91,7 @@ public final class ClusterChanges implements AutoCloseable {
 	private final Place place;
 	private final Optional<Path> designFile;
 	private Set<Skip> skipped = Set.of();
+	private List<String> without = List.of();
 	private String copy = "";
 
 	/** @param designFile identifies the practice cluster, whose simulated hardware follows the design */
@@ -104,6 +105,15 @@ public final class ClusterChanges implements AutoCloseable {
 	/** Leaves these out of all later plans. */
 	public void skip(Set<Skip> more) {
 		skipped = Set.copyOf(more);
+	}
+
+	/** Goes without these nodes and fence devices from now on. They are not asked. */
+	public void leaveOut(List<String> names) {
+		without = List.copyOf(names);
+	}
+
+	private List<DesignNode> asked(Design design) {
+		return DesignNode.of(design.cluster()).stream().filter(node -> !without.contains(node.name())).toList();
 	}
 
 	/** Names the user's copy of the design for the journal, which tells their own applies from others' by it. */
@@ -129,9 +139,9 @@ public final class ClusterChanges implements AutoCloseable {
 			throws IOException {
 		Survey survey = new Survey(shells, place,
 				node -> Survey.onRealNodes(BuildProbe.questions(given, node, skipped)) + storageQuestions(given, node));
-		List<DesignNode> nodes = new ArrayList<>(DesignNode.of(given.cluster()));
+		List<DesignNode> nodes = new ArrayList<>(asked(given));
 		if (nodes.isEmpty()) {
-			throw new IOException("the design has no nodes");
+			throw new IOException(without.isEmpty() ? "the design has no nodes" : "--without leaves no node");
 		}
 		ClusterState state = survey.of(given, nodes, List.of());
 		if (state.nodes().isEmpty()) {
@@ -149,7 +159,7 @@ public final class ClusterChanges implements AutoCloseable {
 			nodes.addAll(leaving);
 			state = survey.of(given, nodes, oldPaths);
 		}
-		return new Draft.Inputs(design, previous, state, secrets, false, isRollback);
+		return new Draft.Inputs(design, previous, state.leavingOut(without), secrets, false, isRollback);
 	}
 
 	/** All that a precondition looks at, beside the basics. */
@@ -244,8 +254,8 @@ public final class ClusterChanges implements AutoCloseable {
 				.previous()),
 				proposal.rollback());
 		Survey fresh = new Survey(shells, place, node -> storageQuestions(design, node));
-		Preconditions checks = new Preconditions(design.nodeNames(),
-				() -> fresh.of(design, DesignNode.of(design.cluster()), List.of()));
+		Preconditions checks = new Preconditions(asked(design).stream().map(DesignNode::name).toList(),
+				() -> fresh.of(design, asked(design), List.of()));
 		Outcome outcome = new PlanRun(shells, proposal, progress, again, checks).run(() -> {
 			// The user may have taken a while to answer.
 			Proposal now = again.again();
@@ -278,6 +288,7 @@ public final class ClusterChanges implements AutoCloseable {
 	/** Whether an apply without steps has anything to write into the journal. */
 	public static boolean isRecorded(Proposal proposal) throws Refusal {
 		return proposal.state().lastEntry().filter(JournalEntry::isComplete).isPresent()
+				&& proposal.state().behind().isEmpty()
 				&& proposal.state().appliedDesign().equals(Optional.of(proposal.design().textWithoutPasswords()));
 	}
 
@@ -294,6 +305,17 @@ public final class ClusterChanges implements AutoCloseable {
 	/** Oldest first. */
 	public List<JournalEntry> history(Design design) throws IOException {
 		return Journal.entries(shells, reachable(design));
+	}
+
+	/** The applies and the operators' jobs, oldest first. */
+	public List<JournalEntry> historyWithJobs(Design design) throws IOException {
+		List<String> nodes = reachable(design);
+		List<JournalEntry> all = new ArrayList<>(Journal.entries(shells, nodes));
+		// The times are those of the users' machines, so they only say where a job goes.
+		for (JournalEntry job : Journal.jobs(shells, nodes)) {
+			all.add((int) all.stream().takeWhile(entry -> entry.started().compareTo(job.started()) <= 0).count(), job);
+		}
+		return all;
 	}
 
 	/** The text of the design of a journal entry. */

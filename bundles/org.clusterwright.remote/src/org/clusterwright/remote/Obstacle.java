@@ -31,7 +31,8 @@ public enum Obstacle {
 		return this == SILENT || this == CLOSED;
 	}
 
-	static Obstacle of(IOException failure) {
+	/** What has made a connection fail. */
+	public static Obstacle of(IOException failure) {
 		return switch (failure) {
 			case LoginException e -> e.obstacle();
 			case UnreachedException e -> e.obstacle();

@@ -23,7 +23,7 @@ public final class CibEdits {
 		return id.startsWith(BAN_PREFIX) || id.endsWith(CibMerge.STOP_SUFFIX);
 	}
 
-	static CibElement withConfiguration(CibElement cib, CibElement configuration) {
+	public static CibElement withConfiguration(CibElement cib, CibElement configuration) {
 		CibElement changed = cib.withoutChildren();
 		changed.add(configuration);
 		changed.add(cib.section("status").copy());

@@ -33,7 +33,7 @@ final class Application implements Progress {
 	private static final Map<Consent, String> CONSENT_FLAGS = Map.of(Consent.OUTAGE, "--allow-outage",
 			Consent.DESTROYED_DATA, "--destroy-data", Consent.DELETED_SERVICE, "--allow-delete", Consent.UNDONE_CHANGE,
 			"--allow-undo");
-	static final Set<String> OPTIONS = Set.of(Session.SECRETS, Session.SKIP, BREAK_LOCK);
+	static final Set<String> OPTIONS = Set.of(Session.SECRETS, Session.SKIP, Session.WITHOUT, BREAK_LOCK);
 	static final Set<String> FLAGS = Stream.concat(Stream.of(YES, PlanPrinter.DIFF), CONSENT_FLAGS.values().stream())
 			.collect(Collectors.toUnmodifiableSet());
 	static final String HELP = """

@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.core.extension.Command;
 import org.clusterwright.core.extension.Invocation;
+import org.clusterwright.model.text.WordList;
 
 /** Lists who applied what, and when. */
 final class HistoryCommand implements Command {
@@ -31,7 +33,7 @@ final class HistoryCommand implements Command {
 	@Override
 	public String details() {
 		return """
-				Reads the journal that the nodes keep, oldest entry first. Times are in UTC.
+				Reads the journal that the nodes keep, oldest entry first, with the jobs of operate. Times are in UTC.
 				  --design N     print the design of entry N instead
 				  --json         print the entries, with their steps, as one JSON object
 				""" + Session.SUDO_HELP;
@@ -60,7 +62,7 @@ final class HistoryCommand implements Command {
 		Optional<Integer> number = number(call, DESIGN);
 		return Session.run(call, session -> {
 			if (number.isEmpty()) {
-				list(session, session.changes().history(session.design()));
+				list(session, session.changes().historyWithJobs(session.design()));
 				return ChangeCommands.OK;
 			}
 			String text = session.changes().designOf(session.design(), number.get());
@@ -73,14 +75,18 @@ final class HistoryCommand implements Command {
 	}
 
 	private static void list(Session session, List<JournalEntry> entries) {
-		session.json().add("entries", new Gson().toJsonTree(entries));
+		entries.stream().collect(Collectors.partitioningBy(entry -> !entry.job().isEmpty()))
+				.forEach((isJob, part) -> session.json().add(isJob ? "jobs" : "entries", new Gson().toJsonTree(part)));
 		if (entries.isEmpty()) {
 			session.say("Nothing has been applied to " + session.place() + " " + session.design().name() + " yet.");
 		}
 		for (JournalEntry entry : entries) {
-			session.say("%3d  %s  %s  version %d  %s%s".formatted(entry.number(), entry.started(), entry.who(),
-					entry.designVersion(), entry.outcome(), entry.rollback() == 0 ? "" : "  rollback to "
-					+ entry.rollback()));
+			String heading = !entry.job().isEmpty() ? "job  " + entry.started() + "  " + entry.who()
+					: "%3d  %s  %s  version %d".formatted(entry.number(), entry.started(), entry.who(),
+							entry.designVersion());
+			session.say(heading + "  " + entry.outcome()
+					+ (entry.rollback() == 0 ? "" : "  rollback to " + entry.rollback())
+					+ (entry.without().isEmpty() ? "" : "  without " + WordList.of(entry.without())));
 			session.say("     " + entry.summary());
 			entry.moreChanges().forEach(change -> session.say("       " + change));
 			entry.undone().forEach(work -> session.say("     " + work));

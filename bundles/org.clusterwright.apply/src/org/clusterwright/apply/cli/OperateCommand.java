@@ -25,6 +25,9 @@ final class OperateCommand implements Command {
 	private static final String ALLOW_OUTAGE = "--allow-outage";
 	private static final String DESTROY_DATA = "--destroy-data";
 	private static final String BREAK_LOCK = "--break-lock";
+	private static final String COMMAND = "--command";
+	private static final String ALONE = "--alone";
+	private static final String NODE_IS_OFF = "--node-is-off";
 
 	@Override
 	public String name() {
@@ -38,7 +41,7 @@ final class OperateCommand implements Command {
 
 	@Override
 	public String purpose() {
-		return "list the running services; move, stop or clean up one; put a node in standby";
+		return "list, move and restart services; update, stop, start and fence nodes";
 	}
 
 	@Override
@@ -51,18 +54,30 @@ final class OperateCommand implements Command {
 				  standby NODE               empty the node; unstandby NODE brings it back
 				  maintenance on|off [NAME]  for the cluster, a node or a service
 				  enable SERVICE             let it run; disable SERVICE stops it
+				  restart SERVICE            stop it and start it, with all that depends on it
+				  ban SERVICE [NODE]         keep it off a node until it is cleared
 				  cleanup [NAME]             forget the failures of the cluster, a node or a service
 				  clear SERVICE              delete the moves and bans that others have left
 				  check-fencing [DEVICE]     ask the fence devices for their status; nothing is switched
 				  split-brain RESOURCE       show each copy of a DRBD resource; with --discard, recover
 				  read-only [on|off]         refuse actions, apply and rollback on this cluster, for this user
+				These jobs take the lock and go into the history. To resume one, run it again. See docs/jobs.md.
+				  update [NODE]              empty, update, reboot and bring back one node at a time
+				  reboot NODE                the same without the update
+				  stop [NODE]                stop the cluster there, or everywhere; start [NODE] starts it
+				  fence NODE                 have the cluster cut its power
+				  confirm-fenced NODE        tell the cluster that you have cut its power
 				A SERVICE is a service or guest of the design, or the ID of any resource.
 				  --dry-run      only show the commands and the prediction
-				  --yes          do not ask. This covers neither of the next two.
+				  --yes          do not ask. This covers none of the next four.
 				  --allow-outage  agree that a service which the action does not name stops, or that a node is fenced
 				  --destroy-data  agree to losing the changes of the node that --discard names
+				  --alone        agree to starting without the nodes that are down, whose data may be newer
+				  --node-is-off  vouch that the node of confirm-fenced has no power
+				  --command TEXT  what update runs on each node, as root, in place of apt-get or dnf
+				  --without LIST  the nodes and fence devices that a job goes without, separated by commas
 				  --discard NODE  the node whose changes a split brain loses
-				  --break-lock ID  first remove the lock of an apply that has died
+				  --break-lock ID  first remove the lock of an apply or a job that has died
 				  --skip macs    do not check the nodes' MAC addresses
 				  --json         print one JSON object; the log goes to standard error
 				Exit codes: 0 done, or nothing to do; 1 refused or failed; 2 usage or I/O error.
@@ -71,12 +86,12 @@ final class OperateCommand implements Command {
 
 	@Override
 	public Set<String> optionsWithValue() {
-		return Set.of(DISCARD, BREAK_LOCK, Session.SKIP);
+		return Set.of(DISCARD, BREAK_LOCK, COMMAND, Session.SKIP, Session.WITHOUT);
 	}
 
 	@Override
 	public Set<String> flags() {
-		return Set.of(YES, DRY_RUN, ALLOW_OUTAGE, DESTROY_DATA);
+		return Set.of(YES, DRY_RUN, ALLOW_OUTAGE, DESTROY_DATA, ALONE, NODE_IS_OFF);
 	}
 
 	@Override
@@ -93,6 +108,9 @@ final class OperateCommand implements Command {
 		List<String> words = call.operands().subList(1, call.operands().size());
 		if (call.value(DISCARD).isPresent() && words.indexOf(Kind.SPLIT_BRAIN.word()) != 0) {
 			throw call.usageError(DISCARD + " is only for split-brain");
+		}
+		if (call.value(COMMAND).filter(text -> text.isBlank() || words.indexOf(Kind.UPDATE.word()) != 0).isPresent()) {
+			throw call.usageError(COMMAND + " is only for update, and must not be empty");
 		}
 		Session.Work work;
 		if (words.isEmpty() || words.equals(List.of("list"))) {
@@ -135,19 +153,19 @@ final class OperateCommand implements Command {
 				.findFirst().orElseThrow(() -> call.usageError(words.getFirst().equals("maintenance")
 						? "maintenance takes on or off" : "unknown action " + action));
 		List<String> names = words.subList(length, words.size());
-		boolean isForNode = kind == Kind.STANDBY || kind == Kind.UNSTANDBY;
-		boolean needsName = !Set.of(Kind.MAINTENANCE_ON, Kind.MAINTENANCE_OFF, Kind.CLEANUP, Kind.CHECK_FENCING)
-				.contains(kind);
+		boolean isForNode = kind == Kind.STANDBY || kind == Kind.UNSTANDBY || kind.isJob();
+		boolean needsName = !Set.of(Kind.MAINTENANCE_ON, Kind.MAINTENANCE_OFF, Kind.CLEANUP, Kind.CHECK_FENCING,
+				Kind.UPDATE, Kind.STOP, Kind.START).contains(kind);
 		// An empty shell variable must not turn an action on one service into one on the whole cluster.
 		if (needsName && names.isEmpty() || names.contains("")) {
 			throw call.usageError(action + " needs the name of a "
 					+ (isForNode ? "node" : kind == Kind.SPLIT_BRAIN ? "DRBD resource" : "service"));
 		}
-		if (names.size() > (kind == Kind.MOVE ? 2 : 1)) {
+		if (names.size() > (kind == Kind.MOVE || kind == Kind.BAN ? 2 : 1)) {
 			throw call.usageError("unexpected " + names.getLast() + " after " + action);
 		}
 		String first = names.isEmpty() ? "" : names.getFirst();
-		return isForNode ? new Request(kind, "", first)
+		return isForNode ? new Request(kind, "", first, call.value(COMMAND).orElse(""), Session.without(call))
 				: new Request(kind, first, names.size() > 1 ? names.get(1) : call.value(DISCARD).orElse(""));
 	}
 
@@ -177,7 +195,7 @@ final class OperateCommand implements Command {
 			throw new Refusal(String.join("\n", plan.obstacles()) + (plan.destroysData() && request.node().isEmpty()
 					&& !plan.facts().isEmpty() ? "\nTo recover, name that node with " + DISCARD + " NODE." : ""));
 		}
-		if (plan.steps().isEmpty() || call.has(DRY_RUN)) {
+		if (!plan.canRun() || call.has(DRY_RUN)) {
 			return ChangeCommands.OK;
 		}
 		confirm(session, plan);
@@ -190,10 +208,17 @@ final class OperateCommand implements Command {
 
 	private static void confirm(Session session, ActionPlan plan) throws Refusal {
 		Invocation call = session.call();
-		List<String> lacking = Stream.of(plan.isOutage() ? ALLOW_OUTAGE : "", plan.destroysData() ? DESTROY_DATA : "")
-				.filter(flag -> !flag.isEmpty() && !call.has(flag)).toList();
-		if (!lacking.isEmpty()) {
-			String what = plan.destroysData() ? "destroys data" : "is an outage";
+		List<String> lacking = Stream.of(plan.isOutage() ? ALLOW_OUTAGE : "", plan.destroysData() ? DESTROY_DATA : "",
+				plan.startsAlone() ? ALONE : "").filter(flag -> !flag.isEmpty() && !call.has(flag)).toList();
+		String node = plan.request().node();
+		if (plan.confirmsFencing() && !call.has(NODE_IS_OFF)) {
+			if (call.ask("If you have seen that " + node + " has no power, type its name: ", false)
+					.filter(name -> name.strip().equals(node)).isEmpty()) {
+				throw new Refusal("this needs " + NODE_IS_OFF + ", or the node's name typed. Nothing was changed");
+			}
+		} else if (!lacking.isEmpty()) {
+			String what = plan.destroysData() ? "destroys data"
+					: plan.startsAlone() ? "starts without all nodes" : "is an outage";
 			if (call.ask("This " + what + " on " + session.place() + ". To go on, type the cluster's name: ", false)
 					.filter(name -> name.strip().equals(plan.cluster())).isEmpty()) {
 				throw new Refusal("this " + what + ", which needs " + String.join(" and ", lacking)

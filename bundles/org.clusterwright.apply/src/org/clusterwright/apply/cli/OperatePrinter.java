@@ -1,11 +1,15 @@
 package org.clusterwright.apply.cli;
 
+import com.google.gson.Gson;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
-
+import org.clusterwright.apply.PlanJson;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.operate.ActionPlan;
 import org.clusterwright.apply.operate.ActionResult;
@@ -13,11 +17,6 @@ import org.clusterwright.apply.operate.ResourceList;
 import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceRow;
 import org.clusterwright.core.status.PlannedCluster;
-
-import com.google.gson.Gson;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 
 /** What operate prints, as text and as JSON. */
 final class OperatePrinter {
@@ -77,9 +76,12 @@ final class OperatePrinter {
 		json.add("changes", array(plan.changes(), OperatePrinter::change));
 		json.add("cautions", tree(plan.warnings()));
 		json.add("obstacles", tree(plan.obstacles()));
+		plan.job().ifPresent(job -> json.add("jobSteps", PlanJson.of(job).get("steps")));
+		json.add("lock", new Gson().toJsonTree(plan.lock().orElse(null)));
+		json.addProperty("startsAlone", plan.startsAlone());
 		json.addProperty("outage", plan.isOutage());
 		json.addProperty("destroysData", plan.destroysData());
-		json.addProperty("outcome", !plan.obstacles().isEmpty() ? "refused" : plan.steps().isEmpty() ? "unchanged"
+		json.addProperty("outcome", !plan.obstacles().isEmpty() ? "refused" : !plan.canRun() ? "unchanged"
 				: "not-run");
 		out.accept(cluster() + ": " + plan.request().title());
 		section("Now", plan.facts(), out);

@@ -48,7 +48,7 @@ final class PlanCommand implements Command {
 
 	@Override
 	public Set<String> optionsWithValue() {
-		return Set.of("-o", Session.SECRETS, Session.SKIP);
+		return Set.of("-o", Session.SECRETS, Session.SKIP, Session.WITHOUT);
 	}
 
 	@Override

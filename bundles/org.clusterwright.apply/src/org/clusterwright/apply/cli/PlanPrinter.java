@@ -30,6 +30,7 @@ final class PlanPrinter {
 		PlanJson.of(plan).entrySet().forEach(member -> session.json().add(member.getKey(), member.getValue()));
 		Optional<Lock> lock = proposal.state().lock();
 		Optional<JournalEntry> unfinished = proposal.state().lastEntry().filter(entry -> !entry.isComplete());
+		session.json().add("without", new Gson().toJsonTree(proposal.state().without()));
 		session.json().add("lock", new Gson().toJsonTree(lock.orElse(null)));
 		session.json().add("unfinished", new Gson().toJsonTree(unfinished.orElse(null)));
 		out.accept(session.place() + " " + plan.cluster() + ", design version " + proposal.design().cluster().version()

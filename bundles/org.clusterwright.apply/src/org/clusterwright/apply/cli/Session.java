@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +33,9 @@ import org.clusterwright.remote.SshQuestions;
 final class Session {
 	static final String SECRETS = "--secrets";
 	static final String SKIP = "--skip";
+	static final String WITHOUT = "--without";
 	static final String PLANNING_HELP = """
+			  --without LIST  go on without these nodes or fence devices, if the change is safe without them
 			  --skip LIST    neither check nor change these, separated by commas: macs, packages, storage, system, dns
 			  --secrets F    new values for secrets, as NAME=VALUE lines (mode 0600); also CLUSTERWRIGHT_SECRET_NAME.
 			                 The others stay as the cluster has them.
@@ -64,6 +67,7 @@ final class Session {
 		changes = new ClusterChanges(language, node -> isAddress ? shell(call.link(node.name()))
 				: shell(call.host(name, node)), place(), file.filter(f -> call.value("-F").isEmpty()));
 		changes.skip(skipped(call));
+		changes.leaveOut(without(call));
 		file.ifPresent(changes::setCopy);
 		json.addProperty("place", place().name().toLowerCase(Locale.ROOT));
 	}
@@ -76,6 +80,15 @@ final class Session {
 							+ word)));
 		}
 		return skipped;
+	}
+
+	static List<String> without(Invocation call) throws IOException {
+		List<String> names = call.value(WITHOUT).map(list -> List.of(list.strip().split("\\s*,\\s*", -1)))
+				.orElse(List.of());
+		if (names.contains("")) {
+			throw call.usageError(WITHOUT + " takes the names of nodes or fence devices, separated by commas");
+		}
+		return names;
 	}
 
 	static String operand(Invocation call) throws IOException {

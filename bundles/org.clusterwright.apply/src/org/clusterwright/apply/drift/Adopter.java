@@ -63,7 +63,7 @@ final class Adopter {
 
 	/** Whether every node is a member, and has shown its configuration. */
 	boolean isComparable() {
-		return first.members().size() == design().nodeNames().size()
+		return first.members().size() == first.draft().nodes().size()
 				&& (!design().software().hasCib() || inputs.state().cib().isPresent());
 	}
 

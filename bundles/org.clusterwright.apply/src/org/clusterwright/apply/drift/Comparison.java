@@ -58,8 +58,8 @@ final class Comparison {
 		List<NodeState> nodes = new ArrayList<>(state.nodes());
 		design.nodeNames().stream().filter(name -> state.node(name).isEmpty())
 				.forEach(name -> nodes.add(new NodeState(name, Map.of())));
-		return new Draft(new Draft.Inputs(design, inputs.previous(), new ClusterState(nodes, state.unreachable()),
-				SecretSource.NONE, false, false));
+		return new Draft(new Draft.Inputs(design, inputs.previous(),
+				new ClusterState(nodes, state.unreachable(), state.without()), SecretSource.NONE, false, false));
 	}
 
 	private void checkIdentity(ClusterState state) throws Refusal {

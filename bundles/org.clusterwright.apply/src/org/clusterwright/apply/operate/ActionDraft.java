@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ResourceChange;
+import org.clusterwright.apply.job.JobPlanner;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.operate.ActionPlan.Step;
@@ -41,6 +41,7 @@ final class ActionDraft {
 	/** Whether other services change only after the command has returned. */
 	boolean hasFollowers;
 	Optional<ResourceList> predicted = Optional.empty();
+	Optional<JobPlanner.Result> job = Optional.empty();
 	private final Map<String, ResourceList> lists = new LinkedHashMap<>();
 
 	ActionDraft(Design design, ClusterState state, Shells shells, Request request) {
@@ -137,6 +138,8 @@ final class ActionDraft {
 
 	ActionPlan build() {
 		return new ActionPlan(request, design.name(), List.copyOf(facts), List.copyOf(steps), List.copyOf(changes),
-				List.copyOf(effects), List.copyOf(warnings), List.copyOf(obstacles), isOutage, answering());
+				List.copyOf(effects), List.copyOf(warnings), List.copyOf(obstacles), isOutage, answering(),
+				job.map(planned -> planned.proposal().plan()), job.filter(JobPlanner.Result::startsAlone).isPresent(),
+				state.lock());
 	}
 }

@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-
 import org.clusterwright.apply.cib.ResourceChange;
+import org.clusterwright.apply.state.Lock;
+import org.clusterwright.apply.step.ChangePlan;
 
 /**
  * An action before it is run: its commands, and what they are expected to do.
@@ -17,10 +18,12 @@ import org.clusterwright.apply.cib.ResourceChange;
  * @param obstacles why it is refused
  * @param isOutage  whether it stops a service that the request does not name, or fences a node
  * @param nodes     those that have answered
+ * @param job       the steps of a job. {@code steps} then has their plain commands, and {@code effects} their outline.
+ * @param startsAlone whether it starts the cluster without some of its nodes, which needs its own consent
  */
 public record ActionPlan(Request request, String cluster, List<String> facts, List<Step> steps,
 		List<ResourceChange> changes, List<String> effects, List<String> warnings, List<String> obstacles,
-		boolean isOutage, List<String> nodes) {
+		boolean isOutage, List<String> nodes, Optional<ChangePlan> job, boolean startsAlone, Optional<Lock> lock) {
 	/**
 	 * Commands for one node. They stop at the first that fails.
 	 *
@@ -37,8 +40,13 @@ public record ActionPlan(Request request, String cluster, List<String> facts, Li
 		return request.kind() == Request.Kind.SPLIT_BRAIN;
 	}
 
+	/** Whether the user has to vouch that the request's node has no power. */
+	public boolean confirmsFencing() {
+		return request.kind() == Request.Kind.CONFIRM_FENCED;
+	}
+
 	public boolean canRun() {
-		return obstacles.isEmpty() && !steps.isEmpty();
+		return obstacles.isEmpty() && job.map(plan -> !plan.steps().isEmpty()).orElse(!steps.isEmpty());
 	}
 
 	/** As they would be typed, after the prompt of their node. */

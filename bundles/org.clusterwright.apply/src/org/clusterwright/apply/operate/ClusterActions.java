@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.clusterwright.apply.job.Job;
+import org.clusterwright.apply.job.JobPlanner;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.plan.IdentityCheck;
@@ -16,6 +18,7 @@ import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.state.Survey;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.core.live.DesignNode;
+import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.core.status.PlannedCluster.Replica;
 import org.clusterwright.core.write.SecretSource;
 
@@ -54,8 +57,16 @@ public final class ClusterActions {
 	}
 
 	/** Changes nothing. Why the action is refused is in the plan. */
-	public ActionPlan plan(Request request) throws IOException {
-		return plan(request, design.nodeNames()).draft().build();
+	public ActionPlan plan(Request given) throws IOException {
+		Request request = !given.kind().isJob() || given.node().isEmpty() ? given : new Request(given.kind(), "",
+				PlannedCluster.of(design.cluster()).called(given.node()), given.command(), given.without());
+		// A node that is to be fenced may let us in and then hang.
+		return plan(request, design.nodeNames().stream().filter(node -> !request.without().contains(node)
+				&& !(isFencing(request) && node.equals(request.node()))).toList()).draft().build();
+	}
+
+	private static boolean isFencing(Request request) {
+		return request.job().filter(Job::isFencing).isPresent();
 	}
 
 	/**
@@ -75,6 +86,10 @@ public final class ClusterActions {
 				|| plan.isOutage() != shown.isOutage()) {
 			throw new Refusal("The cluster has changed since the prediction, so nothing was done. Try again.");
 		}
+		if (plan.job().isPresent()) {
+			JobAction job = new JobAction(now.draft());
+			return job.run(() -> survey(plan.request(), job.nodes()).state, log);
+		}
 		return now.fencing().isPresent() ? now.fencing().get().run(log)
 				: new ActionRun(now.draft(), log).run(now.splitBrain());
 	}
@@ -82,7 +97,8 @@ public final class ClusterActions {
 	private ActionDraft survey(Request request, List<String> nodes) throws IOException {
 		// No question about storage: LVM's commands hang on a suspended DRBD device.
 		String more = Skip.asSection(skipped) + DrbdCopy.SCRIPT
-				+ (design.software().hasCib() ? "" : ResourceList.SCRIPT);
+				+ (design.software().hasCib() ? "" : ResourceList.SCRIPT)
+				+ request.job().map(JobPlanner::questions).orElse("");
 		ClusterState state = new Survey(shells, mark.place(), node -> more).of(design,
 				DesignNode.of(design.cluster()).stream().filter(node -> nodes.contains(node.name())).toList(),
 				List.of());
@@ -116,11 +132,14 @@ public final class ClusterActions {
 		Optional<FenceDeviceCheck> fencing = Optional.empty();
 		Optional<SplitBrain> splitBrain = Optional.empty();
 		mark.refusal().ifPresent(draft.obstacles::add);
-		draft.state.lock().ifPresent(lock -> draft.obstacles.add("An apply is under way. " + lock.sentence()));
+		draft.state.lock().ifPresent(lock -> (isFencing(request) ? draft.warnings : draft.obstacles)
+				.add("An apply or a job is under way. " + lock.sentence()));
 		draft.state.unreachable().forEach((node, why) -> draft.warnings.add(node + " cannot be reached: " + why));
 		try {
 			checkIdentity(draft.state);
-			if (request.kind() == Request.Kind.SPLIT_BRAIN) {
+			if (request.kind().isJob()) {
+				new JobAction(draft).plan(request.job().orElseThrow());
+			} else if (request.kind() == Request.Kind.SPLIT_BRAIN) {
 				splitBrain = Optional.of(new SplitBrain(draft));
 				splitBrain.get().plan();
 			} else if (!design.software().hasCib()) {
@@ -130,6 +149,8 @@ public final class ClusterActions {
 				fencing.get().plan();
 			} else if (request.kind() == Request.Kind.MOVE) {
 				new PacemakerMove(draft).plan();
+			} else if (request.kind() == Request.Kind.RESTART) {
+				new PacemakerRestart(draft).plan();
 			} else {
 				new PacemakerActions(draft).plan();
 			}
@@ -137,7 +158,7 @@ public final class ClusterActions {
 			draft.obstacles.add(refusal.getMessage());
 			draft.steps.clear();
 		}
-		if (Set.of(Request.Kind.MOVE, Request.Kind.STANDBY).contains(request.kind())) {
+		if (Set.of(Request.Kind.MOVE, Request.Kind.BAN, Request.Kind.STANDBY).contains(request.kind())) {
 			warnOfReplication(draft);
 		}
 		return new Planned(draft, fencing, splitBrain);

@@ -51,7 +51,8 @@ final class PacemakerActions {
 		case MAINTENANCE_ON, MAINTENANCE_OFF -> maintenance(kind == Request.Kind.MAINTENANCE_ON);
 		case ENABLE -> enable();
 		case DISABLE -> disable();
-		case CLEAR -> clear();
+		case BAN -> ban();
+			case CLEAR -> clear();
 		case CLEANUP -> cleanup();
 		default -> throw new IllegalArgumentException(kind.name());
 		}
@@ -254,6 +255,27 @@ final class PacemakerActions {
 				.ifPresent(prediction -> subjects.stream().flatMap(r -> prediction.after().resource(r.id()).stream())
 						.filter(r -> !r.nodes().isEmpty()).forEach(r -> draft.warnings.add(r.name()
 								+ " will keep running. " + Hindrances.of(list, r, List.of()))));
+	}
+
+	private void ban() throws IOException {
+		draft.needQuorum();
+		Resource resource = list.top(draft.subjects().getFirst());
+		if (draft.request.node().isEmpty() && resource.activeNodes().size() != 1) {
+			throw new Refusal(resource.name() + " is " + resource.placement() + ". Name the node to ban it from.");
+		}
+		Node node = draft.node(draft.request.node().isEmpty() ? resource.activeNodes().getFirst()
+				: draft.request.node());
+		draft.request = new Request(Request.Kind.BAN, resource.name(), node.name());
+		String id = "cli-ban-" + resource.id() + "-on-" + node.uname();
+		if (!ids.containsKey(id)) {
+			// A promotable clone keeps its copy there, and with it the replication.
+			commands.add("crm_resource --ban --resource " + quote(resource.id()) + " --node " + quote(node.uname())
+					+ (resource.is(Mark.PROMOTABLE) ? PacemakerCommands.promoted(draft.design.cluster()) : ""));
+		}
+		String sentence = resource.name() + " is banned from " + node.name();
+		draft.goal(sentence, resource.id(), now -> now.constraints().stream().anyMatch(ban -> ban.id().equals(id)));
+		finish(sentence + " already.", List.of()).ifPresent(prediction -> draft.warnings.add("Until you clear the ban, "
+				+ resource.name() + " cannot fail over to " + node.name() + "."));
 	}
 
 	private void clear() throws IOException {

@@ -48,7 +48,7 @@ record Prediction(CibElement cib, List<ResourceChange> changes, ResourceList bef
 				list);
 	}
 
-	private static ResourceChange named(ActionDraft draft, ResourceChange change) {
+	static ResourceChange named(ActionDraft draft, ResourceChange change) {
 		return new ResourceChange(change.kind(), change.resource(), change.service(), change.isFenceDevice(),
 				change.from().stream().map(draft.planned::called).toList(),
 				change.to().stream().map(draft.planned::called).toList());
@@ -108,7 +108,7 @@ record Prediction(CibElement cib, List<ResourceChange> changes, ResourceList bef
 		return sentences;
 	}
 
-	private static String verb(ResourceChange change) {
+	static String verb(ResourceChange change) {
 		String from = WordList.of(change.from());
 		String to = WordList.of(change.to());
 		return switch (change.kind()) {

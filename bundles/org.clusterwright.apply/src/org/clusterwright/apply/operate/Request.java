@@ -1,22 +1,42 @@
 package org.clusterwright.apply.operate;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.clusterwright.apply.job.Job;
 
 /**
  * What an operator asks for.
  *
  * @param subject a service, guest or resource; the DRBD resource of a split brain; empty for a node or the cluster
  * @param node    the node to act on, to move to, or whose copy to discard; may be empty
+ * @param command what an update runs in place of the package manager; or empty
+ * @param without the nodes and fence devices that a job is to go without
  */
-public record Request(Kind kind, String subject, String node) {
+public record Request(Kind kind, String subject, String node, String command, List<String> without) {
 	public enum Kind {
 		MOVE, STANDBY, UNSTANDBY, MAINTENANCE_ON, MAINTENANCE_OFF, ENABLE, DISABLE, CLEANUP, CLEAR, CHECK_FENCING,
-		SPLIT_BRAIN;
+		SPLIT_BRAIN, RESTART, BAN, UPDATE, REBOOT, STOP, START, FENCE, CONFIRM_FENCED;
+
+		/** Whether it takes apply's lock and steps, and goes into the journal. */
+		public boolean isJob() {
+			return Stream.of(Job.Kind.values()).anyMatch(job -> job.name().equals(name()));
+		}
 
 		/** As it is typed. */
 		public String word() {
 			return name().toLowerCase(Locale.ROOT).replace("maintenance_", "maintenance ").replace('_', '-');
 		}
+	}
+
+	public Request(Kind kind, String subject, String node) {
+		this(kind, subject, node, "", List.of());
+	}
+
+	Optional<Job> job() {
+		return Optional.of(kind).filter(Kind::isJob)
+				.map(job -> new Job(Job.Kind.valueOf(job.name()), node, command, without));
 	}
 
 	public String title() {
@@ -27,7 +47,15 @@ public record Request(Kind kind, String subject, String node) {
 		case UNSTANDBY -> "Take " + what + " out of standby";
 		case MAINTENANCE_ON -> "Put " + what + " in maintenance mode";
 		case MAINTENANCE_OFF -> "Take " + what + " out of maintenance mode";
-		case ENABLE -> "Enable " + what;
+		case RESTART -> "Restart " + what;
+			case BAN -> "Ban " + subject + (node.isEmpty() ? "" : " from " + node);
+			case UPDATE -> "Update and reboot " + (node.isEmpty() ? "one node at a time" : node);
+			case REBOOT -> "Reboot " + what;
+			case STOP -> "Stop the cluster" + (node.isEmpty() ? "" : " on " + node);
+			case START -> "Start the cluster" + (node.isEmpty() ? "" : " on " + node);
+			case FENCE -> "Fence " + what;
+			case CONFIRM_FENCED -> "Confirm that " + what + " is off";
+			case ENABLE -> "Enable " + what;
 		case DISABLE -> "Disable " + what;
 		case CLEANUP -> "Clean up the failures of " + what;
 		case CLEAR -> "Clear the moves and bans of " + what;

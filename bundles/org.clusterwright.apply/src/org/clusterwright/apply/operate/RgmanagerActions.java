@@ -37,7 +37,11 @@ final class RgmanagerActions {
 		case MAINTENANCE_ON, MAINTENANCE_OFF -> freeze(kind == Request.Kind.MAINTENANCE_ON);
 		case STANDBY, UNSTANDBY -> throw new Refusal("rgmanager has no standby. Move the node's services, and then "
 				+ "stop rgmanager there, as the runbook says.");
-		case CLEAR -> throw new Refusal("rgmanager has no constraints to clear; a move leaves nothing behind.");
+		case RESTART -> throw new Refusal("On rhcs3, disable the service and enable it, or follow \"A service is "
+					+ "down\" in the runbook.");
+			case BAN -> throw new Refusal("rgmanager has no bans. Take the node out of the service's failover domain, "
+					+ "as in \"Change the configuration\" in the runbook.");
+			case CLEAR -> throw new Refusal("rgmanager has no constraints to clear; a move leaves nothing behind.");
 		case CHECK_FENCING -> throw new Refusal("clusvcadm cannot ask fence devices. Use the runbook's commands for "
 				+ "fencing.");
 		default -> throw new IllegalArgumentException(kind.name());

@@ -40,7 +40,7 @@ public final class BuildObstacles {
 	/** @param tryingModules the nodes on which this plan loads the modules */
 	void check(List<String> tryingModules) {
 		state.unknowns().forEach(draft::known);
-		List<String> all = draft.design().nodeNames();
+		List<String> all = draft.nodes();
 		report(all, this::packages, draft::refuse);
 		report(tryingModules, this::modules, draft::refuse);
 		report(all.stream().filter(node -> !tryingModules.contains(node)).toList(), this::modules, draft::warn);

@@ -30,7 +30,7 @@ final class BuildWork {
 	BuildWork(Draft draft) {
 		this.draft = draft;
 		steps = draft.isSimulated() ? new BuildSteps(List.of()) : draft.design().buildSteps();
-		state = new BuildState(draft.cluster(), draft.design().nodeNames().stream().map(draft::node).toList());
+		state = new BuildState(draft.cluster(), draft.nodes().stream().map(draft::node).toList());
 		added = draft.newNodes();
 		files = draft.files(file -> !file.isCosmetic());
 	}
@@ -43,12 +43,16 @@ final class BuildWork {
 
 	/** A node that has not needed a module since it booted has not loaded it, and lacks nothing. */
 	private List<String> tryingModules() {
-		return steps.in(Phase.MODULES).stream().flatMap(step -> step.nodeNames().stream()
+		return steps.in(Phase.MODULES).stream().flatMap(step -> nodes(step).stream()
 				.filter(node -> state.modules(node).values().stream()
 						.anyMatch(found -> found != ModuleState.LOADED || added.contains(node)))
 				.filter(node -> isNewOn(step, node)
 						|| files.stream().anyMatch(file -> file.node().equals(node) && file.kind() == FileKind.DRBD)))
 				.toList();
+	}
+
+	private List<String> nodes(BuildStep step) {
+		return step.nodeNames().stream().filter(draft.nodes()::contains).toList();
 	}
 
 	private boolean isNewOn(BuildStep step, String node) {
@@ -57,13 +61,13 @@ final class BuildWork {
 	}
 
 	private List<String> newlyNeeding(BuildStep step) {
-		return step.nodeNames().stream().filter(node -> isNewOn(step, node)).toList();
+		return nodes(step).stream().filter(node -> isNewOn(step, node)).toList();
 	}
 
 	/** Adds the steps of a phase that only new nodes have to the step that sets those up. */
 	void addTo(StepBuilder setup, Phase phase, List<String> nodes) {
 		for (BuildStep step : steps.in(phase)) {
-			List<String> where = nodes.stream().filter(step.nodeNames()::contains).toList();
+			List<String> where = nodes.stream().filter(nodes(step)::contains).toList();
 			if (step.handling() == Handling.RUN && !step.commands().isEmpty() && !where.isEmpty()) {
 				show(setup, step, where, List.of()).run(where, step.call());
 			}
@@ -114,7 +118,7 @@ final class BuildWork {
 		Map<Action, String> checks = new LinkedHashMap<>();
 		for (BuildStep step : steps.all()) {
 			// Setting up a node can undo a step: removing Debian's sample cluster disables SBD.
-			List<String> undone = step.nodeNames().stream().filter(node -> state.undone(step).containsKey(node)
+			List<String> undone = nodes(step).stream().filter(node -> state.undone(step).containsKey(node)
 					|| added.contains(node) && state.hasAnswered(step, node)).toList();
 			if (step.handling() == Handling.RUN || undone.isEmpty()) {
 				continue;
@@ -123,7 +127,7 @@ final class BuildWork {
 				draft.warn((state.differs(step) ? SameOutput.complaint(state.undone(step))
 						: "A build step is not done on " + WordList.of(undone) + ".") + " " + advice(step));
 			} else if (step.handling() == Handling.COMPARE) {
-				checks.put(new SameOutput(step.nodeNames(), step.test(), advice(step)), step.section());
+				checks.put(new SameOutput(nodes(step), step.test(), advice(step)), step.section());
 			} else {
 				checks.put(new Commands.Require(undone, "(" + step.test() + ")", advice(step)), step.section());
 			}

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-
+import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
@@ -52,6 +52,8 @@ public final class ChangePlanner {
 		if (!draft.isRefused()) {
 			new KnowledgeCheck(draft).run();
 			new ScopeCheck(draft).check();
+			new MissingParts(draft).check();
+			inputs.state().behind().forEach(draft::bringBack);
 		}
 		if (!draft.isRefused() && draft.design().software().hasCib()) {
 			return new ChangePlanner(draft, shells).plan();
@@ -71,11 +73,13 @@ public final class ChangePlanner {
 			corosync.check();
 		}
 		storage.check();
+		new MissingParts(draft).refuseFullStop();
 		boolean isPossible = !draft.isRefused();
 		// The steps are worth reading while a repository or a module is still missing.
 		setup.check();
 		if (isPossible) {
 			addSteps(setup);
+			new MissingParts(draft).finish();
 			new ScopeCheck(draft).noteWhatCannotBeUndone();
 			if (!draft.isOffline()) {
 				draft.markCompared();
@@ -84,6 +88,11 @@ public final class ChangePlanner {
 		}
 		return new Result(draft.build(cib.holds()), Fingerprint.of(draft.state(), Optional.of(cib.secrets())),
 				cib.secretValues(), draft.isSettling());
+	}
+
+	/** Whether a node or a disk has been replaced. */
+	private boolean isRepair() {
+		return !membership.replaced().isEmpty() || storage.refills();
 	}
 
 	private void addSteps(NodeSetup setup) throws IOException {
@@ -105,6 +114,12 @@ public final class ChangePlanner {
 		restarting.addAll(files.takeFilesReadAtBoot());
 		if (draft.isBuild()) {
 			outages.addStart();
+		} else if (isRepair()) {
+			if (!restarting.isEmpty() || !corosync.keys().isEmpty() || !draft.fullStopReasons().isEmpty()
+					|| membership.changes()) {
+				draft.refuse("While a node or a disk is replaced, the others must run on undisturbed. First apply a "
+						+ "design that changes neither their network or boot settings, nor corosync's.");
+			}
 		} else if (!draft.fullStopReasons().isEmpty()) {
 			restarting.addAll(draft.take(file -> file.kind() == FileKind.COROSYNC));
 			outages.addFullStop(restarting);
@@ -132,6 +147,12 @@ public final class ChangePlanner {
 		}
 		storage.addSteps();
 		resources.addLoad();
+		if (isRepair()) {
+			// Only now does the node have its disks, and the cluster its fence devices.
+			membership.addRejoin(outages);
+			outages.addRolling(List.of());
+			storage.addRefills(node -> cib.operatorHas(Hold.Kind.STANDBY, draft.uname(node)));
+		}
 		storage.addRemovals();
 		files.closeFirewall();
 		files.addRest();

@@ -8,11 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
-import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.model.stack.pacemaker.Totem;
@@ -30,7 +28,7 @@ final class CorosyncSteps {
 	CorosyncSteps(Draft draft, CorosyncChange change) {
 		this.draft = draft;
 		this.change = change;
-		members = draft.members().stream().filter(name -> !draft.node(name).hasMark(Marks.OUT)).toList();
+		members = draft.members().stream().filter(name -> !draft.isOut(name)).toList();
 	}
 
 	void add() {

@@ -33,7 +33,8 @@ record FenceCheck(List<Query> queries) implements Action {
 		boolean isFirst = node.equals(query.nodes().getFirst());
 		FenceQuery.Verdict verdict = query.device().ask(node, isFirst, script -> site.query(node, script));
 		if (verdict.result() == FenceQuery.Result.FAILED) {
-			throw new Refusal("the fence device " + verdict.text());
+			throw new Refusal("the fence device " + verdict.text() + ". To go on while it is broken, add --without "
+					+ query.device());
 		}
 		if (verdict.result() == FenceQuery.Result.UNKNOWN && isFirst) {
 			site.warn("The fence device " + verdict.text() + ".");

@@ -17,22 +17,26 @@ import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.model.text.WordList;
 
 /** Checks the fence devices, as the design has them. A device that the change removes need not answer. */
-final class FenceSteps {
+public final class FenceSteps {
 	private static final String TITLE = "Check that the fence devices answer";
 	/** Their monitor fails until the cluster has used or started them. */
 	private static final Pattern NEEDS_CLUSTER = Pattern.compile("fence_(scsi|mpath|sbd|kdump)");
 
 	private final Draft draft;
+	private final boolean keepsHosts;
 	private final List<FenceCheck.Query> early = new ArrayList<>();
 	private final List<FenceCheck.Query> late = new ArrayList<>();
+	private final Map<String, List<FenceDevice>> usable = new HashMap<>();
 	private final List<String> unchecked = new ArrayList<>();
 
-	FenceSteps(Draft draft, LiveCib cib) {
+	public FenceSteps(Draft draft, LiveCib cib) {
 		this.draft = draft;
+		keepsHosts = cib.isAsFound();
 		Map<String, CibElement> live = cib.live().configuration().byId();
 		Map<String, CibElement> designed = cib.design().configuration().byId();
 		// A new device may need a package, a network or a node that is not there yet.
@@ -42,7 +46,11 @@ final class FenceSteps {
 		for (CibElement primitive : cib.design().configuration().all("primitive").filter(CibElement::isFenceDevice)
 				.filter(this::canAnswer).toList()) {
 			FenceDevice device = new FenceDevice(primitive, designed);
+			if (isLeftOut(device)) {
+				continue;
+			}
 			List<String> users = users(primitive, cib.design());
+			users.forEach(user -> usable.computeIfAbsent(user, key -> new ArrayList<>()).add(device));
 			Optional<String> asker = users.stream().filter(this::hasJoined).findFirst();
 			Optional<FenceDevice> old = Optional.ofNullable(live.get(device.id())).map(e -> new FenceDevice(e, live));
 			if (asker.isPresent() && old.isPresent() && old.get().agent().equals(device.agent()) && options(device,
@@ -54,6 +62,12 @@ final class FenceSteps {
 				(isReady ? early : late).add(query(device, Optional.empty(), users));
 			}
 		}
+	}
+
+	/** The BMC of a dead node is often dead too, and nothing needs it meanwhile. */
+	private boolean isLeftOut(FenceDevice device) {
+		return draft.state().without().contains(device.id()) || !draft.absentNodes().isEmpty()
+				&& draft.unames(draft.nodes()).stream().allMatch(uname -> device.plugs(uname).isEmpty());
 	}
 
 	private boolean hasJoined(String node) {
@@ -72,20 +86,19 @@ final class FenceSteps {
 				.filter(c -> c.get("rsc").equals(device.id()) && c.get("score").equals("-INFINITY"))
 				.map(c -> c.get("node")).collect(Collectors.toSet());
 		return draft.cluster().nodes().stream().filter(node -> !banned.contains(node.uname().value()))
-				.map(node -> node.name().value()).toList();
+				.map(node -> node.name().value()).filter(draft.nodes()::contains).toList();
 	}
 
 	/**
-	 * Every node of the design has answered, so each is running.
+	 * The nodes have answered, so each is running.
 	 *
 	 * @param live the same device as the cluster has it now
 	 */
 	private FenceCheck.Query query(FenceDevice device, Optional<FenceDevice> live, List<String> users) {
 		String input = options(device, hosts(users.getFirst(), true)).entrySet().stream()
 				.map(option -> option.getKey() + "=" + option.getValue() + "\n").collect(Collectors.joining());
-		List<String> running = draft.cluster().nodes().stream().map(node -> node.uname().value()).toList();
-		List<String> joined = draft.cluster().nodes().stream().filter(node -> hasJoined(node.name().value()))
-				.map(node -> node.uname().value())
+		List<String> running = draft.unames(draft.nodes());
+		List<String> joined = draft.unames(draft.nodes().stream().filter(this::hasJoined).toList()).stream()
 				.filter(uname -> live.filter(old -> old.plugs(uname).equals(device.plugs(uname))).isPresent()).toList();
 		return new FenceCheck.Query(new FenceQuery(device, Scripts.print(input), running, joined), users);
 	}
@@ -103,12 +116,20 @@ final class FenceSteps {
 
 	private Map<String, String> hosts(String node, boolean isDesigns) {
 		String old = draft.node(node).file("/etc/hosts").orElse("");
-		String text = isDesigns && draft.design().file(node, "/etc/hosts").isPresent() ? draft.design()
-				.text(node, "/etc/hosts") : old;
+		String text = isDesigns && !keepsHosts && draft.design().file(node, "/etc/hosts").isPresent()
+				? draft.design().text(node, "/etc/hosts") : old;
 		Map<String, String> addresses = new HashMap<>();
 		FileChange.statements(text).stream().map(line -> line.replaceFirst(" ?#.*", "").split(" ")).forEach(
 				words -> Arrays.stream(words).skip(1).forEach(name -> addresses.putIfAbsent(name, words[0])));
 		return addresses;
+	}
+
+	/** Asks from one node, whose agents or network may have changed. */
+	public void addCheck(StepBuilder step, String node) {
+		if (usable.containsKey(node)) {
+			step.add(new FenceCheck(usable.get(node).stream()
+					.map(device -> query(device, Optional.of(device), List.of(node))).toList()));
+		}
 	}
 
 	void addLateCheck() {
@@ -123,7 +144,7 @@ final class FenceSteps {
 	}
 
 	/** Called last, when it is known whether there is anything to do. */
-	void addFirstCheck() {
+	public void addFirstCheck() {
 		if (draft.stepCount() > 0 && !unchecked.isEmpty() && !draft.isOffline()) {
 			draft.note("These fence devices cannot be checked before the cluster uses them: " + WordList.of(unchecked)
 					+ ". Afterward, run the action check-fencing of \"clusterwright operate\".");

@@ -17,7 +17,7 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
 
 /** Follows the cluster through the steps of a plan, in Pacemaker's simulator. */
-final class Forecast {
+public final class Forecast {
 	private final LiveCib live;
 	private final Optional<Simulation> simulation;
 	/** The properties that apply has set, and that loading the design's CIB ends; with their marks. */
@@ -27,7 +27,7 @@ final class Forecast {
 	private List<ResourceChange> pending;
 	private boolean isStopped;
 
-	Forecast(Draft draft, LiveCib live, Optional<Shells> shells) {
+	public Forecast(Draft draft, LiveCib live, Optional<Shells> shells) {
 		this.live = live;
 		cib = live.live();
 		isStopped = draft.isBuild() || draft.state().hasMark(Marks.STOPPED);
@@ -42,7 +42,7 @@ final class Forecast {
 	}
 
 	/** The CIB after the steps so far. */
-	CibElement cib() {
+	public CibElement cib() {
 		return cib;
 	}
 
@@ -56,7 +56,7 @@ final class Forecast {
 	}
 
 	/** What the cluster is about to do without any change. */
-	List<ResourceChange> pending() throws IOException {
+	public List<ResourceChange> pending() throws IOException {
 		if (pending == null) {
 			pending = isPossible() ? simulation.get().of(live.live()).changes() : List.of();
 		}
@@ -64,7 +64,7 @@ final class Forecast {
 	}
 
 	/** Edits the CIB, and returns what Pacemaker does about it. */
-	List<ResourceChange> after(UnaryOperator<CibElement> edit, String... events) throws IOException {
+	public List<ResourceChange> after(UnaryOperator<CibElement> edit, String... events) throws IOException {
 		cib = edit.apply(cib);
 		if (!isPossible()) {
 			return List.of();
@@ -87,7 +87,7 @@ final class Forecast {
 	}
 
 	/** An edit about which Pacemaker does nothing. */
-	void note(UnaryOperator<CibElement> edit) {
+	public void note(UnaryOperator<CibElement> edit) {
 		cib = edit.apply(cib);
 	}
 

@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.cib.ResourceChange;
@@ -43,11 +41,13 @@ final class HealthCheck {
 		if (draft.isBuild() || state.hasMark(Marks.STOPPED) || waitsForNodeThatIsOut(state)) {
 			return;
 		}
-		List<String> expected = draft.members().stream().filter(name -> !draft.node(name).hasMark(Marks.OUT)).toList();
+		List<String> expected = draft.members().stream().filter(name -> !draft.isOut(name)).toList();
 		List<String> stopped = expected.stream().filter(name -> !draft.node(name).runs("pacemakerd")).toList();
 		if (!stopped.isEmpty()) {
 			draft.refuse("The cluster is not running on " + WordList.of(stopped)
-					+ ". Find out why, and start it there: systemctl start pacemaker");
+					+ ". Find out why, and start it with \"clusterwright operate FILE start\""
+					+ (stopped.equals(expected) ? "." : ", or go on with --without " + String.join(",", stopped)
+							+ "."));
 			return;
 		}
 		Optional<ClusterMonitor> monitor = state.quorateMonitor();
@@ -91,7 +91,8 @@ final class HealthCheck {
 					|| hold.kind() == Hold.Kind.UNMONITORED)
 					.forEach(hold -> draft.warn("Pacemaker would not notice a failure: " + hold.sentence() + "."));
 			storage.reportFaults();
-		} else if (Stream.of(Marks.STANDBY, Marks.OUT).noneMatch(draft.state()::hasMark)) {
+		} else if (!draft.hasNodeOut() && draft.absentNodes().isEmpty() && membership.replaced().isEmpty()
+				&& !storage.refills()) {
 			// With a node out, DRBD cannot be in sync. Each stop of a node has its own preconditions.
 			checkReplication();
 		}

@@ -34,9 +34,12 @@ public final class IdentityCheck {
 		for (EffectiveNode node : draft.cluster().nodes()) {
 			String name = node.name().value();
 			Optional<NodeState> state = draft.state().node(name);
-			if (state.isEmpty()) {
+			if (draft.absentNodes().contains(name)) {
+				continue;
+			} else if (state.isEmpty()) {
 				draft.refuse(name + " cannot be reached: " + draft.state().unreachable().get(name)
-						+ ". Every node of the design must answer.");
+						+ ". Every node of the design must answer." + (draft.design().software().hasCib()
+								? " If it is down, go on with --without " + name + "." : ""));
 			} else if (isRightMachine(node, state.get())) {
 				checkCluster(state.get());
 			}

@@ -24,9 +24,9 @@ import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.formats.Passwords;
 
 /** Finds the services that are not disabled, and do not run all the same. */
-final class IdleServices {
+public final class IdleServices {
 	/** @param isExplained whether nothing has failed, and an operator or a rule may be keeping it stopped */
-	record Idle(String service, String sentence, boolean isExplained) {
+	public record Idle(String service, String sentence, boolean isExplained) {
 	}
 
 	private final LiveCib cib;
@@ -35,7 +35,7 @@ final class IdleServices {
 	private final CibElement configuration;
 	private final Map<String, CibElement> elements;
 
-	IdleServices(LiveCib cib, ClusterMonitor monitor) {
+	public IdleServices(LiveCib cib, ClusterMonitor monitor) {
 		this.cib = cib;
 		this.monitor = monitor;
 		serving = monitor.inService();
@@ -43,7 +43,7 @@ final class IdleServices {
 		elements = configuration.byId();
 	}
 
-	List<Idle> find(Forecast forecast) throws IOException {
+	public List<Idle> find(Forecast forecast) throws IOException {
 		Map<String, List<String>> idle = monitor.report().instances().stream()
 				.filter(one -> !one.isFenceDevice() && !one.isDisabled() && !one.isOrphaned())
 				.filter(one -> !serving.contains(one.id())).collect(Collectors.groupingBy(CrmMon.Instance::top,
@@ -80,8 +80,8 @@ final class IdleServices {
 		if (!failures.isEmpty() && (disabled.isEmpty() || monitor.report().failCounts().stream()
 				.anyMatch(count -> count.isAtThreshold() && needed.contains(top(count.resource()))))) {
 			return new Idle(service, what + ": " + String.join("; ", failures)
-					+ ". Correct the design or roll back. If "
-					+ "the cause is on the node, remove it and use \"clusterwright operate FILE cleanup\".", false);
+					+ (cib.isAsFound() ? ". Remove the cause," : ". Correct the design or roll back. If the cause is "
+							+ "on the node, remove it") + " and use \"clusterwright operate FILE cleanup\".", false);
 		}
 		Optional<String> reason = disabled.or(() -> explanation(needed, holds));
 		return new Idle(service, what + reason.map(text -> ", perhaps because " + text).orElse("") + "."

@@ -29,10 +29,11 @@ import org.clusterwright.model.stack.ManagedService;
 /** The cluster's CIB beside the design's. */
 public final class LiveCib {
 	static final String MAINTENANCE_MODE = "maintenance-mode";
-	static final String STOP_ALL = "stop-all-resources";
-	static final String PATH = Cib.PATH.text();
+	public static final String STOP_ALL = "stop-all-resources";
+	public static final String PATH = Cib.PATH.text();
 
 	private final Draft draft;
+	private final boolean isAsFound;
 	private final Optional<CibElement> base;
 	private final CibSecrets secrets;
 	private final CibElement design;
@@ -41,6 +42,16 @@ public final class LiveCib {
 
 	/** Every node of the design must have answered. */
 	public LiveCib(Draft draft) {
+		this(draft, false);
+	}
+
+	/** For work that leaves the CIB as it is, whatever the design says. */
+	public static LiveCib asFound(Draft draft) {
+		return new LiveCib(draft, true);
+	}
+
+	private LiveCib(Draft draft, boolean isAsFound) {
+		this.isAsFound = isAsFound;
 		this.draft = draft;
 		CibElement template = CibElement.parse(draft.design().text(draft.design().nodeNames().getFirst(), PATH))
 				.orElseThrow();
@@ -51,13 +62,18 @@ public final class LiveCib {
 				.stream().allMatch(name -> draft.node(name).hasMark(Marks.NEW) && draft.node(name).runs("pacemakerd")));
 		SecretSource fallback = name -> Optional.of(PracticePlan.PASSWORD).filter(value -> draft.isSimulated());
 		live = found.orElseGet(template::withoutChildren);
-		if (draft.design().manages(ManagedPart.RESOURCES)) {
+		if (isAsFound) {
+			design = live.copy();
+			design.configuration().all("rsc_location").filter(rule -> rule.id().startsWith("cli-")).toList()
+					.forEach(CibElement::remove);
+		} else if (draft.design().manages(ManagedPart.RESOURCES)) {
 			design = withLiveIds(secrets.fill(draft.givenSecrets(), found, fallback));
 			draft.needs(Secrets.namesIn(design.xml()));
 		} else {
 			design = live.copy();
 		}
-		base = isAsImported() ? Optional.of(withoutClustersPairs(live)) : earlier.map(this::withLiveIds);
+		base = isAsFound ? Optional.empty()
+				: isAsImported() ? Optional.of(withoutClustersPairs(live)) : earlier.map(this::withLiveIds);
 		Stream.concat(draft.previous().stream(), Stream.of(draft.design())).map(Design::cluster)
 				.flatMap(cluster -> ManagedService.all(cluster).stream())
 				.forEach(service -> service.ids().forEach(id -> services.put(id, service.name())));
@@ -66,7 +82,8 @@ public final class LiveCib {
 	/** The CIB of the design that the cluster had last. Only a design that manages everything leaves a copy. */
 	private static Optional<String> earlierText(Draft draft) {
 		if (draft.design().managesAll() && draft.previous().filter(old -> !old.managesAll()).isEmpty()) {
-			return draft.members().stream().flatMap(name -> draft.node(name).activeFile(PATH).stream()).findFirst();
+			return draft.currentMembers().stream().flatMap(name -> draft.node(name).activeFile(PATH).stream())
+					.findFirst();
 		}
 		return draft.previous().filter(old -> old.manages(ManagedPart.RESOURCES) && !old.nodeNames().isEmpty())
 				.map(old -> old.text(old.nodeNames().getFirst(), PATH));
@@ -82,6 +99,10 @@ public final class LiveCib {
 		CibElement copy = cib.copy();
 		copy.configuration().all("nvpair").filter(CibMerge::isClusters).toList().forEach(CibElement::remove);
 		return copy;
+	}
+
+	boolean isAsFound() {
+		return isAsFound;
 	}
 
 	/** With its status. An empty one if there is no cluster yet. */
@@ -130,7 +151,8 @@ public final class LiveCib {
 
 	/** What operators have set. */
 	public List<Hold> holds() {
-		return merge(withoutOwnHolds(), design).holds();
+		CibMerge merge = merge(withoutOwnHolds(), design);
+		return isAsFound ? merge.holdsInForce() : merge.holds();
 	}
 
 	/** What a plan must reckon with. An import has taken the operators' holds of its day into the design. */
@@ -138,7 +160,7 @@ public final class LiveCib {
 		return draft.design().managesAll() ? holds() : merge(withoutOwnHolds(), design).holdsInForce();
 	}
 
-	boolean operatorHas(Hold.Kind kind, String subject) {
+	public boolean operatorHas(Hold.Kind kind, String subject) {
 		return holdsInForce().stream().anyMatch(hold -> hold.kind() == kind && hold.subject().equals(subject));
 	}
 
@@ -148,7 +170,7 @@ public final class LiveCib {
 		return CibDifference.between(cib, merge(cib, design).result(), secrets);
 	}
 
-	Set<String> secretValues() {
+	public Set<String> secretValues() {
 		Set<String> values = new HashSet<>(secrets.values(live));
 		values.addAll(secrets.values(design));
 		return values;

@@ -30,7 +30,7 @@ import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 import org.clusterwright.model.text.WordList;
 
-/** Adds a node to a running cluster, or removes one. */
+/** Adds a node to a running cluster, removes one, or lets a blank machine take the place of one. */
 public final class Membership {
 	private final Draft draft;
 	private final List<String> unames;
@@ -38,15 +38,21 @@ public final class Membership {
 	private final Map<String, String> leaving = new TreeMap<>();
 	private final Map<String, String> known = new TreeMap<>();
 	private final List<String> joining;
+	private final List<String> replaced;
 
 	Membership(Draft draft, CibElement live) {
 		this.draft = draft;
 		unames = draft.design().nodeNames().stream().map(this::uname).toList();
-		joining = draft.isBuild() ? List.of() : draft.newNodes();
 		draft.members().forEach(name -> known.putAll(unames(draft.design(), nodeList(draft.node(name)))));
 		// Pacemaker has the name of a node that corosync knows only by its address.
 		live.configuration().section("nodes").children("node").forEach(node -> known.computeIfPresent(node.id(),
 				(id, name) -> AddressOwners.address(name).isPresent() ? node.get("uname") : name));
+		// A node that is being added is in corosync's list only once maintenance mode or a full stop has begun.
+		boolean isAdding = draft.state().hasMark(Marks.MAINTENANCE) || draft.state().hasMark(Marks.STOPPED);
+		replaced = draft.newNodes().stream().filter(name -> known.containsValue(uname(name))
+				&& !(draft.node(name).hasMark(Marks.NEW) && (isAdding || draft.previous()
+						.filter(old -> old.node(name).isPresent()).isEmpty()))).toList();
+		joining = draft.newNodes().stream().filter(name -> !draft.isBuild() && !replaced.contains(name)).toList();
 		leaving.putAll(known);
 		live.configuration().section("nodes").children("node").filter(node -> !node.get("type").equals("remote"))
 				.forEach(node -> leaving.putIfAbsent(node.id(), node.get("uname")));
@@ -90,6 +96,15 @@ public final class Membership {
 		return draft.design().node(name).orElseThrow().uname().value();
 	}
 
+	/** The members whose machines are blank. */
+	List<String> replaced() {
+		return replaced;
+	}
+
+	boolean changes() {
+		return !joining.isEmpty() || !leaving.isEmpty();
+	}
+
 	void check() {
 		if (!draft.newNodes().isEmpty() && !draft.cluster().stack().name().hasSystem()) {
 			draft.refuse(WordList.of(draft.newNodes()) + " cannot be set up, because " + ClusterVersions.NO_SYSTEM
@@ -115,11 +130,9 @@ public final class Membership {
 							+ ", and Pacemaker knows it by that. Give it that ID in the design.");
 				}
 			});
-			if (joining.contains(name) && known.containsValue(uname(name)) && !draft.node(name).hasMark(Marks.NEW)) {
-				draft.refuse(name + " is a member of the cluster, but has lost its configuration. Follow \"Replace a "
-						+ "node\" in the runbook, which keeps its empty disks from being taken for good data.");
-			}
 		}
+		replaced.stream().filter(name -> !draft.node(name).hasMark(Marks.NEW))
+				.forEach(name -> draft.check(new NodeIsGone(name, uname(name))));
 		if (!joining.isEmpty() && draft.members().size() == 1) {
 			draft.requireFullStop("a single node loses quorum while it waits for the second");
 		} else if ((!joining.isEmpty() || !leaving.isEmpty()) && QuorumDevice.of(draft.cluster()).isPresent()
@@ -193,6 +206,20 @@ public final class Membership {
 						.set("uname", uname(name)));
 				return next;
 			}, "--node-up", uname(name));
+		}
+	}
+
+	/** The cluster knows these nodes and can fence them, so it needs no maintenance mode. */
+	void addRejoin(NodeOutages outages) throws IOException {
+		if (!replaced.isEmpty()) {
+			StepBuilder step = draft.step(StepKind.ADD_NODE, "Start the cluster on " + WordList.of(replaced))
+					.note("The machine takes the place of the old one, which must never be switched on again.");
+			NodeOutages.start(draft, step, replaced,
+					(int) draft.nodes().stream().filter(name -> !draft.isOut(name)).count());
+			step.run(replaced.subList(0, 1), NodeOutages.SETTLE).add(Marks.clear(replaced, Marks.NEW));
+			for (String name : replaced) {
+				outages.forecastReturn(step, name);
+			}
 		}
 	}
 

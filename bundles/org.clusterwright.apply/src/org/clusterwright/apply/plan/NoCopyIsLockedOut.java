@@ -8,7 +8,7 @@ import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.step.Precondition;
 
 /** DRBD has lifted its bans. While one is left, a current copy still cannot be promoted. */
-record NoCopyIsLockedOut() implements Precondition {
+public record NoCopyIsLockedOut() implements Precondition {
 	@Override
 	public String text() {
 		return "DRBD has locked out no node";

@@ -14,8 +14,9 @@ import org.clusterwright.model.text.WordList;
  * Nothing runs on a node, and its services have arrived elsewhere.
  *
  * @param elsewhere the primitives that must be in service on other nodes
+ * @param retreats  whether the step ends the standby if this does not hold
  */
-record NodeIsEmpty(String uname, List<String> elsewhere) implements Precondition {
+record NodeIsEmpty(String uname, List<String> elsewhere, boolean retreats) implements Precondition {
 	@Override
 	public String text() {
 		return "nothing runs on " + uname + ", and its services run elsewhere";
@@ -24,7 +25,8 @@ record NodeIsEmpty(String uname, List<String> elsewhere) implements Precondition
 	@Override
 	public Optional<String> violation(ClusterState state) {
 		return state.quorateMonitor().map(this::fault).orElse(Optional.of(NodesAreOnline.NO_ANSWER))
-				.map(fault -> fault + " To use " + uname + " again, end its standby." + NodesAreOnline.SEE_STATUS);
+				.map(fault -> fault + (retreats ? " The standby of " + uname + " has been ended."
+						: " To use " + uname + " again, end its standby.") + NodesAreOnline.SEE_STATUS);
 	}
 
 	private Optional<String> fault(ClusterMonitor monitor) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-
 import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ClusterMonitor;
@@ -21,11 +21,15 @@ import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.cib.OperationHistory;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.step.Action;
+import org.clusterwright.apply.step.Check;
+import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Precondition;
+import org.clusterwright.apply.step.Replication;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.apply.storage.StorageSteps;
@@ -33,17 +37,19 @@ import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 import org.clusterwright.model.text.WordList;
 
 /** The steps for which the cluster stops: on one node at a time, or on all. */
-final class NodeOutages {
+public final class NodeOutages {
+	public static final String SETTLE = CibPush.SETTLE;
 	private static final Duration JOIN = Duration.ofMinutes(5);
 
 	private final Draft draft;
 	private final LiveCib cib;
 	private final Forecast forecast;
-	private final StorageSteps storage;
+	private final Replication storage;
+	private final Set<String> back = new HashSet<>();
 	/** Until then, the cluster is still as the survey saw it. */
 	private boolean hasTouchedNode;
 
-	NodeOutages(Draft draft, LiveCib cib, Forecast forecast, StorageSteps storage) {
+	public NodeOutages(Draft draft, LiveCib cib, Forecast forecast, Replication storage) {
 		this.draft = draft;
 		this.cib = cib;
 		this.forecast = forecast;
@@ -52,12 +58,20 @@ final class NodeOutages {
 
 	/** Pacemaker starts only when corosync has all nodes, so that it fences none for being late. */
 	static void start(Draft draft, StepBuilder step, List<String> nodes, int members) {
+		startCorosync(draft, step, nodes, members);
+		startPacemaker(step, nodes);
+	}
+
+	public static void startCorosync(Draft draft, StepBuilder step, List<String> nodes, int members) {
 		String device = QuorumDevice.of(draft.cluster()).isPresent() ? " corosync-qdevice" : "";
 		step.run(nodes, "systemctl start corosync" + device)
 				.await(nodes, "[ \"$(corosync-cmapctl runtime. | grep -c 'members.*status.* = joined')\" -ge "
 						+ members + " ]",
-						"corosync has " + members + (members == 1 ? " node" : " nodes"), JOIN)
-				.run(nodes, "systemctl start pacemaker")
+						"corosync has " + members + (members == 1 ? " node" : " nodes"), JOIN);
+	}
+
+	public static void startPacemaker(StepBuilder step, List<String> nodes) {
+		step.run(nodes, "systemctl start pacemaker")
 				.await(nodes, ClusterMonitor.COMMAND
 				+ " | grep \"<node name=.$(crm_node -n). .*online=.true.*pending=.false\"",
 						"Pacemaker has the node online", JOIN);
@@ -73,12 +87,7 @@ final class NodeOutages {
 		StepBuilder step = draft.step(StepKind.RESTART_CLUSTER, "Stop the cluster, change it, and start it again");
 		draft.fullStopReasons().forEach(reason -> step.note("The cluster must stop because " + reason + "."));
 		refuseIfFrozen("stop the cluster");
-		Map<String, CibElement> resources = forecast.cib().byId();
-		draft.state().speaker().flatMap(NodeState::monitor).map(monitor -> monitor.running().keySet())
-				.orElse(resources.keySet()).stream().map(resources::get)
-				.filter(r -> r != null && r.tag().equals("primitive") && !r.isFenceDevice() && !isClone(r))
-				.map(r -> cib.serviceName(r.topResource().id())).sorted()
-				.forEach(name -> step.interrupts(List.of(name)));
+		interruptAll(step);
 		if (!draft.state().hasMark(Marks.STOPPED) && !cib.operatorHas(Hold.Kind.DISABLED, "cluster")) {
 			// Services would otherwise move to the node that stops last, and start again with the old CIB.
 			String speaker = draft.state().speaker().map(NodeState::name).orElse(draft.members().getFirst());
@@ -96,10 +105,19 @@ final class NodeOutages {
 		Stream.of(Marks.NEW, Marks.OUT, Marks.STOPPED).forEach(mark -> step.add(Marks.clear(nodes, mark)));
 	}
 
+	/** Names the services that run now. */
+	public void interruptAll(StepBuilder step) {
+		Map<String, CibElement> resources = forecast.cib().byId();
+		draft.state().speaker().flatMap(NodeState::monitor).map(monitor -> monitor.running().keySet())
+				.orElse(resources.keySet()).stream().map(resources::get)
+				.filter(r -> r != null && r.tag().equals("primitive") && !r.isFenceDevice() && !isClone(r))
+				.map(r -> cib.serviceName(r.topResource().id())).sorted()
+				.forEach(name -> step.interrupts(List.of(name)));
+	}
+
 	/** A node that an interrupted apply has left out comes first. */
 	void addRolling(List<FileChange> files) throws IOException {
-		Predicate<String> isOut = name -> draft.node(name).hasMark(Marks.OUT) || draft.node(name)
-				.hasMark(Marks.STANDBY);
+		Predicate<String> isOut = name -> draft.isOut(name) || draft.node(name).hasMark(Marks.STANDBY);
 		for (String node : draft.members().stream().sorted(Comparator.comparing(isOut.negate()::test)).toList()) {
 			List<FileChange> own = files.stream().filter(file -> file.node().equals(node)).toList();
 			if (!own.isEmpty() || isOut.test(node)) {
@@ -110,44 +128,63 @@ final class NodeOutages {
 	}
 
 	private void addRolling(String name, List<FileChange> files) throws IOException {
-		List<String> node = List.of(name);
-		String uname = draft.design().node(name).orElseThrow().uname().value();
 		StepBuilder step = draft.step(StepKind.RESTART_NODE, files.isEmpty() ? "Bring " + name + " back"
 				: "Take " + name + " out, change it, and bring it back");
-		boolean isOperators = cib.operatorHas(Hold.Kind.STANDBY, uname);
 		if (!files.isEmpty()) {
-			stop(step, name, uname, draft.node(name).runs("pacemakerd"));
+			stop(step, name, draft.uname(name), draft.node(name).runs("pacemakerd"));
 			change(step, files);
 		}
-		hasTouchedNode = true;
-		start(draft, step, node, draft.members().size());
-		step.add(Marks.clear(node, Marks.OUT));
-		if (!isOperators) {
-			step.run(node, standby(uname, "--delete"), CibPush.SETTLE);
-			storage.awaitSync(step, name);
-			step.run(node, CibPush.SETTLE).add(Marks.clear(node, Marks.STANDBY));
-			if (draft.node(name).hasMark(Marks.STANDBY)) {
-				forecast.note(c -> CibEdits.withNodeInSync(c, uname));
-			}
-			step.causes(withoutClones(forecast.after(c -> CibEdits.withStandby(c, uname, false), "--node-up", uname)));
+		if (bringBack(step, name)) {
+			step.add(Marks.clear(List.of(name), Marks.STANDBY));
 		}
 	}
 
-	private void endStandby(StepBuilder step, String name) {
+	/** False if it stays in an operator's standby. Otherwise the caller clears the mark of the standby. */
+	public boolean bringBack(StepBuilder step, String name) throws IOException {
+		List<String> node = List.of(name);
+		String uname = draft.uname(name);
+		hasTouchedNode = true;
+		back.add(name);
+		start(draft, step, node,
+				(int) draft.members().stream().filter(other -> back.contains(other) || !draft.isOut(other)).count());
+		step.add(Marks.clear(node, Marks.OUT));
+		if (cib.operatorHas(Hold.Kind.STANDBY, uname)) {
+			return false;
+		}
+		step.run(node, standby(uname, "--delete"), CibPush.SETTLE);
+		storage.awaitSync(step, name);
+		step.run(node, CibPush.SETTLE);
+		forecast.note(c -> CibEdits.withStandby(c, uname, false));
+		forecastReturn(step, name);
+		return true;
+	}
+
+	/** Adds what Pacemaker does once a node has joined and is in sync. */
+	public void forecastReturn(StepBuilder step, String name) throws IOException {
+		String uname = draft.uname(name);
+		if (draft.node(name).hasMark(Marks.STANDBY) || draft.state().quorateMonitor()
+				.filter(monitor -> !monitor.online().contains(uname)).isPresent()) {
+			forecast.note(c -> CibEdits.withNodeInSync(c, uname));
+		}
+		step.causes(withoutClones(forecast.after(c -> c, "--node-up", uname)));
+	}
+
+	public void endStandby(StepBuilder step, String name) {
 		String uname = draft.uname(draft.node(name));
 		step.run(List.of(name), standby(uname, "--delete")).add(Marks.clear(List.of(name), Marks.STANDBY));
 		forecast.note(c -> CibEdits.withStandby(c, uname, false));
 	}
 
 	/** Empties a node, and stops the cluster there once the others have its services and its data. */
-	void stop(StepBuilder step, String name, String uname, boolean isRunning) throws IOException {
+	public void stop(StepBuilder step, String name, String uname, boolean isRunning) throws IOException {
 		List<Precondition> conditions = new ArrayList<>(storage.otherCopiesAreCurrent(uname, isRunning));
 		boolean hasCopies = !conditions.isEmpty();
-		if (!hasTouchedNode && Stream.of(Marks.STANDBY, Marks.OUT).anyMatch(draft.state()::hasMark)) {
+		if (!hasTouchedNode && draft.hasNodeOut()) {
 			conditions.forEach(draft::check);
 		}
 		hasTouchedNode = true;
 		List<String> moving = List.of();
+		List<Action> retreat = List.of();
 		if (isRunning) {
 			List<String> others = draft.unames(draft.members()).stream().filter(other -> !other.equals(uname)).toList();
 			if (!others.isEmpty()) {
@@ -159,7 +196,7 @@ final class NodeOutages {
 				QuorumRemains quorum = new QuorumRemains(uname);
 				conditions.add(quorum);
 				// A node that is out has its vote again by the time of this step.
-				if (!draft.state().hasMark(Marks.OUT)) {
+				if (!draft.state().hasMark(Marks.OUT) && draft.members().stream().noneMatch(draft::isOut)) {
 					draft.check(quorum);
 				}
 			}
@@ -169,12 +206,16 @@ final class NodeOutages {
 					step.requires(new NoCopyIsLockedOut());
 				}
 				moving = empty(step, name, uname);
+				// Services that have not arrived elsewhere can still go back to a node that is unchanged.
+				retreat = draft.isOut(name) || !cib.isAsFound() ? List.of()
+						: List.of(new Commands.Run(List.of(name), standby(uname, "--delete") + "\n" + SETTLE),
+								Marks.clear(List.of(name), Marks.STANDBY));
 			}
 		}
 		if (isRunning || draft.state().quorateMonitor().isPresent()) {
-			conditions.add(new NodeIsEmpty(uname, moving));
+			conditions.add(new NodeIsEmpty(uname, moving, !retreat.isEmpty()));
 		}
-		ClusterStop.onOneNode(step, name, conditions);
+		ClusterStop.onOneNode(step, name, new Check(conditions, retreat));
 	}
 
 	/** Moves everything off a node, and returns the primitives that are then to be in service on the others. */
@@ -220,12 +261,12 @@ final class NodeOutages {
 				.filter(demotion -> OperationHistory.isPromoted(change.resource(), uname, before));
 	}
 
-	private static String standby(String uname, String option) {
+	public static String standby(String uname, String option) {
 		return "crm_attribute --node " + quote(uname) + " --name standby " + option;
 	}
 
 	/** The instances of clones on a node stop and start with it, and the others go on. */
-	private List<ResourceChange> withoutClones(List<ResourceChange> changes) {
+	public List<ResourceChange> withoutClones(List<ResourceChange> changes) {
 		Map<String, CibElement> resources = forecast.cib().byId();
 		return changes.stream().filter(change -> !change.isFenceDevice() && resources.containsKey(change.resource()))
 				.filter(change -> !isClone(resources.get(change.resource()))).toList();
@@ -248,7 +289,7 @@ final class NodeOutages {
 		step.activated(files);
 	}
 
-	private void refuseIfFrozen(String what) {
+	public void refuseIfFrozen(String what) {
 		cib.holdsInForce().stream().filter(Hold::freezes).findFirst()
 				.ifPresent(hold -> draft.refuse("This change has to " + what
 				+ ", which is not safe while " + hold.sentence() + ". End that first."));

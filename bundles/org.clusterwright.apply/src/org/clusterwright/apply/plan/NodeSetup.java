@@ -38,7 +38,7 @@ final class NodeSetup {
 
 	NodeSetup(Draft draft) {
 		this.draft = draft;
-		all = draft.design().nodeNames();
+		all = draft.nodes();
 		added = draft.newNodes();
 		work = new BuildWork(draft);
 	}

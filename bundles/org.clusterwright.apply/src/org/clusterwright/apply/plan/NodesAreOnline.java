@@ -13,8 +13,8 @@ import org.clusterwright.model.text.WordList;
  *
  * @param takers those of them that Pacemaker must be free to move services to
  */
-record NodesAreOnline(List<String> unames, List<String> takers) implements Precondition {
-	static final String NO_ANSWER = "The cluster has no quorum, or Pacemaker does not answer.";
+public record NodesAreOnline(List<String> unames, List<String> takers) implements Precondition {
+	public static final String NO_ANSWER = "The cluster has no quorum, or Pacemaker does not answer.";
 	static final String SEE_STATUS = " See \"clusterwright status\".";
 
 	@Override

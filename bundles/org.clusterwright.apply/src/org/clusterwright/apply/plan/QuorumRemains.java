@@ -8,7 +8,7 @@ import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.step.Precondition;
 
 /** There are enough votes without a node. Every node is asked, because each has its own link to a quorum device. */
-record QuorumRemains(String uname) implements Precondition {
+public record QuorumRemains(String uname) implements Precondition {
 	private static final Pattern VOTES = Pattern.compile("Total votes:\\s+(\\d+)\\s+Quorum:\\s+(\\d+)");
 
 	@Override

@@ -17,7 +17,8 @@ import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.model.effective.Packaging;
 
 /** Reboots nodes, and waits until they answer over a new connection. */
-record Reboot(List<String> nodes) implements Action {
+public record Reboot(List<String> nodes) implements Action {
+	public static final String COMMAND = "systemctl --no-block reboot";
 	private static final Duration PATIENCE = Duration.ofMinutes(30);
 	private static final Duration ANSWER = Duration.ofMinutes(1);
 	/** /run is empty after a boot. */
@@ -40,7 +41,7 @@ record Reboot(List<String> nodes) implements Action {
 			site.log(node + ": rebooting");
 			site.run(node, ": > " + NOT_YET + "; sync");
 			// It may end the connection before it answers.
-			attempt(site, node, "systemctl --no-block reboot");
+			attempt(site, node, COMMAND);
 			long deadline = site.nanoTime() + PATIENCE.toNanos();
 			for (Optional<String> failure = Optional.of(""); failure.isPresent();) {
 				if (site.nanoTime() - deadline > 0) {

@@ -5,6 +5,7 @@ import static org.clusterwright.formats.ShellWords.quote;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +13,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-
 import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
@@ -42,8 +42,9 @@ final class ResourceSteps {
 		this.draft = draft;
 		this.cib = cib;
 		this.forecast = forecast;
-		nodes = draft.design().nodeNames();
-		speaker = (draft.isBuild() ? nodes : draft.members()).getFirst();
+		nodes = draft.nodes();
+		speaker = (draft.isBuild() ? nodes : draft.members()).stream().min(Comparator.comparing(draft::isOut))
+				.orElseThrow();
 	}
 
 	/** Fencing comes before any data, and shared volume groups can only be created under the lock manager. */

@@ -29,7 +29,7 @@ public final class TimeZoneChange {
 
 	static void add(Draft draft) {
 		Optional<String> zone = wanted(draft.cluster());
-		List<String> nodes = draft.design().nodeNames().stream()
+		List<String> nodes = draft.nodes().stream()
 				.filter(node -> zone.isPresent() && !found(draft.node(node)).equals(zone.get())).toList();
 		if (nodes.isEmpty()) {
 			return;

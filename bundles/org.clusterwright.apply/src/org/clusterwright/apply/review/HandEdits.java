@@ -43,7 +43,7 @@ final class HandEdits {
 	/** @param applied the design that was applied last, and those of the applies that have not finished since */
 	List<Undone> undone(List<Design> applied) {
 		// The nodes' copy is what was loaded, also if this version generates something else from the same design.
-		Stream<String> copy = draft.members().stream().filter(node -> draft.design().managesAll())
+		Stream<String> copy = draft.currentMembers().stream().filter(node -> draft.design().managesAll())
 				.flatMap(node -> draft.node(node).activeFile(Cib.PATH.text()).stream()).limit(1);
 		List<CibElement> bases = Stream.concat(applied.stream().map(HandEdits::cibOf), copy)
 				.flatMap(text -> CibElement.parse(text).stream()).toList();
@@ -70,7 +70,8 @@ final class HandEdits {
 	boolean exist(Design applied) {
 		FileComparison comparison = new FileComparison(applied, Optional.of(applied), SecretSource.NONE);
 		return cib.isPresent() && CibElement.parse(cibOf(applied)).filter(base -> !cib.get().to(base).isEmpty())
-				.isPresent() || draft.members().stream().flatMap(node -> comparison.of(draft.node(node)).stream())
+				.isPresent() || draft.currentMembers().stream().map(draft::node).map(comparison::of)
+						.flatMap(List::stream)
 						.anyMatch(file -> file.kind() != FileKind.CIB && !file.isCosmetic());
 	}
 
@@ -128,7 +129,7 @@ final class HandEdits {
 	}
 
 	private List<FileChange> files() {
-		List<String> members = draft.members();
+		List<String> members = draft.currentMembers();
 		return draft.files(file -> members.contains(file.node()) && file.kind() != FileKind.CIB && !file.isCosmetic()
 				&& !file.isRemoved() && !file.before().equals(file.after()));
 	}

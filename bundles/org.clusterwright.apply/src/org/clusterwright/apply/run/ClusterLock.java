@@ -57,8 +57,11 @@ public final class ClusterLock {
 				.orElse("the lock on " + node + " cannot be changed: " + result.lastWords()));
 	}
 
-	/** Lines to start a script with. They end it unless the lock is still this one. */
+	/** Lines to start a script with. They end it unless a lock that was taken is still this one. */
 	String guard() {
+		if (held.isEmpty()) {
+			return "";
+		}
 		return EXCLUSIVE + READ + "[ \"$holder\" = " + id + " ] || { echo 'somebody has broken the lock'; exit 1; }\n"
 				+ "touch " + LOCK + "\n";
 	}

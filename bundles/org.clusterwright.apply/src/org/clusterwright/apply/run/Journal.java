@@ -15,6 +15,8 @@ import org.clusterwright.apply.state.JournalEntry;
 /** The history of a cluster, which every node keeps: for each apply, an entry and the design. */
 public final class Journal {
 	private static final String DIRECTORY = Scripts.STATE + "/journal";
+	/** Apart from the applies, since a job has no design to go back to. */
+	public static final String JOBS = Scripts.STATE + "/jobs";
 	/** Designs can be large, so only this many are compared with a plan's. */
 	private static final int RECENT = 100;
 
@@ -36,7 +38,8 @@ public final class Journal {
 	}
 
 	static String writeEntry(JournalEntry entry) {
-		return write(entry.json(), directory(entry.number()) + "/entry.json");
+		return write(entry.json(),
+				(entry.job().isEmpty() ? DIRECTORY : JOBS) + "/%06d/entry.json".formatted(entry.number()));
 	}
 
 	static String writeDesign(JournalEntry entry, String design) {
@@ -49,10 +52,18 @@ public final class Journal {
 
 	/** Oldest first. A node that was added later, or was down, lacks some entries. */
 	public static List<JournalEntry> entries(Shells shells, List<String> nodes) throws IOException {
+		return entries(shells, nodes, DIRECTORY);
+	}
+
+	public static List<JournalEntry> jobs(Shells shells, List<String> nodes) throws IOException {
+		return entries(shells, nodes, JOBS).stream().filter(entry -> !entry.job().isEmpty()).toList();
+	}
+
+	private static List<JournalEntry> entries(Shells shells, List<String> nodes, String directory) throws IOException {
 		Sections sections = new Sections();
 		Map<Integer, JournalEntry> entries = new TreeMap<>();
 		for (NodeShell.Result result : Shells.inParallel(nodes, node -> shells.query(node, sections.function()
-				+ "for file in " + DIRECTORY
+				+ "for file in " + directory
 				+ "/*/entry.json; do [ ! -f \"$file\" ] || { section \"$file\"; cat \"$file\"; }; done")).values()) {
 			for (String json : sections.read(result.output()).values()) {
 				JournalEntry.parse(json).ifPresent(entry -> entries.merge(entry.number(), entry,

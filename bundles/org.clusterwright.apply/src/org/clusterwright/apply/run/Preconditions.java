@@ -11,8 +11,6 @@ import org.clusterwright.apply.step.Site;
 
 /** Checks what a step needs on fresh answers of the nodes. */
 public final class Preconditions {
-	/** Pacemaker is idle for a moment while it waits for a promotion score, so one look may come too early. */
-	private static final int LOOKS = 4;
 	private static final Duration PAUSE = Duration.ofSeconds(3);
 
 	@FunctionalInterface
@@ -32,12 +30,13 @@ public final class Preconditions {
 	/** @throws Refusal unless all hold */
 	public void require(Site site, List<Precondition> preconditions) throws IOException {
 		preconditions.forEach(precondition -> site.log("Checking that " + precondition.text()));
+		int looks = preconditions.stream().mapToInt(Precondition::looks).max().orElse(1);
 		for (int look = 1;; look++) {
 			List<String> violations = violations(surveying.again(), preconditions);
 			if (violations.isEmpty()) {
 				return;
 			}
-			if (look == LOOKS) {
+			if (look == looks) {
 				throw new Refusal("it is not safe to go on. " + String.join(" ", violations));
 			}
 			site.pause(PAUSE);

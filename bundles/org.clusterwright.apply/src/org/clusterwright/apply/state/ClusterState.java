@@ -1,6 +1,7 @@
 package org.clusterwright.apply.state;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.nodes.Refusal;
@@ -18,11 +18,22 @@ import org.clusterwright.apply.nodes.Refusal;
  *
  * @param nodes       those of the design in its order, then those that it no longer has
  * @param unreachable why a node has not answered, by its name
+ * @param without     the nodes and fence devices that the work goes without
  */
-public record ClusterState(List<NodeState> nodes, Map<String, String> unreachable) {
+public record ClusterState(List<NodeState> nodes, Map<String, String> unreachable, List<String> without) {
 	public ClusterState {
 		nodes = List.copyOf(nodes);
 		unreachable = Collections.unmodifiableMap(new LinkedHashMap<>(unreachable));
+	}
+
+	public ClusterState(List<NodeState> nodes, Map<String, String> unreachable) {
+		this(nodes, unreachable, List.of());
+	}
+
+	/** Drops the answers of those that are nodes. */
+	public ClusterState leavingOut(Collection<String> names) {
+		return new ClusterState(nodes.stream().filter(node -> !names.contains(node.name())).toList(), unreachable,
+				Stream.concat(without.stream(), names.stream()).distinct().toList());
 	}
 
 	public Optional<NodeState> node(String name) {
@@ -75,9 +86,29 @@ public record ClusterState(List<NodeState> nodes, Map<String, String> unreachabl
 	}
 
 	public Optional<JournalEntry> lastEntry() throws Refusal {
+		return last("entry");
+	}
+
+	/** Empty unless the nodes were asked for it. */
+	public Optional<JournalEntry> lastJob() throws Refusal {
+		return last("job");
+	}
+
+	/** The nodes that answer now, and that the last apply went without. */
+	public List<String> behind() {
+		try {
+			return lastEntry().stream().flatMap(entry -> entry.without().stream())
+					.filter(name -> node(name).isPresent()).toList();
+		} catch (Refusal newerJournal) {
+			// Whoever plans a change has been told so by then.
+			return List.of();
+		}
+	}
+
+	private Optional<JournalEntry> last(String heading) throws Refusal {
 		List<JournalEntry> entries = new ArrayList<>();
 		for (NodeState node : nodes) {
-			JournalEntry.parse(node.section("entry")).ifPresent(entries::add);
+			JournalEntry.parse(node.answer(heading).ifKnown().orElse("")).ifPresent(entries::add);
 		}
 		return entries.stream().max(JournalEntry.PROGRESS);
 	}

@@ -16,7 +16,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 
 /**
- * One apply, as the nodes keep it in JSON. It holds no secrets.
+ * One apply or job, as the nodes keep it in JSON. It holds no secrets.
  *
  * @param ended    empty while it runs, and after a crash
  * @param outcome  one of the constants
@@ -27,10 +27,12 @@ import com.google.gson.JsonParser;
  * @param changes  every change as a phrase, also those that the summary only counts; empty in older entries
  * @param undone   the earlier work that it took back, in sentences
  * @param designFile the path of the design on the machine of {@code who}; or empty
+ * @param without  the nodes and fence devices that it went without
+ * @param job      the words after "operate FILE", without a command of the user's; empty for an apply
  */
 public record JournalEntry(int formatVersion, int number, String who, String started, String ended, String outcome,
 		long designVersion, int rollback, String plan, String summary, List<StepRecord> steps, String impact,
-		List<String> changes, List<String> undone, String designFile) {
+		List<String> changes, List<String> undone, String designFile, List<String> without, String job) {
 
 	public static final int FORMAT_VERSION = 1;
 	/** It runs, or has died. */
@@ -64,12 +66,14 @@ public record JournalEntry(int formatVersion, int number, String who, String sta
 		changes = changes == null ? List.of() : changes.stream().filter(Objects::nonNull).toList();
 		undone = undone == null ? List.of() : undone.stream().filter(Objects::nonNull).toList();
 		designFile = Objects.requireNonNullElse(designFile, "");
+		without = without == null ? List.of() : without.stream().filter(Objects::nonNull).toList();
+		job = Objects.requireNonNullElse(job, "");
 	}
 
 	public JournalEntry(int formatVersion, int number, String who, String started, String ended, String outcome,
 			long designVersion, int rollback, String plan, String summary, List<StepRecord> steps, String impact) {
 		this(formatVersion, number, who, started, ended, outcome, designVersion, rollback, plan, summary, steps, impact,
-				List.of(), List.of(), "");
+				List.of(), List.of(), "", List.of(), "");
 	}
 
 	public JournalEntry(int formatVersion, int number, String who, String started, String ended, String outcome,
@@ -119,11 +123,11 @@ public record JournalEntry(int formatVersion, int number, String who, String sta
 		next.set(index, new StepRecord(step.title(), step.effect(), step.services(), true, step.kind(), step.nodes(),
 				step.drbdResources()));
 		return new JournalEntry(formatVersion, number, who, started, ended, outcome, designVersion, rollback, plan,
-				summary, next, impact, changes, undone, designFile);
+				summary, next, impact, changes, undone, designFile, without, job);
 	}
 
 	public JournalEntry endedAs(String how, String when) {
 		return new JournalEntry(formatVersion, number, who, started, when, how, designVersion, rollback, plan, summary,
-				steps, impact, changes, undone, designFile);
+				steps, impact, changes, undone, designFile, without, job);
 	}
 }

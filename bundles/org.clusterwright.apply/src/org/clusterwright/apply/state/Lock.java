@@ -22,6 +22,6 @@ public record Lock(String id, String holder, String since, String lastActive) {
 
 	public String sentence() {
 		return holder + " has held the lock since " + since + ", and last ran a command at " + lastActive
-				+ ". If that apply has died, break the lock with --break-lock " + id + ".";
+				+ ". If that has died, break the lock with --break-lock " + id + ".";
 	}
 }

@@ -44,6 +44,7 @@ public final class Draft {
 	private final Set<String> secrets = new TreeSet<>();
 	private final Set<String> fullStopReasons = new LinkedHashSet<>();
 	private final Set<String> warnings = new LinkedHashSet<>();
+	private final Set<String> returning = new HashSet<>();
 	private boolean isSettling;
 	private boolean isConfigured;
 
@@ -74,7 +75,7 @@ public final class Draft {
 		return inputs.state();
 	}
 
-	/** Of a node of the design; all of those have answered before steps are planned. */
+	/** Of one of the {@link #nodes}; all of those have answered before steps are planned. */
 	public NodeState node(String name) {
 		return state().node(name).orElseThrow();
 	}
@@ -100,21 +101,58 @@ public final class Draft {
 		return trace;
 	}
 
+	/** The nodes of the design, but for those that the work goes without. */
+	public List<String> nodes() {
+		return design().nodeNames().stream().filter(name -> !state().without().contains(name)).toList();
+	}
+
+	/** The nodes of the design that the work goes without. */
+	public List<String> absentNodes() {
+		return design().nodeNames().stream().filter(state().without()::contains).toList();
+	}
+
+	/** If the cluster runs without this member, the plan is to start it there once the node is up to date. */
+	public void bringBack(String name) {
+		if (members().contains(name) && !node(name).runs("pacemakerd") && state().quorateMonitor().isPresent()) {
+			returning.add(name);
+		}
+	}
+
+	/** Whether the plan has to start the cluster on a member. */
+	public boolean isOut(String name) {
+		return node(name).hasMark(Marks.OUT) || returning.contains(name);
+	}
+
+	/** Whether a node is out, or in a standby that is not an operator's. */
+	public boolean hasNodeOut() {
+		return !returning.isEmpty() || state().hasMark(Marks.OUT) || state().hasMark(Marks.STANDBY);
+	}
+
+	/** The members that have had the last apply. */
+	public List<String> currentMembers() {
+		List<String> behind = state().behind();
+		return members().stream().filter(name -> !behind.contains(name)).toList();
+	}
+
 	/** The nodes of the design that are in no cluster yet. */
 	public List<String> newNodes() {
-		return design().nodeNames().stream()
+		return nodes().stream()
 				.filter(name -> node(name).hasMark(Marks.NEW) || clusterName(node(name)).isEmpty()).toList();
 	}
 
 	/** The nodes of the design that are in the cluster already. */
 	public List<String> members() {
 		List<String> added = newNodes();
-		return design().nodeNames().stream().filter(name -> !added.contains(name)).toList();
+		return nodes().stream().filter(name -> !added.contains(name)).toList();
 	}
 
 	/** The names that the cluster has for these nodes of the design. */
 	public List<String> unames(List<String> nodes) {
-		return nodes.stream().map(name -> design().node(name).orElseThrow().uname().value()).toList();
+		return nodes.stream().map(this::uname).toList();
+	}
+
+	public String uname(String node) {
+		return design().node(node).orElseThrow().uname().value();
 	}
 
 	/** The name that the cluster has for a node, which may have left the design. */
@@ -173,6 +211,11 @@ public final class Draft {
 
 	public StepBuilder lastStep() {
 		return steps.getLast();
+	}
+
+	/** As they stand now. */
+	public List<Step> steps() {
+		return steps.stream().map(StepBuilder::build).toList();
 	}
 
 	public int stepCount() {
@@ -266,7 +309,7 @@ public final class Draft {
 	}
 
 	public ChangePlan build(List<Hold> holds) {
-		return new ChangePlan(design().name(), steps.stream().map(StepBuilder::build).toList(), List.copyOf(obstacles),
+		return new ChangePlan(design().name(), steps(), List.copyOf(obstacles),
 				holds, List.copyOf(notes), List.copyOf(secrets), List.copyOf(siteObstacles),
 				List.copyOf(siteWork), List.copyOf(warnings), isConfigured && isRefused());
 	}

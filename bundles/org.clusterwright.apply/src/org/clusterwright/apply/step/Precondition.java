@@ -15,4 +15,12 @@ public interface Precondition {
 	 * @param state has every node of the design
 	 */
 	Optional<String> violation(ClusterState state);
+
+	/**
+	 * How often the nodes are asked, a few seconds apart, before a violation counts. Pacemaker is idle for a moment
+	 * while it waits for a promotion score, so one look may come too early.
+	 */
+	default int looks() {
+		return 4;
+	}
 }

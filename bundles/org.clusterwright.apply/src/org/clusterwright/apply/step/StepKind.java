@@ -16,6 +16,10 @@ public enum StepKind {
 	REMOVE_NODE,
 	/** Takes its node out of the cluster for a while, or brings it back. */
 	RESTART_NODE,
+	/** Reboots a node that is out of the cluster. */
+	REBOOT,
+	/** Fences its node, or tells the cluster that it is off. */
+	FENCE,
 	RESTART_CLUSTER,
 	COROSYNC,
 	/** Changes the CIB or cluster.conf. */

@@ -6,8 +6,8 @@ import java.math.MathContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Commands;
@@ -17,18 +17,20 @@ import org.clusterwright.core.readers.DrbdState;
 import org.clusterwright.model.effective.ReplicatedResource;
 
 /**
- * Waits until every host that the design gives a disk has a current copy, for as long as a resync takes.
+ * Waits until a DRBD resource is in sync, for as long as a resync takes.
  *
- * @param copies how many hosts have a disk; the others are tiebreakers or clients, and are never UpToDate
  * @param byHand the same as a shell test
  */
-record AwaitSync(List<String> nodes, String resource, long copies, String byHand) implements Action {
+public record AwaitSync(List<String> nodes, String resource, Predicate<DrbdState.Resource> isInSync, String byHand)
+		implements Action {
 	private static final Duration PAUSE = Duration.ofSeconds(2);
 	/** A resource that neither connects nor syncs for this long will not do so by itself. */
 	private static final Duration PATIENCE = Duration.ofMinutes(10);
 
+	/** Until every host that the design gives a disk has a current copy. Tiebreakers are never UpToDate. */
 	static AwaitSync of(List<String> nodes, ReplicatedResource resource) {
-		return new AwaitSync(nodes, resource.name().value(), DrbdHealth.copies(resource),
+		long copies = DrbdHealth.copies(resource);
+		return new AwaitSync(nodes, resource.name().value(), state -> hasCopies(state, copies),
 				DrbdHealth.isInSync(resource));
 	}
 
@@ -52,7 +54,7 @@ record AwaitSync(List<String> nodes, String resource, long copies, String byHand
 			site.pause(PAUSE);
 			Optional<DrbdState> all = DrbdState.read(site.query(node, DrbdState.COMMAND).output());
 			Optional<DrbdState.Resource> state = all.flatMap(known -> known.resource(resource));
-			if (state.filter(this::isInSync).isPresent()) {
+			if (state.filter(isInSync).isPresent()) {
 				return;
 			}
 			String progress = state.map(AwaitSync::progress).orElse("it is down, or DRBD does not answer");
@@ -73,7 +75,7 @@ record AwaitSync(List<String> nodes, String resource, long copies, String byHand
 				+ "for " + PATIENCE.toMinutes() + " minutes (" + shown + "). See \"clusterwright status\"");
 	}
 
-	private boolean isInSync(DrbdState.Resource state) {
+	private static boolean hasCopies(DrbdState.Resource state, long copies) {
 		return state.isConnected() && !state.volumes().isEmpty() && state.volumes().stream().allMatch(volume -> copies
 				== (volume.isUpToDate() ? 1 : 0) + volume.peers().stream().filter(DrbdState.Peer::isUpToDate).count());
 	}

@@ -49,6 +49,9 @@ final class DrbdLayer {
 				prepare(move.get());
 				continue;
 			}
+			if (refill(resource)) {
+				continue;
+			}
 			if (new DrbdSettings(site, resource).compare()) {
 				adjust(resource, changedFiles);
 			}
@@ -65,6 +68,7 @@ final class DrbdLayer {
 			}
 		}
 		List<ReplicatedResource> blank = all.stream().filter(resource -> !site.isMoving(resource))
+				.filter(resource -> !site.managed().hasDrbd(resource.name().value()))
 				.filter(resource -> nodes(resource).stream().anyMatch(node -> lacksMetadata(resource, node))).toList();
 		add("Create the metadata of", Kind.CREATE, blank, (names, node) -> List.of(ShellLines.confirmed(
 				Procedure.DRBD_METADATA, names.toArray(String[]::new))));
@@ -78,6 +82,23 @@ final class DrbdLayer {
 							.toList(), node -> List.of(ShellLines.confirmed(Procedure.DRBD_METADATA, move.name())));
 			new DrbdMoveWork(site, move).planSync();
 		}
+	}
+
+	/** Whether a resource in use has lost a copy, with a disk or a whole node. */
+	private boolean refill(ReplicatedResource resource) {
+		List<EffectiveNode> lost = resource.hosts().stream().filter(host -> !host.isDiskless()).map(ReplicaHost::node)
+				.filter(node -> lacksMetadata(resource, node) || draft.newNodes().contains(StorageSite.name(node))
+						|| draft.state().node(StorageSite.name(node))
+								.filter(state -> state.hasMark(DrbdRefill.mark(resource))).isPresent()).toList();
+		if (lost.isEmpty() || !site.managed().hasDrbd(resource.name().value())) {
+			return false;
+		}
+		new DrbdSettings(site, resource).compare();
+		for (EffectiveNode node : lost) {
+			new DrbdRefill(site, draft, resource, node, lost).plan(resource.volumes().stream()
+					.filter(volume -> !hasMetadata(resource, volume, node).orElse(true)).toList());
+		}
+		return true;
 	}
 
 	/** Metadata that apply has not just created is somebody's data, even if it is an old copy of this resource. */
@@ -155,12 +176,6 @@ final class DrbdLayer {
 
 	private void checkDisks(ReplicatedResource resource, EffectiveNode node) {
 		String name = resource.name().value();
-		if (site.managed().hasDrbd(name)) {
-			site.refuse("Pacemaker manages the DRBD resource " + name + ", but its disk on " + StorageSite.name(node)
-					+ " has no metadata. If the disk has been replaced, follow \"Replace failed hardware\" in the "
-					+ "runbook. If it has grown while DRBD was down, run there: drbdadm check-resize " + name);
-			return;
-		}
 		for (ReplicaVolume volume : resource.volumes()) {
 			Optional<ReplicaDisk> copy = volume.on(node).filter(c -> !hasMetadata(resource, volume, node).orElse(true));
 			copy.flatMap(ReplicaDisk::disk)

@@ -130,7 +130,7 @@ record DrbdMoveCheck(StorageSite site, Draft draft, DrbdMove move) {
 	}
 
 	/** DRBD would only find out when it connects, after the old copy has gone. */
-	private void checkRoom(ReplicaVolume volume, ReplicaDisk copy) {
+	void checkRoom(ReplicaVolume volume, ReplicaDisk copy) {
 		EffectiveNode node = copy.host().node();
 		String disk = copy.disk().orElseThrow().value();
 		String place = disk + " on " + StorageSite.name(node);

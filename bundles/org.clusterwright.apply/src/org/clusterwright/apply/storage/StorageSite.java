@@ -42,6 +42,7 @@ final class StorageSite {
 	private final ManagedStorage wanted;
 	private final StorageChanges changes = new StorageChanges();
 	private final List<DrbdMove> moves = new ArrayList<>();
+	private final List<DrbdRefill> refills = new ArrayList<>();
 	private final Map<Place, Long> grown = new HashMap<>();
 	private final Set<Place> created = new HashSet<>();
 	private final Map<Place, String> kernelPaths = new HashMap<>();
@@ -120,6 +121,10 @@ final class StorageSite {
 	/** The DRBD resources that get other hosts. */
 	List<DrbdMove> moves() {
 		return moves;
+	}
+
+	List<DrbdRefill> refills() {
+		return refills;
 	}
 
 	boolean isMoving(ReplicatedResource resource) {

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
@@ -18,6 +18,7 @@ import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Precondition;
+import org.clusterwright.apply.step.Replication;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
@@ -30,14 +31,14 @@ import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.text.WordList;
 
 /** Plans the changes to storage. The planner calls the methods in the order in which they stand here. */
-public final class StorageSteps {
+public final class StorageSteps implements Replication {
 	/** The options of install.sh for DRBD's files on a node where the cluster is stopped. */
 	public static final List<String> WHILE_STOPPED = List.of("--reassign-drbd");
 
 	private static final Pattern RESOURCE = Pattern.compile("(?m)^\\s*resource\\s+\"?([^\\s\"{]+)");
 
 	private final Draft draft;
-	/** Absent where storage is not planned: on a practice cluster, which has none, and on rhcs3. */
+	/** Absent where storage is not planned: on a practice cluster, on rhcs3, and without a node. */
 	private final Optional<StorageSite> site;
 	private final List<FileChange> drbdFiles;
 	private boolean needsLockManager;
@@ -51,7 +52,7 @@ public final class StorageSteps {
 	public StorageSteps(Draft draft) {
 		this.draft = draft;
 		drbdFiles = draft.files(file -> file.kind() == FileKind.DRBD && !file.isCosmetic());
-		site = isPlanned(draft.design()) && !draft.state().skips(Skip.STORAGE)
+		site = isPlanned(draft.design()) && !draft.state().skips(Skip.STORAGE) && draft.absentNodes().isEmpty()
 				? Optional.of(new StorageSite(runbook(draft.design()), answers(draft.isOffline()))) : Optional.empty();
 	}
 
@@ -93,6 +94,10 @@ public final class StorageSteps {
 			site.ifPresent(this::isKnown);
 			return;
 		}
+		if (!draft.absentNodes().isEmpty()) {
+			refuseAnyChange();
+			return;
+		}
 		if (draft.state().skips(Skip.STORAGE) && !drbdFiles.isEmpty()) {
 			draft.refuse("DRBD's files change, which cannot be judged with --skip storage.");
 		}
@@ -106,6 +111,21 @@ public final class StorageSteps {
 		if (draft.isSimulated() && draft.design().software().changesStorage() && !draft.isBuild()
 				&& draft.previous().filter(old -> old != draft.design()).isPresent()) {
 			noteWhatPracticeLeavesOut();
+		}
+	}
+
+	/** A node that is away cannot be asked, so the design is compared with the last one. */
+	private void refuseAnyChange() {
+		boolean isSame = drbdFiles.isEmpty() && draft.previous().isPresent();
+		if (isSame && draft.previous().get() != draft.design()) {
+			StorageSite designed = new StorageSite(runbook(draft.design()), answers(true));
+			plan(designed);
+			isSame = designed.changes().work().isEmpty() && designed.changes().refusals().isEmpty();
+		}
+		if (!isSame) {
+			draft.refuse("The storage cannot change without " + WordList.of(draft.absentNodes()) + ", and "
+					+ (draft.previous().isPresent() ? "this design changes it. Leave that out until all nodes are back."
+							: "no earlier design shows that it stays. Take storage out of the line 'manages'."));
 		}
 	}
 
@@ -213,6 +233,16 @@ public final class StorageSteps {
 		}
 	}
 
+	/** Whether a DRBD copy has been lost with its disk or its node, and is made anew. */
+	public boolean refills() {
+		return site.filter(known -> !known.refills().isEmpty()).isPresent();
+	}
+
+	/** Once the cluster runs on all nodes. */
+	public void addRefills(Predicate<String> isInStandby) {
+		site.ifPresent(known -> known.refills().forEach(refill -> refill.addSync(isInStandby)));
+	}
+
 	/** Takes down storage that has left the design, after its resources have left the CIB. */
 	public void addRemovals() {
 		for (DrbdMove move : site.isPresent() ? moves : List.<DrbdMove>of()) {
@@ -258,7 +288,7 @@ public final class StorageSteps {
 		return moves.stream().anyMatch(move -> id.startsWith(move.name() + "-"));
 	}
 
-	/** Adds the wait for the resync after a node has come back. */
+	@Override
 	public void awaitSync(StepBuilder step, String node) {
 		for (ReplicatedResource resource : site.map(DrbdHealth::new).map(DrbdHealth::running).orElse(List.of())) {
 			if (draft.design().node(node).filter(resource::isOn).isPresent()
@@ -268,7 +298,7 @@ public final class StorageSteps {
 		}
 	}
 
-	/** What must hold before the cluster stops on a node. */
+	@Override
 	public List<Precondition> otherCopiesAreCurrent(String uname, boolean runsCluster) {
 		return site.map(known -> new DrbdHealth(known).otherCopiesAreCurrent(uname, runsCluster)).orElse(List.of());
 	}

@@ -50,6 +50,18 @@ public final class SoftwareSteps {
 		};
 	}
 
+	/**
+	 * Installs all updates without a question. It removes no package, keeps edited configuration files, and fails if a
+	 * repository cannot be reached.
+	 */
+	public static List<String> updateUnattended(Distribution distribution) {
+		return switch (distribution.family()) {
+			case EL -> List.of("dnf -y upgrade");
+			case DEBIAN -> List.of(APT_UPDATE.replace(" update ", " --error-on=any update "),
+					UNATTENDED_APT + " --with-new-pkgs upgrade");
+		};
+	}
+
 	/** Servers and libvirt need what they recommend, so only the cluster's own packages go without. */
 	private static String aptInstall(String apt, Distribution distribution, List<String> packages) {
 		String all = apt + " install " + words(packages);

@@ -76,7 +76,7 @@ class ChangeSummaryTest {
 		JournalEntry entry = new JournalEntry(JournalEntry.FORMAT_VERSION, 2, "root@desk", "", "",
 				JournalEntry.UNFINISHED, 1, 0, "", ChangeSummary.of(plan),
 				List.of(new JournalEntry.StepRecord("Reload corosync", "reload", List.of(), false)), "",
-				plan.changes(), List.of(), "").withStepDone(0).endedAs(JournalEntry.DONE, "");
+				plan.changes(), List.of(), "", List.of(), "").withStepDone(0).endedAs(JournalEntry.DONE, "");
 		assertEquals("Add service www (address 192.168.10.70/24); disk sdb: partition 1 amount 10GiB \u2192 20GiB; "
 				+ "group jobs: primitive a fake one \u2192 two; and 2 more changes", entry.summary());
 		assertEquals(List.of("totem: token (not set) \u2192 5s", "mail: address 192.168.10.60 \u2192 192.168.10.61"),

@@ -55,7 +55,7 @@ class PlanReviewTest {
 
 	private void record(int number, String who, String file, String text) throws IOException {
 		String entry = new JournalEntry(1, number, who, "2026-03-0" + number + "T10:00:00Z", "", JournalEntry.DONE, 3,
-				0, "", "", List.of(), "", List.of(), List.of(), file).json();
+				0, "", "", List.of(), "", List.of(), List.of(), file, List.of(), "").json();
 		Path folder = Files.createDirectories(directory.resolve("journal/00000" + number));
 		Files.writeString(folder.resolve("entry.json"), entry);
 		Files.writeString(folder.resolve("design.cluster"), text);

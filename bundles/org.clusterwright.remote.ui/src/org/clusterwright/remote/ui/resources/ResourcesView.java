@@ -182,7 +182,7 @@ public final class ResourcesView extends ViewPart {
 				setFocus();
 			}
 			Stream.of(buttons.getChildren()).forEach(Control::dispose);
-			next.forEach(request -> Widgets.button(buttons, "resources." + request.kind().word(), label(request),
+			next.forEach(request -> Widgets.button(buttons, "resources." + request.kind().word(), ActionLabels.of(request),
 					() -> open(request)));
 			area.layout(true, true);
 		}
@@ -192,25 +192,9 @@ public final class ResourcesView extends ViewPart {
 		Stream.of(menu.getItems()).forEach(MenuItem::dispose);
 		for (Request request : tree.selected().map(ResourceRow::actions).orElse(List.of())) {
 			MenuItem item = new MenuItem(menu, SWT.PUSH);
-			item.setText(label(request));
+			item.setText(ActionLabels.of(request));
 			item.addListener(SWT.Selection, e -> open(request));
 		}
-	}
-
-	private static String label(Request request) {
-		return switch (request.kind()) {
-		case MOVE -> Messages.actionMove;
-		case STANDBY -> Messages.actionStandby;
-		case UNSTANDBY -> Messages.actionUnstandby;
-		case MAINTENANCE_ON -> Messages.actionMaintenanceOn;
-		case MAINTENANCE_OFF -> Messages.actionMaintenanceOff;
-		case ENABLE -> Messages.actionEnable;
-		case DISABLE -> Messages.actionDisable;
-		case CLEANUP -> Messages.actionCleanup;
-		case CLEAR -> Messages.actionClear;
-		case CHECK_FENCING -> Messages.actionCheckFencing;
-		case SPLIT_BRAIN -> Messages.actionSplitBrain;
-		};
 	}
 
 	private void open(Request request) {

@@ -1,0 +1,28 @@
+package org.clusterwright.apply.job;
+
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * What an operator asks for.
+ *
+ * @param node    empty for the whole cluster
+ * @param command what an update runs in place of the package manager; or empty. It may hold a password.
+ * @param without the nodes and fence devices that the user knows to be down
+ */
+public record Job(Kind kind, String node, String command, List<String> without) {
+	public enum Kind {
+		UPDATE, REBOOT, STOP, START, FENCE, CONFIRM_FENCED
+	}
+
+	/** As they are typed, and as the journal has them. */
+	public String words() {
+		return kind.name().toLowerCase(Locale.ROOT).replace('_', '-') + (node.isEmpty() ? "" : " " + node)
+				+ (command.isEmpty() ? "" : " --command COMMAND");
+	}
+
+	/** Whoever holds the lock may be waiting for just this, so it must not wait for the lock. */
+	public boolean isFencing() {
+		return kind == Kind.FENCE || kind == Kind.CONFIRM_FENCED;
+	}
+}

@@ -1,0 +1,121 @@
+package org.clusterwright.apply.operate;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.clusterwright.apply.cib.ResourceChange;
+import org.clusterwright.apply.job.Job;
+import org.clusterwright.apply.job.JobPlanner;
+import org.clusterwright.apply.plan.Reboot;
+import org.clusterwright.apply.run.JobRun;
+import org.clusterwright.apply.run.Outcome;
+import org.clusterwright.apply.run.Preconditions;
+import org.clusterwright.apply.run.Progress;
+import org.clusterwright.apply.run.Proposal;
+import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.step.Action;
+import org.clusterwright.apply.step.ChangePlan;
+import org.clusterwright.apply.step.Commands;
+import org.clusterwright.apply.step.Step;
+import org.clusterwright.model.text.WordList;
+
+/** Shows and runs a job as one of the actions. */
+record JobAction(ActionDraft draft) {
+	private static final String INDENT = "    ";
+
+	void plan(Job job) throws IOException {
+		JobPlanner.Result planned = JobPlanner.plan(job, draft.design, draft.state, draft.shells);
+		draft.job = Optional.of(planned);
+		ChangePlan plan = planned.proposal().plan();
+		draft.obstacles.addAll(plan.obstacles());
+		draft.isOutage = plan.isOutage();
+		draft.warnings.addAll(plan.warnings());
+		plan.notes().stream().filter(note -> !plan.warnings().contains(note)).forEach(draft.facts::add);
+		plan.holds().forEach(hold -> draft.facts.add("Kept: " + hold.sentence() + "."));
+		for (int i = 0; i < plan.steps().size(); i++) {
+			show(i + 1, plan.steps().get(i));
+		}
+		if (plan.steps().isEmpty() && plan.obstacles().isEmpty()) {
+			draft.effects.add("The cluster " + (job.kind() == Job.Kind.STOP ? "is stopped" : "runs") + " on "
+					+ (job.node().isEmpty() ? WordList.of(draft.answering()) : job.node()) + " already.");
+		}
+	}
+
+	private void show(int number, Step step) {
+		List<ResourceChange> changes = step.changes().stream().map(change -> Prediction.named(draft, change)).toList();
+		draft.changes.addAll(changes);
+		draft.effects.add(number + ". " + step.title() + (step.isOutage() ? " (an outage)" : ""));
+		Stream<String> services = changes.isEmpty() ? step.services().stream().map(service -> service + " stops.")
+				: changes.stream().map(change -> change.service() + " " + Prediction.verb(change) + ".").distinct();
+		Stream.of(services, step.notes().stream(),
+				step.preconditions().stream().map(condition -> "Checks that " + condition.text() + ".").distinct())
+				.flatMap(Function.identity()).forEach(line -> draft.effects.add(INDENT + line));
+		for (Action action : step.actions()) {
+			if (action instanceof Commands.Run run) {
+				run.nodes().forEach(node -> draft.run(node, run.commands().lines().toList()));
+			} else if (action instanceof Reboot reboot) {
+				reboot.nodes().forEach(node -> draft.run(node, List.of(Reboot.COMMAND)));
+			}
+		}
+	}
+
+	/** @param survey asks the nodes that take part */
+	ActionResult run(Preconditions.Surveying survey, Consumer<String> log) throws IOException {
+		JobPlanner.Result planned = draft.job.orElseThrow();
+		Proposal proposal = planned.proposal();
+		int steps = proposal.plan().steps().size();
+		Outcome outcome = new JobRun(draft.shells, proposal, new Lines(log, steps), new Preconditions(nodes(), survey))
+				.run(planned.job().words(), draft.request.title(), planned.job().isFencing());
+		List<String> found = new ArrayList<>(outcome.warnings());
+		List<String> problems = new ArrayList<>();
+		outcome.failure().ifPresent(problems::add);
+		Optional<ResourceList> after = Optional.empty();
+		try {
+			ActionDraft now = new ActionDraft(draft.design, survey.again(), draft.shells, draft.request);
+			after = now.speakers().isEmpty() ? after : Optional.of(now.list());
+			after.ifPresentOrElse(list -> {
+				list.nodes().forEach(node -> found.add(node.name() + " is " + node.text() + "."));
+				list.services().forEach(service -> found.add(service.name() + " is " + service.placement() + "."));
+			}, () -> found.add("The cluster does not run on " + WordList.of(now.answering()) + "."));
+		} catch (IOException e) {
+			problems.add("The result is unknown: " + e.getMessage() + ".");
+		}
+		outcome.failure().ifPresent(failure -> problems.add(outcome.entry().stepsDone() + " of " + steps
+				+ " steps are done. " + wayOn(planned.job())));
+		return new ActionResult(found, problems, after);
+	}
+
+	private static String wayOn(Job job) {
+		return switch (job.kind()) {
+			case UPDATE, REBOOT, STOP -> "Run the same job again to do the rest, or \"start\" to bring the nodes back "
+					+ "as they are.";
+			case START, CONFIRM_FENCED -> "Run the same job again to do the rest.";
+			case FENCE -> "If no fence device works, cut the node's power and use confirm-fenced.";
+		};
+	}
+
+	List<String> nodes() {
+		return draft.job.orElseThrow().proposal().state().nodes().stream().map(NodeState::name).toList();
+	}
+
+	private record Lines(Consumer<String> out, int steps) implements Progress {
+		@Override
+		public void stepStarted(int index, Step step) {
+			out.accept("Step " + (index + 1) + " of " + steps + ": " + step.title());
+		}
+
+		@Override
+		public void stepDone(int index, Step step) {
+			// The next heading says so.
+		}
+
+		@Override
+		public void log(String line) {
+			line.lines().forEach(part -> out.accept("  " + part));
+		}
+	}
+}

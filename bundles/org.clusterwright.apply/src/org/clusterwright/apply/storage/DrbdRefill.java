@@ -1,0 +1,122 @@
+package org.clusterwright.apply.storage;
+
+import static org.clusterwright.formats.ShellWords.quote;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.clusterwright.apply.step.Check;
+import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.Precondition;
+import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.formats.Procedure;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.ReplicaDisk;
+import org.clusterwright.model.effective.ReplicaVolume;
+import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.model.text.WordList;
+
+/**
+ * Gives a node a new copy of a DRBD resource, after its disk or the whole machine was replaced. The data can only flow
+ * to it: new metadata is Inconsistent, and DRBD never makes a primary the target of a resync.
+ *
+ * @param lost all nodes whose copy does not count
+ */
+record DrbdRefill(StorageSite site, Draft draft, ReplicatedResource resource, EffectiveNode node,
+		List<EffectiveNode> lost) {
+	/** It is on the node from before its metadata is created until the copy is current. */
+	static String mark(ReplicatedResource resource) {
+		return "drbd-refill-" + resource.name().value();
+	}
+
+	private String name() {
+		return resource.name().value();
+	}
+
+	private String host() {
+		return StorageSite.name(node);
+	}
+
+	/** @param blank the volumes that have no metadata on the node */
+	void plan(List<ReplicaVolume> blank) {
+		List<String> survivors = DrbdMove.names(resource.hosts().stream()
+				.filter(host -> !host.isDiskless() && !lost.contains(host.node())).toList());
+		if (survivors.isEmpty()) {
+			site.refuse("Pacemaker manages the DRBD resource " + name() + ", but its disk on " + host() + " has no "
+					+ "metadata that counts, and no other node has a copy to fill it from. " + resizeAdvice());
+			return;
+		}
+		site.refills().add(this);
+		draft.bringBack(host());
+		boolean bringsData = blank.size() < resource.volumes().size() && draft.newNodes().contains(host())
+				&& !draft.node(host()).hasMark(mark(resource));
+		Precondition source = new StorageCondition("the DRBD resource " + name() + " is current on "
+				+ WordList.of(survivors), survivors, (state, storage) -> fault(state.name(), storage, bringsData));
+		DrbdLayer.nodes(resource).stream().filter(other -> survivors.contains(StorageSite.name(other)))
+				.forEach(other -> fault(StorageSite.name(other), site.on(other), bringsData).ifPresent(site::refuse));
+		if (bringsData) {
+			site.changes().add("Check that " + name() + " is primary on a node that stays", resource.name().origin(),
+					new Check(List.of(source), List.of()));
+		}
+		blank.forEach(this::checkDisks);
+		site.changes().add("Create the metadata of " + name() + " on " + host(), StorageChanges.Kind.CREATE,
+				resource.name().origin(), blank.isEmpty() ? List.of() : List.of(node),
+				here -> List.of(ShellLines.confirmed(Procedure.DRBD_METADATA, name()))).requires(source)
+				.first(Marks.set(List.of(host()), mark(resource))).aboutCopiesOf(List.of(name()));
+		site.note("The data of " + name() + " is copied from " + WordList.of(survivors) + " to " + host()
+				+ ", and never the other way. Until that is done, it cannot fail over there.");
+	}
+
+	private Optional<String> fault(String survivor, NodeStorage storage, boolean needsPrimary) {
+		NodeDrbd drbd = storage.drbd();
+		String state = !drbd.isUp(name()) ? "down" : !drbd.isUpToDate(name()) ? "not up to date"
+				: drbd.isStandAlone(name()) ? "StandAlone"
+						: needsPrimary && !drbd.isPrimary(name()) && !drbd.seesPrimary(name()) ? "not primary" : "";
+		return Optional.of(host() + " needs a new copy of the DRBD resource " + name() + ", but that is " + state
+				+ " on " + survivor + ", which has to fill it. Get its service running there first; see "
+				+ "\"clusterwright status\".").filter(sentence -> !state.isEmpty());
+	}
+
+	private void checkDisks(ReplicaVolume volume) {
+		ReplicaDisk copy = volume.on(node).orElseThrow();
+		for (String disk : Stream.concat(copy.disk().map(Effective::value).stream(), copy.metaDevice().stream())
+				.toList()) {
+			site.on(node).device(disk).filter(device -> !device.isBlank()).ifPresent(device -> site.refuse(disk + " on "
+					+ host() + " has no metadata of " + name() + ", but holds data. " + resizeAdvice()));
+			site.requireBlank(node, disk, "", "the new copy of " + name());
+		}
+		new DrbdMoveCheck(site, draft, new DrbdMove(resource, List.of(), List.of(copy.host()),
+				resource.hosts().stream().filter(host -> !lost.contains(host.node())).toList()))
+				.checkRoom(volume, copy);
+	}
+
+	private String resizeAdvice() {
+		return "If it has grown while DRBD was down, run there: drbdadm check-resize " + name();
+	}
+
+	void addSync(Predicate<String> isInStandby) {
+		List<String> here = List.of(host());
+		StepBuilder step = draft.step(StepKind.DRBD_COPIES, "Copy the data of " + name() + " to " + host())
+				.about(here).aboutReplicas(List.of(name()));
+		if (site.on(node).drbd().isUp(name())) {
+			// It has run on without its disk.
+			step.run(here, "drbdadm adjust " + quote(name()));
+		}
+		// Pacemaker may have given up on it while it had no metadata.
+		draft.state().cib().stream().flatMap(cib -> cib.configuration().all("primitive"))
+				.filter(primitive -> primitive.pair("instance_attributes", "drbd_resource")
+						.filter(pair -> pair.get("value").equals(name())).isPresent())
+				.forEach(primitive -> step.run(here, "crm_resource --cleanup --resource " + quote(primitive.id())
+						+ " --node " + quote(node.uname().value())));
+		if (isInStandby.test(host())) {
+			step.note(host() + " is in standby, so the copying begins when you end that.");
+		} else {
+			step.add(AwaitSync.of(here, resource));
+		}
+		step.add(Marks.clear(here, mark(resource)));
+	}
+}

@@ -1,0 +1,26 @@
+package org.clusterwright.remote.ui.resources;
+
+import org.clusterwright.apply.operate.Request;
+
+/** The names of the actions, on buttons and in menus. */
+final class ActionLabels {
+	private ActionLabels() {
+	}
+
+	static String of(Request request) {
+		return switch (request.kind()) {
+		case MOVE -> Messages.actionMove;
+		case STANDBY -> Messages.actionStandby;
+		case UNSTANDBY -> Messages.actionUnstandby;
+		case MAINTENANCE_ON -> Messages.actionMaintenanceOn;
+		case MAINTENANCE_OFF -> Messages.actionMaintenanceOff;
+		case ENABLE -> Messages.actionEnable;
+		case DISABLE -> Messages.actionDisable;
+		case CLEANUP -> Messages.actionCleanup;
+		case CLEAR -> Messages.actionClear;
+		case CHECK_FENCING -> Messages.actionCheckFencing;
+		case SPLIT_BRAIN -> Messages.actionSplitBrain;
+		default -> request.title();
+		};
+	}
+}
