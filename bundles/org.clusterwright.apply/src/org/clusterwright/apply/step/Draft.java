@@ -52,7 +52,8 @@ public final class Draft {
 		this.inputs = inputs;
 		trace = new DesignTrace(design());
 		FileComparison comparison = new FileComparison(design(), previous(), inputs.secrets());
-		design().nodeNames().forEach(name -> state().node(name).ifPresent(node -> files.addAll(comparison.of(node))));
+		design().nodeNames().forEach(name -> state().node(name)
+				.ifPresent(node -> files.addAll(comparison.of(node, isNew(node)))));
 		// Pacemaker never reads the copy, so somebody else's machines get none. A procedure loads the CIB from it.
 		files.removeIf(file -> file.kind() == FileKind.CIB && !design().managesAll() && !isOffline()
 				&& clusterName(node(file.node())).isPresent() && !node(file.node()).isPending(file.path()));
@@ -136,8 +137,11 @@ public final class Draft {
 
 	/** The nodes of the design that are in no cluster yet. */
 	public List<String> newNodes() {
-		return nodes().stream()
-				.filter(name -> node(name).hasMark(Marks.NEW) || clusterName(node(name)).isEmpty()).toList();
+		return nodes().stream().filter(name -> isNew(node(name))).toList();
+	}
+
+	private boolean isNew(NodeState node) {
+		return node.hasMark(Marks.NEW) || clusterName(node).isEmpty();
 	}
 
 	/** The nodes of the design that are in the cluster already. */

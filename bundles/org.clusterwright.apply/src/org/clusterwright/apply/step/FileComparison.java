@@ -44,11 +44,16 @@ public final class FileComparison {
 
 	/** Files on a file system that the node has not mounted are left out, and so are unreadable ones. */
 	public List<FileChange> of(NodeState node) {
+		return of(node, false);
+	}
+
+	/** @param isNew whether the node is being set up. It then gets the bundle's very bytes, as verify.sh demands. */
+	List<FileChange> of(NodeState node, boolean isNew) {
 		List<FileChange> changes = new ArrayList<>();
 		for (NativeFile file : design.files(node.name())) {
 			if (mountPoint(Design.target(file)).filter(point -> !node.lines("mounts").contains(point)).isEmpty()
 					|| node.isSimulated()) {
-				compare(node, file).ifPresent(changes::add);
+				compare(node, file, isNew).ifPresent(changes::add);
 			}
 		}
 		for (String path : node.paths()) {
@@ -82,7 +87,7 @@ public final class FileComparison {
 				&& !(earlier.orElse(null) instanceof NativeFile.Patch);
 	}
 
-	private Optional<FileChange> compare(NodeState node, NativeFile file) {
+	private Optional<FileChange> compare(NodeState node, NativeFile file, boolean isNew) {
 		String path = Design.target(file);
 		if (!node.hasSeen(path)) {
 			return Optional.empty();
@@ -100,8 +105,8 @@ public final class FileComparison {
 		boolean hasNewSecret = Stream.of(node.file(path), node.activeFile(path)).flatMap(Optional::stream)
 				.anyMatch(text -> hasOtherSecret(text, file));
 		Optional<Integer> otherMode = node.mode(path).filter(mode -> !isPatch && mode != file.mode());
-		boolean isSame = current.filter(text -> text.equals(wanted) || !isPatch && isRespelled(node, file, text))
-				.isPresent();
+		boolean isSame = current
+				.filter(text -> text.equals(wanted) || !isPatch && !isNew && isRespelled(node, file, text)).isPresent();
 		if (isSame && !node.isPending(path) && !hasNewSecret && otherMode.isEmpty()) {
 			return Optional.empty();
 		}
