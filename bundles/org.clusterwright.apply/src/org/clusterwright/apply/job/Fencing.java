@@ -27,8 +27,13 @@ record Fencing(JobDraft job) {
 		CrmMon.Node node = monitor.report().node(uname)
 				.orElseThrow(() -> new Refusal("The cluster does not know " + uname + "."));
 		StepBuilder step = job.job.kind() == Job.Kind.FENCE ? fence(name, node) : confirm(name, node);
-		step.about(List.of(name)).causes(job.outages.withoutClones(job.forecast.after(cib -> cib,
-				node.isOnline() ? new String[] {"--node-fail", uname} : new String[0])));
+		try {
+			step.about(List.of(name)).causes(job.outages.withoutClones(job.forecast.after(cib -> cib,
+					node.isOnline() ? new String[] {"--node-fail", uname} : new String[0])));
+		} catch (Refusal unpredicted) {
+			// The services stay down until this is done, so it does not wait for the simulator.
+			draft.warn(unpredicted.getMessage());
+		}
 		for (NodeState other : draft.state().nodes()) {
 			RunningDrbd.resources(other).stream().filter(resource -> resource.volumes().stream()
 					.anyMatch(volume -> !volume.isUpToDate() && !volume.isClient()))

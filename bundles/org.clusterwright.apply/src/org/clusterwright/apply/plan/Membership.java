@@ -131,8 +131,12 @@ public final class Membership {
 				}
 			});
 		}
-		replaced.stream().filter(name -> !draft.node(name).hasMark(Marks.NEW))
-				.forEach(name -> draft.check(new NodeIsGone(name, uname(name))));
+		for (String name : replaced) {
+			draft.state().quorateMonitor().flatMap(monitor -> monitor.report().node(uname(name)))
+					.filter(old -> old.isOnline() || old.isUnclean()).ifPresent(old -> draft.refuse(name + " is a "
+							+ "member of the cluster, but has lost its configuration. To replace it, the cluster must "
+							+ "know that the old machine is off. " + NodeIsGone.fencingAdvice(name)));
+		}
 		if (!joining.isEmpty() && draft.members().size() == 1) {
 			draft.requireFullStop("a single node loses quorum while it waits for the second");
 		} else if ((!joining.isEmpty() || !leaving.isEmpty()) && QuorumDevice.of(draft.cluster()).isPresent()
@@ -214,9 +218,11 @@ public final class Membership {
 		if (!replaced.isEmpty()) {
 			StepBuilder step = draft.step(StepKind.ADD_NODE, "Start the cluster on " + WordList.of(replaced))
 					.note("The machine takes the place of the old one, which must never be switched on again.");
+			// Services start there as soon as it joins. From then on, no later plan may take it for blank.
+			step.add(Marks.set(replaced, Marks.OUT)).add(Marks.clear(replaced, Marks.NEW));
 			NodeOutages.start(draft, step, replaced,
 					(int) draft.nodes().stream().filter(name -> !draft.isOut(name)).count());
-			step.run(replaced.subList(0, 1), NodeOutages.SETTLE).add(Marks.clear(replaced, Marks.NEW));
+			step.run(replaced.subList(0, 1), NodeOutages.SETTLE).add(Marks.clear(replaced, Marks.OUT));
 			for (String name : replaced) {
 				outages.forecastReturn(step, name);
 			}

@@ -29,6 +29,7 @@ class ConsentTest {
 			script=$(cat)
 			mark=$(echo "$script" | sed -n 's/^section_mark=//p')
 			echo clusterwright-script-started
+			case $script in *"neighbor()"*) echo end; exit ;; esac
 			[ -n "$mark" ] || { echo %s; exit 1; }
 			sed "s/^%s /$mark /" "$1"
 			""".formatted(AGREED, RecordAnswers.SAVED_MARK);
@@ -60,13 +61,30 @@ class ConsentTest {
 
 	private void serve(RecordedCluster cluster) throws IOException {
 		for (String node : NODES) {
-			Files.writeString(directory.resolve(node), cluster.output(node, RecordAnswers.SAVED_MARK));
+			Files.writeString(directory.resolve(node), cluster.jobAnswers(node, RecordAnswers.SAVED_MARK)
+					+ cluster.output(node, RecordAnswers.SAVED_MARK));
 		}
 	}
 
 	private Cli run(String command, String... more) {
 		return Cli.run(Stream.concat(Stream.of(command, directory.resolve("files.cluster").toString(), "-F",
 				directory.resolve("config").toString()), Stream.of(more)).toArray(String[]::new)).assertExit(1);
+	}
+
+	@Test
+	void confirmingAFencingAndStartingAloneNeedTheirOwnFlags() throws IOException {
+		RecordedCluster cluster = new RecordedCluster("built", directory);
+		cluster.loseFirstNode();
+		serve(cluster);
+		servers.removeFirst().close();
+		run("operate", "confirm-fenced", "node1", "--yes", "--allow-outage").assertSays("needs --node-is-off");
+		run("operate", "confirm-fenced", "node1", "--yes", "--node-is-off").assertSays(AGREED);
+		run("operate", "fence", "node1", "--yes").assertSays("needs --allow-outage");
+		cluster.become("built");
+		cluster.stopEverywhere();
+		serve(cluster);
+		run("operate", "start", "--yes", "--allow-outage").assertSays("needs --alone");
+		run("operate", "start", "--yes", "--alone").assertSays(AGREED);
 	}
 
 	@Test

@@ -44,5 +44,9 @@ class OperateCommandTest {
 		run("operate", "a.cluster", "maintenance", "on", "").assertExit(2).assertSays("needs the name");
 		run("operate", "a.cluster", "disable", "a", "b").assertExit(2).assertSays("unexpected b");
 		run("operate", "a.cluster", "move", "files", "--discard", "node1").assertExit(2).assertSays("only for");
+		run("operate", "a.cluster", "stop", "").assertExit(2).assertSays("needs the name of a node");
+		run("operate", "a.cluster", "reboot").assertExit(2).assertSays("needs the name of a node");
+		run("operate", "a.cluster", "update", "--command", " ").assertExit(2).assertSays("must not be empty");
+		run("apply", "a.cluster", "--without", "node1,").assertExit(2).assertSays("separated by commas");
 	}
 }

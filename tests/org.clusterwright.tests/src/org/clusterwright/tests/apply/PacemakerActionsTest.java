@@ -74,6 +74,17 @@ class PacemakerActionsTest {
 	}
 
 	@Test
+	void aBanStaysAndARestartIsPredicted() throws IOException {
+		assertSays("db is banned from node1", done(Kind.BAN, "db", "").found());
+		assertTrue(cluster.plan(Kind.BAN, "db", "node2").isOutage());
+		assertEquals(List.of("db stops on node2.", "Then db starts on node2."),
+				cluster.plan(Kind.RESTART, "db", "").effects());
+		done(Kind.DISABLE, "db", "");
+		assertSays("cannot be restarted", cluster.plan(Kind.RESTART, "db", "").obstacles());
+		assertSays("Name the node", cluster.plan(Kind.BAN, "db", "").obstacles());
+	}
+
+	@Test
 	void aMoveThatWouldNotLastSaysSoBeforehand() throws IOException {
 		cluster.shell("crm_resource --resource db --meta --set-parameter resource-stickiness --parameter-value 0");
 		assertSays("moves back to node1", cluster.plan(Kind.MOVE, "db", "node2").warnings());

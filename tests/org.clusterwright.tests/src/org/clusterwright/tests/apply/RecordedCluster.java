@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,7 +20,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.nodes.CommandFailure;
 import org.clusterwright.apply.nodes.NodeShell;
@@ -59,6 +59,7 @@ final class RecordedCluster implements Shells.Login, Site {
 	private static final Map<String, NodeShell.Result> SIMULATED = new ConcurrentHashMap<>();
 
 	final List<String> scripts = new CopyOnWriteArrayList<>();
+	final Set<String> down = ConcurrentHashMap.newKeySet();
 	final List<String> log = new CopyOnWriteArrayList<>();
 	final ClusterChanges changes = new ClusterChanges(Designs.LANGUAGE, this, Place.SITE, Optional.empty());
 
@@ -79,24 +80,52 @@ final class RecordedCluster implements Shells.Login, Site {
 	}
 
 	void become(String state) {
-		for (String node : NODES) {
-			Map<String, String> sections = new LinkedHashMap<>();
-			Stream.of(Designs.read("testdata/machines/recorded/survey/" + state + "/" + node + ".txt").split(HEADING))
-					.skip(1).map(part -> part.split("\n", 2)).forEach(part -> sections.put(part[0], part[1]));
-			answers.put(node, sections);
-		}
+		NODES.forEach(node -> become(node, state));
+	}
+
+	void become(String node, String state) {
+		Map<String, String> sections = new LinkedHashMap<>();
+		Stream.of(Designs.read("testdata/machines/recorded/survey/" + state + "/" + node + ".txt").split(HEADING))
+				.skip(1).map(part -> part.split("\n", 2)).forEach(part -> sections.put(part[0], part[1]));
+		answers.put(node, sections);
 	}
 
 	/** Edits the answers into those of nodes on which the cluster is stopped. */
 	void stopEverywhere() {
-		for (String node : NODES) {
-			answer(node, "stored-cib", sections(node).get("cib"));
-			answer(node, "processes", "");
-			edit(node, "storage", "(?m)^(exists \\w|mounted |\\S+ /dev/drbd).*\n", "");
-			sections(node).compute("asked", (heading, list) -> "stored-cib\n" + list);
-			Stream.of("cmap", "quorum", "cib", "monitor").forEach(heading -> sections(node)
-					.putAll(Map.of(heading, "", "status of " + heading, "222\n")));
-		}
+		NODES.forEach(this::stop);
+	}
+
+	private void stop(String node) {
+		answer(node, "stored-cib", sections(node).get("cib"));
+		answer(node, "processes", "");
+		answer(node, "storage",
+				sections(node).get("storage").replaceAll("(?m)^(exists \\w|mounted |\\S+ /dev/drbd).*\n", ""));
+		sections(node).compute("asked", (heading, list) -> "stored-cib\n" + list);
+		Stream.of("cmap", "quorum", "cib", "monitor").forEach(heading -> sections(node)
+				.putAll(Map.of(heading, "", "status of " + heading, "222\n")));
+	}
+
+	/** Edits the answers into those after node1 has left the cluster. The service runs on node2. */
+	void stopFirstNode() {
+		become("standby");
+		editAll("cib", "<nvpair [^>]*name=\"standby\"[^>]*>", "");
+		edit("node2", "cib", "(?s)(<node_state id=\"1\" \\S+) .*?</node_state>",
+				"$1 in_ccm=\"false\" crmd=\"offline\" join=\"down\" expected=\"down\"/>");
+		edit("node2", "monitor", "online=\"true\" standby=\"true\"", "online=\"false\" standby=\"false\"");
+		stop("node1");
+	}
+
+	/** The same, but it is off, and its fencing has failed. */
+	void loseFirstNode() {
+		stopFirstNode();
+		down.add("node1");
+		edit("node2", "cib", "expected=\"down\"", "expected=\"member\"");
+		edit("node2", "monitor", "(online=\"false\".*)unclean=\"false\"", "$1unclean=\"true\"");
+	}
+
+	/** What a job asks of DRBD is a part of what a plan asks. */
+	String jobAnswers(String node, String mark) {
+		return "\n" + mark + " drbd-state\n" + sections(node).get("storage");
 	}
 
 	/** To be edited. */
@@ -160,7 +189,8 @@ final class RecordedCluster implements Shells.Login, Site {
 		Matcher mark = RecordAnswers.MARK.matcher(script);
 		if (mark.find()) {
 			return script.contains("crm_simulate --live-check") ? simulate(script, mark.group())
-					: new NodeShell.Result(0, output(node, mark.group()), "");
+					: new NodeShell.Result(0, (script.contains("ask drbd-state") ? jobAnswers(node, mark.group()) : "")
+							+ output(node, mark.group()), "");
 		}
 		scripts.add(script);
 		return reactions.entrySet().stream().filter(reaction -> script.contains(reaction.getKey())).findFirst()
@@ -187,7 +217,10 @@ final class RecordedCluster implements Shells.Login, Site {
 	public NodeShell open(DesignNode node) {
 		return new NodeShell() {
 			@Override
-			public Result run(String script, Duration patience, Consumer<String> lines) {
+			public Result run(String script, Duration patience, Consumer<String> lines) throws IOException {
+				if (down.contains(node.name())) {
+					throw new IOException("no route");
+				}
 				return query(node.name(), script);
 			}
 
@@ -215,9 +248,9 @@ final class RecordedCluster implements Shells.Login, Site {
 
 	@Override
 	public void require(List<Precondition> preconditions) throws IOException {
-		Survey survey = new Survey(shells(), Place.SITE, node -> "");
-		new Preconditions(NODES, () -> survey.of(DESIGN, DesignNode.of(DESIGN.cluster()), List.of()))
-				.require(this, preconditions);
+		Survey survey = new Survey(shells(), Place.SITE, node -> "ask drbd-state");
+		new Preconditions(NODES.stream().filter(node -> !down.contains(node)).toList(),
+				() -> survey.of(DESIGN, DesignNode.of(DESIGN.cluster()), List.of())).require(this, preconditions);
 	}
 
 	@Override

@@ -119,9 +119,9 @@ class StorageStateTest {
 	}
 
 	@Test
-	void metadataIsNeverCreatedForAResourceThatPacemakerManages() {
-		StoragePlan plan = StoragePlan.live(NFS, NFS, node -> node.equals("node1") ? running(node)
-				: running(node).replaceAll("(?m)^exists .*\n", "").replace(" drbd\n", " -\n"));
+	void metadataIsNeverCreatedForTheLastCopyOfAResourceThatPacemakerManages() {
+		StoragePlan plan = StoragePlan.live(NFS, NFS,
+				node -> running(node).replaceAll("(?m)^exists .*\n", "").replace(" drbd\n", " -\n"));
 		assertHas(plan.refusals(), "its disk on node2 has no metadata");
 	}
 
