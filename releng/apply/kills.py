@@ -41,10 +41,10 @@ def next_design(cluster: Cluster, dice: random.Random) -> tuple[Design, str]:
 
 
 class Apply:
-    """A running apply, whose log is read as it comes."""
+    """A running apply or job, whose log is read as it comes."""
 
-    def __init__(self, cluster: Cluster, options: list[str]) -> None:
-        command = cluster.command("apply", "--practice", cluster.file, "--yes", "--allow-outage", *options)
+    def __init__(self, cluster: Cluster, options: list[str], verb: str = "apply") -> None:
+        command = cluster.command(verb, "--practice", cluster.file, "--yes", "--allow-outage", *options)
         self.process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                                         stderr=subprocess.STDOUT, text=True)
         self.log = [f"$ {' '.join(command)}\n"]
@@ -58,9 +58,9 @@ class Apply:
             self.lines.put(line)
         self.lines.put("")
 
-    def await_line(self, number: int) -> str:
-        """Line 0 is the last of the plan, after which the lock is taken. Empty if the apply ends before."""
-        while (line := self.lines.get(timeout=PATIENCE)) and "be undone" not in line:
+    def await_line(self, number: int, first: str = "be undone") -> str:
+        """By default, line 0 is the last of the plan, after which the lock is taken. Empty if it ends before."""
+        while (line := self.lines.get(timeout=PATIENCE)) and first not in line:
             pass
         while line and number > 0:
             line = self.lines.get(timeout=PATIENCE)

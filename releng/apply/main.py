@@ -5,6 +5,8 @@
   kinds [KIND...]        each kind of change once, with the same checks; no secret may show
   kill [COUNT] [SEED]    cuts the connection, kills the command or crashes a node at random points (default: 100).
                          No healthy node may be fenced, nothing may run twice, and apply must resume to the end.
+  jobs [COUNT] [SEED]    the same for update, reboot, stop, start and fencing, without crashes (default: 30); then a
+                         change without one node
   bench                  an unchanged plan against status, and a token change against a restart of the cluster
   quick                  three random changes
 
@@ -15,6 +17,7 @@ import sys
 import time
 
 import bench
+import jobs
 import kills
 import kinds
 import random_changes
@@ -37,6 +40,8 @@ def run(name: str, words: list[str]) -> bool:
         random_changes.run(*count_and_seed(words, 50))
     elif name == "kill" and numbers:
         kills.run(*count_and_seed(words, 100))
+    elif name == "jobs" and numbers:
+        jobs.run(*count_and_seed(words, 30))
     elif name == "kinds" and set(words) <= kinds.KINDS.keys():
         kinds.run(words)
     elif name == "bench" and not words:

@@ -1,4 +1,4 @@
-"""Runs "clusterwright apply" and "clusterwright plan" against the nodes."""
+"""Runs "clusterwright apply", "plan" and "operate" against the nodes."""
 import re
 import shlex
 import subprocess
@@ -17,8 +17,10 @@ APPLY_SECONDS = 3000
 class Applier:
     """Logs in as root through the consoles; or, on stock machines, as a user over the design's network."""
 
-    def __init__(self, rack: Rack, stack: str | None, may_resume: bool, site: Site | None) -> None:
+    def __init__(self, rack: Rack, file: Path, stack: str | None, may_resume: bool, site: Site | None) -> None:
         self.rack = rack
+        # The design that the cluster was built from.
+        self.file = file
         self.stack = ["--stack", stack] if stack else []
         self.may_resume = may_resume
         self.config = rack.work / "ssh_config"
@@ -34,11 +36,13 @@ class Applier:
         """One apply, without leave for an outage. After it, a plan must be empty."""
         self.write_login()
         self.write_secrets(design)
+        self.insist("apply", file, folder, "--yes", "--destroy-data", "--allow-delete", "--allow-undo")
+        self.insist("plan", file, folder)
+
+    def insist(self, verb: str, file: Path, folder: Path, *options: str) -> str:
         while True:
             try:
-                self.run("apply", file, folder, "--yes", "--destroy-data", "--allow-delete", "--allow-undo")
-                self.run("plan", file, folder)
-                return
+                return self.run(verb, file, folder, *options)
             except Failure as failure:
                 if not self.may_resume:
                     raise
@@ -69,25 +73,37 @@ class Applier:
         self.secrets.touch(0o600)
         self.secrets.write_text("".join(f"{name}={PASSWORD}\n" for name in sorted(names)))
 
-    def run(self, verb: str, file: Path, folder: Path, *options: str) -> None:
-        words = [verb, str(file), *options, *self.stack, "--secrets", str(self.secrets), *self.login]
+    def run(self, verb: str, file: Path, folder: Path, *options: str, exit_code: int = 0, kill_after: str = "") -> str:
+        """Returns what it has printed. It is killed once that matches the pattern kill_after."""
+        secrets = [] if verb == "operate" else ["--secrets", str(self.secrets)]
+        words = [verb, str(file), *options, *self.stack, *secrets, *self.login]
         log = folder / f"{verb}.log"
-        self.rack.note(f"{verb} {file.name}; see {log}")
+        self.rack.note(f"{verb} {file.name} {shlex.join(options)}; see {log}")
+        deadline = time.monotonic() + APPLY_SECONDS * self.rack.clock.stretch
         with log.open("a") as output:
-            start = output.tell()
             print("$ clusterwright", shlex.join(words), file=output, flush=True)
-            try:
-                code = subprocess.run(java_command(MAIN, *words), stdin=subprocess.DEVNULL, stdout=output,
-                                      stderr=output, timeout=APPLY_SECONDS * self.rack.clock.stretch).returncode
-            except subprocess.TimeoutExpired:
-                raise Failure(f"{verb} {file.name} did not end; see {log}") from None
-        if code:
-            text = log.read_bytes()[start:].decode(errors="replace").strip()
-            raise Failure(f"{verb} {file.name} ended with exit code {code}:\n{text[-2000:]}")
+            start = output.tell()
+            process = subprocess.Popen(java_command(MAIN, *words), stdin=subprocess.DEVNULL, stdout=output,
+                                       stderr=output)
+
+        def printed() -> str:
+            return log.read_bytes()[start:].decode(errors="replace").strip()
+
+        while process.poll() is None:
+            if time.monotonic() > deadline:
+                process.kill()
+                raise Failure(f"{verb} {file.name} did not end; see {log}")
+            is_due = kill_after and re.search(kill_after, printed())
+            time.sleep(1)
+            if is_due:
+                process.kill()
+        if process.returncode != exit_code:
+            raise Failure(f"{verb} {file.name} ended with exit code {process.returncode}:\n{printed()[-2000:]}")
+        return printed()
 
     def await_resume(self, failure: Failure, folder: Path) -> None:
         resume, give_up = folder / "resume", folder / "give-up"
-        say(f"{failure}\nThe machines keep running. Create {resume} to apply again, or {give_up}. To log in:")
+        say(f"{failure}\nThe machines keep running. Create {resume} to run it again, or {give_up}. To log in:")
         for console in (self.rack.consoles[name] for name in self.rack.nodes):
             if console.machine.is_on and console.connect():
                 print(f"  ssh -F none -o ProxyCommand=false -S {console.socket} root@{console.name}", flush=True)

@@ -127,7 +127,7 @@ def run_all(rack: Rack, workload: workloads.Workload, changes: list[Change], sit
     report = Report(rack.design.name, rack.design.stack, workload.title, has_kvm(), rack.clock.stretch,
                     arguments.without_fencing, by_apply=arguments.by_apply, stock=arguments.stock)
     snapshots = Snapshots(rack, arguments.by_apply, site)
-    applier = Applier(rack, arguments.stack, arguments.hold, site)
+    applier = Applier(rack, arguments.design, arguments.stack, arguments.hold, site)
     try:
         if arguments.rebuild:
             snapshots.clear(snapshots.blank)
@@ -144,7 +144,8 @@ def run_all(rack: Rack, workload: workloads.Workload, changes: list[Change], sit
         report.results.append(Result("build", "FAILED", [*verdict.describe_panics(rack.panics()), str(failure)]))
         return report
     for name in [] if arguments.build_only else dict.fromkeys(arguments.scenarios or SCENARIOS):
-        trial = Trial(rack, workload, arguments.output / name, arguments.without_fencing, applier, changes)
+        trial = Trial(rack, workload, arguments.output / name, arguments.without_fencing, applier, changes,
+                      snapshots.blank)
         result = try_scenario(name, trial, snapshots.built)
         say(f"scenario {name}: {result.verdict}")
         result.write(trial.folder)

@@ -197,6 +197,18 @@ class Rack:
         for machine in self.machines.values():
             machine.resume()
 
+    def replace(self, name: str, folder: Path) -> None:
+        """Puts the machine of another snapshot in the place of one that is unplugged."""
+        machine = self.machines[name]
+        for drive in (drive for drive in machine.hardware.drives if not drive.disk.shared):
+            run("cp", "--remove-destination", "--sparse=always", folder / "disks" / drive.file.name, drive.file)
+        machine.disks_reversed = json.loads((folder / "state.json").read_text())["reversed"][name]
+        machine.restore(folder / f"{name}.memory")
+        machine.resume()
+        self.set_plugged([name], True)
+        self.consoles[name].run(f"date --set @{int(self.clock.now())}")
+        self.note(f"a blank machine has taken the place of {name}")
+
     def switch_off(self) -> None:
         for machine in self.machines.values():
             machine.power_off()

@@ -1,6 +1,7 @@
 """What is done to the cluster while the clients write. Every scenario ends with all nodes back."""
 from collections.abc import Callable
 
+import jobs
 from design import Nic
 from runbook import find_section
 from trial import Trial
@@ -126,7 +127,9 @@ def change(trial: Trial) -> None:
 
 SCENARIOS: dict[str, Callable[[Trial], None]] = {
     "move": move, "standby": standby, "hang": hang, "unplug": unplug, "cut-replication": cut_replication,
-    "switch": switch, "power-loss": power_loss, "change": change,
+    "switch": switch, "power-loss": power_loss, "change": change, "update": jobs.update,
+    "update-killed": jobs.update_killed, "stop-start": jobs.stop_start, "dead-node": jobs.dead_node,
+    "new-disk": jobs.new_disk, "survivor": jobs.survivor, "split-brain": jobs.split_brain,
 }
 
 
@@ -141,7 +144,11 @@ def obstacle(name: str, trial: Trial) -> str:
         return "no changed design was given with --change"
     if name == "move" and not find_section(design, "Move a (service|running guest)"):
         return "the design has nothing that moves"
-    if name == "cut-replication" and not trial.cluster.replicas:
+    if SCENARIOS[name].__module__ == jobs.__name__ and not trial.workload.client_network():
+        return "the nodes themselves write, which would keep their storage from stopping"
+    if name in ("dead-node", "survivor") and (design.pdus or len(design.nodes) != 2):
+        return "it takes two nodes without a PDU"
+    if name in ("cut-replication", "update-killed", "new-disk", "split-brain") and not trial.cluster.replicas:
         return "the design has no DRBD"
     if name == "switch" and not any(nic.via or nic.position for node in design.nodes for nic in node.nics):
         return "the design has neither switches nor bonds"

@@ -29,13 +29,15 @@ REMOVE_FENCING = "crm_attribute --name stonith-enabled --update false"
 
 class Trial:
     def __init__(self, rack: Rack, workload: Workload, folder: Path, is_without_fencing: bool, applier: Applier,
-                 changes: list[Change]) -> None:
+                 changes: list[Change], blank: Path) -> None:
         self.rack = rack
         self.cluster = Cluster(rack)
         self.workload = copy.deepcopy(workload)
         self.folder = folder
         self.applier = applier
         self.changes = changes
+        # The snapshot of the machines before the build.
+        self.blank = blank
         self.is_without_fencing = is_without_fencing
         self.evidence = Evidence(self.workload.writes, workload.transparent, rack.fenced)
         self.failed_actions: list[str] = []
@@ -73,6 +75,8 @@ class Trial:
         if self.is_without_fencing:
             self.rack.consoles[self.active].run(REMOVE_FENCING)
             in_parallel(lambda node: self.rack.consoles[node].run(REMOVE_DRBD_FENCING), self.rack.nodes)
+        self.applier.write_login()
+        self.applier.write_secrets(self.rack.design)
         self.workload.start(self.cluster)
         self.await_writes(everywhere=True)
         boots = guests.count_boots(self.cluster)

@@ -32,6 +32,7 @@ class Evidence:
     obstacles: list[str] = field(default_factory=list)
     restarted_guests: list[str] = field(default_factory=list)
     has_lost_power: bool = False
+    expects_split_brain: bool = False
     # The machines whose kernel has panicked, with its reason.
     panics: dict[str, str] = field(default_factory=dict)
 
@@ -56,7 +57,7 @@ def faults(evidence: Evidence) -> list[str]:
         found.append(f"rows that were never committed are stored: {', '.join(sorted(ghosts))}")
     if evidence.differing_replicas:
         found.append(f"the copies of {', '.join(evidence.differing_replicas)} have diverged")
-    if "split-brain detected" in (evidence.log or "").lower():
+    if "split-brain detected" in (evidence.log or "").lower() and not evidence.expects_split_brain:
         found.append("DRBD has detected a split brain")
     if wrongly := sorted(set(evidence.fenced) - set(evidence.may_be_fenced) - set(evidence.panics)):
         found.append(f"a healthy node was fenced: {', '.join(wrongly)}")
