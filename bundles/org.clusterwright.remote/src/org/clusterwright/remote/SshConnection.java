@@ -248,6 +248,11 @@ public final class SshConnection implements Closeable {
 		}
 	}
 
+	/** Forwards a free local port to a TCP port at {@code address}, as the host reaches it. */
+	public SshTunnel tunnel(String address, int port) throws IOException {
+		return new SshTunnel(session, host, address, port);
+	}
+
 	/** The host's files. */
 	public SshFiles files() throws IOException {
 		try {
