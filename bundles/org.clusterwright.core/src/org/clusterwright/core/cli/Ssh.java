@@ -86,12 +86,20 @@ final class Ssh implements Verb {
 	}
 
 	private static int run(String command, SshConnection connection, LocalTerminal terminal, Streams streams) throws IOException {
-		boolean screen = command.isEmpty() && terminal.isInteractive();
+		return run(command, command.isEmpty() && terminal.isInteractive(), connection, terminal, streams);
+	}
+
+	/** @param screen whether the command gets a terminal on the node, and every key of the user's */
+	static int run(String command, boolean screen, SshConnection connection, LocalTerminal terminal, Streams streams)
+			throws IOException {
 		OutputStream out = stream(streams.out());
-		SshProcess process = screen ? connection.terminal("", streams.environment().getOrDefault("TERM", "xterm"), terminal.size(), out)
+		if (screen) {
+			// Before sudo can ask for a password, which this terminal would echo.
+			terminal.makeRaw();
+		}
+		SshProcess process = screen ? connection.terminal(command, streams.environment().getOrDefault("TERM", "xterm"), terminal.size(), out)
 				: connection.run(command.isEmpty() ? "exec ${SHELL:-sh}" : command, out, stream(streams.err()));
 		if (screen) {
-			terminal.makeRaw();
 			terminal.onResize(() -> process.resize(terminal.size()));
 		}
 		Thread.ofPlatform().daemon().name("keys").start(() -> send(streams.in(), process, screen));

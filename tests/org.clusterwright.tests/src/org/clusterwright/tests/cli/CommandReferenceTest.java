@@ -41,6 +41,7 @@ class CommandReferenceTest {
 			"JSON of import", List.of("cli/ImportPrinter"),
 			"JSON of migrate", List.of("cli/Migrate"),
 			"JSON of status", List.of("cli/StatusPrinter", "cli/FailoverPrinter"),
+			"JSON of console", List.of("cli/Console"),
 			"JSON of practice status", List.of("cli/PracticePrinter"),
 			"JSON of prove", List.of("prove/ProofJson"),
 			"JSON of what-if", List.of("cli/WhatIfPrinter", "whatif/PredictionJson"),
