@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.operate.ReadOnlyMark;
 import org.clusterwright.apply.operate.Request;
+import org.clusterwright.apply.operate.ResourceList.Resource;
 import org.clusterwright.apply.operate.ResourceRow;
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.core.logs.VisibleText;
@@ -17,6 +18,7 @@ import org.clusterwright.remote.ui.changes.Widgets;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
 import org.clusterwright.remote.ui.cluster.PlaceBadge;
 import org.clusterwright.remote.ui.cluster.ReadOnlyClusters;
+import org.clusterwright.remote.ui.console.GuestCommand;
 import org.clusterwright.remote.ui.resources.FollowedResources.Reading;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
@@ -195,6 +197,25 @@ public final class ResourcesView extends ViewPart {
 			item.setText(ActionLabels.of(request));
 			item.addListener(SWT.Selection, e -> open(request));
 		}
+		tree.selected().flatMap(this::guest).ifPresent(guest -> {
+			LiveCluster cluster = resources.cluster();
+			new MenuItem(menu, SWT.SEPARATOR);
+			for (GuestCommand command : GuestCommand.values()) {
+				MenuItem item = new MenuItem(menu, SWT.PUSH);
+				item.setText(command.label());
+				item.addListener(SWT.Selection,
+						e -> snapshot().ifPresent(design -> command.open(getSite().getPage(), cluster, design, guest)));
+			}
+		});
+	}
+
+	/** The name of the guest that a row stands for. clustat names no agent, and calls a guest {@code vm:NAME}. */
+	private Optional<String> guest(ResourceRow row) {
+		return Optional.ofNullable(resources).flatMap(FollowedResources::reading).stream()
+				.flatMap(reading -> reading.list().resources().stream()).flatMap(Resource::withMembers)
+				.filter(resource -> row.key().equals("resource " + resource.id()))
+				.filter(resource -> resource.agent().endsWith(":VirtualDomain") || resource.id().startsWith("vm:"))
+				.map(resource -> resource.name().replaceFirst("^vm:", "")).findFirst();
 	}
 
 	private void open(Request request) {

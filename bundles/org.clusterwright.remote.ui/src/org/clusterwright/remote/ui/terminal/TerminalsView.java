@@ -166,6 +166,12 @@ public final class TerminalsView extends ViewPart {
 		on.forEach(n -> open(n.cluster(), new Layout(List.of(new Layout.Tab(n.name(), Tile.Pane.shell(n.name()))))));
 	}
 
+	/** Shows the view, and runs a command on a node in a tab of its own. */
+	public static void open(IWorkbenchPage page, LiveNode node, String title, String command) {
+		Layout.Tab tab = new Layout.Tab(title, new Tile.Pane(node.name(), title, command));
+		shown(page).open(node.cluster(), new Layout(List.of(tab)));
+	}
+
 	/** Opens the tabs of a layout and connects. */
 	void open(LiveCluster on, Layout layout) {
 		restored = true;
