@@ -180,6 +180,9 @@ final class OperateCommand implements Command {
 	private static int act(Session session, Request request) throws IOException {
 		Invocation call = session.call();
 		OperatePrinter printer = new OperatePrinter(session);
+		if (request.kind() == Kind.UPDATE || request.kind() == Kind.REBOOT) {
+			session.expectReboots();
+		}
 		// Looking at the copies of a split brain changes nothing.
 		if (!call.has(DRY_RUN) && !(request.kind() == Kind.SPLIT_BRAIN && request.node().isEmpty())) {
 			session.readOnlyMark().check();

@@ -55,6 +55,7 @@ final class Session {
 	private final JsonObject json = new JsonObject();
 	private final Map<String, String> typedSecrets = new HashMap<>();
 	private Optional<SecretFile> secretFile = Optional.empty();
+	private boolean expectsReboots;
 
 	private Session(Invocation call, ClusterLanguage language, Design design, String name) throws IOException {
 		this.call = call;
@@ -124,8 +125,13 @@ final class Session {
 		return exit;
 	}
 
-	private static NodeShell shell(HostLink link) {
-		return new SshShell(link.host().orElseThrow(), link);
+	/** The link that has found a node gives up for good at a refused login, and a node that boots refuses users. */
+	void expectReboots() {
+		expectsReboots = true;
+	}
+
+	private NodeShell shell(HostLink link) throws IOException {
+		return expectsReboots ? shell(link.host().orElseThrow()) : new SshShell(link.host().orElseThrow(), link);
 	}
 
 	private NodeShell shell(SshHost host) throws IOException {

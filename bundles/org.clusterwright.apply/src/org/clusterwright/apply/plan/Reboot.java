@@ -57,6 +57,8 @@ public record Reboot(List<String> nodes) implements Action {
 			site.log(node + " is back");
 			return node;
 		});
+		// Other nodes may have been reached through these.
+		site.shells().close();
 	}
 
 	/** Why the script has failed, if it has. */
