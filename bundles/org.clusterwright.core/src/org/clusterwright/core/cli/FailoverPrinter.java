@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.clusterwright.core.status.AdvisedAction;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.FailoverOutlook;
 import org.clusterwright.core.status.FailoverOutlook.Reason;
@@ -28,13 +29,23 @@ final class FailoverPrinter {
 		return lines;
 	}
 
+	static void actions(List<AdvisedAction> actions, JsonWriter json) throws IOException {
+		json.name("actions").beginArray();
+		for (AdvisedAction action : actions) {
+			json.beginObject().name("command").value(action.command()).name("says").value(action.says()).endObject();
+		}
+		json.endArray();
+	}
+
 	static void json(ClusterStatus status, JsonWriter json) throws IOException {
 		FailoverOutlook outlook = status.failover();
 		json.name("failover").beginObject().name("answer").value(outlook.reply().id()).name("reasons").beginArray();
 		for (Reason reason : outlook.reasons()) {
 			json.beginObject().name("answer").value(reason.reply().id()).name("code").value(reason.obstacle().id());
 			FindingReport.texts(json, "nodes", reason.nodes());
-			json.name("says").value(reason.says()).name("look").value(reason.look()).endObject();
+			json.name("says").value(reason.says()).name("look").value(reason.look());
+			actions(reason.actions(), json);
+			json.endObject();
 		}
 		json.endArray().name("nodes").beginArray();
 		for (Map.Entry<String, Reply> node : outlook.nodes().entrySet()) {

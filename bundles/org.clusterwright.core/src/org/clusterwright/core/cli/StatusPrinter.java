@@ -147,7 +147,9 @@ final class StatusPrinter {
 			if (node.isPresent()) {
 				json.name("node").value(node.get());
 			}
-			json.name("says").value(judgement.says()).name("means").value(judgement.means()).name("look").value(judgement.look()).endObject();
+			json.name("says").value(judgement.says()).name("means").value(judgement.means()).name("look").value(judgement.look());
+			FailoverPrinter.actions(judgement.actions(), json);
+			json.endObject();
 		}
 		json.endArray().name("drift").beginObject().name("state").value(drift.state().name().toLowerCase(Locale.ROOT))
 				.name("summary").value(drift.summary()).endObject();

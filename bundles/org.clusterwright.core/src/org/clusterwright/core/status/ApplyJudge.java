@@ -20,10 +20,12 @@ final class ApplyJudge {
 
 	private final ClusterStatus status;
 	private final ApplyState apply;
+	private final ActionAdvice advice;
 
 	ApplyJudge(ClusterStatus status, ApplyState apply) {
 		this.status = status;
 		this.apply = apply;
+		advice = new ActionAdvice(status);
 	}
 
 	/** With one for the apply itself. */
@@ -47,9 +49,16 @@ final class ApplyJudge {
 	}
 
 	List<Judgement> revised(List<Judgement> found) {
-		return found.stream().filter(j -> !isExpected(j)).map(j -> !explains(j) && !isRebooting(j) ? j
-				: new Judgement(j.concern(), j.thing(), j.name(), j.node(), j.says(), j.means(),
-						apply.isRunning() ? "The change may be rebooting it. " + j.look() : RESUME)).toList();
+		return found.stream().filter(j -> !isExpected(j)).map(this::revised).toList();
+	}
+
+	private Judgement revised(Judgement j) {
+		if (isRebooting(j)) {
+			return new Judgement(j.concern(), j.thing(), j.name(), j.node(), j.says(), j.means(),
+					"The change may be rebooting it. " + j.look(), j.actions());
+		}
+		return !explains(j) ? j
+				: new Judgement(j.concern(), j.thing(), j.name(), j.node(), j.says(), j.means(), RESUME);
 	}
 
 	private boolean isExpected(Judgement judgement) {
@@ -123,12 +132,12 @@ final class ApplyJudge {
 		List<Reason> reasons = new ArrayList<>();
 		for (Reason reason : found.reasons()) {
 			if (!isFalseAlarm(reason, kept)) {
-				String look = !explains(reason) ? reason.look() : apply.isRunning() ? WAIT : RESUME;
-				reasons.add(new Reason(reason.obstacle(), reason.nodes(), reason.says(), look));
+				reasons.add(!explains(reason) ? reason : new Reason(reason.obstacle(), reason.nodes(), reason.says(),
+						apply.isRunning() ? WAIT : RESUME));
 			}
 		}
 		if (apply.isRunning() && reasons.stream().noneMatch(reason -> reason.nodes().isEmpty())) {
-			reasons.add(FailoverObstacle.APPLYING.reason(List.of()));
+			reasons.add(FailoverObstacle.APPLYING.reason(advice, List.of()));
 		}
 		Map<String, Reply> replies = new LinkedHashMap<>();
 		found.nodes().keySet().forEach(node -> replies.put(node,

@@ -90,7 +90,7 @@ public final class ClusterStatus {
 		}
 		monitor().ifPresent(m -> m.nodes().forEach(uname -> unames.putIfAbsent(design.called(uname), uname)));
 		this.services = new Placement(this).all();
-		Judgements found = new Judgements();
+		Judgements found = new Judgements(new ActionAdvice(this)::of);
 		new NodeJudge(this, found).judge();
 		new ReplicaJudge(this, found).judge();
 		new BondJudge(this, found).judge();

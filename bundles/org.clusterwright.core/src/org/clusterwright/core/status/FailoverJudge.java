@@ -43,7 +43,7 @@ final class FailoverJudge {
 			if (reasons.isEmpty()) {
 				reasons.always(status.nodes().isEmpty() ? FailoverObstacle.NOTHING_RUNS : FailoverObstacle.NOT_RUNNING);
 			}
-			return reasons.outlook(members);
+			return reasons.outlook(members, new ActionAdvice(status));
 		}
 		wholeCluster();
 		// While nothing at all recovers, the obstacles for single services are only noise.
@@ -51,7 +51,7 @@ final class FailoverJudge {
 			eachDeath();
 		}
 		unanswered();
-		return reasons.outlook(members);
+		return reasons.outlook(members, new ActionAdvice(status));
 	}
 
 	/** A node that the others have lost is known to be of no use. Any other silence hides something. */

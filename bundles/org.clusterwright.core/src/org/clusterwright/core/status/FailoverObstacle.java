@@ -123,7 +123,7 @@ public enum FailoverObstacle {
 	 * @param dead  the nodes whose death it is about; empty for all
 	 * @param words pairs of a name and what stands for it
 	 */
-	Reason reason(List<String> dead, String... words) {
+	Reason reason(ActionAdvice advice, List<String> dead, String... words) {
 		Map<String, String> named = new HashMap<>();
 		int last = dead.size() - 1;
 		named.put("dead", VisibleText.of(last < 1 ? String.join("", dead)
@@ -131,6 +131,7 @@ public enum FailoverObstacle {
 		for (int i = 0; i + 1 < words.length; i += 2) {
 			named.put(words[i], VisibleText.of(words[i + 1]));
 		}
-		return new Reason(this, List.copyOf(dead), Concern.filled(says, named), Concern.filled(look, named));
+		return new Reason(this, List.copyOf(dead), Concern.filled(says, named), Concern.filled(look, named))
+				.advising(advice.of(this, named));
 	}
 }

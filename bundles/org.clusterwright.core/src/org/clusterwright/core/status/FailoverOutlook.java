@@ -28,8 +28,19 @@ public record FailoverOutlook(List<Reason> reasons, List<String> notes, Map<Stri
 	 * @param nodes those whose death it is about; empty for all
 	 * @param says  what would happen and why, as a sentence
 	 * @param look  what to do, as a sentence
+	 * @param actions those that {@code look} names
 	 */
-	public record Reason(FailoverObstacle obstacle, List<String> nodes, String says, String look) {
+	public record Reason(FailoverObstacle obstacle, List<String> nodes, String says, String look,
+			List<AdvisedAction> actions) {
+		public Reason(FailoverObstacle obstacle, List<String> nodes, String says, String look) {
+			this(obstacle, nodes, says, look, List.of());
+		}
+
+		/** With these actions after its advice. */
+		Reason advising(List<AdvisedAction> advised) {
+			return new Reason(obstacle, nodes, says, AdvisedAction.appended(look, advised), advised);
+		}
+
 		public Reply reply() {
 			return obstacle.reply();
 		}

@@ -92,7 +92,8 @@ final class FailoverPlacement {
 			if (facts.frozen.contains(state.name())) {
 				add(down, new Cause(FailoverObstacle.FROZEN, "resource", state.name()), placed.name());
 			} else if (state.nodes().isEmpty()) {
-				add(down, new Cause(FailoverObstacle.BY_HAND, "advice", ServiceJudge.takeBack(placed)), placed.name());
+				add(down, new Cause(FailoverObstacle.BY_HAND, "advice", ServiceJudge.TAKE_BACK, "resource",
+						placed.name()), placed.name());
 			} else if (candidates.stream().allMatch(node -> unfit(placed, node, ready).isPresent())) {
 				candidates.forEach(node -> add(down, unfit(placed, node, ready).orElseThrow(), placed.name()));
 			}
@@ -139,7 +140,7 @@ final class FailoverPlacement {
 		status.services().stream().filter(s -> s.nodes().contains(dead) && s.planned().isPresent())
 				.filter(s -> s.state().filter(state -> state.nodes().isEmpty()).isPresent())
 				.forEach(s -> add(down, new Cause(FailoverObstacle.BY_HAND, "advice",
-						"Shut it down, then start it through the cluster."), s.name()));
+						"Shut it down, then start it through the cluster.", "resource", s.name()), s.name()));
 	}
 
 	private Optional<Service> service(Resource resource) {

@@ -48,10 +48,10 @@ final class FailoverReasons {
 		return WordList.of(named);
 	}
 
-	FailoverOutlook outlook(List<String> members) {
+	FailoverOutlook outlook(List<String> members, ActionAdvice advice) {
 		List<Reason> reasons = new ArrayList<>();
 		found.forEach((key, dead) -> reasons
-				.add(key.obstacle().reason(List.copyOf(dead), key.words().toArray(String[]::new))));
+				.add(key.obstacle().reason(advice, List.copyOf(dead), key.words().toArray(String[]::new))));
 		Map<String, Reply> replies = new LinkedHashMap<>();
 		for (String node : members) {
 			replies.put(node, reasons.stream().filter(r -> r.nodes().isEmpty() || r.nodes().contains(node))

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.status.Judgement.Thing;
 import org.clusterwright.model.text.WordList;
@@ -12,6 +13,11 @@ import org.clusterwright.model.text.WordList;
 /** Collects judgements. Words may come from hosts, so nothing in them reaches the reader as a control character. */
 final class Judgements {
 	private final List<Judgement> all = new ArrayList<>();
+	private final BiFunction<Concern, Map<String, String>, List<AdvisedAction>> advice;
+
+	Judgements(BiFunction<Concern, Map<String, String>, List<AdvisedAction>> advice) {
+		this.advice = advice;
+	}
 
 	/** @param words pairs of a name and what stands for it */
 	void add(Concern concern, Thing thing, String name, Optional<String> node, String... words) {
@@ -20,7 +26,8 @@ final class Judgements {
 		for (int i = 0; i + 1 < words.length; i += 2) {
 			named.put(words[i], VisibleText.of(words[i + 1]));
 		}
-		all.add(new Judgement(concern, thing, name, node, concern.says(named), concern.means(named), concern.look(named)));
+		all.add(new Judgement(concern, thing, name, node, concern.says(named), concern.means(named), concern.look(named))
+				.advising(advice.apply(concern, named)));
 	}
 
 	/** The most urgent first. */

@@ -15,13 +15,14 @@ final class NoDesign {
 	static List<Judgement> judgements(List<Judgement> all) {
 		return all.stream().filter(one -> !ONLY_WITH_DESIGN.contains(one.concern()))
 				.map(one -> new Judgement(one.concern(), one.thing(), one.name(), one.node(), worded(one.says()),
-						worded(one.means()), worded(one.look())))
+						worded(one.means()), worded(one.look()), one.actions()))
 				.toList();
 	}
 
 	static FailoverOutlook outlook(FailoverOutlook outlook) {
 		return new FailoverOutlook(outlook.reasons().stream().map(reason -> new FailoverOutlook.Reason(
-				reason.obstacle(), reason.nodes(), worded(reason.says()), worded(reason.look()))).toList(),
+				reason.obstacle(), reason.nodes(), worded(reason.says()), worded(reason.look()), reason.actions()))
+				.toList(),
 				outlook.notes().stream().map(NoDesign::worded).toList(), outlook.nodes());
 	}
 

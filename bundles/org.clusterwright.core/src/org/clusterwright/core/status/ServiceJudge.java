@@ -11,6 +11,9 @@ import org.clusterwright.core.status.ServiceState.Phase;
 
 /** Judges what runs where. */
 final class ServiceJudge {
+	/** rgmanager finds a guest that runs, on whichever node. */
+	static final String TAKE_BACK = "Enable it, which takes it back without a restart.";
+
 	private final ClusterStatus status;
 	private final Judgements found;
 	private final boolean rgmanager;
@@ -90,15 +93,10 @@ final class ServiceJudge {
 		}
 		if (placed.state().filter(s -> s.phase() == Phase.STOPPED).isPresent()) {
 			add(Concern.BY_HAND, placed, Optional.of(node), "word", placed.state().get().word(), "advice",
-					rgmanager ? takeBack(placed) : "Shut it down from inside the guest, then start it through the cluster.");
+					rgmanager ? TAKE_BACK : "Shut it down from inside the guest, then start it through the cluster.");
 		}
 		planned.preferred().filter(p -> !p.equals(node) && !moving && status.node(p).filter(n -> status.health(n) == Health.MEMBER).isPresent())
 				.ifPresent(p -> add(Concern.AWAY, placed, Optional.of(node), "planned", p));
-	}
-
-	/** rgmanager finds a guest that runs, on whichever node. */
-	static String takeBack(Placed guest) {
-		return "Run \"clusterwright operate FILE enable " + guest.name() + "\". That takes it back without a restart.";
 	}
 
 	private void idle(Placed placed, Service planned) {

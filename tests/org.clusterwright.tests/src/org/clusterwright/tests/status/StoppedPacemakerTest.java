@@ -18,7 +18,8 @@ class StoppedPacemakerTest {
 		String said = Designs.read("testdata/machines/recorded/nfs-debian12/standby/node1-broken-crm_mon.xml");
 		machines.answers.get("node1").put(Probe.SERVICES, new Answer(0, said));
 		assertEquals(List.of("Its log shows why it stopped. Current error: crm_mon: Connection to cluster failed: "
-				+ "Connection refused."), machines.status().judgements().stream()
+				+ "Connection refused. When the machine is ready to join, run "
+				+ "\"clusterwright operate FILE start node1\"."), machines.status().judgements().stream()
 						.filter(judgement -> judgement.concern() == Concern.NOT_RUNNING).map(Judgement::look).toList());
 	}
 }

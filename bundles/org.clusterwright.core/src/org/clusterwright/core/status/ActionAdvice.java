@@ -1,0 +1,153 @@
+package org.clusterwright.core.status;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.formats.ShellWords;
+
+/** Which action solves which problem, on the stack and in the state of one cluster. */
+public final class ActionAdvice {
+	private static final Set<String> ON_RGMANAGER = Set.of("move", "enable", "disable", "maintenance", "split-brain",
+			"fence", "confirm-fenced");
+	/** After advice that says when to do it, and how with the stack's own tools. */
+	private static final String OR = "Or run";
+	private static final String THAT = "To do that, run";
+	private static final String TEST = "To see whether the fence devices answer, run";
+
+	private final ClusterStatus status;
+	private final boolean isPacemaker;
+	/** Actions go by the design's stack, so none works on a cluster that runs the other. */
+	private final boolean isOtherStack;
+
+	public ActionAdvice(ClusterStatus status) {
+		this.status = status;
+		isPacemaker = status.design().manager().equals("Pacemaker");
+		isOtherStack = status.knowsServices() && status.pacemaker().isPresent() != isPacemaker;
+	}
+
+	/** @param words what stands for each placeholder in the concern's texts */
+	public List<AdvisedAction> of(Concern concern, Map<String, String> words) {
+		String node = words.get("node");
+		String service = words.get("service");
+		return switch (concern) {
+			case NODE_DOWN -> refill("If it is beyond repair, put a blank machine of that name in its place, and run");
+			case NOT_INSTALLED -> refill("If it is a blank machine that replaces the node, run");
+			case DISK_LOST -> refill("Once a blank disk is in its place, run");
+			case OLD_VERSION -> apply(OR);
+			case SERVICE_MISSING -> apply("To add it, run");
+			case NOT_MEMBER, NOT_RUNNING -> start(node);
+			case NO_QUORUM -> startAll();
+			case FENCING -> confirmFenced(node);
+			case FENCING_STUCK -> both(operate("Once a device works, run", "fence", node), confirmFenced(node));
+			case FENCING_OFF, FENCING_FAILED, FENCING_PENDING -> operate(TEST, "check-fencing");
+			case FENCE_STOPPED -> fenceDevice(service);
+			case SPLIT_BRAIN -> operate("To compare the copies and recover, run", "split-brain", words.get("replica"));
+			case STANDALONE -> operate("If it is there, run", "split-brain", words.get("replica"));
+			case FAILED -> both(operate(THAT, "disable", service), operate("Then run", "enable", service));
+			case RESOURCE_STOPPED -> both(operate(OR, "cleanup", service), clearIfBanned(service));
+			case RESOURCE_FAILED, BARRED, FAIL_COUNT -> operate(OR, "cleanup", service);
+			case MAINTENANCE -> operate(THAT, "maintenance", "off");
+			case BY_HAND, GUEST_OFF -> operate(THAT, "enable", service);
+			case STOPPED -> both(operate("If it is disabled and is needed, run", "enable", service),
+					clearIfBanned(service));
+			case WRONG_NODE -> isMovable(service) ? operate("To move it, run", "move", service) : List.of();
+			case AWAY -> isMovable(service) ? operate(THAT, "move", service, words.get("planned")) : List.of();
+			default -> List.of();
+		};
+	}
+
+	/** @param words what stands for each placeholder in the obstacle's texts */
+	public List<AdvisedAction> of(FailoverObstacle obstacle, Map<String, String> words) {
+		String node = words.get("node");
+		String resource = words.get("resource");
+		return switch (obstacle) {
+			case NOT_RUNNING, NO_QUORUM -> startAll();
+			case OFFLINE -> start(node);
+			case LAST_NODE, QUORUM_AT_RISK -> status.nodes().stream()
+					.filter(other -> status.health(other) != ClusterStatus.Health.MEMBER)
+					.flatMap(other -> start(other.name()).stream()).distinct().toList();
+			case NOT_FENCED_YET -> confirmFenced(node);
+			case FENCING_OFF, FENCING_FAILED, FENCE_LEVELS_UNKNOWN -> operate(TEST, "check-fencing");
+			case FENCE_DEVICE_DOWN -> fenceDevice(words.get("device"));
+			case NO_FENCE_DEVICE -> apply("To apply it, run");
+			case MAINTENANCE -> operate(THAT, "maintenance", "off");
+			case NODE_MAINTENANCE -> operate(OR, "maintenance", "off", node);
+			case UNMANAGED, FROZEN -> operate(OR, "maintenance", "off", resource);
+			case BY_HAND, STORAGE_STOPPED -> operate(THAT, "enable", resource);
+			case STANDBY -> operate(OR, "unstandby", node);
+			case BAN -> operate(OR, "clear", resource);
+			case FAIL_COUNT -> operate(OR, "cleanup", resource);
+			default -> List.of();
+		};
+	}
+
+	private List<AdvisedAction> confirmFenced(String node) {
+		return operate("If no device can fence " + VisibleText.of(node) + ", cut its power first. Only then run",
+				"confirm-fenced", node);
+	}
+
+	/** One node can only be started into a cluster that runs. */
+	private List<AdvisedAction> start(String node) {
+		boolean isRunning = status.managers().stream()
+				.anyMatch(manager -> manager.facts().membership().filter(Membership::quorate).isPresent());
+		return isRunning ? operate("When the machine is ready to join, run", "start", node) : startAll();
+	}
+
+	private List<AdvisedAction> startAll() {
+		return operate("When the machines are ready, run", "start");
+	}
+
+	private List<AdvisedAction> fenceDevice(String id) {
+		if (status.monitor().flatMap(monitor -> monitor.member(id)).filter(device -> device.disabled).isPresent()) {
+			return operate("To enable it, run", "enable", id);
+		}
+		return both(both(operate(OR, "cleanup", id), clearIfBanned(id)),
+				operate("To see whether it answers, run", "check-fencing", id));
+	}
+
+	private List<AdvisedAction> clearIfBanned(String name) {
+		List<String> ids = Stream.concat(Stream.of(name), status.design().services().stream()
+				.filter(service -> service.name().equals(name)).flatMap(service -> service.resources().stream()))
+				.toList();
+		return status.monitor().stream().flatMap(monitor -> monitor.bans().stream())
+				.anyMatch(ban -> ban.id().startsWith("cli-") && ids.contains(ban.resource()))
+						? operate("To end its ban, run", "clear", name) : List.of();
+	}
+
+	/** The cluster cannot move a guest that somebody else has started. */
+	private boolean isMovable(String name) {
+		return status.services().stream().anyMatch(placed -> placed.name().equals(name)
+				&& placed.state().filter(state -> !state.nodes().isEmpty()).isPresent());
+	}
+
+	/** On rhcs3, apply sets up neither nodes nor storage. */
+	private List<AdvisedAction> refill(String lead) {
+		return isPacemaker ? apply(lead) : List.of();
+	}
+
+	private List<AdvisedAction> apply(String lead) {
+		return status.hasDesign() ? command(lead, "apply FILE") : List.of();
+	}
+
+	private List<AdvisedAction> operate(String lead, String... words) {
+		if (!isPacemaker && !ON_RGMANAGER.contains(words[0])) {
+			return List.of();
+		}
+		// Names come from the nodes, and the command gets pasted into a shell.
+		return command(lead, "operate " + (status.hasDesign() ? "FILE " : "ssh://HOST ")
+				+ Stream.of(words).map(VisibleText::of).map(ShellWords::quote).collect(Collectors.joining(" ")));
+	}
+
+	private List<AdvisedAction> command(String lead, String words) {
+		// Without the flag, advice for a practice cluster would act on the real one.
+		String command = "clusterwright " + words + (status.isPractice() ? " --practice" : "");
+		return isOtherStack ? List.of() : List.of(new AdvisedAction(command, lead + " \"" + command + "\"."));
+	}
+
+	private static List<AdvisedAction> both(List<AdvisedAction> first, List<AdvisedAction> second) {
+		return Stream.concat(first.stream(), second.stream()).toList();
+	}
+}

@@ -1,0 +1,105 @@
+package org.clusterwright.tests.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.clusterwright.core.cli.Main;
+import org.clusterwright.core.status.ActionAdvice;
+import org.clusterwright.core.status.AdvisedAction;
+import org.clusterwright.core.status.ClusterStatus;
+import org.clusterwright.core.status.Concern;
+import org.clusterwright.core.status.FailoverObstacle;
+import org.clusterwright.core.status.FailoverOutlook.Reason;
+import org.clusterwright.core.status.Probe;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The actions that status names. */
+class ActionAdviceTest {
+	private static final ClusterStatus PACEMAKER = healthy().status();
+	private static final ClusterStatus CMAN = Recorded.status("2-fencing", "an-node02");
+
+	private static RecordedMachines healthy() {
+		return new RecordedMachines("move", "end", "node1", "node2");
+	}
+
+	/** For every problem that there is. */
+	private static List<AdvisedAction> all(ClusterStatus status, String service) {
+		ActionAdvice advice = new ActionAdvice(status);
+		Map<String, String> words = Map.of("node", "node2", "planned", "node1", "service", service, "resource",
+				service, "replica", "r0", "device", "pdu1");
+		return Stream.concat(Stream.of(Concern.values()).map(concern -> advice.of(concern, words)),
+				Stream.of(FailoverObstacle.values()).map(obstacle -> advice.of(obstacle, words)))
+				.flatMap(List::stream).toList();
+	}
+
+	private static List<String> commands(List<AdvisedAction> actions) {
+		return actions.stream().map(AdvisedAction::command).distinct().toList();
+	}
+
+	/** The words are checked before the design is read. */
+	private static boolean parses(String command, Path home) {
+		ByteArrayOutputStream out = new ByteArrayOutputStream();
+		String file = home.resolve("missing.cluster").toString();
+		Main.run(Stream.of(command.split(" ")).skip(1).map(word -> word.equals("FILE") ? file : word)
+				.toArray(String[]::new), InputStream.nullInputStream(), out, out, Map.of("HOME", home.toString()));
+		return out.toString(StandardCharsets.UTF_8).contains("missing.cluster");
+	}
+
+	@Test
+	void everyNamedActionIsARealOne(@TempDir Path home) {
+		assertFalse(parses("clusterwright operate FILE unstandby", home));
+		assertFalse(parses("clusterwright operate FILE unban files", home));
+		Stream.of(all(PACEMAKER, "files"), all(CMAN, "vm1")).flatMap(actions -> commands(actions).stream()).distinct()
+				.forEach(command -> assertTrue(parses(command, home), command));
+	}
+
+	@Test
+	void rhcs3GetsOnlyWhatItHas() {
+		assertEquals(List.of("confirm-fenced", "disable", "enable", "fence", "maintenance", "move", "split-brain"),
+				commands(all(CMAN, "vm1")).stream().filter(command -> command.contains(" operate "))
+						.map(command -> command.split(" ")[3]).distinct().sorted().toList());
+		assertEquals(List.of(), new ActionAdvice(CMAN).of(Concern.DISK_LOST, Map.of()));
+		assertEquals(List.of(), all(new ClusterStatus(CMAN.design(), PACEMAKER.nodes(), CMAN.time(), false), "vm1"));
+	}
+
+	@Test
+	void thePowerIsCutBeforeAConfirmation() {
+		all(PACEMAKER, "files").forEach(action -> assertEquals(action.command().contains("confirm-fenced"),
+				action.says().contains("cut its power first"), action.says()));
+		assertTrue(CMAN.judgements().stream().anyMatch(judgement -> judgement.look().endsWith(
+				"cut its power first. Only then run \"clusterwright operate FILE confirm-fenced an-node02\".")));
+	}
+
+	@Test
+	void aReasonNamesItsNode() {
+		Reason standby = healthy().change(Probe.SERVICES, "(id=\"2\" online=\"true\" standby=\")false", "$1true")
+				.status().failover().reasons().getFirst();
+		assertEquals(List.of("clusterwright operate FILE unstandby node2"), commands(standby.actions()));
+		assertTrue(standby.look().endsWith(standby.actions().getFirst().says()));
+	}
+
+	@Test
+	void aStoppedClusterIsStartedAsAWhole() {
+		assertEquals(List.of("clusterwright operate FILE start"), commands(healthy().stopped("node1").stopped("node2")
+				.status().judgements().stream().filter(judgement -> judgement.concern() == Concern.NOT_MEMBER)
+				.flatMap(judgement -> judgement.actions().stream()).toList()));
+	}
+
+	@Test
+	void aCommandIsSafeToPaste() {
+		assertTrue(commands(all(PACEMAKER, "a;b")).contains("clusterwright operate FILE cleanup 'a;b'"));
+		commands(all(new ClusterStatus(PACEMAKER.design(), PACEMAKER.nodes(), PACEMAKER.time(), true), "files"))
+				.forEach(command -> assertTrue(command.endsWith(" --practice"), command));
+		commands(all(ClusterStatus.withoutDesign(PACEMAKER.design(), PACEMAKER.nodes(), PACEMAKER.time()), "files"))
+				.forEach(command -> assertTrue(command.startsWith("clusterwright operate ssh://HOST "), command));
+	}
+}
