@@ -55,6 +55,8 @@ public final class ActionAdvice {
 					clearIfBanned(service));
 			case WRONG_NODE -> isMovable(service) ? operate("To move it, run", "move", service) : List.of();
 			case AWAY -> isMovable(service) ? operate(THAT, "move", service, words.get("planned")) : List.of();
+			case APPLY_SILENT, APPLY_UNFINISHED -> apply("To finish it, run");
+			case JOB_SILENT, JOB_UNFINISHED -> resume(words.get("job").split(" "));
 			default -> List.of();
 		};
 	}
@@ -81,6 +83,14 @@ public final class ActionAdvice {
 			case BAN -> operate(OR, "clear", resource);
 			case FAIL_COUNT -> operate(OR, "cleanup", resource);
 			default -> List.of();
+		};
+	}
+
+	private List<AdvisedAction> resume(String... job) {
+		return switch (job[0]) {
+			case "confirm-fenced" -> confirmFenced(job[job.length - 1]);
+			case "fence" -> operate("If the node still has to be fenced, run", job);
+			default -> operate("To finish the job, run it again with the same options:", job);
 		};
 	}
 

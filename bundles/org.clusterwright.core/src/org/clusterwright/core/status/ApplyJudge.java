@@ -10,14 +10,10 @@ import org.clusterwright.core.status.FailoverOutlook.Reason;
 import org.clusterwright.core.status.FailoverOutlook.Reply;
 
 /**
- * Sets apart what an apply itself causes. While it runs, that is only listed under the apply. After an interruption it
+ * Sets apart what an apply or job causes. While it runs, that is only listed under it. After an interruption it
  * counts in full. Either way, nobody is told to undo it by hand. Whatever has failed is left as it is.
  */
 final class ApplyJudge {
-	private static final String WAIT = "Wait for the change to end.";
-	private static final String RESUME = "The unfinished apply may have caused this. Do not undo it by hand: "
-			+ "plan and apply again.";
-
 	private final ClusterStatus status;
 	private final ApplyState apply;
 	private final ActionAdvice advice;
@@ -28,15 +24,40 @@ final class ApplyJudge {
 		advice = new ActionAdvice(status);
 	}
 
-	/** With one for the apply itself. */
-	List<Judgement> judgements(List<Judgement> found) {
+	/** With one for each apply and job itself. */
+	List<Judgement> judgements(List<Judgement> found, List<ApplyState> states) {
 		List<Judgement> all = new ArrayList<>(revised(found));
 		List<String> expected = found.stream().filter(this::isExpected).map(ApplyJudge::phrase).distinct().toList();
-		all.add(Judgement.ofCluster(apply.concern(), status.design().name(), "who", apply.who(), "step",
-				apply.position(), "title", apply.title().map(title -> " (" + title + ")").orElse(""), "expected",
-				expected.isEmpty() ? "" : " Probably because of that, " + FailoverReasons.some(expected) + "."));
+		for (ApplyState state : states) {
+			all.add(Judgement.ofCluster(state.concern(), status.design().name(), "who", state.who(), "step",
+					state.position(), "title", state.title().map(title -> " (" + title + ")").orElse(""), "expected",
+					expected.isEmpty() ? "" : " Probably because of that, " + FailoverReasons.some(expected) + ".",
+					"job", state.job().orElse("")).advising(actions(state)));
+		}
 		all.sort(Judgement.ORDER);
 		return List.copyOf(all);
+	}
+
+	private List<AdvisedAction> actions(ApplyState state) {
+		return advice.of(state.concern(), Map.of("job", state.job().orElse("")));
+	}
+
+	private String noun() {
+		return apply.job().isPresent() ? "job" : "change";
+	}
+
+	/** What to do about something that it has caused. */
+	private String look() {
+		if (apply.isRunning()) {
+			return "Wait for the " + noun() + " to end.";
+		}
+		return apply.job().isPresent() ? "The unfinished job may have caused this. Do not undo it by hand."
+				: "The unfinished apply may have caused this. Do not undo it by hand: plan and apply again.";
+	}
+
+	/** A node that is fenced on request is lost like any other. */
+	private boolean explainsNothing() {
+		return apply.isFencing() || !apply.isRunning() && !apply.hasMarks();
 	}
 
 	private static String phrase(Judgement expected) {
@@ -55,10 +76,11 @@ final class ApplyJudge {
 	private Judgement revised(Judgement j) {
 		if (isRebooting(j)) {
 			return new Judgement(j.concern(), j.thing(), j.name(), j.node(), j.says(), j.means(),
-					"The change may be rebooting it. " + j.look(), j.actions());
+					"The " + noun() + " may be rebooting it. " + j.look(), j.actions());
 		}
 		return !explains(j) ? j
-				: new Judgement(j.concern(), j.thing(), j.name(), j.node(), j.says(), j.means(), RESUME);
+				: new Judgement(j.concern(), j.thing(), j.name(), j.node(), j.says(), j.means(), look())
+						.advising(actions(apply));
 	}
 
 	private boolean isExpected(Judgement judgement) {
@@ -67,14 +89,14 @@ final class ApplyJudge {
 
 	/** A node that does not answer may as well have crashed, so that stays an error. */
 	private boolean isRebooting(Judgement judgement) {
-		return apply.isRunning() && switch (judgement.concern()) {
+		return apply.isRunning() && !apply.isFencing() && switch (judgement.concern()) {
 			case NODE_DOWN, NODE_SILENT, NODE_QUIET -> apply.takesOut(judgement.name());
 			default -> false;
 		};
 	}
 
 	private boolean explains(Judgement judgement) {
-		if (!apply.isRunning() && !apply.hasMarks()) {
+		if (explainsNothing()) {
 			return false;
 		}
 		String node = judgement.node().orElse("");
@@ -91,7 +113,8 @@ final class ApplyJudge {
 			case FENCING -> isAnyNodeOut() && isOnlyUnseen(node);
 			case MAINTENANCE -> apply.hasMark("maintenance") || apply.isRunning() && isMembershipChanging();
 			case STOPPED, RESOURCE_STOPPED, FENCE_STOPPED -> !hasFailed(judgement.name());
-			case SERVICE_MISSING, OLD_VERSION, NOT_LOADED, DRIFT, AWAY -> apply.isRunning();
+			case SERVICE_MISSING, OLD_VERSION, NOT_LOADED, DRIFT -> apply.isApplying();
+			case AWAY -> apply.isRunning();
 			case HELD -> apply.isRunning() || isAnyNodeOut() || apply.hasMark("maintenance");
 			default -> false;
 		};
@@ -133,11 +156,12 @@ final class ApplyJudge {
 		for (Reason reason : found.reasons()) {
 			if (!isFalseAlarm(reason, kept)) {
 				reasons.add(!explains(reason) ? reason : new Reason(reason.obstacle(), reason.nodes(), reason.says(),
-						apply.isRunning() ? WAIT : RESUME));
+						look()).advising(actions(apply)));
 			}
 		}
 		if (apply.isRunning() && reasons.stream().noneMatch(reason -> reason.nodes().isEmpty())) {
-			reasons.add(FailoverObstacle.APPLYING.reason(advice, List.of()));
+			reasons.add((apply.isApplying() ? FailoverObstacle.APPLYING : FailoverObstacle.JOB_RUNNING)
+					.reason(advice, List.of()));
 		}
 		Map<String, Reply> replies = new LinkedHashMap<>();
 		found.nodes().keySet().forEach(node -> replies.put(node,
@@ -160,14 +184,15 @@ final class ApplyJudge {
 	}
 
 	private boolean explains(Reason reason) {
-		if (!apply.isRunning() && !apply.hasMarks()) {
+		if (explainsNothing()) {
 			return false;
 		}
 		return switch (reason.obstacle()) {
 			case ALL_STOPPED -> apply.isRunning() || apply.hasMark("held");
-			case MAINTENANCE -> apply.isRunning() || apply.hasMark("maintenance");
+			case MAINTENANCE -> apply.isApplying() || apply.hasMark("maintenance");
 			case STANDBY -> apply.isRunning() || apply.hasMark("standby");
-			case NOTHING_RUNS, NO_FENCE_DEVICE, NO_PLACE, UNMANAGED -> apply.isRunning();
+			case NO_FENCE_DEVICE, UNMANAGED -> apply.isApplying();
+			case NOTHING_RUNS, NO_PLACE -> apply.isRunning();
 			case NOT_RUNNING, NO_QUORUM, LAST_NODE, QUORUM_AT_RISK, OFFLINE, NO_CURRENT_COPY,
 					DRBD_QUORUM_AT_RISK, DRBD_QUORUM_UNKNOWN, DRBD_UNKNOWN -> isAnyNodeOut();
 			default -> false;

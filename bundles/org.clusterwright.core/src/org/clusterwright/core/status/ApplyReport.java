@@ -11,21 +11,35 @@ import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
 
 /**
- * What a node keeps of the latest apply, from {@code apply} in {@code probe.sh}.
+ * What a node keeps of the latest apply and jobs, from {@code apply} in {@code probe.sh}.
  *
  * @param isActive whether the lock's holder has used the node lately
  * @param who      who holds the lock; empty without one
  * @param since    when the lock was taken, in ISO 8601; empty without one
  * @param marks    what an apply has begun on the node and not ended
- * @param entry    absent if the journal is empty or unreadable
+ * @param entries  those that are readable
  */
 record ApplyReport(boolean isLocked, boolean isActive, String who, String since, Set<String> marks,
-		Optional<Entry> entry) {
-	/** The part of a journal entry that status needs. */
-	record Entry(int number, String who, String started, String outcome, List<Step> steps) {
+		List<Entry> entries) {
+	/** The part of a journal entry that status needs. An apply has no {@code job}. */
+	record Entry(int number, String who, String started, String outcome, List<Step> steps, String job) {
 		/** Nodes may have missed the last updates of an entry. */
 		static final Comparator<Entry> PROGRESS = Comparator.comparing(Entry::number).thenComparing(Entry::hasEnded)
 				.thenComparing(Entry::stepsDone);
+
+		boolean isJob() {
+			return job != null && !job.isBlank();
+		}
+
+		boolean isFencing() {
+			return steps.stream().anyMatch(step -> "fence".equals(step.kind));
+		}
+
+		/** Jobs are numbered apart from applies, so between the two only the time tells. */
+		boolean supersedes(Entry other) {
+			return other.isJob() && outcome.equals("done")
+					&& (isJob() ? number > other.number : started.compareTo(other.started) > 0);
+		}
 
 		boolean hasEnded() {
 			return !outcome.equals("unfinished");
@@ -56,7 +70,8 @@ record ApplyReport(boolean isLocked, boolean isActive, String who, String since,
 		return new ApplyReport(lines.contains("locked"), lines.contains("active"),
 				after("who ", lines).findFirst().orElse(""), after("since ", lines).findFirst().orElse(""),
 				after("mark ", lines).collect(Collectors.toSet()),
-				brace < 0 ? Optional.empty() : entry(text.substring(brace)));
+				brace < 0 ? List.of() : Stream.of(text.substring(brace).split("\n(?=\\{)"))
+						.flatMap(json -> entry(json).stream()).toList());
 	}
 
 	private static Stream<String> after(String word, List<String> lines) {

@@ -1,6 +1,7 @@
 package org.clusterwright.core.status;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,12 +9,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.status.ApplyReport.Entry;
 import org.clusterwright.core.status.ApplyReport.Step;
 
-/** An apply that runs or has not finished, as the nodes' locks, marks and journals show it together. */
+/** An apply or job that runs or has not finished, as the nodes' locks, marks and journals show it together. */
 final class ApplyState {
 	private static final Set<String> NODE_MARKS = Set.of("new", "standby", "out", "stopped");
 
@@ -29,32 +32,79 @@ final class ApplyState {
 		this.marks = marks;
 	}
 
-	/** Absent if the last apply has finished, or if no node tells. */
-	static Optional<ApplyState> of(List<NodeState> nodes) {
+	/** The holder of the lock first, then the latest. Empty if all have finished, or if no node tells. */
+	static List<ApplyState> of(List<NodeState> nodes) {
 		List<ApplyReport> reports = new ArrayList<>();
 		Map<String, Set<String>> marks = new HashMap<>();
 		for (NodeState node : nodes.stream().filter(NodeState::answers).toList()) {
 			reports.add(node.facts().failover().apply);
 			marks.put(node.name(), reports.getLast().marks());
 		}
-		Optional<Entry> last = reports.stream().flatMap(report -> report.entry().stream()).max(Entry.PROGRESS);
-		Optional<Entry> open = last.filter(entry -> !entry.hasEnded());
-		Optional<ApplyReport> active = reports.stream().filter(r -> r.isLocked() && r.isActive()).findFirst();
-		if (active.isPresent()) {
-			// An apply takes the lock before it writes its entry, and gives it up after it has ended that.
-			return Optional.of(new ApplyState(Concern.APPLYING, active.get().who(),
-					last.filter(entry -> entry.started().compareTo(active.get().since()) >= 0).or(() -> open), marks));
-		}
-		if (open.isPresent() && reports.stream().anyMatch(ApplyReport::isLocked)) {
-			return Optional.of(new ApplyState(Concern.APPLY_SILENT, "", open, marks));
-		}
+		List<Entry> latest = latest(reports);
+		List<ApplyState> states = new ArrayList<>();
+		Optional<ApplyState> holder = lockHolder(reports, latest, marks);
+		holder.ifPresent(states::add);
 		boolean isMarked = marks.values().stream().anyMatch(own -> !own.isEmpty());
-		return last.filter(entry -> !entry.isComplete() && (entry.stepsDone() > 0 || isMarked))
-				.map(entry -> new ApplyState(Concern.APPLY_UNFINISHED, "", last, marks));
+		for (Entry entry : latest) {
+			// Fencing leaves nothing half done, and to repeat it could hit a node that has come back.
+			boolean isOver = entry.isComplete() || entry.isFencing()
+					|| latest.stream().anyMatch(other -> other.supersedes(entry));
+			// A holder without an entry may be about to resume this one.
+			boolean isHeld = holder.filter(state -> state.entry.orElse(entry).equals(entry)).isPresent();
+			if (!isOver && !isHeld
+					&& (entry.stepsDone() > 0 || isMarked && states.stream().allMatch(ApplyState::isFencing))) {
+				states.add(new ApplyState(Concern.APPLY_UNFINISHED, "", Optional.of(entry), marks));
+			}
+		}
+		return states;
+	}
+
+	/** The last apply and the last job, the later one first, and then the last fencing. */
+	private static List<Entry> latest(List<ApplyReport> reports) {
+		return Stream.<Predicate<Entry>>of(e -> !e.isJob(), e -> e.isJob() && !e.isFencing(), Entry::isFencing)
+				.flatMap(kind -> reports.stream().flatMap(report -> report.entries().stream()).filter(kind)
+						.max(Entry.PROGRESS).stream())
+				.sorted(Comparator.comparing(Entry::isFencing).thenComparing(Entry::started, Comparator.reverseOrder()))
+				.toList();
+	}
+
+	private static Optional<ApplyState> lockHolder(List<ApplyReport> reports, List<Entry> latest,
+			Map<String, Set<String>> marks) {
+		// Fencing goes ahead beside the holder of the lock, and does not end it.
+		List<Entry> open = latest.stream().filter(entry -> !entry.hasEnded()
+				&& latest.stream().noneMatch(other -> !other.isFencing() && other.supersedes(entry))).toList();
+		Optional<ApplyReport> lock = reports.stream().filter(ApplyReport::isLocked)
+				.max(Comparator.comparing(ApplyReport::isActive).thenComparing(ApplyReport::since));
+		return lock.flatMap(held -> {
+			// The holder takes the lock before it writes its entry, and gives it up after it has ended that.
+			Optional<Entry> own = (held.isActive() ? latest : open).stream()
+					.filter(entry -> entry.started().compareTo(held.since()) >= 0)
+					.min(Comparator.comparing(Entry::hasEnded)).or(() -> open.stream().findFirst());
+			return held.isActive() ? Optional.of(new ApplyState(Concern.APPLYING, held.who(), own, marks))
+					: own.map(entry -> new ApplyState(Concern.APPLY_SILENT, "", own, marks));
+		});
 	}
 
 	Concern concern() {
-		return concern;
+		return job().isEmpty() ? concern : switch (concern) {
+			case APPLYING -> Concern.JOB_RUNNING;
+			case APPLY_SILENT -> Concern.JOB_SILENT;
+			default -> Concern.JOB_UNFINISHED;
+		};
+	}
+
+	/** The words after "operate FILE"; absent for an apply. */
+	Optional<String> job() {
+		return entry.filter(Entry::isJob).map(e -> VisibleText.of(e.job().strip()));
+	}
+
+	boolean isFencing() {
+		return entry.filter(Entry::isFencing).isPresent();
+	}
+
+	/** Whether it runs, and changes the configuration, which no job does. */
+	boolean isApplying() {
+		return isRunning() && job().isEmpty();
 	}
 
 	boolean isRunning() {
@@ -97,6 +147,7 @@ final class ApplyState {
 	/** Whether it may have stopped the cluster software on this node, or has not started it yet. */
 	boolean takesOut(String node) {
 		return stopsCluster() || addsOrRemoves(node) || names(recentSteps(), "restart-node", node)
+				|| names(recentSteps(), "reboot", node) || names(recentSteps(), "restart-cluster", node)
 				|| marks.getOrDefault(node, Set.of()).stream().anyMatch(NODE_MARKS::contains);
 	}
 

@@ -100,9 +100,10 @@ public final class ClusterStatus {
 		List<Judgement> all = hasDesign ? found.ordered() : NoDesign.judgements(found.ordered());
 		FailoverOutlook judged = new FailoverJudge(this, all).outlook();
 		FailoverOutlook outlook = hasDesign ? judged : NoDesign.outlook(judged);
-		this.apply = ApplyState.of(nodes);
+		List<ApplyState> states = ApplyState.of(nodes);
+		this.apply = states.stream().findFirst();
 		Optional<ApplyJudge> judge = apply.map(state -> new ApplyJudge(this, state));
-		this.judgements = judge.map(j -> j.judgements(all)).orElse(all);
+		this.judgements = judge.map(j -> j.judgements(all, states)).orElse(all);
 		this.failover = judge.map(j -> j.outlook(outlook, judgements())).orElse(outlook);
 	}
 
@@ -287,7 +288,8 @@ public final class ClusterStatus {
 	/** In one line, for a title or the first line of a report. */
 	public String summary() {
 		Optional<ApplyState> running = apply.filter(ApplyState::isRunning);
-		return running.map(state -> "applying a change, " + state.position()).orElseGet(this::membersSummary);
+		return running.map(state -> state.job().map(job -> "running a job (" + job + ")").orElse("applying a change")
+				+ ", " + state.position()).orElseGet(this::membersSummary);
 	}
 
 	private String membersSummary() {

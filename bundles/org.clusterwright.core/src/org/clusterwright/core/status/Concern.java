@@ -246,7 +246,19 @@ public enum Concern {
 			"Check on it. If it has died, plan again, break its lock, and apply the rest."),
 	APPLY_UNFINISHED(Severity.WARNING, "The last apply stopped at {step}",
 			"{who} did not finish it{title}, so the cluster may be between two designs.",
-			"Plan and apply again to finish it, or roll back.");
+			"Plan and apply again to finish it, or roll back."),
+
+	// --- jobs ---
+	JOB_RUNNING(Severity.WARNING, "A job is running ({job}): {step}",
+			"{who} is running it{title}.{expected}",
+			"Change nothing by hand until it has ended."),
+	JOB_SILENT(Severity.WARNING, "A job has gone silent ({job}) at {step}",
+			"{who} holds the lock, but has run no command for two minutes{title}. That job is waiting for a node, "
+					+ "or it has died.",
+			"Check on it. If it has died, the next action says how to break its lock."),
+	JOB_UNFINISHED(Severity.WARNING, "A job has stopped ({job}) at {step}",
+			"{who} did not finish it{title}, so a node may still be out of service.",
+			"Fix what stopped it.");
 
 	private final Severity severity;
 	private final String says;
@@ -296,9 +308,10 @@ public enum Concern {
 		};
 	}
 
-	/** Whether it is about an apply, which puts everything else in context. */
+	/** Whether it is about an apply or a job, which puts everything else in context. */
 	public boolean isAboutApply() {
-		return this == APPLYING || this == APPLY_SILENT || this == APPLY_UNFINISHED;
+		return this == APPLYING || this == APPLY_SILENT || this == APPLY_UNFINISHED
+				|| this == JOB_RUNNING || this == JOB_SILENT || this == JOB_UNFINISHED;
 	}
 
 	public Severity severity() {

@@ -93,7 +93,8 @@ public enum FailoverObstacle {
 	NO_PROMOTION_SCORE(Reply.UNKNOWN, "If {dead} dies, {services} may stay down: no other copy of {resource} can be "
 			+ "promoted now, though its agent may choose one then.", "Check that its replicas are in sync."),
 	IMPAIRED(Reply.UNKNOWN, "If {dead} dies, its services may not work on another node: {problem}.",
-			"Repair that first.");
+			"Repair that first."),
+	JOB_RUNNING(Reply.UNKNOWN, "The answer can change with each step of the job.", "Wait for the job to end.");
 
 	private final Reply reply;
 	private final String says;

@@ -91,7 +91,7 @@ alerts() {
   for path in $paths; do [ -x "$path" ] || echo "missing $path"; done
   journalctl -q -o cat -t pacemaker-execd -t lrmd --since -1h 2> /dev/null | grep -e 'Could not send alert' -e 'Alert .* exited with status' | tail -n 1 | sed 's/^/failed /'
 }
-# The lock, the marks and the last journal entry of apply. Its holder touches the lock with each command, and holds "busy" during one.
+# The lock, the marks and the last journal entries of apply and of jobs. Its holder touches the lock with each command, and holds "busy" during one.
 apply() {
   set -- /var/lib/clusterwright-apply
   [ -d "$1" ] || return 0
@@ -104,6 +104,12 @@ apply() {
   for f in marks/*; do [ ! -f "$f" ] || echo "mark ${f#*/}"; done
   for f in journal/*/entry.json; do :; done
   [ ! -f "$f" ] || cat "$f"
+  for f in jobs/*/entry.json; do :; done
+  [ -f "$f" ] || return 0
+  cat "$f" || return
+  # Fencing does not wait for the lock, so the job before it may still run.
+  other=$(grep -EL '"job": "(fence|confirm-fenced) ' jobs/*/entry.json | tail -n 1)
+  [ "${other:-$f}" = "$f" ] || cat "$other"
 }
 every 2 kernel guests apply; every 3 members; every 5 fencing; every 5 services; every 15 system; every_change 5 failover; every 30 alerts
 drbd_events | while read -r event; do case $event in exists*) ;; *) tell drbd ;; esac; done &

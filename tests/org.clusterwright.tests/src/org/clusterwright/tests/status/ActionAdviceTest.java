@@ -35,7 +35,7 @@ class ActionAdviceTest {
 	private static List<AdvisedAction> all(ClusterStatus status, String service) {
 		ActionAdvice advice = new ActionAdvice(status);
 		Map<String, String> words = Map.of("node", "node2", "planned", "node1", "service", service, "resource",
-				service, "replica", "r0", "device", "pdu1");
+				service, "replica", "r0", "device", "pdu1", "job", "update node1 --command COMMAND");
 		return Stream.concat(Stream.of(Concern.values()).map(concern -> advice.of(concern, words)),
 				Stream.of(FailoverObstacle.values()).map(obstacle -> advice.of(obstacle, words)))
 				.flatMap(List::stream).toList();

@@ -54,7 +54,8 @@ public final class JudgementText {
 		List<Integer> groups = new ArrayList<>();
 		int line = 0;
 		for (Judgement apply : status.judgements().stream().filter(j -> j.concern().isAboutApply()).toList()) {
-			styles.add(new StyleRange(0, apply.says().length() + 2, color(apply.severity()), null, SWT.BOLD));
+			styles.add(new StyleRange(words.length(), apply.says().length() + 2, color(apply.severity()), null,
+					SWT.BOLD));
 			words.append("\u25cf ").append(apply.says()).append('\n');
 			words.append(apply.means()).append(' ').append(apply.look()).append('\n');
 			indented.add(line + 1);
