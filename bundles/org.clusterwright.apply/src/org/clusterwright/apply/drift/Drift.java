@@ -92,7 +92,7 @@ public record Drift(List<Item> items, List<String> unchecked) {
 		}
 		if (comparison.cib().isPresent()) {
 			LiveCib cib = comparison.cib().get().cib();
-			new HoldCheck(cib, comparison.findings()).find(shells.flatMap(
+			new HoldCheck(comparison.draft().state(), cib, comparison.findings()).find(shells.flatMap(
 					open -> survey.state().speaker().map(node -> new Failover(comparison.draft(), cib, open, node))));
 		}
 		return comparison.findings().drift();

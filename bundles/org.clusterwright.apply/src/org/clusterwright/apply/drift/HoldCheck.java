@@ -21,17 +21,20 @@ import org.clusterwright.apply.drift.Drift.Cause;
 import org.clusterwright.apply.drift.Drift.Item;
 import org.clusterwright.apply.drift.Drift.Kind;
 import org.clusterwright.apply.plan.LiveCib;
+import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.model.text.WordList;
 
 /** Lists what operators have set, and finds the holds that leave a service nowhere to go. */
 final class HoldCheck {
+	private final ClusterState state;
 	private final LiveCib live;
 	private final List<Hold> holds;
 	private final Findings findings;
 	/** For each hold that is a problem, what it does. */
 	private final Map<Hold, Set<String>> effects = new HashMap<>();
 
-	HoldCheck(LiveCib live, Findings findings) {
+	HoldCheck(ClusterState state, LiveCib live, Findings findings) {
+		this.state = state;
 		this.live = live;
 		this.findings = findings;
 		holds = live.holds();
@@ -58,7 +61,8 @@ final class HoldCheck {
 			Set<String> effect = effects.getOrDefault(hold, Set.of());
 			String title = hold.sentence() + (effect.isEmpty() ? "" : ", so " + String.join(", and ", effect));
 			findings.add(new Item(Kind.HOLD, id(hold), title, "", !effect.isEmpty(), Cause.CLUSTER,
-					"To end it, run on a node: " + endingCommand(hold)));
+					state.withOwnFlag("To end it, " + action(hold).map(words -> "use \"clusterwright operate FILE "
+							+ words + "\", or ").orElse("")) + "run on a node: " + endingCommand(hold)));
 		}
 	}
 
@@ -116,6 +120,19 @@ final class HoldCheck {
 				.distinct().sorted().toList();
 		return WordList.of(services) + (services.size() == 1 ? " has" : " have")
 				+ failed.map(node -> " nowhere to go if " + node + " fails").orElse(" nowhere to run");
+	}
+
+	private static Optional<String> action(Hold hold) {
+		if (hold.subject().equals("cluster")) {
+			return Optional.of("maintenance off").filter(words -> hold.setting().startsWith("maintenance-mode"));
+		}
+		return Optional.ofNullable(switch (hold.kind()) {
+			case STANDBY -> "unstandby ";
+			case MAINTENANCE, UNMANAGED -> "maintenance off ";
+			case DISABLED -> "enable ";
+			case BAN, MOVE -> "clear ";
+			case UNMONITORED -> null;
+		}).map(verb -> verb + quote(hold.subject()));
 	}
 
 	private String endingCommand(Hold hold) {

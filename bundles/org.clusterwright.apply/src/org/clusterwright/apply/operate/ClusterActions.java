@@ -155,7 +155,7 @@ public final class ClusterActions {
 				new PacemakerActions(draft).plan();
 			}
 		} catch (Refusal refusal) {
-			draft.obstacles.add(refusal.getMessage());
+			draft.obstacles.add(draft.state.withOwnFlag(refusal.getMessage()));
 			draft.steps.clear();
 		}
 		if (Set.of(Request.Kind.MOVE, Request.Kind.BAN, Request.Kind.STANDBY).contains(request.kind())) {

@@ -114,8 +114,8 @@ final class StepRun {
 			} catch (IOException unrecorded) {
 				site.log("Not every node has the end of this in its journal: " + unrecorded.getMessage());
 			}
-			return new Outcome(entry, Optional.of(site.withoutSecrets(e.getMessage())), site.warnings(),
-					!(e instanceof ServiceFailure));
+			return new Outcome(entry, Optional.of(proposal.state().withOwnFlag(site.withoutSecrets(e.getMessage()))),
+					site.warnings(), !(e instanceof ServiceFailure));
 		}
 	}
 

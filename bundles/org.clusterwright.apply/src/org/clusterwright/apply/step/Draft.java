@@ -228,7 +228,7 @@ public final class Draft {
 
 	/** @param sentences what is wrong, then what to do */
 	public void refuse(String sentences) {
-		obstacles.add(sentences);
+		obstacles.add(state().withOwnFlag(sentences));
 	}
 
 	/** Empty if the fact is absent, or after refusing because it is unknown. */
@@ -261,7 +261,7 @@ public final class Draft {
 
 	/** A note that keeps the cluster from being called "as designed". */
 	public void warn(String sentences) {
-		warnings.add(sentences);
+		warnings.add(state().withOwnFlag(sentences));
 		note(sentences);
 	}
 
@@ -281,7 +281,7 @@ public final class Draft {
 	}
 
 	public void note(String sentences) {
-		notes.add(sentences);
+		notes.add(state().withOwnFlag(sentences));
 	}
 
 	/** Notes secrets that have no value on the nodes. */
