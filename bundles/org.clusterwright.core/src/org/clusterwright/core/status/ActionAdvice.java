@@ -10,22 +10,28 @@ import org.clusterwright.formats.ShellWords;
 
 /** Which action solves which problem, on the stack and in the state of one cluster. */
 public final class ActionAdvice {
-	private static final Set<String> ON_RGMANAGER = Set.of("move", "enable", "disable", "maintenance", "split-brain",
-			"fence", "confirm-fenced");
+	/** Stands for an apply that sets up a node or its storage. */
+	private static final String REFILL = "refill";
+	/** What works with the managers that do not get every action. */
+	private static final Map<String, Set<String>> OFFERED = Map.of("rgmanager", Set.of("move", "enable", "disable",
+			"maintenance", "split-brain", "fence", "confirm-fenced"));
 	/** After advice that says when to do it, and how with the stack's own tools. */
 	private static final String OR = "Or run";
 	private static final String THAT = "To do that, run";
 	private static final String TEST = "To see whether the fence devices answer, run";
 
 	private final ClusterStatus status;
-	private final boolean isPacemaker;
 	/** Actions go by the design's stack, so none works on a cluster that runs the other. */
 	private final boolean isOtherStack;
 
 	public ActionAdvice(ClusterStatus status) {
 		this.status = status;
-		isPacemaker = status.design().manager().equals("Pacemaker");
-		isOtherStack = status.knowsServices() && status.pacemaker().isPresent() != isPacemaker;
+		String running = status.pacemaker().isPresent() ? "Pacemaker" : "rgmanager";
+		isOtherStack = status.knowsServices() && !running.equals(status.design().manager());
+	}
+
+	private boolean isOffered(String action) {
+		return OFFERED.getOrDefault(status.design().manager(), Set.of(action)).contains(action);
 	}
 
 	/** @param words what stands for each placeholder in the concern's texts */
@@ -133,9 +139,8 @@ public final class ActionAdvice {
 				&& placed.state().filter(state -> !state.nodes().isEmpty()).isPresent());
 	}
 
-	/** On rhcs3, apply sets up neither nodes nor storage. */
 	private List<AdvisedAction> refill(String lead) {
-		return isPacemaker ? apply(lead) : List.of();
+		return isOffered(REFILL) ? apply(lead) : List.of();
 	}
 
 	private List<AdvisedAction> apply(String lead) {
@@ -143,7 +148,7 @@ public final class ActionAdvice {
 	}
 
 	private List<AdvisedAction> operate(String lead, String... words) {
-		if (!isPacemaker && !ON_RGMANAGER.contains(words[0])) {
+		if (!isOffered(words[0])) {
 			return List.of();
 		}
 		// Names come from the nodes, and the command gets pasted into a shell.
