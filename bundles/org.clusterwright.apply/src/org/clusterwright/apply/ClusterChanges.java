@@ -137,8 +137,18 @@ public final class ClusterChanges implements AutoCloseable {
 
 	private Draft.Inputs survey(Design given, SecretSource secrets, boolean isRollback, Optional<Design> known)
 			throws IOException {
-		Survey survey = new Survey(shells, place,
-				node -> Survey.onRealNodes(BuildProbe.questions(given, node, skipped)) + storageQuestions(given, node));
+		return survey(given, secrets, isRollback, known, new Survey(shells, place,
+				node -> Survey.onRealNodes(BuildProbe.questions(given, node, skipped))
+						+ storageQuestions(given, node)));
+	}
+
+	/** The lock and the history are needed on the day when DRBD is suspended, and LVM's commands hang on it. */
+	private Draft.Inputs surveyWithoutStorage(Design design) throws IOException {
+		return survey(design, SecretSource.NONE, false, Optional.empty(), new Survey(shells, place, node -> ""));
+	}
+
+	private Draft.Inputs survey(Design given, SecretSource secrets, boolean isRollback, Optional<Design> known,
+			Survey survey) throws IOException {
 		List<DesignNode> nodes = new ArrayList<>(asked(given));
 		if (nodes.isEmpty()) {
 			throw new IOException(without.isEmpty() ? "the design has no nodes" : "--without leaves no node");
@@ -294,7 +304,7 @@ public final class ClusterChanges implements AutoCloseable {
 
 	/** @throws Refusal if the lock has another ID */
 	public void breakLock(Design design, String id) throws IOException {
-		ClusterState state = survey(design, SecretSource.NONE, false).state();
+		ClusterState state = surveyWithoutStorage(design).state();
 		Optional<Lock> other = state.lock().filter(lock -> !lock.id().equals(id));
 		if (other.isPresent()) {
 			throw new Refusal("the lock's ID is not " + id + ". " + other.get().sentence());
@@ -325,7 +335,7 @@ public final class ClusterChanges implements AutoCloseable {
 	}
 
 	private List<String> reachable(Design design) throws IOException {
-		Draft.Inputs inputs = survey(design, SecretSource.NONE, false);
+		Draft.Inputs inputs = surveyWithoutStorage(design);
 		Draft draft = new Draft(inputs);
 		for (NodeState node : inputs.state().nodes()) {
 			Optional<String> other = draft.clusterName(node).filter(name -> !name.equals(design.name()));

@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+
 import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.ClusterChanges.Consent;
 import org.clusterwright.apply.drift.Adoption;
@@ -46,7 +48,14 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 
 	/** @param rollback the number of the journal entry that the text is from, or 0 */
 	public PlanReport plan(String text, Map<String, String> secrets, int rollback) throws IOException {
+		return plan(text, secrets, rollback, List.of());
+	}
+
+	/** @param without nodes and fence devices that are down */
+	public PlanReport plan(String text, Map<String, String> secrets, int rollback, List<String> without)
+			throws IOException {
 		try (ClusterChanges changes = open()) {
+			changes.leaveOut(without);
 			return plan(changes, design(text), secrets, rollback);
 		}
 	}
@@ -72,6 +81,7 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 		Proposal proposal = report.proposal();
 		mark(proposal.design()).check();
 		try (ClusterChanges changes = open()) {
+			changes.leaveOut(report.without());
 			// This connects to every node of the plan, including those that leave the cluster.
 			changes.survey(proposal.design(), proposal.inputs().secrets(), proposal.rollback() > 0);
 			return changes.apply(proposal, consents, progress);
@@ -80,16 +90,16 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 
 	public void breakLock(String text, String id) throws IOException {
 		try (ClusterChanges changes = open()) {
-			Design design = design(text);
+			Design design = readable(text);
 			mark(design).check();
 			changes.breakLock(design, id);
 		}
 	}
 
-	/** Oldest first. */
+	/** The applies and the jobs, oldest first. */
 	public List<JournalEntry> history(String text) throws IOException {
 		try (ClusterChanges changes = open()) {
-			return changes.history(design(text));
+			return changes.historyWithJobs(design(text));
 		}
 	}
 
@@ -112,16 +122,21 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 	}
 
 	/** @throws Refusal if it does not start. Once it has, a failure is in the result. */
-	public ActionResult runAction(String text, ActionPlan plan, Consumer<String> log) throws IOException {
+	public ActionResult runAction(String text, ActionPlan plan, Consumer<String> log, BooleanSupplier stopsAfterStep)
+			throws IOException {
 		try (Shells shells = new Shells(login)) {
-			return actions(shells, text).run(plan, log);
+			return actions(shells, text).run(plan, log, stopsAfterStep);
 		}
 	}
 
 	/** A rule that the design breaks must not keep anybody from moving a service at night. */
-	private ClusterActions actions(Shells shells, String text) throws Refusal {
+	private Design readable(String text) throws Refusal {
 		Optional<Design> readable = Design.despiteErrors(language.get().validate(text));
-		Design design = readable.isPresent() ? readable.get() : design(text);
+		return readable.isPresent() ? readable.get() : design(text);
+	}
+
+	private ClusterActions actions(Shells shells, String text) throws Refusal {
+		Design design = readable(text);
 		return new ClusterActions(shells, design, mark(design), Set.of());
 	}
 

@@ -2,13 +2,18 @@ package org.clusterwright.apply.desk;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.ClusterChanges;
+import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.run.Proposal;
+import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.state.Lock;
+import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.core.live.Place;
@@ -46,6 +51,21 @@ public record PlanReport(Place place, Proposal proposal, String text, Optional<S
 	/** The number of the journal entry that it goes back to, or 0. */
 	public int rollback() {
 		return proposal.rollback();
+	}
+
+	/** The nodes and fence devices that it goes without. */
+	public List<String> without() {
+		return proposal.state().without();
+	}
+
+	/** The nodes and fence devices that the cluster has. */
+	public List<String> parts() {
+		ClusterState state = proposal.state();
+		return Stream.of(without().stream(), state.unreachable().keySet().stream(),
+				state.nodes().stream().map(NodeState::name),
+				state.cib().stream().flatMap(cib -> cib.configuration().all("primitive"))
+						.filter(CibElement::isFenceDevice).map(CibElement::id))
+				.flatMap(Function.identity()).distinct().toList();
 	}
 
 	/** A rollback leads to a design from the history, so the user's edits do not outdate it. */

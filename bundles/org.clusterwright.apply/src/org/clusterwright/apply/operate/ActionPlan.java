@@ -45,6 +45,12 @@ public record ActionPlan(Request request, String cluster, List<String> facts, Li
 		return request.kind() == Request.Kind.CONFIRM_FENCED;
 	}
 
+	/** What the user has to type, where a plain yes is not enough. */
+	public Optional<String> nameToType() {
+		return confirmsFencing() ? Optional.of(request.node())
+				: Optional.of(cluster).filter(name -> isOutage || destroysData() || startsAlone);
+	}
+
 	public boolean canRun() {
 		return obstacles.isEmpty() && job.map(plan -> !plan.steps().isEmpty()).orElse(!steps.isEmpty());
 	}

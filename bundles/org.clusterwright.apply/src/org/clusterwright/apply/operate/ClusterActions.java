@@ -5,7 +5,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+
 import org.clusterwright.apply.job.Job;
 import org.clusterwright.apply.job.JobPlanner;
 import org.clusterwright.apply.nodes.Refusal;
@@ -75,6 +77,12 @@ public final class ClusterActions {
 	 * @throws Refusal if it does not start. Once it has, a failure is in the result.
 	 */
 	public ActionResult run(ActionPlan shown, Consumer<String> log) throws IOException {
+		return run(shown, log, () -> false);
+	}
+
+	/** @param stopsAfterStep is asked between the steps of a job */
+	public ActionResult run(ActionPlan shown, Consumer<String> log, BooleanSupplier stopsAfterStep)
+			throws IOException {
 		mark.check();
 		// The user may have taken a while to answer. Nodes that were down then are not waited for again.
 		Planned now = plan(shown.request(), shown.nodes());
@@ -88,7 +96,7 @@ public final class ClusterActions {
 		}
 		if (plan.job().isPresent()) {
 			JobAction job = new JobAction(now.draft());
-			return job.run(() -> survey(plan.request(), job.nodes()).state, log);
+			return job.run(() -> survey(plan.request(), job.nodes()).state, log, stopsAfterStep);
 		}
 		return now.fencing().isPresent() ? now.fencing().get().run(log)
 				: new ActionRun(now.draft(), log).run(now.splitBrain());

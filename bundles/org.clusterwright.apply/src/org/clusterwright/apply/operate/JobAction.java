@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.job.Job;
 import org.clusterwright.apply.job.JobPlanner;
@@ -64,12 +66,15 @@ record JobAction(ActionDraft draft) {
 	}
 
 	/** @param survey asks the nodes that take part */
-	ActionResult run(Preconditions.Surveying survey, Consumer<String> log) throws IOException {
+	ActionResult run(Preconditions.Surveying survey, Consumer<String> log, BooleanSupplier stopsAfterStep)
+			throws IOException {
 		JobPlanner.Result planned = draft.job.orElseThrow();
 		Proposal proposal = planned.proposal();
 		int steps = proposal.plan().steps().size();
-		Outcome outcome = new JobRun(draft.shells, proposal, new Lines(log, steps), new Preconditions(nodes(), survey))
-				.run(planned.job().words(), draft.request.title(), planned.job().isFencing());
+		Job job = planned.job();
+		List<String> without = proposal.state().without().stream().filter(name -> !name.equals(job.node())).toList();
+		Outcome outcome = new JobRun(draft.shells, proposal, new Lines(log, steps, stopsAfterStep),
+				new Preconditions(nodes(), survey)).run(job.words(), draft.request.title(), without, job.isFencing());
 		List<String> found = new ArrayList<>(outcome.warnings());
 		List<String> problems = new ArrayList<>();
 		outcome.failure().ifPresent(problems::add);
@@ -85,7 +90,7 @@ record JobAction(ActionDraft draft) {
 			problems.add("The result is unknown: " + e.getMessage() + ".");
 		}
 		outcome.failure().ifPresent(failure -> problems.add(outcome.entry().stepsDone() + " of " + steps
-				+ " steps are done. " + wayOn(planned.job())));
+				+ " steps are done. " + wayOn(job)));
 		return new ActionResult(found, problems, after);
 	}
 
@@ -102,7 +107,12 @@ record JobAction(ActionDraft draft) {
 		return draft.job.orElseThrow().proposal().state().nodes().stream().map(NodeState::name).toList();
 	}
 
-	private record Lines(Consumer<String> out, int steps) implements Progress {
+	private record Lines(Consumer<String> out, int steps, BooleanSupplier stopsAfterStep) implements Progress {
+		@Override
+		public boolean isCancelled() {
+			return stopsAfterStep.getAsBoolean();
+		}
+
 		@Override
 		public void stepStarted(int index, Step step) {
 			out.accept("Step " + (index + 1) + " of " + steps + ": " + step.title());

@@ -48,7 +48,8 @@ public record ResourceRow(String key, String name, String state, String place, L
 		actions.add(new Request(isHeld ? Kind.MAINTENANCE_OFF : Kind.MAINTENANCE_ON, "", ""));
 		actions.add(new Request(Kind.CLEANUP, "", ""));
 		if (list.hasCib()) {
-			actions.add(new Request(Kind.CHECK_FENCING, "", ""));
+			Stream.of(Kind.CHECK_FENCING, Kind.UPDATE, Kind.STOP, Kind.START)
+					.forEach(kind -> actions.add(new Request(kind, "", "")));
 		}
 		design.replicas().stream().limit(1).forEach(r -> actions.add(new Request(Kind.SPLIT_BRAIN, r.name(), "")));
 		List<String> cautions = list.cautions();
@@ -61,11 +62,18 @@ public record ResourceRow(String key, String name, String state, String place, L
 				list.nodes().stream().map(node -> row(list, node)).toList());
 	}
 
+	private static List<Kind> kinds(ResourceList list, Node node) {
+		if (!list.hasCib()) {
+			return node.isOnline() ? List.of(Kind.FENCE) : List.of(Kind.FENCE, Kind.CONFIRM_FENCED);
+		}
+		Stream<Kind> jobs = node.isOnline() ? Stream.of(Kind.UPDATE, Kind.REBOOT, Kind.STOP, Kind.FENCE)
+				: Stream.of(Kind.START, Kind.FENCE, Kind.CONFIRM_FENCED);
+		return Stream.concat(Stream.of(node.isInStandby() ? Kind.UNSTANDBY : Kind.STANDBY,
+				node.isInMaintenance() ? Kind.MAINTENANCE_OFF : Kind.MAINTENANCE_ON, Kind.CLEANUP), jobs).toList();
+	}
+
 	private static ResourceRow row(ResourceList list, Node node) {
-		List<Request> actions = !list.hasCib() ? List.of()
-				: Stream.of(node.isInStandby() ? Kind.UNSTANDBY : Kind.STANDBY,
-						node.isInMaintenance() ? Kind.MAINTENANCE_OFF : Kind.MAINTENANCE_ON, Kind.CLEANUP)
-						.map(kind -> new Request(kind, "", node.name())).toList();
+		List<Request> actions = kinds(list, node).stream().map(kind -> new Request(kind, "", node.name())).toList();
 		List<String> running = list.services().stream().filter(r -> !r.is(Mark.CLONED)
 				&& r.nodes().contains(node.name())).map(Resource::name).toList();
 		return new ResourceRow("node " + node.name(), node.name(), node.text(), String.join(", ", running), List.of(),
@@ -84,6 +92,9 @@ public record ResourceRow(String key, String name, String state, String place, L
 		} else if (isTop && resource.activeNodes().size() == 1
 				&& (!resource.is(Mark.CLONED) || resource.is(Mark.PROMOTABLE))) {
 			kinds.add(Kind.MOVE);
+		}
+		if (list.hasCib() && !resource.is(Mark.FENCE_DEVICE) && !resource.nodes().isEmpty()) {
+			kinds.addAll(isTop ? List.of(Kind.RESTART, Kind.BAN) : List.of(Kind.RESTART));
 		}
 		if (resource.is(Mark.DISABLED) || !list.hasCib() && resource.state() == State.STOPPED) {
 			kinds.add(Kind.ENABLE);

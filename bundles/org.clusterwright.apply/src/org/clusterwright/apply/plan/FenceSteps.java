@@ -50,6 +50,10 @@ public final class FenceSteps {
 				continue;
 			}
 			List<String> users = users(primitive, cib.design());
+			if (users.isEmpty() && !draft.absentNodes().isEmpty()) {
+				// Only a node that is away would use it.
+				continue;
+			}
 			users.forEach(user -> usable.computeIfAbsent(user, key -> new ArrayList<>()).add(device));
 			Optional<String> asker = users.stream().filter(this::hasJoined).findFirst();
 			Optional<FenceDevice> old = Optional.ofNullable(live.get(device.id())).map(e -> new FenceDevice(e, live));

@@ -1,6 +1,8 @@
 package org.clusterwright.apply.run;
 
 import java.io.IOException;
+import java.util.List;
+
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.JournalEntry;
@@ -20,10 +22,10 @@ public final class JobRun {
 	 * @param isUrgent whether it goes ahead while another holds the lock
 	 * @throws Refusal if it does not start. Once it has, a failure is in the outcome.
 	 */
-	public Outcome run(String job, String title, boolean isUrgent) throws IOException {
+	public Outcome run(String job, String title, List<String> without, boolean isUrgent) throws IOException {
 		StepRun.Work work = () -> {
 			int last = proposal.state().lastJob().map(JournalEntry::number).orElse(0);
-			JournalEntry entry = steps.entry(last + 1, title, job);
+			JournalEntry entry = steps.entry(last + 1, title, job, without);
 			steps.begin(entry, node -> Journal.writeEntry(entry));
 			// The last step of a job reads its result back.
 			return steps.attempt(() -> { }, "");

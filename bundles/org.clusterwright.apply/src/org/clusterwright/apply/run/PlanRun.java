@@ -80,7 +80,7 @@ public final class PlanRun {
 			}
 			script.append(Journal.writeApplied(text));
 		}
-		JournalEntry entry = steps.entry(last + 1, ChangeSummary.of(proposal.plan()), "");
+		JournalEntry entry = steps.entry(last + 1, ChangeSummary.of(proposal.plan()), "", proposal.state().without());
 		script.append(Journal.writeDesign(entry, proposal.design().textWithoutPasswords()))
 				.append(Journal.writeEntry(entry));
 		Map<String, String> uploads = proposal.plan().steps().isEmpty() ? Map.of() : uploads();

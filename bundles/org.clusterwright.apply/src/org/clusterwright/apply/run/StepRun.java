@@ -71,7 +71,7 @@ final class StepRun {
 	}
 
 	/** @param job empty for an apply */
-	JournalEntry entry(int number, String summary, String job) {
+	JournalEntry entry(int number, String summary, String job, List<String> without) {
 		ChangePlan plan = proposal.plan();
 		return new JournalEntry(JournalEntry.FORMAT_VERSION, number, PlanRun.who(), now(), "", JournalEntry.UNFINISHED,
 				proposal.design().cluster().version().value(), proposal.rollback(), proposal.id(), summary,
@@ -79,7 +79,7 @@ final class StepRun {
 						step.services(), false, step.kind().id(), step.nodes(), step.replicas())).toList(),
 				job.isEmpty() ? plan.summary() : "", job.isEmpty() ? plan.changes() : List.of(),
 				plan.review().undone().stream().map(Review.Undone::sentence).toList(), proposal.designFile(),
-				proposal.state().without(), job);
+				without, job);
 	}
 
 	/** @param scripts for a node's name, the commands that write the entry there */

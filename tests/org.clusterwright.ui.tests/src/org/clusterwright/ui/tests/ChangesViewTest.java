@@ -105,7 +105,7 @@ class ChangesViewTest {
 	private void assertHistoryListsWhatItCounts() {
 		nodes.entry = new JournalEntry(JournalEntry.FORMAT_VERSION, 1, "root@desk", "", "", JournalEntry.DONE, 9, 0, "",
 				"Add node n3; and 2 more changes", List.of(), "",
-				List.of("add node n3", "change node n1", "unset quorum"), List.of(), "").json();
+				List.of("add node n3", "change node n1", "unset quorum"), List.of(), "", List.of(), "").json();
 		CTabFolder tabs = Workbench.find(CTabFolder.class, "changes.tabs");
 		tabs.setSelection(tabs.getItemCount() - 1);
 		tabs.notifyListeners(SWT.Selection, new Event());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.rcp.ClusterPerspective;
 import org.clusterwright.rcp.OperatePerspective;
@@ -13,6 +14,7 @@ import org.clusterwright.remote.ui.cluster.LiveClusters;
 import org.clusterwright.remote.ui.logs.LogsView;
 import org.clusterwright.remote.ui.resources.ResourcesView;
 import org.clusterwright.remote.ui.status.StatusView;
+import org.clusterwright.ui.editor.DesignEditor;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Button;
@@ -68,7 +70,7 @@ class StatusViewTest {
 			ReplayedNodes nodes = new ReplayedNodes(server, directory);
 			nodes.add("an-node01", "an-node01");
 			nodes.add("an-node02", "an-node02");
-			Workbench.open(Workbench.tutorial("status"));
+			DesignEditor editor = Workbench.open(Workbench.tutorial("status"));
 			PlatformUI.getWorkbench().showPerspective(OperatePerspective.ID, Workbench.window());
 			assertTrue(Workbench.until(() -> Workbench.find(Link.class, "status.empty").getText().endsWith("<a>Connect</a>")));
 			Pictures.choose("STORAGE");
@@ -79,7 +81,7 @@ class StatusViewTest {
 			assertTrue(Workbench.until(() -> judged().equals("No problem was found in the running cluster.")), StatusViewTest::judged);
 			assertTrue(headline().contains("come back? Yes."), headline());
 			assertEquals("vm1, vm2", Workbench.find(Table.class, "status.table").getItem(1).getText(1));
-			assertResourcesAreListed();
+			assertResourcesAreListed(editor);
 			Clicks.run("org.clusterwright.remote.ui.openLog");
 			Workbench.await(Workbench.find(Control.class, "logs.lines")::isFocusControl, "keys do not reach the lines");
 			server.stop("an-node02");
@@ -109,7 +111,7 @@ class StatusViewTest {
 		}
 	}
 
-	private static void assertResourcesAreListed() throws Exception {
+	private static void assertResourcesAreListed(DesignEditor editor) throws Exception {
 		IViewPart view = Workbench.page().showView(ResourcesView.ID);
 		Tree tree = Workbench.find(Tree.class, "resources.tree");
 		Workbench.await(() -> tree.getItemCount() > 0, "no resources are listed");
@@ -119,6 +121,7 @@ class StatusViewTest {
 		tree.setSelection(guest);
 		tree.notifyListeners(SWT.Selection, new Event());
 		Workbench.await(() -> Workbench.look(Button.class, "resources.move").isPresent(), "vm3 cannot be moved");
+		JobDialogChecks.assertFencingNeedsTheNameAndStopsAfterItsStep(LiveClusters.of(editor).orElseThrow());
 		Workbench.page().hideView(view);
 		Workbench.page().showView(StatusView.ID);
 	}

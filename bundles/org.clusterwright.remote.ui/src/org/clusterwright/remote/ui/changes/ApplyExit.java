@@ -8,11 +8,11 @@ import org.eclipse.osgi.util.NLS;
 import org.eclipse.ui.IWorkbench;
 import org.eclipse.ui.IWorkbenchListener;
 
-/** Asks before the workbench closes in the middle of an apply. */
+/** Asks before the workbench closes in the middle of an apply or a job. */
 final class ApplyExit implements IWorkbenchListener {
 	@Override
 	public boolean preShutdown(IWorkbench workbench, boolean forced) {
-		List<String> busy = Changes.all().stream().filter(Changes::isApplying).map(Changes::cluster)
+		List<String> busy = Changes.all().stream().filter(Changes::isChangingCluster).map(Changes::cluster)
 				.map(cluster -> Places.name(cluster.place()) + " " + cluster.name()).toList();
 		return forced || busy.isEmpty() || DecisionDialog.confirms(workbench.getModalDialogShellProvider().getShell(),
 				Messages.exitTitle, NLS.bind(Messages.exitAsk, WordList.of(busy)), Messages.exitAnyway);

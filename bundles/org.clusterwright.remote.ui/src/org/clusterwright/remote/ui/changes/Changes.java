@@ -61,6 +61,7 @@ public final class Changes {
 	private Thread worker;
 	private String activity = "";
 	private boolean isInterrupted;
+	private int runningActions;
 	private Map<String, String> secrets = Map.of();
 	private Reading<PlanReport> plan = Reading.none();
 	private Reading<Drift> drift = Reading.none();
@@ -169,6 +170,20 @@ public final class Changes {
 		return run.filter(ApplyRun::isRunning).isPresent();
 	}
 
+	/** Notes that an operator's action or job runs, until the result is called. */
+	public Runnable beginAction() {
+		runningActions++;
+		return () -> {
+			runningActions--;
+			history = Reading.none();
+			changed();
+		};
+	}
+
+	boolean isChangingCluster() {
+		return isApplying() || runningActions > 0;
+	}
+
 	private boolean isBooting() {
 		return cluster.place() == Place.PRACTICE && rehearsal.filter(Rehearsal::isBooting).isPresent();
 	}
@@ -206,6 +221,13 @@ public final class Changes {
 		plan(text, desk -> desk.plan(text, given, rollback), then);
 	}
 
+	/** Plans toward the same design once more. Only this keeps what a plan goes without. */
+	void planAgain(PlanReport report, Map<String, String> values, List<String> without, Runnable then) {
+		Map<String, String> given = Map.copyOf(values);
+		secrets = given;
+		plan(report.text(), desk -> desk.plan(report.text(), given, report.rollback(), without), then);
+	}
+
 	void planRollback(String text, int entry) {
 		secrets = Map.of();
 		plan(text, desk -> desk.planRollback(text, entry), () -> { });
@@ -217,7 +239,7 @@ public final class Changes {
 		Map<String, String> given = secrets;
 		plan(report.text(), desk -> {
 			desk.breakLock(report.text(), id);
-			return desk.plan(report.text(), given, report.rollback());
+			return desk.plan(report.text(), given, report.rollback(), report.without());
 		}, () -> { });
 	}
 

@@ -3,8 +3,10 @@ package org.clusterwright.remote.ui.changes;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.text.WordList;
 import org.clusterwright.ui.Icons;
 import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.jface.layout.TableColumnLayout;
@@ -86,7 +88,7 @@ final class HistoryPage extends ChangesPage {
 			fillEntries();
 		}
 		refresh.setEnabled(!changes.isBusy());
-		rollBack.setEnabled(!changes.isBusy() && selection().isPresent());
+		rollBack.setEnabled(!changes.isBusy() && selection().filter(entry -> entry.job().isEmpty()).isPresent());
 		StyledLines lines = new StyledLines();
 		selection().ifPresent(entry -> describe(entry, lines));
 		lines.showIn(detail);
@@ -99,7 +101,8 @@ final class HistoryPage extends ChangesPage {
 	private void fillEntries() {
 		entries.removeAll();
 		for (JournalEntry entry : shown == null ? List.<JournalEntry>of() : shown.reversed()) {
-			TableItem item = Widgets.row(entries, Integer.toString(entry.number()), Widgets.localTime(entry.started()),
+			String number = entry.job().isEmpty() ? Integer.toString(entry.number()) : Messages.historyJob;
+			TableItem item = Widgets.row(entries, number, Widgets.localTime(entry.started()),
 					entry.who(), outcome(entry), what(entry));
 			item.setData(entry);
 			item.setImage(3, entry.isComplete() ? null : Icons.of(Severity.WARNING));
@@ -122,8 +125,13 @@ final class HistoryPage extends ChangesPage {
 		if (!entry.impact().isEmpty()) {
 			lines.plain(entry.impact());
 		}
-		lines.plain(NLS.bind(Messages.historyVersion,
-				new Object[] {entry.designVersion(), entry.who(), Widgets.localTime(entry.started())}));
+		if (!entry.without().isEmpty()) {
+			lines.plain(NLS.bind(Messages.historyWithout, WordList.of(entry.without())));
+		}
+		String when = Widgets.localTime(entry.started());
+		lines.plain(entry.job().isEmpty()
+				? NLS.bind(Messages.historyVersion, new Object[] {entry.designVersion(), entry.who(), when})
+				: NLS.bind(Messages.historyJobBy, entry.who(), when));
 		for (int i = 0; i < entry.steps().size(); i++) {
 			JournalEntry.StepRecord step = entry.steps().get(i);
 			lines.plain((i + 1) + ". " + step.title() + (step.done() ? "" : " (" + Messages.stateNotDone + ")"));

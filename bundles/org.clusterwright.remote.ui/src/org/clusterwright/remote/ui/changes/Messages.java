@@ -33,6 +33,7 @@ public final class Messages extends NLS {
 	public static String buttonSecrets;
 	public static String buttonShowHistory;
 	public static String buttonShowSite;
+	public static String buttonWithout;
 	public static String canceled;
 	public static String causeBoth;
 	public static String causeCluster;
@@ -61,9 +62,12 @@ public final class Messages extends NLS {
 	public static String historyEmpty;
 	public static String historyFailed;
 	public static String historyInvitation;
+	public static String historyJob;
+	public static String historyJobBy;
 	public static String historyRollBackTip;
 	public static String historyRollback;
 	public static String historyVersion;
+	public static String historyWithout;
 	public static String internalError;
 	public static String lockAsk;
 	public static String lockBreak;
@@ -138,6 +142,8 @@ public final class Messages extends NLS {
 	public static String tabPlan;
 	public static String tabProgress;
 	public static String waiting;
+	public static String withoutAsk;
+	public static String withoutName;
 
 	static {
 		NLS.initializeMessages("org.clusterwright.remote.ui.changes.messages", Messages.class);

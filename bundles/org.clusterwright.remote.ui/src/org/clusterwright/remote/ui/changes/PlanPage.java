@@ -3,19 +3,16 @@ package org.clusterwright.remote.ui.changes;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+
 import org.clusterwright.apply.desk.PlanReport;
 import org.clusterwright.apply.run.ChangeSummary;
-import org.clusterwright.apply.state.Lock;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.core.live.Place;
-import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.text.WordList;
-import org.clusterwright.remote.ui.cluster.Places;
 import org.clusterwright.remote.ui.cluster.ReadOnlyClusters;
-import org.clusterwright.ui.DecisionDialog;
 import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.design.EditedDesign;
 import org.eclipse.jface.window.Window;
@@ -32,6 +29,7 @@ final class PlanPage extends ChangesPage {
 	private final Button plan;
 	private final Button secrets;
 	private final Button breakLock;
+	private final Button without;
 	private final Button rehearse;
 	private final Button apply;
 	private final Table steps;
@@ -44,6 +42,7 @@ final class PlanPage extends ChangesPage {
 		secrets = Widgets.button(buttons, "changes.secrets", Messages.buttonSecrets,
 				() -> askForSecrets(view.changes(), shown, false));
 		breakLock = Widgets.button(buttons, "changes.breakLock", Messages.buttonBreakLock, this::breakLock);
+		without = Widgets.button(buttons, "changes.without", Messages.buttonWithout, this::goWithout);
 		rehearse = Widgets.button(buttons, "changes.rehearse", Messages.buttonRehearse, () -> Rehearsal
 				.begin(view.getSite().getWorkbenchWindow(), view.changes(), shown, view::showProgress));
 		apply = Widgets.button(buttons, "changes.apply", Messages.buttonApply, this::apply);
@@ -69,6 +68,11 @@ final class PlanPage extends ChangesPage {
 		secrets.setEnabled(isCurrent && !shown.secretNames().isEmpty());
 		Widgets.setShown(breakLock, isLocked);
 		breakLock.setEnabled(isIdle);
+		// A dead fence device shows only when an apply asks it.
+		Widgets.setShown(without, shown != null && (!shown.without().isEmpty()
+				|| Obstacles.suggestWithout(shown.plan().obstacles())
+				|| changes.run().filter(run -> !run.hasSucceeded()).isPresent()));
+		without.setEnabled(isCurrent);
 		Widgets.setShown(apply, !isLocked);
 		apply.setEnabled(isCurrent && shown.canApply());
 		Widgets.setShown(rehearse, changes.cluster().place() == Place.SITE);
@@ -86,7 +90,7 @@ final class PlanPage extends ChangesPage {
 			lines.warning(Messages.planOutdated);
 		}
 		change.practiceWarning().ifPresent(lines::warning);
-		shown.lock().ifPresent(lock -> lines.error(holder(lock)));
+		shown.lock().ifPresent(lock -> lines.error(Obstacles.holder(lock)));
 		if (shown.rollback() > 0) {
 			lines.heading(NLS.bind(Messages.planRollback, shown.rollback()));
 		}
@@ -99,7 +103,7 @@ final class PlanPage extends ChangesPage {
 			describeUndo(change, lines);
 		} else {
 			lines.error(change.summary());
-			change.obstacles().forEach(lines::plain);
+			change.obstacles().stream().map(Obstacles::withButtons).forEach(lines::plain);
 		}
 		if (change.steps().isEmpty() && shown.canApply()) {
 			lines.plain(Messages.planUnrecorded);
@@ -125,11 +129,6 @@ final class PlanPage extends ChangesPage {
 		} else if (!change.steps().isEmpty()) {
 			lines.plain(change.undoSentence());
 		}
-	}
-
-	private static String holder(Lock lock) {
-		return VisibleText.of(NLS.bind(Messages.lockHeld, new Object[] {lock.holder(),
-			Widgets.localTime(lock.since()), Widgets.localTime(lock.lastActive()), lock.id()}));
 	}
 
 	private void fillSteps() {
@@ -165,13 +164,22 @@ final class PlanPage extends ChangesPage {
 	private void breakLock() {
 		Changes changes = view.changes();
 		PlanReport report = shown;
-		String title = NLS.bind(Messages.lockTitle, Places.name(report.place()), report.plan().cluster());
-		String question = holder(report.lock().orElseThrow()).replace("&", "&&") + "\n\n" + Messages.lockAsk;
-		if (DecisionDialog.confirms(view.getSite().getShell(), title, question, Messages.lockBreak)
-				&& isStillShown(changes, report)) {
+		if (Obstacles.confirmsBreaking(view.getSite().getShell(), report.place(), report.plan().cluster(),
+				report.lock().orElseThrow()) && isStillShown(changes, report)) {
 			changes.breakLock(report);
 			setFocus();
 		}
+	}
+
+	private void goWithout() {
+		Changes changes = view.changes();
+		PlanReport report = shown;
+		Obstacles.askWithout(view.getSite().getShell(), report.parts(), report.without().isEmpty()
+				? List.copyOf(report.proposal().state().unreachable().keySet()) : report.without())
+				.filter(names -> isStillShown(changes, report)).ifPresent(names -> {
+					changes.planAgain(report, changes.secrets(), names, () -> { });
+					setFocus();
+				});
 	}
 
 	private void apply() {
@@ -188,7 +196,7 @@ final class PlanPage extends ChangesPage {
 		if (dialog.open() != Window.OK || !isStillShown(changes, report)) {
 			return;
 		}
-		changes.makePlan(report.text(), dialog.values(), report.rollback(), () -> changes.plan().value()
+		changes.planAgain(report, dialog.values(), report.without(), () -> changes.plan().value()
 				.filter(next -> isApplying && next.canApply() && next.missingSecrets().isEmpty())
 				.ifPresent(next -> Display.getCurrent().asyncExec(() -> confirm(changes, next))));
 		setFocus();

@@ -54,7 +54,7 @@ final class ProgressPage extends ChangesPage {
 		if (report.rollback() == 0) {
 			view.plan();
 		} else {
-			view.changes().makePlan(report.text(), view.changes().secrets(), report.rollback(), () -> { });
+			view.changes().planAgain(report, view.changes().secrets(), report.without(), () -> { });
 			view.showPlan();
 		}
 	}
@@ -173,7 +173,7 @@ final class ProgressPage extends ChangesPage {
 			lines.plain(hasStarted ? NLS.bind(Messages.runAdvice, shown.stepsDone(), total) : Messages.runNoStep);
 		}
 		if (!shown.endedByCancel()) {
-			lines.sentence(shown.failure().orElseThrow());
+			lines.sentence(Obstacles.withButtons(shown.failure().orElseThrow()));
 		}
 	}
 }

@@ -88,6 +88,22 @@ public final class StyledLines {
 		return add(Style.CODE, text);
 	}
 
+	/** Adds to a text that shows these lines already. It follows the end unless the user has scrolled up. */
+	public void appendCode(String more, StyledText text) {
+		boolean isAtEnd = text.getLineIndex(text.getClientArea().height) >= text.getLineCount() - 2;
+		StyleRange range = range(Style.CODE, Palette.LIGHT);
+		range.start = text.getCharCount();
+		int first = lines.size();
+		code(more);
+		lines.subList(first, lines.size()).forEach(line -> text.append("\n" + line.text()));
+		range.length = text.getCharCount() - range.start;
+		text.setStyleRange(range);
+		text.setData(null);
+		if (isAtEnd) {
+			text.setTopIndex(text.getLineCount());
+		}
+	}
+
 	StyledLines diff(String diff) {
 		diff.lines().forEach(line -> lines.add(new Line(line.startsWith("--- ") ? Style.FILE
 				: line.startsWith("+") ? Style.ADDED : line.startsWith("-") ? Style.REMOVED : Style.CODE,

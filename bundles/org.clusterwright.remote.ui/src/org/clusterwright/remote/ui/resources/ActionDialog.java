@@ -2,7 +2,6 @@ package org.clusterwright.remote.ui.resources;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -10,10 +9,10 @@ import org.clusterwright.apply.desk.ChangeDesk;
 import org.clusterwright.apply.operate.ActionPlan;
 import org.clusterwright.apply.operate.ActionResult;
 import org.clusterwright.apply.operate.Request;
-import org.clusterwright.apply.operate.ResourceList;
+import org.clusterwright.apply.state.Lock;
 import org.clusterwright.core.logs.VisibleText;
-import org.clusterwright.core.status.PlannedCluster.Replica;
 import org.clusterwright.remote.ui.changes.Changes;
+import org.clusterwright.remote.ui.changes.Obstacles;
 import org.clusterwright.remote.ui.changes.StyledLines;
 import org.clusterwright.remote.ui.changes.Widgets;
 import org.clusterwright.remote.ui.cluster.PlaceBadge;
@@ -32,7 +31,6 @@ import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.graphics.Rectangle;
 import org.eclipse.swt.widgets.Button;
-import org.eclipse.swt.widgets.Combo;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Display;
@@ -49,6 +47,7 @@ final class ActionDialog extends Dialog {
 	private static final int COLUMNS = 96;
 	private static final int LINES = 17;
 	private static final int MARGIN = 12;
+	private static final int BREAK_LOCK_ID = IDialogConstants.CLIENT_ID;
 
 	@FunctionalInterface
 	private interface Work<T> {
@@ -61,10 +60,9 @@ final class ActionDialog extends Dialog {
 	private final Reading reading;
 	private final Runnable ended;
 	private final Display display = Display.getCurrent();
-	private Request request;
+	private final Request request;
 	private Label title;
-	private Combo nodes;
-	private Composite choices;
+	private ActionChoices choices;
 	private StyledText details;
 	private Label prompt;
 	private Text name;
@@ -74,6 +72,7 @@ final class ActionDialog extends Dialog {
 	/** Null while nothing is under way. */
 	private Thread worker;
 	private boolean isRunning;
+	private volatile boolean stopsAfterStep;
 
 	ActionDialog(Shell parent, Changes changes, String designText, Reading reading, Request request, Runnable ended) {
 		super(parent);
@@ -111,11 +110,7 @@ final class ActionDialog extends Dialog {
 		title.setFont(JFaceResources.getFontRegistry().getBold(JFaceResources.DIALOG_FONT));
 		GridDataFactory.fillDefaults().grab(true, false).hint(convertWidthInCharsToPixels(COLUMNS / 2), SWT.DEFAULT)
 				.applyTo(title);
-		choices = new Composite(area, SWT.NONE);
-		GridDataFactory.fillDefaults().applyTo(choices);
-		GridLayoutFactory.fillDefaults().numColumns(4).applyTo(choices);
-		createChoices();
-		Widgets.setShown(choices, nodes != null);
+		choices = new ActionChoices(area, reading, request, this::predict, this::dropPrediction);
 		details = StyledLines.createText(area, "action.details", Messages.details);
 		GridDataFactory.fillDefaults().grab(true, true)
 				.hint(convertWidthInCharsToPixels(COLUMNS), convertHeightInCharsToPixels(LINES)).applyTo(details);
@@ -132,47 +127,10 @@ final class ActionDialog extends Dialog {
 		return area;
 	}
 
-	private void createChoices() {
-		if (request.kind() == Request.Kind.MOVE) {
-			List<String> names = new ArrayList<>(List.of(""));
-			reading.list().nodes().stream().map(ResourceList.Node::name).forEach(names::add);
-			nodes = combo(Messages.moveLabel, "action.node", i -> choose(request.subject(), names.get(i)));
-			names.forEach(node -> nodes.add(node.isEmpty() ? Messages.anyNode : VisibleText.of(node)));
-			nodes.select(0);
-		} else if (request.kind() == Request.Kind.SPLIT_BRAIN) {
-			List<Replica> replicas = reading.design().replicas();
-			Combo replica = combo(Messages.replicaLabel, "action.replica", i -> {
-				nodes.setItems(replicas.get(i).nodes().toArray(String[]::new));
-				choose(replicas.get(i).name(), "");
-			});
-			replica.setItems(replicas.stream().map(Replica::name).toArray(String[]::new));
-			replica.select(0);
-			// No node is selected: only the user chooses the copy to discard.
-			nodes = combo(Messages.discardLabel, "action.node", i -> choose(request.subject(), nodes.getItem(i)));
-			nodes.setItems(replicas.getFirst().nodes().toArray(String[]::new));
-		}
-	}
-
-	private Combo combo(String label, String id, Consumer<Integer> chosen) {
-		new Label(choices, SWT.NONE).setText(label);
-		Combo combo = new Combo(choices, SWT.READ_ONLY);
-		Widgets.identify(combo, id, label.replace("&", ""));
-		combo.addListener(SWT.Selection, e -> {
-			if (combo.getSelectionIndex() >= 0) {
-				chosen.accept(combo.getSelectionIndex());
-			}
-		});
-		return combo;
-	}
-
-	private void choose(String subject, String node) {
-		request = new Request(request.kind(), subject, node);
-		predict();
-	}
-
 	/** Enter alone never runs the action. */
 	@Override
 	protected void createButtonsForButtonBar(Composite parent) {
+		createButton(parent, BREAK_LOCK_ID, Messages.breakLock, false);
 		createButton(parent, IDialogConstants.RETRY_ID, Messages.retry, false);
 		createButton(parent, IDialogConstants.OK_ID, NLS.bind(Messages.run, Places.name(desk.place())), false)
 				.setData("org.clusterwright.id", "action.run");
@@ -189,7 +147,9 @@ final class ActionDialog extends Dialog {
 	@Override
 	public int open() {
 		int code = super.open();
-		(nodes == null ? getButton(IDialogConstants.CANCEL_ID) : nodes).setFocus();
+		if (!choices.setFocus()) {
+			getButton(IDialogConstants.CANCEL_ID).setFocus();
+		}
 		return code;
 	}
 
@@ -199,6 +159,8 @@ final class ActionDialog extends Dialog {
 			predict();
 		} else if (id == IDialogConstants.CANCEL_ID) {
 			close();
+		} else if (id == BREAK_LOCK_ID) {
+			breakLock(plan.lock().orElseThrow());
 		} else if (canRun()) {
 			run(plan);
 		}
@@ -208,9 +170,13 @@ final class ActionDialog extends Dialog {
 	@Override
 	public boolean close() {
 		if (isRunning) {
-			// A second interrupt would break off the deleting of the constraint.
 			Button cancel = getButton(IDialogConstants.CANCEL_ID);
-			if (cancel.getEnabled()) {
+			if (request.kind().isJob() && !stopsAfterStep) {
+				stopsAfterStep = true;
+				cancel.setText(Messages.cancelNow);
+				prompt.setText(Messages.cancelingAfterStep);
+			} else if (cancel.getEnabled()) {
+				// A second interrupt would break off the deleting of the constraint.
 				cancel.setEnabled(false);
 				prompt.setText(Messages.canceling);
 				worker.interrupt();
@@ -224,16 +190,17 @@ final class ActionDialog extends Dialog {
 	}
 
 	private boolean needsName() {
-		return plan != null && plan.canRun() && (plan.isOutage() || plan.destroysData());
+		return plan != null && plan.canRun() && plan.nameToType().isPresent();
 	}
 
 	private boolean canRun() {
-		return plan != null && plan.canRun() && (!needsName() || name.getText().strip().equals(plan.cluster()));
+		return plan != null && plan.canRun() && plan.nameToType().map(name.getText().strip()::equals).orElse(true);
 	}
 
 	private void updateControls() {
 		getButton(IDialogConstants.OK_ID).setEnabled(canRun());
 		getButton(IDialogConstants.RETRY_ID).setEnabled(worker == null);
+		getButton(BREAK_LOCK_ID).setVisible(plan != null && plan.lock().isPresent() && !plan.canRun());
 		choices.setEnabled(!isRunning);
 		Widgets.setShown(name, needsName());
 		Widgets.setShown(progress, worker != null);
@@ -251,14 +218,34 @@ final class ActionDialog extends Dialog {
 		title.requestLayout();
 	}
 
-	private void predict() {
+	private void dropPrediction() {
 		if (worker != null) {
 			worker.interrupt();
 		}
+		worker = null;
 		plan = null;
-		Request asked = request;
-		showTitle(asked);
-		start(() -> desk.planAction(designText, asked), this::showPlan);
+		show(new StyledLines(), Messages.commandChanged);
+	}
+
+	private void predict() {
+		Request asked = choices.request();
+		predict(() -> desk.planAction(designText, asked));
+	}
+
+	private void breakLock(Lock lock) {
+		Request asked = choices.request();
+		if (Obstacles.confirmsBreaking(getShell(), desk.place(), reading.design().name(), lock)) {
+			predict(() -> {
+				desk.breakLock(designText, lock.id());
+				return desk.planAction(designText, asked);
+			});
+		}
+	}
+
+	private void predict(Work<ActionPlan> planning) {
+		dropPrediction();
+		showTitle(choices.request());
+		start(planning, this::showPlan);
 		name.setText("");
 		getButton(IDialogConstants.CANCEL_ID).setText(IDialogConstants.CANCEL_LABEL);
 		show(new StyledLines(), Messages.predicting);
@@ -268,18 +255,15 @@ final class ActionDialog extends Dialog {
 		plan = next;
 		showTitle(next.request());
 		StyledLines lines = new StyledLines();
-		next.obstacles().forEach(lines::error);
-		if (next.obstacles().stream().anyMatch(obstacle -> obstacle.contains("--break-lock"))) {
-			lines.plain(Messages.breakLock);
-		}
-		section(lines, Messages.headingFacts, next.facts(), lines::plain);
-		section(lines, Messages.headingCommands, next.commandLines(), lines::code);
-		section(lines, Messages.headingEffect, next.effects(), lines::plain);
+		next.obstacles().stream().map(Obstacles::withButtons).forEach(lines::error);
 		section(lines, Messages.headingCaution, next.warnings(), lines::warning);
-		show(lines, !next.obstacles().isEmpty() ? Messages.refused : next.steps().isEmpty() ? Messages.nothingToDo
-				: !needsName() ? Messages.ready
-						: NLS.bind(next.destroysData() ? Messages.typeNameData : Messages.typeNameOutage,
-								next.cluster()));
+		section(lines, Messages.headingFacts, next.facts(), lines::plain);
+		section(lines, Messages.headingEffect, next.effects(), lines::plain);
+		section(lines, Messages.headingCommands, next.commandLines(), lines::code);
+		String typeName = next.confirmsFencing() ? Messages.typeNameOff : next.destroysData() ? Messages.typeNameData
+				: next.startsAlone() ? Messages.typeNameAlone : Messages.typeNameOutage;
+		show(lines, !next.obstacles().isEmpty() ? Messages.refused : !next.canRun() ? Messages.nothingToDo
+				: next.nameToType().map(wanted -> NLS.bind(typeName, wanted)).orElse(Messages.ready));
 		if (needsName()) {
 			name.setFocus();
 		}
@@ -298,16 +282,35 @@ final class ActionDialog extends Dialog {
 		StyledLines log = new StyledLines();
 		section(log, Messages.headingEffect, shown.effects(), log::plain);
 		log.heading(Messages.headingCommands);
-		start(() -> desk.runAction(designText, shown, line -> later(() -> log.code(line).showIn(details))),
-				result -> showResult(log, result));
+		stopsAfterStep = false;
+		Runnable endAction = changes.beginAction();
+		start(() -> {
+			try {
+				return desk.runAction(designText, shown, line -> later(() -> showLine(log, line)),
+						() -> stopsAfterStep);
+			} finally {
+				if (!display.isDisposed()) {
+					display.asyncExec(endAction);
+				}
+			}
+		}, result -> showResult(log, result));
 		getButton(IDialogConstants.CANCEL_ID).setFocus();
 		show(log, Messages.running);
+		details.setTopIndex(details.getLineCount());
+	}
+
+	private void showLine(StyledLines log, String line) {
+		log.appendCode(line, details);
+		// A job indents all but the headings of its steps.
+		if (request.kind().isJob() && !stopsAfterStep && !line.startsWith(" ")) {
+			prompt.setText(VisibleText.of(line).replace("&", "&&"));
+		}
 	}
 
 	private void showResult(StyledLines log, ActionResult result) {
 		section(log, Messages.headingFound, result.found(), log::plain);
-		result.problems().forEach(log::error);
-		show(log, result.isOk() ? Messages.done : Messages.failed);
+		result.problems().stream().map(Obstacles::withButtons).forEach(log::error);
+		show(log, result.isOk() ? Messages.done : request.kind().isJob() ? Messages.resume : Messages.failed);
 		details.setTopIndex(details.getLineCount());
 		Button close = getButton(IDialogConstants.CANCEL_ID);
 		close.setText(IDialogConstants.CLOSE_LABEL);

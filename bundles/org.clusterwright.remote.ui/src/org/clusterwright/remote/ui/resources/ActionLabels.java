@@ -20,7 +20,14 @@ final class ActionLabels {
 		case CLEAR -> Messages.actionClear;
 		case CHECK_FENCING -> Messages.actionCheckFencing;
 		case SPLIT_BRAIN -> Messages.actionSplitBrain;
-		default -> request.title();
+		case RESTART -> Messages.actionRestart;
+			case BAN -> Messages.actionBan;
+			case UPDATE -> Messages.actionUpdate;
+			case REBOOT -> Messages.actionReboot;
+			case STOP -> Messages.actionStop;
+			case START -> Messages.actionStart;
+			case FENCE -> Messages.actionFence;
+			case CONFIRM_FENCED -> Messages.actionConfirmFenced;
 		};
 	}
 }

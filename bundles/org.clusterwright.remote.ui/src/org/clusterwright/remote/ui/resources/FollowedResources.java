@@ -27,6 +27,8 @@ import org.eclipse.swt.widgets.Display;
 /** The latest list of one cluster's resources, read over the connections that are up. For the UI thread. */
 final class FollowedResources {
 	private static final Duration STALE = Duration.ofSeconds(7);
+	private static final ResourceList NOTHING = new ResourceList(false, false, false, false, List.of(), List.of(),
+			List.of());
 
 	record Reading(PlannedCluster design, ResourceList list, List<ResourceRow> rows, Instant time) {
 	}
@@ -57,6 +59,11 @@ final class FollowedResources {
 
 	Optional<Reading> reading() {
 		return reading.filter(last -> isWanted());
+	}
+
+	/** Whether the cluster's manager has answered on no node. */
+	boolean isSilent() {
+		return failure.isPresent() && reading().isPresent();
 	}
 
 	/** Why the reading may be wrong by now. */
@@ -110,7 +117,12 @@ final class FollowedResources {
 				failure = Optional.empty();
 			};
 		} catch (IOException e) {
-			return () -> failure = Optional.of(String.valueOf(e.getMessage()));
+			// A cluster that was stopped all along has no list, and can still be started.
+			Reading empty = new Reading(designs.get(), NOTHING, List.of(), Instant.now());
+			return () -> {
+				reading = Optional.of(reading.orElse(empty));
+				failure = Optional.of(String.valueOf(e.getMessage()));
+			};
 		} catch (RuntimeException e) {
 			ILog.of(FollowedResources.class).error(e.toString(), e);
 			return () -> failure = Optional.of(NLS.bind(Messages.internalError, e.getClass().getSimpleName()));

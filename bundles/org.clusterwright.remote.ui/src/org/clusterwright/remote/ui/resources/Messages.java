@@ -4,25 +4,40 @@ import org.eclipse.osgi.util.NLS;
 
 /** The texts of this package. */
 public final class Messages extends NLS {
+	public static String actionBan;
 	public static String actionCheckFencing;
 	public static String actionCleanup;
 	public static String actionClear;
+	public static String actionConfirmFenced;
 	public static String actionDisable;
 	public static String actionEnable;
+	public static String actionFence;
 	public static String actionMaintenanceOff;
 	public static String actionMaintenanceOn;
 	public static String actionMove;
+	public static String actionReboot;
+	public static String actionRestart;
 	public static String actionSplitBrain;
 	public static String actionStandby;
+	public static String actionStart;
+	public static String actionStop;
 	public static String actionUnstandby;
+	public static String actionUpdate;
 	public static String anyNode;
 	public static String asking;
+	public static String banHere;
+	public static String banLabel;
 	public static String breakLock;
+	public static String cancelNow;
 	public static String canceled;
 	public static String canceling;
+	public static String cancelingAfterStep;
 	public static String columnName;
 	public static String columnPlace;
 	public static String columnState;
+	public static String commandChanged;
+	public static String commandHint;
+	public static String commandLabel;
 	public static String connect;
 	public static String details;
 	public static String discardLabel;
@@ -47,14 +62,18 @@ public final class Messages extends NLS {
 	public static String ready;
 	public static String refused;
 	public static String replicaLabel;
+	public static String resume;
 	public static String retry;
 	public static String run;
 	public static String running;
 	public static String stale;
 	public static String staleAge;
+	public static String typeNameAlone;
 	public static String typeNameData;
+	public static String typeNameOff;
 	public static String typeNameOutage;
 	public static String unknown;
+	public static String without;
 
 	static {
 		NLS.initializeMessages("org.clusterwright.remote.ui.resources.messages", Messages.class);

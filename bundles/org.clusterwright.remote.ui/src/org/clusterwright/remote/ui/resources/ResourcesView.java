@@ -177,22 +177,27 @@ public final class ResourcesView extends ViewPart {
 			notes.requestLayout();
 		}
 		Widgets.setShown(notes, !text.isEmpty());
-		List<Request> next = row.map(ResourceRow::actions).orElse(List.of());
+		List<Request> next = actions();
 		if (!next.equals(offered)) {
 			offered = next;
 			if (Stream.of(buttons.getChildren()).anyMatch(Control::isFocusControl)) {
 				setFocus();
 			}
 			Stream.of(buttons.getChildren()).forEach(Control::dispose);
-			next.forEach(request -> Widgets.button(buttons, "resources." + request.kind().word(), ActionLabels.of(request),
-					() -> open(request)));
+			next.forEach(request -> Widgets.button(buttons, "resources." + request.kind().word(),
+					ActionLabels.of(request), () -> open(request)));
 			area.layout(true, true);
 		}
 	}
 
+	private List<Request> actions() {
+		return resources != null && resources.isSilent() ? List.of(new Request(Request.Kind.START, "", ""))
+				: tree.selected().map(ResourceRow::actions).orElse(List.of());
+	}
+
 	private void fill(Menu menu) {
 		Stream.of(menu.getItems()).forEach(MenuItem::dispose);
-		for (Request request : tree.selected().map(ResourceRow::actions).orElse(List.of())) {
+		for (Request request : actions()) {
 			MenuItem item = new MenuItem(menu, SWT.PUSH);
 			item.setText(ActionLabels.of(request));
 			item.addListener(SWT.Selection, e -> open(request));

@@ -1,0 +1,127 @@
+package org.clusterwright.remote.ui.resources;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import org.clusterwright.apply.operate.Request;
+import org.clusterwright.apply.operate.ResourceList;
+import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.status.PlannedCluster.Replica;
+import org.clusterwright.remote.ui.changes.Obstacles;
+import org.clusterwright.remote.ui.changes.Widgets;
+import org.clusterwright.remote.ui.resources.FollowedResources.Reading;
+import org.eclipse.jface.layout.GridDataFactory;
+import org.eclipse.jface.layout.GridLayoutFactory;
+import org.eclipse.swt.SWT;
+import org.eclipse.swt.layout.GridData;
+import org.eclipse.swt.widgets.Combo;
+import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Label;
+import org.eclipse.swt.widgets.Text;
+
+/** The fields above an action's prediction. */
+final class ActionChoices {
+	private final Composite area;
+	private final Runnable chosen;
+	private Request request;
+	private Combo nodes;
+
+	/**
+	 * @param chosen is called when the request has changed, and is to be predicted
+	 * @param typing is called when it has changed, and the user has not finished
+	 */
+	ActionChoices(Composite parent, Reading reading, Request first, Runnable chosen, Runnable typing) {
+		this.chosen = chosen;
+		request = first;
+		area = new Composite(parent, SWT.NONE);
+		GridDataFactory.fillDefaults().applyTo(area);
+		switch (first.kind()) {
+			case MOVE -> addNodes(reading.list(), Messages.moveLabel, Messages.anyNode);
+			case BAN -> addNodes(reading.list(), Messages.banLabel, Messages.banHere);
+			case SPLIT_BRAIN -> addReplicas(reading.design().replicas());
+			case UPDATE -> {
+				addCommand(typing);
+				addWithout(reading.list());
+			}
+			case REBOOT -> addWithout(reading.list());
+			default -> Widgets.setShown(area, false);
+		}
+		GridLayoutFactory.fillDefaults().numColumns(Math.max(1, area.getChildren().length)).applyTo(area);
+	}
+
+	Request request() {
+		return request;
+	}
+
+	void setEnabled(boolean isEnabled) {
+		area.setEnabled(isEnabled);
+	}
+
+	/** False if there is no node to choose. */
+	boolean setFocus() {
+		return nodes != null && nodes.setFocus();
+	}
+
+	private void addNodes(ResourceList list, String label, String unnamed) {
+		List<String> names = new ArrayList<>(List.of(""));
+		list.nodes().stream().map(ResourceList.Node::name).forEach(names::add);
+		nodes = combo(label, "action.node", i -> choose(request.subject(), names.get(i)));
+		names.forEach(node -> nodes.add(node.isEmpty() ? unnamed : VisibleText.of(node)));
+		nodes.select(0);
+	}
+
+	private void addReplicas(List<Replica> replicas) {
+		Combo replica = combo(Messages.replicaLabel, "action.replica", i -> {
+			nodes.setItems(replicas.get(i).nodes().toArray(String[]::new));
+			choose(replicas.get(i).name(), "");
+		});
+		replica.setItems(replicas.stream().map(Replica::name).toArray(String[]::new));
+		replica.select(0);
+		// No node is selected: only the user chooses the copy to discard.
+		nodes = combo(Messages.discardLabel, "action.node", i -> choose(request.subject(), nodes.getItem(i)));
+		nodes.setItems(replicas.getFirst().nodes().toArray(String[]::new));
+	}
+
+	private void addCommand(Runnable typing) {
+		new Label(area, SWT.NONE).setText(Messages.commandLabel);
+		Text command = new Text(area, SWT.BORDER);
+		Widgets.identify(command, "action.command", Messages.commandLabel.replace("&", ""));
+		command.setMessage(Messages.commandHint);
+		GridDataFactory.fillDefaults().grab(true, false).applyTo(command);
+		command.addModifyListener(e -> {
+			request = new Request(request.kind(), "", request.node(), command.getText().strip(), request.without());
+			typing.run();
+		});
+		command.addListener(SWT.DefaultSelection, e -> chosen.run());
+	}
+
+	private void addWithout(ResourceList list) {
+		List<String> parts = Stream.concat(list.nodes().stream().map(ResourceList.Node::name), list.resources().stream()
+				.filter(resource -> resource.is(ResourceList.Mark.FENCE_DEVICE)).map(ResourceList.Resource::id))
+				.filter(part -> !part.equals(request.node())).toList();
+		Widgets.button(area, "action.without", Messages.without,
+				() -> Obstacles.askWithout(area.getShell(), parts, request.without()).ifPresent(names -> {
+					request = new Request(request.kind(), "", request.node(), request.command(), names);
+					chosen.run();
+				})).setLayoutData(new GridData());
+	}
+
+	private Combo combo(String label, String id, Consumer<Integer> selected) {
+		new Label(area, SWT.NONE).setText(label);
+		Combo combo = new Combo(area, SWT.READ_ONLY);
+		Widgets.identify(combo, id, label.replace("&", ""));
+		combo.addListener(SWT.Selection, e -> {
+			if (combo.getSelectionIndex() >= 0) {
+				selected.accept(combo.getSelectionIndex());
+			}
+		});
+		return combo;
+	}
+
+	private void choose(String subject, String node) {
+		request = new Request(request.kind(), subject, node);
+		chosen.run();
+	}
+}

@@ -1,0 +1,56 @@
+package org.clusterwright.ui.tests;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+
+import org.clusterwright.core.live.LiveCluster;
+import org.clusterwright.remote.ui.changes.Changes;
+import org.eclipse.swt.custom.StyledText;
+import org.eclipse.swt.widgets.Button;
+import org.eclipse.swt.widgets.Text;
+
+/** Jobs in the dialog of the Resources view, which has to list the tutorial's cluster already. */
+final class JobDialogChecks {
+	private JobDialogChecks() {
+	}
+
+	static void assertFencingNeedsTheNameAndStopsAfterItsStep(LiveCluster cluster) throws Exception {
+		ScriptedNodes nodes = new ScriptedNodes();
+		nodes.have(Workbench.tutorialText());
+		nodes.more.putAll(Map.of("cman", "Quorum: 1\n", "fence-domain", "victim count  0\nvictim now    0\n",
+				"cman-nodes", "   2   M    332   2011-09-15 16:00:00  an-node02.alteeve.com\n"));
+		CountDownLatch fenced = new CountDownLatch(1);
+		nodes.react(script -> {
+			if (script.contains("fence_node")) {
+				fenced.await();
+			}
+			return 0;
+		});
+		Changes.of(cluster).use(nodes);
+		Clicks.select("resources.tree", "an-clusterA", "an-node02");
+		Clicks.press("resources.fence");
+		await("an-node01# fence_node -v an-node02.alteeve.com");
+		Text name = Workbench.find(Text.class, "action.name");
+		name.setText("an-node02");
+		assertFalse(Workbench.find(Button.class, "action.run").isEnabled());
+		name.setText("an-clusterA");
+		Clicks.press("action.run");
+		await("Step 1 of 2");
+		name.getShell().close();
+		fenced.countDown();
+		await("1 of 2 steps are done");
+		name.getShell().close();
+		assertTrue(name.isDisposed());
+	}
+
+	private static String details() {
+		return Workbench.look(StyledText.class, "action.details").map(StyledText::getText).orElse("");
+	}
+
+	private static void await(String passage) {
+		Workbench.await(() -> details().contains(passage), JobDialogChecks::details);
+	}
+}
