@@ -112,6 +112,30 @@ public final class ChangePlanner {
 		files.openFirewall();
 		List<FileChange> restarting = new ArrayList<>(storage.takeFilesForStoppedNodes());
 		restarting.addAll(files.takeFilesReadAtBoot());
+		addRestarts(restarting, corosyncSteps);
+		membership.addForget(forecast);
+		ResourceSteps resources = new ResourceSteps(draft, cib, forecast);
+		fencing.addLateCheck();
+		resources.addFoundation(storage.needsLockManager());
+		for (StorageSteps.Eviction eviction : storage.evictions()) {
+			resources.addEviction(eviction.resource(), eviction.node());
+		}
+		storage.addSteps();
+		resources.addLoad();
+		if (isRepair()) {
+			// Only now does the node have its disks, and the cluster its fence devices.
+			membership.addRejoin(outages);
+			outages.addRolling(List.of());
+			storage.addRefills(node -> cib.operatorHas(Hold.Kind.STANDBY, draft.uname(node)));
+		}
+		storage.addRemovals();
+		files.closeFirewall();
+		files.addRest();
+		fencing.addFirstCheck();
+	}
+
+	/** @param restarting the files that take effect only while the cluster is stopped on their node */
+	private void addRestarts(List<FileChange> restarting, CorosyncSteps corosyncSteps) throws IOException {
 		if (draft.isBuild()) {
 			outages.addStart();
 		} else if (isRepair()) {
@@ -138,24 +162,5 @@ public final class ChangePlanner {
 				outages.addRolling(restarting);
 			}
 		}
-		membership.addForget(forecast);
-		ResourceSteps resources = new ResourceSteps(draft, cib, forecast);
-		fencing.addLateCheck();
-		resources.addFoundation(storage.needsLockManager());
-		for (StorageSteps.Eviction eviction : storage.evictions()) {
-			resources.addEviction(eviction.resource(), eviction.node());
-		}
-		storage.addSteps();
-		resources.addLoad();
-		if (isRepair()) {
-			// Only now does the node have its disks, and the cluster its fence devices.
-			membership.addRejoin(outages);
-			outages.addRolling(List.of());
-			storage.addRefills(node -> cib.operatorHas(Hold.Kind.STANDBY, draft.uname(node)));
-		}
-		storage.addRemovals();
-		files.closeFirewall();
-		files.addRest();
-		fencing.addFirstCheck();
 	}
 }
