@@ -38,8 +38,8 @@ class ManualTest {
 	@Test
 	void linksLeadToFilesAndHeadings() throws IOException {
 		List<Path> pages = new ArrayList<>(pages());
-		Stream.of("README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "SECURITY.md").map(Designs.root()::resolve)
-				.forEach(pages::add);
+		Stream.of("README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "SECURITY.md", "CHANGELOG.md", "releng/README.md")
+				.map(Designs.root()::resolve).forEach(pages::add);
 		List<String> broken = new ArrayList<>();
 		for (Path page : pages) {
 			for (MatchResult link : LINK.matcher(Files.readString(page)).results().toList()) {
