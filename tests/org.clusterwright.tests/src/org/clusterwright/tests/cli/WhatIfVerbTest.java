@@ -3,8 +3,13 @@ package org.clusterwright.tests.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
@@ -24,6 +29,15 @@ class WhatIfVerbTest {
 	void theManualShowsWhatIsPrinted() {
 		String printed = CommandLine.run("what-if", TUTORIAL, "an01/power").out();
 		assertTrue(Designs.read("docs/what-if.md").contains(printed.replaceAll("(?m)^(?=.)", "    ")), printed);
+	}
+
+	@Test
+	void theReadmeShowsWhatIsPrintedForItsDesign(@TempDir Path folder) throws IOException {
+		String readme = Designs.read("README.md");
+		Path design = Files.writeString(folder.resolve("web.cluster"), readme.split("```cluster\n")[1].split("```")[0]);
+		CommandLine run = CommandLine.run("what-if", design.toString());
+		assertEquals(0, run.exit(), run.err());
+		assertTrue(run.out().startsWith(readme.split("```text\n")[1].split("```")[0]), run.out());
 	}
 
 	@Test
