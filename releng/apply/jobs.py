@@ -104,7 +104,7 @@ def play(interrupter: Interrupter, kind: str, node: str) -> None:
         interrupter.finish([kind, node], node)
         repair(cluster)
         operate(cluster, "start", "--yes")
-        operate(cluster, "cleanup", "--yes")
+        cluster.on(node, "crm_resource --cleanup && crm_resource --wait")
     trial.expect_as_designed(cluster, cluster.design, crashed=node if "fence" in kind else "")
     expect(not cluster.monitor().findall("nodes/node[@standby='true']"), "a node is left in standby")
     print(f"ok  {kind}", flush=True)

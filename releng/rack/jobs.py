@@ -19,6 +19,8 @@ dpkg -i 1.deb
 echo 'deb [trusted=yes] file:/srv/updates ./' > /etc/apt/sources.list.d/updates.list
 """
 KERNEL_WITHOUT_MODULES = "/boot/vmlinuz-99.0.0"
+# Without --verbose, it leaves out what has failed.
+FENCE_HISTORY = "stonith_admin --history '*' --verbose --output-as=xml"
 
 
 def expect(condition: object, complaint: str) -> None:
@@ -84,8 +86,7 @@ def unplug_and_confirm(trial: Trial, node: str) -> None:
     survivor = rack.consoles[next(other for other in rack.nodes if other != node)]
     rack.note(f"{node} is unplugged")
     rack.set_plugged([node], False)
-    rack.clock.wait_until(lambda: 'status="failed"' in survivor.run("stonith_admin --history '*' --output-as=xml"),
-                          400, "the fencing has failed")
+    rack.clock.wait_until(lambda: 'status="failed"' in survivor.run(FENCE_HISTORY), 400, "the fencing has failed")
     trial.save_status("broken")
     operate(trial, "confirm-fenced", node, "--node-is-off")
     trial.await_writes()
