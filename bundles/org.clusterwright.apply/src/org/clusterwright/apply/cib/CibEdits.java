@@ -1,12 +1,16 @@
 package org.clusterwright.apply.cib;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Changes to a whole CIB. Each returns a new one. */
@@ -126,11 +130,36 @@ public final class CibEdits {
 	public static void addAgentsAttributes(CibElement input, String uname) {
 		List<CibElement> pairs = input.section("status").all("transient_attributes").flatMap(set -> set.all("nvpair"))
 				.filter(pair -> !OWN_ATTRIBUTE.matcher(pair.get("name")).matches()).toList();
-		input.section("status").children("node_state").filter(node -> node.get("uname").equals(uname)).forEach(node -> {
-			CibElement own = node.section("transient_attributes").set("id", node.id());
-			pairs.stream().filter(pair -> own.pair("instance_attributes", pair.get("name")).isEmpty())
-					.forEach(pair -> own.setPair("instance_attributes", pair.get("name"), pair.get("value")));
+		transientAttributes(input, uname).ifPresent(own -> pairs.stream()
+				.filter(pair -> own.pair("instance_attributes", pair.get("name")).isEmpty())
+				.forEach(pair -> own.setPair("instance_attributes", pair.get("name"), pair.get("value"))));
+	}
+
+	/** They are added if the node has a status without any. */
+	static Optional<CibElement> transientAttributes(CibElement cib, String uname) {
+		return cib.section("status").children("node_state").filter(node -> node.get("uname").equals(uname))
+				.findFirst().map(node -> node.section("transient_attributes").set("id", node.id()));
+	}
+
+	/** The highest score of each name, among the nodes that have these names. */
+	public static Map<String, String> promotionScores(CibElement cib, Predicate<String> unames) {
+		return cib.section("status").children("node_state").filter(node -> unames.test(node.get("uname")))
+				.flatMap(node -> node.all("nvpair")).filter(CibEdits::isPositivePromotionScore)
+				.collect(Collectors.toMap(pair -> pair.get("name"), pair -> pair.get("value"),
+						BinaryOperator.maxBy(Comparator.comparingInt(Integer::parseInt))));
+	}
+
+	private static boolean isPositivePromotionScore(CibElement pair) {
+		return pair.get("name").startsWith("master-") && pair.get("value").matches("[1-9]\\d{0,8}");
+	}
+
+	public static CibElement withPromotionScores(CibElement cib, String uname, Map<String, String> scores) {
+		CibElement changed = cib.copy();
+		transientAttributes(changed, uname).ifPresent(own -> {
+			own.all("nvpair").filter(CibEdits::isPositivePromotionScore).toList().forEach(CibElement::remove);
+			scores.forEach((name, score) -> own.setPair("instance_attributes", name, score));
 		});
+		return changed;
 	}
 
 	/** DRBD's fence handler sets one while a peer's data is outdated. */

@@ -28,6 +28,9 @@ public final class Simulation {
 	private record Operation(String name, String node, int round) {
 	}
 
+	private record Run(List<CibElement> graphs, CibElement after, Map<String, List<String>> running) {
+	}
+
 	private final Shells shells;
 	private final String node;
 	private final UnaryOperator<String> serviceNames;
@@ -44,7 +47,7 @@ public final class Simulation {
 		return of(cib, true, events);
 	}
 
-	private Outcome of(CibElement cib, boolean mayClear, String... events) throws IOException {
+	private Run run(CibElement cib, String... events) throws IOException {
 		Sections sections = new Sections();
 		NodeShell.Result result = shells.query(node, sections.function() + Scripts.WORK_DIRECTORY
 				+ Scripts.print(cib.xml()) + " > \"$work/input\"\nset -- " + Scripts.words(List.of(events)) + "\n"
@@ -57,18 +60,33 @@ public final class Simulation {
 			throw new Refusal("crm_simulate on " + node + " fails on this configuration, so its effects are unknown: "
 					+ Passwords.masked(result.lastWords()));
 		}
+		List<CibElement> graphs = new ArrayList<>();
+		for (Map.Entry<String, String> answer : answers.entrySet()) {
+			if (answer.getKey().startsWith("graph")) {
+				graphs.add(CibElement.parse(answer.getValue()).orElseThrow(
+						() -> new Refusal("the result of crm_simulate on " + node + " cannot be read. Check that it "
+								+ "works there, and that /dev/shm has room")));
+			}
+		}
+		return new Run(graphs, after.get(), monitor.get().running());
+	}
+
+	private Outcome of(CibElement cib, boolean mayClear, String... events) throws IOException {
 		Map<String, List<Operation>> operations = new LinkedHashMap<>();
 		List<ResourceChange> changes = new ArrayList<>();
 		CibElement cleared = cib.copy();
 		boolean hasCleared = false;
 		int round = 0;
-		for (Map.Entry<String, String> answer : answers.entrySet()) {
-			if (answer.getKey().startsWith("graph")) {
-				CibElement graph = CibElement.parse(answer.getValue()).orElseThrow(
-						() -> new Refusal("the result of crm_simulate on " + node + " cannot be read. Check that it "
-								+ "works there, and that /dev/shm has room"));
+		Run run = run(cib, events);
+		for (CibElement graph : run.graphs()) {
+			read(graph, round++, operations, changes);
+			hasCleared |= clearFailures(graph, cleared);
+		}
+		if (MonitorAgents.follow(run.after(), id -> nodes(operations.getOrDefault(id, List.of()), "start|stop"),
+				run.running())) {
+			run = run(run.after());
+			for (CibElement graph : run.graphs()) {
 				read(graph, round++, operations, changes);
-				hasCleared |= clearFailures(graph, cleared);
 			}
 		}
 		if (hasCleared && mayClear) {
@@ -79,7 +97,7 @@ public final class Simulation {
 					.filter(change -> change.kind() != ResourceChange.Kind.FENCE && !known.contains(change.resource())))
 					.toList(), later.after(), later.running());
 		}
-		return new Outcome(changes(cib, operations, changes), after.get(), monitor.get().running());
+		return new Outcome(changes(cib, operations, changes), run.after(), run.running());
 	}
 
 	/**

@@ -47,12 +47,18 @@ record JobAction(ActionDraft draft) {
 		}
 	}
 
+	private static String sentence(ResourceChange change) {
+		return change.service() + " " + Prediction.verb(change)
+				+ (change.kind() == ResourceChange.Kind.PROMOTE || change.promoted().isEmpty() ? "."
+						: ", and is promoted on " + WordList.of(change.promoted()) + ".");
+	}
+
 	private void show(int number, Step step) {
 		List<ResourceChange> changes = step.changes().stream().map(change -> Prediction.named(draft, change)).toList();
 		draft.changes.addAll(changes);
 		draft.effects.add(number + ". " + step.title() + (step.isOutage() ? " (an outage)" : ""));
 		Stream<String> services = changes.isEmpty() ? step.services().stream().map(service -> service + " stops.")
-				: changes.stream().map(change -> change.service() + " " + Prediction.verb(change) + ".").distinct();
+				: changes.stream().map(JobAction::sentence).distinct();
 		Stream.of(services, step.notes().stream(),
 				step.preconditions().stream().map(condition -> "Checks that " + condition.text() + ".").distinct())
 				.flatMap(Function.identity()).forEach(line -> draft.effects.add(INDENT + line));

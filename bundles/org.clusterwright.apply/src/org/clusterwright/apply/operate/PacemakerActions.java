@@ -11,7 +11,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.cib.MonitorAgents;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceList.Node;
@@ -71,6 +73,8 @@ final class PacemakerActions {
 		if (prediction.changes().isEmpty()) {
 			draft.effects.add("Nothing starts, stops or moves.");
 		}
+		MonitorAgents.dampening(draft.cib(), prediction.changes()).ifPresent(time -> commands
+				.addAll(List.of(PacemakerCommands.WAIT, "sleep " + time.plusSeconds(2).toSeconds())));
 		draft.run(draft.speaker(), commands);
 		return prediction;
 	}

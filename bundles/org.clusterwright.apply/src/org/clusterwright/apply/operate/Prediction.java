@@ -51,7 +51,8 @@ record Prediction(CibElement cib, List<ResourceChange> changes, ResourceList bef
 	static ResourceChange named(ActionDraft draft, ResourceChange change) {
 		return new ResourceChange(change.kind(), change.resource(), change.service(), change.isFenceDevice(),
 				change.from().stream().map(draft.planned::called).toList(),
-				change.to().stream().map(draft.planned::called).toList());
+				change.to().stream().map(draft.planned::called).toList(),
+				change.promoted().stream().map(draft.planned::called).toList());
 	}
 
 	private static String onCopy(ActionDraft draft, CibElement cib, String script) throws IOException {

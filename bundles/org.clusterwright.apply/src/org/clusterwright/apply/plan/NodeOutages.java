@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ClusterMonitor;
@@ -166,7 +168,15 @@ public final class NodeOutages {
 				.filter(monitor -> !monitor.online().contains(uname)).isPresent()) {
 			forecast.note(c -> CibEdits.withNodeInSync(c, uname));
 		}
-		step.causes(withoutClones(forecast.after(c -> c, "--node-up", uname)));
+		// An instance starts without a promotion score, and earns at most that of the one which has taken over.
+		Map<String, String> scores = new HashMap<>(CibEdits.promotionScores(forecast.cib(), uname::equals));
+		CibEdits.promotionScores(forecast.cib(), other -> !other.equals(uname)).forEach((score, best) -> scores
+				.computeIfPresent(score, (key, own) -> Integer.parseInt(own) < Integer.parseInt(best) ? own : best));
+		step.causes(withoutClones(forecast.after(c -> CibEdits.withPromotionScores(c, uname, Map.of()), "--node-up",
+				uname)));
+		if (!scores.isEmpty()) {
+			step.causes(withoutClones(forecast.after(c -> CibEdits.withPromotionScores(c, uname, scores))));
+		}
 	}
 
 	public void endStandby(StepBuilder step, String name) {

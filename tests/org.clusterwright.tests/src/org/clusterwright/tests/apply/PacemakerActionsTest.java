@@ -85,6 +85,25 @@ class PacemakerActionsTest {
 	}
 
 	@Test
+	void whatARuleTiesToAPingGoesAndComesWithIt() throws IOException {
+		assertTrue(cluster.shell("""
+				set -e
+				cibadmin --create --scope resources --xml-text '<clone id="pings">
+				<primitive id="ping" class="ocf" provider="pacemaker" type="ping"/></clone>'
+				cibadmin --create --scope constraints --xml-text '<rsc_location id="connected" rsc="db">
+				<rule id="r" score="-INFINITY"><expression id="e" attribute="pingd" operation="not_defined"/></rule>
+				</rsc_location>'
+				for node in node1 node2; do crm_attribute -t status -N $node.example.com -n pingd -v 1; done
+				crm_resource --wait
+				""").isOk());
+		ActionPlan disable = cluster.plan(Kind.DISABLE, "pings", "");
+		assertSays("This is an outage: db", disable.warnings());
+		assertSays("# sleep 7", disable.commandLines());
+		assertSays("db stops on node1 and starts on node2", cluster.plan(Kind.BAN, "pings", "node1").effects());
+		assertSays("Then db starts", cluster.plan(Kind.RESTART, "pings", "").effects());
+	}
+
+	@Test
 	void aMoveThatWouldNotLastSaysSoBeforehand() throws IOException {
 		cluster.shell("crm_resource --resource db --meta --set-parameter resource-stickiness --parameter-value 0");
 		assertSays("moves back to node1", cluster.plan(Kind.MOVE, "db", "node2").warnings());
