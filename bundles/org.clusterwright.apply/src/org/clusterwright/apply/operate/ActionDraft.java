@@ -50,7 +50,7 @@ final class ActionDraft {
 		this.shells = shells;
 		this.request = request;
 		planned = PlannedCluster.of(design.cluster());
-		state.nodes().forEach(node -> ResourceList.of(node.sections(), planned)
+		state.witnesses().forEach(node -> ResourceList.of(node.sections(), planned)
 				.ifPresent(list -> lists.put(node.name(), list)));
 	}
 

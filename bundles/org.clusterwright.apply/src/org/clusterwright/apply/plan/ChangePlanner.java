@@ -122,6 +122,9 @@ public final class ChangePlanner {
 		}
 		storage.addSteps();
 		resources.addLoad();
+		if (!membership.replaced().isEmpty() || !draft.state().behind().isEmpty()) {
+			fencing.addCleanup();
+		}
 		if (isRepair()) {
 			// Only now does the node have its disks, and the cluster its fence devices.
 			membership.addRejoin(outages);

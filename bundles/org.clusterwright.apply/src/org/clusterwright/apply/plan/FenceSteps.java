@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.FenceDevice;
 import org.clusterwright.apply.cib.FenceQuery;
@@ -19,6 +20,8 @@ import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.text.WordList;
 
 /** Checks the fence devices, as the design has them. A device that the change removes need not answer. */
@@ -144,6 +147,21 @@ public final class FenceSteps {
 				draft.note("A device that answers may still fence the wrong machine. Run the fence tests of the test "
 						+ "plan.");
 			}
+		}
+	}
+
+	/** A BMC dies with its node, and Pacemaker gives it up. By now, the plan has seen it answer again. */
+	void addCleanup() {
+		Set<String> checked = usable.values().stream().flatMap(List::stream).map(FenceDevice::id)
+				.filter(id -> !unchecked.contains(id)).collect(Collectors.toSet());
+		List<String> failed = draft.state().quorateMonitor().stream()
+				.flatMap(monitor -> monitor.report().failures().stream()).map(CrmMon.Failure::resource)
+				.filter(checked::contains).distinct().toList();
+		if (!failed.isEmpty()) {
+			StepBuilder step = draft.step(StepKind.RESOURCES, "Clean up the failures of " + WordList.of(failed));
+			List<String> speaker = List.of(draft.state().speaker().orElseThrow().name());
+			failed.forEach(id -> step.run(speaker, "crm_resource --cleanup --resource " + ShellWords.quote(id)));
+			step.run(speaker, CibPush.SETTLE);
 		}
 	}
 

@@ -36,8 +36,7 @@ record NodeIsBlank(String node, boolean isBuild) implements Precondition {
 			return gap;
 		}
 		boolean runsCluster = own.runs("corosync") || own.runs("pacemakerd") || own.monitor().isPresent();
-		boolean isSample = "debian".equals(own.cmap().get("totem.cluster_name"))
-				&& "127.0.0.1".equals(own.cmap().get("nodelist.node.0.ring0_addr"));
+		boolean isSample = own.runsSampleCluster();
 		boolean isBegun = own.hasMark(Marks.NEW);
 		if (runsCluster && !isSample && !isBegun) {
 			return Optional.of("it runs corosync or Pacemaker");

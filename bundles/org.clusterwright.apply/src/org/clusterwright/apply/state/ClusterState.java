@@ -59,10 +59,16 @@ public record ClusterState(List<NodeState> nodes, Map<String, String> unreachabl
 		return nodes.stream().anyMatch(node -> node.hasMark(mark));
 	}
 
+	/** Those whose Pacemaker can tell of the cluster. A blank machine's does not, once there is anything else. */
+	public Stream<NodeState> witnesses() {
+		boolean isAllBlank = nodes.stream().allMatch(NodeState::runsSampleCluster);
+		return nodes.stream().filter(node -> isAllBlank || !node.runsSampleCluster());
+	}
+
 	/** A node where Pacemaker answers, with quorum if there is one. */
 	public Optional<NodeState> speaker() {
-		return nodes.stream().filter(node -> node.monitor().filter(ClusterMonitor::hasQuorum).isPresent()).findFirst()
-				.or(() -> nodes.stream().filter(node -> node.answer("cib").ifKnown().isPresent()).findFirst());
+		return witnesses().filter(node -> node.monitor().filter(ClusterMonitor::hasQuorum).isPresent()).findFirst()
+				.or(() -> witnesses().filter(node -> node.answer("cib").ifKnown().isPresent()).findFirst());
 	}
 
 	/** What crm_mon says on a node with quorum. Empty if there is none. */
@@ -73,7 +79,7 @@ public record ClusterState(List<NodeState> nodes, Map<String, String> unreachabl
 	/** The live CIB; of a stopped cluster, the newest on the nodes' disks. It holds passwords. */
 	public Optional<CibElement> cib() {
 		return speaker().flatMap(node -> node.cib().ifKnown())
-				.or(() -> nodes.stream().flatMap(node -> node.storedCib().ifKnown().stream())
+				.or(() -> witnesses().flatMap(node -> node.storedCib().ifKnown().stream())
 						.max(Comparator.comparing((CibElement cib) -> number(cib, "admin_epoch"))
 								.thenComparing(cib -> number(cib, "epoch"))));
 	}

@@ -168,6 +168,12 @@ public final class NodeState {
 		return practiceStack().isPresent();
 	}
 
+	/** Debian's packages start a cluster of this one node, which has quorum and a CIB like any other. */
+	public boolean runsSampleCluster() {
+		return cmap.ifKnown().filter(values -> "debian".equals(values.get("totem.cluster_name"))
+				&& "127.0.0.1".equals(values.get("nodelist.node.0.ring0_addr"))).isPresent();
+	}
+
 	public boolean runs(String process) {
 		return lines("processes").contains(process);
 	}

@@ -11,13 +11,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Step;
+import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.BeforeEach;
@@ -123,6 +126,23 @@ class RepairTest {
 		assertSays("not up to date on node2, which has to fill it", plan(DESIGN).obstacles());
 		assertThrows(Refusal.class, () -> cluster.perform(plan.steps().get(titles.size() - 3)));
 		assertFalse(cluster.hasRun("create-md"));
+	}
+
+	@Test
+	void theSampleClusterOfABlankMachineHasNoSayAndItsBmcIsUsedAgain() throws IOException {
+		cluster.stopFirstNode();
+		cluster.become("node1", "blank");
+		List<String> titles = new ArrayList<>(titles(plan(DESIGN)));
+		for (String heading : List.of("cib", "cmap", "monitor")) {
+			cluster.answer("node1", heading,
+					Designs.read("testdata/machines/recorded/survey/sample/" + heading + ".txt"));
+		}
+		cluster.answer("node1", "processes", "corosync\npacemakerd\n");
+		cluster.edit("node2", "monitor", "<status code", """
+				<failures><failure op_key="bmc_node1_start_0" node="node2.example.com" exitstatus="error" exitcode="1"
+				call="58" status="Timed Out" interval="0" task="start"/></failures>$0""");
+		titles.add(titles.indexOf("Start the cluster on node1"), "Clean up the failures of bmc_node1");
+		assertEquals(titles, titles(plan(DESIGN)));
 	}
 
 	@Test
