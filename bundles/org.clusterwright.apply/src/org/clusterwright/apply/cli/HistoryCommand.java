@@ -1,15 +1,18 @@
 package org.clusterwright.apply.cli;
 
-import com.google.gson.Gson;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.core.extension.Command;
 import org.clusterwright.core.extension.Invocation;
+import org.clusterwright.core.imports.SshSource;
 import org.clusterwright.model.text.WordList;
+
+import com.google.gson.Gson;
 
 /** Lists who applied what, and when. */
 final class HistoryCommand implements Command {
@@ -22,7 +25,7 @@ final class HistoryCommand implements Command {
 
 	@Override
 	public String synopsis() {
-		return "FILE [--design N] [--json]";
+		return "FILE|ssh://HOST [--design N] [--json]";
 	}
 
 	@Override
@@ -49,6 +52,11 @@ final class HistoryCommand implements Command {
 		return Set.of();
 	}
 
+	@Override
+	public boolean takesAddress() {
+		return true;
+	}
+
 	static Optional<Integer> number(Invocation call, String option) throws IOException {
 		Optional<String> value = call.value(option);
 		if (value.filter(text -> !text.matches("0*[1-9]\\d{0,5}")).isPresent()) {
@@ -60,7 +68,7 @@ final class HistoryCommand implements Command {
 	@Override
 	public int run(Invocation call) throws IOException {
 		Optional<Integer> number = number(call, DESIGN);
-		return Session.run(call, session -> {
+		Session.Work work = session -> {
 			if (number.isEmpty()) {
 				list(session, session.changes().historyWithJobs(session.design()));
 				return ChangeCommands.OK;
@@ -71,7 +79,9 @@ final class HistoryCommand implements Command {
 				call.write(text);
 			}
 			return ChangeCommands.OK;
-		});
+		};
+		String name = Session.operand(call);
+		return SshSource.isRemote(name) ? Session.runDespiteErrors(call, name, work) : Session.run(call, work);
 	}
 
 	private static void list(Session session, List<JournalEntry> entries) {

@@ -5,16 +5,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.operate.ActionPlan;
 import org.clusterwright.apply.operate.ActionResult;
 import org.clusterwright.apply.operate.ClusterActions;
 import org.clusterwright.apply.operate.Request;
 import org.clusterwright.apply.operate.Request.Kind;
-import org.clusterwright.apply.state.Design;
 import org.clusterwright.core.extension.Command;
 import org.clusterwright.core.extension.Invocation;
-import org.clusterwright.core.imports.ConnectedCluster;
 import org.clusterwright.core.imports.SshSource;
 
 /** Lists what runs where, and carries out an operator's actions. */
@@ -127,14 +126,7 @@ final class OperateCommand implements Command {
 			Request request = request(call, words);
 			work = session -> act(session, request);
 		}
-		if (SshSource.isRemote(file)) {
-			Design found = Design.despiteErrors(call.connect(file, ConnectedCluster.Depth.CLUSTER, true))
-					.orElseThrow(() -> new IOException("the cluster's configuration cannot be interpreted; "
-							+ "\"clusterwright validate " + file + "\" says why"));
-			return Session.run(call, call.language(), Optional.of(found), file, work);
-		}
-		// A rule that the design breaks must not keep anybody from moving a service at night.
-		return Session.run(call, call.language(), Design.despiteErrors(call.readDesign(file)), file, work);
+		return Session.runDespiteErrors(call, file, work);
 	}
 
 	private static ClusterActions actions(Session session) throws IOException {

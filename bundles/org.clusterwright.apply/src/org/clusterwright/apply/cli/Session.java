@@ -1,6 +1,5 @@
 package org.clusterwright.apply.cli;
 
-import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
@@ -19,6 +19,7 @@ import org.clusterwright.apply.operate.ReadOnlyMark;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.core.extension.Invocation;
+import org.clusterwright.core.imports.ConnectedCluster;
 import org.clusterwright.core.imports.SshSource;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.core.write.SecretFile;
@@ -28,6 +29,8 @@ import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.SecretRequest;
 import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.SshQuestions;
+
+import com.google.gson.JsonObject;
 
 /** What the commands have in common: a design, the way to its nodes, and how a refusal ends. */
 final class Session {
@@ -103,6 +106,21 @@ final class Session {
 	static int run(Invocation call, Work work) throws IOException {
 		String name = operand(call);
 		return run(call, call.language(), Design.of(call.readDesign(name)), name, work);
+	}
+
+	/**
+	 * A rule that the design breaks must not keep anybody from moving a service at night.
+	 *
+	 * @param name of a design, or the address of a node
+	 */
+	static int runDespiteErrors(Invocation call, String name, Work work) throws IOException {
+		if (!SshSource.isRemote(name)) {
+			return run(call, call.language(), Design.despiteErrors(call.readDesign(name)), name, work);
+		}
+		Design found = Design.despiteErrors(call.connect(name, ConnectedCluster.Depth.CLUSTER, true))
+				.orElseThrow(() -> new IOException("the cluster's configuration cannot be interpreted; "
+						+ "\"clusterwright validate " + name + "\" says why"));
+		return run(call, call.language(), Optional.of(found), name, work);
 	}
 
 	/** @param design empty if it has errors */

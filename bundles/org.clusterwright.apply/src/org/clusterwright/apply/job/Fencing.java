@@ -81,6 +81,7 @@ record Fencing(JobDraft job) {
 		job.draft.warn("A machine that hangs or is cut off is silent too, and may write again at any moment. Confirm "
 				+ "only if you have seen that " + name + " has no power, and keep it off until this is done.");
 		StepBuilder step = job.draft.step(StepKind.FENCE, "Tell the cluster that " + name + " is off");
+		step.note("If Pacemaker is trying a fence device just then, recovery begins when that attempt has ended.");
 		NodeIsSilent.require(job.draft, job.shells, step, name);
 		return step.run(job.speaker(), "stonith_admin --confirm " + quote(node.name()));
 	}

@@ -79,6 +79,13 @@ final class JobDraft {
 				&& last.started().compareTo(limit) > 0);
 	}
 
+	void refuseUnlessLeftOut() {
+		for (String node : absent().stream().filter(name -> !job.without().contains(name)).toList()) {
+			draft.refuse(JobPlanner.silence(draft.state(), node) + " If it is booting, wait for it. If it is down, go "
+					+ "on with --without " + node + ".");
+		}
+	}
+
 	/** Pacemaker waits for the fencing of a lost node before it does anything else. */
 	void requireAbsentNodesGone() {
 		absent().forEach(name -> draft.check(new NodeIsGone(name, draft.uname(name))));

@@ -5,6 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
+import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.plan.FenceSteps;
@@ -60,10 +62,7 @@ final class RollingUpdate {
 	}
 
 	private void check() throws IOException {
-		for (String node : job.absent().stream().filter(name -> !job.job.without().contains(name)).toList()) {
-			draft.refuse(JobPlanner.silence(draft.state(), node) + " If it is booting, wait for it. If it is down, go "
-					+ "on with --without " + node + ".");
-		}
+		job.refuseUnlessLeftOut();
 		List<String> stopped = draft.members().stream().filter(node -> !job.runs(node) && !draft.isOut(node)).toList();
 		if (draft.isRefused()) {
 			return;
@@ -104,6 +103,12 @@ final class RollingUpdate {
 
 	private void addStopAndReboot(String name) throws IOException {
 		List<String> node = List.of(name);
+		if (job.cib.live().section("status").children("node_state")
+				.filter(state -> state.get("uname").equals(draft.uname(name))).flatMap(state -> state.all("nvpair"))
+				.anyMatch(pair -> pair.get("name").equals("standby") && CibElement.isTrue(pair.get("value")))) {
+			draft.warn("The standby of " + name + " was set to end with its next reboot. Services may then move there, "
+					+ "which this prediction does not show.");
+		}
 		if (draft.node(name).runs("corosync")) {
 			job.outages.stop(draft.step(StepKind.RESTART_NODE, "Empty " + name + ", and stop the cluster there"), name,
 					draft.uname(name), job.runs(name));

@@ -55,8 +55,8 @@ final class Startup {
 				&& (!job.runs(node) || draft.isOut(node) || draft.node(node).hasMark(Marks.STANDBY))).toList();
 		List<String> idle = draft.members().stream().filter(node -> !nodes.contains(node)).toList();
 		if (!idle.isEmpty() && (!isRunning || isHeld)) {
-			draft.refuse(WordList.of(idle) + " answers too, and would be fenced for not joining. Start the whole "
-					+ "cluster, without a node's name; or switch that machine off first.");
+			draft.refuse(WordList.of(idle) + (idle.size() == 1 ? " answers" : " answer") + " too, and would be fenced "
+					+ "for not joining. Start the whole cluster, without a node's name; or switch off what stays out.");
 			return;
 		}
 		if (isRunning) {
@@ -73,7 +73,11 @@ final class Startup {
 				warnOfReturn(node);
 			}
 		}
-		if (!starting.isEmpty() || job.unfinished().isPresent()) {
+		if (starting.isEmpty() && job.job.node().isEmpty() && job.unfinished().isEmpty()) {
+			job.refuseUnlessLeftOut();
+		}
+		// Its entry in the journal is what gives up a job that has stopped.
+		if (!starting.isEmpty() || state.lastJob().filter(last -> !last.isComplete()).isPresent()) {
 			// A copy whose peer is away or in standby has nobody to connect to.
 			if (drbd.isUsed() && job.absent().isEmpty() && idle.isEmpty() && draft.unames(nodes).stream()
 					.noneMatch(uname -> job.cib.operatorHas(Hold.Kind.STANDBY, uname))) {
@@ -144,7 +148,8 @@ final class Startup {
 		boolean fences = job.cib.live().configuration().section("crm_config").all("nvpair").noneMatch(pair -> pair
 				.get("name").matches("(stonith|fencing)-enabled|startup-fencing")
 				&& !CibElement.isTrue(pair.get("value")));
-		draft.warn("This overrides quorum. " + (fences ? "Pacemaker fences " + missing + " before it starts anything."
+		draft.warn("This overrides quorum. " + (fences ? "Pacemaker first fences " + missing
+				+ ", unless it knows that nothing runs there."
 				: "Pacemaker does not fence " + missing + " first. If that still runs, services run twice."));
 		if (!drbd.isUsed()) {
 			draft.warn("No DRBD was found. Whether other data here is as new as on " + missing + " is not known.");

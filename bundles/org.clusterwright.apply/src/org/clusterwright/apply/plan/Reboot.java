@@ -11,6 +11,7 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.LongWait;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.core.document.DocumentBuilder;
@@ -43,11 +44,13 @@ public record Reboot(List<String> nodes) implements Action {
 			// It may end the connection before it answers.
 			attempt(site, node, COMMAND);
 			long deadline = site.nanoTime() + PATIENCE.toNanos();
+			LongWait wait = new LongWait(site, node);
 			for (Optional<String> failure = Optional.of(""); failure.isPresent();) {
 				if (site.nanoTime() - deadline > 0) {
 					throw new Refusal(node + " is not back " + PATIENCE.toMinutes() + " minutes after its reboot: "
 							+ failure.get() + ". If its address has changed, correct your SSH configuration");
 				}
+				wait.goesOn(failure.get());
 				site.shells().of(node).close();
 				site.pause(Duration.ofSeconds(3));
 				failure = attempt(site, node, "[ ! -e " + NOT_YET + " ] || { echo it has not rebooted; exit 1; }\n"

@@ -71,12 +71,14 @@ public final class Commands {
 			long deadline = site.nanoTime() + patience.toNanos();
 			Shells.inParallel(nodes, node -> {
 				Duration pause = Duration.ofMillis(100);
+				LongWait wait = new LongWait(site, node);
 				for (NodeShell.Result result = site.query(node, test); !result.isOk(); result = site.query(node,
 						test)) {
 					if (site.nanoTime() - deadline > 0) {
 						throw new Refusal("on " + node + ", it is not true after " + patience.toSeconds() + " s that "
 								+ what + " (" + result.lastWords() + ")");
 					}
+					wait.goesOn(result.output().isBlank() ? "" : result.lastWords());
 					site.pause(pause);
 					pause = Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
 				}

@@ -15,6 +15,8 @@ public final class ActionAdvice {
 	/** What works with the managers that do not get every action. */
 	private static final Map<String, Set<String>> OFFERED = Map.of("rgmanager", Set.of("move", "enable", "disable",
 			"maintenance", "split-brain", "fence", "confirm-fenced"));
+	/** Without quorum these are refused, or start nothing. */
+	private static final Set<String> NEED_QUORUM = Set.of("fence", "confirm-fenced", "enable", "cleanup", "move");
 	/** After advice that says when to do it, and how with the stack's own tools. */
 	private static final String OR = "Or run";
 	private static final String THAT = "To do that, run";
@@ -45,7 +47,8 @@ public final class ActionAdvice {
 			case OLD_VERSION -> apply(OR);
 			case SERVICE_MISSING -> apply("To add it, run");
 			case NOT_MEMBER, NOT_RUNNING -> start(node);
-			case NO_QUORUM -> startAll();
+			case NO_QUORUM -> both(startAll(), hasQuorum() ? List.of()
+					: operate("If the others stay off, run", "start", "--alone"));
 			case FENCING -> confirmFenced(node);
 			case FENCING_STUCK -> both(operate("Once a device works, run", "fence", node), confirmFenced(node));
 			case FENCING_OFF, FENCING_FAILED, FENCING_PENDING -> operate(TEST, "check-fencing");
@@ -96,7 +99,8 @@ public final class ActionAdvice {
 		return switch (job[0]) {
 			case "confirm-fenced" -> confirmFenced(job[job.length - 1]);
 			case "fence" -> operate("If the node still has to be fenced, run", job);
-			default -> operate("To finish the job, run it again with the same options:", job);
+			default -> both(operate("To finish the job, run it again with the same options:", job),
+					job[0].equals("start") ? List.of() : operate("To give it up, run", "start"));
 		};
 	}
 
@@ -107,9 +111,12 @@ public final class ActionAdvice {
 
 	/** One node can only be started into a cluster that runs. */
 	private List<AdvisedAction> start(String node) {
-		boolean isRunning = status.managers().stream()
+		return hasQuorum() ? operate("When the machine is ready to join, run", "start", node) : startAll();
+	}
+
+	private boolean hasQuorum() {
+		return status.managers().stream()
 				.anyMatch(manager -> manager.facts().membership().filter(Membership::quorate).isPresent());
-		return isRunning ? operate("When the machine is ready to join, run", "start", node) : startAll();
 	}
 
 	private List<AdvisedAction> startAll() {
@@ -148,7 +155,7 @@ public final class ActionAdvice {
 	}
 
 	private List<AdvisedAction> operate(String lead, String... words) {
-		if (!isOffered(words[0])) {
+		if (!isOffered(words[0]) || NEED_QUORUM.contains(words[0]) && !hasQuorum()) {
 			return List.of();
 		}
 		// Names come from the nodes, and the command gets pasted into a shell.

@@ -31,7 +31,7 @@ public enum Concern {
 			"The other nodes still see it, so the cluster is intact. Only the connection from here is broken.",
 			"Check the network between this machine and {node}. Details: {why}."),
 	NOT_MEMBER(Severity.ERROR, "{node} is not in the cluster",
-			"The machine is running, but it never joined the cluster or was removed from it. It cannot run any services.",
+			"The machine is running, but it has left the cluster or has not joined it. It cannot run any services.",
 			"Read its log before you start the cluster software again. Current error: {why}."),
 	NO_QUORUM(Severity.ERROR, "{node} has no quorum",
 			"Services have stopped until enough nodes are back, and any shared storage is blocked.",

@@ -148,6 +148,16 @@ class JobsTest {
 	}
 
 	@Test
+	void startGivesUpAJobAndDoesNotPassOverAMissingNode() throws IOException {
+		cluster.answer("node2", "job", new JournalEntry(1, 1, "root", "", "", JournalEntry.FAILED, 1, 0, "", "",
+				List.of(), "", List.of(), List.of(), "", List.of(), "reboot node1").json());
+		assertTrue(plan(Kind.START, "").canRun());
+		cluster.stopFirstNode();
+		cluster.down.add("node1");
+		assertRefused("go on with --without node1", Kind.START, "");
+	}
+
+	@Test
 	void aLostNodeHoldsUpEveryJobButFencing() throws IOException {
 		cluster.loseFirstNode();
 		assertRefused("go on with --without node1", Kind.UPDATE, "");

@@ -95,6 +95,13 @@ class ActionAdviceTest {
 	}
 
 	@Test
+	void withoutQuorumOnlyAStartIsAdvised() {
+		List<String> advised = commands(all(healthy().stopped("node1").stopped("node2").status(), "files"));
+		assertTrue(advised.contains("clusterwright operate FILE start --alone"), advised.toString());
+		assertFalse(advised.toString().matches(".* (confirm-fenced|enable|cleanup) .*"), advised.toString());
+	}
+
+	@Test
 	void aCommandIsSafeToPaste() {
 		assertTrue(commands(all(PACEMAKER, "a;b")).contains("clusterwright operate FILE cleanup 'a;b'"));
 		commands(all(new ClusterStatus(PACEMAKER.design(), PACEMAKER.nodes(), PACEMAKER.time(), true), "files"))

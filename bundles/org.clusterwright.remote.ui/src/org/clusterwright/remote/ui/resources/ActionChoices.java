@@ -45,7 +45,7 @@ final class ActionChoices {
 				addCommand(typing);
 				addWithout(reading.list());
 			}
-			case REBOOT -> addWithout(reading.list());
+			case REBOOT, START -> addWithout(reading.list());
 			default -> Widgets.setShown(area, false);
 		}
 		GridLayoutFactory.fillDefaults().numColumns(Math.max(1, area.getChildren().length)).applyTo(area);
@@ -101,6 +101,8 @@ final class ActionChoices {
 		List<String> parts = Stream.concat(list.nodes().stream().map(ResourceList.Node::name), list.resources().stream()
 				.filter(resource -> resource.is(ResourceList.Mark.FENCE_DEVICE)).map(ResourceList.Resource::id))
 				.filter(part -> !part.equals(request.node())).toList();
+		// A stopped cluster lists nothing.
+		Widgets.setShown(area, !list.nodes().isEmpty());
 		Widgets.button(area, "action.without", Messages.without,
 				() -> Obstacles.askWithout(area.getShell(), parts, request.without()).ifPresent(names -> {
 					request = new Request(request.kind(), "", request.node(), request.command(), names);
