@@ -1,6 +1,7 @@
 """Scenarios in which "clusterwright operate" and "apply" do all of the administrator's work."""
 import re
 import shlex
+from pathlib import Path
 
 from host import Failure
 from rack import in_parallel
@@ -19,6 +20,7 @@ dpkg -i 1.deb
 echo 'deb [trusted=yes] file:/srv/updates ./' > /etc/apt/sources.list.d/updates.list
 """
 KERNEL_WITHOUT_MODULES = "/boot/vmlinuz-99.0.0"
+FAST_RESYNC = " disk { c-fill-target 1MiB  c-min-rate 20MiB/s }"
 # Without --verbose, it leaves out what has failed.
 FENCE_HISTORY = "stonith_admin --history '*' --verbose --output-as=xml"
 
@@ -92,12 +94,20 @@ def unplug_and_confirm(trial: Trial, node: str) -> None:
     trial.await_writes()
 
 
+def hasten_resync(trial: Trial) -> Path:
+    """DRBD keeps 50 KiB of a resync in flight, which crawls over an emulated network. Returns the applied design."""
+    file = trial.folder / "changed.cluster"
+    file.write_text(trial.applier.file.read_text().replace("drbd {", "drbd {" + FAST_RESYNC))
+    trial.applier.insist("apply", file, trial.folder, "--yes")
+    return file
+
+
 def dead_node(trial: Trial) -> None:
     """The active node is unplugged and confirmed. A change is applied without it, and a blank machine replaces it."""
     dead, applier = trial.active, trial.applier
+    changed = hasten_resync(trial)
     unplug_and_confirm(trial, dead)
-    changed = trial.folder / "changed.cluster"
-    changed.write_text(applier.file.read_text().rstrip().removesuffix("}")
+    changed.write_text(changed.read_text().rstrip().removesuffix("}")
                        + "    pacemaker { stonith-timeout 150s }\n    host added 192.0.2.1\n}\n")
     applier.insist("apply", changed, trial.folder, "--yes", "--without", dead)
     trial.await_writes()
@@ -111,11 +121,12 @@ def dead_node(trial: Trial) -> None:
 
 def new_disk(trial: Trial) -> None:
     """The idle node's disk fails and is swapped for a blank one, which apply fills."""
+    file = hasten_resync(trial)
     trial.rack.consoles[trial.other].run(
         'set -e; disks=$(lsblk -ndpo PKNAME $(drbdadm sh-ll-dev all) | sort -u); drbdadm detach all; '
         'for disk in $disks; do blkdiscard --force --zeroout $disk; blockdev --rereadpt $disk; done; udevadm settle')
     trial.await_writes()
-    trial.applier.converge(trial.applier.file, trial.rack.design, trial.folder)
+    trial.applier.converge(file, trial.rack.design, trial.folder)
 
 
 def stop_start(trial: Trial) -> None:
