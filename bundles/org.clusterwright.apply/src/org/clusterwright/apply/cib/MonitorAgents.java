@@ -17,6 +17,7 @@ import org.clusterwright.model.effective.Span;
  */
 public final class MonitorAgents {
 	private static final String PAIRS = "instance_attributes";
+	private static final Duration SLACK = Duration.ofSeconds(2);
 
 	private MonitorAgents() {
 	}
@@ -44,14 +45,13 @@ public final class MonitorAgents {
 		return hasChanged;
 	}
 
-	/** How long after these changes the cluster looks settled, while a ping's attribute is yet to be deleted. */
+	/** How long after these changes the cluster looks settled, while a ping's attribute is yet to change. */
 	public static Optional<Duration> dampening(CibElement cib, List<ResourceChange> changes) {
 		Map<String, CibElement> resources = cib.configuration().byId();
-		return changes.stream().filter(change -> change.kind() == ResourceChange.Kind.STOP)
-				.map(change -> resources.get(change.resource()))
+		return changes.stream().map(change -> resources.get(change.resource()))
 				.filter(resource -> resource != null && resource.get("type").matches("pingd?"))
 				.map(ping -> parameter(ping, "dampen", "5s"))
-				.flatMap(time -> Span.millis(time).stream()).max(Long::compare).map(Duration::ofMillis);
+				.flatMap(time -> Span.millis(time).stream()).max(Long::compare).map(SLACK::plusMillis);
 	}
 
 	/** A value that was measured stays. */

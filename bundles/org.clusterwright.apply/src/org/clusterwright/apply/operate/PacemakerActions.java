@@ -74,7 +74,7 @@ final class PacemakerActions {
 			draft.effects.add("Nothing starts, stops or moves.");
 		}
 		MonitorAgents.dampening(draft.cib(), prediction.changes()).ifPresent(time -> commands
-				.addAll(List.of(PacemakerCommands.WAIT, "sleep " + time.plusSeconds(2).toSeconds())));
+				.addAll(List.of(PacemakerCommands.WAIT, "sleep " + time.toSeconds())));
 		draft.run(draft.speaker(), commands);
 		return prediction;
 	}

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ClusterMonitor;
+import org.clusterwright.apply.cib.MonitorAgents;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.cib.Simulation;
 import org.clusterwright.apply.nodes.CommandFailure;
@@ -138,6 +139,11 @@ record CibPush(String node, LiveCib cib, UnaryOperator<CibElement> edit, Expecte
 	}
 
 	private void verify(Site site, Snapshot before) throws IOException {
+		Optional<Duration> dampening = MonitorAgents.dampening(cib.design(), expected.changes().orElse(List.of()));
+		if (dampening.isPresent()) {
+			site.pause(dampening.get());
+			site.run(node, SETTLE);
+		}
 		long deadline = site.nanoTime() + PROMOTION.toNanos();
 		while (true) {
 			Snapshot now = read(site);
