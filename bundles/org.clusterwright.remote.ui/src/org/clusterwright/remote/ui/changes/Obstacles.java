@@ -25,7 +25,8 @@ public final class Obstacles {
 
 	/** Names the desktop's buttons where a message names options of the command line. */
 	public static String withButtons(String message) {
-		return message.replaceAll("--without(?= )", Messages.withoutName)
+		return message.replaceAll("(go on|break the lock) with (?=--(without|break-lock) )", "choose ")
+				.replaceAll("--without(?= )", Messages.withoutName)
 				.replaceAll("--break-lock \\w+", Messages.lockBreak.replace("&", ""));
 	}
 

@@ -62,10 +62,14 @@ public final class StyledLines {
 
 	/** For the message of an exception, which starts in lower case and may lack its period. */
 	public StyledLines sentence(String message) {
+		return plain(asSentence(message));
+	}
+
+	public static String asSentence(String message) {
 		// A name such as node1 keeps its case.
 		boolean startsWithWord = message.matches("(?s)(the|no|this|an?|all|it|somebody) .*");
 		String text = startsWithWord ? Character.toUpperCase(message.charAt(0)) + message.substring(1) : message;
-		return plain(text.endsWith(".") || text.contains("\n") ? text : text + ".");
+		return text.endsWith(".") || text.contains("\n") ? text : text + ".";
 	}
 
 	public StyledLines heading(String text) {

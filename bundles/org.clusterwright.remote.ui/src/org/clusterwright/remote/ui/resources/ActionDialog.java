@@ -309,7 +309,7 @@ final class ActionDialog extends Dialog {
 
 	private void showResult(StyledLines log, ActionResult result) {
 		section(log, Messages.headingFound, result.found(), log::plain);
-		result.problems().stream().map(Obstacles::withButtons).forEach(log::error);
+		result.problems().stream().map(Obstacles::withButtons).map(StyledLines::asSentence).forEach(log::error);
 		show(log, result.isOk() ? Messages.done : request.kind().isJob() ? Messages.resume : Messages.failed);
 		details.setTopIndex(details.getLineCount());
 		Button close = getButton(IDialogConstants.CANCEL_ID);
