@@ -52,7 +52,7 @@ final class Startup {
 		boolean isHeld = state.hasMark(Marks.STOPPED) || state.hasMark(Marks.HELD);
 		boolean isRunning = state.quorateMonitor().isPresent();
 		List<String> starting = nodes.stream().filter(node -> !isRunning || isHeld || job.targets().contains(node)
-				&& (!job.runs(node) || draft.isOut(node) || draft.node(node).hasMark(Marks.STANDBY))).toList();
+				&& (!hasJoined(node) || draft.isOut(node) || draft.node(node).hasMark(Marks.STANDBY))).toList();
 		List<String> idle = draft.members().stream().filter(node -> !nodes.contains(node)).toList();
 		if (!idle.isEmpty() && (!isRunning || isHeld)) {
 			draft.refuse(WordList.of(idle) + (idle.size() == 1 ? " answers" : " answer") + " too, and would be fenced "
@@ -87,6 +87,12 @@ final class Startup {
 			}
 			job.addFinalCheck();
 		}
+	}
+
+	/** Where the cluster starts at boot, Pacemaker runs for a while before that. */
+	private boolean hasJoined(String node) {
+		return job.runs(node) && state.quorateMonitor().flatMap(monitor -> monitor.report().node(draft.uname(node)))
+				.filter(one -> one.isOnline() && !one.isJoining()).isPresent();
 	}
 
 	private void warnOfReturn(String node) {

@@ -51,6 +51,18 @@ public record ActionPlan(Request request, String cluster, List<String> facts, Li
 				: Optional.of(cluster).filter(name -> isOutage || destroysData() || startsAlone);
 	}
 
+	/** Whether consent to this holds for a later plan of the same request. */
+	boolean covers(ActionPlan later) {
+		if (later.isOutage != isOutage || later.startsAlone && !startsAlone) {
+			return false;
+		}
+		// A cluster that is recovering never holds still, so it is enough that no more is interrupted.
+		return request.kind() == Request.Kind.START || confirmsFencing()
+				? later.nodes.equals(nodes) && ResourceChange.interruptedServices(changes)
+						.containsAll(ResourceChange.interruptedServices(later.changes))
+				: later.steps.equals(steps) && later.effects.equals(effects);
+	}
+
 	public boolean canRun() {
 		return obstacles.isEmpty() && job.map(plan -> !plan.steps().isEmpty()).orElse(!steps.isEmpty());
 	}

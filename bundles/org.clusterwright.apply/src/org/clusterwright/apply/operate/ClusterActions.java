@@ -90,8 +90,7 @@ public final class ClusterActions {
 		if (!plan.obstacles().isEmpty()) {
 			throw new Refusal(String.join(" ", plan.obstacles()));
 		}
-		if (!plan.steps().equals(shown.steps()) || !plan.effects().equals(shown.effects())
-				|| plan.isOutage() != shown.isOutage()) {
+		if (!shown.covers(plan)) {
 			throw new Refusal("The cluster has changed since the prediction, so nothing was done. Try again.");
 		}
 		if (plan.job().isPresent()) {
@@ -140,8 +139,13 @@ public final class ClusterActions {
 		Optional<FenceDeviceCheck> fencing = Optional.empty();
 		Optional<SplitBrain> splitBrain = Optional.empty();
 		mark.refusal().ifPresent(draft.obstacles::add);
-		draft.state.lock().ifPresent(lock -> (isFencing(request) ? draft.warnings : draft.obstacles)
-				.add("An apply or a job is under way. " + lock.sentence()));
+		draft.state.lock().ifPresent(lock -> {
+			if (isFencing(request)) {
+				draft.facts.add(lock.holder() + " holds the lock, and may be waiting for this. It goes ahead.");
+			} else {
+				draft.obstacles.add("An apply or a job is under way. " + lock.sentence());
+			}
+		});
 		draft.state.unreachable().forEach((node, why) -> draft.warnings.add(node + " cannot be reached: " + why));
 		try {
 			checkIdentity(draft.state);

@@ -158,6 +158,16 @@ class JobsTest {
 	}
 
 	@Test
+	void startWaitsForANodeThatJoinsByItself() throws IOException {
+		cluster.stopFirstNode();
+		cluster.answer("node1", "processes", "corosync\npacemakerd\n");
+		ActionPlan shown = plan(Kind.START, "");
+		assertTrue(shown.canRun(), shown.toString());
+		cluster.become("built");
+		assertEquals(List.of(), actions().run(shown, line -> { }).problems());
+	}
+
+	@Test
 	void aLostNodeHoldsUpEveryJobButFencing() throws IOException {
 		cluster.loseFirstNode();
 		assertRefused("go on with --without node1", Kind.UPDATE, "");
