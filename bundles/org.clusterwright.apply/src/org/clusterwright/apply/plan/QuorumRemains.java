@@ -34,7 +34,8 @@ public record QuorumRemains(String uname) implements Precondition {
 		long lost = own.find() ? Long.parseLong(own.group(1)) : 1;
 		if (Long.parseLong(votes.group(1)) - lost < Long.parseLong(votes.group(2))) {
 			return Optional.of("This change has to take " + uname + " out, and without it the cluster would lose "
-					+ "quorum. Check the votes, and the quorum device if there is one.");
+					+ "quorum. Check the votes, and the quorum device if there is one. Two nodes alone need two_node "
+					+ "in corosync.conf; no-quorum-policy=ignore is not enough.");
 		}
 		return Optional.empty();
 	}
