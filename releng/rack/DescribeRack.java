@@ -16,6 +16,7 @@ import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.Plugged;
+import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
@@ -23,10 +24,12 @@ import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.RequiredPackage;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.effective.StorageLayout;
 import org.clusterwright.model.failure.Wiring;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 import org.clusterwright.model.values.Address;
 
 /**
@@ -35,7 +38,7 @@ import org.clusterwright.model.values.Address;
  */
 public final class DescribeRack {
 	record Site(String name, String stack, List<String> packages, List<Network> networks, List<Node> nodes,
-			List<Device> pdus, List<Section> runbook) {
+			List<Device> pdus, List<Section> runbook, List<Device> arbiters) {
 	}
 
 	/** Networks with the same {@code link} share their cables. */
@@ -95,7 +98,14 @@ public final class DescribeRack {
 		return new Site(cluster.name().value(), cluster.stack().name().toString(),
 				cluster.packages().stream().map(RequiredPackage::name).toList(),
 				cluster.networks().all().stream().map(this::network).toList(),
-				cluster.nodes().stream().map(this::node).toList(), pdus, runbook());
+				cluster.nodes().stream().map(this::node).toList(), pdus, runbook(),
+				QuorumDevice.of(cluster).map(this::arbiter).stream().toList());
+	}
+
+	private Device arbiter(QuorumDevice device) {
+		String address = text(device.host());
+		return new Device(text(Settings.text(device.design(), "host")), address,
+				text(AddressOwners.address(address).flatMap(wiring::network).map(EffectiveNetwork::name)), "");
 	}
 
 	private Network network(EffectiveNetwork network) {

@@ -3,15 +3,19 @@ import re
 import shlex
 import subprocess
 import time
+from collections.abc import Callable
 from pathlib import Path
+from typing import TypeVar
 
+import guests
 from design import PASSWORD, Design, java_command, read_bundle
 from host import Failure, say
-from rack import Rack, installer_network
+from rack import CLIENT, Rack, installer_network
 from stock import USER, Site
 
 MAIN = "org.clusterwright.core.cli.Main"
 APPLY_SECONDS = 3000
+Result = TypeVar("Result")
 
 
 class Applier:
@@ -36,13 +40,32 @@ class Applier:
         """One apply, without leave for an outage. After it, a plan must be empty."""
         self.write_login()
         self.write_secrets(design)
-        self.insist("apply", file, folder, "--yes", "--destroy-data", "--allow-delete", "--allow-undo")
+        self.repeat(lambda: self.apply(file, design, folder), folder)
         self.insist("plan", file, folder)
 
-    def insist(self, verb: str, file: Path, folder: Path, *options: str) -> str:
+    def apply(self, file: Path, design: Design, folder: Path) -> None:
+        """It stops where a person must install a guest's system. The rack then does what it says."""
+        waiting = list(design.guests)
         while True:
             try:
-                return self.run(verb, file, folder, *options)
+                self.run("apply", file, folder, "--yes", "--destroy-data", "--allow-delete", "--allow-undo")
+                return
+            except Failure as failure:
+                asked = re.search(r"(\S+) is not ready. Install the guest \S+ there with sh (\S+),", str(failure))
+                guest = next((guest for guest in waiting if asked and guest.script == asked[2]), None)
+                if not asked or not guest:
+                    raise
+                waiting.remove(guest)
+                guests.install(self.rack, guest, asked[1])
+
+    def insist(self, verb: str, file: Path, folder: Path, *options: str) -> str:
+        return self.repeat(lambda: self.run(verb, file, folder, *options), folder)
+
+    def repeat(self, work: Callable[[], Result], folder: Path) -> Result:
+        """With --hold, a failure waits until its cause has been removed."""
+        while True:
+            try:
+                return work()
             except Failure as failure:
                 if not self.may_resume:
                     raise
@@ -51,14 +74,16 @@ class Applier:
     def write_login(self) -> None:
         known_hosts = self.rack.work / "known_hosts"
         hosts, keys = [], []
-        for node in self.rack.design.nodes:
+        design = self.rack.design
+        for name in [*self.rack.nodes, *(host.name for host in design.arbiters)]:
+            console = self.rack.consoles[name if name in self.rack.nodes else CLIENT]
             if self.site:
-                host = installer_network(self.rack.design, node)[1]
+                host = installer_network(design, design.nodes[self.rack.nodes.index(name)])[1]
             else:
-                port = self.rack.machines[node.name].hardware.console_port
+                port = console.machine.hardware.console_port
                 host = f"[127.0.0.1]:{port}"
-                hosts.append(f"Host {node.name}\n    HostName 127.0.0.1\n    Port {port}\n    User root\n")
-            for key in self.rack.consoles[node.name].run("cat /etc/ssh/ssh_host_*_key.pub").splitlines():
+                hosts.append(f"Host {name}\n    HostName 127.0.0.1\n    Port {port}\n    User root\n")
+            for key in console.run("cat /etc/ssh/ssh_host_*_key.pub").splitlines():
                 keys.append(f"{host} {' '.join(key.split()[:2])}\n")
         known_hosts.write_text("".join(keys))
         self.config.write_text("".join(hosts) + "Host *\n"

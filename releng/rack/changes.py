@@ -22,9 +22,7 @@ class Change:
 
     def enlarge_disks(self, rack: Rack) -> None:
         """As a RAID controller or a SAN would. The node's kernel is left to notice it."""
-        for node in self.design.nodes:
-            if node.name not in rack.nodes:
-                raise Failure(f"{self.file.name} adds the node {node.name}, but the rack cannot get another machine")
+        for node in (node for node in self.design.nodes if node.name in rack.nodes):
             machine = rack.machines[node.name]
             drives = machine.hardware.drives[::-1] if machine.disks_reversed else machine.hardware.drives
             sizes = {disk.name: disk.sectors * disk.sector_size for disk in node.disks}

@@ -60,9 +60,6 @@ class Cluster:
         code, text = self.rack.consoles[node].attempt("drbdadm cstate all && drbdadm dstate all")
         if "StandAlone" in text and self.rack.consoles[node].attempt("dmesg | grep -q 'Split-Brain detected'")[0] == 0:
             raise Failure(f"DRBD on {node} refuses to connect after a split brain")
-        if "SyncTarget" in text and self.rack.clock.stretch > 1:
-            # DRBD paces a resync by the delay of its requests, and under emulation slows it to a crawl.
-            self.rack.consoles[node].attempt("drbdadm disk-options --c-fill-target=4M all")
         return code == 0 and set(re.findall(r"\w+", text)) == {"Connected", "UpToDate"}
 
     def is_healthy(self) -> bool:
@@ -75,7 +72,7 @@ class Cluster:
                     and all(self.is_in_sync(node) for node in self.members)
                     and self.rack.consoles[first].attempt("crm_resource --wait --timeout 5")[0] == 0)
 
-    def await_health(self, seconds: float = 300) -> None:
+    def await_health(self, seconds: float = 900) -> None:
         self.rack.clock.wait_until(self.is_healthy, seconds, "all nodes are online, in sync and run everything")
 
     def node_of(self, resource: str) -> str:

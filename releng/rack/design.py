@@ -3,7 +3,7 @@ import json
 import os
 import re
 import tarfile
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 from xml.etree import ElementTree
@@ -57,7 +57,7 @@ class Disk:
 
 @dataclass(frozen=True)
 class Device:
-    """A BMC or a PDU."""
+    """A BMC, a PDU or a qnetd host."""
     name: str
     address: str
     network: str
@@ -97,6 +97,8 @@ class Resource:
     id: str
     type: str
     parameters: dict[str, str]
+    # The ID of its group, or nothing.
+    group: str
 
 
 @dataclass(frozen=True)
@@ -105,6 +107,7 @@ class Guest:
     disk: str
     # Where its installation script expects a CD image, or nothing.
     cdrom: str
+    script: str
 
 
 @dataclass(frozen=True)
@@ -119,6 +122,7 @@ class Design:
     resources: list[Resource]
     bundles: dict[str, Path]
     guests: list[Guest]
+    arbiters: list[Device] = field(default_factory=list)
 
     def of_type(self, pattern: str) -> list[Resource]:
         return [resource for resource in self.resources if re.fullmatch(pattern, resource.type)]
@@ -149,7 +153,7 @@ def load(file: Path, stack: str | None, folder: Path) -> Design:
     guests = [read_guest(resource, files) for resource in resources if resource.type == "VirtualDomain"]
     return Design(site["name"], site["stack"], site["packages"], [Network(**n) for n in site["networks"]], nodes,
                   [Device(**pdu) for pdu in site["pdus"]], [read_section(section) for section in site["runbook"]],
-                  resources, bundles, guests)
+                  resources, bundles, guests, [Device(**host) for host in site["arbiters"]])
 
 
 def read_node(node: dict[str, Any]) -> Node:
@@ -173,20 +177,24 @@ def read_bundle(bundle: Path) -> dict[str, bytes]:
 
 def read_guest(resource: Resource, files: dict[str, bytes]) -> Guest:
     definition = Path("files" + resource.parameters.get("config", ""))
-    script = files.get(str(definition.parent.with_name("provision") / f"{definition.stem}.sh"), b"").decode()
+    path = str(definition.parent.with_name("provision") / f"{definition.stem}.sh")
+    script = files.get(path, b"").decode()
     if str(definition) not in files:
         raise Failure(f"the bundles do not define the guest {resource.id}")
     source = ElementTree.fromstring(files[str(definition)]).find("devices/disk/source")
     cdrom = re.search(r"--cdrom (/\S+)", script)
     attributes = {} if source is None else source.attrib
-    return Guest(resource.id, attributes.get("dev", attributes.get("file", "")), cdrom[1] if cdrom else "")
+    return Guest(resource.id, attributes.get("dev", attributes.get("file", "")), cdrom[1] if cdrom else "",
+                 path.removeprefix("files"))
 
 
 def read_resources(files: dict[str, bytes]) -> list[Resource]:
     if CIB not in files:
         raise Failure("only designs for Pacemaker can be built on these machines; use --stack")
     text = re.sub(r"@SECRET\([^)]*\)@", PASSWORD, files[CIB].decode())
+    cib = ElementTree.fromstring(text)
+    groups = {member: group.attrib["id"] for group in cib.iter("group") for member in group}
     return [Resource(primitive.attrib["id"], primitive.get("type", ""),
                      {pair.attrib["name"]: pair.get("value", "")
-                      for pair in primitive.findall("instance_attributes/nvpair")})
-            for primitive in ElementTree.fromstring(text).iter("primitive")]
+                      for pair in primitive.findall("instance_attributes/nvpair")}, groups.get(primitive, ""))
+            for primitive in cib.iter("primitive")]

@@ -28,6 +28,12 @@ def put_cdrom_in_place(rack: Rack) -> None:
             rack.consoles[node].run(f"cat > {shlex.quote(path)}", stdin=image)
 
 
+def install(rack: Rack, guest: Guest, node: str) -> None:
+    rack.note(f"installing {guest.resource} on {node}")
+    rack.consoles[node].run(f"cat > {shlex.quote(guest.cdrom)}", stdin=cdrom_image())
+    rack.consoles[node].run(f"sh {shlex.quote(guest.script)}", 600, b"yes\n")
+
+
 def count_boots(cluster: Cluster) -> dict[str, int]:
     """How often each guest has booted. A live migration leaves that as it is."""
     return {guest.resource: await_life(cluster, guest) for guest in cluster.rack.design.guests}

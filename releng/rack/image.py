@@ -1,9 +1,11 @@
 """Builds the root file system of a freshly installed Debian, once for each release and list of packages."""
 import hashlib
 import os
+import re
 import shlex
 import shutil
 import subprocess
+from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -12,6 +14,7 @@ from host import Failure, run, say
 GUEST_FILES = Path(__file__).with_name("guest")
 SUITES = {"debian12": "bookworm", "debian13": "trixie"}
 SIZE = 6 << 30
+DRBD9 = "drbd-dkms"
 BASE_PACKAGES = "dbus,openssh-server,initramfs-tools,zstd,ifupdown,less,fdisk,e2fsprogs"
 # What Debian's installer adds to that if it is given no root password, and no task but "SSH server".
 STOCK_PACKAGES = ["sudo", "apparmor", "systemd-timesyncd"]
@@ -59,18 +62,18 @@ def cache() -> Path:
     return Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "clusterwright", "machines")
 
 
-def find(stack: str, packages: list[str]) -> Image:
+def find(stack: str, packages: list[str], modules: Sequence[Path] = ()) -> Image:
     """Where the image is, or will be once it is built."""
     if stack not in SUITES:
         raise Failure(f"machines can be built for {' and '.join(SUITES)}, not for {stack}; use --stack")
     digest = hashlib.sha256(repr((BASE_PACKAGES, SETUP, sorted(set(packages)))).encode())
-    for file in sorted(path for path in GUEST_FILES.rglob("*") if path.is_file()):
+    for file in sorted(path for path in GUEST_FILES.rglob("*") if path.is_file()) + sorted(modules):
         digest.update(file.read_bytes())
     return Image(cache() / f"{stack}-{digest.hexdigest()[:12]}")
 
 
-def build(stack: str, packages: list[str]) -> Image:
-    image = find(stack, packages)
+def build(stack: str, packages: list[str], modules: Sequence[Path] = ()) -> Image:
+    image = find(stack, packages, modules)
     if image.folder.exists():
         return image
     work = image.folder.with_suffix(".part")
@@ -80,6 +83,9 @@ def build(stack: str, packages: list[str]) -> Image:
     say(f"building the {stack} image, which takes a few minutes; the log is {log}")
     try:
         run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "rack", "-f", work / "key")
+        if modules:
+            pack_modules(modules, work)
+            packages = [f"/{DRBD9}.deb" if name == DRBD9 else name for name in packages]
         with log.open("w") as output:
             command = bootstrap_command(SUITES[stack], packages, work)
             if subprocess.run(command, stdin=subprocess.DEVNULL, stdout=output, stderr=output).returncode:
@@ -100,11 +106,32 @@ def build(stack: str, packages: list[str]) -> Image:
     return image
 
 
+def pack_modules(modules: Sequence[Path], work: Path) -> None:
+    """Makes a package that stands in for LINBIT's. It only installs beside the kernel that the files are for."""
+    found = [re.search(rb"vermagic=(\S+)", module.read_bytes()) for module in modules]
+    kernels = {match[1].decode() for match in found if match}
+    if None in found or len(kernels) != 1:
+        raise Failure("--drbd-module takes uncompressed .ko files for one kernel")
+    kernel = kernels.pop()
+    tree = work / DRBD9
+    run("install", "-D", "-m", "644", "-t", tree / f"lib/modules/{kernel}/updates", *modules)
+    (tree / "DEBIAN").mkdir()
+    (tree / "DEBIAN/control").write_text(f"Package: {DRBD9}\nVersion: 9\nArchitecture: all\nMaintainer: root\n"
+                                         "Description: The files of --drbd-module\n")
+    (tree / "DEBIAN/postinst").write_text(
+        f"#!/bin/sh\n[ -e /boot/vmlinuz-{kernel} ] && exec depmod {kernel}\n"
+        f'echo "The DRBD module is for {kernel}, but the image has $(readlink /vmlinuz)"; exit 1\n')
+    (tree / "DEBIAN/postinst").chmod(0o755)
+    run("dpkg-deb", "-Znone", "--build", tree)
+    shutil.rmtree(tree)
+
+
 def bootstrap_command(suite: str, packages: list[str], work: Path) -> list[str]:
     proxy = run("apt-config", "dump", "--no-empty", "Acquire::http", "Acquire::https").splitlines()
     hooks = [
         f'cp -r {shlex.quote(str(GUEST_FILES))}/. "$1"',
         f'install -D -m 600 {shlex.quote(str(work / "key.pub"))} "$1/root/.ssh/authorized_keys"',
+        *(f'mv {shlex.quote(str(package))} "$1"' for package in work.glob("*.deb")),
         'chroot "$1" sh -ec ' + shlex.join([SETUP, "-", *packages]),
     ]
     # Its own namespaces make sure that no mount and no process outlives an interrupted build.

@@ -97,7 +97,8 @@ def unplug_and_confirm(trial: Trial, node: str) -> None:
 def hasten_resync(trial: Trial) -> Path:
     """DRBD keeps 50 KiB of a resync in flight, which crawls over an emulated network. Returns the applied design."""
     file = trial.folder / "changed.cluster"
-    file.write_text(trial.applier.file.read_text().replace("drbd {", "drbd {" + FAST_RESYNC))
+    text = trial.applier.file.read_text()
+    file.write_text(text if "c-fill-target" in text else text.replace("drbd {", "drbd {" + FAST_RESYNC))
     trial.applier.insist("apply", file, trial.folder, "--yes")
     return file
 

@@ -11,6 +11,7 @@ import time
 from pathlib import Path
 
 import answers
+import clients
 import design as designs
 import image as images
 import repository as repositories
@@ -46,6 +47,8 @@ def parse_arguments() -> argparse.Namespace:
                         help="like --by-apply, but from a minimal Debian, through sudo and the design's own network")
     parser.add_argument("--change", type=Path, action="append", default=[], metavar="FILE",
                         help="a changed design for the scenario change; several are applied in turn")
+    parser.add_argument("--drbd-module", type=Path, action="append", default=[], metavar="FILE",
+                        help="for DRBD 9: drbd.ko for the image's kernel, and again for each module that it needs")
     parser.add_argument("--build-only", action="store_true", help="run no scenario")
     parser.add_argument("--record-answers", type=Path, metavar="DIR",
                         help="save what the nodes tell a plan: blank, built, and with the first in standby")
@@ -61,6 +64,8 @@ def parse_arguments() -> argparse.Namespace:
         parser.error(f"there is no scenario {unknown[0]}; there are {', '.join(SCENARIOS)}")
     if "change" in arguments.scenarios and not arguments.change:
         parser.error("the scenario change needs --change FILE")
+    if missing := [file for file in arguments.drbd_module if not file.is_file()]:
+        parser.error(f"{missing[0]} is not a file")
     if arguments.record_answers and arguments.stack:
         parser.error("--record-answers takes the stack from the design; leave out --stack")
     if arguments.output and arguments.output.exists() and any(arguments.output.iterdir()):
@@ -96,7 +101,7 @@ def build(rack: Rack, workload: workloads.Workload, snapshots: Snapshots, applie
         cluster.await_health()
         if rack.fenced:
             raise Failure(f"{rack.fenced[0]} was fenced during the build")
-        workload.prepare(cluster)
+        applier.repeat(lambda: workload.prepare(cluster), arguments.output / "build")
     finally:
         administrator.leave()
         for name in (name for name in rack.nodes if rack.consoles[name].is_connected):
@@ -145,7 +150,7 @@ def run_all(rack: Rack, workload: workloads.Workload, changes: list[Change], sit
         return report
     for name in [] if arguments.build_only else dict.fromkeys(arguments.scenarios or SCENARIOS):
         trial = Trial(rack, workload, arguments.output / name, arguments.without_fencing, applier, changes,
-                      snapshots.blank)
+                      snapshots.blank, arguments.by_apply)
         result = try_scenario(name, trial, snapshots.built)
         say(f"scenario {name}: {result.verdict}")
         result.write(trial.folder)
@@ -175,26 +180,28 @@ def start_ssh_agent(key: Path, work: Path) -> None:
     run("ssh-add", key)
 
 
-def refuse_unsupported(design: designs.Design) -> None:
+def refuse_unsupported(design: designs.Design, arguments: argparse.Namespace) -> None:
     """These would only fail late in the build."""
-    missing = {"quorum device": "corosync-qdevice" in design.packages, "DRBD 9": "drbd-dkms" in design.packages}
     if others := [guest.resource for guest in design.guests if not (guest.cdrom and guest.disk)]:
         raise Failure(f"these machines install guests from a CD image onto a disk, and {others[0]} lacks one of them")
-    if needed := [what for what, used in missing.items() if used]:
-        raise Failure(f"these machines have no {' and no '.join(needed)}; remove that from a copy of the design")
+    if images.DRBD9 in design.packages and not arguments.drbd_module:
+        raise Failure("Debian has no DRBD 9; give its module with --drbd-module")
+    if arguments.stock and (images.DRBD9 in design.packages or design.arbiters):
+        raise Failure("stock machines have no DRBD 9 and no qnetd host; use --by-apply")
 
 
 def start(arguments: argparse.Namespace, work: Path) -> int:
     say("exporting the bundles")
     design = designs.load(arguments.design, arguments.stack, work / "bundles")
-    refuse_unsupported(design)
+    refuse_unsupported(design, arguments)
     changes = [Change(file, designs.load(file, arguments.stack, work / f"bundles-{number}"))
                for number, file in enumerate(arguments.change)]
-    workload = workloads.choose(design)
+    workload = clients.choose(design)
     if arguments.stock and workload.client_network() not in (login_network(design), None):
         raise Failure("for --stock, the floating address must be on the design's first network")
-    packages = design.packages + workload.packages()
-    image = images.build(design.stack, images.STOCK_PACKAGES if arguments.stock else packages)
+    packages = design.packages + workload.packages() + ["corosync-qnetd" for _ in design.arbiters]
+    image = images.build(design.stack, images.STOCK_PACKAGES if arguments.stock else packages,
+                         arguments.drbd_module if images.DRBD9 in packages else [])
     added = [package for change in changes for package in change.design.packages]
     repository = repositories.build(image, design.stack, packages + added) if arguments.stock else None
     arguments.output = arguments.output or Path(os.environ["RACK_REPORTS"], time.strftime("%Y%m%d-%H%M%S"))

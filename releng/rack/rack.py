@@ -5,6 +5,7 @@ import re
 import threading
 from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import TypeVar
@@ -40,7 +41,8 @@ def in_parallel(work: Callable[[T], object], items: Iterable[T]) -> None:
 class Rack:
     def __init__(self, design: Design, image: Image, clock: Clock, work: Path, logs: Path,
                  clients: Network | None) -> None:
-        self.design = design
+        self.design = self.first_design = design
+        self.logs = logs
         self.image = image
         self.clock = clock
         self.work = work
@@ -54,20 +56,59 @@ class Rack:
         self.switches = Switches(design)
         self.nodes = [node.name for node in design.nodes]
         (work / "disks").mkdir()
-        everything = design.nodes + ([client_node(design, clients)] if clients else [])
-        self.machines = {node.name: Machine(self.hardware(node, number), image, clock, logs, self.note)
-                         for number, node in enumerate(everything)}
-        self.consoles = {name: Console(machine, work) for name, machine in self.machines.items()}
-        for machine in self.machines.values():
-            for nic in machine.hardware.nics:
-                self.switches.plug_in(nic)
-        self.bmcs = {bmc.name: Bmc(bmc, design.logins(IPMI_AGENTS), work / f"{bmc.name}.bmc",
-                                   partial(self.chassis, bmc.name)) for node in design.nodes for bmc in node.bmcs}
+        self.machines: dict[str, Machine] = {}
+        self.consoles: dict[str, Console] = {}
+        self.bmcs: dict[str, Bmc] = {}
+        for node in design.nodes + ([client_node(design, clients)] if clients or design.arbiters else []):
+            self.mount(node)
         self.pdus: dict[str, Pdu] = {}
         for pdu in design.pdus:
             self.switches.set_reachable(pdu, True)
             used = {outlet for node in design.nodes for name, outlet in node.outlets if name == pdu.name and outlet}
             self.pdus[pdu.name] = Pdu(pdu, design.logins(PDU_AGENTS), used, self.outlet_switched)
+
+    def mount(self, node: Node) -> None:
+        machine = Machine(self.hardware(node, len(self.machines)), self.image, self.clock, self.logs, self.note)
+        self.machines[node.name] = machine
+        self.consoles[node.name] = Console(machine, self.work)
+        for nic in node.nics:
+            self.switches.plug_in(nic)
+        for bmc in node.bmcs:
+            self.bmcs[bmc.name] = Bmc(bmc, self.design.logins(IPMI_AGENTS), self.work / f"{bmc.name}.bmc",
+                                      partial(self.chassis, bmc.name))
+
+    def add(self, node: Node, bases: Path) -> None:
+        """Boots one more blank machine, which stays until the next restore."""
+        self.design = replace(self.design, nodes=[*self.design.nodes, node])
+        self.nodes.append(node.name)
+        self.mount(node)
+        for drive in self.machines[node.name].hardware.drives:
+            disks.create(drive, self.image, bases)
+        for pdu, outlet in node.outlets:
+            self.pdus[pdu].outlets[outlet] = True
+        self.update_power()
+        self.consoles[node.name].wait_until_booted()
+        self.consoles[node.name].run("ifup --all --allow hotplug")
+
+    def hang(self, name: str) -> None:
+        """A paused machine's watchdog stands still too, so the rack acts for one that the machine has armed."""
+        watchdog = self.consoles[name].attempt("cd /sys/class/watchdog/watchdog0 && cat state timeout")[1].split()
+        machine = self.machines[name]
+        self.note(f"{name} hangs")
+        machine.pause()
+        if watchdog[0] == "active":
+            self.clock.sleep(int(watchdog[1]))
+            with self.lock:
+                if name not in self.fenced:
+                    self.fenced.append(name)
+                    self.note(f"the watchdog of {name} resets it")
+                    machine.power_off()
+                    machine.power_on()
+
+    def node_options(self) -> list[str]:
+        # Under a stretched clock, only the kernel's own watchdog keeps the machine's time.
+        options = ["modules_load=softdog"] if "sbd" in self.design.packages and self.clock.stretch > 1 else []
+        return options + (["systemd.mask=corosync-qnetd.service"] if self.design.arbiters else [])
 
     def hardware(self, node: Node, number: int) -> Hardware:
         if not node.nics or not all(nic.mac for nic in node.nics):
@@ -78,7 +119,7 @@ class Rack:
         is_client = node.name == CLIENT
         return Hardware(node.name, CLIENT_MIB if is_client else NODE_MIB, node.nics,
                         disks.drives(node, self.work / "disks"), installer, 2201 + number,
-                        CLIENT_OPTIONS if is_client else [], self.work, bool(self.design.guests))
+                        CLIENT_OPTIONS if is_client else self.node_options(), self.work, bool(self.design.guests))
 
     def note(self, text: str) -> None:
         self.events.append(f"{self.clock.text()} {text}")
@@ -176,6 +217,10 @@ class Rack:
 
     def restore(self, folder: Path) -> None:
         self.switch_off()
+        self.design = self.first_design
+        for name in self.nodes[len(self.design.nodes):]:
+            self.nodes.remove(name)
+            del self.machines[name], self.consoles[name]
         state = json.loads((folder / "state.json").read_text())
         run("cp", "-r", "--remove-destination", "--sparse=always", "--reflink=auto", folder / "disks", self.work)
         self.unplugged.clear()
@@ -220,7 +265,11 @@ def installer_network(design: Design, node: Node) -> tuple[Network, str]:
                 if address and any(nic.link == network.link for nic in node.nics))
 
 
-def client_node(design: Design, network: Network) -> Node:
+def client_node(design: Design, clients: Network | None) -> Node:
+    """This machine is also the qnetd host."""
+    network = next((n for n in design.networks for host in design.arbiters if n.name == host.network), clients)
+    if not network or clients not in (network, None) or any(not host.network for host in design.arbiters):
+        raise Failure("the qnetd host needs an address on the network of the clients")
     if network.vlan:
         raise Failure(f"the client cannot be on a VLAN, as the network {network.name} is")
     devices = design.pdus + [bmc for node in design.nodes for bmc in node.bmcs]
@@ -228,5 +277,6 @@ def client_node(design: Design, network: Network) -> Node:
              *(device.address for device in devices), *(r.parameters.get("ip") for r in design.resources)}
     subnet = ipaddress.ip_network(network.subnet)
     address = next(str(subnet[-index]) for index in range(2, subnet.num_addresses) if str(subnet[-index]) not in taken)
+    address = next((host.address for host in design.arbiters), address)
     return Node(CLIENT, f"{CLIENT}.example.com", [address if other == network else "" for other in design.networks],
                 [Nic("eth0", "52:54:00:ff:ff:01", network.link, 0, "")], [], [], [])

@@ -1,7 +1,9 @@
 """What is done to the cluster while the clients write. Every scenario ends with all nodes back."""
+import shlex
 from collections.abc import Callable
 
 import jobs
+import predictions
 from design import Nic
 from runbook import find_section
 from trial import Trial
@@ -13,6 +15,14 @@ WATCH_SECONDS = 45
 def move(trial: Trial) -> None:
     """The service moves to the other node and back."""
     trial.follow("Move a (service|running guest)", trial.active, after_each_line=trial.await_writes)
+    # The runbook takes one service as its example.
+    services = list(dict.fromkeys(address.group for address in trial.rack.design.of_type("IPaddr2") if address.group))
+    if len(services) > 1:
+        for verb in ("--move", "--clear"):
+            trial.rack.consoles[trial.active].run(" && ".join(
+                [*(shlex.join(["crm_resource", verb, "-r", name]) for name in services), "crm_resource --wait"]), 600)
+        trial.await_writes()
+    trial.check_aftermath()
 
 
 def standby(trial: Trial) -> None:
@@ -27,12 +37,14 @@ def standby(trial: Trial) -> None:
 def hang(trial: Trial) -> None:
     """The active node freezes, while its BMC still answers."""
     trial.expect_fencing(trial.active)
-    trial.rack.note(f"{trial.active} hangs")
-    trial.rack.machines[trial.active].pause()
+    prediction = predictions.predict(trial, trial.active)
+    trial.rack.hang(trial.active)
     trial.await_fencing(trial.active)
     trial.await_writes()
+    trial.attempt(lambda: predictions.compare(trial, prediction))
     trial.save_status("broken")
     trial.bring_back(trial.active)
+    trial.check_aftermath()
 
 
 def unplug(trial: Trial) -> None:
@@ -64,8 +76,7 @@ def cut_replication(trial: Trial) -> None:
     primary = trial.await_writes() or trial.workload.active_node(trial.cluster)
     trial.save_status("cut")
     trial.expect_fencing(primary)
-    rack.note(f"{primary} hangs")
-    rack.machines[primary].pause()
+    rack.hang(primary)
     survivors = [node for node in rack.nodes if node != primary and node not in rack.fenced]
     if survivors:
         if not trial.is_without_fencing:
@@ -118,6 +129,8 @@ def change(trial: Trial) -> None:
     """Each design given with --change is applied in turn. The sizes must be as designed, and a second plan empty."""
     for changed in trial.changes:
         changed.enlarge_disks(trial.rack)
+        for node in (node for node in changed.design.nodes if node.name not in trial.rack.nodes):
+            trial.rack.add(node, trial.blank)
         trial.applier.converge(changed.file, changed.design, trial.folder)
         trial.cluster.expect(changed.design)
         trial.cluster.await_health()
@@ -144,7 +157,7 @@ def obstacle(name: str, trial: Trial) -> str:
         return "no changed design was given with --change"
     if name == "move" and not find_section(design, "Move a (service|running guest)"):
         return "the design has nothing that moves"
-    if SCENARIOS[name].__module__ == jobs.__name__ and not trial.workload.client_network():
+    if SCENARIOS[name].__module__ == jobs.__name__ and trial.workload.writes_on_nodes:
         return "the nodes themselves write, which would keep their storage from stopping"
     if name in ("dead-node", "survivor") and (design.pdus or len(design.nodes) != 2):
         return "it takes two nodes without a PDU"

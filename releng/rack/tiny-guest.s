@@ -4,6 +4,8 @@
         .code16
         .set BOOTS, 0x7e00
         .set SECONDS, 0x7e04
+        # For each boot, the seconds that it has found.
+        .set FOUND, 0x7e08
         .set FIRST_DISK, 0x80
         .set READ_SECTOR, 0x0201
         .set WRITE_SECTOR, 0x0301
@@ -39,10 +41,16 @@ run:    mov $PM1_ENABLE, %dx
         out %ax, %dx
         mov $READ_SECTOR, %ax
         call counters
+        mov BOOTS, %bx
+        shl $2, %bx
+        mov SECONDS, %eax
+        mov %eax, FOUND(%bx)
         incl BOOTS
 second: incl SECONDS
         mov $WRITE_SECTOR, %ax
         call counters
+        # Counting on means that the write was acknowledged.
+        sbbl $0, SECONDS
         # The BIOS timer ticks 18 times a second.
         mov $18, %cx
 tick:   hlt

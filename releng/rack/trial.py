@@ -29,7 +29,7 @@ REMOVE_FENCING = "crm_attribute --name stonith-enabled --update false"
 
 class Trial:
     def __init__(self, rack: Rack, workload: Workload, folder: Path, is_without_fencing: bool, applier: Applier,
-                 changes: list[Change], blank: Path) -> None:
+                 changes: list[Change], blank: Path, is_by_apply: bool) -> None:
         self.rack = rack
         self.cluster = Cluster(rack)
         self.workload = copy.deepcopy(workload)
@@ -38,6 +38,7 @@ class Trial:
         self.changes = changes
         # The snapshot of the machines before the build.
         self.blank = blank
+        self.is_by_apply = is_by_apply
         self.is_without_fencing = is_without_fencing
         self.evidence = Evidence(self.workload.writes, workload.transparent, rack.fenced)
         self.failed_actions: list[str] = []
@@ -87,6 +88,15 @@ class Trial:
         self.evidence.restarted_guests = [guest for guest, count in guests.count_boots(self.cluster).items()
                                           if count != boots[guest]]
 
+    def check_aftermath(self) -> None:
+        """For a scenario that changes no design, and reboots no node."""
+        self.cluster.await_health()
+        # That is how SBD fences.
+        self.rack.fenced += [node for node in self.rack.nodes
+                             if any(event.endswith(f" {node} resets itself") for event in self.rack.events)]
+        if self.is_by_apply and not self.is_without_fencing:
+            self.applier.insist("plan", self.applier.file, self.folder)
+
     def follow(self, title: str, node: str, after_each_line: Callable[[], object] = lambda: None) -> None:
         section = find_section(self.rack.design, title)
         if not section:
@@ -102,6 +112,7 @@ class Trial:
     def await_writes(self, everywhere: bool = False) -> str:
         """Waits for writes that begin now. Returns the node that wrote, if the writers run on the nodes."""
         writers = self.workload.writers
+        everywhere |= not self.workload.writes_on_nodes
         before = {machine: writer.acknowledged for machine, writer in writers.items()}
 
         def writing() -> list[str]:

@@ -4,15 +4,25 @@ import shlex
 import subprocess
 import threading
 from pathlib import Path
+from typing import Protocol
 
 from cluster import Cluster
 from console import Console
-from design import PASSWORD, Design, Network
+from design import Design, Network, Resource
 from host import Failure
-from rack import CLIENT
 from verdict import Writes
 
 WRITER = "/run/writer.py"
+
+
+class Source(Protocol):
+    """Anything that tells of acknowledged writes."""
+    acknowledged: int
+
+    @property
+    def is_running(self) -> bool: ...
+
+    def stop(self, seconds: float) -> None: ...
 
 
 class Writer:
@@ -22,7 +32,8 @@ class Writer:
         self.console = console
         self.writes = writes
         self.acknowledged = 0
-        console.run(f"cat > {WRITER}", stdin=Path(__file__).with_name("writer.py").read_bytes())
+        console.run(f"cat > {WRITER}.new && mv {WRITER}.new {WRITER}",
+                    stdin=Path(__file__).with_name("writer.py").read_bytes())
         self.boot = console.machine.boots
         self.process = subprocess.Popen([*console.ssh(), shlex.join(["python3", WRITER, *arguments])], text=True,
                                         stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
@@ -51,13 +62,16 @@ class Writer:
 
 class Workload:
     title = ""
+    # A pattern for the agent or unit that serves these clients.
+    server = ".*"
     # Whether the clients must notice nothing of a failure but a pause.
     transparent = True
+    writes_on_nodes = False
 
     def __init__(self, design: Design) -> None:
         self.design = design
         self.writes = Writes()
-        self.writers: dict[str, Writer] = {}
+        self.writers: dict[str, Source] = {}
         self.started = 0
 
     def packages(self) -> list[str]:
@@ -71,21 +85,28 @@ class Workload:
         address = ipaddress.ip_address(self.address())
         return next(n for n in self.design.networks if n.subnet and address in ipaddress.ip_network(n.subnet))
 
+    def beside_server(self, agent: str) -> Resource:
+        groups = [server.group for server in self.design.of_type(self.server)]
+        found = sorted(self.design.of_type(agent), key=lambda resource: resource.group not in groups)
+        if not found:
+            raise Failure(f"the client needs a resource of the type {agent}")
+        return found[0]
+
     def address(self) -> str:
-        addresses = self.design.of_type("IPaddr2")
-        if not addresses:
-            raise Failure("the client needs a floating address to connect to")
-        return addresses[0].parameters["ip"]
+        return self.beside_server("IPaddr2").parameters["ip"]
 
     def active_node(self, cluster: Cluster) -> str:
         """The node that the scenarios break."""
-        return cluster.node_of(self.design.of_type("IPaddr2")[0].id)
+        return cluster.node_of(self.beside_server("IPaddr2").id)
+
+    def on_server(self, cluster: Cluster) -> Console:
+        return cluster.rack.consoles[self.active_node(cluster)]
 
     def prepare(self, cluster: Cluster) -> None:
         """What the runbook leaves to the service's owner. It is done once, before the snapshot."""
 
     def commands(self, cluster: Cluster, name: str) -> dict[str, list[str]]:
-        """The arguments of writer.py for each machine that writes. The name makes its records unique."""
+        """The arguments of writer.py for each MACHINE or MACHINE/PART that writes. The name makes its records unique."""
         raise NotImplementedError
 
     def stored(self, cluster: Cluster) -> list[list[str]]:
@@ -95,95 +116,34 @@ class Workload:
     def start(self, cluster: Cluster) -> None:
         """Starts the writers that are not running, such as one that died with its node."""
         self.started += 1
-        for machine, arguments in self.commands(cluster, f"run{self.started}").items():
-            if machine not in self.writers or not self.writers[machine].is_running:
-                self.writers[machine] = Writer(cluster.rack.consoles[machine], arguments, self.writes)
+        for key, arguments in self.commands(cluster, f"run{self.started}").items():
+            if key not in self.writers or not self.writers[key].is_running:
+                self.writers[key] = Writer(cluster.rack.consoles[key.partition("/")[0]], arguments, self.writes)
 
     def stop(self, seconds: float) -> None:
         while self.writers:
             self.writers.popitem()[1].stop(seconds)
 
 
-def read_files(console: Console, folder: str) -> list[str]:
-    return console.run(f"sync; echo 3 > /proc/sys/vm/drop_caches; cat {shlex.quote(folder)}/*").split()
+class Several(Workload):
+    """The clients of all services at once."""
 
-
-class Nfs(Workload):
-    title = "an NFS client that writes under a lock"
-
-    def packages(self) -> list[str]:
-        return [*super().packages(), "nfs-common"]
-
-    def folder(self) -> str:
-        return self.design.of_type("exportfs")[0].parameters["directory"]
-
-    def prepare(self, cluster: Cluster) -> None:
-        consoles = cluster.rack.consoles
-        consoles[self.active_node(cluster)].run(f"mkdir -m 777 {shlex.quote(self.folder())}/records")
-        consoles[CLIENT].run(shlex.join(["mount", "-t", "nfs", f"{self.address()}:{self.folder()}", "/mnt"]), 300)
-
-    def commands(self, cluster: Cluster, name: str) -> dict[str, list[str]]:
-        return {CLIENT: ["file", "/mnt/records/client", name]}
-
-    def stored(self, cluster: Cluster) -> list[list[str]]:
-        return [read_files(cluster.rack.consoles[self.active_node(cluster)], f"{self.folder()}/records")]
-
-
-class Postgresql(Workload):
-    title = "a PostgreSQL client that commits, and holds a transaction open"
-    transparent = False
+    def __init__(self, parts: list[Workload]) -> None:
+        super().__init__(parts[0].design)
+        self.parts = {type(part).__name__.lower(): part for part in parts}
+        self.title = "; ".join(part.title for part in parts)
+        self.transparent = any(part.transparent for part in parts)
 
     def packages(self) -> list[str]:
-        return [*super().packages(), "python3-psycopg2"]
-
-    def query(self, cluster: Cluster, sql: str) -> str:
-        return cluster.rack.consoles[self.active_node(cluster)].run(
-            "cd / && runuser -u postgres -- psql -qAt -v ON_ERROR_STOP=1", stdin=sql.encode())
+        return [package for part in self.parts.values() for package in part.packages()]
 
     def prepare(self, cluster: Cluster) -> None:
-        self.query(cluster, f"CREATE USER writer PASSWORD '{PASSWORD}'; CREATE TABLE records (record text);"
-                            " GRANT INSERT ON records TO writer;")
+        for part in self.parts.values():
+            part.prepare(cluster)
 
     def commands(self, cluster: Cluster, name: str) -> dict[str, list[str]]:
-        dsn = (f"host={self.address()} dbname=postgres user=writer password={PASSWORD} connect_timeout=10 "
-               "tcp_user_timeout=20000 keepalives_idle=10 keepalives_interval=5")
-        return {CLIENT: ["postgresql", dsn, name]}
+        return {f"{machine}/{kind}": arguments for kind, part in self.parts.items()
+                for machine, arguments in part.commands(cluster, f"{kind}/{name}").items()}
 
     def stored(self, cluster: Cluster) -> list[list[str]]:
-        return [self.query(cluster, "SELECT record FROM records;").split()]
-
-
-class Gfs2(Workload):
-    title = "a writer on each node, with a file of its own and a common file that it locks"
-    # A writer ends with its node, and when its node leaves the cluster.
-    transparent = False
-
-    def folder(self) -> str:
-        mounts = [r for r in self.design.of_type("Filesystem") if r.parameters.get("fstype") == "gfs2"]
-        return mounts[0].parameters["directory"] + "/records"
-
-    def client_network(self) -> Network | None:
-        return None
-
-    def active_node(self, cluster: Cluster) -> str:
-        return cluster.rack.nodes[0]
-
-    def prepare(self, cluster: Cluster) -> None:
-        cluster.rack.consoles[self.active_node(cluster)].run(f"mkdir {shlex.quote(self.folder())}")
-
-    def commands(self, cluster: Cluster, name: str) -> dict[str, list[str]]:
-        return {node: ["file", f"{self.folder()}/{node}", f"{node}-{name}", f"{self.folder()}/common"]
-                for node in cluster.rack.nodes}
-
-    def stored(self, cluster: Cluster) -> list[list[str]]:
-        return [read_files(cluster.rack.consoles[node], self.folder()) for node in cluster.rack.nodes]
-
-
-def choose(design: Design) -> Workload:
-    if design.of_type("exportfs"):
-        return Nfs(design)
-    if design.of_type("pgsql"):
-        return Postgresql(design)
-    if any(resource.parameters.get("fstype") == "gfs2" for resource in design.of_type("Filesystem")):
-        return Gfs2(design)
-    return Workload(design)
+        return [[record for part in self.parts.values() for record in part.stored(cluster)[0]]]

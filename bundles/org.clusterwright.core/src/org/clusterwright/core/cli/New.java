@@ -109,6 +109,7 @@ final class New implements Verb {
 		} else {
 			streams.out().write(review.text());
 		}
+		draft.untested().ifPresent(line -> streams.err().line("note: " + line));
 		return OK;
 	}
 

@@ -43,6 +43,7 @@ public final class NewDesign {
 	private final Map<String, String> answers;
 	private final Interview ask;
 	private final Cluster cluster = MAKE.createCluster();
+	private final List<Template> templates;
 
 	public NewDesign(Map<String, String> answers) {
 		this.answers = Map.copyOf(answers);
@@ -57,6 +58,7 @@ public final class NewDesign {
 		Template template = template("template", t -> true);
 		Template workload = template.isWorkload() ? template : template("workload", t -> t.isWorkload()
 				&& (t != Template.GFS2 && t != Template.HAPROXY || template == Template.QNETD));
+		templates = List.of(template, workload);
 		ask.set(cluster, "domain", ask.text("domain", "example.com"), "domain");
 		ask.set(cluster, "timezone", ask.text("timezone", ""), "timezone");
 		if (Stacks.catalog(cluster).spec("network", NetworkOwner.KEY).isPresent()) {
@@ -101,6 +103,13 @@ public final class NewDesign {
 			Files.delete(file);
 			throw e;
 		}
+	}
+
+	/** One line, if the template or its workload has not run on machines with the chosen stack. */
+	public Optional<String> untested() {
+		StackName stack = Stacks.of(cluster).name();
+		return templates.stream().filter(template -> !template.hasRunOn(stack)).findFirst().map(template -> "The template "
+				+ template.id() + " has not run on machines with " + stack + ". Test its failover before you rely on it.");
 	}
 
 	public List<Question> questions() {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.design.Amount;
 import org.clusterwright.model.design.Cluster;
@@ -29,6 +30,7 @@ import org.clusterwright.model.effective.DeviceNames;
 import org.clusterwright.model.effective.StableName;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.values.Rate;
 import org.clusterwright.model.values.Size;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
@@ -207,14 +209,33 @@ final class StorageQuestions {
 			ask.set(drbd, "version", version, "drbd-version");
 			mesh = version.equals("9");
 		});
-		ask.set(drbd, "rate", ask.required("rate", RATES.getOrDefault(linkSpeed(), "300MiB/s")), "rate");
+		String rate = ask.required("rate", RATES.getOrDefault(linkSpeed(), "300MiB/s"));
+		ask.set(drbd, "rate", rate, "rate");
 		// By default DRBD reports each node to LINBIT.
 		Parameters.set(drbd, "usage-count", "no");
+		if (catalog.spec("drbd", "version").isPresent()) {
+			paceResync(rate);
+		}
 		if (Stacks.of(cluster).conventions().storageScripts().contains("drbd")) {
 			// The init script would wait for the peer forever.
 			Section startup = Parameters.section(drbd, "startup");
 			Parameters.set(startup, "wfc-timeout", "300s");
 			Parameters.set(startup, "degr-wfc-timeout", "180s");
+		}
+	}
+
+	/** By default a resync takes minutes to gain speed, and yields to any client down to 250 KiB/s. */
+	private void paceResync(String rate) {
+		Section disk = Parameters.section(drbd, "disk");
+		Parameters.set(disk, "c-fill-target", "1MiB");
+		ask.comments.put(disk, "Without these, a resync crawls while clients write.");
+		try {
+			long third = Rate.parse(rate).bytesPerSecond() / 3 / Size.MIB;
+			if (third > 0) {
+				Parameters.set(disk, "c-min-rate", Math.min(third, 1024) + "MiB/s");
+			}
+		} catch (IllegalArgumentException e) {
+			// The rules report the rate itself.
 		}
 	}
 

@@ -47,7 +47,7 @@ import org.clusterwright.tests.Tool;
  * survey. Only Pacemaker's simulator runs; other scripts are noted, and succeed unless a test says otherwise.
  */
 final class RecordedCluster implements Shells.Login, Site {
-	static final String TEXT = Designs.read("testdata/machines/files.cluster");
+	static final String TEXT = Designs.read("testdata/machines/recorded/survey/files.cluster");
 	static final Design DESIGN = SimulatedCluster.design(TEXT);
 	static final Design REBOOTING = changed("updelay 120s", "updelay 60s");
 	static final Design RESTARTING = changed("rw,sync", "rw,sync,no_subtree_check");

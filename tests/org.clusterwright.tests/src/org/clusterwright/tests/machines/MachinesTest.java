@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+
 import org.clusterwright.formats.setup.SoftwareSteps;
 import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -58,20 +58,28 @@ class MachinesTest {
 	}
 
 	@Test
-	void stockDesignIsWhatTheReadmesCommandWrites() throws IOException {
-		String command = "new nfs --stack debian13 -o files.cluster";
-		assertTrue(Designs.read("README.md").contains(command));
-		List<String> words = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-cp",
-				FlatJava.classPath(), "org.clusterwright.core.cli.Main"));
-		words.addAll(List.of((command + " size=512MiB").split(" ")));
-		List<String> nics = List.of("lan1", "lan2", "cluster1", "cluster2", "storage1", "storage2");
-		for (String node : List.of("1", "2")) {
-			nics.forEach(nic ->
-					words.add("nic." + nic + "." + node + ".mac=00:00:5E:00:53:" + node + nics.indexOf(nic)));
-		}
-		Tool.run(directory, words.toArray(String[]::new)).assertOk();
-		assertEquals(Designs.read("testdata/machines/files.cluster"),
-				Files.readString(directory.resolve("files.cluster")));
+	void matrixRepeatsOnlyWhatHasNotPassed() {
+		Tool.run(directory, "sh", "-ec", """
+				mkdir -p releng testdata/machines; cp "$0/../machines-matrix" releng
+				printf 'one move hang --stock\\ntwo move\\n' > testdata/machines/matrix.txt
+				cat > releng/machines << 'END'
+				#!/bin/sh
+				design=${1##*/} out=$4; shift 4; echo "ran $design $*"
+				mkdir -p "$out/$1"; echo '"verdict": "passed"' > "$out/$1/result.json"; exit 1
+				END
+				chmod +x releng/machines
+				""", RACK.toString()).assertOk();
+		Tool.Result first = Tool.run(directory, "sh", "releng/machines-matrix");
+		assertEquals(1, first.exit());
+		assertTrue(first.output().contains("one hang: NOT PASSED\ntwo move: passed"), first.output());
+		assertEquals(List.of("ran one.cluster hang --stock"), Tool.run(directory, "sh", "releng/machines-matrix")
+				.assertOk().output().lines().filter(line -> line.startsWith("ran ")).toList());
+	}
+
+	@Test
+	void stockDesignIsWhatTheReadmesCommandWrites() {
+		assertTrue(Designs.read("README.md").contains("new nfs --stack debian13 -o files.cluster"));
+		assertTrue(TemplateDesignsTest.designs().anyMatch("files template=nfs stack=debian13 size=512MiB"::equals));
 	}
 
 	@ParameterizedTest

@@ -1,0 +1,89 @@
+"""Guests as clients. One that writes the number n to its disk has been told that n - 1 is stored."""
+import shlex
+import struct
+import threading
+from pathlib import PurePath
+
+from clock import Clock
+from cluster import Cluster
+from copies import Extent, find_volumes
+from design import Network
+from host import Failure
+from verdict import Writes
+from workloads import Workload
+
+
+def records(guest: str, sector: bytes) -> list[str]:
+    """The history that the counters of tiny-guest.s tell. What a boot has not found is lost."""
+    boots, seconds, *found = struct.unpack("<128I", sector)
+    starts = [*found[:boots], seconds]
+    return [f"{guest}/boot{boot + 1}-{number + 1}" for boot in range(boots)
+            for number in range(starts[boot], starts[boot + 1])]
+
+
+def acknowledged(history: list[str]) -> list[str]:
+    return [record for record, later in zip(history, history[1:])
+            if record.rpartition("-")[0] == later.rpartition("-")[0]]
+
+
+def read_records(guest: str, copy: Extent) -> list[str]:
+    with copy.drive.file.open("rb") as disk:
+        disk.seek((copy.start + 1) * 512)
+        return records(guest, disk.read(512))
+
+
+class Watcher:
+    """Reads the disks from the host, so that it keeps no device of a node busy."""
+
+    def __init__(self, guest: str, copies: list[Extent], writes: Writes, clock: Clock) -> None:
+        self.acknowledged = 0
+        self.is_running = True
+
+        def read() -> list[str]:
+            return [record for copy in copies for record in acknowledged(read_records(guest, copy))]
+
+        def watch() -> None:
+            seen = set(read())
+            while self.is_running:
+                for record in (record for record in read() if record not in seen):
+                    seen.add(record)
+                    writes.add(clock.now(), f"ack {record}")
+                    self.acknowledged += 1
+                clock.sleep(0.2)
+
+        self.thread = threading.Thread(target=watch, daemon=True)
+        self.thread.start()
+
+    def stop(self, seconds: float) -> None:
+        self.is_running = False
+        self.thread.join()
+
+
+class Guests(Workload):
+    title = "guests that count on their disks"
+    transparent = False
+
+    def client_network(self) -> Network | None:
+        return None
+
+    def active_node(self, cluster: Cluster) -> str:
+        return cluster.node_of(self.design.guests[0].resource)
+
+    def start(self, cluster: Cluster) -> None:
+        if self.writers:
+            return
+        consoles = cluster.rack.consoles
+        volumes = [find_volumes(consoles[node]) for node in cluster.holders]
+        self.copies: dict[str, list[Extent]] = {}
+        for guest in self.design.guests:
+            path = consoles[cluster.node_of(guest.resource)].run(f"readlink -f {shlex.quote(guest.disk)}")
+            device = PurePath(path.strip()).name
+            copies = [found[device][0] for found in volumes if device in found]
+            if not copies or any(copy.drive.is_system for copy in copies):
+                raise Failure(f"to be watched, {guest.resource} needs a DRBD resource of its own, on a data disk")
+            self.copies[guest.resource] = copies
+            self.writers[guest.resource] = Watcher(guest.resource, copies, self.writes, cluster.rack.clock)
+
+    def stored(self, cluster: Cluster) -> list[list[str]]:
+        """The first copy stands for all, since the copies are compared."""
+        return [[record for guest, copies in self.copies.items() for record in read_records(guest, copies[0])]]
