@@ -97,13 +97,22 @@ final class BuildWork {
 						+ Skip.SYSTEM.word() + ".");
 			}
 		}
-		List<String> named = steps.all().stream()
+		steps.find(BuildSteps.SBD).filter(step -> !added.isEmpty() && isOwn(step))
+				.ifPresent(step -> SbdSteps.add(draft, step.test()));
+		steps.find(BuildSteps.SSH).filter(step -> !newlyNeeding(step).isEmpty() && isOwn(step))
+				.ifPresent(step -> MigrationLogins.add(draft));
+		List<String> named = steps.all().stream().filter(step -> !isOwn(step))
 				.filter(step -> step.handling() == Handling.NAME && !newlyNeeding(step).isEmpty())
 				.filter(step -> step.phase() != Phase.HAND_OVER || draft.isBuild())
 				.map(step -> "\"" + step.section() + "\"").distinct().toList();
 		if (!named.isEmpty()) {
 			draft.note("Apply leaves this work in the runbook to you: " + WordList.of(named) + ".");
 		}
+	}
+
+	/** Whether apply does it for new nodes although no script can, because it takes several nodes. */
+	private boolean isOwn(BuildStep step) {
+		return List.of(BuildSteps.SBD, BuildSteps.SSH).contains(step.id()) && !draft.state().skips(Skip.SYSTEM);
 	}
 
 	private boolean isToRun(BuildStep step) {
@@ -117,9 +126,10 @@ final class BuildWork {
 	Map<Action, String> checks() {
 		Map<Action, String> checks = new LinkedHashMap<>();
 		for (BuildStep step : steps.all()) {
-			// Setting up a node can undo a step: removing Debian's sample cluster disables SBD.
+			// Setting up a node can undo a step.
 			List<String> undone = nodes(step).stream().filter(node -> state.undone(step).containsKey(node)
-					|| added.contains(node) && state.hasAnswered(step, node)).toList();
+					|| added.contains(node) && state.hasAnswered(step, node))
+					.filter(node -> !isOwn(step) || !added.contains(node)).toList();
 			if (step.handling() == Handling.RUN || undone.isEmpty()) {
 				continue;
 			}

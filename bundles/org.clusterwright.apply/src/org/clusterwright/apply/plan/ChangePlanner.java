@@ -110,6 +110,7 @@ public final class ChangePlanner {
 		files.addBootServices();
 		TimeZoneChange.add(draft);
 		files.openFirewall();
+		storage.addJournals();
 		List<FileChange> restarting = new ArrayList<>(storage.takeFilesForStoppedNodes());
 		restarting.addAll(files.takeFilesReadAtBoot());
 		addRestarts(restarting, corosyncSteps);

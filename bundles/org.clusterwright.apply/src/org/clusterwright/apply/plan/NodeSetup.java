@@ -6,12 +6,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Action;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.StepBuilder;
@@ -28,13 +26,11 @@ import org.clusterwright.model.text.WordList;
 
 /** The steps that take a freshly installed machine to where it can start the cluster; and packages and keys for all. */
 final class NodeSetup {
-	private static final String CERTIFICATES = "/etc/corosync/qdevice/net/nssdb";
-	private static final String QUORUM_DEVICE = "The quorum device";
-
 	private final Draft draft;
 	private final List<String> all;
 	private final List<String> added;
 	private final BuildWork work;
+	private List<String> setUp = List.of();
 
 	NodeSetup(Draft draft) {
 		this.draft = draft;
@@ -76,6 +72,7 @@ final class NodeSetup {
 	void addNewNodes() {
 		List<FileChange> files = draft.take(file -> added.contains(file.node()) && !file.isOnSharedStorage());
 		List<String> nodes = FileChange.nodes(files);
+		setUp = nodes;
 		if (!nodes.isEmpty()) {
 			StepBuilder step = draft.step(StepKind.ADD_NODE, "Set up " + WordList.of(nodes));
 			ClusterStop.onBlankNodes(draft, step, nodes);
@@ -144,7 +141,7 @@ final class NodeSetup {
 		}
 	}
 
-	/** Runs what apply can, and then checks what needs a person, or a host that is no node. */
+	/** Runs what apply can, and then checks what needs a person. */
 	void addBuildSteps() {
 		boolean hadSbd = draft.previous().map(p -> Sbd.isUsed(p.cluster())).orElse(Sbd.isUsed(draft.cluster()));
 		if (!draft.isBuild() && hadSbd != Sbd.isUsed(draft.cluster())) {
@@ -156,25 +153,13 @@ final class NodeSetup {
 			return;
 		}
 		work.addSteps();
+		QuorumCertificates.add(draft, setUp);
 		Map<Action, String> checks = work.checks();
-		certificates().ifPresent(action -> checks.put(action, QUORUM_DEVICE));
 		if (!checks.isEmpty()) {
 			checks.keySet().forEach(draft.step(StepKind.CHECK, "Check what is set up by hand")
 					.note("Apply stops here unless this work in the runbook is done: " + WordList.of(checks.values()
 							.stream().distinct().map(section -> "\"" + section + "\"").toList()) + ".")::add);
 		}
-	}
-
-	private Optional<Action> certificates() {
-		CorosyncSettings wanted = CorosyncSettings.parse(draft.design().text(all.getFirst(), CorosyncSettings.PATH));
-		List<String> lacking = all.stream().filter(node -> draft.node(node).fact("qdevice-certificates").isEmpty())
-				.toList();
-		if (wanted.hasQuorumDevice() && !wanted.get("quorum.device.net.tls").equals("off") && !lacking.isEmpty()) {
-			return Optional.of(all.stream().filter(node -> !lacking.contains(node)).findFirst()
-					.<Action>map(source -> new NodeCopy(CERTIFICATES, source, lacking))
-					.orElse(new Commands.Require(lacking, "test -d " + CERTIFICATES, runbook(QUORUM_DEVICE))));
-		}
-		return Optional.empty();
 	}
 
 	static String runbook(String section) {

@@ -31,7 +31,12 @@ public final class Marks {
 
 	/** @param mark a file name */
 	public static Action set(List<String> nodes, String mark) {
-		return new Commands.Quiet(nodes, "mkdir -p " + DIRECTORY + "; : > " + path(mark) + "; sync " + DIRECTORY);
+		return new Commands.Quiet(nodes, command(mark));
+	}
+
+	/** The shell command that sets a mark. */
+	public static String command(String mark) {
+		return "mkdir -p " + DIRECTORY + "; : > " + path(mark) + "; sync " + DIRECTORY;
 	}
 
 	public static Action clear(List<String> nodes, String mark) {

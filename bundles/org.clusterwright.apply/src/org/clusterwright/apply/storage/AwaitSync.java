@@ -5,9 +5,11 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Commands;
@@ -48,6 +50,8 @@ public record AwaitSync(List<String> nodes, String resource, Predicate<DrbdState
 
 	private void await(Site site, String node) throws IOException {
 		String shown = "";
+		long mostKiB = 0;
+		long since = 0;
 		List<DrbdState.Peer> before = List.of();
 		for (Duration idle = Duration.ZERO; idle.compareTo(PATIENCE) < 0; idle = idle.plus(PAUSE)) {
 			// First, because a resync starts a moment after the command that causes it.
@@ -58,9 +62,16 @@ public record AwaitSync(List<String> nodes, String resource, Predicate<DrbdState
 				return;
 			}
 			String progress = state.map(AwaitSync::progress).orElse("it is down, or DRBD does not answer");
+			long leftKiB = state.stream().flatMap(one -> one.volumes().stream())
+					.flatMap(volume -> volume.peers().stream()).mapToLong(peer -> peer.outOfSyncKiB().orElse(0)).sum();
+			if (leftKiB >= mostKiB) {
+				mostKiB = leftKiB;
+				since = site.nanoTime();
+			}
 			if (!progress.equals(shown)) {
 				shown = progress;
-				site.log(node + ": " + progress);
+				site.log(node + ": " + progress
+						+ estimate(mostKiB - leftKiB, Duration.ofNanos(site.nanoTime() - since), leftKiB));
 			}
 			// Any resync that gets on counts, since this one may be waiting for its turn.
 			List<DrbdState.Peer> syncing = all.stream().flatMap(known -> known.resources().stream())
@@ -73,6 +84,16 @@ public record AwaitSync(List<String> nodes, String resource, Predicate<DrbdState
 		}
 		throw new Refusal("the DRBD resource " + resource + " on " + node + " is not in sync, and has not been syncing "
 				+ "for " + PATIENCE.toMinutes() + " minutes (" + shown + "). See \"clusterwright status\"");
+	}
+
+	/** Empty until the rate can be told. */
+	private static String estimate(long doneKiB, Duration taken, long leftKiB) {
+		if (doneKiB == 0 || leftKiB == 0 || taken.toSeconds() < 10) {
+			return "";
+		}
+		double rate = (double) doneKiB / taken.toSeconds();
+		return String.format(Locale.ROOT, "; about %.0f min more at %.1f MiB/s", Math.ceil(leftKiB / rate / 60),
+				rate / 1024);
 	}
 
 	private static boolean hasCopies(DrbdState.Resource state, long copies) {

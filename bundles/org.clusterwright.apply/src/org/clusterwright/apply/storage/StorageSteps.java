@@ -177,6 +177,12 @@ public final class StorageSteps implements Replication {
 		moves = known.moves();
 	}
 
+	/** Before a new node joins, and while the cluster still runs. */
+	public void addJournals() {
+		site.filter(known -> draft.design().manages(ManagedPart.STORAGE))
+				.ifPresent(known -> new Gfs2Journals(known, draft).add());
+	}
+
 	/**
 	 * Takes the files that a node can only get while the cluster is stopped there. The planner installs them during
 	 * the full stop, or else one node at a time.

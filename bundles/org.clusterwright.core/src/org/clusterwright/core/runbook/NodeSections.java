@@ -51,6 +51,10 @@ public record NodeSections(RunbookCluster site, DocumentBuilder out) {
 
 	/** The names by which the cluster reaches a node to move a guest to it: the node's own, and the one on the migration network. */
 	Set<String> names(EffectiveNode node) {
+		return migrationNames(site, node);
+	}
+
+	public static Set<String> migrationNames(RunbookCluster site, EffectiveNode node) {
 		Set<String> names = new LinkedHashSet<>(List.of(node.hostName().value()));
 		if (site.cluster().hostNames().network(node, node.uname().value()).isPresent()) {
 			names.add(node.uname().value());

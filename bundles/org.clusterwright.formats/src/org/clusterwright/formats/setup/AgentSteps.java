@@ -25,7 +25,7 @@ record AgentSteps(EffectiveCluster cluster, List<BuildStep> steps) {
 		MailAlerts.of(cluster).ifPresent(this::addMail);
 		addAlertAgents();
 		if (Sbd.isUsed(cluster)) {
-			steps.add(new BuildStep("sbd", Phase.SERVICES, Handling.CHECK, cluster.nodes(), "SBD")
+			steps.add(new BuildStep(BuildSteps.SBD, Phase.SERVICES, Handling.CHECK, cluster.nodes(), "SBD")
 					.withTest("systemctl --quiet is-enabled sbd 2> /dev/null || exit 1"));
 		}
 		if (cluster.fencing().devices().stream().anyMatch(device -> device.agent().value().equals("fence_kdump"))) {

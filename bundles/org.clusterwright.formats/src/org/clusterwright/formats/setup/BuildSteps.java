@@ -14,6 +14,10 @@ import org.clusterwright.model.stack.pacemaker.PackageFamily;
 
 /** The build steps of a design, in the order in which they are done. The stacks rhcs3 and other have none. */
 public record BuildSteps(List<BuildStep> all) {
+	// The IDs of steps that apply does in its own way.
+	public static final String SBD = "sbd";
+	public static final String SSH = "ssh";
+
 	public static BuildSteps of(EffectiveCluster cluster) {
 		return cluster.theme(BuildSteps.class, () -> new BuildSteps(switch (cluster.stack().name().family()) {
 			case RHCS -> List.of();

@@ -82,7 +82,7 @@ public final class WorkloadSteps {
 					.withTest(CHECK_HAPROXY + " > /dev/null 2>&1 || exit 1"));
 		}
 		if (cluster.services().all().stream().anyMatch(service -> service.isVm() && service.nodes().size() > 1)) {
-			steps.add(step("ssh", Handling.NAME, "SSH between the nodes"));
+			steps.add(step(BuildSteps.SSH, Handling.NAME, "SSH between the nodes"));
 		}
 		if (!cluster.guests().described().isEmpty()) {
 			steps.add(new BuildStep("guests", Phase.HAND_OVER, Handling.NAME, cluster.nodes(), "Install the guests"));

@@ -55,6 +55,13 @@ class BuildCoverageTest {
 			Map.entry("tar -C /root -xzf .*|tar -czf /root/etc-before-cluster.tar.gz /etc", "sh install.sh"),
 			Map.entry("firewall-cmd --reload|systemctl (reload-or-restart nftables|restart chronyd?)", "\nreboot\n"),
 			Map.entry("sh steps/12-key-files.sh", "/dev/urandom"),
+			Map.entry("(corosync-qdevice-net-certutil -Q -n \\S+ \\S+) .*", "$1"),
+			Map.entry("test -f /root/.ssh/id_rsa \\|\\| ssh-keygen (.*)", "ssh-keygen -q $1"),
+			Map.entry("for name in .*; do ssh(-copy-id)? .*", "; do ssh-copy-id -i /root/.ssh/id_rsa.pub"),
+			Map.entry("pcs stonith sbd device setup device=(\\S+)", "sbd -d $1 create"),
+			Map.entry("pcs stonith sbd enable \\S+ device=(\\S+)", "SBD_DEVICE=\"$1\""),
+			Map.entry("pcs stonith sbd watchdog list", "/dev/watchdog"),
+			Map.entry("pcs stonith sbd status", "systemctl enable sbd"),
 			Map.entry("pcs cluster start --all --wait", "systemctl start"),
 			// Apply starts and stops only the storage that it creates.
 			Map.entry("drbdadm adjust all", "31-drbd-first-start.sh"),

@@ -5,7 +5,9 @@ import static org.clusterwright.core.runbook.RunbookCluster.lines;
 import static org.clusterwright.formats.ShellWords.quote;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
+
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.core.runbook.BundleChapter;
@@ -118,9 +120,9 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 				+ " watchdog: `softdog` does not fire when the kernel hangs.");
 		out.run(site.onAll(), "pcs stonith sbd watchdog list");
 		long sync = Sbd.syncSeconds(site.cluster()).orElse(0L);
-		String watchdog = "";
-		if (sync > 0 && devices.isEmpty()) {
-			watchdog = " SBD_WATCHDOG_TIMEOUT=" + Sbd.watchdogSeconds(site.cluster());
+		Map<String, String> options = Sbd.options(site.cluster());
+		String watchdog = options.entrySet().stream().map(option -> " " + option).collect(Collectors.joining());
+		if (options.containsKey("SBD_WATCHDOG_TIMEOUT")) {
 			out.text("SBD trusts quorum only if the watchdog's timeout covers the quorum device's sync timeout of "
 					+ sync + " s.");
 		} else if (sync > Sbd.DEFAULT_WATCHDOG_SECONDS) {
@@ -131,9 +133,8 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 			out.warn("This overwrites the start of the SBD disks. Never run it for a node that joins or rejoins a running cluster.");
 			out.run("Once, on " + code(site.first()) + ":", "pcs stonith sbd device setup" + devices);
 		}
-		if (virtual && !devices.isEmpty() && site.cluster().bootServices().startsAtBoot("corosync")) {
+		if (options.containsKey("SBD_DELAY_START")) {
 			out.text("A virtual machine can be back before its fencing has ended, so SBD is told to wait at boot.");
-			watchdog += " SBD_DELAY_START=yes";
 		}
 		out.run("Before the cluster starts, once on " + code(site.first()) + ":",
 				"pcs stonith sbd enable watchdog=/dev/watchdog" + devices + watchdog + "\npcs stonith sbd status");

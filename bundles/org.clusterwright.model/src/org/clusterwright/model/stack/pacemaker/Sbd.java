@@ -1,6 +1,7 @@
 package org.clusterwright.model.stack.pacemaker;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -45,6 +46,17 @@ public final class Sbd {
 	/** SBD_WATCHDOG_TIMEOUT without a disk. SBD distrusts quorum if the quorum device's sync_timeout is longer. */
 	public static long watchdogSeconds(EffectiveCluster cluster) {
 		return DEFAULT_WATCHDOG_SECONDS + syncSeconds(cluster).orElse(0L);
+	}
+
+	/** The settings of SBD's own file that must differ from the package's. */
+	public static Map<String, String> options(EffectiveCluster cluster) {
+		if (isDiskless(cluster)) {
+			return syncSeconds(cluster).orElse(0L) == 0 ? Map.of()
+					: Map.of("SBD_WATCHDOG_TIMEOUT", String.valueOf(watchdogSeconds(cluster)));
+		}
+		// A virtual machine can be back before its fencing has ended.
+		return cluster.nodes().stream().anyMatch(cluster.hypervisors()::isVirtual)
+				&& cluster.bootServices().startsAtBoot("corosync") ? Map.of("SBD_DELAY_START", "yes") : Map.of();
 	}
 
 	/** Whether the nodes can split into halves that both lose quorum, and so all reset themselves. */
