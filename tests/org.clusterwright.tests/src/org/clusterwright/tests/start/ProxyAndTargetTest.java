@@ -11,13 +11,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.export.Manuals;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.plan.Planner;
 import org.clusterwright.core.start.NewDesign;
 import org.clusterwright.core.start.NewDesignReview;
+import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Finding;
@@ -25,6 +28,7 @@ import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.Golden;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Test;
@@ -132,6 +136,15 @@ class ProxyAndTargetTest {
 
 	private static List<CibResource> target(String answers) {
 		return CibTree.graph(cluster(answers)).resource("iscsi").orElseThrow().primitives();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "debian12", "debian13", "el9", "el10", "ubuntu2404" })
+	void targetcliHasTimeToStartAndStop(String stack) {
+		EffectiveCluster cluster = cluster("template=iscsi stack=" + stack);
+		String files = Golden.generate(cluster, NativeFormats.of(cluster.stack())).values().toString();
+		assertEquals(List.of("60s"), Pattern.compile("<op id=\"\\S*iSCSI\\S* name=\"st.*timeout=\"(\\w+)")
+				.matcher(files).results().map(match -> match.group(1)).distinct().toList());
 	}
 
 	@Test

@@ -119,7 +119,9 @@ final class Primitives {
 		List<Parameter> times = Stream.concat(resource.parameters().stream(), defined.parameters().stream()).toList();
 		Effective<String> id = times.stream().filter(p -> !p.isOption() && p.key().equals("id")).findFirst().map(p -> cib.id(p.value()))
 				.orElseGet(() -> cib.id(name(resource), origin));
-		List<Operation> operations = new ArrayList<>(Operation.usual(resource.design(), type.timing(), times, onFailure));
+		// These agents advise 10 s, but run targetcli up to three times for each initiator, under one lock for all targets.
+		ResourceType.Timing timing = defined.type().startsWith("iSCSI") ? new ResourceType.Timing("60s", "60s", "10s", "20s") : type.timing();
+		List<Operation> operations = new ArrayList<>(Operation.usual(resource.design(), timing, times, onFailure));
 		ReplicatedPostgres.of(cluster, resource).ifPresent(postgres -> {
 			parameters.put("node_list", postgres.nodeList());
 			operations.addAll(postgres.operations(operations.getLast()));
