@@ -50,9 +50,22 @@ record GroupGrowth(StorageSite site, EffectiveVolumeGroup group, EffectiveNode n
 	}
 
 	List<String> physicalVolumes() {
-		return devices().stream().filter(device -> member(device).filter(found -> site.grows(node, device)
-				|| site.bytes(node, device).orElseThrow() - found.bytes() > 2 * extent()).isPresent())
-				.map(device -> "pvresize " + quote(device)).toList();
+		List<String> growing = devices().stream()
+				.filter(device -> member(device).filter(found -> site.grows(node, device)
+						|| site.bytes(node, device).orElseThrow() - found.bytes() > 2 * extent()).isPresent())
+				.toList();
+		growing.stream().filter(device -> !group.local() && !site.grows(node, device)).forEach(this::requireSameSize);
+		return growing.stream().map(device -> "pvresize " + quote(device)).toList();
+	}
+
+	/** A node that still has the old size of a shared disk cannot map a volume that reaches beyond it. */
+	private void requireSameSize(String device) {
+		long size = site.bytes(node, device).orElseThrow();
+		group.nodes().stream()
+				.filter(other -> site.bytes(other, device).filter(bytes -> bytes > 0 && bytes < size).isPresent())
+				.forEach(other -> site.refuse(device + " is smaller on " + StorageSite.name(other) + " than on "
+						+ StorageSite.name(node) + ". Have that kernel look at it again; for a SCSI disk: "
+						+ "echo 1 > /sys/block/NAME/device/rescan"));
 	}
 
 	private long extent() {

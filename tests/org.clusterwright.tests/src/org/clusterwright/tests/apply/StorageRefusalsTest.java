@@ -83,6 +83,14 @@ class StorageRefusalsTest {
 		return Arguments.of(reason, edited(PAIR, from, to), edited(MOVED, from, to));
 	}
 
+	@Test
+	void aSharedDiskGrowsOnlyOnceEveryKernelHasItsNewSize() {
+		String larger = ACTIVE + edited(GROUP_SEEN, "10737418240", "21474836480");
+		assertHas(live(design(GROUP), node -> node.equals("c") ? GROUP_SEEN : larger).refusals(),
+				"/dev/mapper/lun is smaller on c than on a");
+		assertHas(live(design(GROUP), node -> larger).titles().toString(), "Grow the group g");
+	}
+
 	static Stream<Arguments> changes() {
 		String array = BASE.formatted("""
 				disk sdb size 1GiB label gpt { partition 1 500MiB }
