@@ -150,8 +150,10 @@ class Http(Workload):
 
     def prepare(self, cluster: Cluster) -> None:
         for node in cluster.rack.nodes:
-            cluster.rack.consoles[node].run("cd /usr/lib/cgi-bin && cat > store && chmod 755 store && a2enmod cgid",
-                                            stdin=STORE_REQUEST)
+            # a2enmod would choose cgid, which only starts with the server.
+            cluster.rack.consoles[node].run(
+                "cd /usr/lib/cgi-bin && cat > store && chmod 755 store "
+                "&& ln -sf ../mods-available/cgi.load /etc/apache2/mods-enabled && sync", stdin=STORE_REQUEST)
         self.on_server(cluster).run("install -d -o www-data /var/www/records && apache2ctl graceful")
 
     def commands(self, cluster: Cluster, name: str) -> dict[str, list[str]]:

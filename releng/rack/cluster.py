@@ -41,11 +41,11 @@ def parse_status(xml: str, names: dict[str, str]) -> Status:
 class Cluster:
     def __init__(self, rack: Rack) -> None:
         self.rack = rack
-        self.names = {node.host_name: node.name for node in rack.design.nodes}
         self.expect(rack.design)
 
     def expect(self, design: Design) -> None:
         """Judges the cluster by this design from now on. It may lack some of the rack's machines."""
+        self.names = {node.host_name: node.name for node in self.rack.design.nodes}
         self.replicas = [resource.parameters["drbd_resource"] for resource in design.of_type("drbd")]
         self.members = [node.name for node in design.nodes]
         self.holders = [node for node in self.members if METADATA_STEP in read_bundle(design.bundles[node])]

@@ -13,15 +13,15 @@ WATCH_SECONDS = 45
 
 
 def move(trial: Trial) -> None:
-    """The service moves to the other node and back."""
-    trial.follow("Move a (service|running guest)", trial.active, after_each_line=trial.await_writes)
-    # The runbook takes one service as its example.
+    """The service moves to the other node and back. Several move together, one way."""
     services = list(dict.fromkeys(address.group for address in trial.rack.design.of_type("IPaddr2") if address.group))
     if len(services) > 1:
         for verb in ("--move", "--clear"):
             trial.rack.consoles[trial.active].run(" && ".join(
                 [*(shlex.join(["crm_resource", verb, "-r", name]) for name in services), "crm_resource --wait"]), 600)
         trial.await_writes()
+    else:
+        trial.follow("Move a (service|running guest)", trial.active, after_each_line=trial.await_writes)
     trial.check_aftermath()
 
 
