@@ -97,7 +97,8 @@ public record SettingProperty(Optional<String> section, String key, Optional<Der
 	@Override
 	public void write(EObject owner, String text) {
 		Block block = section.isPresent() ? Parameters.section((Block) owner, section.get()) : (Block) owner;
-		List<String> parts = TypedText.parts(text, spec(owner).map(SettingSpec::list).orElse(false));
+		List<String> parts = TypedText.parts(SizeInput.respell(spec(owner), text),
+				spec(owner).map(SettingSpec::list).orElse(false));
 		if (parts.isEmpty()) {
 			throw new RefusedEdit("Type a value, or reset it to the default.");
 		}
@@ -111,7 +112,7 @@ public record SettingProperty(Optional<String> section, String key, Optional<Der
 
 	@Override
 	public Optional<String> complaint(EObject owner, String text) {
-		return ParameterSpecs.complaint(spec(owner), text);
+		return ParameterSpecs.complaint(spec(owner), SizeInput.respell(spec(owner), text));
 	}
 
 	@Override

@@ -1,5 +1,11 @@
 package org.clusterwright.core.properties;
 
+import java.util.Locale;
+import java.util.Optional;
+
+import org.clusterwright.model.catalog.SettingSpec;
+import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.edit.TypedText;
 import org.clusterwright.model.values.Size;
 
 /** Sizes as they are typed into a form. */
@@ -8,8 +14,22 @@ final class SizeInput {
 	private SizeInput() {
 	}
 
-	/** Also with a space before the unit, which is how the forms show sizes. */
 	static Size parse(String text) {
-		return Size.parse(text.replaceFirst("(?<=[0-9])\\h+(?=[A-Za-z])", ""));
+		return Size.parse(respell(text));
+	}
+
+	/** A parameter's value as the language spells it; only sizes and rates change. */
+	static String respell(Optional<SettingSpec> spec, String text) {
+		ValueType type = spec.map(SettingSpec::type).orElse(null);
+		if (type instanceof ValueType.Speed && text.matches("[0-9]+\\h*[A-Za-z]+(/s)?")) {
+			return respell(text.replace("/s", "")) + "/s";
+		}
+		return type instanceof ValueType.Bytes && !TypedText.isSecret(text) ? respell(text) : text;
+	}
+
+	/** The forms show a space before the unit. A single letter is a power of 1024, as for LVM, sfdisk and DRBD. */
+	private static String respell(String text) {
+		String joined = text.replaceFirst("(?<=[0-9])\\h+(?=[A-Za-z])", "");
+		return joined.matches("(?i)[0-9]+[KMGT]") ? joined.toUpperCase(Locale.ROOT) + "iB" : joined;
 	}
 }
