@@ -23,8 +23,15 @@ import org.clusterwright.model.failure.Wiring;
 
 /** Every failure of a design and what it comes to, worst first. Like parts with the same outcome share a row. {@code gaps} is what the design does not say. */
 public record Matrix(List<Row> rows, List<String> gaps) {
-	/** {@code cases} are the failures that it stands for, each of one part or of two. */
-	public record Row(String label, Cells cells, String summary, List<List<Part>> cases) {
+	/**
+	 * {@code cases} are the failures that it stands for, each of one part or of two. {@code label} has their names on
+	 * the command line, {@code title} says them in plain words: "any node loses power".
+	 */
+	public record Row(String label, Cells cells, String summary, List<List<Part>> cases, String title) {
+		/** With the label as its title. */
+		public Row(String label, Cells cells, String summary, List<List<Part>> cases) {
+			this(label, cells, summary, cases, label);
+		}
 	}
 
 	/** Is told after each pair how many there are, and how many have been predicted. */
@@ -109,7 +116,9 @@ public record Matrix(List<Row> rows, List<String> gaps) {
 
 		Matrix matrix() {
 			Comparator<Row> worstFirst = Comparator.<Row, Verdict>comparing(r -> r.cells().verdict()).thenComparing(r -> r.cells().fencing().equals("impossible")).reversed();
-			return new Matrix(rows.values().stream().map(r -> new Row(label(r.cases()), r.cells(), r.summary(), List.copyOf(r.cases()))).sorted(worstFirst).toList(),
+			return new Matrix(rows.values().stream().map(r -> new Row(label(r.cases()), r.cells(), r.summary(),
+					List.copyOf(r.cases()), FailureTitles.ofRow(r.cases(), cluster.nodes().size())))
+					.sorted(worstFirst).toList(),
 					Wiring.of(cluster).gaps());
 		}
 

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.whatif.Cells;
+import org.clusterwright.core.whatif.FailureTitles;
 import org.clusterwright.core.whatif.Forecast;
 import org.clusterwright.core.whatif.Matrix;
 import org.clusterwright.model.failure.Part;
@@ -33,8 +34,10 @@ final class MatrixTree {
 	/** {@code parts} are the names of what fails; a row stands for its first child. */
 	private record Item(String label, Matrix.Row row, List<String> parts, List<Item> children) {
 		static Item of(Matrix.Row row) {
-			List<Item> cases = row.cases().stream().map(c -> c.stream().map(Part::name).toList()).map(names -> new Item(String.join(" + ", names), row, names, List.of())).toList();
-			return new Item(row.label(), row, cases.getFirst().parts(), cases.size() > 1 ? cases : List.of());
+			List<Item> cases = row.cases().stream()
+					.map(c -> new Item(FailureTitles.of(c), row, c.stream().map(Part::name).toList(), List.of()))
+					.toList();
+			return new Item(row.title(), row, cases.getFirst().parts(), cases.size() > 1 ? cases : List.of());
 		}
 
 		@Override
@@ -167,7 +170,7 @@ final class MatrixTree {
 			@Override
 			public String getToolTipText(Object element) {
 				Item item = (Item) element;
-				return item.row().cases().size() == 1 ? item.row().summary() : item.children().isEmpty() ? null : item.label();
+				return item.row().cases().size() == 1 ? item.row().summary() : item.children().isEmpty() ? null : item.row().label();
 			}
 		});
 	}
