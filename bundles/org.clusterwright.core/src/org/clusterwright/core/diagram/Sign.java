@@ -15,4 +15,11 @@ public record Sign(Severity severity, String word, String text) {
 		Objects.requireNonNull(word);
 		Objects.requireNonNull(text);
 	}
+
+	/** The word for a tag of at most this width in the scene's units, without the details that do not fit. */
+	public String wordWithin(int width) {
+		String fitting = ShapeStyle.tagWidth(word) <= width ? word : word.replaceFirst(":[^;]*", "");
+		// What is wrong comes last: "member, no quorum".
+		return ShapeStyle.tagWidth(fitting) <= width ? fitting : fitting.replaceFirst(".*[,;] ", "");
+	}
 }

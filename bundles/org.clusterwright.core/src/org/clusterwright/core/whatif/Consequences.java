@@ -177,7 +177,7 @@ public final class Consequences {
 		if (fate.kind().compareTo(Fate.Kind.MOVED) > 0 && (ends || home && fate.on().isEmpty())) {
 			mark(name, fate.service().guest().orElseThrow(), fate.atMillis(), Tone.DOWN, word, text);
 		} else {
-			mark(name, fate.service().guest().orElseThrow(), fate.atMillis(), ends ? Tone.ACTIVE : Tone.FAINT, ends && fate.kind() == Fate.Kind.MOVED ? "restarted" : "", text);
+			mark(name, fate.service().guest().orElseThrow(), fate.atMillis(), ends ? Tone.ACTIVE : Tone.FAINT, ends && fate.kind() == Fate.Kind.MOVED ? "moved" : "", text);
 		}
 	}
 

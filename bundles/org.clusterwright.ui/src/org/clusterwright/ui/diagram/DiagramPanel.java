@@ -261,7 +261,7 @@ public final class DiagramPanel extends Composite {
 		if (drawn != null && canvas.scene().isPresent()) {
 			DiagramSnapshot arranged = arranged();
 			DiagramSnapshot fitting = whole.summary().filter(s -> over.isPresent())
-					.map(s -> s.arrangements().get(s.bestFor(canvas.room(), false)))
+					.map(s -> s.arrangements().get(s.bestFor(canvas.room())))
 					.filter(s -> canvas.isTooShortFor(arranged.scene()) || canvas.readsBetter(s.scene(), arranged.scene()))
 					.orElse(arranged);
 			if (fitting != drawn) {
@@ -289,10 +289,10 @@ public final class DiagramPanel extends Composite {
 	}
 
 	private DiagramSnapshot arranged() {
-		canvas.keepLegible(mayScroll() && kind != Kind.CONSTRAINTS
+		canvas.keepLegible(mayScroll() && kind == Kind.NETWORK
 				&& whole.scene().boxes().stream().filter(b -> b.kind() == Shape.Kind.NODE).count() <= 2);
 		if (canvas.viewport().isEmpty() || canvas.scene().isEmpty() || arrangement >= whole.arrangements().size()) {
-			arrangement = whole.bestFor(canvas.room(), mayScroll());
+			arrangement = whole.bestFor(canvas.room());
 		}
 		return whole.arrangements().get(arrangement);
 	}
@@ -345,7 +345,7 @@ public final class DiagramPanel extends Composite {
 	}
 
 	Optional<Scene> wholeScene() {
-		return canvas.scene().map(s -> whole.scene());
+		return canvas.scene().map(s -> whole.exported());
 	}
 
 	DiagramCanvas canvas() {

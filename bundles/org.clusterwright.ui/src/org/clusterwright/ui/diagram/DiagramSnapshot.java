@@ -11,6 +11,7 @@ import org.clusterwright.core.diagram.ConstraintScene;
 import org.clusterwright.core.diagram.DiagramOptions;
 import org.clusterwright.core.diagram.NetworkScene;
 import org.clusterwright.core.diagram.ProblemSigns;
+import org.clusterwright.core.diagram.ReplicaLines;
 import org.clusterwright.core.diagram.Room;
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape;
@@ -27,9 +28,10 @@ import org.clusterwright.model.stack.Stacks;
  * A diagram of a state of the text, with where in the text its boxes are written and what is laid over them.
  * {@code others} are the same diagram, arranged for windows that this one does not fit.
  * {@code upright} has one node below the other, for windows in which none of those can be read.
+ * {@code exported} is the scene as the command line draws it.
  */
 record DiagramSnapshot(Scene scene, TextPlaces places, Map<Box, List<Sign>> signs, Optional<DiagramSnapshot> summary,
-		List<DiagramSnapshot> others, Optional<DiagramSnapshot> upright) {
+		List<DiagramSnapshot> others, Optional<DiagramSnapshot> upright, Scene exported) {
 	/** With effective values of its own: those of the snapshot are for the UI thread, and this is not. */
 	static DiagramSnapshot of(ClusterSnapshot snapshot, DiagramPanel.Kind kind, DiagramOptions options) {
 		EffectiveCluster cluster = Stacks.effective(snapshot.root().orElseThrow());
@@ -51,10 +53,10 @@ record DiagramSnapshot(Scene scene, TextPlaces places, Map<Box, List<Sign>> sign
 			Optional<Scene> upright) {
 		Function<Scene, DiagramSnapshot> alone =
 				other -> of(snapshot, List.of(other), Optional.empty(), Optional.empty());
-		Scene scene = scenes.getFirst();
+		Scene scene = ReplicaLines.addTo(scenes.getFirst());
 		TextPlaces places = new TextPlaces(scene, snapshot.design().text());
 		return new DiagramSnapshot(scene, places, new ProblemSigns(snapshot.findings(), places).signs(scene), summary,
-				scenes.stream().skip(1).map(alone).toList(), upright.map(alone));
+				scenes.stream().skip(1).map(alone).toList(), upright.map(alone), scenes.getFirst());
 	}
 
 	/** This and the other arrangements. */
@@ -62,17 +64,11 @@ record DiagramSnapshot(Scene scene, TextPlaces places, Map<Box, List<Sign>> sign
 		return Stream.of(Stream.of(this), others.stream(), upright.stream()).flatMap(Function.identity()).toList();
 	}
 
-	/**
-	 * The place in {@link #arrangements} of the one that can be shown largest.
-	 *
-	 * @param mayScroll whether one that is too large to be read as a whole is scrolled instead of shrunk
-	 */
-	int bestFor(Room room, boolean mayScroll) {
+	/** The place in {@link #arrangements} of the one that can be shown largest. */
+	int bestFor(Room room) {
 		List<Scene> scenes = arrangements().stream().map(DiagramSnapshot::scene).toList();
 		Scene best = room.choose(scenes.subList(0, 1 + others.size()));
-		best = room.isLegible(best) ? best : room.choose(scenes);
-		// Storage that is too large to be read as a whole is scrolled, and downward is the easier way.
-		return mayScroll && summary.isPresent() && !room.isLegible(best) ? 0 : scenes.indexOf(best);
+		return scenes.indexOf(room.isLegible(best) ? best : room.choose(scenes));
 	}
 
 	/** The boxes of what stands at an offset of the text. A volume comes before its place in a strip. */

@@ -107,11 +107,18 @@ final class ScenePainter {
 					if (isWritten(item, zoom)) {
 						texts.add(new Text(item, overlay.paint(box, palette).text()));
 					}
-					signs(gc, item, palette, zoom, overlay, texts);
 				}
 				case Link link -> link(gc, link, palette, zoom);
 			}
 		});
+		if (!overlay.signs().isEmpty()) {
+			// Signs stick out of their boxes, and the next box would cover them.
+			prepared.forEachIn(clip, SIGN, item -> {
+				if (item.shape() instanceof Box) {
+					signs(gc, item, palette, zoom, overlay, texts);
+				}
+			});
+		}
 		texts(gc, texts, zoom);
 	}
 
@@ -288,7 +295,8 @@ final class ScenePainter {
 		int largeWidth = PLATE_LETTER * (sign.word().length() + 2);
 		boolean large = node && name + largeWidth <= box.width();
 		int height = large ? PLATE : SIGN;
-		int width = large ? largeWidth : ShapeStyle.tagWidth(sign.word());
+		String word = node ? sign.wordWithin(box.width()) : sign.word();
+		int width = large ? largeWidth : ShapeStyle.tagWidth(word);
 		int color = node ? overlay.paint(box, palette).edge() : sign.severity() == Severity.ERROR ? palette.alarm() : sign.severity() == Severity.WARNING ? palette.caution() : palette.text();
 		// Between two bars, it could be taken for either's.
 		int x = box.isBar() ? prepared.freeMiddle(box) : (int) box.centerX();
@@ -298,7 +306,7 @@ final class ScenePainter {
 			x += large ? Math.max(0, name - (box.width() - width) / 2) * (title.x() > box.centerX() ? -1 : 1) : 0;
 			y = title.y() > box.centerY() ? box.y() + box.height() + (large ? 0 : LIFTED) : y;
 		}
-		Box plate = new Box(x - width / 2, y - height / 2, width, height, large ? Kind.TITLE : Kind.PLUG, List.of(sign.word()), Mark.NONE, Optional.empty(), List.of());
+		Box plate = new Box(x - width / 2, y - height / 2, width, height, large ? Kind.TITLE : Kind.PLUG, List.of(word), Mark.NONE, Optional.empty(), List.of());
 		gc.setBackground(color(node ? color : palette.ground()));
 		gc.fillRoundRectangle(plate.x(), plate.y(), plate.width(), plate.height(), height, height);
 		gc.setForeground(color(color));
