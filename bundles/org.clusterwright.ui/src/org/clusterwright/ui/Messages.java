@@ -164,6 +164,7 @@ public final class Messages extends NLS {
 	public static String exported_size;
 	public static String exported_sum;
 	public static String exported_title;
+	public static String exported_placeholders;
 	public static String fix_all;
 	public static String fix_gone;
 	public static String fix_looking;
@@ -390,11 +391,14 @@ public final class Messages extends NLS {
 	public static String welcome_connectText;
 	public static String welcome_import;
 	public static String welcome_importText;
+	@Deprecated
 	public static String welcome_learn;
 	public static String welcome_newDesign;
 	public static String welcome_newDesignText;
 	public static String welcome_openFile;
+	@Deprecated
 	public static String welcome_sheetServers;
+	@Deprecated
 	public static String welcome_sheetStages;
 	public static String welcome_start;
 	public static String welcome_subtitle;
@@ -461,7 +465,10 @@ public final class Messages extends NLS {
 	public static String welcome_recent;
 	public static String welcome_tour;
 	public static String welcome_tourText;
+	@Deprecated
 	public static String welcome_steps;
+	public static String welcome_practice;
+	public static String welcome_practiceText;
 	public static String refusal_show;
 	public static String rows_button;
 	public static String rows_message;

@@ -19,6 +19,7 @@ import org.eclipse.jface.dialogs.ErrorDialog;
 import org.eclipse.ui.IEditorPart;
 import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.PartInitException;
+import org.eclipse.ui.forms.editor.FormEditor;
 import org.eclipse.ui.ide.IDE;
 
 /** Files of the disk as files of the workspace. A design elsewhere is linked into a project named after its folder, so that it has problems and a place in the Designs view. */
@@ -78,6 +79,19 @@ public final class DesignFiles {
 
 	public static IEditorPart open(Path path, IWorkbenchPage page) throws CoreException {
 		return IDE.openEditor(page, inWorkspace(path, null), true);
+	}
+
+	/** For a design that the user has not seen yet: its picture and next step say more than its source. */
+	public static void showOverview(IEditorPart editor) {
+		if (editor instanceof FormEditor forms) {
+			forms.setActivePage("org.clusterwright.ui.page.overview");
+			// Until the design has been read, the page has nothing that could hold the focus.
+			EditedDesign.of(editor).ifPresent(design -> SnapshotFeed.whenChecked(design, snapshot -> {
+				if (editor.getSite().getPage().getActivePart() == editor) {
+					editor.setFocus();
+				}
+			}));
+		}
 	}
 
 	/** Lets the workspace see what was written into a directory of the disk, where that lies in one of its projects. */

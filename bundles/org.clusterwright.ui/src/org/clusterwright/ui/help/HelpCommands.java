@@ -42,7 +42,7 @@ final class HelpCommands {
 		switch (target.substring(PREFIX.length())) {
 			case "generated" -> show(GeneratedView.ID, page);
 			case "problems" -> show(IPageLayout.ID_PROBLEM_VIEW, page);
-			case "newDesign" -> execute("org.eclipse.ui.newWizard", Map.of("newWizardId", "org.clusterwright.ui.newDesign"), page);
+			case "newDesign" -> execute("org.clusterwright.ui.createDesign", Map.of(), page);
 			case "generate" -> execute("org.clusterwright.ui.generate", Map.of(), page);
 			default -> ILog.of(HelpCommands.class).warn("no such command in the help: " + target);
 		}

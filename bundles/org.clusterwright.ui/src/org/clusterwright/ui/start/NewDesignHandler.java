@@ -1,6 +1,6 @@
 package org.clusterwright.ui.start;
 
-import java.util.Map;
+import org.clusterwright.ui.wizards.NewDesignWizard;
 import org.eclipse.core.commands.AbstractHandler;
 import org.eclipse.core.commands.ExecutionEvent;
 import org.eclipse.ui.handlers.HandlerUtil;
@@ -9,7 +9,7 @@ import org.eclipse.ui.handlers.HandlerUtil;
 public final class NewDesignHandler extends AbstractHandler {
 	@Override
 	public Object execute(ExecutionEvent event) {
-		WelcomeActions.command("org.eclipse.ui.newWizard", Map.of("newWizardId", "org.clusterwright.ui.newDesign"), HandlerUtil.getActiveWorkbenchWindow(event));
+		new NewDesignWizard().createDialog(HandlerUtil.getActiveWorkbenchWindow(event).getShell()).open();
 		return null;
 	}
 }

@@ -1,9 +1,7 @@
 package org.clusterwright.ui.start;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import org.clusterwright.core.help.HelpChapters;
 import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.DesignFiles;
@@ -16,7 +14,6 @@ import org.clusterwright.ui.wizards.ExamplesWizard;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.runtime.CoreException;
 import org.eclipse.core.runtime.ILog;
-import org.eclipse.jface.action.Action;
 import org.eclipse.jface.dialogs.ErrorDialog;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -31,7 +28,6 @@ import org.eclipse.swt.graphics.Color;
 import org.eclipse.swt.graphics.Font;
 import org.eclipse.swt.graphics.RGB;
 import org.eclipse.swt.graphics.Rectangle;
-import org.eclipse.swt.layout.GridLayout;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
@@ -47,13 +43,13 @@ import org.eclipse.ui.PlatformUI;
 import org.eclipse.ui.intro.IIntroManager;
 import org.eclipse.ui.part.IntroPart;
 
-/** What a user sees first: one click to an example, to the new-design wizard, to each chapter of the help and to the step-by-step guides. Plain widgets, no browser. */
+/** What a user sees first: three ways in, then the recent designs. Plain widgets, no browser. */
 public final class WelcomePart extends IntroPart {
 	private static final RGB BAND_LEFT = new RGB(16, 42, 67);
 	private static final RGB BAND_RIGHT = new RGB(29, 100, 120);
 	private static final RGB BAND_TEXT = new RGB(240, 246, 250);
 	private static final RGB BAND_SUBTEXT = new RGB(190, 214, 226);
-	private static final int COLUMN_CHARACTERS = 49;
+	private static final int COLUMN_CHARACTERS = 84;
 	private static final int GAP = 36;
 	private static final int MOST_RECENT = 4;
 	private static final int INDENT = 30;
@@ -88,16 +84,10 @@ public final class WelcomePart extends IntroPart {
 		GridLayoutFactory.fillDefaults().spacing(0, 0).applyTo(page);
 		columnWidth = new PixelConverter(page).convertWidthInCharsToPixels(COLUMN_CHARACTERS);
 		band(page);
-		Composite columns = new Composite(page, SWT.NONE);
-		GridDataFactory.fillDefaults().align(SWT.CENTER, SWT.BEGINNING).grab(true, true).indent(0, 18).applyTo(columns);
-		GridLayoutFactory.fillDefaults().numColumns(3).margins(24, 8).spacing(GAP, GAP / 2).applyTo(columns);
-		Composite left = column(columns);
-		start(section(left, Messages.welcome_start));
-		recent(left);
-		Composite middle = column(columns);
-		examples(section(middle, Messages.welcome_examples));
-		steps(section(middle, Messages.welcome_steps));
-		learn(section(column(columns), Messages.welcome_learn));
+		Composite column = column(page);
+		start(section(column, Messages.welcome_start));
+		recent(column);
+		others(page);
 		Button close = new Button(page, SWT.PUSH);
 		close.setText(Messages.welcome_close);
 		close.setData("org.clusterwright.id", "welcome.close");
@@ -111,7 +101,6 @@ public final class WelcomePart extends IntroPart {
 		scroll.setContent(page);
 		scroll.addListener(SWT.Resize, e -> {
 			int width = scroll.getClientArea().width;
-			((GridLayout) columns.getLayout()).numColumns = Math.clamp((width - GAP) / (columnWidth + GAP), 1, 3);
 			scroll.setMinSize(columnWidth + GAP, page.computeSize(width, SWT.DEFAULT).y);
 			page.layout(true, true);
 		});
@@ -164,7 +153,8 @@ public final class WelcomePart extends IntroPart {
 
 	private Composite column(Composite parent) {
 		Composite column = new Composite(parent, SWT.NONE);
-		GridDataFactory.fillDefaults().hint(columnWidth, SWT.DEFAULT).applyTo(column);
+		GridDataFactory.fillDefaults().align(SWT.CENTER, SWT.BEGINNING).grab(true, true).indent(0, GAP / 2)
+				.hint(columnWidth, SWT.DEFAULT).applyTo(column);
 		GridLayoutFactory.fillDefaults().numColumns(2).spacing(8, 2).applyTo(column);
 		return column;
 	}
@@ -180,11 +170,22 @@ public final class WelcomePart extends IntroPart {
 	}
 
 	private void start(Composite column) {
-		first = entry(column, "step", "tour", Messages.welcome_tour, Messages.welcome_tourText, () -> run("org.clusterwright.ui.startTour"));
-		entry(column, "live", "connect", Messages.welcome_connect, Messages.welcome_connectText, () -> run("org.clusterwright.remote.ui.connectToCluster"));
+		first = entry(column, "live", "connect", Messages.welcome_connect, Messages.welcome_connectText, () -> run("org.clusterwright.remote.ui.connectToCluster"));
 		entry(column, "design", "newDesign", Messages.welcome_newDesign, Messages.welcome_newDesignText, () -> run("org.clusterwright.ui.createDesign"));
-		entry(column, "import", "import", Messages.welcome_import, Messages.welcome_importText, () -> ImportWizard.open(window(), List.of()));
-		entry(column, "file", "openFile", Messages.welcome_openFile, "", () -> run("org.clusterwright.rcp.openFile"));
+		entry(column, "node", "practice", Messages.welcome_practice, Messages.welcome_practiceText, this::practice);
+	}
+
+	private void others(Composite page) {
+		Composite row = new Composite(page, SWT.NONE);
+		GridDataFactory.swtDefaults().align(SWT.CENTER, SWT.CENTER).applyTo(row);
+		GridLayoutFactory.swtDefaults().numColumns(8).applyTo(row);
+		entry(row, "file", "openFile", Messages.welcome_openFile, "", () -> run("org.clusterwright.rcp.openFile"));
+		entry(row, "import", "import", Messages.welcome_import, "", () -> ImportWizard.open(window(), List.of()))
+				.setToolTipText(Messages.welcome_importText);
+		entry(row, "cluster", "examples", Messages.welcome_examples, "", () -> WelcomeActions.command(
+				"org.eclipse.ui.newWizard", Map.of("newWizardId", "org.clusterwright.ui.newExample"), window()));
+		entry(row, "step", "tour", Messages.welcome_tour, "", () -> run("org.clusterwright.ui.startTour"))
+				.setToolTipText(Messages.welcome_tourText);
 	}
 
 	private void run(String command) {
@@ -203,44 +204,19 @@ public final class WelcomePart extends IntroPart {
 		}
 	}
 
-	private void examples(Composite column) {
-		for (Example example : Example.values()) {
-			entry(column, "cluster", example.name().toLowerCase(Locale.ROOT), Action.removeMnemonics(example.label()), "", () -> open(example))
-					.setToolTipText(example.description());
-		}
-	}
-
 	static void dismiss() {
 		if (PlatformUI.getWorkbench().getIntroManager().getIntro() instanceof WelcomePart welcome) {
 			welcome.close();
 		}
 	}
 
-	private void steps(Composite column) {
-		entry(column, "step", "sheetServers", Messages.welcome_sheetServers, "", () -> sheet("servers"));
-		entry(column, "step", "sheetStages", Messages.welcome_sheetStages, "", () -> sheet("stages"));
-	}
-
-	private void learn(Composite column) {
-		for (HelpChapters.Chapter chapter : HelpChapters.all()) {
-			entry(column, "help", "chapter." + chapter.id(), chapter.title(), "", () -> {
-				close();
-				HelpView.open(chapter.id());
-			});
-		}
-	}
-
-	private void sheet(String id) {
-		IWorkbenchPage page = window().getActivePage();
-		close();
-		GuideView.open(id, page);
-	}
-
-	private void open(Example example) {
+	private void practice() {
 		IWorkbenchPage page = window().getActivePage();
 		try {
 			close();
-			ExamplesWizard.open(example, page);
+			ExamplesWizard.open(Example.GUESTS, page);
+			DesignFiles.showOverview(page.getActiveEditor());
+			WelcomeActions.command("org.clusterwright.remote.ui.practice.start", Map.of(), page.getWorkbenchWindow());
 		} catch (CoreException e) {
 			ILog.of(getClass()).log(e.getStatus());
 			ErrorDialog.openError(window().getShell(), Messages.welcome_title, null, e.getStatus());

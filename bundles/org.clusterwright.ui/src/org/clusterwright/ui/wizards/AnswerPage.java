@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 
 import org.clusterwright.core.start.NewDesignReview;
 import org.clusterwright.core.start.Question;
+import org.clusterwright.core.start.RareQuestions;
 import org.clusterwright.model.findings.Severity;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -15,6 +16,7 @@ import org.eclipse.jface.wizard.WizardPage;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.SashForm;
 import org.eclipse.swt.graphics.Point;
+import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Label;
@@ -35,6 +37,8 @@ final class AnswerPage extends WizardPage {
 	private AnswerForm form;
 	private DesignPreview preview;
 	private Label help;
+	private StepLinks steps;
+	private Button more;
 	private boolean shown;
 
 	AnswerPage(Question.Topic topic, NewDesignModel model) {
@@ -49,6 +53,7 @@ final class AnswerPage extends WizardPage {
 		initializeDialogUnits(parent);
 		Composite page = new Composite(parent, SWT.NONE);
 		GridLayoutFactory.fillDefaults().applyTo(page);
+		steps = new StepLinks(page, this);
 		sash = new SashForm(page, SWT.HORIZONTAL);
 		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(sash);
 		left = new Composite(sash, SWT.NONE);
@@ -64,8 +69,16 @@ final class AnswerPage extends WizardPage {
 			MachinesDialog.addButton(buttons, model);
 			LikeButton.create(buttons, model);
 		}
-		help = new Label(page, SWT.WRAP);
-		GridDataFactory.fillDefaults().indent(5, 0).hint(1, convertHeightInCharsToPixels(2) + 2).applyTo(help);
+		Composite foot = new Composite(page, SWT.NONE);
+		GridLayoutFactory.fillDefaults().numColumns(2).margins(5, 0).spacing(20, 0).applyTo(foot);
+		GridDataFactory.fillDefaults().applyTo(foot);
+		more = new Button(foot, SWT.CHECK);
+		more.setText(Messages.more);
+		more.setData(AnswerField.ID, "newDesign.more." + topic.id());
+		GridDataFactory.swtDefaults().align(SWT.BEGINNING, SWT.BEGINNING).applyTo(more);
+		more.addListener(SWT.Selection, e -> refresh());
+		help = new Label(foot, SWT.WRAP);
+		GridDataFactory.fillDefaults().grab(true, false).hint(1, convertHeightInCharsToPixels(2) + 2).applyTo(help);
 		setControl(page);
 		model.onChange(this::refresh);
 	}
@@ -96,7 +109,7 @@ final class AnswerPage extends WizardPage {
 		if (visible) {
 			refresh();
 			model.review().filter(r -> KEYWORDS.containsKey(topic)).ifPresent(r -> preview.reveal(r.text().indexOf("\n    " + KEYWORDS.get(topic))));
-			questions().stream().findFirst().ifPresent(first -> focus(first.id()));
+			unfolded().stream().findFirst().ifPresent(first -> focus(first.id()));
 			// The dialog moves the focus when it opens.
 			getShell().getDisplay().asyncExec(() -> form.current().filter(q -> shown && !help.isDisposed()).ifPresent(q -> focus(q.id())));
 		}
@@ -108,6 +121,10 @@ final class AnswerPage extends WizardPage {
 	}
 
 	void focus(String id) {
+		if (unfolded().stream().noneMatch(question -> question.id().equals(id))) {
+			more.setSelection(true);
+			refresh();
+		}
 		form.focus(id);
 		explain();
 	}
@@ -116,22 +133,33 @@ final class AnswerPage extends WizardPage {
 		return model.draft().questions().stream().filter(q -> q.topic() == topic).toList();
 	}
 
+	private List<Question> unfolded() {
+		List<Question> folded = more.getSelection() ? List.of() : RareQuestions.of(model.draft(), model.remarks());
+		return questions().stream().filter(question -> !folded.contains(question)).toList();
+	}
+
 	private void refresh() {
 		if (!shown) {
 			return;
 		}
-		if (form.show(questions())) {
+		steps.refresh();
+		List<Question> unfolded = unfolded();
+		more.setEnabled(more.getSelection() || unfolded.size() < questions().size());
+		if (form.show(unfolded)) {
 			fit();
 		}
 		model.review().ifPresent(r -> preview.show(r.text()));
 		explain();
-		// An answer here can break an earlier one, like a guest that no longer fits on the disk.
-		Optional<NewDesignReview.Remark> worst = remark(Severity.ERROR, t -> t == topic).or(() -> remark(Severity.ERROR, t -> t.compareTo(topic) < 0))
-				.or(() -> remark(Severity.WARNING, t -> t == topic));
+		// An error on any page disables Finish here. Who finishes on the first page sees its notes nowhere else.
+		Optional<NewDesignReview.Remark> worst = remark(Severity.ERROR, t -> t == topic)
+				.or(() -> remark(Severity.ERROR, t -> true))
+				.or(() -> remark(Severity.WARNING, t -> t == topic))
+				.or(() -> remark(Severity.INFO, t -> t == topic && t == Question.Topic.CLUSTER));
 		String message = worst.map(r -> r.severity() == Severity.ERROR ? r.withPath() : r.message()).orElse(null);
 		// Each message makes the dialog lay out all its pages.
 		if (!Objects.equals(message, getMessage())) {
-			setMessage(message, worst.map(r -> r.severity() == Severity.ERROR ? ERROR : WARNING).orElse(NONE));
+			setMessage(message, worst.map(r -> r.severity() == Severity.ERROR ? ERROR
+					: r.severity() == Severity.WARNING ? WARNING : INFORMATION).orElse(NONE));
 		}
 	}
 

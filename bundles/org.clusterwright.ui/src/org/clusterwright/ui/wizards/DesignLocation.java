@@ -23,6 +23,7 @@ import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.FileDialog;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Text;
+import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.PlatformUI;
 
 /** The field for the file of a new design, anywhere on disk. It follows the design's name until the user changes it. */
@@ -89,7 +90,8 @@ final class DesignLocation {
 	boolean create(String design) {
 		try {
 			NewDesign.save(design, file().toPath());
-			DesignFiles.open(file().toPath(), PlatformUI.getWorkbench().getActiveWorkbenchWindow().getActivePage());
+			IWorkbenchPage page = PlatformUI.getWorkbench().getActiveWorkbenchWindow().getActivePage();
+			DesignFiles.showOverview(DesignFiles.open(file().toPath(), page));
 			return true;
 		} catch (IOException e) {
 			MessageDialog.openError(text.getShell(), Messages.file_failed, IoMessages.of(e));

@@ -33,6 +33,7 @@ public final class Messages extends NLS {
 	public static String review_errors;
 	public static String review_title;
 	public static String window;
+	public static String more;
 
 	static {
 		initializeMessages("org.clusterwright.ui.wizards.messages", Messages.class);

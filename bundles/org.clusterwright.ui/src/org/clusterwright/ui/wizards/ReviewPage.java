@@ -27,6 +27,7 @@ final class ReviewPage extends WizardPage {
 	private DesignPreview preview;
 	private SashForm sash;
 	private Table problems;
+	private StepLinks steps;
 
 	ReviewPage(NewDesignModel model) {
 		super("review", Messages.review_title, null);
@@ -38,6 +39,7 @@ final class ReviewPage extends WizardPage {
 	public void createControl(Composite parent) {
 		Composite page = new Composite(parent, SWT.NONE);
 		GridLayoutFactory.swtDefaults().applyTo(page);
+		steps = new StepLinks(page, this);
 		location = new DesignLocation(page, "newDesign.file", this::validate);
 		sash = new SashForm(page, SWT.VERTICAL);
 		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(sash);
@@ -55,6 +57,11 @@ final class ReviewPage extends WizardPage {
 		model.onChange(() -> {
 			if (isCurrentPage()) {
 				refresh();
+			} else if (getContainer().getCurrentPage() != null) {
+				if (model.isSound()) {
+					suggestFile();
+				}
+				getContainer().updateButtons();
 			}
 		});
 	}
@@ -79,8 +86,13 @@ final class ReviewPage extends WizardPage {
 		}
 	}
 
-	private void refresh() {
+	private void suggestFile() {
 		location.suggest(model.draft().question("name").orElseThrow().value());
+	}
+
+	private void refresh() {
+		steps.refresh();
+		suggestFile();
 		model.review().ifPresent(r -> preview.show(r.text()));
 		problems.removeAll();
 		for (NewDesignReview.Remark remark : model.remarks()) {
@@ -108,9 +120,8 @@ final class ReviewPage extends WizardPage {
 		setPageComplete(problem.isEmpty() && model.isSound());
 	}
 
-	/** Only from this page, so that Enter means Next on all others. */
 	boolean canFinish() {
-		return isCurrentPage() && isPageComplete();
+		return model.isSound() && location.problem().isEmpty();
 	}
 
 	boolean finish() {

@@ -8,6 +8,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import org.clusterwright.core.plan.FileRef;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.DesignServices;
+import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.EditedDesign;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.help.GuideView;
@@ -26,6 +28,9 @@ import org.clusterwright.ui.preview.GeneratedPane;
 import org.clusterwright.ui.wizards.Example;
 import org.clusterwright.ui.wizards.ExamplesWizard;
 import org.clusterwright.ui.wizards.NewDesignWizard;
+import org.eclipse.core.commands.AbstractHandler;
+import org.eclipse.core.commands.Command;
+import org.eclipse.core.commands.ExecutionEvent;
 import org.eclipse.core.commands.ParameterizedCommand;
 import org.eclipse.core.resources.IProject;
 import org.eclipse.core.resources.ResourcesPlugin;
@@ -39,6 +44,7 @@ import org.eclipse.swt.custom.ScrolledComposite;
 import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Combo;
+import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Link;
@@ -47,6 +53,7 @@ import org.eclipse.swt.widgets.Text;
 import org.eclipse.ui.INewWizard;
 import org.eclipse.ui.PlatformUI;
 import org.eclipse.ui.commands.ICommandService;
+import org.eclipse.ui.handlers.IHandlerActivation;
 import org.eclipse.ui.handlers.IHandlerService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -68,7 +75,7 @@ class StartTest {
 		}
 		PlatformUI.getWorkbench().getIntroManager().closeIntro(PlatformUI.getWorkbench().getIntroManager().getIntro());
 		Workbench.closeEditors();
-		for (String name : new String[] {"hv-one", "an-clusterA", "an-clusterA-2", "three-nodes", "start"}) {
+		for (String name : new String[] {"hv-one", "an-clusterA", "an-clusterA-2", "three-nodes", "start", "guests"}) {
 			project(name).delete(true, true, new NullProgressMonitor());
 		}
 	}
@@ -79,7 +86,8 @@ class StartTest {
 
 	private <W extends IWizard & INewWizard> W open(W wizard) {
 		wizard.init(PlatformUI.getWorkbench(), StructuredSelection.EMPTY);
-		dialog = new WizardDialog(Workbench.window().getShell(), wizard);
+		dialog = wizard instanceof NewDesignWizard design ? design.createDialog(Workbench.window().getShell())
+				: new WizardDialog(Workbench.window().getShell(), wizard);
 		dialog.setBlockOnOpen(false);
 		dialog.open();
 		return wizard;
@@ -189,6 +197,8 @@ class StartTest {
 		StyledText preview = Workbench.find(StyledText.class, "newDesign.preview.workload");
 		assertEquals("", overflow());
 		assertTrue(preview.getBounds().x >= 0 && preview.getSize().x > 0, "there is room for the design");
+		choose("newDesign.more.workload", true);
+		assertEquals("", overflow());
 		pick("also", "PostgreSQL");
 		assertEquals("", overflow());
 	}
@@ -237,15 +247,58 @@ class StartTest {
 	}
 
 	@Test
-	void aClickOnTheWelcomePageOpensTheExample() {
+	void theWizardFinishesFromItsFirstPageAndEnterStillMeansNext() {
+		NewDesignWizard wizard = open(new NewDesignWizard());
+		assertTrue(Workbench.until(wizard::canFinish));
+		assertTrue(dialog.getShell().getDefaultButton().getText().contains("Next"));
+		assertTrue(Workbench.find(Link.class, "newDesign.steps.cluster").getText().matches("1. Cluster.*7. Review.*"));
+		type("newDesign.name", "hv-one");
+		assertFalse(wizard.canFinish(), "it would save the design of the earlier answers");
+		assertTrue(Workbench.until(wizard::canFinish));
+		assertTrue(shown("newDesign.file").endsWith("hv-one.cluster"));
+		type("newDesign.file", folder.resolve("hv-one/hv-one.cluster").toString());
+		assertTrue(wizard.performFinish());
+		assertEquals(FormPagesTest.OVERVIEW,
+				((DesignEditor) Workbench.page().getActiveEditor()).getActivePageInstance().getId());
+	}
+
+	@Test
+	void rareQuestionsAreFoldedUntilTheyHaveAnAnswer() {
+		NewDesignWizard wizard = open(new NewDesignWizard());
+		dialog.showPage(wizard.getPage("networks"));
+		assertTrue(Workbench.look(Text.class, "newDesign.net.lan.mtu").isEmpty());
+		choose("newDesign.more.networks", true);
+		type("newDesign.net.storage.mtu", "9000");
+		choose("newDesign.more.networks", false);
+		assertEquals("9000", shown("newDesign.net.storage.mtu"));
+		assertEquals("", shown("newDesign.net.lan.mtu"));
+		assertTrue(Workbench.look(Text.class, "newDesign.net.lan.vlan").isEmpty());
+	}
+
+	@Test
+	void aClickOnTheWelcomePagePracticesAnExample() {
 		PlatformUI.getWorkbench().getIntroManager().showIntro(Workbench.window(), false);
-		Link link = Workbench.find(Link.class, "welcome.tutorial");
-		link.notifyListeners(SWT.Selection, new Event());
-		assertTrue(Workbench.until(() -> Workbench.page().getActiveEditor() != null && Workbench.page().getActiveEditor().getTitle().equals("an-clusterA.cluster")), "no editor");
+		assertEquals(List.of("welcome.connect", "welcome.newDesign", "welcome.practice"),
+				Workbench.all(Link.class, Workbench.find(Composite.class, "welcome")).stream().limit(3)
+						.map(link -> link.getData("org.clusterwright.id")).toList());
+		List<String> practiced = new ArrayList<>();
+		Command practice = Workbench.window().getService(ICommandService.class)
+				.getCommand("org.clusterwright.remote.ui.practice.start");
+		IHandlerService handlers = Workbench.window().getService(IHandlerService.class);
+		IHandlerActivation standIn = handlers.activateHandler(practice.getId(), new AbstractHandler() {
+			@Override
+			public Object execute(ExecutionEvent event) {
+				return practiced.add(ActiveDesign.meant(Workbench.page()).orElseThrow().name());
+			}
+		});
+		try {
+			Workbench.find(Link.class, "welcome.practice").notifyListeners(SWT.Selection, new Event());
+		} finally {
+			handlers.deactivateHandler(standIn);
+		}
+		assertEquals(List.of("guests.cluster"), practiced);
+		assertEquals("guests.cluster", Workbench.page().getActiveEditor().getTitle());
 		assertEquals(null, PlatformUI.getWorkbench().getIntroManager().getIntro());
-		PlatformUI.getWorkbench().getIntroManager().showIntro(Workbench.window(), false);
-		Workbench.find(Link.class, "welcome.chapter.quorum").notifyListeners(SWT.Selection, new Event());
-		assertTrue(Workbench.until(() -> Workbench.find(StyledText.class, "help.text").getText().startsWith("Quorum and fencing")));
 	}
 
 	@Test
