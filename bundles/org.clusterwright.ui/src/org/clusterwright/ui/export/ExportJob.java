@@ -2,11 +2,13 @@ package org.clusterwright.ui.export;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.core.export.BundleRequest;
+import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.DesignFiles;
 import org.eclipse.core.runtime.CoreException;
@@ -60,10 +62,14 @@ final class ExportJob extends Job {
 		} catch (CoreException e) {
 			return e.getStatus();
 		}
+		List<String> placeholders = request.seal().isPresent() ? List.of() : request.plan().trees().stream()
+				.filter(tree -> request.nodes().isEmpty() || request.nodes().contains(tree.name()))
+				.flatMap(tree -> tree.files().stream()).flatMap(file -> Secrets.namesIn(file.content().text()).stream())
+				.distinct().sorted().toList();
 		if (!shell.isDisposed()) {
 			shell.getDisplay().asyncExec(() -> {
 				if (!shell.isDisposed()) {
-					new ExportedDialog(shell, written, request.seal().isPresent(), unsaved).open();
+					new ExportedDialog(shell, written, request.seal().isPresent(), unsaved, placeholders).open();
 				}
 			});
 		}

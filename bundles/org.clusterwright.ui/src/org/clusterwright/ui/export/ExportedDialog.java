@@ -35,12 +35,15 @@ final class ExportedDialog extends AreaDialog {
 
 	private final BundleExport.Result.Written written;
 	private final boolean sealed;
+	private final List<String> placeholders;
 	private final List<String> warnings;
 
-	ExportedDialog(Shell parent, BundleExport.Result.Written written, boolean sealed, Optional<String> unsaved) {
+	ExportedDialog(Shell parent, BundleExport.Result.Written written, boolean sealed, Optional<String> unsaved,
+			List<String> placeholders) {
 		super(parent, Messages.export_window, 1);
 		this.written = written;
 		this.sealed = sealed;
+		this.placeholders = placeholders;
 		warnings = Stream.concat(unsaved.map(name -> NLS.bind(Messages.exported_unsaved, name)).stream(), written.warnings().stream()).toList();
 		setBlockOnOpen(false);
 	}
@@ -64,7 +67,9 @@ final class ExportedDialog extends AreaDialog {
 			column.pack();
 		}
 		Label next = new Label(area, SWT.WRAP);
-		next.setText(sealed ? Messages.exported_nextSealed : Messages.exported_next);
+		String secrets = placeholders.isEmpty() ? ""
+				: NLS.bind(Messages.exported_placeholders, String.join(", ", placeholders)) + "\n";
+		next.setText(secrets + (sealed ? Messages.exported_nextSealed : Messages.exported_next));
 		GridDataFactory.fillDefaults().grab(true, false).hint(WIDTH, SWT.DEFAULT).applyTo(next);
 		setTitle(NLS.bind(Messages.exported_title, written.archives().size(), written.directory()));
 		if (warnings.isEmpty()) {
