@@ -62,6 +62,7 @@ public final class GeneratedPane {
 	private final FileTools fileTools;
 	private final OriginBar why;
 	private final GeneratedLinesLookup lookup;
+	private final FileFollower follower;
 	private final WrittenFilesWatch disk;
 	private final ListenerList<Consumer<Optional<Shown>>> shownListeners = new ListenerList<>();
 	private final Consumer<ClusterSnapshot> snapshots = this::changed;
@@ -129,6 +130,7 @@ public final class GeneratedPane {
 				updateBadges();
 			}
 		});
+		follower = new FileFollower(pane);
 		lookup = new GeneratedLinesLookup(pane.getDisplay(), this::showMade);
 		disk = new WrittenFilesWatch(pane.getShell(), (export, nodes) -> mark(marks.withDisk(export, nodes)));
 		pane.addDisposeListener(e -> close());
@@ -362,6 +364,9 @@ public final class GeneratedPane {
 		}
 		awaitsMade = false;
 		mark(marks.withMade(made));
+		if (!editing.isEdited()) {
+			follower.follow(tree, made);
+		}
 		highlight(region().filter(r -> r.isInText() || r.isGiven() && !text.widget().isFocusControl()).isPresent());
 	}
 
@@ -432,6 +437,7 @@ public final class GeneratedPane {
 
 	/** Selects a file in the tree and shows it, even if a filter hid it. */
 	public void select(FileRef file) {
+		follower.pause();
 		if (tree.contents().file(GeneratedEntry.File.of(file)).isPresent() && !tree.listed().contains(GeneratedEntry.File.of(file))) {
 			clearFilters();
 		}

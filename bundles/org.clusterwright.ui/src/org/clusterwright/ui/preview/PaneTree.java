@@ -1,5 +1,6 @@
 package org.clusterwright.ui.preview;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -108,7 +109,9 @@ final class PaneTree {
 		} else if (plan != null && empty) {
 			plan.trees().stream().findFirst().ifPresent(t -> {
 				tree.expandToLevel(new GeneratedEntry.Node(t.name()), 1);
-				contents.files(t.name()).stream().findFirst().ifPresent(f -> tree.setSelection(new StructuredSelection(f), false));
+				// On Debian, the first by name is about apt and not about the cluster.
+				contents.files(t.name()).stream().min(Comparator.comparing(f -> !f.path().endsWith("/corosync.conf")))
+						.ifPresent(f -> tree.setSelection(new StructuredSelection(f), false));
 			});
 		} else if (plan != null && chosen != null) {
 			contents.inPlaceOf(chosen).ifPresent(this::select);
