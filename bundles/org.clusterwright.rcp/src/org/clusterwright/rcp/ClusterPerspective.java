@@ -26,8 +26,9 @@ public final class ClusterPerspective implements IPerspectiveFactory {
 	public void createInitialLayout(IPageLayout layout) {
 		String editors = layout.getEditorArea();
 		layout.createFolder("left", IPageLayout.LEFT, 0.17f, editors).addView(DesignsView.ID);
-		layout.createFolder("outline", IPageLayout.BOTTOM, 0.55f, "left").addView(IPageLayout.ID_OUTLINE);
-		IFolderLayout below = layout.createFolder("below", IPageLayout.BOTTOM, 0.78f, editors);
+		layout.createPlaceholderFolder("outline", IPageLayout.BOTTOM, 0.55f, "left")
+				.addPlaceholder(IPageLayout.ID_OUTLINE);
+		IFolderLayout below = layout.createFolder("below", IPageLayout.BOTTOM, 0.83f, editors);
 		below.addView(IPageLayout.ID_PROBLEM_VIEW);
 		below.addView(DiagramView.ID);
 		below.addPlaceholder(WhatIfView.ID);

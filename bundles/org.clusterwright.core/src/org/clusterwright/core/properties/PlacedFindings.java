@@ -21,7 +21,8 @@ import org.eclipse.emf.ecore.EObject;
 /** The findings of one snapshot by where they belong: to an area, an element, a property. */
 public final class PlacedFindings {
 	/** Reported at a node, but fixed among its fence methods. */
-	private static final Set<Code> ABOUT_FENCING = Set.of(Code.NOT_FENCED, Code.FENCE_RACE, Code.FENCED_BY_BMC_ALONE);
+	private static final Set<Code> ABOUT_FENCING = Set.of(Code.NOT_FENCED, Code.FENCE_RACE, Code.FENCED_BY_BMC_ALONE,
+			Code.FENCED_BY_HYPERVISOR_ALONE);
 
 	private final List<Finding> all;
 	private final Map<Finding, FormArea> areas = new HashMap<>();

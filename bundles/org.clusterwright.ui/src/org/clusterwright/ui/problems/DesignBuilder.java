@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterwright.core.facts.MissingMacs;
 import org.clusterwright.dsl.ide.TextLimits;
+import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.Messages;
@@ -88,7 +90,9 @@ public final class DesignBuilder extends IncrementalProjectBuilder {
 	}
 
 	private static List<Map<String, Object>> markers(List<Finding> findings) {
-		return findings.stream().filter(Preferences::shows).map(DesignBuilder::attributes).toList();
+		return Stream.concat(MissingMacs.in(findings).map(macs -> attributes(macs.first(), macs.message())).stream(),
+				findings.stream().filter(finding -> finding.code() != Code.NIC_WITHOUT_MAC).filter(Preferences::shows)
+						.map(finding -> attributes(finding, finding.message()))).toList();
 	}
 
 	/** Reuses the markers of problems that are still there, so that they stay selected in the Problems view. */
@@ -133,14 +137,14 @@ public final class DesignBuilder extends IncrementalProjectBuilder {
 		}
 	}
 
-	private static Map<String, Object> attributes(Finding finding) {
+	private static Map<String, Object> attributes(Finding finding, String message) {
 		int severity = switch (finding.severity()) {
 			case ERROR -> IMarker.SEVERITY_ERROR;
 			case WARNING -> IMarker.SEVERITY_WARNING;
 			case INFO -> IMarker.SEVERITY_INFO;
 		};
 		int offset = finding.place().offset();
-		return Map.of(IMarker.MESSAGE, shortened(finding.message()), IMarker.SEVERITY, severity, IMarker.LINE_NUMBER, finding.place().line(), IMarker.CHAR_START, offset, IMarker.CHAR_END,
+		return Map.of(IMarker.MESSAGE, shortened(message), IMarker.SEVERITY, severity, IMarker.LINE_NUMBER, finding.place().line(), IMarker.CHAR_START, offset, IMarker.CHAR_END,
 				offset + finding.place().length(), CODE, finding.code().id());
 	}
 

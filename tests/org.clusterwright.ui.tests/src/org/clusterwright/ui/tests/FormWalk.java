@@ -14,6 +14,7 @@ import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Event;
+import org.eclipse.swt.widgets.Link;
 import org.eclipse.swt.widgets.Shell;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeItem;
@@ -46,6 +47,10 @@ final class FormWalk {
 		editor.setActivePage("org.clusterwright.ui.page." + page);
 		if (!Workbench.until(() -> editor.formPage().filter(p -> p.getId().endsWith("." + page) && p.isWritable()).isPresent())) {
 			throw new AssertionError("the page " + page + " does not show the design");
+		}
+		if (page.equals("overview")) {
+			// Its fields move down when the prediction arrives.
+			Workbench.await(() -> !Workbench.find(Link.class, "overview.failures").getText().isEmpty(), "no summary");
 		}
 		Workbench.settle();
 		return Workbench.find(Composite.class, page + ".form");

@@ -41,8 +41,10 @@ class PerspectiveTest {
 
 	@Test
 	void theWorkbenchBeginsInTheClusterPerspective() {
+		Workbench.page().resetPerspective();
+		assertNull(Workbench.page().findViewReference(IPageLayout.ID_OUTLINE), "two trees of one design");
 		assertEquals(ClusterPerspective.ID, Workbench.page().getPerspective().getId());
-		for (String view : List.of(DesignsView.ID, IPageLayout.ID_OUTLINE, IPageLayout.ID_PROBLEM_VIEW)) {
+		for (String view : List.of(DesignsView.ID, IPageLayout.ID_PROBLEM_VIEW)) {
 			assertNotNull(Workbench.page().findView(view), view);
 		}
 		assertNotNull(Workbench.page().findViewReference(DiagramView.ID), "the picture has no tab");

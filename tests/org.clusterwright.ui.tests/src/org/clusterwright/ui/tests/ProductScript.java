@@ -22,6 +22,7 @@ import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.ui.IPageLayout;
 import org.eclipse.ui.IStartup;
+import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.PlatformUI;
 
 /** What a product that a test started does by itself. The script is named by a property; what it finds is written into a file. */
@@ -72,7 +73,7 @@ public final class ProductScript implements IStartup {
 	}
 
 	/** Makes everything other than it is at first, and leaves. */
-	private static void leave(Map<String, String> found) {
+	private static void leave(Map<String, String> found) throws Exception {
 		DesignEditor editor = editor();
 		ProjectionAnnotationModel model = editor.source().viewer().getProjectionAnnotationModel();
 		Workbench.await(() -> model.getAnnotationIterator().hasNext(), "nothing to fold");
@@ -87,7 +88,7 @@ public final class ProductScript implements IStartup {
 		Workbench.find(SashForm.class, "beside.split").setWeights(700, 300);
 		GeneratedPane.of(editor).orElseThrow().select(SHOWN);
 		editor.setActivePage(FENCING);
-		Workbench.page().hideView(Workbench.page().findView(IPageLayout.ID_OUTLINE));
+		Workbench.page().showView(IPageLayout.ID_OUTLINE, null, IWorkbenchPage.VIEW_VISIBLE);
 		Workbench.settle();
 		describe(editor, found);
 	}

@@ -29,7 +29,7 @@ class RestartTest {
 		assertEquals(ProductScript.SHOWN.toString(), left.get("shown"));
 		assertEquals("true", left.get("wrap"));
 		assertFalse(left.get("folded").isEmpty());
-		assertEquals("false", left.get("outline"));
+		assertEquals("true", left.get("outline"));
 		assertEquals("false", left.get("welcome"), "the welcome page hides what was left open");
 		Map<String, String> found;
 		try (ProductProcess second = ProductProcess.start(directory, "return")) {

@@ -68,7 +68,7 @@ class TypedInFormsTest {
 				.stream().filter(problem -> problem.code() == Code.NIC_WITHOUT_MAC).findFirst());
 		Workbench.await(() -> missing.get().isPresent(), "the MAC address is not reported as missing");
 		editor.showProblem(missing.get().orElseThrow());
-		Tree nics = Workbench.find(Tree.class, "network.nics");
+		Tree nics = Workbench.find(Tree.class, "network.macs");
 		Workbench.all(Text.class, nics).stream().filter(Text::getVisible).findFirst().orElseThrow()
 				.setText("00:00:5E:00:53:11");
 		editor.commitTyping();

@@ -117,8 +117,6 @@ public abstract class DesignFormPage extends FormPage {
 		ScrolledForm form = managed.getForm();
 		toolkit().setBorderStyle(SWT.BORDER);
 		toolkit().decorateFormHeading(form.getForm());
-		// A heading shows an ampersand once or twice, as the theme has it.
-		form.setText(getTitle().replace("&&", FormMessages.forms_and));
 		form.setData("org.clusterwright.id", key() + ".form");
 		images = new LocalResourceManager(JFaceResources.getResources(), form);
 		problem = new ProblemBar(form.getForm().getHead(), key());
@@ -129,17 +127,9 @@ public abstract class DesignFormPage extends FormPage {
 		fill(form.getBody());
 		Control[] columns = form.getBody().getChildren();
 		new NativeSection(this, (Composite) columns[columns.length - 1]);
-		restyle(form);
+		FormWidgets.restyle(form);
 		filled = true;
 		refresh();
-	}
-
-	/** The theme may have styled the empty form already, and the toolkit has since put the desktop's colors over it: light ones in a dark theme. */
-	private static void restyle(ScrolledForm form) {
-		form.reskin(SWT.NONE);
-		form.getForm().reskin(SWT.NONE);
-		form.getForm().getHead().reskin(SWT.ALL);
-		form.getBody().reskin(SWT.NONE);
 	}
 
 	/** A column of the page; {@code weight} says how much of spare width it takes. */
@@ -159,7 +149,11 @@ public abstract class DesignFormPage extends FormPage {
 
 	/** A section on the cluster itself; the page's heading links to it. */
 	public final FormSection section(Composite column, String title) {
-		FormSection section = section(column, title, () -> Optional.of(ElementPath.ROOT));
+		return linked(section(column, title, () -> Optional.of(ElementPath.ROOT)));
+	}
+
+	/** Has the page's heading link to a section. */
+	protected final FormSection linked(FormSection section) {
 		links.add(section);
 		return section;
 	}

@@ -90,6 +90,7 @@ public final class FormMessages extends NLS {
 	public static String fencing_title;
 	public static String fencing_unfence;
 	public static String forms_add;
+	@Deprecated
 	public static String forms_and;
 	public static String forms_columnParameter;
 	public static String forms_columnSource;
@@ -263,6 +264,7 @@ public final class FormMessages extends NLS {
 	public static String network_useCarrier;
 	public static String network_vlan;
 	public static String network_votes;
+	public static String network_macs;
 	public static String refused_cancel;
 	public static String refused_closing;
 	public static String refused_discard;

@@ -1,12 +1,17 @@
 package org.clusterwright.ui.editor.forms;
 
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.dsl.ide.ElementPath;
+import org.clusterwright.model.design.Named;
+import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.Partition;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -91,6 +96,25 @@ public final class FormSection {
 			section.setText(text);
 			section.layout();
 		}
+	}
+
+	/** Keeps the name of a table's selected row in the title. */
+	public FormSection about(ElementTree table) {
+		return about(table, row -> row);
+	}
+
+	/** The same for an element that follows from the row, such as the group that it is in. */
+	public FormSection about(ElementTree table, Function<Optional<EObject>, Optional<? extends EObject>> subject) {
+		table.addRefreshListener(() -> setSubject(subject.apply(table.selectedElement()).map(FormSection::name)));
+		return this;
+	}
+
+	private static String name(EObject element) {
+		String own = element instanceof Named named ? String.valueOf(named.getName())
+				: element instanceof Partition partition ? String.valueOf(partition.getNumber())
+				: ElementNames.own(element);
+		return element.eContainer() instanceof Node || element instanceof Partition
+				? own + " (" + name(element.eContainer()) + ")" : own;
 	}
 
 	boolean isShown() {

@@ -16,6 +16,7 @@ import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Listener;
 import org.eclipse.swt.widgets.Text;
 import org.eclipse.ui.forms.widgets.FormToolkit;
+import org.eclipse.ui.forms.widgets.ScrolledForm;
 
 /**
  * Makes the widgets of form pages. A page scrolls to the control that gets the focus. The platform's toolkit does that when the mouse button goes down, and farther than it
@@ -166,5 +167,13 @@ public final class FormWidgets extends FormToolkit {
 		gc.fillRectangle(margin - 2, top + margin - 2, width - 2 * margin + 4, layout.getBounds().height + 4);
 		layout.draw(gc, margin, top + margin);
 		layout.dispose();
+	}
+
+	/** The toolkit puts the desktop's colors over a form that the theme has styled: light ones in a dark theme. */
+	static void restyle(ScrolledForm form) {
+		form.reskin(SWT.NONE);
+		form.getForm().reskin(SWT.NONE);
+		form.getForm().getHead().reskin(SWT.ALL);
+		form.getBody().reskin(SWT.NONE);
 	}
 }

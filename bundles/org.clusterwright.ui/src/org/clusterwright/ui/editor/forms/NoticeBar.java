@@ -13,6 +13,9 @@ import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Link;
 import org.eclipse.swt.widgets.Text;
+import org.eclipse.ui.IPartListener2;
+import org.eclipse.ui.IWorkbenchPage;
+import org.eclipse.ui.IWorkbenchPartReference;
 
 /** Says what the last edit in a form did. It sits below the form, so that neither fields nor tabs shift. */
 public final class NoticeBar {
@@ -27,7 +30,7 @@ public final class NoticeBar {
 		editor.part().addPageChangedListener(e -> hide());
 	}
 
-	/** Shows a text until the design changes again, or another page is shown. */
+	/** Shows a text until the design changes again, or the user turns to another page or view. */
 	void show(String text) {
 		hide();
 		bar = new Composite(parent, SWT.NONE);
@@ -47,6 +50,7 @@ public final class NoticeBar {
 		close.setText(FormMessages.forms_noticeClose);
 		close.addListener(SWT.Selection, e -> hide());
 		hideOnChange(editor.document());
+		hideOnLeaving(editor.part().getSite().getPage());
 		parent.layout();
 		// With a large font, the rest scrolls and the page keeps its room.
 		int width = notice.getClientArea().width;
@@ -71,6 +75,20 @@ public final class NoticeBar {
 		};
 		document.addDocumentListener(listener);
 		bar.addDisposeListener(e -> document.removeDocumentListener(listener));
+	}
+
+	/** A notice may say what an apply would do, which is untrue once another view has run it. */
+	private void hideOnLeaving(IWorkbenchPage page) {
+		IPartListener2 listener = new IPartListener2() {
+			@Override
+			public void partDeactivated(IWorkbenchPartReference part) {
+				if (part.getPart(false) == editor.part()) {
+					hide();
+				}
+			}
+		};
+		page.addPartListener(listener);
+		bar.addDisposeListener(e -> page.removePartListener(listener));
 	}
 
 	private void hide() {

@@ -41,8 +41,16 @@ public final class ProblemField {
 		Optional<Field> field = best.map(Candidate::field).or(() -> page.fields().stream()
 				.filter(one -> one instanceof ElementTree tree && tree.selectedElement().equals(element)
 						|| one instanceof ConstraintTable table && table.select(element.get())).findFirst());
-		field.ifPresent(one -> focus(page, one.control()));
-		best.ifPresent(one -> one.open().run());
+		Runnable enter = () -> field.map(Field::control).filter(control -> !control.isDisposed()).ifPresent(control -> {
+			focus(page, control);
+			best.ifPresent(one -> one.open().run());
+		});
+		// A page that is shown for the first time has no layout yet, so nothing to scroll to or to type in.
+		if (page.getManagedForm().getForm().getSize().y == 0) {
+			page.getPartControl().getDisplay().asyncExec(enter);
+		} else {
+			enter.run();
+		}
 		return field.isPresent();
 	}
 

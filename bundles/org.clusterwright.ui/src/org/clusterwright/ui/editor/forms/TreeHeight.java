@@ -5,13 +5,15 @@ import org.eclipse.swt.widgets.Tree;
 
 /** Makes a table as tall as its rows, so that the fields of the selected one are in sight below it. It never shrinks, so nothing moves back and forth. */
 final class TreeHeight {
-	private static final int LEAST_LINES = 2;
+	/** For the hint of an empty table. */
+	private static final int EMPTY_LINES = 2;
 	/** For the border, and for the header, which is taller than a row. */
 	private static final int TRIM = 18;
 
 	private final Tree tree;
 	private final int most;
 	private final int headerLines;
+	private boolean hasHadRows;
 
 	TreeHeight(Tree tree, int most) {
 		this.tree = tree;
@@ -28,8 +30,9 @@ final class TreeHeight {
 			// Without rows, GTK only guesses their height.
 			return false;
 		}
-		int lines = Math.clamp(rows, LEAST_LINES, most) + headerLines;
-		data.heightHint = Math.max(before, lines * tree.getItemHeight() + TRIM);
+		int lines = (rows == 0 ? EMPTY_LINES : Math.min(rows, most)) + headerLines;
+		data.heightHint = Math.max(hasHadRows ? before : 0, lines * tree.getItemHeight() + TRIM);
+		hasHadRows |= rows > 0;
 		return data.heightHint != before;
 	}
 }

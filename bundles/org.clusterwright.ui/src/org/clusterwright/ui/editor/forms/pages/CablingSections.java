@@ -36,7 +36,7 @@ final class CablingSections {
 
 	static void fill(DesignFormPage page, Composite column) {
 		ElementTree switches = switches(page.section(column, FormMessages.network_switches));
-		ports(page.section(column, FormMessages.network_switchPorts, switches::selected), switches);
+		ports(page.section(column, FormMessages.network_switchPorts, switches::selected).about(switches), switches);
 		pdus(page.section(column, FormMessages.network_pdus));
 		hosts(page.section(column, FormMessages.network_hosts));
 	}

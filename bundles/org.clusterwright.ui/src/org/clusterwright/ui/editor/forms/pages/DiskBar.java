@@ -29,7 +29,7 @@ import org.eclipse.swt.widgets.Event;
 
 /** A disk drawn to scale. A click or the arrow keys select a partition; what is too narrow for its text shows it as a tooltip. */
 final class DiskBar {
-	private static final int LINES = 4;
+	private static final int LINES = 2;
 	private static final int PAD = 3;
 	private static final int RIM = 5;
 	private static final RGB MOUNTED = new RGB(66, 133, 200);
@@ -51,7 +51,7 @@ final class DiskBar {
 		FormSection.wide(canvas);
 		GridData data = (GridData) canvas.getLayoutData();
 		data.grabExcessVerticalSpace = false;
-		data.heightHint = LINES * lineHeight() + 4 * PAD;
+		data.heightHint = LINES * lineHeight() + 3 * PAD + 2 * RIM;
 		data.widthHint = FormSection.characters(canvas, 60);
 		canvas.addListener(SWT.Paint, e -> paint(e.gc));
 		canvas.addListener(SWT.Resize, e -> canvas.redraw());
@@ -217,7 +217,9 @@ final class DiskBar {
 
 	private List<String> lines(Part part) {
 		String size = SizeTexts.of(part.sectors() * disk.sectorSize().value());
-		return part.partition().map(p -> List.of(String.valueOf(p.number()), size, use(p.design()))).orElseGet(() -> List.of("", FormMessages.storage_free, size));
+		return part.partition().map(p -> List.of(String.valueOf(p.number()),
+				use(p.design()).isEmpty() ? size : use(p.design())))
+				.orElseGet(() -> List.of( FormMessages.storage_free, size));
 	}
 
 	private static String use(Partition partition) {

@@ -56,14 +56,17 @@ public final class DrbdPage extends DesignFormPage {
 	protected void fill(Composite body) {
 		Composite left = column(body, 2);
 		resources(section(left, FormMessages.drbd_resources));
-		resource(section(left, FormMessages.drbd_resource, resources::selected));
-		hosts(section(left, FormMessages.drbd_hosts));
-		new OptionTable(section(left, FormMessages.drbd_options, resources::selected), "options", 7, true, ParameterRow::drbd);
+		new OptionTable(section(left, FormMessages.drbd_options, resources::selected).about(resources),
+				"options", 6, true, ParameterRow::drbd);
+		resource(section(left, FormMessages.drbd_resource, resources::selected).about(resources));
+		hosts(section(left, FormMessages.drbd_hosts).about(resources));
 		Composite right = column(body, 1);
-		common(section(right, FormMessages.drbd_common, this::drbd));
+		common(linked(section(right, FormMessages.drbd_common, this::drbd)));
 		policies(section(right, FormMessages.drbd_splitBrain, this::drbd));
 		startup(section(right, FormMessages.drbd_startup, this::drbd));
-		new OptionTable(section(right, FormMessages.drbd_commonOptions, this::drbd), "common-options", 9, true, ParameterRow::drbd);
+		new OptionTable(linked(section(right, FormMessages.drbd_commonOptions, this::drbd)),
+				"common-options", 9, true, ParameterRow::drbd);
+		offsets(section(right, FormMessages.drbd_columnMetaDisk, resources::selected).about(resources));
 	}
 
 	private Optional<ElementPath> drbd() {
@@ -130,6 +133,9 @@ public final class DrbdPage extends DesignFormPage {
 		section.text("device", FormMessages.drbd_device, of("device").derivedBy(replicated(r -> Optional.of(r.volume().device()))));
 		section.text("resource-meta-disk", FormMessages.drbd_metaDisk, of("meta-disk").derivedBy(replicated(r -> r.volume().disks().stream().findFirst().map(ReplicaDisk::metaDisk))));
 		section.fact("usable", FormMessages.drbd_usable, DrbdFacts::usable);
+	}
+
+	private static void offsets(FormSection section) {
 		section.note(FormMessages.drbd_offsetsNote);
 		section.fact("md-offset", FormMessages.drbd_metaOffset, (c, o) -> DrbdFacts.offset(c, o, DrbdSums::mdOffset));
 		section.fact("al-offset", FormMessages.drbd_logOffset, (c, o) -> DrbdFacts.offset(c, o, DrbdSums::alOffset));

@@ -83,20 +83,22 @@ public final class FencingPage extends DesignFormPage {
 	@Override
 	protected void fill(Composite body) {
 		Composite left = column(body, 1);
-		devices(section(left, FormMessages.fencing_devices));
-		device(section(left, FormMessages.fencing_device, devices::selected));
-		new OptionTable(section(left, FormMessages.fencing_parameters, devices::selected), "parameters", 8, true, o -> o instanceof FenceDevice d ? deviceRows(d) : List.of());
-		Composite right = column(body, 1);
-		nodes(section(right, FormMessages.fencing_nodes));
-		methods(section(right, FormMessages.fencing_methods));
-		call = section(right, FormMessages.fencing_call, this::selectedCall);
+		nodes(section(left, FormMessages.fencing_nodes));
+		methods(section(left, FormMessages.fencing_methods).about(nodes));
+		call = section(left, FormMessages.fencing_call, this::selectedCall).about(nodes);
 		call(call);
-		callMore = section(right, FormMessages.fencing_callParameters, this::selectedCall);
+		callMore = section(left, FormMessages.fencing_callParameters, this::selectedCall).about(nodes);
 		new OptionTable(callMore, "call-parameters", 4, true, o -> o instanceof FenceCall c ? ParameterRow.of(c) : List.of());
-		FormSection runs = section(right, FormMessages.fencing_runs);
+		Composite right = column(body, 1);
+		devices(section(right, FormMessages.fencing_devices));
+		device(section(right, FormMessages.fencing_device, devices::selected).about(devices));
+		new OptionTable(section(right, FormMessages.fencing_parameters, devices::selected).about(devices),
+				"parameters", 8, true, o -> o instanceof FenceDevice d ? deviceRows(d) : List.of());
+		Composite below = continuation(body);
+		FormSection runs = section(below, FormMessages.fencing_runs).about(nodes);
 		runs.note(FormMessages.fencing_runsNote);
 		calls = new CopyText(runs, "runs", 9);
-		FormSection byHand = section(right, FormMessages.fencing_tests);
+		FormSection byHand = section(below, FormMessages.fencing_tests).about(nodes);
 		byHand.note(FormMessages.fencing_testsNote);
 		tests = new CopyText(byHand, "tests", 11);
 	}

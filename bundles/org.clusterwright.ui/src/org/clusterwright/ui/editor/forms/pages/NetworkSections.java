@@ -53,13 +53,15 @@ final class NetworkSections {
 
 	static void fill(DesignFormPage page, Composite column) {
 		ElementTree networks = networks(page.section(column, FormMessages.network_networks));
-		network(page.section(column, FormMessages.network_network, networks::selected));
-		routes(page.section(column, FormMessages.network_routes, networks::selected), networks);
+		network(page.section(column, FormMessages.network_network, networks::selected).about(networks));
+		routes(page.section(column, FormMessages.network_routes, networks::selected).about(networks), networks);
 		ElementTree bonds = bonds(page.section(column, FormMessages.network_bonds));
 		// The parameters are those of the statement, which may be of several bonds.
 		Supplier<Optional<ElementPath>> group = () -> bonds.selectedElement().map(b -> ElementPath.of(b.eContainer()));
-		bond(page.section(column, FormMessages.network_bond, group));
-		new OptionTable(page.section(column, FormMessages.network_bondParameters, group), "bond-parameters", 4, false, o -> o instanceof Bonds b ? ParameterRow.of(b, BOND_FIELDS) : List.of());
+		bond(page.section(column, FormMessages.network_bond, group).about(bonds));
+		new OptionTable(page.section(column, FormMessages.network_bondParameters, group).about(bonds),
+				"bond-parameters", 4, false,
+				o -> o instanceof Bonds b ? ParameterRow.of(b, BOND_FIELDS) : List.of());
 	}
 
 	private static ElementTree networks(FormSection section) {

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.edits.NodeEdits;
+import org.clusterwright.core.facts.MissingMacs;
 import org.clusterwright.core.properties.ChildProperty;
 import org.clusterwright.core.properties.Derivation;
 import org.clusterwright.core.properties.FeatureProperty;
@@ -44,6 +45,7 @@ import org.clusterwright.ui.editor.forms.ElementTree;
 import org.clusterwright.ui.editor.forms.FormHost;
 import org.clusterwright.ui.editor.forms.FormMessages;
 import org.clusterwright.ui.editor.forms.FormSection;
+import org.clusterwright.ui.editor.forms.FormState;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.swt.widgets.Composite;
 
@@ -51,6 +53,9 @@ import org.eclipse.swt.widgets.Composite;
 public final class NodesPage extends DesignFormPage {
 	private ElementTree nodes;
 	private ElementActions nodeActions;
+	private FormSection macs;
+	/** Stays set, so that the table does not vanish under the last address that is typed. */
+	private boolean hasLackedMacs;
 
 	public NodesPage(FormHost editor) {
 		super(editor, FormArea.NETWORK, FormMessages.network_title);
@@ -60,15 +65,39 @@ public final class NodesPage extends DesignFormPage {
 	protected void fill(Composite body) {
 		Composite left = column(body, 1);
 		nodes(section(left, FormMessages.network_nodes));
-		FormSection node = section(left, FormMessages.network_node, nodes::selected);
-		node(node);
-		ElementTree nics = nics(section(left, FormMessages.network_nics, nodes::selected));
-		nic(section(left, FormMessages.network_nic, nics::selected));
-		psus(section(left, FormMessages.network_psus, nodes::selected));
+		ElementTree nics = nics(section(left, FormMessages.network_nics, nodes::selected).about(nodes));
+		node(section(left, FormMessages.network_node, nodes::selected).about(nodes));
+		nic(section(left, FormMessages.network_nic, nics::selected).about(nics));
+		psus(section(left, FormMessages.network_psus, nodes::selected).about(nodes));
 		Composite right = column(body, 1);
+		macs = section(right, FormMessages.network_macs);
+		macs(macs);
 		addresses(section(right, FormMessages.network_addresses));
 		NetworkSections.fill(this, right);
 		CablingSections.fill(this, right);
+	}
+
+	@Override
+	protected void refreshed(FormState state) {
+		if (macs.setShown(hasLackedMacs)) {
+			getManagedForm().reflow(true);
+		}
+	}
+
+	/** The NICs of all nodes, as the one place for what blocks an export. */
+	private void macs(FormSection section) {
+		ElementTree.table(section, "macs", 12, this::nicsToComplete,
+				ElementColumn.shown(FormMessages.network_columnNode, 12,
+						nic -> String.valueOf(((Node) nic.eContainer()).getName())),
+				ElementColumn.of(FormMessages.network_nic, 8, FeatureProperty.name()),
+				ElementColumn.of(FormMessages.network_columnMac, 18,
+						FeatureProperty.of(NIC__MAC).about(Code.NIC_WITHOUT_MAC)));
+	}
+
+	private List<Nic> nicsToComplete(FormState state) {
+		hasLackedMacs |= MissingMacs.in(state.findings().all()).isPresent();
+		return !hasLackedMacs ? List.of() : Statements.all(state.cluster(), Node.class).stream()
+				.flatMap(node -> Statements.all(node, Nic.class).stream()).toList();
 	}
 
 	private static Derivation ofNode(java.util.function.Function<EffectiveNode, Effective<?>> value) {
@@ -120,7 +149,7 @@ public final class NodesPage extends DesignFormPage {
 
 	private ElementTree nics(FormSection section) {
 		ElementTree nics = ElementTree.table(section, "nics", 7, s -> nicsOfSelected(), ElementColumn.of(FormMessages.forms_columnName, 8, FeatureProperty.name()),
-				ElementColumn.of(FormMessages.network_columnMac, 18, FeatureProperty.of(NIC__MAC).about(Code.NIC_WITHOUT_MAC)),
+				ElementColumn.of(FormMessages.network_columnMac, 18, FeatureProperty.of(NIC__MAC)),
 				ElementColumn.of(FormMessages.network_columnBond, 9, ReferenceProperty.of(NIC__BOND)),
 				ElementColumn.of(FormMessages.network_columnLink, 5, FeatureProperty.of(NIC__LINK).derivedBy(NodesPage::link)),
 				ElementColumn.of(FormMessages.network_columnSwitch, 10, ReferenceProperty.of(PLUGGED__SWITCH)),

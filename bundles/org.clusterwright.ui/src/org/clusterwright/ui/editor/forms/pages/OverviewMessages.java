@@ -36,14 +36,18 @@ public final class OverviewMessages extends NLS {
 	public static String overview_timezone;
 	public static String overview_expectedVotes;
 	public static String overview_fencing;
+	@Deprecated
 	public static String overview_findingLine;
+	@Deprecated
 	public static String overview_findings;
+	@Deprecated
 	public static String overview_findingsTip;
 	public static String overview_heuristics;
 	public static String overview_identity;
 	public static String overview_join;
 	public static String overview_keyfile;
 	public static String overview_multicast;
+	@Deprecated
 	public static String overview_noFindings;
 	public static String overview_noHeuristics;
 	public static String overview_overrideTime;
@@ -66,6 +70,7 @@ public final class OverviewMessages extends NLS {
 	public static String overview_rrp;
 	public static String overview_secauth;
 	public static String overview_skipUndefined;
+	@Deprecated
 	public static String overview_someFindings;
 	public static String overview_stack;
 	public static String overview_title;
@@ -75,6 +80,14 @@ public final class OverviewMessages extends NLS {
 	public static String overview_twoNode;
 	public static String overview_version;
 	public static String overview_votes;
+	public static String overview_survived;
+	public static String overview_notSurvived;
+	public static String overview_uncertain;
+	public static String overview_noPrediction;
+	public static String overview_allFailures;
+	public static String overview_next;
+	public static String overview_nextError;
+	public static String overview_nextMacs;
 
 	static {
 		initializeMessages("org.clusterwright.ui.editor.forms.pages.messages", OverviewMessages.class);

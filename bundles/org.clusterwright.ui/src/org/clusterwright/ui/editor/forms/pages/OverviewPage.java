@@ -30,7 +30,7 @@ import org.clusterwright.ui.editor.forms.OptionTable;
 import org.clusterwright.ui.migrate.MigrateHandler;
 import org.eclipse.swt.widgets.Composite;
 
-/** The cluster as a whole: its name, how it keeps quorum, its daemons' timings, and what is wrong with the design. */
+/** The cluster as a whole: its picture, what it survives and the next step; then its name, quorum and timings. */
 public final class OverviewPage extends DesignFormPage {
 	/** The parameters in sections that have a field. */
 	private static final Set<String> FIELDS = Set.of("cman.two-node", "cman.expected-votes", "cman.cluster-id", "cman.multicast", "cman.transport", "cman.port", "cman.keyfile", "totem.token",
@@ -41,7 +41,7 @@ public final class OverviewPage extends DesignFormPage {
 			"pacemaker.no-quorum-policy", "pacemaker.stonith-action", "pacemaker.stonith-timeout", "pacemaker.priority-fencing-delay", "resource-defaults.resource-stickiness",
 			"alerts.mail", "alerts.sender", "alerts.relay");
 
-	private FindingsTable findings;
+	private ClusterSummary summary;
 
 	public OverviewPage(FormHost editor) {
 		super(editor, FormArea.OVERVIEW, OverviewMessages.overview_title);
@@ -50,11 +50,11 @@ public final class OverviewPage extends DesignFormPage {
 	@Override
 	protected void fill(Composite body) {
 		Composite left = column(body, 1);
+		summary = new ClusterSummary(this, left);
 		cluster(section(left, OverviewMessages.overview_cluster));
 		quorum(section(left, OverviewMessages.overview_quorum));
 		identity(section(left, OverviewMessages.overview_identity));
 		Composite right = column(body, 1);
-		findings = new FindingsTable(section(right, OverviewMessages.overview_findings).tall());
 		totem(section(right, OverviewMessages.overview_totem));
 		fencing(section(right, OverviewMessages.overview_fencing));
 		quorumDisk(section(left, OverviewMessages.overview_quorumDisk));
@@ -168,6 +168,6 @@ public final class OverviewPage extends DesignFormPage {
 
 	@Override
 	protected void refreshed(FormState state) {
-		findings.show(state);
+		summary.show(state.snapshot());
 	}
 }

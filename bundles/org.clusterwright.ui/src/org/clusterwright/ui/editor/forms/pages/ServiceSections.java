@@ -92,7 +92,7 @@ final class ServiceSections {
 								.addOf(type, kind -> ServiceEdits.addSibling(beside, kind)))).removable()
 				.movable().move("nest", FormMessages.services_nest, e -> e.filter(ServiceResource.class::isInstance).isPresent(), e -> ServiceEdits.nest((ServiceResource) e))
 				.move("unnest", FormMessages.services_unnest, e -> e.filter(o -> o.eContainer() instanceof ServiceResource).isPresent(), e -> ServiceEdits.unnest((ServiceResource) e));
-		service = page.section(details, FormMessages.services_service, only(Service.class));
+		service = page.section(details, FormMessages.services_service, only(Service.class)).about(tree);
 		service.text("service-name", FormMessages.forms_name, FeatureProperty.name());
 		service.choice("service-domain", FormMessages.services_inDomain, ReferenceProperty.of(SERVICE__DOMAIN));
 		service.check("service-per-node", FormMessages.services_perNode, FeatureProperty.of(SERVICE__PER_NODE));
@@ -221,6 +221,7 @@ final class ServiceSections {
 	void showSections() {
 		chooseAgent.setVisible(tree.selectedElement().orElse(null) instanceof ServiceResource child
 				&& "agent".equals(child.getType()));
+		resource.setSubject(tree.selectedElement().map(ServiceSections::title));
 		parameters.setSubject(tree.selectedElement().map(ServiceSections::title));
 		vm.setSubject(tree.selectedElement().filter(VmService.class::isInstance).flatMap(ReferenceProperty.of(VM_SERVICE__GUEST)::written));
 		boolean changed = service.setShown(service.target().get().isPresent()) | vm.setShown(vm.target().get().isPresent()) | resource.setShown(resource.target().get().isPresent())
@@ -236,7 +237,8 @@ final class ServiceSections {
 				ElementColumn.of(FormMessages.services_columnType, 12, type(FeatureProperty.required(RESOURCE_DEFINITION__TYPE))),
 				ElementColumn.of(FormMessages.forms_columnName, 18, FeatureProperty.name()));
 		new ElementActions(definitions).add("add", FormMessages.forms_add, ServiceEdits::addDefinition).removable().movable();
-		definitionParameters = page.section(column, FormMessages.services_definitionParameters, definitions::selected);
+		definitionParameters = page.section(column, FormMessages.services_definitionParameters, definitions::selected)
+				.about(definitions);
 		new OptionTable(definitionParameters, "definition-parameters", 4, true, this::parameters);
 	}
 }

@@ -117,8 +117,8 @@ public final class ServicesPage extends DesignFormPage {
 			constraints(column);
 		}
 		domains(section(column, FormMessages.services_domains));
-		domainSections = List.of(section(column, FormMessages.services_domain, domains::selected),
-				section(column, FormMessages.services_members, domains::selected));
+		domainSections = List.of(section(column, FormMessages.services_domain, domains::selected).about(domains),
+				section(column, FormMessages.services_members, domains::selected).about(domains));
 		domain(domainSections.getFirst());
 		members(domainSections.getLast());
 		services.definitions(column);

@@ -86,19 +86,19 @@ public final class StoragePage extends DesignFormPage {
 
 	@Override
 	protected void fill(Composite body) {
-		Composite left = column(body, 1);
+		Composite left = column(body, 3);
 		disks(section(left, FormMessages.storage_disks));
-		disk = section(left, FormMessages.storage_disk, () -> selected(Disk.class));
-		disk(disk);
-		array = section(left, FormMessages.storage_array, () -> selected(RaidArray.class));
-		array(array);
-		arrayMore = section(left, FormMessages.storage_arrayParameters, () -> selected(RaidArray.class));
-		new OptionTable(arrayMore, "array-parameters", 5, false, o -> o instanceof RaidArray a ? ParameterRow.of(a, Set.of()) : List.of());
-		Composite right = column(body, 3);
-		partitions(section(right, FormMessages.storage_partitions));
-		FormSection partition = section(right, FormMessages.storage_partition, partitions::selected);
+		partitions(section(left, FormMessages.storage_partitions).about(disks));
+		FormSection partition = section(left, FormMessages.storage_partition, partitions::selected).about(partitions);
 		partition(partition);
-		FormSection arithmetic = section(right, FormMessages.storage_sums);
+		Composite right = column(body, 1);
+		disk = section(right, FormMessages.storage_disk, () -> selected(Disk.class)).about(disks);
+		disk(disk);
+		array = section(right, FormMessages.storage_array, () -> selected(RaidArray.class)).about(disks);
+		array(array);
+		arrayMore = section(right, FormMessages.storage_arrayParameters, () -> selected(RaidArray.class)).about(disks);
+		new OptionTable(arrayMore, "array-parameters", 5, false, o -> o instanceof RaidArray a ? ParameterRow.of(a, Set.of()) : List.of());
+		FormSection arithmetic = section(right, FormMessages.storage_sums, partitions::selected).about(partitions);
 		arithmetic.note(FormMessages.storage_sumsNote);
 		sums = new CopyText(arithmetic, "sums", 6);
 	}
@@ -167,11 +167,11 @@ public final class StoragePage extends DesignFormPage {
 	private static void disk(FormSection section) {
 		section.text("disk-name", FormMessages.forms_name, FeatureProperty.name());
 		section.text("size", FormMessages.storage_size, new DiskSizeProperty());
+		section.choice("label", FormMessages.storage_label, label());
 		section.choice("nominal-size", FormMessages.storage_nominalSize,
 				SettingProperty.of("nominal-size").derivedBy((c, o) -> Optional.of(PlannedDisk.isNominal((Disk) o))));
 		section.text("sector-size", FormMessages.storage_sectorSize,
 				FeatureProperty.of(DISK__SECTOR_SIZE).derivedBy((c, o) -> StorageFacts.planned(c, o).map(PlannedDisk::sectorSize)));
-		section.choice("label", FormMessages.storage_label, label());
 		section.text("disk-id", FormMessages.storage_id, SettingProperty.of("id"));
 		section.choice("shared", FormMessages.storage_shared, SettingProperty.of("shared").derivedBy((c, o) -> StorageFacts.planned(c, o).map(PlannedDisk::shared)));
 		section.text("wwid", FormMessages.storage_wwid, SettingProperty.of("wwid"));
@@ -234,18 +234,18 @@ public final class StoragePage extends DesignFormPage {
 	}
 
 	private void partition(FormSection section) {
+		section.text("amount", FormMessages.storage_amount, amount());
+		section.text("mount", FormMessages.storage_mount, FeatureProperty.of(PARTITION__MOUNT_POINT));
+		section.text("fs", FormMessages.storage_fs, FeatureProperty.of(PARTITION__FILE_SYSTEM));
 		section.text("number", FormMessages.storage_number, FeatureProperty.required(PARTITION__NUMBER));
 		section.where(p -> !isGpt() || p.eIsSet(PARTITION__KIND)).choice("kind", FormMessages.storage_kind, FeatureProperty.of(PARTITION__KIND)
 				.derivedBy(planned(p -> p.design().getKind() == p.kind() ? Effective.set(p.kind().getLiteral(), p.design(), PARTITION__KIND)
 						: Effective.derived(p.kind().getLiteral(), p.design(), "the partition's number"))));
-		section.text("amount", FormMessages.storage_amount, amount());
 		section.text("start", FormMessages.storage_start, start());
 		section.text("align", FormMessages.storage_align, FeatureProperty.of(PARTITION__ALIGNMENT));
 		section.text("type", FormMessages.storage_type, FeatureProperty.of(PARTITION__TYPE_CODE).derivedBy(planned(p -> p.typeCode().map(StorageFacts::typeName))));
 		section.check("boot", FormMessages.storage_boot, FeatureProperty.of(PARTITION__BOOT));
 		section.check("swap", FormMessages.storage_swap, FeatureProperty.of(PARTITION__SWAP));
-		section.text("mount", FormMessages.storage_mount, FeatureProperty.of(PARTITION__MOUNT_POINT));
-		section.text("fs", FormMessages.storage_fs, FeatureProperty.of(PARTITION__FILE_SYSTEM));
 		section.text("partition-label", FormMessages.storage_partitionLabel, FeatureProperty.of(PARTITION__LABEL));
 		section.text("note", FormMessages.storage_note, SettingProperty.of("note"));
 		section.fact("end", FormMessages.storage_end, StorageFacts::end);

@@ -71,13 +71,15 @@ public final class VolumesPage extends DesignFormPage {
 	protected void fill(Composite body) {
 		Composite left = column(body, 3);
 		tree(section(left, FormMessages.volumes_tree));
-		volume = section(left, FormMessages.volumes_volume, this::selectedVolume);
+		volume = section(left, FormMessages.volumes_volume, this::selectedVolume).about(tree);
 		volume(volume);
-		volumeMore = section(left, FormMessages.volumes_volumeParameters, this::selectedVolume);
+		volumeMore = section(left, FormMessages.volumes_volumeParameters, this::selectedVolume).about(tree);
 		new OptionTable(volumeMore, "volume-parameters", 5, false, o -> o instanceof Block b ? ParameterRow.of(b, VOLUME_FIELDS) : List.of());
 		Composite right = column(body, 1);
-		group(section(right, FormMessages.volumes_group, this::selectedGroup));
-		new OptionTable(section(right, FormMessages.volumes_groupParameters, this::selectedGroup), "group-parameters", 4, false,
+		group(section(right, FormMessages.volumes_group, this::selectedGroup)
+				.about(tree, VolumeEdits::groupOf));
+		new OptionTable(section(right, FormMessages.volumes_groupParameters, this::selectedGroup)
+				.about(tree, VolumeEdits::groupOf), "group-parameters", 4, false,
 				o -> o instanceof Block b ? ParameterRow.of(b, GROUP_FIELDS) : List.of());
 		FormSection lvm = section(right, FormMessages.volumes_lvm);
 		lvm.note(FormMessages.volumes_lvmNote);

@@ -1,0 +1,113 @@
+package org.clusterwright.ui.tests;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.clusterwright.core.diagram.Scene;
+import org.clusterwright.core.plan.FileRef;
+import org.clusterwright.ui.diagram.PicturePage;
+import org.clusterwright.ui.editor.DesignEditor;
+import org.clusterwright.ui.preview.GeneratedPane;
+import org.clusterwright.ui.problems.DesignBuilder;
+import org.eclipse.core.resources.IMarker;
+import org.eclipse.jface.text.Region;
+import org.eclipse.swt.SWT;
+import org.eclipse.swt.widgets.Button;
+import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Control;
+import org.eclipse.swt.widgets.Event;
+import org.eclipse.swt.widgets.Link;
+import org.eclipse.swt.widgets.Text;
+import org.eclipse.swt.widgets.Tree;
+import org.eclipse.ui.IPageLayout;
+import org.eclipse.ui.forms.widgets.Section;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What the editor shows without being asked. */
+class FirstSightTest {
+	@AfterEach
+	void closeDesign() {
+		Workbench.closeEditors();
+	}
+
+	@Test
+	void aSmallWindowHasTheCommonThingsInSight() throws Exception {
+		FormWalk.with(1280, 800, 1, () -> {
+			DesignEditor editor = assertDoesNotThrow(() -> FormWalk.open(Workbench.tutorialText()));
+			Workbench.shownBeside(editor);
+			for (String id : List.of("overview.next", "storage.partitions", "drbd.options", "fencing.methods")) {
+				Composite form = FormWalk.show(editor, id.substring(0, id.indexOf('.')));
+				Idle.await();
+				assertTrue(editor.isBesideOpen());
+				assertTrue(form.getSize().x >= 0.45 * 1280, id + " has " + form.getSize());
+				Control control = Workbench.find(Control.class, id);
+				int bottom = form.getDisplay().map(control.getParent(), form, control.getLocation()).y
+						+ control.getSize().y;
+				assertTrue(bottom <= form.getSize().y, id + " ends at " + bottom + " of " + form.getSize());
+			}
+			editor.setActivePage(PicturePage.ID);
+			Workbench.await(() -> Pictures.look().isPresent(), "no diagram");
+			Pictures.choose("NETWORK");
+			Pictures.box("psu1");
+			Pictures.choose("STORAGE");
+			Pictures.box("r0");
+			Scene scene = (Scene) Pictures.canvas().getData("org.clusterwright.scene");
+			assertTrue(Pictures.canvas().getClientArea().contains(Pictures.pixel(0, 0)));
+			assertTrue(Pictures.canvas().getClientArea().contains(Pictures.pixel(scene.width(), scene.height())));
+		});
+	}
+
+	@Test
+	void titlesAndTheGeneratedFileFollowTheSelection() throws Exception {
+		DesignEditor editor = FormWalk.open(Workbench.tutorialText());
+		GeneratedPane pane = Workbench.shownBeside(editor);
+		Composite form = FormWalk.show(editor, "drbd");
+		Clicks.select("drbd.resources", "r1");
+		form.notifyListeners(SWT.KeyDown, new Event());
+		editor.selectedRegion().orElseThrow().set(new Region(editor.document().get().indexOf("resource r1"), 0));
+		Workbench.await(() -> pane.chosen().orElseThrow().path().endsWith("/r1.res"), () -> "shows " + pane.chosen());
+		Workbench.await(() -> Workbench.all(Section.class, form).stream()
+				.anyMatch(section -> section.getText().equals("Resource options: r1")), "no title names r1");
+		FileRef chosen = new FileRef("an-node02", "/etc/hosts");
+		pane.select(chosen);
+		editor.document().replace(0, 0, "// more\n");
+		Idle.await();
+		assertEquals(chosen, pane.chosen().orElseThrow());
+	}
+
+	@Test
+	void missingMacsAreOneProblemWithOnePlace() throws Exception {
+		DesignEditor editor = FormWalk.open(Workbench.tutorialText().replaceAll(" mac [0-9A-Fa-f:]{17}", ""));
+		FormWalk.show(editor, "overview");
+		assertTrue(Workbench.find(Link.class, "overview.failures").getText().startsWith("Survives: "));
+		Idle.await();
+		IMarker[] markers = editor.file().orElseThrow().findMarkers(DesignBuilder.MARKER, true, 0);
+		assertEquals(List.of("Export is blocked: 12 NICs need a MAC address, or a predictable name such as eno1"),
+				Stream.of(markers).map(marker -> marker.getAttribute(IMarker.MESSAGE, ""))
+						.filter(message -> message.contains("MAC")).toList());
+		Event click = new Event();
+		click.text = "problem";
+		Workbench.find(Link.class, "overview.next").notifyListeners(SWT.Selection, click);
+		Tree macs = Workbench.find(Tree.class, "network.macs");
+		Idle.await();
+		Control cell = macs.getDisplay().getFocusControl();
+		assertEquals(macs, cell.getParent());
+		Composite form = Workbench.find(Composite.class, "network.form");
+		assertTrue(form.getClientArea().contains(macs.getDisplay().map(cell, form, 0, 0)), "out of sight");
+		assertEquals(12, macs.getItemCount());
+	}
+
+	@Test
+	void aNoticeGoesWhenAnotherViewIsUsed() throws Exception {
+		FormWalk.show(FormWalk.open(Workbench.tutorialText()), "network");
+		Workbench.find(Button.class, "network.psus.add").notifyListeners(SWT.Selection, new Event());
+		Workbench.await(() -> Workbench.look(Text.class, "notice.text").isPresent(), "no notice");
+		Workbench.page().showView(IPageLayout.ID_PROBLEM_VIEW);
+		assertTrue(Workbench.look(Text.class, "notice.text").isEmpty());
+	}
+}
