@@ -56,24 +56,24 @@
   <extension point="org.eclipse.ui.menus">
     <menuContribution locationURI="menu:org.eclipse.ui.main.menu?after=org.clusterwright.ui.design">
       <menu id="org.clusterwright.remote.ui.menu" label="%menu.cluster">
-        <command commandId="org.clusterwright.remote.ui.connectToCluster"/>
+        <command commandId="org.clusterwright.remote.ui.connectToCluster" mnemonic="n"/>
         <separator name="design" visible="true"/>
-        <command commandId="org.clusterwright.remote.ui.connectAll"/>
-        <command commandId="org.clusterwright.remote.ui.disconnectAll"/>
+        <command commandId="org.clusterwright.remote.ui.connectAll" mnemonic="A"/>
+        <command commandId="org.clusterwright.remote.ui.disconnectAll" mnemonic="i"/>
         <separator name="open" visible="true"/>
-        <command commandId="org.clusterwright.remote.ui.openTerminal"/>
-        <command commandId="org.clusterwright.remote.ui.openLog"/>
-        <command commandId="org.clusterwright.remote.ui.openStatus"/>
+        <command commandId="org.clusterwright.remote.ui.openTerminal" mnemonic="T"/>
+        <command commandId="org.clusterwright.remote.ui.openLog" mnemonic="L"/>
+        <command commandId="org.clusterwright.remote.ui.openStatus" mnemonic="S"/>
         <separator name="additions" visible="true"/>
         <separator name="practice" visible="true"/>
         <command commandId="org.clusterwright.remote.ui.practice.start"/>
-        <command commandId="org.clusterwright.remote.ui.practice.stop"/>
+        <command commandId="org.clusterwright.remote.ui.practice.stop" mnemonic="P"/>
         <separator name="place" visible="true"/>
-        <command commandId="org.clusterwright.remote.ui.site" style="radio"/>
-        <command commandId="org.clusterwright.remote.ui.practice" style="radio"/>
-        <command commandId="org.clusterwright.remote.ui.practiceFile"/>
+        <command commandId="org.clusterwright.remote.ui.site" mnemonic="e" style="radio"/>
+        <command commandId="org.clusterwright.remote.ui.practice" mnemonic="c" style="radio"/>
+        <command commandId="org.clusterwright.remote.ui.practiceFile" mnemonic="h"/>
         <separator name="host" visible="true"/>
-        <command commandId="org.clusterwright.remote.ui.addHost"/>
+        <command commandId="org.clusterwright.remote.ui.addHost" mnemonic="o"/>
       </menu>
     </menuContribution>
     <menuContribution locationURI="toolbar:org.clusterwright.remote.ui.cluster">
@@ -84,43 +84,43 @@
       <command commandId="org.clusterwright.remote.ui.openLog"/>
     </menuContribution>
     <menuContribution locationURI="menu:org.clusterwright.remote.ui.cluster">
-      <command commandId="org.clusterwright.remote.ui.site" style="radio"/>
-      <command commandId="org.clusterwright.remote.ui.practice" style="radio"/>
-      <command commandId="org.clusterwright.remote.ui.practiceFile"/>
+      <command commandId="org.clusterwright.remote.ui.site" mnemonic="e" style="radio"/>
+      <command commandId="org.clusterwright.remote.ui.practice" mnemonic="c" style="radio"/>
+      <command commandId="org.clusterwright.remote.ui.practiceFile" mnemonic="h"/>
       <separator name="host" visible="true"/>
-      <command commandId="org.clusterwright.remote.ui.addHost"/>
+      <command commandId="org.clusterwright.remote.ui.addHost" mnemonic="o"/>
     </menuContribution>
     <menuContribution locationURI="popup:org.clusterwright.remote.ui.cluster?after=open">
-      <command commandId="org.clusterwright.remote.ui.openTerminal"/>
-      <command commandId="org.clusterwright.remote.ui.openLog"/>
-      <command commandId="org.clusterwright.remote.ui.openStatus"/>
+      <command commandId="org.clusterwright.remote.ui.openTerminal" mnemonic="T"/>
+      <command commandId="org.clusterwright.remote.ui.openLog" mnemonic="L"/>
+      <command commandId="org.clusterwright.remote.ui.openStatus" mnemonic="S"/>
     </menuContribution>
     <menuContribution locationURI="popup:org.clusterwright.remote.ui.cluster?after=connect">
-      <command commandId="org.clusterwright.remote.ui.connect"/>
-      <command commandId="org.clusterwright.remote.ui.disconnect"/>
+      <command commandId="org.clusterwright.remote.ui.connect" mnemonic="C"/>
+      <command commandId="org.clusterwright.remote.ui.disconnect" mnemonic="D"/>
     </menuContribution>
     <menuContribution locationURI="popup:org.clusterwright.remote.ui.cluster?after=host">
-      <command commandId="org.clusterwright.remote.ui.hostSettings"/>
-      <command commandId="org.clusterwright.remote.ui.addHost"/>
-      <command commandId="org.clusterwright.remote.ui.removeHost"/>
+      <command commandId="org.clusterwright.remote.ui.hostSettings" mnemonic="H"/>
+      <command commandId="org.clusterwright.remote.ui.addHost" mnemonic="o"/>
+      <command commandId="org.clusterwright.remote.ui.removeHost" mnemonic="R"/>
     </menuContribution>
     <menuContribution locationURI="popup:org.clusterwright.ui.outline?endof=additions">
       <separator name="org.clusterwright.remote.ui.open" visible="true"/>
-      <command commandId="org.clusterwright.remote.ui.openTerminal"/>
-      <command commandId="org.clusterwright.remote.ui.openLog"/>
-      <command commandId="org.clusterwright.remote.ui.openStatus"/>
+      <command commandId="org.clusterwright.remote.ui.openTerminal" mnemonic="T"/>
+      <command commandId="org.clusterwright.remote.ui.openLog" mnemonic="L"/>
+      <command commandId="org.clusterwright.remote.ui.openStatus" mnemonic="S"/>
     </menuContribution>
     <menuContribution locationURI="popup:org.clusterwright.ui.picture?after=additions">
-      <command commandId="org.clusterwright.remote.ui.openTerminal"/>
-      <command commandId="org.clusterwright.remote.ui.openLog"/>
-      <command commandId="org.clusterwright.remote.ui.openStatus"/>
+      <command commandId="org.clusterwright.remote.ui.openTerminal" mnemonic="T"/>
+      <command commandId="org.clusterwright.remote.ui.openLog" mnemonic="L"/>
+      <command commandId="org.clusterwright.remote.ui.openStatus" mnemonic="S"/>
     </menuContribution>
     <menuContribution locationURI="popup:#TextEditorContext?endof=additions">
       <menu id="org.clusterwright.remote.ui.onNode" label="%menu.onNode">
         <visibleWhen><reference definitionId="org.clusterwright.ui.designIsEdited"/></visibleWhen>
-        <command commandId="org.clusterwright.remote.ui.openTerminal"/>
-        <command commandId="org.clusterwright.remote.ui.openLog"/>
-        <command commandId="org.clusterwright.remote.ui.openStatus"/>
+        <command commandId="org.clusterwright.remote.ui.openTerminal" mnemonic="T"/>
+        <command commandId="org.clusterwright.remote.ui.openLog" mnemonic="L"/>
+        <command commandId="org.clusterwright.remote.ui.openStatus" mnemonic="S"/>
       </menu>
     </menuContribution>
   </extension>
@@ -376,7 +376,7 @@
   </extension>
   <extension point="org.eclipse.ui.menus">
     <menuContribution locationURI="menu:org.clusterwright.remote.ui.menu?endof=open">
-      <command commandId="org.clusterwright.remote.ui.showResources"/>
+      <command commandId="org.clusterwright.remote.ui.showResources" mnemonic="w"/>
     </menuContribution>
   </extension>
 
@@ -389,6 +389,9 @@
     <command id="org.clusterwright.remote.ui.planChanges" name="%command.planChanges"
         description="%command.planChanges.description" categoryId="org.clusterwright.remote.ui.operate"
         defaultHandler="org.clusterwright.remote.ui.changes.PlanChangesHandler"/>
+    <command id="org.clusterwright.remote.ui.showDrift" name="%command.showDrift"
+        description="%command.showDrift.description" categoryId="org.clusterwright.remote.ui.operate"
+        defaultHandler="org.clusterwright.remote.ui.changes.ShowDriftHandler"/>
   </extension>
   <extension point="org.eclipse.ui.commandImages">
     <image commandId="org.clusterwright.remote.ui.planChanges" icon="icons/changes.svg"/>
@@ -399,7 +402,8 @@
   </extension>
   <extension point="org.eclipse.ui.menus">
     <menuContribution locationURI="menu:org.clusterwright.remote.ui.menu?endof=additions">
-      <command commandId="org.clusterwright.remote.ui.planChanges"/>
+      <command commandId="org.clusterwright.remote.ui.planChanges" mnemonic="g"/>
+      <command commandId="org.clusterwright.remote.ui.showDrift" mnemonic="D"/>
     </menuContribution>
     <menuContribution locationURI="toolbar:org.clusterwright.ui.toolbar?after=org.clusterwright.ui.exportBundles">
       <command commandId="org.clusterwright.remote.ui.planChanges"/>
@@ -424,8 +428,8 @@
   </extension>
   <extension point="org.eclipse.ui.menus">
     <menuContribution locationURI="menu:org.clusterwright.remote.ui.menu?endof=additions">
-      <command commandId="org.clusterwright.remote.ui.support"/>
-      <command commandId="org.clusterwright.remote.ui.supportFromFiles"/>
+      <command commandId="org.clusterwright.remote.ui.support" mnemonic="u"/>
+      <command commandId="org.clusterwright.remote.ui.supportFromFiles" mnemonic="f"/>
     </menuContribution>
   </extension>
 
@@ -447,7 +451,7 @@
       <command commandId="org.clusterwright.remote.ui.test" mode="FORCE_TEXT"/>
     </menuContribution>
     <menuContribution locationURI="menu:org.clusterwright.remote.ui.menu?endof=additions">
-      <command commandId="org.clusterwright.remote.ui.test"/>
+      <command commandId="org.clusterwright.remote.ui.test" mnemonic="R"/>
     </menuContribution>
   </extension>
   <extension point="org.eclipse.ui.startup">

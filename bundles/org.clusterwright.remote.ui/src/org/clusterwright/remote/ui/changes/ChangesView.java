@@ -51,6 +51,7 @@ public final class ChangesView extends ViewPart {
 	private CTabFolder tabs;
 	private ChangesPage planPage;
 	private ChangesPage progressPage;
+	private ChangesPage driftPage;
 	private ChangesPage historyPage;
 	/** Null while the window has no design with a file. */
 	private Changes changes;
@@ -78,7 +79,7 @@ public final class ChangesView extends ViewPart {
 		GridDataFactory.fillDefaults().grab(true, true).applyTo(tabs);
 		planPage = add(Messages.tabPlan, new PlanPage(this, tabs, buttons));
 		progressPage = add(Messages.tabProgress, new ProgressPage(this, tabs, buttons));
-		add(Messages.tabDrift, new DriftPage(this, tabs, buttons));
+		driftPage = add(Messages.tabDrift, new DriftPage(this, tabs, buttons));
 		historyPage = add(Messages.tabHistory, new HistoryPage(this, tabs, buttons));
 		cancel = Widgets.button(buttons, "changes.cancel", Messages.buttonCancel, () -> changes.cancel());
 		tabs.setSelection(0);
@@ -181,6 +182,10 @@ public final class ChangesView extends ViewPart {
 
 	void showProgress() {
 		show(progressPage);
+	}
+
+	void showDrift() {
+		show(driftPage);
 	}
 
 	void showHistory() {

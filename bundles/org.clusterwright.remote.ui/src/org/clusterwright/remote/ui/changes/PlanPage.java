@@ -51,6 +51,8 @@ final class PlanPage extends ChangesPage {
 		Widgets.identify(steps, "changes.steps", Messages.nameSteps);
 		steps.addListener(SWT.Selection, e -> showStep());
 		detail = new StepDetail(body, this::openLine);
+		// The lines of a diff are longer and more than those of the steps.
+		body.setWeights(2, 3);
 		steps.addListener(SWT.DefaultSelection, e -> detail.openSelectedLine());
 	}
 

@@ -16,7 +16,7 @@ import org.eclipse.swt.widgets.TableItem;
 
 /** A step's effect and diff, beside the lines of the design that are behind it. */
 final class StepDetail {
-	private static final int WIDE_CHARACTERS = 80;
+	private static final int WIDE_CHARACTERS = 160;
 
 	private final SashForm parts;
 	private final StyledText diff;
@@ -42,7 +42,7 @@ final class StepDetail {
 		parts.setOrientation(isWide ? SWT.HORIZONTAL : SWT.VERTICAL);
 		int height = Math.max(2, parts.getSize().y);
 		int needed = Math.clamp(WrappedCells.height(lines, parts.getSize().x) + 2L * parts.getSashWidth(), 1,
-				height / 2);
+				Math.max(1, height / 3));
 		parts.setWeights(isWide ? new int[] {3, 2} : new int[] {height - needed, needed});
 	}
 

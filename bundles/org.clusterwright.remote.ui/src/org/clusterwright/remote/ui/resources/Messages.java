@@ -74,6 +74,8 @@ public final class Messages extends NLS {
 	public static String typeNameOutage;
 	public static String unknown;
 	public static String without;
+	public static String showLog;
+	public static String showInDesign;
 
 	static {
 		NLS.initializeMessages("org.clusterwright.remote.ui.resources.messages", Messages.class);

@@ -13,6 +13,9 @@ import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.dsl.ide.ElementsInText;
+import org.clusterwright.model.findings.Place;
+import org.clusterwright.model.stack.ManagedService;
 import org.clusterwright.remote.ui.changes.Changes;
 import org.clusterwright.remote.ui.changes.Widgets;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
@@ -22,6 +25,8 @@ import org.clusterwright.remote.ui.console.GuestCommand;
 import org.clusterwright.remote.ui.resources.FollowedResources.Reading;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
+import org.eclipse.core.commands.common.CommandException;
+import org.eclipse.core.runtime.ILog;
 import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -36,7 +41,10 @@ import org.eclipse.swt.widgets.Link;
 import org.eclipse.swt.widgets.Menu;
 import org.eclipse.swt.widgets.MenuItem;
 import org.eclipse.ui.IPartListener2;
+import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.IWorkbenchPartReference;
+import org.eclipse.ui.PlatformUI;
+import org.eclipse.ui.handlers.IHandlerService;
 import org.eclipse.ui.part.ViewPart;
 
 /** What runs where on the cluster of the window's design, and the actions on it. It asks only while it is visible. */
@@ -197,21 +205,50 @@ public final class ResourcesView extends ViewPart {
 
 	private void fill(Menu menu) {
 		Stream.of(menu.getItems()).forEach(MenuItem::dispose);
-		for (Request request : actions()) {
-			MenuItem item = new MenuItem(menu, SWT.PUSH);
-			item.setText(ActionLabels.of(request));
-			item.addListener(SWT.Selection, e -> open(request));
-		}
+		actions().forEach(request -> item(menu, ActionLabels.of(request), () -> open(request)));
+		tree.selected().ifPresent(row -> {
+			new MenuItem(menu, SWT.SEPARATOR);
+			item(menu, Messages.showLog, this::showLog);
+			place(row).ifPresent(place -> item(menu, Messages.showInDesign, () -> showInDesign(place)));
+		});
 		tree.selected().flatMap(this::guest).ifPresent(guest -> {
 			LiveCluster cluster = resources.cluster();
 			new MenuItem(menu, SWT.SEPARATOR);
 			for (GuestCommand command : GuestCommand.values()) {
-				MenuItem item = new MenuItem(menu, SWT.PUSH);
-				item.setText(command.label());
-				item.addListener(SWT.Selection,
-						e -> snapshot().ifPresent(design -> command.open(getSite().getPage(), cluster, design, guest)));
+				item(menu, command.label(), () -> snapshot()
+						.ifPresent(design -> command.open(getSite().getPage(), cluster, design, guest)));
 			}
 		});
+	}
+
+	private static void item(Menu menu, String label, Runnable action) {
+		MenuItem item = new MenuItem(menu, SWT.PUSH);
+		item.setText(label);
+		item.addListener(SWT.Selection, e -> action.run());
+	}
+
+	private void showLog() {
+		try {
+			getSite().getService(IHandlerService.class).executeCommand("org.clusterwright.remote.ui.openLog", null);
+		} catch (CommandException e) {
+			ILog.of(ResourcesView.class).error("the logs cannot be shown", e);
+		}
+	}
+
+	/** Operate has no room for an editor. */
+	private void showInDesign(Place place) {
+		IWorkbenchPage page = getSite().getPage();
+		Optional<OpenDesign> design = ActiveDesign.in(page);
+		page.setPerspective(PlatformUI.getWorkbench().getPerspectiveRegistry()
+				.findPerspectiveWithId("org.clusterwright.rcp.cluster"));
+		design.ifPresent(shown -> shown.reveal(place));
+	}
+
+	/** Where the design has the service of a row. */
+	private Optional<Place> place(ResourceRow row) {
+		return snapshot().flatMap(shown -> shown.effective().stream().map(ManagedService::all).flatMap(List::stream)
+				.filter(managed -> managed.name().equals(row.name())).findFirst()
+				.flatMap(managed -> ElementsInText.place(managed.service().design(), shown.design().text())));
 	}
 
 	/** The name of the guest that a row stands for. clustat names no agent, and calls a guest {@code vm:NAME}. */
