@@ -24,6 +24,8 @@ public class Application implements IApplication {
 		System.setProperty("java.awt.headless", "true");
 		// A library of the RPM export would say that nobody reads its log. What would lead it to one (SPI Fly) costs a twentieth of each start.
 		System.setProperty("slf4j.internal.verbosity", "ERROR");
+		// By default, disabled icons are light gray, which in the dark theme is brighter than the enabled ones.
+		System.setProperty("org.eclipse.swt.image.disablement", "desaturated");
 		Display.setAppName(NAME);
 		Display display = PlatformUI.createDisplay();
 		try {
