@@ -28,6 +28,8 @@ public final class LogSecrets {
 	private static final List<Pattern> PATTERNS = List.of(
 			// Password x as an option, or said in words
 			Pattern.compile("(?i)(--?(?:password|passwd|passphrase|secret|community)[ =])" + VALUE),
+			// The iSCSITarget agent logs what targetcli says, which escapes nothing between its quotes.
+			Pattern.compile("(?i)(password is )(now .*)"),
 			Pattern.compile("(?i)((?:password|passphrase) (?:is|was) |auth[-_]key )" + VALUE),
 			Pattern.compile("(?i)(\\becho )" + VALUE + "(?=\\s{0,3}\\|\\s{0,3}(?:ch)?passwd)"),
 			// fence_ipmilan -a 10.0.0.1 -l admin -p x, ipmitool -P x

@@ -20,6 +20,8 @@ class LogSecretsTest {
 				"COMMAND=/usr/sbin/crm_resource -r f --set-parameter password --parameter-value S3cr3t",
 				"pcs cluster auth an-node02 -u hacluster -p S3cr3t",
 				"mysql -uroot -pS3cr3t db",
+				"iSCSITarget(target)[13664]: INFO: Parameter password is now 'S3cr3t'.",
+				"iSCSITarget(target)[13664]: INFO: Parameter mutual_password is now 'it's S3cr3t'.",
 				"{\"password\": \"S3cr3t\", \"token\":\"S3cr3t\"}",
 				"AWS_SECRET_ACCESS_KEY=S3cr3t IPMI_PASSWORD=S3cr3t",
 				"echo S3cr3t | passwd --stdin root",
