@@ -154,7 +154,8 @@ final class AnswerPage extends WizardPage {
 		Optional<NewDesignReview.Remark> worst = remark(Severity.ERROR, t -> t == topic)
 				.or(() -> remark(Severity.ERROR, t -> true))
 				.or(() -> remark(Severity.WARNING, t -> t == topic))
-				.or(() -> remark(Severity.INFO, t -> t == topic && t == Question.Topic.CLUSTER));
+				.or(() -> model.draft().untested().filter(line -> topic == Question.Topic.CLUSTER).map(
+						line -> new NewDesignReview.Remark(Severity.INFO, line, Optional.empty(), Optional.empty())));
 		String message = worst.map(r -> r.severity() == Severity.ERROR ? r.withPath() : r.message()).orElse(null);
 		// Each message makes the dialog lay out all its pages.
 		if (!Objects.equals(message, getMessage())) {
