@@ -6,12 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.setup.BuildStep.Handling;
 import org.clusterwright.formats.setup.BuildStep.Phase;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.clusterwright.model.stack.pacemaker.Distribution;
+import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.model.stack.pacemaker.MailAlerts;
 import org.clusterwright.model.stack.pacemaker.Sbd;
 
@@ -24,6 +27,9 @@ record AgentSteps(EffectiveCluster cluster, List<BuildStep> steps) {
 		addPasswordScripts();
 		MailAlerts.of(cluster).ifPresent(this::addMail);
 		addAlertAgents();
+		if (Locking.isNeeded(cluster) && Distribution.of(cluster.stack().name()).pacemaker() >= 3) {
+			addLockManagerAgent();
+		}
 		if (Sbd.isUsed(cluster)) {
 			steps.add(new BuildStep(BuildSteps.SBD, Phase.SERVICES, Handling.CHECK, cluster.nodes(), "SBD")
 					.withTest("systemctl --quiet is-enabled sbd 2> /dev/null || exit 1"));
@@ -42,6 +48,21 @@ record AgentSteps(EffectiveCluster cluster, List<BuildStep> steps) {
 			steps.add(step.withCommands(tests.stream().map(test -> test + " && echo ok").toArray(String[]::new))
 					.withTest(String.join(" && ", tests)));
 		}
+	}
+
+	/** A link, unlike another agent in dlm.conf, also takes effect while dlm_controld runs or already waits. */
+	private void addLockManagerAgent() {
+		steps.add(step("dlm-fencing", Handling.RUN, "Fencing for the lock manager")
+				.withText("`dlm_stonith` looks for Pacemaker 3's library under the name that it had in Pacemaker 2. "
+						+ "Without this link, `dlm` never learns that a lost node was fenced, and GFS2 and shared "
+						+ "volume groups hang for good.")
+				.withCommands("for library in /usr/lib/*/libstonithd.so.56; do [ -e \"${library%.56}.26\" ] "
+						+ "|| ln -s libstonithd.so.56 \"${library%.56}.26\"; done")
+				.withTest("""
+						[ -f /usr/sbin/dlm_stonith ] || exit 1
+						set -- /usr/lib/*/libstonithd.so.26
+						[ -e "$1" ] || ! grep -qF libstonithd.so.26 /usr/sbin/dlm_stonith
+						"""));
 	}
 
 	private void addPasswordScripts() {

@@ -17,6 +17,8 @@ import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.formats.setup.BuildStep;
+import org.clusterwright.formats.setup.BuildSteps;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -105,6 +107,24 @@ class NewNodeWorkTest {
 				SBD_DEVICE="/dev/disk/by-id/virtio-sbd"
 				SBD_OPTS="-n node2.example.com"
 				""", site.query("node2", "grep . /etc/default/sbd").output());
+	}
+
+	/** The names are those of Debian 13's dlm-controld 4.3.0-3 and Pacemaker 3.0.0. */
+	@Test
+	void theLockManagerGetsTheLibraryThatItAsksFor() throws IOException {
+		Design design = design("gfs2");
+		BuildStep step = BuildSteps.of(design.cluster()).find("dlm-fencing").orElseThrow();
+		String test = step.test().replace("/usr/", "/var/");
+		String link = step.commands().getFirst().replace("/usr/", "/var/");
+		PrivateNode node = new PrivateNode(root, design);
+		assertEquals(1, node.run(test).exit());
+		node.write("/var/lib/x86_64-linux-gnu/libstonithd.so.56", "Pacemaker 3");
+		node.write("/var/sbin/dlm_stonith", "\0libstonithd.so.56\0");
+		assertEquals(0, node.run(test).exit());
+		node.write("/var/sbin/dlm_stonith", "\0libstonithd.so.26\0");
+		assertEquals(1, node.run(test).exit());
+		node.run("set -e\n" + link + "\n" + link + "\n" + test).assertOk();
+		assertEquals("Pacemaker 3", node.run("cat /var/lib/*/libstonithd.so.26").output());
 	}
 
 	@Test

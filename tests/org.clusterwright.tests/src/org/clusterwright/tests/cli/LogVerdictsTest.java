@@ -76,6 +76,13 @@ class LogVerdictsTest {
 		}
 	}
 
+	@Test
+	void aFencingDoesNotEndTheWaitOfALockManagerThatCannotLearnOfIt() {
+		String folder = Designs.root().resolve("testdata/incidents/dlm-no-library").toString();
+		String verdict = objects("verdict", folder).getLast().toString();
+		assertTrue(verdict.contains("libstonithd.so.26") && verdict.contains("do not show that it ended"), verdict);
+	}
+
 	/** Nine faults within a quarter of an hour, on one practice cluster. */
 	@Test
 	void oneIncidentDoesNotExplainTheNext() {

@@ -65,6 +65,7 @@ class StackRoomsTest {
 			// The steps and the drift of a Pacemaker cluster.
 			"apply.plan.CorosyncSteps", "apply.plan.LiveCib", "apply.plan.Membership", "apply.plan.NodeOutages", "apply.plan.NodeSetup", "apply.plan.ResourceSteps",
 			"formats.setup", "apply.plan.BuildObstacles", "apply.plan.BuildProbe",
+			"apply.plan.QuorumCertificates", "apply.plan.SbdSteps",
 			"apply.drift.Failover", "apply.job.RollingUpdate", "apply.job.Startup");
 	/** Many enums have an OTHER, so that one counts only with its class. */
 	private static final String CONSTANT = "(?:StackName\\.|Distribution\\.|(?!OTHER))(?:" + String.join("|", StackName.all()).toUpperCase(Locale.ROOT) + ")\\b";
