@@ -81,6 +81,7 @@ final class GuestQuestions {
 		}
 		group.setLocal(true);
 		List<DrbdResource> resources = new ArrayList<>();
+		List<Node> homes = new ArrayList<>();
 		guests(1, "/var/lib/libvirt/images", row -> {
 			String name = row.guest().getName();
 			List<Node> hosts = storage.hosts(row.id() + ".peers", row.home());
@@ -89,6 +90,7 @@ final class GuestQuestions {
 			if (storage.isReplicated()) {
 				disk.setResource(storage.resource(name, group.getName() + "/" + name, hosts, row.id() + ".name"));
 				resources.add(disk.getResource());
+				homes.add(row.home());
 			} else {
 				disk.setVolume(row.volume());
 			}
@@ -97,6 +99,11 @@ final class GuestQuestions {
 		if (storage.isReplicated() && ask.flag("live-migration", true)) {
 			resources.forEach(r -> ask.put(r, MAKE.createDualPrimary(), "live-migration"));
 			chooseRaceWinners();
+			// If the idle node won, the only guest would freeze until its migration and its stop have timed out.
+			if (homes.size() == 1 && nodes.size() == 2) {
+				DrbdDefaults.addRaceWinner(Statements.first(cluster, Drbd.class).orElseThrow(),
+						homes.getFirst().getName());
+			}
 			networks.migration();
 		}
 	}

@@ -159,6 +159,15 @@ class WhatIfTest {
 		assertEquals(Verdict.RACE, fail(with(design, "race-winner an-node01", ""), "an-node02/sn").verdict());
 	}
 
+	/** In testdata/machines/recorded/drbd9/frozen, Pacemaker begins with a migration that cannot end. */
+	@Test
+	void aFrozenGuestWaitsForItsMigrationAndThenForItsStop() {
+		String lost = with(Designs.read("testdata/machines/guests.cluster"), "race-winner node1", "race-winner node2");
+		assertEquals(10_500 + 600_000 + 15_000 + 5_000, fail(lost, "node2/storage").fences().getFirst().atMillis());
+		String cold = with(lost, "vm vm1 in prefer_node1", "vm vm1 in prefer_node1 { migrate restart }");
+		assertEquals(10_500 + 300_000 + 15_000 + 5_000, fail(cold, "node2/storage").fences().getFirst().atMillis());
+	}
+
 	@Test
 	void racesOfSeveralPairsAreNotPredicted() {
 		String ring = NewDesignReview.of(new NewDesign(Map.of("template", "gfs2", "stack", "debian12", "nodes", "4")),

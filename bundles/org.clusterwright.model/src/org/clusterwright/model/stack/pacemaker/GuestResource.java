@@ -22,6 +22,7 @@ import org.clusterwright.model.stack.pacemaker.ResourceType.Timing;
 record GuestResource(CibDraft cib, EffectiveService service) {
 	/** A guest that misses its stop timeout is destroyed, so it gets longer than the agent advises. */
 	static final Timing TIMING = new Timing("90s", "300s", "10s", "30s");
+	static final String MIGRATE_TIMEOUT = "300s";
 
 	/** The devices and files of its disks. */
 	Stream<String> disks() {
@@ -48,7 +49,7 @@ record GuestResource(CibDraft cib, EffectiveService service) {
 		ConfigElement primitive = cib.primitive(cib.resources, id, new Effective<>("ocf:heartbeat:VirtualDomain", origin), parameters);
 		cib.meta(primitive, new NameValues(origin).put("allow-migrate", migratesLive()).putAll(policy.meta()));
 		List<Operation> operations = new ArrayList<>(Operation.usual(at, TIMING, service.parameters(), policy.onFailure()));
-		operations.addAll(2, List.of(Operation.once("migrate_to", Operation.time(at, service.parameters(), "migrate-timeout", "300s")),
+		operations.addAll(2, List.of(Operation.once("migrate_to", Operation.time(at, service.parameters(), "migrate-timeout", MIGRATE_TIMEOUT)),
 				Operation.once("migrate_from", Operation.advised(at, "60s"))));
 		cib.operations(primitive, operations);
 	}

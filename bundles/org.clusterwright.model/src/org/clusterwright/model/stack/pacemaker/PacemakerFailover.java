@@ -24,6 +24,7 @@ import org.clusterwright.model.effective.Failover;
 import org.clusterwright.model.effective.Fencing;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Span;
 import org.clusterwright.model.effective.Votes;
 
@@ -274,7 +275,15 @@ final class PacemakerFailover implements Failover {
 	public Span stopTimeout(EffectiveService service) {
 		Optional<Effective<String>> set = service.parameter("stop-timeout").map(Parameter::value);
 		String usual = service.isVm() ? GuestResource.TIMING.stop() : "60s";
-		return new Span(Span.millis(set.map(Effective::value).orElse(usual)).orElse(0L), "stop-timeout of " + service.name().value(), set.map(v -> v.origin().element()));
+		Span stop = new Span(Span.millis(set.map(Effective::value).orElse(usual)).orElse(0L), "stop-timeout of " + service.name().value(), set.map(v -> v.origin().element()));
+		if (!service.isVm() || !GuestResource.canMigrate(cluster, service)
+				|| Settings.text(service.design(), "migrate").filter(how -> how.value().equals("restart")).isPresent()) {
+			return stop;
+		}
+		// Pacemaker first tries to migrate the guest, which waits for the same frozen disk.
+		String migration = service.parameter("migrate-timeout").map(timeout -> timeout.value().value())
+				.orElse(GuestResource.MIGRATE_TIMEOUT);
+		return stop.lasting(Span.millis(migration).orElse(0L) + stop.millis(), "migrate-timeout + " + stop.source());
 	}
 
 	@Override
