@@ -21,6 +21,8 @@ import org.clusterwright.model.design.Unfence;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.Hypervisors;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
@@ -72,13 +74,28 @@ public final class FenceEdits {
 		List<FenceMethod> methods = Statements.all(node, FenceMethod.class);
 		List<FenceDevice> called = methods.stream().flatMap(m -> Statements.all(m, FenceCall.class).stream()).map(FenceCall::getDevice).toList();
 		List<FenceDevice> devices = Statements.all((Cluster) node.eContainer(), FenceDevice.class);
-		Optional<FenceDevice> next = devices.stream().filter(d -> !called.contains(d)).findFirst().or(() -> devices.stream().findFirst());
+		List<FenceDevice> foreign = onOtherHypervisors(node);
+		Optional<FenceDevice> next = devices.stream().filter(d -> !called.contains(d) && !foreign.contains(d)).findFirst();
+		if (next.isEmpty() && !foreign.isEmpty()) {
+			throw new RefusedEdit("No other device can fence " + node.getName() + ". Add one under Fence devices first, such as fence_sbd.");
+		}
+		next = next.or(() -> devices.stream().findFirst());
 		FenceMethod method = MAKE.createFenceMethod();
 		var taken = methods.stream().map(FenceMethod::getName).collect(Collectors.toSet());
 		String wanted = next.map(FenceDevice::getName).orElse("method1");
 		method.setName(taken.contains(wanted) ? NextFree.name(wanted, taken) : wanted);
 		next.ifPresent(d -> method.getStatements().add(call(node, d)));
 		return Insertions.put(node, beside, method);
+	}
+
+	/** Unlike vCenter or Proxmox, virsh knows only the machines of the hypervisor that it logs in to. */
+	private static List<FenceDevice> onOtherHypervisors(Node node) {
+		Optional<String> own = Settings.text(node, Hypervisors.KEY).map(Effective::value);
+		return Statements.all((Cluster) node.eContainer(), Node.class).stream()
+				.filter(other -> own.isPresent() && !Settings.text(other, Hypervisors.KEY).map(Effective::value).equals(own))
+				.flatMap(other -> Statements.all(other, FenceMethod.class).stream())
+				.flatMap(method -> Statements.all(method, FenceCall.class).stream()).map(FenceCall::getDevice)
+				.filter(device -> device != null && !device.isPerNode() && "fence_virsh".equals(device.getAgent())).toList();
 	}
 
 	/** Adds a call to the method (or unfencing) that is selected or that holds the selected call. */

@@ -89,7 +89,8 @@ public final class NodesPage extends DesignFormPage {
 		ElementTree.table(section, "macs", 12, this::nicsToComplete,
 				ElementColumn.shown(FormMessages.network_columnNode, 12,
 						nic -> String.valueOf(((Node) nic.eContainer()).getName())),
-				ElementColumn.of(FormMessages.network_nic, 8, FeatureProperty.name()),
+				// Not editable, so that Tab goes from one address to the next.
+				ElementColumn.shown(FormMessages.network_nic, 8, nic -> String.valueOf(((Nic) nic).getName())),
 				ElementColumn.of(FormMessages.network_columnMac, 18,
 						FeatureProperty.of(NIC__MAC).about(Code.NIC_WITHOUT_MAC)));
 	}
