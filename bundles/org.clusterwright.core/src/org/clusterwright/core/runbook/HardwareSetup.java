@@ -47,6 +47,8 @@ public final class HardwareSetup {
 		needs.add(site.nodes().size() == 1 ? "An " + machine + " for " + site.system().title() + "."
 				: site.nodes().size() + " " + machine + "s for " + site.system().title() + ", all on the same release.");
 		NetworkMount.all(site.cluster()).forEach(m -> needs.add("A file server that exports " + RichText.value(m.value("host") + ":" + m.value("export")) + " to the nodes."));
+		site.cluster().daemons().value("qdevice", "host").ifPresent(host -> needs
+				.add("A machine outside the cluster for `corosync-qnetd`: " + RichText.value(host.value()) + "."));
 		if (Placement.migrates(site)) {
 			needs.add("The same CPU model in every node, or a `cpu-model` for each guest that they all support. Otherwise live migration may only work in one direction.");
 		}

@@ -30,6 +30,7 @@ import org.clusterwright.model.effective.NetworkOwner;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.text.WordList;
 import org.clusterwright.model.values.Address;
 
 /**
@@ -108,8 +109,11 @@ public final class NewDesign {
 	/** One line, if the template or its workload has not run on machines with the chosen stack. */
 	public Optional<String> untested() {
 		StackName stack = Stacks.of(cluster).name();
-		return templates.stream().filter(template -> !template.hasRunOn(stack)).findFirst().map(template -> "The template "
-				+ template.id() + " has not run on machines with " + stack + ". Test its failover before you rely on it.");
+		return templates.stream().filter(template -> !template.hasRunOn(stack)).findFirst().map(template -> {
+			List<String> tested = Stream.of(StackName.values()).filter(template::hasRunOn).map(String::valueOf).toList();
+			return "The template " + template.id() + " has not run on machines with " + stack
+					+ (tested.isEmpty() ? "" : ", only with " + WordList.of(tested)) + ". Test its failover first.";
+		});
 	}
 
 	public List<Question> questions() {

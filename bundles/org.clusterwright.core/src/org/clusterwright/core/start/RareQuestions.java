@@ -11,7 +11,7 @@ import org.clusterwright.model.findings.Severity;
 public final class RareQuestions {
 	private static final Set<String> KEYS = Set.of("timezone", "direct", "management", "net.vlan", "net.mtu", "ntp",
 			"bond-mode", "first-link", "second-link", "migration", "bridge", "bmc-passwords", "bmc-role", "bmc-cipher",
-			"fence-verify", "passwords", "survivor", "delay", "sector-size", "label", "efi", "boot", "drbd-version",
+			"fence-verify", "survivor", "delay", "sector-size", "label", "efi", "boot", "drbd-version",
 			"rate", "volume-group", "guest.vlan", "firmware", "fstype", "mount-options", "nfs-options", "address-name",
 			"balance", "health-path", "also", "ping", "mail");
 
