@@ -131,7 +131,7 @@ def run_all(rack: Rack, workload: workloads.Workload, changes: list[Change], sit
             arguments: argparse.Namespace) -> Report:
     report = Report(rack.design.name, rack.design.stack, workload.title, has_kvm(), rack.clock.stretch,
                     arguments.without_fencing, by_apply=arguments.by_apply, stock=arguments.stock)
-    snapshots = Snapshots(rack, arguments.by_apply, site)
+    snapshots = Snapshots(rack, arguments.design.stem, arguments.by_apply, site)
     applier = Applier(rack, arguments.design, arguments.stack, arguments.hold, site)
     try:
         if arguments.rebuild:

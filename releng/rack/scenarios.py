@@ -47,6 +47,13 @@ def hang(trial: Trial) -> None:
     trial.check_aftermath()
 
 
+def hang_second(trial: Trial) -> None:
+    """Like hang, for the node of the last service."""
+    trial.active = trial.cluster.node_of(trial.rack.design.of_type("IPaddr2")[-1].id)
+    trial.other = next(node for node in trial.rack.nodes if node != trial.active)
+    hang(trial)
+
+
 def unplug(trial: Trial) -> None:
     """The active node loses its power cords, so its BMC is dead too."""
     trial.expect_fencing(trial.active)
@@ -142,7 +149,7 @@ SCENARIOS: dict[str, Callable[[Trial], None]] = {
     "move": move, "standby": standby, "hang": hang, "unplug": unplug, "cut-replication": cut_replication,
     "switch": switch, "power-loss": power_loss, "change": change, "update": jobs.update,
     "update-killed": jobs.update_killed, "stop-start": jobs.stop_start, "dead-node": jobs.dead_node,
-    "new-disk": jobs.new_disk, "survivor": jobs.survivor, "split-brain": jobs.split_brain,
+    "new-disk": jobs.new_disk, "survivor": jobs.survivor, "split-brain": jobs.split_brain, "hang-second": hang_second,
 }
 
 
@@ -155,6 +162,8 @@ def obstacle(name: str, trial: Trial) -> str:
         return "the design has only one node"
     if name == "change" and not trial.changes:
         return "no changed design was given with --change"
+    if name == "hang-second" and len(design.of_type("IPaddr2")) < 2:
+        return "the design has no second service"
     if name == "move" and not find_section(design, "Move a (service|running guest)"):
         return "the design has nothing that moves"
     if SCENARIOS[name].__module__ == jobs.__name__ and trial.workload.writes_on_nodes:

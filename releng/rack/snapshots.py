@@ -25,8 +25,8 @@ def hardware_digest(rack: Rack, system: object) -> str:
 class Snapshots:
     """One of the blank machines and one of the built cluster. Each takes gigabytes, so older ones are deleted."""
 
-    def __init__(self, rack: Rack, by_apply: bool, site: Site | None) -> None:
-        folder = image.cache() / f"snapshots-{rack.design.name}-{rack.design.stack}{'-stock' if site else ''}"
+    def __init__(self, rack: Rack, design_name: str, by_apply: bool, site: Site | None) -> None:
+        folder = image.cache() / f"snapshots-{design_name}-{rack.design.stack}{'-stock' if site else ''}"
         system = (rack.image, site.repository, INSTALLER, LOCK_ROOT) if site else rack.image
         self.blank = folder / hardware_digest(rack, system) / "blank"
         # The built machines depend on what is installed, run and typed, not on the prose of the manuals.
