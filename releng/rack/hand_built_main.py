@@ -30,7 +30,7 @@ def hardware() -> Design:
                   [Nic(f"eth{i}", f"52:54:00:00:0{n}:0{i + 1}", network.link, 0, "")
                    for i, network in enumerate(networks)],
                   [DATA_DISK], [Device(f"nas{n}", f"10.20.0.11{n}", "sync", "")], []) for n in (1, 2)]
-    login = Resource("bmc", "fence_ipmilan", {"username": "admin", "password": "calvin"})
+    login = Resource("bmc", "fence_ipmilan", {"username": "admin", "password": "calvin"}, "")
     return Design("nas", "debian12", PACKAGES, networks, nodes, [], [], [login], {}, [])
 
 

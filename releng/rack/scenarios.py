@@ -42,6 +42,8 @@ def hang(trial: Trial) -> None:
     trial.await_fencing(trial.active)
     trial.await_writes()
     trial.attempt(lambda: predictions.compare(trial, prediction))
+    # A watchdog can fire before the others notice, so the first writes may still have had their old locks.
+    trial.await_writes()
     trial.save_status("broken")
     trial.bring_back(trial.active)
     trial.check_aftermath()

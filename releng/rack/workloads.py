@@ -106,7 +106,7 @@ class Workload:
         """What the runbook leaves to the service's owner. It is done once, before the snapshot."""
 
     def commands(self, cluster: Cluster, name: str) -> dict[str, list[str]]:
-        """The arguments of writer.py for each MACHINE or MACHINE/PART that writes. The name makes its records unique."""
+        """The arguments of writer.py for each MACHINE or MACHINE/PART that writes. The name makes records unique."""
         raise NotImplementedError
 
     def stored(self, cluster: Cluster) -> list[list[str]]:

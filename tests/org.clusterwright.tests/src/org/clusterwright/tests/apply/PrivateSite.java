@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-import org.clusterwright.apply.cib.FenceQuery.Result;
 import org.clusterwright.apply.nodes.CommandFailure;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Shells;
