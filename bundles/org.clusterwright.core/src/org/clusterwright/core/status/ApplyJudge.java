@@ -107,7 +107,7 @@ final class ApplyJudge {
 			case NOT_INSTALLED, OTHER_CLUSTER, STRANGER -> apply.addsOrRemoves(node);
 			case PARTITION -> status.partitions().stream().filter(pair -> pair.contains(node))
 					.allMatch(pair -> pair.stream().anyMatch(apply::takesOut));
-			case ALONE -> apply.changesReplica(judgement.name()) || status.design().replicas().stream()
+			case ALONE, FEWER_COPIES -> apply.changesReplica(judgement.name()) || status.design().replicas().stream()
 					.filter(r -> r.name().equals(judgement.name())).flatMap(r -> r.nodes().stream())
 					.anyMatch(apply::takesOut);
 			case FENCING -> isAnyNodeOut() && isOnlyUnseen(node);

@@ -89,6 +89,9 @@ public enum Concern {
 	ALONE(Severity.WARNING, "{replica} has only one copy, on {node}",
 			"If {node} fails now, its data is lost or out of date.",
 			"Bring the other node back. DRBD then copies what has changed."),
+	FEWER_COPIES(Severity.WARNING, "{replica} lacks a connection on {nodes}",
+			"It is still replicated there, but not to all of its nodes.",
+			"Bring the missing node back. If it is running, check its replication network and firewall."),
 	SYNCING(Severity.INFO, "{replica} is resyncing: {done}",
 			"{node} has the only good copy until the resync is complete.",
 			"Do not stop or reboot {node}."),
@@ -284,6 +287,7 @@ public enum Concern {
 			case STANDALONE -> "StandAlone";
 			case NO_CONNECTION, NOT_CONNECTED -> "not connected";
 			case ALONE -> "one copy";
+			case FEWER_COPIES -> "fewer copies";
 			case NO_DATA -> "no data";
 			case DISK_LOST -> "no disk";
 			case OUTDATED -> "out of date";

@@ -93,6 +93,7 @@ final class ReplicaJudge {
 	private void connection(Replica replica, Map<String, ReplicaState> ends) {
 		List<String> alone = ends.entrySet().stream().filter(e -> has(e.getValue(), List.of(STAND_ALONE))).map(Map.Entry::getKey).toList();
 		List<String> waiting = ends.entrySet().stream().filter(e -> has(e.getValue(), WAITING)).map(Map.Entry::getKey).toList();
+		List<String> replicating = waiting.stream().filter(node -> isReplicating(ends.get(node))).toList();
 		boolean empty = !ends.isEmpty() && ends.values().stream().allMatch(e -> e.disk().equals("Inconsistent"));
 		if (!alone.isEmpty() && empty) {
 			everywhere(Concern.NOT_CONNECTED, replica, alone);
@@ -100,6 +101,9 @@ final class ReplicaJudge {
 			everywhere(Concern.SPLIT_BRAIN, replica, alone);
 		} else if (alone.size() == 1) {
 			add(Concern.STANDALONE, replica, alone.get(0));
+		} else if (!replicating.isEmpty() && waiting.stream()
+				.noneMatch(node -> !replicating.contains(node) && ends.get(node).role().equals("Primary"))) {
+			everywhere(Concern.FEWER_COPIES, replica, replicating);
 		} else if (waiting.size() > 1) {
 			everywhere(Concern.NO_CONNECTION, replica, waiting);
 		} else if (waiting.size() == 1) {
@@ -118,6 +122,12 @@ final class ReplicaJudge {
 	/** As people read it: 21.9 %. */
 	static String done(Peer peer) {
 		return peer.done().isPresent() ? String.format(Locale.ROOT, "%.1f %%", peer.done().getAsDouble()) : "just started";
+	}
+
+	/** A diskless tiebreaker is no second copy. */
+	private static boolean isReplicating(ReplicaState state) {
+		return state.disk().equals("UpToDate") && state.peers().stream()
+				.anyMatch(peer -> peer.disk().equals("UpToDate") && !WAITING.contains(peer.connection()));
 	}
 
 	private static boolean has(ReplicaState state, List<String> connections) {

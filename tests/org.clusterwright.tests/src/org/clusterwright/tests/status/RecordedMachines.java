@@ -34,6 +34,9 @@ public final class RecordedMachines {
 			said.put(Probe.MEMBERS, new Answer(0, Designs.read(at + "quorum.txt")));
 			said.put(Probe.SERVICES, new Answer(0, Designs.read(at + "crm_mon.xml")));
 			said.put(Probe.KERNEL, new Answer(0, Designs.read(at + "kernel.txt")));
+			if (said.get(Probe.KERNEL).text().contains("version: 9.")) {
+				said.put(Probe.DRBD, new Answer(0, Designs.read(at + "drbd.txt")));
+			}
 			answers.put(node, said);
 		}
 	}
