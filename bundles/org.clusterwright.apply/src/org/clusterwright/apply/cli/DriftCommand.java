@@ -95,7 +95,7 @@ final class DriftCommand implements Command {
 		addJson(session, drift);
 		session.say(session.place() + " " + session.design().name() + ": " + drift.verdict());
 		Kind kind = null;
-		for (Item item : drift.items()) {
+		for (Item item : drift.distinctItems()) {
 			if (item.kind() != kind) {
 				kind = item.kind();
 				session.say("");
@@ -171,23 +171,16 @@ final class DriftCommand implements Command {
 					.orElseThrow(() -> call.usageError("no difference has the ID " + id)));
 		}
 		if (chosen.isEmpty()) {
-			for (Item item : drift.items()) {
+			for (Item item : drift.distinctItems()) {
 				if (item.cause() == Cause.BOTH) {
 					left.add(item.id() + ": The design has changed here too. To take the cluster's version instead, "
 							+ "name this ID.");
-				} else if (item.isDrift() && !isListedAsFile(item, drift)) {
+				} else if (item.isDrift()) {
 					chosen.add(item);
 				}
 			}
 		}
 		return chosen;
-	}
-
-	/** A file on which the nodes disagree is adopted through the item that compares it with the design. */
-	private static boolean isListedAsFile(Item item, Drift drift) {
-		String file = item.id().replaceFirst("^nodes:", "file:");
-		return item.kind() == Kind.BETWEEN_NODES
-				&& drift.items().stream().anyMatch(other -> other.id().split("@")[0].equals(file));
 	}
 
 	private static void save(Session session, String text) throws IOException {

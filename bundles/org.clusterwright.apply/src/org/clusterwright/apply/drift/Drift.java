@@ -98,6 +98,18 @@ public record Drift(List<Item> items, List<String> unchecked) {
 		return comparison.findings().drift();
 	}
 
+	/** That the nodes' copies of a file differ is left out where another item has that file's diff. */
+	public List<Item> distinctItems() {
+		return items.stream().filter(item -> !isRepeat(item)).toList();
+	}
+
+	private boolean isRepeat(Item item) {
+		String file = item.id().replaceFirst("^nodes:", "file:");
+		return item.kind() == Kind.BETWEEN_NODES && !item.isProblem()
+				&& items.stream().anyMatch(other -> other.kind() == Kind.FILE
+						&& (other.id().equals(file) || other.id().startsWith(file + "@")));
+	}
+
 	public boolean hasDrift() {
 		return items.stream().anyMatch(Item::isDrift);
 	}
@@ -117,7 +129,7 @@ public record Drift(List<Item> items, List<String> unchecked) {
 	public String verdict() {
 		List<String> parts = new ArrayList<>();
 		if (hasDrift()) {
-			parts.add(count(items.stream().filter(Item::isDrift).count(), "difference"));
+			parts.add(count(distinctItems().stream().filter(Item::isDrift).count(), "difference"));
 		} else if (unchecked.isEmpty()) {
 			parts.add("no drift");
 		}

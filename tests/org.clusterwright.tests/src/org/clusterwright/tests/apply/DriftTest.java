@@ -152,6 +152,7 @@ class DriftTest {
 				"nodes:corosync", "file:" + COROSYNC, "corosync", "package:pcs", "boot:pcsd:off"), ids(drift.items()));
 		assertEquals("@@ two\n-totem.token: 5000\n+totem.token: (not set)\n", item(drift, "corosync").diff());
 		assertTrue(item(drift, "nodes:/etc/corosync/authkey").isProblem());
+		assertEquals(drift.items().subList(1, drift.items().size()), drift.distinctItems());
 		// Apply would change the token of the other node.
 		Adoption adoption = adopt(DESIGN, "corosync");
 		assertEquals(DESIGN, adoption.text());

@@ -91,7 +91,7 @@ final class DriftPage extends ChangesPage {
 
 	private void fillItems() {
 		items.removeAll();
-		for (Drift.Item item : shown == null ? List.<Drift.Item>of() : shown.items()) {
+		for (Drift.Item item : shown == null ? List.<Drift.Item>of() : shown.distinctItems()) {
 			Widgets.row(items, item.title(), item.isDrift() ? cause(item) : Messages.driftHold).setImage(0,
 					Icons.of(item.isProblem() ? Severity.ERROR : item.isDrift() ? Severity.WARNING : Severity.INFO));
 		}
@@ -108,7 +108,8 @@ final class DriftPage extends ChangesPage {
 	}
 
 	private List<Drift.Item> selection() {
-		return IntStream.of(items.getSelectionIndices()).sorted().mapToObj(row -> shown.items().get(row)).toList();
+		return IntStream.of(items.getSelectionIndices()).sorted().mapToObj(row -> shown.distinctItems().get(row))
+				.toList();
 	}
 
 	private void showSelection() {
