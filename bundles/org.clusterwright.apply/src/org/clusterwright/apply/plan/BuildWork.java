@@ -86,15 +86,15 @@ final class BuildWork {
 		}
 		List<BuildStep> undone = steps.all().stream().filter(this::isToRun).toList();
 		if (!undone.isEmpty()) {
-			StepBuilder prepare = draft.step(StepKind.SYSTEM, "Prepare the system");
+			StepBuilder prepare = draft.step(StepKind.SYSTEM, "Prepare the system")
+					.outlastsRollback("the system's new settings");
 			for (BuildStep step : undone) {
 				// Node by node, so that what is left after an interruption is a part of what was approved.
 				state.undone(step).forEach((node, found) -> show(prepare, step, List.of(node), found));
 				prepare.run(List.copyOf(state.undone(step).keySet()), step.call());
 			}
 			if (!draft.isBuild()) {
-				prepare.note("A rollback keeps these settings. To leave them as they are, use --skip "
-						+ Skip.SYSTEM.word() + ".");
+				prepare.note("To leave these settings as they are, use --skip " + Skip.SYSTEM.word() + ".");
 			}
 		}
 		steps.find(BuildSteps.SBD).filter(step -> !added.isEmpty() && isOwn(step))

@@ -52,7 +52,8 @@ record MigrationLogins(Map<String, List<String>> names, List<String> added) impl
 				.run(draft.nodes(), "mkdir -p -m 700 /root/.ssh", CREATE)
 				.add(new MigrationLogins(names, draft.newNodes()))
 				.note("Each node's " + KEY + ".pub is added to root's authorized_keys on all nodes, and its host keys "
-						+ "to root's known_hosts. A rollback keeps them.");
+						+ "to root's known_hosts.")
+				.outlastsRollback("root's logins between the nodes");
 	}
 
 	@Override

@@ -58,7 +58,7 @@ final class NodeSetup {
 		if (nodes.isEmpty()) {
 			return;
 		}
-		StepBuilder step = draft.step(StepKind.PACKAGES, "Install packages");
+		StepBuilder step = draft.step(StepKind.PACKAGES, "Install packages").outlastsRollback("the new packages");
 		nodes.forEach((packages, where) -> {
 			step.show("packages on " + WordList.of(where), "", String.join(" ", packages));
 			step.run(where, SoftwareSteps.installUnattended(Distribution.of(draft.cluster().stack().name()), packages)
@@ -93,6 +93,7 @@ final class NodeSetup {
 	void addAuthentication() {
 		if (!added.isEmpty() && !draft.isSimulated() && draft.cluster().bootServices().startsAtBoot("pcsd")) {
 			draft.step(StepKind.SYSTEM, "Authenticate pcs").add(new PcsAuthentication(added, all, unames(added)))
+					.outlastsRollback("the logins of pcs")
 					.note(draft.isOffline() ? "Use the same password everywhere."
 							: "The user hacluster gets a random password on " + WordList.of(added)
 							+ ", which is not kept.");
@@ -128,7 +129,8 @@ final class NodeSetup {
 			}
 			if (holders.size() < all.size()) {
 				String source = holders.isEmpty() ? all.getFirst() : holders.getFirst();
-				StepBuilder step = draft.step(StepKind.SYSTEM, (holders.isEmpty() ? "Create " : "Copy ") + path);
+				StepBuilder step = draft.step(StepKind.SYSTEM, (holders.isEmpty() ? "Create " : "Copy ") + path)
+						.outlastsRollback(path);
 				if (holders.isEmpty()) {
 					String file = quote(path);
 					step.run(List.of(source), "[ -s " + file + " ] || (mkdir -p \"$(dirname " + file

@@ -50,7 +50,7 @@ record QuorumCertificates(DesignNode arbiter, String cluster, String node) imple
 		Optional<String> holder = all.stream().filter(name -> !lacking.contains(name)).findFirst();
 		String source = holder.orElse(all.getFirst());
 		StepBuilder step = draft.step(StepKind.SYSTEM, (holder.isEmpty() ? "Create" : "Copy")
-				+ " the quorum device's certificates");
+				+ " the quorum device's certificates").outlastsRollback("the certificates");
 		if (holder.isEmpty()) {
 			String address = wanted.get("quorum.device.net.host");
 			String name = QuorumDevice.of(draft.cluster()).flatMap(device -> Settings.text(device.design(), "host"))

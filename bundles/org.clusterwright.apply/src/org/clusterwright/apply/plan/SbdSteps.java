@@ -27,7 +27,8 @@ final class SbdSteps {
 	static void add(Draft draft, String test) {
 		List<String> added = draft.newNodes();
 		List<String> devices = Sbd.devices(draft.cluster());
-		StepBuilder step = draft.step(StepKind.SYSTEM, "Set up SBD on " + WordList.of(added));
+		StepBuilder step = draft.step(StepKind.SYSTEM, "Set up SBD on " + WordList.of(added))
+				.outlastsRollback("the setup of SBD");
 		String file = addSettings(draft, step);
 		step.require(added, "(. " + file + " && test -c \"${SBD_WATCHDOG_DEV:-/dev/watchdog}\")", "SBD needs a "
 				+ "watchdog. Turn it on in the firmware or add one to the virtual machine, then apply again.");

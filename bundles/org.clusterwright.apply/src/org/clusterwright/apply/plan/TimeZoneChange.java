@@ -38,7 +38,7 @@ public final class TimeZoneChange {
 				.run(nodes, "sh steps/" + Procedure.TIME_ZONE)
 				.note("Programs that run now may keep the old time zone until they next start.");
 		if (!draft.isBuild() && draft.previous().flatMap(old -> wanted(old.cluster())).isEmpty()) {
-			step.note("The earlier design sets no time zone, so a rollback keeps the new one.");
+			step.outlastsRollback("the new time zone");
 		}
 		nodes.forEach(node -> step.show("the time zone of " + node, found(draft.node(node)), zone.get()));
 	}

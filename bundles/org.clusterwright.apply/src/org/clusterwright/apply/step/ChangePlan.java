@@ -147,8 +147,12 @@ public record ChangePlan(String cluster, List<Step> steps, List<String> obstacle
 		if (!siteWork.isEmpty()) {
 			return "On real nodes, the change to the storage cannot be undone.";
 		}
-		return siteObstacles.isEmpty() ? "Every step can be undone."
-				: "It can be undone on a practice cluster, which says nothing about real nodes.";
+		if (!siteObstacles.isEmpty()) {
+			return "It can be undone on a practice cluster, which says nothing about real nodes.";
+		}
+		List<String> lasting = consequences().lasting();
+		return lasting.isEmpty() ? "Every step can be undone."
+				: "A rollback undoes it, but keeps " + WordList.of(lasting) + ".";
 	}
 
 	/** Whether it can be undone, also on real nodes. */

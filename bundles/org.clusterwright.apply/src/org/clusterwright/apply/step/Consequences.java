@@ -12,16 +12,18 @@ import org.clusterwright.model.text.WordList;
  *
  * @param deletedServices those that leave the cluster's configuration as a whole, and guests
  * @param deletedParts    fence devices, and resources of services that stay
+ * @param lasting         what a rollback leaves as it is, although that could be undone by hand
  */
 public record Consequences(List<String> deletedServices, List<String> deletedParts, List<String> started,
-		List<String> promoted, List<String> rebooted) {
+		List<String> promoted, List<String> rebooted, List<String> lasting) {
 
-	public static final Consequences NONE = new Consequences(List.of(), List.of(), List.of(), List.of(), List.of());
+	public static final Consequences NONE = new Consequences(List.of(), List.of(), List.of(), List.of(), List.of(),
+			List.of());
 
 	static Consequences of(List<Step> steps) {
 		return new Consequences(all(steps, Consequences::deletedServices), all(steps, Consequences::deletedParts),
 				all(steps, Consequences::started), all(steps, Consequences::promoted),
-				all(steps, Consequences::rebooted));
+				all(steps, Consequences::rebooted), all(steps, Consequences::lasting));
 	}
 
 	private static List<String> all(List<Step> steps, Function<Consequences, List<String>> part) {

@@ -43,6 +43,7 @@ public final class StepBuilder {
 	private final Set<String> started = new LinkedHashSet<>();
 	private final Set<String> promoted = new LinkedHashSet<>();
 	private final Set<String> rebooted = new LinkedHashSet<>();
+	private final Set<String> lasting = new LinkedHashSet<>();
 	private final Set<Step.DesignLine> lines = new TreeSet<>(Comparator.comparing(Step.DesignLine::number));
 	private final Set<String> notes = new LinkedHashSet<>();
 	private final List<String> irreversible = new ArrayList<>();
@@ -247,6 +248,12 @@ public final class StepBuilder {
 		return this;
 	}
 
+	/** @param what a phrase such as "the installed packages" */
+	public StepBuilder outlastsRollback(String what) {
+		lasting.add(what);
+		return draft.isBuild() ? this : note("A rollback keeps " + what + ".");
+	}
+
 	Step build() {
 		List<String> nodes = subjects.isEmpty()
 				? actions.stream().flatMap(action -> action.nodes().stream()).distinct().toList()
@@ -256,6 +263,6 @@ public final class StepBuilder {
 				Collections.unmodifiableMap(edits), lines.stream().limit(MOST_LINES).toList(), List.copyOf(notes),
 				List.copyOf(irreversible), List.copyOf(actions),
 				new Consequences(List.copyOf(deletedServices), List.copyOf(deletedParts), List.copyOf(started),
-						List.copyOf(promoted), List.copyOf(rebooted)), shortDiff.toString());
+						List.copyOf(promoted), List.copyOf(rebooted), List.copyOf(lasting)), shortDiff.toString());
 	}
 }

@@ -109,7 +109,10 @@ class TakeoverTest {
 	void oneMorePartIsOneEditAndItsSpellingIsNoChange() throws IOException {
 		String text = imported();
 		assertEquals(List.of(), plan(edited(text, MANAGES, MANAGES + ", hosts")).plan().steps());
-		assertEquals(List.of("Install packages"), plan(edited(text, MANAGES, MANAGES + ", packages")).plan().steps()
+		ChangePlan installing = plan(edited(text, MANAGES, MANAGES + ", packages")).plan();
+		assertTrue(installing.undoSentence().contains("packages"), installing.undoSentence());
+		assertEquals(List.of("the new packages"), installing.consequences().lasting());
+		assertEquals(List.of("Install packages"), installing.steps()
 				.stream().filter(step -> step.kind() != StepKind.CHECK).map(Step::title).toList());
 	}
 
