@@ -114,9 +114,16 @@ final class FenceQuestions {
 		});
 		Map<Code, String> notes = Stacks.of(cluster).conventions().passwordNotes();
 		if (!notes.isEmpty() && (ownPasswords || Statements.all(cluster, FenceDevice.class).stream().anyMatch(d -> Settings.find(d, agents.words().password()).isPresent()))
-				&& ask.choice("passwords", "accept", List.of("accept", "warn")).equals("accept")) {
+				&& ask.choice("passwords", logsInAsRoot() ? "warn" : "accept", List.of("accept", "warn")).equals("accept")) {
 			notes.forEach(this::silence);
 		}
+	}
+
+	/** A hypervisor's root can do much more than control power, so nobody accepts that by default. */
+	private boolean logsInAsRoot() {
+		return Statements.all(cluster, FenceDevice.class).stream()
+				.filter(device -> VirtualFenceQuestions.AGENTS.containsValue(device.getAgent()))
+				.flatMap(device -> Settings.text(device, "username").stream()).anyMatch(user -> user.value().matches("root(@.*)?"));
 	}
 
 	private static void delay(Node survivor) {

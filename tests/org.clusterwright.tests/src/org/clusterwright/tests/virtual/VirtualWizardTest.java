@@ -36,7 +36,8 @@ class VirtualWizardTest {
 			// The stacks take turns, since a review is slow. SBD is the fallback of each.
 			String way = ways.get(PracticePlan.stacks().indexOf(stack) % (ways.size() - 1));
 			assertEquals(List.of(),
-					remarks("net.lan.by=cloud-init hypervisor-only=sbd stack=" + stack + " fencing=" + way));
+					remarks("net.lan.by=cloud-init hypervisor-only=sbd fence-user=fence stack=" + stack
+							+ " fencing=" + way));
 		}
 	}
 
@@ -55,6 +56,13 @@ class VirtualWizardTest {
 				.filter(id -> id.matches(".*(bond|bmc|pdu|outlet|direct|management|vlan|wwid).*|net.*\\.on")).toList());
 		assertTrue(draft("net.lan.by=dhcp").questions().stream().noneMatch(q -> q.topic() == Question.Topic.NICS));
 		assertFalse(draft("fencing=vmware").questions().stream().map(Question::help).anyMatch(String::isBlank));
+	}
+
+	@Test
+	void rootsPasswordInTheCibIsNotAcceptedByDefault() {
+		assertFalse(review("fencing=libvirt").text().contains("cib-passwords"));
+		assertTrue(review("fencing=libvirt passwords=accept").text().contains("cib-passwords"));
+		assertTrue(review("fencing=libvirt fence-user=fence").text().contains("cib-passwords"));
 	}
 
 	@Test
