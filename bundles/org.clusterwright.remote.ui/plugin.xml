@@ -391,7 +391,7 @@
         defaultHandler="org.clusterwright.remote.ui.changes.PlanChangesHandler"/>
     <command id="org.clusterwright.remote.ui.showDrift" name="%command.showDrift"
         description="%command.showDrift.description" categoryId="org.clusterwright.remote.ui.operate"
-        defaultHandler="org.clusterwright.remote.ui.changes.ShowDriftHandler"/>
+        defaultHandler="org.clusterwright.remote.ui.changes.PlanChangesHandler"/>
   </extension>
   <extension point="org.eclipse.ui.commandImages">
     <image commandId="org.clusterwright.remote.ui.planChanges" icon="icons/changes.svg"/>
