@@ -13,6 +13,8 @@ from rack import Rack
 PLANNED_VOLUME = re.compile(r"oos of the new device: (\d+)\nwant (\S+) (\S+) (\d+|-)$", re.M)
 # A file system keeps some of its device for its journal and its tables.
 LEAST_USABLE_SHARE = 0.85
+ACTIVE_VOLUMES = ("set -o pipefail; lvs --noheadings --nosuffix --units b -o lv_path,lv_size 2>/dev/null | "
+                  "while read -r path size; do [ ! -b $path ] || echo $path $size $(blockdev --getsize64 $path); done")
 
 
 @dataclass(frozen=True)
@@ -47,6 +49,11 @@ class Change:
                     raise Failure(f"on {node}, {volume} has {found[1]} sectors on a disk of {found[0]} bytes, "
                                   f"instead of {int(kib) * 2} on {planned}")
                 rack.note(f"on {node}, {volume} has {kib} KiB, as designed")
+            if "lvm2" in self.design.packages:
+                for path, recorded, mapped in map(str.split, rack.consoles[node].run(ACTIVE_VOLUMES).splitlines()):
+                    if recorded != mapped:
+                        raise Failure(f"on {node}, {path} has {mapped} bytes, but LVM has given it {recorded}")
+                    rack.note(f"on {node}, {path} has {int(mapped) >> 20} MiB")
         for resource in self.design.of_type("Filesystem"):
             device, directory = (shlex.quote(resource.parameters[key]) for key in ("device", "directory"))
             command = f"mountpoint -q {directory} && blockdev --getsize64 {device} && stat -f -c '%b %S' {directory}"

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.effective.BlockDevice;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -43,7 +44,7 @@ final class DesignedStorage {
 		List<String> lines = new ArrayList<>();
 		wanted.partitioned().filter(PlannedDisk::isPlanned).forEach(disk -> lines.addAll(disk(wanted, disk,
 				known.map(storage -> storage.layout))));
-		known.ifPresent(storage -> lines.addAll(storage.contents()));
+		known.ifPresent(storage -> lines.addAll(storage.contents(wanted)));
 		StorageSite.cibLines(old).forEach(line -> lines.add("cib " + line.strip()));
 		lines.add(NodeStorage.END);
 		return String.join("\n", lines);
@@ -69,9 +70,12 @@ final class DesignedStorage {
 		return lines;
 	}
 
-	private List<String> contents() {
+	private List<String> contents(StorageLayout wanted) {
 		for (String path : StorageProbe.devices(old, node)) {
-			bytes(path).ifPresent(bytes -> lines.add(words("device", path, kernelPath(path), bytes, content(path))));
+			Optional<Long> wholeDisk = wanted.device(path).filter(device -> device.design() instanceof Disk)
+					.flatMap(BlockDevice::bytes).map(Effective::value);
+			wholeDisk.or(() -> bytes(path))
+					.ifPresent(bytes -> lines.add(words("device", path, kernelPath(path), bytes, content(path))));
 		}
 		old.replication().resources().stream().filter(resource -> resource.isOn(node)).forEach(this::drbd);
 		lines.add("exists -");

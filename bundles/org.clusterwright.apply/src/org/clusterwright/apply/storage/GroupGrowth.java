@@ -97,13 +97,37 @@ record GroupGrowth(StorageSite site, EffectiveVolumeGroup group, EffectiveNode n
 		List<String> commands = new ArrayList<>();
 		site.cluster().volumes().replicaOn(volume)
 				.ifPresent(resource -> commands.addAll(DrbdGrowth.guard(site, resource)));
-		String hasGrown = "[ \"$(lvs --noheadings --nosuffix --units b -o lv_size " + quote(path(volume))
-				+ " | tr -d ' ')\" -ge " + (designed.get() - tolerance) + " ]";
+		String hasGrown = "[ " + sizeQuery(volume) + " -ge " + (designed.get() - tolerance) + " ]";
 		String amount = size.bytes().isPresent() || size.percentOfGroup() > 0 ? size.option() + " " + size.amount()
 				: volume.takesRest() ? "-l +100%FREE" : "-L " + designed.get() + "b";
-		commands.add(hasGrown + " || lvextend " + amount + " " + quote(path(volume)));
+		// Without this option, lvmlockd lets a volume that several nodes use grow only while a GFS2 is mounted.
+		String sharing = group.clustered().value() ? "--lockopt shupdate " : "";
+		commands.add(hasGrown + " || lvextend " + sharing + amount + " " + quote(path(volume)));
 		commands.add(ShellLines.require(hasGrown, path(volume) + " has not grown to its size"));
 		return commands;
+	}
+
+	/**
+	 * For every node of a shared group. Debian's lvmlockd is built without libdlmcontrol, and so reports success
+	 * without telling the other nodes. GFS2 would then grow beyond the end of their device.
+	 */
+	List<String> refresh(EffectiveVolume volume) {
+		String device = volume.device().value();
+		long size = site.on(node).volume(path(volume)).orElse(0L);
+		if (!site.grows(node, device)) {
+			if (group.nodes().stream().flatMap(other -> site.on(other).device(device).stream())
+					.allMatch(active -> active.bytes() >= size)) {
+				return List.of();
+			}
+			group.nodes().forEach(other -> site.grow(other, device, size));
+		}
+		String isWhole = "[ \"$(blockdev --getsize64 " + quote(device) + ")\" -ge " + sizeQuery(volume) + " ]";
+		return ShellLines.onlyIf("[ -b " + quote(device) + " ]", List.of("lvchange --refresh " + quote(path(volume)),
+				ShellLines.require(isWhole, device + " still has its old size here")));
+	}
+
+	private static String sizeQuery(EffectiveVolume volume) {
+		return "\"$(lvs --noheadings --nosuffix --units b -o lv_size " + quote(path(volume)) + " | tr -d ' ')\"";
 	}
 
 	/** Absent for a share of a group whose size the design does not know. */

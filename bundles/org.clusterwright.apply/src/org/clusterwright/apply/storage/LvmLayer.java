@@ -171,6 +171,11 @@ final class LvmLayer {
 				String size = GroupGrowth.bytes(site.cluster(), group, volume).map(ShellLines::size).orElse("");
 				addWhereOwned("Grow the volume " + GroupGrowth.path(volume) + " to " + size, group, witnesses,
 						node -> new GroupGrowth(site, group, node).extend(volume));
+				if (group.clustered().value()) {
+					List<String> refresh = new GroupGrowth(site, group, witnesses.getFirst()).refresh(volume);
+					add("Load the new size of " + GroupGrowth.path(volume) + " on all nodes", Kind.PLAIN, group,
+							group.nodes(), node -> refresh);
+				}
 			}
 		}
 	}

@@ -79,10 +79,19 @@ class StorageProcedureTest {
 	void oneNodeGrowsGfs2() {
 		String small = GFS2.replace("lv_shared rest", "lv_shared 20GiB");
 		StoragePlan plan = StoragePlan.offline(small, GFS2);
-		assertEquals(List.of("Grow the volume vg_shared/lv_shared to 40 GiB", "Grow the file system at /shared"),
+		assertEquals(List.of("Grow the volume vg_shared/lv_shared to 40 GiB",
+				"Load the new size of vg_shared/lv_shared on all nodes", "Grow the file system at /shared"),
 				plan.titles());
-		assertHas(plan.commands("Grow the volume").get("node1"), "lvextend -l +100%FREE vg_shared/lv_shared");
+		assertHas(plan.commands("Grow the volume").get("node1"),
+				"lvextend --lockopt shupdate -l +100%FREE vg_shared/lv_shared");
+		assertHas(plan.commands("Load").get("node2"), "lvchange --refresh vg_shared/lv_shared");
 		assertEquals(Set.of("node1"), plan.commands("Grow the file system").keySet());
+	}
+
+	@Test
+	void aGroupGrowsWithItsWholeDisk() {
+		StoragePlan plan = change(Designs.read("testdata/machines/gfs2.cluster"), "size 1GiB", "size 2GiB");
+		assertEquals(Map.of("node1", "pvresize /dev/disk/by-id/virtio-data"), plan.commands("Grow the group"));
 	}
 
 	@Test
