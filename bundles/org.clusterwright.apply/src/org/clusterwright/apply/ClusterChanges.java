@@ -260,15 +260,14 @@ public final class ClusterChanges implements AutoCloseable {
 		Design design = proposal.design();
 		SecretSource secrets = proposal.inputs().secrets();
 		Optional<PracticeCluster> practice = practice(design);
-		PlanRun.Planning again = () -> plan(survey(design, secrets, proposal.rollback() > 0, proposal.inputs()
-				.previous()),
-				proposal.rollback());
+				PlanRun.Planning readBack = () -> plan(surveyAgain(proposal).asReadBack(), proposal.rollback());
+
 		Survey fresh = new Survey(shells, place, node -> storageQuestions(design, node));
 		Preconditions checks = new Preconditions(asked(design).stream().map(DesignNode::name).toList(),
 				() -> fresh.of(design, asked(design), List.of()));
-		Outcome outcome = new PlanRun(shells, proposal, progress, again, checks).run(() -> {
+		Outcome outcome = new PlanRun(shells, proposal, progress, readBack, checks).run(() -> {
 			// The user may have taken a while to answer.
-			Proposal now = again.again();
+			Proposal now = plan(surveyAgain(proposal), proposal.rollback());
 			if (!now.plan().obstacles().isEmpty()) {
 				throw new Refusal(String.join(" ", now.plan().obstacles()));
 			}
@@ -285,6 +284,11 @@ public final class ClusterChanges implements AutoCloseable {
 			practice.get().applied(design.practice().orElseThrow());
 		}
 		return outcome;
+	}
+
+		private Draft.Inputs surveyAgain(Proposal proposal) throws IOException {
+		Draft.Inputs inputs = proposal.inputs();
+		return survey(inputs.design(), inputs.secrets(), proposal.rollback() > 0, inputs.previous());
 	}
 
 	/** Tells a practice cluster of the design that its nodes have, in case an apply has died just before that. */

@@ -56,8 +56,7 @@ final class BuildWork {
 	}
 
 	private boolean isNewOn(BuildStep step, String node) {
-		return added.contains(node)
-				|| draft.previous().filter(old -> !BuildSteps.of(old.cluster()).has(step, node)).isPresent();
+		return added.contains(node) || draft.isNewWork(old -> !BuildSteps.of(old.cluster()).has(step, node));
 	}
 
 	private List<String> newlyNeeding(BuildStep step) {

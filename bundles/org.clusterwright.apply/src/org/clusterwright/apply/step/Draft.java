@@ -27,9 +27,18 @@ public final class Draft {
 	 * @param previous   the design that the nodes had last, if they know it
 	 * @param isOffline  whether {@code state} is only what {@code previous} generates, and no node was asked
 	 * @param isRollback whether the design may be older than the nodes'
+	 * @param isReadBack whether all steps of this change have just run
 	 */
 	public record Inputs(Design design, Optional<Design> previous, ClusterState state, SecretSource secrets,
-			boolean isOffline, boolean isRollback) {
+			boolean isOffline, boolean isRollback, boolean isReadBack) {
+		public Inputs(Design design, Optional<Design> previous, ClusterState state, SecretSource secrets,
+				boolean isOffline, boolean isRollback) {
+			this(design, previous, state, secrets, isOffline, isRollback, false);
+		}
+
+		public Inputs asReadBack() {
+			return new Inputs(design, previous, state, secrets, isOffline, isRollback, true);
+		}
 	}
 
 	private final Inputs inputs;
@@ -70,6 +79,14 @@ public final class Draft {
 
 	public Optional<Design> previous() {
 		return inputs.previous();
+	}
+
+		/**
+	 * For work that no answer of a node shows as done, so that only the two designs tell of it. It is due until its
+	 * step has run, and not when the result is read back.
+	 */
+	public boolean isNewWork(Predicate<Design> lacksIt) {
+		return !inputs.isReadBack() && previous().filter(lacksIt).isPresent();
 	}
 
 	public ClusterState state() {

@@ -12,6 +12,9 @@ import org.clusterwright.model.effective.EffectiveVolume;
 
 /** A node cannot mount GFS2 without a journal of its own. */
 record Gfs2Journals(StorageSite site, Draft draft) {
+	/** gfs2_jadd refuses less, although mkfs.gfs2 gives a small file system journals of 8 MiB. */
+	private static final int LEAST_MIB = 32;
+
 	void add() {
 		for (EffectiveVolume volume : site.cluster().volumes().all()) {
 			if (volume.gfs2().isPresent() && site.managed().hasFileSystem(volume.device().value())) {
@@ -23,8 +26,8 @@ record Gfs2Journals(StorageSite site, Draft draft) {
 	private boolean mayLackOne(EffectiveVolume volume, EffectiveMount mount) {
 		long wanted = volume.gfs2().orElseThrow().journals().value();
 		return mount.nodes().stream().map(StorageSite::name).anyMatch(draft.newNodes()::contains)
-				|| draft.previous().flatMap(old -> old.cluster().volumes().at(volume.device().value()))
-						.flatMap(EffectiveVolume::gfs2).filter(old -> old.journals().value() < wanted).isPresent();
+				|| draft.isNewWork(design -> design.cluster().volumes().at(volume.device().value())
+						.flatMap(EffectiveVolume::gfs2).filter(old -> old.journals().value() < wanted).isPresent());
 	}
 
 	private void add(EffectiveVolume volume, EffectiveMount mount) {
@@ -42,8 +45,10 @@ record Gfs2Journals(StorageSite site, Draft draft) {
 				+ ShellWords.quote(point) + ")";
 		draft.step(StepKind.STORAGE, "Give " + point + " " + wanted + " journals")
 				.add(new RunTogether(Map.of(node.getFirst(), String.join("\n", sizes, "set -- $sizes",
+						"mib=$(($1 / 1048576))",
 						ShellLines.require("[ $# -ge " + wanted + " ] || gfs2_jadd -j $((" + wanted
-								+ " - $#)) -J $(($1 / 1048576)) " + ShellWords.quote(point),
+								+ " - $#)) -J $((mib < " + LEAST_MIB + " ? " + LEAST_MIB + " : mib)) "
+								+ ShellWords.quote(point),
 								"If " + point + " has no room for a journal, grow it in a change of its own"))),
 						Effect.NONE))
 				.irreversible("adding journals to " + point);

@@ -10,13 +10,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.plan.ChangePlanner;
+import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.ChangePlan;
+import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildSteps;
 import org.clusterwright.tests.Designs;
@@ -125,6 +130,30 @@ class NewNodeWorkTest {
 		assertEquals(1, node.run(test).exit());
 		node.run("set -e\n" + link + "\n" + link + "\n" + test).assertOk();
 		assertEquals("Pacemaker 3", node.run("cat /var/lib/*/libstonithd.so.26").output());
+	}
+
+		@Test
+	void workThatNoAnswerShowsIsResumedButNotReadBack() throws IOException {
+		Design grown = design("gfs2-grown");
+		Draft.Inputs joined = new Draft.Inputs(grown, Optional.of(design("gfs2")), OfflineState.of(grown, grown),
+				SecretSource.NONE, true, false);
+		for (Draft.Inputs inputs : List.of(joined, joined.asReadBack())) {
+			ChangePlan plan = ChangePlanner.plan(inputs, Optional.empty()).plan();
+			Answers.assertAccepted(plan);
+			assertEquals(inputs.isReadBack() ? 0 : 2,
+					plan.steps().stream().filter(step -> step.title().matches(".*(journals|live migration)")).count());
+		}
+	}
+
+	/** gfs2_jadd checks the size before it looks for the file system, which is not there. */
+	@Test
+	void aNewJournalHasASizeThatGfs2Accepts() throws IOException {
+		Tool.require("gfs2_jadd");
+		ChangePlan plan = Answers.offline(design("gfs2"), design("gfs2-grown"));
+		PrivateSite site = new PrivateSite(root, design("gfs2"), "node1");
+		site.node("node1").standIn("unshare", "echo 8388608 8388608");
+		assertHas(assertThrows(IOException.class, () -> site.perform(plan, "journals")).getMessage(),
+				"Error looking up mount");
 	}
 
 	@Test
