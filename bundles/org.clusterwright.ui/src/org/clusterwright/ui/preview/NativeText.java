@@ -3,11 +3,12 @@ package org.clusterwright.ui.preview;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+
 import org.clusterwright.core.diff.LineDiff.Change;
 import org.clusterwright.core.trace.GeneratedLines;
-import org.clusterwright.dsl.ide.Reason;
 import org.clusterwright.core.trace.TraceIndex;
 import org.clusterwright.dsl.ide.Highlighting.Kind;
+import org.clusterwright.dsl.ide.Reason;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.model.effective.Origin;
@@ -33,9 +34,13 @@ import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.graphics.Color;
 import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Event;
 
 /** One native file, coloured, as it is generated or with what was typed into it. When the file is made anew only what changed is replaced, so scroll position and selection stay. */
 final class NativeText {
+	/** How much of the background covers an outdated text, out of 255. */
+	private static final int FADING = 110;
+
 	/** That of the shown file, which other panes may show too. */
 	private IDocument document = new Document();
 	private final SourceViewer viewer;
@@ -96,6 +101,7 @@ final class NativeText {
 				changes.setBackground(rulers);
 			}
 		});
+		text.addListener(SWT.Paint, this::fade);
 		IPropertyChangeListener recolour = event -> {
 			if (Colours.isOurs(event.getProperty())) {
 				colour();
@@ -250,11 +256,11 @@ final class NativeText {
 		changes.show(edited ? List.of() : next);
 	}
 
-	/** Grey, because the design has moved on and has errors. */
+	/** Faded, because the design has moved on and has errors. */
 	void setOld(boolean next) {
 		if (old != next) {
 			old = next;
-			colour();
+			widget().redraw();
 		}
 	}
 
@@ -262,13 +268,19 @@ final class NativeText {
 		if (shown == null) {
 			return;
 		}
+		TextPresentation presentation = NativeColouring.of(shown.syntax(), document.get());
+		presentation.mergeStyleRanges(matches.stream().filter(m -> m.getOffset() + m.getLength() <= document.getLength())
+				.map(NativeText::framed).toArray(StyleRange[]::new));
+		StyleChange.apply(widget(), presentation);
+	}
+
+	/** A gray style would make the widget measure every line again, twice for each half-typed statement. */
+	private void fade(Event paint) {
 		if (old) {
-			widget().setStyleRanges(new StyleRange[] {new StyleRange(0, document.getLength(), Colours.of(Kind.COMMENT), null)});
-		} else {
-			TextPresentation presentation = NativeColouring.of(shown.syntax(), document.get());
-			presentation.mergeStyleRanges(matches.stream().filter(m -> m.getOffset() + m.getLength() <= document.getLength())
-					.map(NativeText::framed).toArray(StyleRange[]::new));
-			StyleChange.apply(widget(), presentation);
+			paint.gc.setAlpha(FADING);
+			paint.gc.setBackground(widget().getBackground());
+			paint.gc.fillRectangle(paint.getBounds());
+			paint.gc.setAlpha(255);
 		}
 	}
 

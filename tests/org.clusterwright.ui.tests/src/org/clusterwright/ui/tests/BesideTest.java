@@ -115,17 +115,7 @@ class BesideTest {
 	/** The lines of the shown file, of those that can be seen, that are painted in a colour. */
 	private static List<String> painted(String colour) {
 		StyledText text = text();
-		until(() -> text.getSize().x > 0 && text.getSize().y > 0, "the file was never laid out");
-		// Asked in a loop, the repaints would otherwise starve the asyncExec that brings the colours.
-		Workbench.settle();
-		text.redraw();
-		text.update();
-		Image image = new Image(text.getDisplay(), text.getSize().x, text.getSize().y);
-		GC gc = new GC(text);
-		gc.copyArea(image, 0, 0);
-		gc.dispose();
-		ImageData pixels = image.getImageData();
-		image.dispose();
+		ImageData pixels = pixels();
 		RGB wanted = JFaceResources.getColorRegistry().getRGB("org.clusterwright.ui.colour." + colour);
 		int x = pixels.width / 2 + 30;
 		return IntStream.range(text.getTopIndex(), text.getLineCount()).filter(l -> text.getLinePixel(l) >= 0 && text.getLinePixel(l) + text.getLineHeight() < pixels.height)
@@ -454,13 +444,38 @@ class BesideTest {
 		IDocument document = editor.source().document();
 		document.replace(document.get().indexOf("bond0 bridge"), 5, "nowhere");
 		Color grey = Colours.of(Kind.COMMENT);
-		until(() -> Arrays.stream(text().getStyleRanges()).allMatch(r -> grey.equals(r.foreground)) && grey.equals(tree().getForeground()), "not grey");
+		until(() -> darkest() > 100 && grey.equals(tree().getForeground()), "not grey");
 		document.replace(document.get().indexOf("nowhere"), 7, "bond0");
-		until(() -> Arrays.stream(text().getStyleRanges()).anyMatch(r -> !grey.equals(r.foreground)), "still grey");
+		until(() -> darkest() < 70, "still grey");
 		show(new FileRef("an-node01", "/etc/hosts"));
 		document.replace(document.get().indexOf("bond0 bridge"), 5, "nowhere");
 		until(() -> grey.equals(tree().getForeground()), "not grey");
 		document.replace(document.get().indexOf("nowhere"), 7, "bond0");
-		until(() -> text().getStyleRangeAtOffset(text().getText().stripTrailing().length() - 1) == null, "the last host name is still grey");
+		until(() -> darkest() < 70 && text().getStyleRangeAtOffset(text().getText().stripTrailing().length() - 1) == null, "the last host name is still grey");
+	}
+
+	/** How dark the darkest letter on the screen is, from 0 for black to 255. */
+	private static int darkest() {
+		ImageData pixels = pixels();
+		int[] upperHalf = new int[pixels.width * (pixels.height / 2)];
+		pixels.getPixels(0, 0, upperHalf.length, upperHalf, 0);
+		return IntStream.range(0, upperHalf.length).filter(i -> i % pixels.width > 20 && i % pixels.width < pixels.width - 30)
+				.map(i -> pixels.palette.getRGB(upperHalf[i]).green).min().orElseThrow();
+	}
+
+	private static ImageData pixels() {
+		StyledText text = text();
+		until(() -> text.getSize().x > 0 && text.getSize().y > 0, "the file was never laid out");
+		// Asked in a loop, the repaints would otherwise starve the asyncExec that brings the colours.
+		Workbench.settle();
+		text.redraw();
+		text.update();
+		Image image = new Image(text.getDisplay(), text.getSize().x, text.getSize().y);
+		GC gc = new GC(text);
+		gc.copyArea(image, 0, 0);
+		gc.dispose();
+		ImageData pixels = image.getImageData();
+		image.dispose();
+		return pixels;
 	}
 }
