@@ -19,6 +19,12 @@ public final class DesignHistory {
 		return Optional.ofNullable(manager).map(m -> OperationHistoryFactory.getOperationHistory().getUndoOperation(m.getUndoContext()));
 	}
 
+	/** Whether there is something to undo, or to redo. */
+	public static boolean hasStep(IDocument document, boolean isRedo) {
+		return Optional.ofNullable(document).map(DocumentUndoManagerRegistry::getDocumentUndoManager)
+				.filter(manager -> isRedo ? manager.redoable() : manager.undoable()).isPresent();
+	}
+
 	/** Lets the menu say what the last step was; the platform calls every change typing. */
 	public static void name(IDocument document, String step) {
 		last(document).filter(AbstractOperation.class::isInstance).ifPresent(o -> {

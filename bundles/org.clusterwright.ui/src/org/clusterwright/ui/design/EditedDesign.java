@@ -43,6 +43,11 @@ public interface EditedDesign extends OpenDesign {
 	/** Takes back the last change of the text. */
 	void undo();
 
+	/** Makes the change again that was taken back last. */
+	default void redo() {
+		// An editor without a history has none.
+	}
+
 	/** Says in the status line why something asked for cannot be done. */
 	void complain(String why);
 

@@ -321,6 +321,11 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 	}
 
 	@Override
+	public void redo() {
+		source.viewer().doOperation(ITextOperationTarget.REDO);
+	}
+
+	@Override
 	public void complain(String why) {
 		source.complain(why);
 	}

@@ -151,7 +151,7 @@ final class NativeEditing {
 		return pane.shown().flatMap(s -> drafts().flatMap(d -> d.of(s.ref())));
 	}
 
-	/** Undo and redo in the file: what was typed; before that the edit of the design that it became, while that is the last; and the draft that was thrown away. */
+	/** Undo and redo in the file: what was typed; before that the edit of the design that it became, while that is the last; the draft that was thrown away; and then the design's history. */
 	private final class History implements ITextOperationTarget {
 		private boolean isApplied(int operation) {
 			return operation == UNDO && applied != null && !text.viewer().canDoOperation(UNDO) && pane.edited().flatMap(d -> DesignHistory.last(d.document())).filter(o -> o == applied).isPresent();
@@ -163,7 +163,12 @@ final class NativeEditing {
 
 		@Override
 		public boolean canDoOperation(int operation) {
-			return text.viewer().canDoOperation(operation) || isApplied(operation) || isRestoring(operation);
+			return text.viewer().canDoOperation(operation) || isRestoring(operation) || isInDesign(operation);
+		}
+
+		private boolean isInDesign(int operation) {
+			return (operation == UNDO || operation == REDO) && !isEdited() && !text.viewer().canDoOperation(operation)
+					&& pane.edited().filter(d -> DesignHistory.hasStep(d.document(), operation == REDO)).isPresent();
 		}
 
 		@Override
@@ -173,6 +178,8 @@ final class NativeEditing {
 			} else if (isRestoring(operation)) {
 				drafts().orElseThrow().restore(pane.shown().orElseThrow().ref());
 				pane.showAgain();
+			} else if (isInDesign(operation)) {
+				pane.edited().ifPresent(operation == UNDO ? EditedDesign::undo : EditedDesign::redo);
 			} else {
 				text.viewer().doOperation(operation);
 			}

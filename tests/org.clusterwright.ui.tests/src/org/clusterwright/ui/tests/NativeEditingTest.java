@@ -240,6 +240,18 @@ class NativeEditingTest {
 	}
 
 	@Test
+	void undoAndRedoInTheFileGoOnInTheDesignsHistory() throws Exception {
+		select("an-node02", VBR0);
+		design.replace(design.get().indexOf("10.20.0.0/16"), "10.20.0.0/16".length(), "10.20.0.0/17");
+		Workbench.await(() -> file().contains("255.255.128.0"), "the file does not follow");
+		pane.viewer().getTextWidget().setFocus();
+		Clicks.run("org.eclipse.ui.edit.undo");
+		Workbench.await(() -> design.get().equals(original) && file().contains("255.255.0.0"), "not undone");
+		Clicks.run("org.eclipse.ui.edit.redo");
+		Workbench.await(() -> design.get().contains("/17") && file().contains("255.255.128.0"), "not redone");
+	}
+
+	@Test
 	void eachFileHasAHistoryOfItsOwn() throws Exception {
 		select("an-node01", ETH0);
 		type("ONBOOT=\"yes\"", "ONBOOT=\"no\"");
