@@ -87,6 +87,10 @@ final class DesignRegions {
 		return found;
 	}
 
+	boolean isWithin(int number, int from, int to) {
+		return from <= starts[number] && ends[number] <= to;
+	}
+
 	/** A caret in the margins of a line means what is on the line: the nearest character that is not blank. -1 on blank lines and in comments that have a line to themselves. */
 	int onLine(int offset) {
 		int at = Math.max(0, Math.min(offset, text.length()));

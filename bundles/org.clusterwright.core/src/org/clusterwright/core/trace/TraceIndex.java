@@ -130,7 +130,7 @@ public final class TraceIndex {
 	}
 
 	/**
-	 * What a selected region of the design makes; an empty region is a caret. The innermost element counts, with all that is inside it, except that the
+	 * What a selected region of the design makes; an empty region is a caret. An element that is selected whole counts, or else the innermost, with all that is inside it, except that the
 	 * cluster's own head does not stand for the whole design.
 	 */
 	public GeneratedLines made(int offset, int length) {
@@ -176,7 +176,7 @@ public final class TraceIndex {
 
 	private List<Integer> selected(int element, int from, int to) {
 		List<Integer> children = regions.childrenAt(element, from, to);
-		if (children.isEmpty()) {
+		if (children.isEmpty() || element > 0 && regions.isWithin(element, from, to)) {
 			return List.of(withEntries(element));
 		}
 		List<Integer> found = new ArrayList<>();

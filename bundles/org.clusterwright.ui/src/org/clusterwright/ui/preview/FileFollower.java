@@ -14,7 +14,11 @@ import org.eclipse.swt.widgets.Listener;
 
 /** Chooses the file that shows what is selected in the design, unless the user has chosen one since working there. */
 final class FileFollower {
+		
+
 	private boolean isFollowing;
+	/** Whether the user has picked the shown file, or worked in it. */
+	private boolean isChosen;
 
 	/** Goes by keys and clicks: the selection also moves when an editor is restored or a generated line is clicked. */
 	FileFollower(Composite pane) {
@@ -22,6 +26,7 @@ final class FileFollower {
 		Listener input = e -> {
 			if (e.widget instanceof Control control && !control.isDisposed() && control.getShell() == pane.getShell()) {
 				isFollowing = Stream.iterate(control, Objects::nonNull, Control::getParent).noneMatch(pane::equals);
+				isChosen |= !isFollowing;
 			}
 		};
 		for (int type : new int[] {SWT.KeyDown, SWT.MouseDown}) {
@@ -33,18 +38,29 @@ final class FileFollower {
 	/** Keeps the file until the next key or click outside the pane. */
 	void pause() {
 		isFollowing = false;
+		isChosen = true;
 	}
 
-	/** A file that has any of the lines stays. Otherwise the node does, and configuration comes before scripts. */
+	/** A chosen file with any of the lines stays. Otherwise the node does, and configuration comes before scripts. */
 	void follow(PaneTree tree, GeneratedLines made) {
 		GeneratedTree files = tree.contents();
-		tree.selected().filter(shown -> isFollowing && !made.isEmpty() && files.made(shown) == 0)
+		tree.selected().filter(shown -> isFollowing && !made.isEmpty() && (!isChosen || files.made(shown) == 0))
 				.flatMap(shown -> tree.listed().stream().filter(file -> files.made(file) > 0)
 						.max(Comparator.comparing((GeneratedEntry.File file) -> file.node().equals(shown.node()))
 								.thenComparing(file -> made.lines(files.file(file).orElseThrow()).stream()
 										.anyMatch(GeneratedLines.Line::direct))
 								.thenComparing(file -> !(files.file(file).orElseThrow() instanceof NativeFile.Step))
-								.thenComparing(files::made)))
-				.ifPresent(tree::select);
+								.thenComparing(file -> weight(files, file)).thenComparing(shown::equals))
+						.filter(best -> !best.equals(shown)))
+				.ifPresent(best -> {
+					isChosen = false;
+					tree.select(best);
+				});
+	}
+
+	/** The lines times their share of the file. By lines alone, the CIB would win over a DRBD resource's own file. */
+	private static double weight(GeneratedTree files, GeneratedEntry.File file) {
+		double lines = files.made(file);
+		return lines * lines / files.file(file).orElseThrow().content().text().lines().count();
 	}
 }

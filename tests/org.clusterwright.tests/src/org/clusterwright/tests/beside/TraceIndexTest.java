@@ -87,6 +87,16 @@ class TraceIndexTest {
 		assertTrue(index.why(bridge, bridge.content().text().length()).isEmpty());
 	}
 
+	@Test
+	void aBlockThatIsSelectedWholeMakesWhatItsHeadDoes() {
+		int from = text.indexOf("node an-node01 id");
+		int to = text.indexOf("\n    }", from) + "\n    }".length();
+		NativeFile conf = file("an-node01", "/etc/cluster/cluster.conf");
+		GeneratedLines whole = index.made(from, to - from);
+		assertTrue(lines(whole, conf, true).stream().anyMatch(line -> line.contains("<clusternode ")));
+		assertEquals(index.made(from, 0).lines(conf), whole.lines(conf));
+	}
+
 	/** Every piece of every file that is written in the design or derived lights up when its place is selected. */
 	@Test
 	void thereAndBackAgain() {

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -78,6 +80,21 @@ class FirstSightTest {
 		editor.document().replace(0, 0, "// more\n");
 		Idle.await();
 		assertEquals(chosen, pane.chosen().orElseThrow());
+	}
+
+	@Test
+	void theFileWithMostOfTheSelectionReplacesOneWithALittle() throws Exception {
+		String text = Files.readString(
+				Path.of(System.getProperty("clusterwright.root"), "testdata/machines/nfs.cluster"));
+		DesignEditor editor = FormWalk.open(text);
+		GeneratedPane pane = Workbench.shownBeside(editor);
+		editor.source().viewer().getTextWidget().notifyListeners(SWT.KeyDown, new Event());
+		for (List<String> pair : List.of(List.of("service files", "/cib.xml"), List.of("resource files", "/files.res"),
+				List.of("method bmc", "/cib.xml"), List.of("bond bond0", "interfaces"))) {
+			editor.selectedRegion().orElseThrow().set(new Region(text.indexOf(pair.getFirst()), 0));
+			Workbench.await(() -> pane.chosen().orElseThrow().path().contains(pair.getLast()),
+					() -> pair + " shows " + pane.chosen());
+		}
 	}
 
 	@Test

@@ -63,6 +63,7 @@ public final class ElementTree implements Field {
 	private List<ElementRow> rows = List.of();
 	private List<String> signature = List.of();
 	private Function<FormState, List<ElementColumn>> columnSource;
+	private Function<EObject, Optional<? extends EObject>> traced = Optional::of;
 	private ElementPath selected;
 	private ElementPath wanted;
 	/** Was added just now and waits to be named. */
@@ -327,7 +328,12 @@ public final class ElementTree implements Field {
 
 	@Override
 	public Optional<Regions.Region> place() {
-		return selectedElement().flatMap(FieldFrame::placeOf);
+		return selectedElement().flatMap(traced).flatMap(FieldFrame::placeOf);
+	}
+
+	/** Has the generated file follow only the part of a row that this page is about. */
+	public void tracing(Function<EObject, Optional<? extends EObject>> part) {
+		traced = part;
 	}
 
 	@Override

@@ -197,6 +197,7 @@ public final class FencingPage extends DesignFormPage {
 		nodes = ElementTree.table(section, "nodes", 4, s -> Statements.all(s.cluster(), Node.class),
 				ElementColumn.shown(FormMessages.fencing_columnNode, 16, n -> String.valueOf(((Node) n).getName())), ElementColumn.shown(FormMessages.fencing_columnMethods, 24, FenceFacts::order));
 		nodes.whenEmpty(FormMessages.fencing_noNodes);
+		nodes.tracing(n -> Statements.first((Node) n, FenceMethod.class));
 	}
 
 	private List<Block> methodsOfSelected() {
