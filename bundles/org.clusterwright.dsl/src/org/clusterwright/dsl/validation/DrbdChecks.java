@@ -144,8 +144,8 @@ public class DrbdChecks extends DslChecks {
 				if (volume.minor().value() >= room) {
 					reportValue(Code.DRBD_MINOR_COUNT, volume.minor(), resource, volume.minor().value(), room, room - 1);
 				}
-				if (!volume.device().value().matches("/dev/drbd[A-Za-z0-9_-]*")) {
-					reportValue(Code.DRBD_DEVICE, volume.device(), resource, volume.device().value());
+				if (same == null && !volume.device().value().matches("/dev/drbd(_[A-Za-z0-9_-]*|0*" + volume.minor().value() + ")")) {
+					reportValue(Code.DRBD_DEVICE, volume.device(), resource, volume.device().value(), String.valueOf(volume.minor().value()));
 				}
 			}
 		}
