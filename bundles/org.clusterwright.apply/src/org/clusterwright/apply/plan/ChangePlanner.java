@@ -110,7 +110,7 @@ public final class ChangePlanner {
 		files.addBootServices();
 		TimeZoneChange.add(draft);
 		files.openFirewall();
-		storage.addJournals();
+		storage.prepareJoin();
 		List<FileChange> restarting = new ArrayList<>(storage.takeFilesForStoppedNodes());
 		restarting.addAll(files.takeFilesReadAtBoot());
 		addRestarts(restarting, corosyncSteps);

@@ -43,7 +43,8 @@ public final class OfflineState {
 		// A patch stands for the file that it edits.
 		earlier.describedFiles(name).forEach(
 				file -> sections.put("file " + Design.target(file), file.content().text()));
-		later.files(name).forEach(file -> sections.put("patched " + Design.target(file), file.content().text()));
+		later.files(name).forEach(file -> sections.put("patched " + Design.target(file),
+				sections.containsKey("file " + Design.target(file)) ? file.content().text() : settingsOf(file)));
 		if (old.isPresent()) {
 			sections.put("modes", lines(earlier.describedFiles(name).stream()
 					.filter(NativeFile.Whole.class::isInstance)
@@ -62,6 +63,12 @@ public final class OfflineState {
 			}
 		}
 		return new NodeState(name, sections);
+	}
+
+		/** A new patch is shown whole. Where it opens with its settings, the program that follows is only noise. */
+	private static String settingsOf(NativeFile patch) {
+		String head = patch.content().text().split("\nfunction ", 2)[0];
+		return head.contains("\n\twant(") || head.contains("\n\tset(") ? head : patch.content().text();
 	}
 
 	private static String lines(Stream<String> lines) {

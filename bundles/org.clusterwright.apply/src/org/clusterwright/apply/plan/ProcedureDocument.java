@@ -47,7 +47,8 @@ public final class ProcedureDocument {
 			status.add(design.software().drbdStatus());
 		}
 		out.run("On any node:", String.join("\n", status));
-		out.check(List.of(), "every node is online, nothing has failed, and all replicated disks are `UpToDate`");
+		out.check(List.of(), status.size() == 1 ? "every node is online, and nothing has failed"
+				: "every node is online, nothing has failed, and all replicated disks are `UpToDate`");
 	}
 
 	private static void step(DocumentBuilder out, Step step) {

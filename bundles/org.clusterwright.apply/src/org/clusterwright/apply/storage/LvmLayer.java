@@ -62,7 +62,7 @@ final class LvmLayer {
 			return;
 		}
 		if (isManaged && resources(group).findAny().isEmpty() && seeing.size() < group.nodes().size()) {
-			site.note("LVM does not find the group " + name + " on " + StorageSite.names(group.nodes().stream()
+			site.note("LVM has yet to find the group " + name + " on " + StorageSite.names(group.nodes().stream()
 					.filter(node -> !site.on(node).seesGroup(name)).toList()) + ". Where LVM uses a devices file, add "
 					+ "the group's devices with lvmdevices --adddev.");
 		}

@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
@@ -26,6 +28,7 @@ import org.clusterwright.apply.storage.StorageChanges.Work;
 import org.clusterwright.core.export.Manuals;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.model.catalog.ManagedPart;
+import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.text.WordList;
@@ -168,7 +171,9 @@ public final class StorageSteps implements Replication {
 		lvm.plan(true);
 		drbd.plan(drbdFiles.stream().map(FileChange::path).collect(Collectors.toSet()));
 		lvm.plan(false);
-		fileSystems.plan();
+				fileSystems.plan();
+		noteGrownGuests(known);
+
 		new FirstData(known).plan();
 		fileSystems.release();
 		lvm.release();
@@ -177,10 +182,25 @@ public final class StorageSteps implements Replication {
 		moves = known.moves();
 	}
 
+		private static void noteGrownGuests(StorageSite known) {
+		for (EffectiveGuest guest : known.cluster().guests().described()) {
+			if (guest.disks().stream()
+					.flatMap(disk -> Stream.concat(Stream.of(disk.device()),
+							disk.replica().map(resource -> resource.volume().device()).stream()))
+					.anyMatch(device -> known.cluster().nodes().stream()
+							.anyMatch(node -> known.grows(node, device.value())))) {
+				known.note("The guest " + guest.name().value() + " is not told that its disk has grown. Afterward, "
+						+ "restart it through the cluster or use virsh blockresize, and grow its own file systems.");
+			}
+		}
+	}
+
 	/** Before a new node joins, and while the cluster still runs. */
-	public void addJournals() {
-		site.filter(known -> draft.design().manages(ManagedPart.STORAGE))
-				.ifPresent(known -> new Gfs2Journals(known, draft).add());
+	public void prepareJoin() {
+		site.filter(known -> draft.design().manages(ManagedPart.STORAGE)).ifPresent(known -> {
+			new SharedDiskCheck(known, draft).add();
+			new Gfs2Journals(known, draft).add();
+		});
 	}
 
 	/**

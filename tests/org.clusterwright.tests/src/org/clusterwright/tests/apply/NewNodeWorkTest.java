@@ -2,6 +2,8 @@ package org.clusterwright.tests.apply;
 
 import static org.clusterwright.tests.Sample.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -156,14 +158,35 @@ class NewNodeWorkTest {
 				"Error looking up mount");
 	}
 
+		@Test
+	void aNodeWithoutTheSharedDiskDoesNotJoin() throws IOException {
+		ChangePlan plan = Answers.offline(design("gfs2"), design("gfs2-grown"));
+		PrivateSite site = new PrivateSite(root, design("gfs2-grown"), "node3");
+		assertHas(assertThrows(Refusal.class, () -> site.perform(plan, "shared disks")).getMessage(),
+				"Attach /dev/disk/by-id/virtio-data to node3");
+	}
+
+	@Test
+	void aProcedureShowsTheSettingsOfAPatchAndNotItsProgram() throws IOException {
+		String diffs = Answers.offline(design("gfs2"), design("gfs2-grown")).steps().stream().map(Step::diff).toList()
+				.toString();
+		assertHas(diffs, "global/use_lvmlockd");
+		assertFalse(diffs.contains("+function "));
+	}
+
+	@Test
+	void aGuestWithALargerDiskIsNamed() throws IOException {
+		assertHas(Answers.offline(design("qnetd"), design("qnetd-grown")).notes().toString(), "vm1 is not told");
+	}
+
 	@Test
 	void aThirdNodeGetsAJournalBeforeItJoinsAndLeavesTheSbdDiskAlone() throws IOException {
 		ChangePlan plan = Answers.offline(design("gfs2"), design("gfs2-grown"));
 		Answers.assertAccepted(plan);
 		List<String> titles = plan.steps().stream().map(Step::title).toList();
 		int joins = plan.steps().stream().map(Step::kind).toList().lastIndexOf(StepKind.ADD_NODE);
-		assertTrue(titles.subList(0, joins).containsAll(List.of("Set up SBD on node3", "Give /shared 3 journals")),
-				titles.toString());
+		assertTrue(titles.subList(0, joins).containsAll(List.of("Set up SBD on node3", "Give /shared 3 journals",
+				"Check that node3 has the shared disks")), titles.toString());
 		assertTrue(plan.steps().stream().noneMatch(step -> step.effect() == Effect.DESTROYS_DATA), titles.toString());
 	}
 }
