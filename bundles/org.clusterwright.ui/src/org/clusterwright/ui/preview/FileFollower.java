@@ -61,6 +61,8 @@ final class FileFollower {
 	/** The lines times their share of the file. By lines alone, the CIB would win over a DRBD resource's own file. */
 	private static double weight(GeneratedTree files, GeneratedEntry.File file) {
 		double lines = files.made(file);
-		return lines * lines / files.file(file).orElseThrow().content().text().lines().count();
+				NativeFile found = files.file(file).orElseThrow();
+		// Most of a script is the same for every design, so its length says nothing.
+		return found instanceof NativeFile.Step ? lines : lines * lines / found.content().text().lines().count();
 	}
 }

@@ -350,11 +350,19 @@ public final class ElementTree implements Field {
 		if (!same && !viewer.isCellEditorActive()) {
 			signature = seen;
 			rows = next;
-			show();
+						show();
+		} else if (!same) {
+			// New rows would close the editor, but the cell that Tab has just left must show what was typed.
+			updateCells(rows);
 		}
 		choose();
 		refreshListeners.forEach(Runnable::run);
 		name();
+	}
+
+		private void updateCells(List<ElementRow> of) {
+		viewer.update(of.toArray(), null);
+		of.forEach(row -> updateCells(row.children()));
 	}
 
 	private List<ElementRow> rows(List<? extends EObject> of, Map<ElementPath, EObject> found) {
