@@ -42,6 +42,11 @@ public enum Template {
 		return stacks.contains(stack);
 	}
 
+		/** The answer to the question "storage" in those runs. */
+	String testedStorage() {
+		return this == GFS2 ? "san" : "drbd";
+	}
+
 	boolean isWorkload() {
 		return this != DRBD_QUORUM && this != QNETD;
 	}

@@ -20,6 +20,7 @@ import org.clusterwright.core.start.Template;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -70,10 +71,17 @@ class TemplateDesignsTest {
 			boolean hasRun = IntStream.range(2, row.length)
 					.anyMatch(i -> table.getFirst()[i].contains("`" + stack + "`") && row[i].contains("machines"));
 			assertEquals(hasRun, template.hasRunOn(stack), stack.toString());
-			Optional<String> line = new NewDesign(Map.of("template", template.id(), "stack", stack.toString()))
-					.untested();
+			Optional<String> line = new NewDesign(Map.of("template", template.id(), "stack", stack.toString(),
+					"storage", String.join("", row).contains("shared LUN") ? "san" : "drbd")).untested();
 			assertEquals(hasRun, line.isEmpty(), stack + " " + line);
 		}
+	}
+
+		@ParameterizedTest
+	@CsvSource({ "gfs2, drbd", "gfs2, nfs", "postgresql, san" })
+	void otherStorageHasNotRun(String template, String storage) {
+		assertTrue(new NewDesign(Map.of("template", template, "stack", "debian13", "storage", storage)).untested()
+				.orElseThrow().contains("with the storage " + storage));
 	}
 
 	@ParameterizedTest
