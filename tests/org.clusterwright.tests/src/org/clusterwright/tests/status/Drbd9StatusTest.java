@@ -11,7 +11,7 @@ import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 
-/** Three virtual machines with DRBD 9.2: the replication cable of node2 is pulled, and then node1 hangs. */
+/** Virtual machines with DRBD 9.2: the replication cable of node2 is pulled, and then node1 hangs. */
 class Drbd9StatusTest {
 	private static final PlannedCluster DESIGN = PlannedCluster
 			.of(Designs.effective(Designs.read("testdata/machines/drbd-quorum.cluster")));
@@ -36,6 +36,16 @@ class Drbd9StatusTest {
 		List<String> said = saidOfDb(at("broken", "node2", "node3"));
 		assertTrue(said.containsAll(List.of("db cannot connect", "db has lost DRBD quorum on node3", "db is stopped")),
 				said.toString());
+	}
+
+	@Test
+	void aGuestDoesNotStartOnTheLosersCopy() {
+		PlannedCluster guests = PlannedCluster.of(Designs.effective(Designs.read("testdata/machines/qnetd.cluster")));
+		List<String> said = new RecordedMachines("../drbd9/guest-cut", "broken", "node2").status(guests).judgements()
+				.stream().map(Judgement::says).toList();
+		assertTrue(said.containsAll(List.of("vm1 is stopped", "node2 is locked out of vm1")), said.toString());
+		assertEquals(List.of(),
+				new RecordedMachines("../drbd9/guest-cut", "end", "node1", "node2").status(guests).judgements());
 	}
 
 	@Test

@@ -1,0 +1,93 @@
+<pacemaker-result api-version="2.25" request="crm_mon -1 --inactive --output-as=xml">
+  <pacemakerd sys_from="pacemakerd" state="running" last_updated="2026-12-29 22:52:41Z"/>
+  <summary>
+    <stack type="corosync"/>
+    <current_dc present="true" version="2.1.5-a3f44794f94" name="node2.example.com" id="2" with_quorum="true" mixed_version="false"/>
+    <last_update time="Tue Dec 29 22:52:42 2026"/>
+    <last_change time="Tue Dec 29 22:52:08 2026" user="root" client="cibadmin" origin="node1.example.com"/>
+    <nodes_configured number="2"/>
+    <resources_configured number="7" disabled="0" blocked="0"/>
+    <cluster_options stonith-enabled="true" symmetric-cluster="true" no-quorum-policy="stop" maintenance-mode="false" stop-all-resources="false" stonith-timeout-ms="60000" priority-fencing-delay-ms="0"/>
+  </summary>
+  <nodes>
+    <node name="node1.example.com" id="1" online="true" standby="false" standby_onfail="false" maintenance="false" pending="false" unclean="false" health="green" feature_set="3.16.1" shutdown="false" expected_up="true" is_dc="false" resources_running="4" type="member"/>
+    <node name="node2.example.com" id="2" online="true" standby="false" standby_onfail="false" maintenance="false" pending="false" unclean="false" health="green" feature_set="3.16.1" shutdown="false" expected_up="true" is_dc="true" resources_running="3" type="member"/>
+  </nodes>
+  <resources>
+    <resource id="bmc_node1" resource_agent="stonith:fence_ipmilan" role="Started" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+      <node name="node2.example.com" id="2" cached="true"/>
+    </resource>
+    <resource id="bmc_node2" resource_agent="stonith:fence_ipmilan" role="Started" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+      <node name="node1.example.com" id="1" cached="true"/>
+    </resource>
+    <clone id="drbd-vm1-clone" multi_state="true" unique="false" managed="true" disabled="false" failed="false" failure_ignored="false">
+      <resource id="drbd-vm1" resource_agent="ocf:linbit:drbd" role="Promoted" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+        <node name="node1.example.com" id="1" cached="true"/>
+      </resource>
+      <resource id="drbd-vm1" resource_agent="ocf:linbit:drbd" role="Promoted" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+        <node name="node2.example.com" id="2" cached="true"/>
+      </resource>
+    </clone>
+    <resource id="vm1" resource_agent="ocf:heartbeat:VirtualDomain" role="Started" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+      <node name="node1.example.com" id="1" cached="true"/>
+    </resource>
+    <clone id="primary-vm1-clone" multi_state="false" unique="false" managed="true" disabled="false" failed="false" failure_ignored="false">
+      <resource id="primary-vm1" resource_agent="ocf:pacemaker:Dummy" role="Started" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+        <node name="node1.example.com" id="1" cached="true"/>
+      </resource>
+      <resource id="primary-vm1" resource_agent="ocf:pacemaker:Dummy" role="Started" active="true" orphaned="false" blocked="false" managed="true" failed="false" failure_ignored="false" nodes_running_on="1">
+        <node name="node2.example.com" id="2" cached="true"/>
+      </resource>
+    </clone>
+  </resources>
+  <node_attributes>
+    <node name="node1.example.com">
+      <attribute name="master-drbd-vm1" value="10000"/>
+    </node>
+    <node name="node2.example.com">
+      <attribute name="master-drbd-vm1" value="10000"/>
+    </node>
+  </node_attributes>
+  <node_history>
+    <node name="node1.example.com">
+      <resource_history id="bmc_node2" orphan="false" migration-threshold="1000000">
+        <operation_history call="10" task="start" rc="0" rc_text="ok" last-rc-change="Tue Dec 29 22:52:02 2026" exec-time="556ms" queue-time="0ms"/>
+        <operation_history call="11" task="monitor" rc="0" rc_text="ok" interval="60000ms" last-rc-change="Tue Dec 29 22:52:02 2026" exec-time="441ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="drbd-vm1" orphan="false" migration-threshold="1000000">
+        <operation_history call="29" task="promote" rc="0" rc_text="ok" last-rc-change="Tue Dec 29 22:52:09 2026" exec-time="305ms" queue-time="0ms"/>
+        <operation_history call="31" task="monitor" rc="8" rc_text="promoted" interval="10000ms" last-rc-change="Tue Dec 29 22:52:10 2026" exec-time="298ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="vm1" orphan="false" migration-threshold="1000000">
+        <operation_history call="34" task="start" rc="0" rc_text="ok" last-rc-change="Tue Dec 29 22:52:11 2026" exec-time="8117ms" queue-time="0ms"/>
+        <operation_history call="35" task="monitor" rc="0" rc_text="ok" interval="10000ms" last-rc-change="Tue Dec 29 22:52:19 2026" exec-time="742ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="primary-vm1" orphan="false" migration-threshold="1000000">
+        <operation_history call="32" task="start" rc="0" rc_text="ok" last-rc-change="Tue Dec 29 22:52:10 2026" exec-time="61ms" queue-time="0ms"/>
+        <operation_history call="33" task="monitor" rc="0" rc_text="ok" interval="60000ms" last-rc-change="Tue Dec 29 22:52:10 2026" exec-time="63ms" queue-time="0ms"/>
+      </resource_history>
+    </node>
+    <node name="node2.example.com">
+      <resource_history id="bmc_node1" orphan="false" migration-threshold="1000000">
+        <operation_history call="10" task="start" rc="0" rc_text="ok" last-rc-change="Tue Dec 29 22:48:06 2026" exec-time="914ms" queue-time="0ms"/>
+        <operation_history call="11" task="monitor" rc="0" rc_text="ok" interval="60000ms" last-rc-change="Tue Dec 29 22:48:07 2026" exec-time="717ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="primary-vm1" orphan="false" migration-threshold="1000000">
+        <operation_history call="54" task="start" rc="0" rc_text="ok" last-rc-change="Tue Dec 29 22:52:11 2026" exec-time="57ms" queue-time="0ms"/>
+        <operation_history call="55" task="monitor" rc="0" rc_text="ok" interval="60000ms" last-rc-change="Tue Dec 29 22:52:11 2026" exec-time="68ms" queue-time="0ms"/>
+      </resource_history>
+      <resource_history id="drbd-vm1" orphan="false" migration-threshold="1000000">
+        <operation_history call="51" task="promote" rc="0" rc_text="ok" last-rc-change="Tue Dec 29 22:52:09 2026" exec-time="183ms" queue-time="0ms"/>
+        <operation_history call="53" task="monitor" rc="8" rc_text="promoted" interval="10000ms" last-rc-change="Tue Dec 29 22:52:11 2026" exec-time="207ms" queue-time="0ms"/>
+      </resource_history>
+    </node>
+  </node_history>
+  <fence_history>
+    <fence_event action="reboot" target="node1.example.com" client="pacemaker-controld.1107" origin="node2.example.com" status="success" delegate="node2.example.com" completed="2026-12-29 22:51:11Z"/>
+  </fence_history>
+  <bans>
+    <ban id="location-bmc_node2" resource="bmc_node2" node="node2.example.com" weight="-1000000" promoted-only="false" master_only="false"/>
+    <ban id="location-bmc_node1" resource="bmc_node1" node="node1.example.com" weight="-1000000" promoted-only="false" master_only="false"/>
+  </bans>
+  <status code="0" message="OK"/>
+</pacemaker-result>
