@@ -260,8 +260,7 @@ public final class ClusterChanges implements AutoCloseable {
 		Design design = proposal.design();
 		SecretSource secrets = proposal.inputs().secrets();
 		Optional<PracticeCluster> practice = practice(design);
-				PlanRun.Planning readBack = () -> plan(surveyAgain(proposal).asReadBack(), proposal.rollback());
-
+		PlanRun.Planning readBack = () -> plan(surveyAgain(proposal).asReadBack(), proposal.rollback());
 		Survey fresh = new Survey(shells, place, node -> storageQuestions(design, node));
 		Preconditions checks = new Preconditions(asked(design).stream().map(DesignNode::name).toList(),
 				() -> fresh.of(design, asked(design), List.of()));
@@ -286,7 +285,7 @@ public final class ClusterChanges implements AutoCloseable {
 		return outcome;
 	}
 
-		private Draft.Inputs surveyAgain(Proposal proposal) throws IOException {
+	private Draft.Inputs surveyAgain(Proposal proposal) throws IOException {
 		Draft.Inputs inputs = proposal.inputs();
 		return survey(inputs.design(), inputs.secrets(), proposal.rollback() > 0, inputs.previous());
 	}

@@ -65,7 +65,7 @@ public final class OfflineState {
 		return new NodeState(name, sections);
 	}
 
-		/** A new patch is shown whole. Where it opens with its settings, the program that follows is only noise. */
+	/** A new patch is shown whole. Where it opens with its settings, the program that follows is only noise. */
 	private static String settingsOf(NativeFile patch) {
 		String head = patch.content().text().split("\nfunction ", 2)[0];
 		return head.contains("\n\twant(") || head.contains("\n\tset(") ? head : patch.content().text();

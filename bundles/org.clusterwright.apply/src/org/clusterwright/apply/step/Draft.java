@@ -81,7 +81,7 @@ public final class Draft {
 		return inputs.previous();
 	}
 
-		/**
+	/**
 	 * For work that no answer of a node shows as done, so that only the two designs tell of it. It is due until its
 	 * step has run, and not when the result is read back.
 	 */

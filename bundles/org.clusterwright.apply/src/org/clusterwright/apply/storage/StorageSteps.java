@@ -171,9 +171,8 @@ public final class StorageSteps implements Replication {
 		lvm.plan(true);
 		drbd.plan(drbdFiles.stream().map(FileChange::path).collect(Collectors.toSet()));
 		lvm.plan(false);
-				fileSystems.plan();
+		fileSystems.plan();
 		noteGrownGuests(known);
-
 		new FirstData(known).plan();
 		fileSystems.release();
 		lvm.release();
@@ -182,7 +181,7 @@ public final class StorageSteps implements Replication {
 		moves = known.moves();
 	}
 
-		private static void noteGrownGuests(StorageSite known) {
+	private static void noteGrownGuests(StorageSite known) {
 		for (EffectiveGuest guest : known.cluster().guests().described()) {
 			if (guest.disks().stream()
 					.flatMap(disk -> Stream.concat(Stream.of(disk.device()),

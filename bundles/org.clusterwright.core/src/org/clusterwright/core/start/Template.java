@@ -42,7 +42,7 @@ public enum Template {
 		return stacks.contains(stack);
 	}
 
-		/** The answer to the question "storage" in those runs. */
+	/** The answer to the question "storage" in those runs. */
 	String testedStorage() {
 		return this == GFS2 ? "san" : "drbd";
 	}

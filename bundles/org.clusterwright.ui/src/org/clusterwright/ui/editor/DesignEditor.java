@@ -89,7 +89,7 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 	protected void addPages() {
 		Optional<String> unopened = UnreadableFilePage.reason(getEditorInput());
 		if (unopened.isPresent()) {
-			addPage(UnreadableFilePage.page(getContainer(), unopened.get(), this::openAgain));
+			addPage(UnreadableFilePage.page(getContainer(), unopened.get(), () -> UnreadableFilePage.openAgain(this)));
 			showName();
 			return;
 		}
@@ -137,17 +137,6 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 		setTitleToolTip(getEditorInput().getToolTipText());
 		// Whole names, with the rest of the tabs in the menu at the end where the editor is narrow.
 		((CTabFolder) getContainer()).setMinimumCharacters(LONGEST_TAB);
-	}
-
-	private void openAgain() {
-		IWorkbenchPage page = getSite().getPage();
-		IEditorInput input = getEditorInput();
-		page.closeEditor(this, false);
-		try {
-			page.openEditor(input, ID);
-		} catch (PartInitException e) {
-			ILog.of(getClass()).log(e.getStatus());
-		}
 	}
 
 	@Override

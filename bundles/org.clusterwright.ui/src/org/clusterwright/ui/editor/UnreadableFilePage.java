@@ -3,13 +3,15 @@ package org.clusterwright.ui.editor;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+
 import org.clusterwright.dsl.ide.TextLimits;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.Messages;
-import org.clusterwright.model.findings.Severity;
 import org.eclipse.core.filesystem.EFS;
 import org.eclipse.core.filesystem.IFileStore;
 import org.eclipse.core.runtime.CoreException;
+import org.eclipse.core.runtime.ILog;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.osgi.util.NLS;
@@ -20,6 +22,8 @@ import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.ui.IEditorInput;
 import org.eclipse.ui.IURIEditorInput;
+import org.eclipse.ui.IWorkbenchPage;
+import org.eclipse.ui.PartInitException;
 
 /** What the editor shows in the place of a file that is no text it can show: too large, binary, or one endless line. Such a file is not even read into a document. */
 final class UnreadableFilePage {
@@ -91,5 +95,16 @@ final class UnreadableFilePage {
 		retry.addSelectionListener(SelectionListener.widgetSelectedAdapter(e -> again.run()));
 		GridDataFactory.fillDefaults().align(SWT.BEGINNING, SWT.BEGINNING).applyTo(retry);
 		return page;
+	}
+
+	static void openAgain(DesignEditor editor) {
+		IWorkbenchPage page = editor.getSite().getPage();
+		IEditorInput input = editor.getEditorInput();
+		page.closeEditor(editor, false);
+		try {
+			page.openEditor(input, DesignEditor.ID);
+		} catch (PartInitException e) {
+			ILog.of(UnreadableFilePage.class).log(e.getStatus());
+		}
 	}
 }

@@ -14,8 +14,6 @@ import org.eclipse.swt.widgets.Listener;
 
 /** Chooses the file that shows what is selected in the design, unless the user has chosen one since working there. */
 final class FileFollower {
-		
-
 	private boolean isFollowing;
 	/** Whether the user has picked the shown file, or worked in it. */
 	private boolean isChosen;
@@ -61,7 +59,7 @@ final class FileFollower {
 	/** The lines times their share of the file. By lines alone, the CIB would win over a DRBD resource's own file. */
 	private static double weight(GeneratedTree files, GeneratedEntry.File file) {
 		double lines = files.made(file);
-				NativeFile found = files.file(file).orElseThrow();
+		NativeFile found = files.file(file).orElseThrow();
 		// Most of a script is the same for every design, so its length says nothing.
 		return found instanceof NativeFile.Step ? lines : lines * lines / found.content().text().lines().count();
 	}

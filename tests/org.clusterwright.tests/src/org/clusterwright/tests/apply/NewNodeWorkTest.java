@@ -3,7 +3,6 @@ package org.clusterwright.tests.apply;
 import static org.clusterwright.tests.Sample.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -134,7 +133,7 @@ class NewNodeWorkTest {
 		assertEquals("Pacemaker 3", node.run("cat /var/lib/*/libstonithd.so.26").output());
 	}
 
-		@Test
+	@Test
 	void workThatNoAnswerShowsIsResumedButNotReadBack() throws IOException {
 		Design grown = design("gfs2-grown");
 		Draft.Inputs joined = new Draft.Inputs(grown, Optional.of(design("gfs2")), OfflineState.of(grown, grown),
@@ -158,7 +157,7 @@ class NewNodeWorkTest {
 				"Error looking up mount");
 	}
 
-		@Test
+	@Test
 	void aNodeWithoutTheSharedDiskDoesNotJoin() throws IOException {
 		ChangePlan plan = Answers.offline(design("gfs2"), design("gfs2-grown"));
 		PrivateSite site = new PrivateSite(root, design("gfs2-grown"), "node3");

@@ -77,7 +77,7 @@ class TemplateDesignsTest {
 		}
 	}
 
-		@ParameterizedTest
+	@ParameterizedTest
 	@CsvSource({ "gfs2, drbd", "gfs2, nfs", "postgresql, san" })
 	void otherStorageHasNotRun(String template, String storage) {
 		assertTrue(new NewDesign(Map.of("template", template, "stack", "debian13", "storage", storage)).untested()

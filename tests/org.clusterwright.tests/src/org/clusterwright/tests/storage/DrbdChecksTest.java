@@ -51,7 +51,7 @@ class DrbdChecksTest {
 				rule("drbd-port-reserved", R0 + "{ port 21064 }", R0 + "{ port 21063 }"),
 				rule("drbd-port-range", "first-port 65535\nresource r0 on sdx5 resource r1 on sdx6", "first-port 65534\nresource r0 on sdx5 resource r1 on sdx6"),
 				rule("drbd-device", R0 + "{ device /dev/sda }", R0 + "{ device /dev/drbd_data }"),
-								// drbdadm 8.3, 8.4 and 9 refuse both.
+				// drbdadm 8.3, 8.4 and 9 refuse both.
 				rule("drbd-device", R0 + "{ minor 5 device /dev/drbd0 }", R0 + "{ minor 5 device /dev/drbd5 }"),
 				rule("drbd-device", R0 + "{ device /dev/drbd-x }", R0 + "{ device /dev/drbd_x }"),
 				rule("drbd-device-twice", "resource r0 on sdx5 { device /dev/drbd_x } resource r1 on sdx6 { device /dev/drbd_x }", "resource r0 on sdx5 { device /dev/drbd_x } resource r1 on sdx6"),

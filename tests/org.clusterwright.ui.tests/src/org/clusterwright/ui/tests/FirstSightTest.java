@@ -116,7 +116,7 @@ class FirstSightTest {
 		assertEquals(macs, cell.getParent());
 		Composite form = Workbench.find(Composite.class, "network.form");
 		assertTrue(form.getClientArea().contains(macs.getDisplay().map(cell, form, 0, 0)), "out of sight");
-				assertEquals(12, macs.getItemCount());
+		assertEquals(12, macs.getItemCount());
 
 		((Text) cell).setText("52:54:00:aa:00:01");
 		cell.traverse(SWT.TRAVERSE_TAB_NEXT);
@@ -124,7 +124,6 @@ class FirstSightTest {
 		Idle.await();
 		assertEquals("52:54:00:aa:00:01", macs.getItem(0).getText(2));
 		assertEquals(macs, macs.getDisplay().getFocusControl().getParent());
-
 	}
 
 	@Test

@@ -2,6 +2,9 @@ package org.clusterwright.ui.editor.forms;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 import org.clusterwright.dsl.ide.ElementPath;
 import org.eclipse.jface.viewers.ITreeContentProvider;
 
@@ -13,6 +16,15 @@ final class ElementRow {
 	ElementRow(ElementPath path, List<ElementRow> children) {
 		this.path = Objects.requireNonNull(path);
 		this.children = List.copyOf(children);
+	}
+
+	/** Each row, followed by those below it. */
+	static Stream<ElementRow> all(List<ElementRow> roots) {
+		return roots.stream().flatMap(row -> Stream.concat(Stream.of(row), all(row.children)));
+	}
+
+	static List<ElementPath> paths(List<ElementRow> roots) {
+		return all(roots).map(ElementRow::path).collect(Collectors.toList());
 	}
 
 	ElementPath path() {

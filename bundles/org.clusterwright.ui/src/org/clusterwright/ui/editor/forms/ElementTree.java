@@ -308,7 +308,7 @@ public final class ElementTree implements Field {
 		ElementPath next = selection.getFirstElement() instanceof ElementRow row ? row.path() : null;
 		if (!Objects.equals(next, selected)) {
 			selected = next;
-			selectedIndex = order(rows, new ArrayList<>()).indexOf(next);
+			selectedIndex = ElementRow.paths(rows).indexOf(next);
 			page().rebind();
 			selectionListeners.forEach(Runnable::run);
 			page().tellPlace();
@@ -346,23 +346,18 @@ public final class ElementTree implements Field {
 		elements = found;
 		List<String> seen = new ArrayList<>(List.of(String.valueOf(state.isWritable())));
 		sign(next, seen);
-		boolean same = seen.equals(signature) && order(next, new ArrayList<>()).equals(order(rows, new ArrayList<>()));
+		boolean same = seen.equals(signature) && ElementRow.paths(next).equals(ElementRow.paths(rows));
 		if (!same && !viewer.isCellEditorActive()) {
 			signature = seen;
 			rows = next;
-						show();
+			show();
 		} else if (!same) {
 			// New rows would close the editor, but the cell that Tab has just left must show what was typed.
-			updateCells(rows);
+			viewer.update(ElementRow.all(rows).toArray(), null);
 		}
 		choose();
 		refreshListeners.forEach(Runnable::run);
 		name();
-	}
-
-		private void updateCells(List<ElementRow> of) {
-		viewer.update(of.toArray(), null);
-		of.forEach(row -> updateCells(row.children()));
 	}
 
 	private List<ElementRow> rows(List<? extends EObject> of, Map<ElementPath, EObject> found) {
@@ -384,14 +379,6 @@ public final class ElementTree implements Field {
 		}
 	}
 
-	private static List<ElementPath> order(List<ElementRow> of, List<ElementPath> into) {
-		for (ElementRow row : of) {
-			into.add(row.path());
-			order(row.children(), into);
-		}
-		return into;
-	}
-
 	private void show() {
 		refreshing = true;
 		viewer.getTree().setRedraw(false);
@@ -403,7 +390,7 @@ public final class ElementTree implements Field {
 			closed.forEach(row -> viewer.setExpandedState(row, false));
 			boolean isWider = ColumnWidths.fit(viewer.getTree(), columns, layout);
 			frame.layout();
-			if (height.fit(order(rows, new ArrayList<>()).size()) || isWider) {
+			if (height.fit(ElementRow.paths(rows).size()) || isWider) {
 				page().rowsChanged();
 			}
 		} finally {
@@ -414,7 +401,7 @@ public final class ElementTree implements Field {
 
 	/** Keeps the selection: the wanted element, the one selected before, or what took its place. */
 	private void choose() {
-		List<ElementPath> all = order(rows, new ArrayList<>());
+		List<ElementPath> all = ElementRow.paths(rows);
 		if (wanted != null && all.contains(wanted)) {
 			selected = wanted;
 			wanted = null;
