@@ -1,5 +1,6 @@
 package org.clusterwright.model.failure;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -33,7 +34,7 @@ final class Mirror {
 		this.cluster = cluster;
 		this.resource = resource;
 		this.membership = membership;
-		this.primaries = primaries;
+		this.primaries = new ArrayList<>(primaries);
 		hosts = resource.hosts().stream().map(ReplicaHost::node).distinct().toList();
 		network = resource.hosts().stream().flatMap(h -> h.address().stream()).findFirst().flatMap(a -> Wiring.of(cluster).network(a.value()))
 				.or(cluster.networks()::replicationNetwork);
@@ -48,6 +49,10 @@ final class Mirror {
 			sides = Wiring.groups(hosts.stream().filter(rack::isRunning).toList(), (a, b) -> network.map(n -> rack.reaches(a, b, n)).orElse(true));
 		}
 		return sides;
+	}
+
+	void demote(List<EffectiveNode> nodes) {
+		primaries.removeAll(nodes);
 	}
 
 	boolean isWhole() {

@@ -75,12 +75,12 @@ final class Mirrors {
 				timeline.unknown("Each pair of DRBD primaries has a race of its own. Only the first is shown; every"
 						+ " other pair can lose a node too.");
 			}
-			racing.stream().findFirst().ifPresent(m -> demote(m, at));
+			racing.stream().findFirst().ifPresent(m -> demote(m, racing, at));
 		}
 	}
 
 	/** Of two Primaries, the one whose handler comes second stays frozen. What runs there cannot be stopped, and a failed stop is answered by fencing. */
-	private void demote(Mirror mirror, long at) {
+	private void demote(Mirror mirror, List<Mirror> racing, long at) {
 		RaceWinners winners = RaceWinners.of(cluster.replication());
 		Optional<EffectiveNode> chosen = winners.certainWinner(mirror.resource);
 		int first = chosen.filter(mirror.writers().get(1)::contains).isPresent() ? 1 : 0;
@@ -100,6 +100,15 @@ final class Mirrors {
 		if (winners.undecided().stream().anyMatch(group -> group.contains(mirror.resource))) {
 			timeline.add(at, Topic.STORAGE, "Each resource has a race of its own; if each node loses one, both are"
 					+ " fenced (see race-winner)", mirror.resource.design());
+		}
+		boolean isIdle = stop == Span.NONE && cluster.volumes().all().stream().noneMatch(v -> v.gfs2().isPresent());
+		// DRBD 9 demotes a frozen device that nothing has open. For 8.4 that has not been seen.
+		if (isIdle && cluster.replication().dialect().hasMesh() && chosen.isPresent()
+				&& racing.stream().allMatch(m -> winners.certainWinner(m.resource).equals(chosen))) {
+			timeline.add(at, Topic.STORAGE, "Nothing runs on " + Phrases.nodes(loser) + ", so it is demoted",
+					mirror.resource.design());
+			racing.forEach(m -> m.demote(loser));
+			return;
 		}
 		timeline.add(at + stop.millis(), Topic.SERVICES, Phrases.nodes(loser) + " cannot be demoted with its I/O frozen", mirror.resource.design(), stop);
 		if (cluster.failover().fences()) {

@@ -159,6 +159,15 @@ class WhatIfTest {
 		assertEquals(Verdict.RACE, fail(with(design, "race-winner an-node01", ""), "an-node02/sn").verdict());
 	}
 
+	/** As in testdata/machines/recorded/drbd9/guest-cut. */
+	@Test
+	void anIdleLoserIsDemotedAndNotFenced() {
+		Prediction cut = fail(Designs.read("testdata/machines/qnetd.cluster"), "node2/storage");
+		assertTrue(cut.fences().isEmpty());
+		assertEquals(Verdict.DEGRADED, cut.verdict());
+		assertEquals(Replica.State.DEGRADED, cut.replicas().getFirst().state());
+	}
+
 	/** In testdata/machines/recorded/drbd9/frozen, Pacemaker begins with a migration that cannot end. */
 	@Test
 	void aFrozenGuestWaitsForItsMigrationAndThenForItsStop() {
