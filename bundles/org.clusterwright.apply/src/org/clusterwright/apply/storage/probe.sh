@@ -36,6 +36,17 @@ device() { # path
 	echo "device $1 $real $((sectors * 512)) $content"
 }
 
+# DRBD's metadata is in the last 4 KiB of its partition. If the disk ends there too, blkid takes the metadata for the
+# disk's, and reports no partition table.
+disk_tag() { # disk, tag
+	last=$(partx -gr -o END - "$1" 2>/dev/null | sort -n | tail -n 1)
+	if [ $((${last:-0} * 512 + 4096)) -ge "$(blockdev --getsize64 "$1")" ]; then
+		tag "$1" -s "$2" -n nodrbd
+	else
+		tag "$1" -s "$2"
+	fi
+}
+
 disk() { # path
 	[ -b "$1" ] || return 0
 	real=$(readlink -f "$1")
@@ -45,13 +56,13 @@ disk() { # path
 			echo "disk $1 $((${sectors:-0} * 512)) 512 free unknown unknown unknown"
 		return 0
 	fi
-	table=$(tag "$1" -s PTTYPE)
+	table=$(disk_tag "$1" PTTYPE)
 	case " $(lsblk -snpro NAME "$(findmnt -nvo SOURCE /)" 2>/dev/null | tr '\n' ' ')" in
 	*" $real "*) use=root ;;
 	*) if [ -n "$(ls "/sys/class/block/${real##*/}/holders")" ]; then use=held; else use=free; fi ;;
 	esac
 	# shellcheck disable=SC2086  # two numbers, each on a line
-	echo disk "$1" $sizes "$use" "$(tag "$1" -s TYPE)" "$table" "$(tag "$1" -s PTUUID)"
+	echo disk "$1" $sizes "$use" "$(disk_tag "$1" TYPE)" "$table" "$(disk_tag "$1" PTUUID)"
 	case $table in gpt | dos) ;; *) return 0 ;; esac
 	entries=$(partx -gr -o NR,START,SECTORS,NAME - "$1" 2>/dev/null) || echo "failed partx $1"
 	printf '%s\n' "$entries" | while read -r entry; do [ -z "$entry" ] || echo "partition $1 $entry"; done

@@ -19,8 +19,15 @@ final class StableNameScript {
 			disks() {
 				lsblk -dnpro NAME,TYPE | awk '$2 == "disk" && $1 !~ "^/dev/(drbd|nbd|rbd|zd|zram)[0-9]" { print $1 }'
 			}
+			# If a partition ends with the disk, blkid takes DRBD's metadata in its last 4 KiB for the disk's.
 			probe() { # disk, tag
-				blkid -p -o value -s "$2" "$1" 2>/dev/null || true
+				last=$(entries "$1" END | sort -n | tail -n 1)
+				total=$(blockdev --getsize64 "$1" 2>/dev/null || stat -Lc %s "$1")
+				if [ $((${last:-0} * 512 + 4096)) -ge "$total" ]; then
+					blkid -p -n nodrbd -o value -s "$2" "$1"
+				else
+					blkid -p -o value -s "$2" "$1"
+				fi 2>/dev/null || true
 			}
 			entries() { # disk, columns
 				partx -gr -o "$2" - "$1" 2>/dev/null || true

@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
+import org.clusterwright.apply.storage.StorageSteps;
 import org.clusterwright.formats.partitions.PartitionSteps;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Golden;
@@ -37,8 +40,10 @@ class DiskSearchTest {
 			""";
 	private static final String ROOT_TABLE = "label: dos\nlabel-id: 0x11111111\nstart=2048, size=16384\n";
 	private static final Map<String, String> STAND_INS = Map.of("uname", "echo a", "id", "echo 0", "udevadm", ":",
-			"findmnt", "echo root", "blockdev", "if [ $1 = --getss ]; then echo 512; else stat -c %s \"$2\"; fi",
-			"lsblk", """
+			"findmnt", "echo root", "blockdev", """
+					for disk; do :; done
+					for word; do case $word in --getss) echo 512 ;; --getsize64) stat -c %s "$disk" ;; esac; done
+					""", "lsblk", """
 					case $1 in
 					-dnpro) for disk in "$PWD"/sd?; do echo "$disk disk"; done ;;
 					-snpro) echo "$PWD/$ROOT" ;;
@@ -163,6 +168,41 @@ class DiskSearchTest {
 				Tool.run(directory, "partx", "-gr", "-o", "UUID", "-", "sdb").output());
 		assertEquals(other, table("sda"));
 		assertTrue(run(SYSTEM, "sdb", "yes").assertOk().output().contains("nothing to do"));
+	}
+
+	@Test
+	void findsADiskThatEndsWithAPartitionsMetadata() throws IOException {
+		disk("sda", 64, ROOT_TABLE);
+		run(SYSTEM, "sda", "yes").assertOk();
+		String healthy = answerToApply("sda");
+		assertTrue(healthy.contains(" - dos 1a2b00c4\n") && healthy.contains("partition sda 6 "), healthy);
+		endWithMetadata("sda");
+		assertEquals(healthy, answerToApply("sda"));
+		assertTrue(run(SYSTEM, "sda", "yes").assertOk().output().contains("nothing to do"));
+	}
+
+	@Test
+	void refusesAWholeDiskOfDrbdThatHoldsAGuestsTable() throws IOException {
+		disk("sda", 64, ROOT_TABLE);
+		endWithMetadata("sda");
+		assertEquals("disk sda 67108864 512 free drbd - -\n", answerToApply("sda"));
+		assertRefused(run(SYSTEM, "sda", "yes"), "sda: contains data (drbd)");
+	}
+
+	private void endWithMetadata(String disk) {
+		Tool.require("drbdmeta");
+		Tool.run(directory, "drbdmeta", "--force", "-", "v09", disk, "internal", "create-md", "1").assertOk();
+		assertEquals("drbd\n", Tool.run(directory, "blkid", "-p", "-o", "value", "-s", "TYPE", "-s", "PTTYPE", disk)
+				.output());
+	}
+
+	/** Runs apply's own probe, which has to take an image for a block device. */
+	private String answerToApply(String disk) throws IOException {
+		try (InputStream probe = StorageSteps.class.getResourceAsStream("probe.sh")) {
+			String script = new String(probe.readAllBytes(), StandardCharsets.UTF_8).replace("[ -b ", "[ -f ");
+			return Tool.run(directory, Map.of("PATH", directory.resolve("bin") + ":" + System.getenv("PATH")),
+					script + "disk " + disk + " 2>/dev/null\n", "sh").assertOk().output();
+		}
 	}
 
 	@Test
