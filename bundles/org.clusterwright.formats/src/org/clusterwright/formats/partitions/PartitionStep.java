@@ -56,6 +56,7 @@ final class PartitionStep {
 			fi
 			[ "$blank" = yes ] || case $found in
 			*":$label:"*) ;;
+			*:loop:*) die "$disk has a file system instead of a partition table; nothing was changed" ;;
 			*) die "the partition table of $disk is not $label; nothing was changed" ;;
 			esac
 			missing=
@@ -135,9 +136,13 @@ final class PartitionStep {
 				if [ "$blank" = yes ]; then
 					[ -z "$(ls "/sys/class/block/@KERNEL_NAME@/holders")" ] || die "$disk is in use; nothing was changed"
 					if grep "^$disk " /proc/mounts /proc/swaps; then die "$disk is in use; nothing was changed"; fi
-					must_be_blank "$disk"
 				fi
 			fi
+			# parted overlooks LVM or DRBD on the whole disk, also behind an empty table.
+			if [ -z "$(table)" ] && what=$(blkid -p -o value -s TYPE "$disk") && [ -n "$what" ]; then
+				die "$disk already contains data ($what); nothing was changed. If you no longer need the data: wipefs --all $disk"
+			fi
+			[ "$blank" = no ] || [ ! -b "$disk" ] || must_be_blank "$disk"
 
 			[ "$blank" = no ] || say "$disk has no partition table; a new one ($label) will be created."
 			confirm "Partitions to create on $disk:$missing"

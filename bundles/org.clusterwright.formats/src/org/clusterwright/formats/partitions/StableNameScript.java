@@ -208,6 +208,9 @@ final class StableNameScript {
 			""";
 	/** For a disk that has all of its partitions. */
 	static final String ONLY_NAMES = """
+			for number in $unnamed; do
+				say "Partition $number exists, and becomes $(link "$number"): $(table | grep "^$number:")"
+			done
 			[ -z "$unnamed" ] || say "Naming the existing partitions changes only the partition table, not their data."
 			if [ -z "$missing" ]; then
 				confirm "Partitions to name on $disk:$unnamed"

@@ -22,6 +22,8 @@ import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The partitioning step looks for its disk among image files, which a stand-in for lsblk lists as disks. */
 @StartsPrograms
@@ -150,7 +152,8 @@ class DiskSearchTest {
 			file.writeUTF("precious");
 		}
 		String before = table("sda");
-		assertTrue(run(DATA, "sdb", "yes").assertOk().output().contains("Partitions to name"));
+		String asked = run(DATA, "sdb", "yes").assertOk().output();
+		assertTrue(asked.matches("(?s).*becomes /dev/disk/by-partlabel/data-1: .*:p1:.*Partitions to name.*"), asked);
 		assertEquals(before.replace("\"p1\"", "\"data-1\""), table("sda"));
 		try (RandomAccessFile file = new RandomAccessFile(directory.resolve("sda").toFile(), "r")) {
 			file.seek(MIB);
@@ -187,6 +190,26 @@ class DiskSearchTest {
 		endWithMetadata("sda");
 		assertEquals("disk sda 67108864 512 free drbd - -\n", answerToApply("sda"));
 		assertRefused(run(SYSTEM, "sda", "yes"), "sda: contains data (drbd)");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "label: dos\n" })
+	void refusesANamedDiskWithDataThatPartedOverlooks(String table) throws IOException {
+		disk("sda", 64, table);
+		endWithMetadata("sda");
+		StorageGoldenTest.write(directory, "step.sh", script(DATA.replace("gpt", "msdos")));
+		assertRefused(Tool.run(directory, Map.of(), "yes\n", "sh", "step.sh", "sda"), "contains data (drbd)",
+				"wipefs --all sda");
+		Tool.run(directory, "wipefs", "--all", "sda").assertOk();
+		Tool.run(directory, Map.of(), "yes\n", "sh", "step.sh", "sda").assertOk();
+	}
+
+	@Test
+	void namesAFileSystemOnTheWholeDisk() throws IOException {
+		disk("sda", 64, "");
+		Tool.run(directory, "mkswap", "sda").assertOk();
+		StorageGoldenTest.write(directory, "step.sh", script(DATA));
+		assertRefused(Tool.run(directory, Map.of(), "yes\n", "sh", "step.sh", "sda"), "has a file system");
 	}
 
 	private void endWithMetadata(String disk) {
