@@ -4,9 +4,9 @@ import java.util.List;
 
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.VolumeGroup;
-import org.clusterwright.model.effective.BlockDevice;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectivePhysicalVolume;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.GroupSpace;
@@ -29,18 +29,23 @@ public class BackingVolumeChecks extends DslChecks {
 		if (!design.isLocal() || !cluster.stack().storageTools().backingStep()) {
 			return;
 		}
-		cluster.volumes().of(design).filter(group -> isFull(cluster, group)).ifPresent(group -> group.nodes().stream()
-				.filter(node -> mayBeLast(group).stream().anyMatch(volume -> hasMetadata(cluster, volume, node)))
-				.flatMap(node -> group.physicalVolumes().stream().filter(volume -> cluster.partitions().of(node)
-						.device(volume.device().value()).flatMap(BlockDevice::bytes)
-						.filter(bytes -> afterLastExtent(group, bytes.value()) < METADATA_BLOCK).isPresent()))
-				.findFirst().ifPresent(volume -> report(Code.DRBD_HIDES_GROUP, design, Literals.NAMED__NAME,
-						design.getName(), volume.device().value())));
+		cluster.volumes().of(design).filter(group -> !group.volumes().isEmpty())
+				.ifPresent(group -> check(cluster, group));
 	}
 
-	private static boolean isFull(EffectiveCluster cluster, EffectiveVolumeGroup group) {
-		return !group.volumes().isEmpty() && (group.volumes().getLast().takesRest()
-				|| GroupSpace.of(cluster, group).filter(space -> space.free() == 0).isPresent());
+	private void check(EffectiveCluster cluster, EffectiveVolumeGroup group) {
+		List<EffectiveNode> nodes = group.nodes().stream()
+				.filter(node -> mayBeLast(group).stream().anyMatch(volume -> hasMetadata(cluster, volume, node)))
+				.toList();
+		for (EffectivePhysicalVolume volume : group.physicalVolumes()) {
+			String device = volume.device().value();
+			if (nodes.stream().flatMap(node -> cluster.partitions().of(node).device(device).stream())
+					.flatMap(found -> found.bytes().stream())
+					.anyMatch(bytes -> mayBeUsedToItsEnd(cluster, group, bytes.value()))) {
+				report(Code.DRBD_HIDES_GROUP, group.design(), Literals.NAMED__NAME, group.name().value(), device,
+						Size.ofBytes(group.extentSize().value().bytes() / 2));
+			}
+		}
 	}
 
 	/** Among several physical volumes, LVM chooses. */
@@ -54,11 +59,18 @@ public class BackingVolumeChecks extends DslChecks {
 				.anyMatch(copy -> !copy.host().isDiskless() && copy.metaDevice().isEmpty());
 	}
 
-	/** pvcreate puts the first extent at 1 MiB, rounded up to the alignment. */
-	private static long afterLastExtent(EffectiveVolumeGroup group, long deviceBytes) {
+	private static boolean mayBeUsedToItsEnd(EffectiveCluster cluster, EffectiveVolumeGroup group, long deviceBytes) {
+		long room = deviceBytes - firstExtent(group);
+		long tail = Math.floorMod(room, Math.max(1, group.extentSize().value().bytes()));
+		long used = GroupSpace.of(cluster, group).map(space -> space.bytes() - space.free()).orElseGet(
+				() -> group.volumes().stream().mapToLong(volume -> volume.size().value().bytes().orElse(0)).sum());
+		return tail < METADATA_BLOCK && (group.volumes().getLast().takesRest() || used >= room - tail);
+	}
+
+	/** pvcreate puts it at 1 MiB, rounded up to the alignment. */
+	private static long firstExtent(EffectiveVolumeGroup group) {
 		long alignment = Settings.parsed(group.design(), "data-alignment", Size::parse)
 				.map(size -> size.value().bytes()).filter(bytes -> bytes > 0).orElse(Size.MIB);
-		long start = Math.ceilDiv(Size.MIB, alignment) * alignment;
-		return Math.floorMod(deviceBytes - start, Math.max(1, group.extentSize().value().bytes()));
+		return Math.ceilDiv(Size.MIB, alignment) * alignment;
 	}
 }

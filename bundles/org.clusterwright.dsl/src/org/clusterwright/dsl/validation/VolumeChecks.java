@@ -305,12 +305,15 @@ public class VolumeChecks extends DslChecks {
 				report(Code.VOLUME_SHARE_OF_DISK, p, DesignPackage.Literals.PERCENT_AMOUNT__BASE);
 			}
 		}
-		if (percent > 100 || percent == 100 && bytes > 0) {
+		// lvcreate fails for a rest without an extent.
+		long rest = full && !cluster.volumes().isInstalled(group) ? extent : 0;
+		if (percent > 100 || percent == 100 && bytes + rest > 0) {
 			report(Code.VOLUMES_TOO_LARGE, group.design(), DesignPackage.Literals.NAMED__NAME, group.name().value(),
-					percent + "% of it" + (bytes > 0 ? " and more" : ""), "100%");
-		} else if (capacity.isPresent() && bytes > (extents - shares) * (double) extent) {
+					percent + "% of it" + (bytes + rest > 0 ? " and more" : ""), "100%");
+		} else if (capacity.isPresent() && bytes + rest > (extents - shares) * (double) extent) {
 			report(Code.VOLUMES_TOO_LARGE, group.design(), DesignPackage.Literals.NAMED__NAME, group.name().value(),
-					Size.ofBytes((long) bytes) + (percent > 0 ? " and " + percent + "% of it" : ""), "at most " + Size.ofBytes(capacity.getAsLong() / Size.MIB * Size.MIB));
+					Size.ofBytes((long) (Math.ceil(bytes / extent) * extent)) + (percent > 0 ? " and " + percent + "% of it" : "")
+							+ (rest > 0 ? " and a rest" : ""), "at most " + Size.ofBytes(extents * extent));
 		}
 	}
 
@@ -324,7 +327,9 @@ public class VolumeChecks extends DslChecks {
 			if (size.isEmpty()) {
 				return OptionalLong.empty();
 			}
-			sum += size.get();
+			// However small the metadata is, it costs an extent on a device of whole extents. An installer allows for it.
+			long extent = Math.max(1, group.extentSize().value().bytes());
+			sum += cluster.volumes().isInstalled(group) ? size.get() : (size.get() - 1) / extent * extent;
 		}
 		return group.physicalVolumes().isEmpty() ? OptionalLong.empty() : OptionalLong.of(sum);
 	}
