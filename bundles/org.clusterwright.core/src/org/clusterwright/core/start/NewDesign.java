@@ -30,7 +30,6 @@ import org.clusterwright.model.effective.NetworkOwner;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
-import org.clusterwright.model.text.WordList;
 import org.clusterwright.model.values.Address;
 
 /**
@@ -108,16 +107,9 @@ public final class NewDesign {
 
 	/** One line, if the template or its workload has not run on machines with the chosen stack and storage. */
 	public Optional<String> untested() {
-		StackName stack = Stacks.of(cluster).name();
-		return templates.stream().filter(template -> !template.hasRunOn(stack)).findFirst().map(template -> {
-			List<String> tested = Stream.of(StackName.values()).filter(template::hasRunOn).map(String::valueOf).toList();
-			return "The template " + template.id() + " has not run on machines with " + stack
-					+ (tested.isEmpty() ? "" : ", only with " + WordList.of(tested)) + ". Test its failover first.";
-		}).or(() -> templates.stream().flatMap(template -> question("storage").map(Question::value)
-				.filter(storage -> !storage.equals(template.testedStorage()))
-				.map(storage -> "The template " + template.id() + " has not run on machines with the storage " + storage
-						+ ", only with " + template.testedStorage() + ". Test its failover first.")
-				.stream()).findFirst());
+		return MachineRun.warning(templates, Stacks.of(cluster).name(),
+				question("drbd-version").map(version -> "DRBD " + version.value())
+						.or(() -> question("storage").map(storage -> "the storage " + storage.value())));
 	}
 
 	public List<Question> questions() {

@@ -171,7 +171,8 @@ class WhatIfTest {
 	/** In testdata/machines/recorded/drbd9/frozen, Pacemaker begins with a migration that cannot end. */
 	@Test
 	void aFrozenGuestWaitsForItsMigrationAndThenForItsStop() {
-		String lost = with(Designs.read("testdata/machines/guests.cluster"), "race-winner node1", "race-winner node2");
+		String lost = with(Designs.read("testdata/machines/guests.cluster"), "race-winner node1", "race-winner node2",
+				"version 8.4", "version 9");
 		assertEquals(10_500 + 600_000 + 15_000 + 5_000, fail(lost, "node2/storage").fences().getFirst().atMillis());
 		String cold = with(lost, "vm vm1 in prefer_node1", "vm vm1 in prefer_node1 { migrate restart }");
 		assertEquals(10_500 + 300_000 + 15_000 + 5_000, fail(cold, "node2/storage").fences().getFirst().atMillis());

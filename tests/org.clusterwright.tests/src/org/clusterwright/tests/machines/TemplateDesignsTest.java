@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -68,20 +69,33 @@ class TemplateDesignsTest {
 		String[] row = table.stream().filter(cells -> cells[1].contains("`" + template.id() + "`")).findFirst()
 				.orElseThrow();
 		for (StackName stack : StackName.withSystem()) {
-			boolean hasRun = IntStream.range(2, row.length)
-					.anyMatch(i -> table.getFirst()[i].contains("`" + stack + "`") && row[i].contains("machines"));
-			assertEquals(hasRun, template.hasRunOn(stack), stack.toString());
-			Optional<String> line = new NewDesign(Map.of("template", template.id(), "stack", stack.toString(),
-					"storage", String.join("", row).contains("shared LUN") ? "san" : "drbd")).untested();
-			assertEquals(hasRun, line.isEmpty(), stack + " " + line);
+			String cell = IntStream.range(2, row.length).filter(i -> table.getFirst()[i].contains("`" + stack + "`"))
+					.mapToObj(i -> row[i]).collect(Collectors.joining());
+			for (String version : List.of("8.4", "9")) {
+				NewDesign design = new NewDesign(Map.of("template", template.id(), "stack", stack.toString(),
+						"storage", cell.contains("shared LUN") ? "san" : "drbd", "drbd-version", version,
+						"workload", template == Template.QNETD ? "guests" : "postgresql"));
+				// The runs with these footnotes had DRBD 9.
+				String run = design.question("drbd-version").map(Question::value).orElse("").equals("9")
+						? ".*machines [²³].*" : ".*machines(?! [²³]).*";
+				Optional<String> line = design.untested();
+				assertEquals(cell.matches(run), line.isEmpty(), stack + " " + version + " " + line);
+			}
 		}
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "gfs2, drbd", "gfs2, nfs", "postgresql, san" })
-	void otherStorageHasNotRun(String template, String storage) {
+	@CsvSource({ "gfs2, drbd, DRBD 8.4", "gfs2, nfs, the storage nfs", "postgresql, san, the storage san" })
+	void otherStorageHasNotRun(String template, String storage, String words) {
 		assertTrue(new NewDesign(Map.of("template", template, "stack", "debian13", "storage", storage)).untested()
-				.orElseThrow().contains("with the storage " + storage));
+				.orElseThrow().contains("with debian13 and " + words + ", only with"));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "drbd-quorum, guests", "qnetd, postgresql" })
+	void otherWorkloadHasNotRun(String template, String workload) {
+		assertTrue(new NewDesign(Map.of("template", template, "stack", "debian12", "drbd-version", "9", "workload",
+				workload)).untested().orElseThrow().contains(template + " with " + workload + " has not run"));
 	}
 
 	@ParameterizedTest
