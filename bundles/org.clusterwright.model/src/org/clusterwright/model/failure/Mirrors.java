@@ -102,11 +102,15 @@ final class Mirrors {
 					+ " fenced (see race-winner)", mirror.resource.design());
 		}
 		boolean isIdle = stop == Span.NONE && cluster.volumes().all().stream().noneMatch(v -> v.gfs2().isPresent());
-		// DRBD 9 demotes a frozen device that nothing has open. For 8.4 that has not been seen.
-		if (isIdle && cluster.replication().dialect().hasMesh() && chosen.isPresent()
+		// DRBD 9 demotes a frozen device that nothing has open. For 8.4, only a demotion before the freeze is known.
+		if (isIdle && chosen.isPresent()
 				&& racing.stream().allMatch(m -> winners.certainWinner(m.resource).equals(chosen))) {
 			timeline.add(at, Topic.STORAGE, "Nothing runs on " + Phrases.nodes(loser) + ", so it is demoted",
 					mirror.resource.design());
+			if (!cluster.replication().dialect().hasMesh()) {
+				timeline.add(at, Topic.STORAGE, "If its I/O freezes first, DRBD 8.4 may fail to demote it, and it is"
+						+ " fenced instead", mirror.resource.design());
+			}
 			racing.forEach(m -> m.demote(loser));
 			return;
 		}

@@ -159,13 +159,17 @@ class WhatIfTest {
 		assertEquals(Verdict.RACE, fail(with(design, "race-winner an-node01", ""), "an-node02/sn").verdict());
 	}
 
-	/** As in testdata/machines/recorded/drbd9/guest-cut. */
+	/** As in testdata/machines/recorded/drbd9/guest-cut. With DRBD 8.4, the loser had yet to freeze. */
 	@Test
 	void anIdleLoserIsDemotedAndNotFenced() {
-		Prediction cut = fail(Designs.read("testdata/machines/qnetd.cluster"), "node2/storage");
-		assertTrue(cut.fences().isEmpty());
-		assertEquals(Verdict.DEGRADED, cut.verdict());
-		assertEquals(Replica.State.DEGRADED, cut.replicas().getFirst().state());
+		for (String design : List.of("qnetd", "guests")) {
+			Prediction cut = fail(Designs.read("testdata/machines/" + design + ".cluster"), "node2/storage");
+			assertTrue(cut.fences().isEmpty());
+			assertEquals(design.equals("guests"),
+					cut.timeline().stream().anyMatch(step -> step.text().contains("may fail to demote")));
+			assertEquals(Verdict.DEGRADED, cut.verdict());
+			assertEquals(Replica.State.DEGRADED, cut.replicas().getFirst().state());
+		}
 	}
 
 	/** In testdata/machines/recorded/drbd9/frozen, Pacemaker begins with a migration that cannot end. */
