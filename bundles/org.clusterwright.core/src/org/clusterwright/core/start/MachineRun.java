@@ -15,6 +15,7 @@ record MachineRun(StackName stack, String storage, Set<Template> templates) {
 	private static final List<MachineRun> ALL = List.of(
 			new MachineRun(DEBIAN12, "DRBD 8.4",
 					Set.of(Template.NFS, Template.MARIADB, Template.APACHE, Template.HAPROXY, Template.ISCSI)),
+			new MachineRun(DEBIAN12, "DRBD 8.4", Set.of(Template.GUESTS)),
 			new MachineRun(DEBIAN12, "DRBD 9", Set.of(Template.DRBD_QUORUM, Template.POSTGRESQL, Template.CUSTOM)),
 			new MachineRun(DEBIAN12, "DRBD 9", Set.of(Template.QNETD, Template.GUESTS)),
 			new MachineRun(DEBIAN13, "DRBD 8.4", Set.of(Template.NFS, Template.POSTGRESQL)),
