@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 public enum ManagedPart {
 	/** The CIB, or cluster.conf. */
 	RESOURCES,
-	/** corosync.conf and its key. */
+	/** corosync.conf and its key, and the section {@code sbd}. */
 	COROSYNC,
 	/** Disks, DRBD, LVM, the lock manager and file systems. */
 	STORAGE,
@@ -29,7 +29,7 @@ public enum ManagedPart {
 
 	public static SettingSpec setting() {
 		return SettingSpec.of(KEY, new ValueType.Word(Stream.of(values()).map(ManagedPart::word).toList()),
-				"What plan, apply, drift and bundles look after; by default, everything. The rest is only described",
+				"What plan, apply and drift look after; by default, everything. The rest is only described",
 				"Clusterwright").many();
 	}
 

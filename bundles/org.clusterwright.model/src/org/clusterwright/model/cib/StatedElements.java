@@ -61,6 +61,9 @@ public final class StatedElements {
 		if (kind.equals("remote")) {
 			agent(resource, new Effective<>(REMOTE, resource.origin()));
 		} else if (statement.getAgent() != null) {
+			if (kind.equals("template") && statement.getAgent().startsWith("@")) {
+				mistakes.add(statement, "a template cannot use another one; name its agent");
+			}
 			agent(resource, Effective.set(statement.getAgent(), statement, Literals.RESOURCE_STATEMENT__AGENT));
 		}
 		attributes.set(resource, statement.getPairs());
@@ -243,7 +246,10 @@ public final class StatedElements {
 	private void suggest(ConfigElement resource, CibClause clause) {
 		Optional<List<Map<String, String>>> suggested = SuggestedOperations.of(CibView.agent(resource));
 		if (suggested.isEmpty() || !clause.getPairs().isEmpty()) {
-			mistakes.add(clause, suggested.isEmpty() ? "the defaults of this agent are not known; list its operations"
+			String advice = AgentCatalog.meant(CibView.agent(resource), AgentCatalog.agents())
+					.filter(meant -> SuggestedOperations.of(meant).isPresent())
+					.map(meant -> "did you mean " + meant + "?").orElse("list its operations");
+			mistakes.add(clause, suggested.isEmpty() ? "the defaults of this agent are not known; " + advice
 					: "'op defaults' takes no values; add a line such as op start timeout=60s");
 			return;
 		}

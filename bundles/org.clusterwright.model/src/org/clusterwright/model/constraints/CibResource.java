@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.Effective;
 
 /**
@@ -114,6 +116,10 @@ public final class CibResource {
 
 	public Map<String, Effective<String>> parameters() {
 		return parameters;
+	}
+
+	public AgentNeeds needs() {
+		return new AgentNeeds(agent(), parameters(), element().origin());
 	}
 
 	public Optional<String> parameter(String name) {

@@ -3,9 +3,8 @@ package org.clusterwright.model.constraints;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.config.ConfigElement;
 
 /** Turns constraints into pairs of resources, as Pacemaker's scheduler does with sets, tags and templates. */
@@ -111,13 +110,8 @@ final class ConstraintReader {
 
 	private List<CibResource> matching(String pattern) {
 		boolean inverted = pattern.startsWith("!");
-		try {
-			Pattern compiled = Pattern.compile(pattern.substring(inverted ? 1 : 0));
-			return graph.tops().stream().filter(top -> compiled.matcher(top.id()).find() != inverted).toList();
-		} catch (PatternSyntaxException e) {
-			// Pacemaker ignores such a constraint too.
-			return List.of();
-		}
+		return PosixPattern.of(pattern.substring(inverted ? 1 : 0)).stream()
+				.flatMap(matches -> graph.tops().stream().filter(top -> matches.test(top.id()) != inverted)).toList();
 	}
 
 	private Members side(ConfigElement constraint, String attribute, String action) {

@@ -82,7 +82,7 @@ public final class EffectiveCluster {
 		return Settings.text(design, "stack").orElseGet(() -> Effective.byDefault(stack.name().toString(), design, "Clusterwright"));
 	}
 
-	/** Whether plans, drift and bundles look after a part. A design that lists none manages all that its stack can. */
+	/** Whether plans and drift look after a part. A design that lists none manages all that its stack can. */
 	public boolean manages(ManagedPart part) {
 		if (part.needsSystem() && !stack().name().hasSystem()) {
 			return false;
@@ -91,6 +91,14 @@ public final class EffectiveCluster {
 			managed = Settings.list(design, ManagedPart.KEY);
 		}
 		return managed.isEmpty() || managed.stream().anyMatch(word -> word.value().equals(part.word()));
+	}
+
+	/**
+	 * Whether one part has what another needs, such as the packages those of the clock. A managed part must not reach
+	 * into one that is only described. A described part is whole, so that a bundle can build a node.
+	 */
+	public boolean serves(ManagedPart part, ManagedPart other) {
+		return manages(other) || !manages(part) && stack().name().hasSystem();
 	}
 
 	/** The parts that the design only describes. */

@@ -34,7 +34,12 @@ public record EffectiveFenceCall(FenceCall design, EffectiveNode victim, Optiona
 
 	/** Whether the call writes to the node's slot on an SBD disk. The slot has the node's name, so the call needs no plug. */
 	public boolean isForSbd() {
-		return device.filter(d -> d.agent().value().matches("fence_sbd|external/sbd")).isPresent();
+		return goesThrough("sbd");
+	}
+
+	/** See {@link AgentNeeds#fencesThrough}. */
+	public boolean goesThrough(String way) {
+		return device.isPresent() && AgentNeeds.fencesThrough(device.get().agent().value(), way);
 	}
 
 	/** The action: set, or the agent's own, which is reboot for nearly all. */

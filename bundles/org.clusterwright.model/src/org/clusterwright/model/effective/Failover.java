@@ -185,4 +185,9 @@ public interface Failover {
 	Optional<Span> peerWait(ReplicatedResource resource);
 
 	boolean startsByItself(EffectiveService service);
+
+	/** Whether the call may report success while its victim still runs. */
+	default boolean confirmsTooEarly(EffectiveFenceCall call) {
+		return false;
+	}
 }

@@ -19,9 +19,6 @@ import org.clusterwright.model.design.Switch;
 
 /** Compares what fence calls say with what the design knows about BMCs, outlets, host names and addresses. */
 public final class FenceTargets {
-	/** Agents whose plugs are outlets of a PDU; others have VMs, blades, ports of a SAN switch. */
-	private static final Set<String> OF_PDUS = Set.of("fence_apc", "fence_apc_snmp", "fence_eaton_snmp", "fence_emerson", "fence_eps", "fence_ipdu", "fence_netio", "fence_raritan",
-			"fence_tripplite_snmp", "fence_wti");
 	/** What tells one machine from another beside address and plug, whichever the agent. Virtual BMCs share an address and have ports of their own. */
 	private static final List<String> IDENTITY = List.of("ipport", "udpport", "session_url", "channel_address", "switch", "managed", "suborg", "node_name");
 	/** 1: is the PDU itself. */
@@ -37,7 +34,7 @@ public final class FenceTargets {
 	}
 
 	public static boolean isOfPdus(FenceAgent agent) {
-		return OF_PDUS.contains(agent.name());
+		return AgentNeeds.fencesThrough(agent.name(), "outlet");
 	}
 
 	/** Whether the call switches an outlet of a PDU. Other plugs are VMs, blades or switch ports. */

@@ -80,6 +80,23 @@ public final class Fencing {
 		return methods.computeIfAbsent(node.design(), n -> Statements.all(n, FenceMethod.class).stream().map(m -> method(m, node)).toList());
 	}
 
+	/** The node's methods, and {@link StandIn}s for the ways to fence it that are written as resources. */
+	public List<EffectiveFenceMethod> allMethods(EffectiveNode node) {
+		List<EffectiveFenceMethod> own = methods(node);
+		if (!cluster.stack().hasWrittenFenceDevices(cluster)) {
+			return own;
+		}
+		List<EffectiveFenceMethod> finished = cluster.failover().methods(node).orElse(List.of());
+		return Stream.concat(finished.stream().map(method -> own.stream()
+				.filter(same -> same.design() == method.design()).findFirst().orElse(method)), own.stream())
+				.distinct().toList();
+	}
+
+	/** Whether the cluster has a fence device with this agent, however it is written. */
+	public boolean uses(String agent) {
+		return cluster.stack().agentNeeds(cluster).stream().anyMatch(needs -> needs.type().equals(agent));
+	}
+
 	/** What lets the node back in. */
 	public List<EffectiveFenceCall> unfence(EffectiveNode node) {
 		return Statements.all(node.design(), Unfence.class).stream().flatMap(u -> Statements.all(u, FenceCall.class).stream()).map(c -> call(c, node)).toList();
@@ -136,8 +153,18 @@ public final class Fencing {
 		if (all.stream().noneMatch(p -> words.isAddress(p.key()))) {
 			address(device, node).ifPresent(a -> all.add(new Parameter(words.address(), Optional.of(ValueType.TEXT), a)));
 		}
+		if ("fence_sbd".equals(device.getAgent()) && Parameter.find(all, "devices").isEmpty()) {
+			sbdDisks(device).ifPresent(disks -> all.add(new Parameter("devices", Optional.of(ValueType.TEXT), disks)));
+		}
 		all.sort(Comparator.comparingInt(p -> first.contains(words.current(p.key())) ? first.indexOf(words.current(p.key())) : first.size()));
 		return all;
+	}
+
+	private Optional<Effective<String>> sbdDisks(FenceDevice device) {
+		return cluster.daemons().section("sbd").filter(sbd -> !Settings.flag(cluster.design(), "cib-defaults")
+				.map(on -> !on.value()).orElse(false)).stream().flatMap(sbd -> Settings.list(sbd, "devices").stream())
+				.map(Effective::value).filter(disk -> disk.startsWith("/")).reduce((a, b) -> a + "," + b)
+				.map(disks -> Effective.derived(disks, device, "the disks of SBD"));
 	}
 
 	/** The PDU's host name, or the alias of the BMC of the node that the device is for. */

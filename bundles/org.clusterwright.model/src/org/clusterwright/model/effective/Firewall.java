@@ -55,6 +55,7 @@ public final class Firewall {
 	private final Map<IpVersion, List<Opening>> forClients = new EnumMap<>(IpVersion.class);
 	private final Optional<Section> section;
 	private List<Opening> ofEveryNode;
+	private List<Opening> ofAgents;
 
 	Firewall(EffectiveCluster cluster) {
 		this.cluster = cluster;
@@ -72,11 +73,17 @@ public final class Firewall {
 	 * the firewall is not ours. A script of one's own in a service without an address is a job that no client asks for.
 	 */
 	public Optional<ServicePrograms.Used> closed(EffectiveService service) {
-		if (!managed().value() || section.filter(s -> Settings.find(s, "allow-tcp").isPresent() || Settings.find(s, "allow-udp").isPresent()).isPresent()) {
+		if (isLeftToUser()) {
 			return Optional.empty();
 		}
 		return !listeners(service).isEmpty() ? Optional.empty()
 				: cluster.servicePrograms().of(service).stream().filter(u -> u.program().listens() && !(u.program().packages().isEmpty() && u.addresses().isEmpty())).findFirst();
+	}
+
+	/** Whether the firewall is not ours, or the design lists ports for programs that it does not name. */
+	public boolean isLeftToUser() {
+		return !managed().value() || section.filter(s -> Settings.find(s, "allow-tcp").isPresent()
+				|| Settings.find(s, "allow-udp").isPresent()).isPresent();
 	}
 
 	/** The programs of a service whose ports are known. Each port that the service lists itself counts as one. */
@@ -100,8 +107,7 @@ public final class Firewall {
 		replication(node, found);
 		cluster.networks().clusterNetwork().ifPresent(n -> tcp("ssh", 22, 22, n, found));
 		dhcp(found);
-		fenceXvm(found);
-		fenceKdump(found);
+		found.addAll(ofAgents());
 		found.addAll(forClients(IpVersion.V4));
 		return List.copyOf(found);
 	}
@@ -160,22 +166,23 @@ public final class Firewall {
 				});
 	}
 
-	/** fence_virtd answers by calling back the node that asked, from the address of the host that the node is a guest of. */
-	private void fenceXvm(List<Opening> found) {
-		cluster.fencing().devices().stream().filter(d -> d.agent().value().equals("fence_xvm")).findFirst().ifPresent(d -> {
-			Effective<PortRange> port = d.parameters().stream().filter(p -> p.key().equals("ipport") && p.value().value().matches("[1-9][0-9]{0,4}")).findFirst()
-					.map(p -> p.value().map(PortRange::parse)).orElseGet(() -> Effective.byDefault(new PortRange(1229, 1229), d.design(), "fence_xvm(8)"));
-			found.add(new Opening("fence_xvm", Protocol.TCP, Optional.of(port), Optional.empty(), d.name().origin()));
-		});
+	private List<Opening> ofAgents() {
+		if (ofAgents == null) {
+			Set<List<Object>> seen = new HashSet<>();
+			ofAgents = cluster.stack().agentNeeds(cluster).stream().flatMap(agent -> agent.ports().stream()
+					.filter(port -> seen.add(List.of(agent.type(), port.protocol(), port.range().value())))
+					.flatMap(port -> ofAgent(agent, port))).toList();
+		}
+		return ofAgents;
 	}
 
-	/** A crashed node reports that it is writing its dump. Unheard, the next fence method cuts the dump short. */
-	private void fenceKdump(List<Opening> found) {
-		cluster.fencing().devices().stream().filter(d -> d.agent().value().equals("fence_kdump")).findFirst().ifPresent(d -> {
-			PortRange port = d.parameters().stream().filter(p -> p.key().equals("ipport")).map(p -> p.value().value()).filter(ValueType.PORTS::accepts).findFirst()
-					.map(PortRange::parse).orElse(new PortRange(7410, 7410));
-			cluster.hostNames().hostNetworks().forEach(n -> found.addAll(openings(cluster, "fence_kdump", Protocol.UDP, port, n)));
-		});
+	private Stream<Opening> ofAgent(AgentNeeds agent, AgentNeeds.Port port) {
+		if (port.isForNodes()) {
+			return cluster.hostNames().hostNetworks().stream().flatMap(network -> openings(cluster, agent.type(),
+					port.protocol(), port.range().value(), network).stream());
+		}
+		return Stream.of(new Opening(agent.type(), port.protocol(), Optional.of(port.range()), Optional.empty(),
+				agent.origin()));
 	}
 
 	/** What services offer to their clients, but only on their floating addresses; on all addresses of the node where a service has none. */

@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.design.Host;
 import org.clusterwright.model.design.Node;
 import org.eclipse.emf.ecore.EObject;
@@ -19,15 +19,6 @@ public final class Hypervisors {
 	public static final String KEY = "hypervisor";
 	/** The parameter of the cluster that places other machines, each as {@code MACHINE@HYPERVISOR}. */
 	public static final String HOSTED = "hosted";
-
-	/** Agents that switch a virtual machine through its hypervisor, so that they fail when that is down. */
-	private static final Set<String> AGENTS = Set.of("fence_virsh", "fence_pve", "fence_vmware", "fence_vmware_rest",
-			"fence_vmware_soap", "fence_xvm", "fence_virt", "fence_rhevm", "fence_xenapi", "fence_vbox");
-
-	/** Agents that switch a machine through the API of a cloud. */
-	private static final Set<String> CLOUD_AGENTS = Set.of("fence_aliyun", "fence_aws", "fence_aws_vpc_net",
-			"fence_azure_arm", "fence_gce", "fence_ibm_powervs", "fence_ibm_vpc", "fence_kubevirt", "fence_openstack",
-			"external/ec2", "external/gcpstonith");
 
 	/** {@code design} is the first statement that names it. */
 	public record Hypervisor(String name, EObject design) {
@@ -77,7 +68,7 @@ public final class Hypervisors {
 
 	/** The machines outside the cluster that could be hypervisors: the hosts, and what virtual fencing logs in to. */
 	public List<String> candidates() {
-		Stream<String> asked = cluster.nodes().stream().flatMap(node -> cluster.fencing().methods(node).stream())
+		Stream<String> asked = cluster.nodes().stream().flatMap(node -> cluster.fencing().allMethods(node).stream())
 				.flatMap(method -> method.calls().stream()).filter(Hypervisors::isAsked)
 				.flatMap(call -> call.address().stream()).map(address -> address.value().value());
 		return Stream.concat(Statements.all(cluster.design(), Host.class).stream().map(Host::getName), asked)
@@ -109,20 +100,19 @@ public final class Hypervisors {
 
 	/** Whether the design says that a node is a virtual machine, by its hypervisor or by how it is fenced. */
 	public boolean isVirtual(EffectiveNode node) {
-		return of(node).isPresent() || cluster.fencing().methods(node).stream().flatMap(m -> m.calls().stream())
+		return of(node).isPresent() || cluster.fencing().allMethods(node).stream().flatMap(m -> m.calls().stream())
 				.anyMatch(Hypervisors::isAsked);
 	}
 
-	/** Whether a node is fenced through a cloud, whose users know neither its hypervisors nor its cables. */
+	/** Whether a node is in a cloud, whose users know neither its hypervisors nor its cables. */
 	public boolean isInCloud(EffectiveNode node) {
-		return cluster.failover().methods(node).orElseGet(() -> cluster.fencing().methods(node)).stream()
-				.flatMap(method -> method.calls().stream()).flatMap(call -> call.device().stream())
-				.anyMatch(device -> CLOUD_AGENTS.contains(device.agent().value()));
+		return Cloud.of(cluster).isPresent() || cluster.fencing().allMethods(node).stream()
+				.flatMap(method -> method.calls().stream()).anyMatch(call -> call.goesThrough("cloud"));
 	}
 
 	/** Whether the call asks a hypervisor, or what manages it, to switch a virtual machine. */
 	public static boolean isAsked(EffectiveFenceCall call) {
-		return call.device().filter(device -> AGENTS.contains(device.agent().value())).isPresent();
+		return call.goesThrough("hypervisor");
 	}
 
 	/** The hypervisor that the call's device is or runs on. */

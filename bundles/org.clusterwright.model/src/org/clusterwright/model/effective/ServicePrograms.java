@@ -49,11 +49,12 @@ public final class ServicePrograms {
 		List<Effective<String>> addresses = service.addresses();
 		List<Effective<String>> clients = service.clients();
 		for (EffectiveResource resource : tree) {
+			String type = named(cluster.services().definition(resource), "ocf:heartbeat:").orElse(resource.type());
 			Optional<String> script = script(cluster.services().definition(resource));
-			Optional<ServiceProgram> program = script.isPresent() ? script.filter(s -> !storage.contains(s)).map(agents::program) : agents.programOf(resource.type());
+			Optional<ServiceProgram> program = script.isPresent() ? script.filter(s -> !storage.contains(s)).map(agents::program) : agents.programOf(type);
 			Optional<PortRange> port = cluster.services().definition(resource).parameter("pgport").map(p -> p.value().value()).filter(ValueType.PORTS::accepts).map(PortRange::parse);
 			program.map(p -> port.map(p::onlyOn).orElse(p)).map(p -> isNfs4Only(service) && p.tcp().contains(NFS) ? p.onlyOn(NFS) : p)
-					.ifPresent(p -> found.add(new Used(p, p.neededBy().contains(resource.type()), resource.name().origin(), addresses, clients)));
+					.ifPresent(p -> found.add(new Used(p, p.neededBy().contains(type), resource.name().origin(), addresses, clients)));
 		}
 		Settings.flag(service.design(), "nfslock").filter(Effective::value).ifPresent(f -> found.add(new Used(agents.program("nfslock"), true, f.origin(), addresses, clients)));
 		return found;
@@ -73,8 +74,15 @@ public final class ServicePrograms {
 		if (resource.type().equals("systemd")) {
 			return Optional.of(resource.parameter("unit").map(Parameter::value).orElse(resource.name()).value().replaceFirst("\\.service$", ""));
 		}
-		return !resource.type().equals("script") ? Optional.empty()
+		return !resource.type().equals("script") ? named(resource, "systemd:")
 				: resource.parameter("file").map(p -> p.value().value()).filter(f -> cluster.stack().programs().scripts().stream().anyMatch(f::startsWith))
 						.map(f -> f.substring(f.lastIndexOf('/') + 1));
+	}
+
+	/** What {@code start agent} runs, if its name begins like this. */
+	private static Optional<String> named(EffectiveResource resource, String prefix) {
+		return resource.parameter("type").map(type -> type.value().value())
+				.filter(agent -> resource.type().equals("agent") && agent.startsWith(prefix))
+				.map(agent -> agent.substring(prefix.length()).replaceFirst("\\.service$", ""));
 	}
 }

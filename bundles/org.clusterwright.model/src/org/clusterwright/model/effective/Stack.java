@@ -2,6 +2,7 @@ package org.clusterwright.model.effective;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.StackName;
@@ -106,6 +107,16 @@ public interface Stack {
 		return true;
 	}
 
+	/** Whether there are fence devices beside those of the {@code fence-device} statements. */
+	default boolean hasWrittenFenceDevices(EffectiveCluster cluster) {
+		return false;
+	}
+
+	/** A parameter of the section {@code sbd} as it will be, in the design's spelling; absent without SBD. */
+	default Optional<Effective<String>> sbdParameter(EffectiveCluster cluster, String key) {
+		return Optional.empty();
+	}
+
 	/** How SBD runs; absent if the design does not use it. */
 	default Optional<SbdSetup> sbd(EffectiveCluster cluster) {
 		return Optional.empty();
@@ -143,5 +154,12 @@ public interface Stack {
 		public List<String> storage() {
 			return List.of("drbd", volumeLocks, "gfs2");
 		}
+	}
+
+	/** One for each fence device and, on Pacemaker, for each primitive of the finished CIB. */
+	default List<AgentNeeds> agentNeeds(EffectiveCluster cluster) {
+		return cluster.fencing().devices().stream().map(device -> new AgentNeeds(device.agent().value(),
+				device.parameters().stream().collect(Collectors.toMap(p -> p.key(), p -> p.value(), (a, b) -> a)),
+				device.name().origin())).toList();
 	}
 }

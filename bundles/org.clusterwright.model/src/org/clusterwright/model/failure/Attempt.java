@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Psu;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceMethod;
@@ -113,6 +112,13 @@ final class Attempt {
 		List<Span> spent = new ArrayList<>();
 		for (Run run : runs) {
 			FencePath path = FencePath.of(cluster, run.call());
+			if (fencers.stream().noneMatch(n -> failover.mayCall(n, run.call()))) {
+				// No fencer has registered the device, so nothing waits for it.
+				steps.add(Timeline.step(now, Topic.FENCING, by.name().value() + " does not use " + name + ": "
+						+ obstacle(path), spent, method.design()));
+				failed.add(name);
+				return;
+			}
 			delay(run);
 			Optional<EffectiveNode> able = fencers.stream().filter(n -> path.works(rack, n) && failover.mayCall(n, run.call()))
 					.findFirst();
@@ -152,6 +158,10 @@ final class Attempt {
 			String most = random.millis() > 0 ? ", and may wait up to " + Phrases.seconds(random.millis()) + " more" : "";
 			steps.add(Timeline.step(now, Topic.FENCING, by.name().value() + " finishes its delay before fencing " + victim.name().value() + most, List.of(fixed), run.call().design()));
 		}
+		if (failover.confirmsTooEarly(run.call())) {
+			unknowns.add("SBD's msgwait is so short that " + victim.name().value()
+					+ " may count as fenced before its watchdog has fired.");
+		}
 		Hazards.lateCall(cluster, run).ifPresent(timeout -> unknowns.add("Fencing " + victim.name().value() + " takes longer than " + timeout.source() + " ("
 				+ Phrases.seconds(timeout.millis()) + ") and may time out."));
 	}
@@ -159,10 +169,13 @@ final class Attempt {
 	private void carryOut(Action action, FencePath path, Set<Psu> off) {
 		if (action == Action.OFF || action == Action.REBOOT) {
 			off.addAll(path.supplies());
-			Stream<EffectiveNode> dark = path.supplies().stream().flatMap(s -> cluster.node((Node) s.eContainer()).stream())
-					.filter(n -> Wiring.of(cluster).supplies(n).stream().allMatch(s -> off.contains(s) || !rack.feeds(s)));
+			Stream<EffectiveNode> dark = path.supplies().stream().flatMap(s -> Wiring.of(cluster).owner(s).stream())
+					.filter(n -> Wiring.of(cluster).feeds(n).stream().allMatch(s -> off.contains(s) || !rack.feeds(s)));
 			Stream.concat(path.node().stream(), dark).filter(rack::isPowered).forEach(n -> hits.putIfAbsent(n, now + LOGIN));
-			if (path.assumed() && Hypervisors.isAsked(path.call())) {
+			if (path.call().goesThrough("cloud")) {
+				assumptions.add("The cloud's API answers, and stops " + victim.name().value()
+						+ ". That can take minutes.");
+			} else if (path.assumed() && Hypervisors.isAsked(path.call())) {
 				assumptions.add("The fence device " + path.name() + " stops " + victim.name().value() + "."
 						+ path.call().plug().map(p -> " Check that its virtual machine is " + p.value().value() + ".").orElse(""));
 			} else if (path.assumed() && failover.placesByCib() && Wiring.of(cluster).supplies(victim).isEmpty()) {

@@ -4,9 +4,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.StandIn;
 
 /**
  * Tells when a failed part of one node cannot make the failure of a part of another node any worse. That holds for
@@ -25,7 +27,8 @@ final class Bystanders {
 		wiredRight = cluster.nodes().stream().allMatch(node -> Attempt.methods(cluster, node).stream()
 				.flatMap(method -> method.calls().stream()).map(call -> FencePath.of(cluster, call))
 				.allMatch(path -> path.node().orElse(node) == node
-						&& path.supplies().stream().allMatch(supply -> supply.eContainer() == node.design())
+						&& path.supplies().stream().allMatch(supply -> StandIn.is(supply)
+								|| supply.eContainer() == node.design())
 						&& path.device().filter(d -> d instanceof Bmc && d.eContainer() != node.design()).isEmpty()));
 	}
 

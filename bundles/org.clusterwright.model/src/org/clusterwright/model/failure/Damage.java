@@ -45,7 +45,7 @@ final class Damage {
 				Phrases.nodes(nodes) + Phrases.verb(nodes, "loses", "lose") + " power", nodes.getFirst().design()));
 		tell(n -> rack.isPowered(n) && rack.disks().isSystemLost(n), nodes -> timeline.add(0, Topic.STORAGE,
 				Phrases.nodes(nodes) + Phrases.verb(nodes, "has", "have") + " no system disk; this counts as a hang, though the cluster may notice only later", nodes.getFirst().design()));
-		tell(n -> rack.isRunning(n) && !wiring.supplies(n).stream().allMatch(rack::feeds), nodes -> timeline.weaken(0, Topic.HARDWARE,
+		tell(n -> rack.isRunning(n) && !wiring.feeds(n).stream().allMatch(rack::feeds), nodes -> timeline.weaken(0, Topic.HARDWARE,
 				Phrases.nodes(nodes) + Phrases.verb(nodes, "loses", "lose") + " one power supply", nodes.getFirst().design()));
 		for (EffectiveNode node : cluster.nodes()) {
 			rack.disks().degraded(node).stream().filter(d -> rack.isRunning(node))

@@ -4,7 +4,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Pdu;
@@ -28,8 +27,6 @@ import org.clusterwright.model.values.Address;
  */
 public record FencePath(EffectiveFenceCall call, String name, Optional<Plugged> device, Optional<Address> address, Optional<EffectiveNode> node, List<Psu> supplies,
 		boolean assumed, boolean useless) {
-	/** They wait for a crash dump or a person, and so do not fence a node that hangs or is cut off. */
-	private static final Set<String> PASSIVE = Set.of("fence_kdump", "fence_manual", "fence_ack_manual");
 	/** It succeeds and does nothing. */
 	private static final String PRETENDS = "fence_dummy";
 
@@ -48,7 +45,7 @@ public record FencePath(EffectiveFenceCall call, String name, Optional<Plugged> 
 				.or(() -> call.device().filter(d -> owner.isEmpty()).map(d -> d.design().getPdu()));
 		String name = device.map(d -> d instanceof Pdu pdu ? pdu.getName() : owner.orElseThrow().toString()).or(() -> call.device().map(d -> d.name().value())).orElse("");
 		Optional<EffectiveNode> victim = Optional.of(call.victim());
-		if (call.device().filter(d -> !PASSIVE.contains(d.agent().value())).isEmpty()
+		if (call.device().isEmpty() || call.goesThrough("nothing")
 				|| cluster.hypervisors().wronglyAsked(call).isPresent()) {
 			return new FencePath(call, name, device, address, Optional.empty(), List.of(), false, true);
 		}
@@ -65,7 +62,12 @@ public record FencePath(EffectiveFenceCall call, String name, Optional<Plugged> 
 	}
 
 	private static FencePath outlet(Wiring wiring, EffectiveFenceCall call, FenceTarget.Outlet outlet, String name, Optional<Plugged> device, Optional<Address> address) {
+		Optional<Psu> implied = wiring.implied().supply(call.victim(), outlet);
 		List<Psu> fed = outlet.isDescribed() ? wiring.fedBy(outlet.pdu().orElseThrow(), Long.parseLong(outlet.plug())) : List.of();
+		if (implied.isPresent() && fed.isEmpty()) {
+			return new FencePath(call, name, implied.map(Psu::getPdu), address, Optional.empty(),
+					List.of(implied.get()), true, false);
+		}
 		List<Psu> own = wiring.supplies(call.victim());
 		List<Psu> open = own.stream().filter(s -> s.getPdu() == null || outlet.pdu().filter(p -> p != s.getPdu()).isEmpty() && (s.getOutlet() == null || !outlet.isDescribed())).toList();
 		if (!fed.isEmpty() || !own.isEmpty() && open.isEmpty()) {
@@ -82,6 +84,12 @@ public record FencePath(EffectiveFenceCall call, String name, Optional<Plugged> 
 		}
 		if (device.isPresent()) {
 			return rack.reaches(from, device.get());
+		}
+		if (call.goesThrough("cloud")) {
+			return rack.reaches(from, address);
+		}
+		if (call.goesThrough("multicast") && rack.isCutOff(from)) {
+			return false;
 		}
 		return (!call.isForBmc() || rack.isPowered(call.victim())) && (call.address().isEmpty() || rack.reaches(from, address));
 	}

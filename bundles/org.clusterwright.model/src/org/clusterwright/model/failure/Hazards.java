@@ -72,7 +72,7 @@ public final class Hazards {
 	}
 
 	private static List<EffectiveFenceCall> firstCalls(EffectiveCluster cluster) {
-		return cluster.nodes().stream().flatMap(n -> cluster.fencing().methods(n).stream().flatMap(m -> m.calls().stream()).limit(1)).toList();
+		return cluster.nodes().stream().flatMap(n -> cluster.fencing().allMethods(n).stream().flatMap(m -> m.calls().stream()).limit(1)).toList();
 	}
 
 	/** A dual-primary resource that one failed cable freezes on both sides, while corosync stays connected and so fences neither. */
@@ -94,7 +94,9 @@ public final class Hazards {
 	/** In milliseconds, with a device that answers. */
 	public static long longest(EffectiveCluster cluster, Failover.Run run) {
 		Failover failover = cluster.failover();
-		return failover.delay(run.call()).millis() + failover.randomDelay(run.call()).millis() + failover.answered(run).millis();
+		// external/sbd refuses to fence with less than 1.2 times msgwait.
+		long answer = failover.answered(run).millis() * (run.call().isForSbd() ? 6 : 5) / 5;
+		return failover.delay(run.call()).millis() + failover.randomDelay(run.call()).millis() + answer;
 	}
 
 	/** Whether corosync's only network stays on a dead link until the token is lost. */

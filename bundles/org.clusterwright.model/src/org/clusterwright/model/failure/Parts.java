@@ -46,7 +46,7 @@ public final class Parts {
 				add(Kind.HYPERVISOR, h.name(), Optional.empty(), h.design(), "the hypervisor " + h.name())));
 		Wiring wiring = Wiring.of(cluster);
 		wiring.switches().forEach(s -> add(Kind.SWITCH, s.getName(), s, s.getName()));
-		Statements.all(cluster.design(), Pdu.class).forEach(this::addPdu);
+		wiring.pdus().forEach(this::addPdu);
 		wiring.switches().forEach(s -> addLinks(wiring, s));
 		cluster.networks().all().forEach(n -> add(Kind.NETWORK, n.name().value(), n.design(), "the network " + n.name().value()));
 		Votes.of(cluster).device().ifPresent(d -> add(Kind.QUORUM_DEVICE, "quorum-device", d.design(), "the quorum device"));

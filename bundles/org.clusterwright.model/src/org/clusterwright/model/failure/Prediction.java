@@ -37,9 +37,11 @@ public record Prediction(List<Part> failed, Verdict verdict, String summary, Rac
 		return timeline.isEmpty() ? 0 : timeline.getLast().atMillis();
 	}
 
-	/** Whether the times are only the earliest: corosync can run on for a while without its system disk. */
+	/** Whether the times are only the earliest: a cloud is slow, and corosync can outlive its system disk. */
 	public boolean mayTakeLonger() {
-		return failed.stream().flatMap(p -> p.node().stream()).anyMatch(rack.disks()::isSystemLost);
+		return fences.stream().flatMap(fence -> Attempt.methods(rack.cluster(), fence.victim()).stream())
+				.flatMap(method -> method.calls().stream()).anyMatch(call -> call.goesThrough("cloud"))
+				|| failed.stream().flatMap(p -> p.node().stream()).anyMatch(rack.disks()::isSystemLost);
 	}
 
 	/** Whether it says nothing of fencing, DRBD and services, because the import lacked the file that has fencing. */

@@ -25,6 +25,7 @@ import org.clusterwright.model.effective.EffectiveFenceCall;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Hypervisors;
+import org.clusterwright.model.effective.SbdSetup;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.effective.Votes;
@@ -91,7 +92,7 @@ public final class Rack {
 	}
 
 	public boolean isPowered(EffectiveNode node) {
-		List<Psu> supplies = wiring.supplies(node);
+		List<Psu> supplies = wiring.feeds(node);
 		return !has(Kind.POWER, node.design()) && !isDown(cluster.hypervisors().of(node))
 				&& (supplies.isEmpty() ? !isSuspect(Kind.PDU) : supplies.stream().anyMatch(this::feeds));
 	}
@@ -136,6 +137,11 @@ public final class Rack {
 	/** Whether a node has a working link to a network, whatever the state of the node itself. */
 	public boolean isAttached(EffectiveNode node, EffectiveNetwork network) {
 		return wiring.links(node, network).isEmpty() ? !isCut(node, network) && !isSuspect(Kind.SWITCH) : !activeLinks(node, network).isEmpty();
+	}
+
+	boolean isCutOff(EffectiveNode node) {
+		List<EffectiveNetwork> networks = cluster.networks().all();
+		return !networks.isEmpty() && networks.stream().noneMatch(network -> isAttached(node, network));
 	}
 
 	public boolean reaches(EffectiveNode from, EffectiveNode to, EffectiveNetwork network) {
@@ -199,7 +205,7 @@ public final class Rack {
 			return false;
 		}
 		List<String> paths = call.parameter("devices").map(p -> List.of(p.value().value().strip().split(" *[,;] *")))
-				.orElse(List.of());
+				.or(() -> cluster.stack().sbd(cluster).map(SbdSetup::disks)).orElse(List.of());
 		return !paths.isEmpty() && 2 * paths.stream().filter(path -> disks.isLost(from, path)).count() >= paths.size();
 	}
 

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+
+import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -68,7 +70,17 @@ final class Recovery {
 		// The connection to a remote node that has failed is not missed.
 		membership.lostRemotes().forEach(remote -> fates.removeIf(fate -> fate.name().equals(remote.name().value())));
 		transition.ifPresent(known -> fates.addAll(known.clones(membership.now())));
+		if (!rack.disks().failed().isEmpty() && fates.stream().noneMatch(fate -> fate.kind() == Kind.DOWN)) {
+			workloads.otherClones().stream().filter(this::hasLostItsDisk).forEach(clone -> fates.add(new Fate(
+					ConfiguredLoads.standIn(cluster, clone), Kind.DOWN, Optional.empty(), List.of(), 0,
+					"its disk is lost")));
+		}
 		return new Result(withDependencies(fates), spans, transition);
+	}
+
+	private boolean hasLostItsDisk(CibResource clone) {
+		return clone.primitives().stream().flatMap(primitive -> primitive.parameter("device").stream())
+				.anyMatch(device -> cluster.nodes().stream().allMatch(node -> rack.disks().isLost(node, device)));
 	}
 
 	Result afterColdStart() {

@@ -68,7 +68,7 @@ public final class SinglePoints {
 	/** A method needs all of its PDUs, so one of them on the BMC's switch is enough. */
 	private void fencing(EffectiveNode node, Bmc bmc, Rack rack) {
 		List<Pdu> pdus = rack.answers(bmc) ? List.of() : cluster.hardware().pdus(node).stream().filter(p -> !rack.answers(p)).toList();
-		if (!pdus.isEmpty() && cluster.fencing().methods(node).stream().noneMatch(m -> isLeft(m, rack))) {
+		if (!pdus.isEmpty() && cluster.fencing().allMethods(node).stream().noneMatch(m -> isLeft(m, rack))) {
 			List<Switch> switches = switches(Stream.concat(Stream.of(bmc), pdus.stream()).toList());
 			all.add(new Found(Loss.FENCING, node, List.of(bmc), switches, "its BMC and " + pdus.stream().map(Pdu::getName).collect(Collectors.joining(", ")) + " are on "
 					+ names(switches) + "; if that fails, the node cannot be fenced"));

@@ -55,6 +55,12 @@ final class Transition {
 			layouts.put(partition, same ? before : run(new Situation(Schedule.unames(partition), attributes,
 					bans(partition, fails), cold ? Set.of() : schedule.usual.enabled())));
 		}
+		for (CibResource address : CloudAddresses.of(cluster).unannounced()) {
+			if (layouts.values().stream().anyMatch(after -> !before.nodes(address).containsAll(after.nodes(address)))) {
+				doubts.add(new Doubt("the address " + address.parameter("ip").orElseThrow(),
+						address.element().origin().element(), "which moves without anything telling the cloud"));
+			}
+		}
 		if (membership.lostAt().isPresent() || cold) {
 			doubts.addAll(schedule.open().unsupported());
 		}

@@ -14,9 +14,11 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Nic;
+import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Pdu;
 import org.clusterwright.model.design.Plugged;
 import org.clusterwright.model.design.Psu;
@@ -30,6 +32,7 @@ import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.StandIn;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Duration;
@@ -87,6 +90,24 @@ public final class Wiring {
 		return supplies.computeIfAbsent(node, n -> Statements.all(n.design(), Psu.class));
 	}
 
+	/** The same, or else {@link StandIn}s for those that its fencing implies. */
+	public List<Psu> feeds(EffectiveNode node) {
+		return supplies(node).isEmpty() ? implied().supplies(node) : supplies(node);
+	}
+
+	/** The design's, and {@link StandIn}s for those that only fence devices show. */
+	public List<Pdu> pdus() {
+		return Stream.concat(Statements.all(cluster.design(), Pdu.class).stream(), implied().pdus().stream()).toList();
+	}
+
+	Optional<EffectiveNode> owner(Psu supply) {
+		return supply.eContainer() instanceof Node node ? cluster.node(node) : implied().owner(supply);
+	}
+
+	ImpliedPower implied() {
+		return cluster.theme(ImpliedPower.class, () -> new ImpliedPower(cluster));
+	}
+
 	/** The power supplies on an outlet. */
 	public List<Psu> fedBy(Pdu pdu, long outlet) {
 		return cluster.nodes().stream().flatMap(n -> supplies(n).stream()).filter(s -> s.getPdu() == pdu && s.getOutlet() != null && s.getOutlet() == outlet).toList();
@@ -119,6 +140,9 @@ public final class Wiring {
 
 	private Optional<EffectiveNetwork> findNetwork(Plugged device) {
 		Address address = device instanceof Bmc bmc ? bmc.getAddress() : device instanceof Pdu pdu ? pdu.getAddress() : null;
+		if (StandIn.is(device)) {
+			return towards(Optional.ofNullable(address));
+		}
 		return address == null ? cluster.networks().clusterNetwork() : network(address);
 	}
 
@@ -200,7 +224,7 @@ public final class Wiring {
 	}
 
 	private Optional<String> findPowerGap() {
-		List<EffectiveNode> unfed = cluster.nodes().stream().filter(n -> supplies(n).isEmpty() || supplies(n).stream().anyMatch(s -> s.getPdu() == null)).toList();
+		List<EffectiveNode> unfed = cluster.nodes().stream().filter(n -> feeds(n).isEmpty() || supplies(n).stream().anyMatch(s -> s.getPdu() == null)).toList();
 		return unfed.isEmpty() ? Optional.empty() : Optional.of("The design does not say what powers " + Phrases.nodes(unfed) + ". Add 'psu NAME on PDU outlet N'.");
 	}
 
@@ -211,6 +235,7 @@ public final class Wiring {
 			cluster.networks().all().forEach(n -> used.addAll(links(node, n)));
 			cluster.hardware().bmc(node).ifPresent(used::add);
 			used.addAll(cluster.hardware().pdus(node));
+			implied().supplies(node).forEach(supply -> used.add(supply.getPdu()));
 		}
 		Stream<String> undescribed = cluster.nodes().stream().flatMap(n -> cluster.networks().all().stream().filter(x -> links(n, x).isEmpty())
 				.flatMap(x -> Parts.of(cluster).network(n, x).stream())).map(Part::name);

@@ -13,7 +13,7 @@ import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.effective.Effective;
 
 /** Evaluates a rule for one resource on one node. Dates never match, because a prediction has no clock. */
-final class Rules {
+public final class Rules {
 	private static final String NUMBER = "[+-]?[0-9]{1,15}(\\.[0-9]{1,15})?";
 
 	private Rules() {
@@ -23,7 +23,7 @@ final class Rules {
 	 * @param attributes gives null for an attribute that the node does not have
 	 * @param guessed the result of an expression, if it is not to be evaluated
 	 */
-	static boolean holds(ResourceGraph graph, ConfigElement rule, CibResource resource,
+	public static boolean holds(ResourceGraph graph, ConfigElement rule, CibResource resource,
 			UnaryOperator<String> attributes, Function<ConfigElement, Optional<Boolean>> guessed) {
 		return holds(graph, rule, part -> guessed.apply(part)
 				.orElseGet(() -> part.tag().equals("expression") && matches(graph, part, resource, attributes)), 0);

@@ -151,7 +151,7 @@ public final class Scheduler {
 	}
 
 	/** What node-health-strategy makes of the health attributes that the CIB keeps for a node. */
-	int health(int node) {
+	public int health(int node) {
 		String plan = property("node-health-strategy").orElse("none");
 		if (plan.equals("none")) {
 			return 0;
@@ -166,15 +166,15 @@ public final class Scheduler {
 				}).mapToInt(Scores::parse).reduce(base, Scores::add);
 	}
 
-	int index(String node) {
+	public int index(String node) {
 		return indexes.getOrDefault(node, Item.NOWHERE);
 	}
 
-	Map<String, Long> capacity(int node) {
+	public Map<String, Long> capacity(int node) {
 		return capacities.get(node);
 	}
 
-	Traits traits(CibResource resource) {
+	public Traits traits(CibResource resource) {
 		return traits.computeIfAbsent(resource, same -> Traits.of(graph, resource));
 	}
 
@@ -191,15 +191,15 @@ public final class Scheduler {
 		return tops;
 	}
 
-	String strategy() {
+	public String strategy() {
 		return strategy;
 	}
 
-	boolean isSymmetric() {
+	public boolean isSymmetric() {
 		return symmetric;
 	}
 
-	boolean stopsAll() {
+	public boolean stopsAll() {
 		return stopsAll;
 	}
 

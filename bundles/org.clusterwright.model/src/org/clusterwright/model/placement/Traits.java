@@ -12,7 +12,8 @@ import org.clusterwright.model.constraints.Scores;
 import org.clusterwright.model.effective.Effective;
 
 /** The meta attributes of a resource that matter for its placement, parsed once. */
-record Traits(int priority, int stickiness, boolean stopped, boolean neverPromoted, boolean managed, boolean critical,
+public record Traits(int priority, int stickiness, boolean stopped, boolean neverPromoted, boolean managed,
+		boolean critical,
 		boolean interleaved, boolean promotable, Map<String, Long> utilization) {
 	static Traits of(ResourceGraph graph, CibResource resource) {
 		String role = resource.meta("target-role").orElse("").toLowerCase(Locale.ROOT);
@@ -42,12 +43,12 @@ record Traits(int priority, int stickiness, boolean stopped, boolean neverPromot
 	}
 
 	/** A count, by its name or else by its name in Pacemaker 1. */
-	static int count(CibResource resource, String name, int otherwise) {
+	public static int count(CibResource resource, String name, int otherwise) {
 		Optional<String> text = resource.meta(name).or(() -> resource.meta(name.replace("promoted-", "master-")));
 		return text.filter(value -> value.matches("[0-9]{1,9}")).map(Integer::parseInt).orElse(otherwise);
 	}
 
-	static boolean flag(CibResource resource, String name, boolean otherwise) {
+	public static boolean flag(CibResource resource, String name, boolean otherwise) {
 		return resource.meta(name).filter(value -> !value.equalsIgnoreCase("default")).map(CibResource::isTrue)
 				.orElse(otherwise);
 	}

@@ -31,6 +31,7 @@ public final class PasswordFinder {
 			"(?=--)" + NAME + " ++(?!-)" + VALUE,
 			"\\b(?:sshpass ++-p *+|(?:fence_\\w++|pcs)" + ARGUMENTS + "-p *+|ipmitool" + ARGUMENTS + "-P *+|mysql\\w*+"
 					+ ARGUMENTS + "-p|snmp\\w++" + ARGUMENTS + "-c *+)" + VALUE,
+			"\\bredis-cli" + ARGUMENTS + "-a ++" + VALUE,
 			// SNMP's passphrases, also in options without the program's name.
 			"(?:snmp|-v ?3|-l ?auth|-a ?(?i:md5|sha))[^|;\\n]{0,200}?[ =\"]-A *+" + VALUE,
 			"(?:snmp|-v ?3|-l ?auth|-x ?(?i:des|aes))[^|;\\n]{0,200}?[ =\"]-X *+" + VALUE,

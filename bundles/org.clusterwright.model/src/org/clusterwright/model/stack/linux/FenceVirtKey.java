@@ -3,11 +3,10 @@ package org.clusterwright.model.stack.linux;
 import java.util.List;
 import java.util.Optional;
 
+import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
-import org.clusterwright.model.effective.EffectiveFenceDevice;
 import org.clusterwright.model.effective.KeyFile;
-import org.clusterwright.model.effective.Parameter;
 
 /** The key that fence_xvm shares with fence_virtd. */
 public final class FenceVirtKey {
@@ -18,13 +17,13 @@ public final class FenceVirtKey {
 
 	/** Absent where no device needs it, or it is one of {@code others}. */
 	public static Optional<KeyFile> of(EffectiveCluster cluster, List<KeyFile> others) {
-		return cluster.fencing().devices().stream().filter(d -> d.agent().value().equals("fence_xvm")).map(FenceVirtKey::fenceKey)
+		return cluster.stack().agentNeeds(cluster).stream().filter(d -> d.type().equals("fence_xvm")).map(FenceVirtKey::fenceKey)
 				.filter(k -> others.stream().noneMatch(f -> f.path().value().equals(k.value()))).findFirst()
 				.map(k -> new KeyFile(k, 4096, "fence_xvm uses it to authenticate to fence_virtd", true));
 	}
 
-	private static Effective<String> fenceKey(EffectiveFenceDevice device) {
-		return device.parameters().stream().filter(p -> p.key().equals("key_file")).map(Parameter::value).findFirst()
-				.orElseGet(() -> Effective.byDefault(FENCE_XVM_KEY, device.design(), "fence_xvm(8)"));
+	private static Effective<String> fenceKey(AgentNeeds device) {
+		return Optional.ofNullable(device.parameters().get("key_file"))
+				.orElseGet(() -> Effective.byDefault(FENCE_XVM_KEY, device.origin().element(), "fence_xvm(8)"));
 	}
 }

@@ -1,10 +1,16 @@
 package org.clusterwright.model.stack.pacemaker;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
+import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.cib.CibStyle;
+import org.clusterwright.model.cib.ParameterDigests;
 import org.clusterwright.model.cib.StatedCib;
 import org.clusterwright.model.cib.UsualIds;
 import org.clusterwright.model.config.CibView;
@@ -25,6 +31,9 @@ import org.clusterwright.model.findings.Code;
 
 /** The CIB of a design, element for element as cib.xml has it. */
 public final class CibTree {
+	/** Of the resources in one stated service. Each is nested in the one before, and checks recurse. */
+	public static final int MOST_TIED = 1000;
+
 	private final EffectiveCluster cluster;
 	private final Origin fixed;
 	private final CibDraft cib;
@@ -33,6 +42,10 @@ public final class CibTree {
 	private final ServiceResources services;
 
 	private CibTree(EffectiveCluster whole, boolean withStatements) {
+		this(whole, withStatements, SbdSettings.properties(whole));
+	}
+
+	private CibTree(EffectiveCluster whole, boolean withStatements, Map<String, Effective<String>> forSbd) {
 		cluster = whole.withoutStated();
 		fixed = new Origin.Default(cluster.design(), "Pacemaker's schema 3.7, the first with the role Promoted");
 		cib = new CibDraft(cluster, fixed);
@@ -42,6 +55,7 @@ public final class CibTree {
 		root.add("status", fixed);
 
 		NameValues properties = properties();
+		forSbd.forEach(properties::put);
 		ConfigElement config = configuration.add("crm_config", fixed);
 		if (!properties.pairs().isEmpty()) {
 			cib.pairs(config.add("cluster_property_set", fixed).set("id", cib.id("cib-bootstrap-options")), properties);
@@ -79,6 +93,7 @@ public final class CibTree {
 		} else {
 			UsualIds.fill(CibStyle.of(cluster.design()), root);
 		}
+		ParameterDigests.blank(root);
 		StatedVersions.adapt(cluster, root);
 	}
 
@@ -97,6 +112,7 @@ public final class CibTree {
 	public static ConfigElement of(EffectiveCluster cluster) {
 		ConfigElement tree = copy(cached(cluster).root);
 		Overrides.apply(ConfigFile.CIB, cluster.design(), tree);
+		ParameterDigests.blank(tree);
 		return tree;
 	}
 
@@ -114,10 +130,23 @@ public final class CibTree {
 		return cluster.theme(CibView.class, () -> new CibView(of(cluster)));
 	}
 
+	/** Whose its values are. */
+	public static CibOwnership ownership(EffectiveCluster cluster) {
+		CibView cib = view(cluster);
+		return cluster.theme(CibOwnership.class, () -> CibOwnership.of(cluster.design(), cib));
+	}
+
 	/** Its resources and constraints. */
 	public static ResourceGraph graph(EffectiveCluster cluster) {
 		CibView cib = view(cluster);
 		return cluster.theme(ResourceGraph.class, () -> new ResourceGraph(cib));
+	}
+
+	/** What SBD's timeouts are derived from. */
+	static ResourceGraph withoutSbdTimeouts(EffectiveCluster cluster) {
+		ConfigElement tree = new CibTree(cluster, true, Map.of()).root;
+		Overrides.apply(ConfigFile.CIB, cluster.design(), tree);
+		return new ResourceGraph(new CibView(tree));
 	}
 
 	/** The tree without the design's {@code configure} block. */
@@ -130,9 +159,17 @@ public final class CibTree {
 		ConfigElement tree = of(cluster);
 		ConfigElement configuration = tree.child("configuration").orElseThrow();
 		List<ConfigElement> resources = configuration.child("resources").orElseThrow().children();
-		resources.removeIf(r -> !r.value("class").equals(Optional.of("stonith")) && !lockingId(cluster).equals(Optional.of(r.id())));
-		configuration.child("constraints").orElseThrow().children()
-				.removeIf(c -> !c.tag().equals("rsc_location") || resources.stream().noneMatch(r -> c.value("rsc").equals(Optional.of(r.id()))));
+		List<String> locking = Locking.resourceIds(cluster);
+		resources.removeIf(r -> !r.value("class").equals(Optional.of("stonith")) && !locking.contains(r.id()));
+		resources.stream().flatMap(ConfigElement::all).toList()
+				.forEach(r -> r.children().removeIf(c -> c.tag().equals("primitive") && !locking.contains(c.id())));
+		Set<String> kept = resources.stream().flatMap(ConfigElement::all).map(ConfigElement::id)
+				.collect(Collectors.toSet());
+		configuration.child("constraints").orElseThrow().children().removeIf(c -> {
+			List<String> named = Stream.of("rsc", "with-rsc", "first", "then").flatMap(a -> c.value(a).stream())
+					.toList();
+			return named.isEmpty() || !kept.containsAll(named);
+		});
 		return tree;
 	}
 
@@ -165,7 +202,7 @@ public final class CibTree {
 	}
 
 	static Optional<Effective<String>> frozenWithoutQuorum(EffectiveCluster cluster) {
-		return Optional.of(Effective.derived("freeze", cluster.design(), "GFS2 and shared volume groups cannot be stopped without quorum")).filter(policy -> Locking.isNeeded(cluster));
+		return Optional.of(Effective.derived("freeze", cluster.design(), "GFS2 and shared volume groups cannot be stopped without quorum")).filter(policy -> Locking.isImplied(cluster));
 	}
 
 	private NameValues properties() {

@@ -21,10 +21,12 @@ import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.catalog.Unimported;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.cib.CibOwnership;
 
 /** Parameters of corosync, dlm and Pacemaker as a whole. A key is the native name, with hyphens. */
 final class ClusterSettings {
-	static final List<String> SECTIONS = List.of("totem", "votequorum", "qdevice", "pacemaker", "resource-defaults", "op-defaults", "logging", "dlm", "alerts");
+	static final List<String> SECTIONS = List.of("totem", "votequorum", "qdevice", "pacemaker", "resource-defaults", "op-defaults", "logging", "dlm", "alerts",
+			SbdSettings.SECTION);
 
 	private static final ValueType MILLIS = millis(1, 86_400_000);
 	private static final ValueType SECONDS = seconds(0, 86_400);
@@ -40,6 +42,7 @@ final class ClusterSettings {
 		Map<String, List<SettingSpec>> blocks = new HashMap<>(Map.of("cluster", cluster(), "totem", totem(), "votequorum", votequorum(), "qdevice", qdevice(), "heuristic", List.of(),
 				"pacemaker", properties(), "resource-defaults", resourceDefaults(), "op-defaults", operationDefaults(), "logging", logging(logFile), "dlm", dlm()));
 		blocks.put("alerts", alerts());
+		blocks.put(SbdSettings.SECTION, SbdSettings.SPECS);
 		if (!distribution.stack().hasSystem()) {
 			blocks.put("cluster", Stream.concat(cluster().stream(), StatedVersions.SETTINGS.stream()).toList());
 			blocks.put("logging", logging(""));
@@ -63,6 +66,9 @@ final class ClusterSettings {
 				of("domain", TEXT, "DNS domain of the nodes, PDUs and switches", source),
 				of("quorum", word("two-node", "majority", "with-disk"), "two-node lets one of two nodes carry on after fencing the other; majority counts votes", source),
 				PcsStyle.SETTING, PcsStyle.DEFAULTS,
+				SettingSpec.of(CibOwnership.KEY, new ValueType.Form(CibOwnership.NAME_FORM, "a name, in which * stands for any text"),
+						"The node attributes and properties that agents or scripts write, or none. RESOURCE:NAME names a value"
+								+ " of a resource. Apply never writes them, and they are no drift", "Clusterwright").many(),
 				ManagedPart.setting(),
 				Protection.setting(),
 				Unimported.setting(Unimported.CIB, Unimported.COROSYNC_CONF, Unimported.NICS),

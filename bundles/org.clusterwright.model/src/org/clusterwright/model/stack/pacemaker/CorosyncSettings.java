@@ -46,9 +46,10 @@ final class CorosyncSettings {
 		return quorum().flatMap(quorum -> quorum.value(name)).map(value -> !value.equals("0"));
 	}
 
-	/** Pacemaker does not start without one. */
+	/** Pacemaker does not start without one. On corosync 1, its own plugin or cman counts the votes. */
 	boolean hasProvider() {
-		return quorum().flatMap(quorum -> quorum.value("provider")).isPresent();
+		return StatedVersions.of(cluster).corosyncIsBefore("2")
+				|| quorum().flatMap(quorum -> quorum.value("provider")).isPresent();
 	}
 
 	/** Absent without a {@code configure} block. */

@@ -3,11 +3,14 @@ package org.clusterwright.model.stack.pacemaker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.config.ConfigFile;
+import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
@@ -21,6 +24,7 @@ import org.clusterwright.model.values.PortRange;
 final class DaemonPorts {
 	private static final int PCSD = 2224;
 	private static final int DLM = 21_064;
+	private static final int MOST_LINKS = 8;
 	private static final Map<String, String> OWNERS = Map.of("22", "sshd", "111", "rpcbind", "2224", "pcsd", "3121", "pacemaker-remoted", "5403-5412", "corosync",
 			"16514", "libvirtd", "21064", "dlm", "49152-49215", "live migration");
 
@@ -38,6 +42,9 @@ final class DaemonPorts {
 					: cluster.subnets().all(network, IpVersion.V4).stream().map(s -> s.<String>map(String::valueOf)).toList();
 			sources.forEach(s -> found.add(new Opening("corosync", Protocol.UDP, Optional.of(ports), Optional.of(s), ports.origin())));
 		}
+		if (!links.isEmpty() && ConfigFile.COROSYNC.block(cluster.design()).isPresent()) {
+			IntStream.range(links.size(), MOST_LINKS).forEach(link -> openConfiguredLink(cluster, link, found));
+		}
 		// pcs connects to the node names.
 		open(cluster, "pcsd", Protocol.TCP, PCSD, Stream.concat(links.stream().limit(1), cluster.hostNames().hostNetworks().stream()).distinct(), found);
 		if (Locking.isNeeded(cluster)) {
@@ -47,6 +54,15 @@ final class DaemonPorts {
 			}
 		}
 		return found;
+	}
+
+	private static void openConfiguredLink(EffectiveCluster cluster, int link, List<Opening> found) {
+		CorosyncTree.of(cluster).all().map(node -> node.attributes().get("ring" + link + "_addr"))
+				.filter(Objects::nonNull).forEach(peer -> AddressOwners.address(peer.value())
+						.or(() -> cluster.addressOwners().of(peer.value()).map(AddressOwners.Owner::address))
+						.ifPresent(address -> found.add(new Opening("corosync", Protocol.UDP,
+								Optional.of(corosync(cluster, link)), Optional.of(peer.map(name -> address.toString())),
+								peer.origin()))));
 	}
 
 	/** knet counts up from the port of link 0; the old transports also send from the port below. */

@@ -9,8 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.FenceWords;
@@ -18,6 +16,7 @@ import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.constraints.CibResource;
+import org.clusterwright.model.constraints.PosixPattern;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.constraints.Scores;
 import org.clusterwright.model.design.DesignFactory;
@@ -30,8 +29,10 @@ import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Failover.Action;
 import org.clusterwright.model.effective.Parameter;
+import org.clusterwright.model.effective.StandIn;
 import org.clusterwright.model.placement.Scheduler;
 import org.clusterwright.model.placement.Situation;
+import org.eclipse.emf.ecore.EObject;
 
 /**
  * The fencing levels and devices of the final CIB as fence methods, so that a prediction treats a device in
@@ -97,7 +98,8 @@ final class FenceLevels {
 			int index = statedLevels.indexOf(ids);
 			found.add(index >= 0 && index < stated.size()
 					? new EffectiveFenceMethod(stated.get(index).design(), stated.get(index).name(), calls)
-					: new EffectiveFenceMethod(DesignFactory.eINSTANCE.createFenceMethod(),
+					: new EffectiveFenceMethod(StandIn.of(level.getFirst().element().origin().element(),
+							DesignFactory.eINSTANCE.createFenceMethod()),
 							new Effective<>(String.join("+", ids), level.getFirst().element().origin()), calls));
 		}
 		return List.copyOf(found);
@@ -126,15 +128,10 @@ final class FenceLevels {
 	}
 
 	private boolean isFor(ConfigElement level, String node) {
-		try {
-			return level.value("target").filter(node::equalsIgnoreCase).isPresent()
-					|| level.value("target-pattern").filter(p -> Pattern.compile(p).matcher(node).find()).isPresent()
-					|| level.value("target-attribute").flatMap(name -> scheduler.attribute(node, name))
-							.filter(value -> level.value("target-value").equals(Optional.of(value))).isPresent();
-		} catch (PatternSyntaxException e) {
-			// The fencer matches no node with it either.
-			return false;
-		}
+		return level.value("target").filter(node::equalsIgnoreCase).isPresent()
+				|| level.value("target-pattern").flatMap(PosixPattern::of).filter(p -> p.test(node)).isPresent()
+				|| level.value("target-attribute").flatMap(name -> scheduler.attribute(node, name))
+						.filter(value -> level.value("target-value").equals(Optional.of(value))).isPresent();
 	}
 
 	/** Absent if the device does not fence the node, and empty if it needs no plug for that. */
@@ -177,8 +174,10 @@ final class FenceLevels {
 	}
 
 	private EffectiveFenceCall standIn(CibResource device, EffectiveNode victim) {
-		FenceCall design = DesignFactory.eINSTANCE.createFenceCall();
-		design.setDevice(DesignFactory.eINSTANCE.createFenceDevice());
+		EObject statement = device.element().origin().element();
+		FenceCall design = StandIn.of(statement, DesignFactory.eINSTANCE.createFenceCall());
+		design.setDevice(StandIn.of(statement, DesignFactory.eINSTANCE.createFenceDevice()));
+		design.getDevice().setName(device.id());
 		String agent = device.agent().substring("stonith:".length());
 		List<Parameter> ofDevice = device.parameters().entrySet().stream()
 				.map(entry -> new Parameter(entry.getKey(), Optional.empty(), entry.getValue())).toList();

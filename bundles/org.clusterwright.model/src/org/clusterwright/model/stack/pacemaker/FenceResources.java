@@ -19,6 +19,7 @@ import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.design.CibClause;
 import org.clusterwright.model.design.FenceDevice;
+import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceCall;
@@ -40,7 +41,6 @@ final class FenceResources {
 	private static final Set<String> ACTION = Set.of("action", "option");
 	private static final Set<String> ON = Set.of("on", "enable");
 	private static final Set<String> OFF = Set.of("off", "disable", "poweroff");
-	private static final Set<String> BY_KEYS = Set.of("fence_scsi", "fence_mpath");
 	/** What else these agents call the plug. */
 	private static final Map<String, String> PLUGS = Map.of("fence_xvm", "domain", "fence_virt", "domain", "fence_mpath", "key");
 	/** Names of EL6 that today's metadata no longer mentions, and their successors. */
@@ -71,7 +71,7 @@ final class FenceResources {
 		for (EffectiveFenceDevice device : cluster.fencing().devices()) {
 			ids.put(device, cib.id(device.name()));
 			instances.put(device, new ArrayList<>());
-			if (BY_KEYS.contains(device.agent().value())) {
+			if (AgentNeeds.fencesThrough(device.agent().value(), "keys")) {
 				unfencing.add(device.design());
 			}
 		}

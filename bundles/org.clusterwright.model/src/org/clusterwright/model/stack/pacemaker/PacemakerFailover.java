@@ -220,7 +220,14 @@ final class PacemakerFailover implements Failover {
 	@Override
 	public Span answered(Run run) {
 		if (run.call().isForSbd() && run.action() != Action.ON) {
-			return Span.typical(2_000 * Sbd.DEFAULT_WATCHDOG_SECONDS, "SBD's msgwait, typically");
+			SbdSettings sbd = SbdSettings.of(cluster);
+			Effective<Long> wait = sbd.msgwait();
+			return wait.isSet() || sbd.timeout().isSet()
+					? new Span(1000 * wait.value(), "SBD's msgwait", Optional.of(wait.origin().element()))
+					: Span.typical(1000 * wait.value(), "SBD's msgwait, typically");
+		}
+		if (run.call().goesThrough("cloud")) {
+			return Span.typical(SWITCH_OFF + SWITCH_ON, "at the least; a cloud can take minutes");
 		}
 		Span wait = time(run.call(), "power_wait", 0);
 		// The agent sleeps for power_wait after each command, and the power goes meanwhile.
@@ -363,11 +370,16 @@ final class PacemakerFailover implements Failover {
 		Span own = Span.of(cluster, "pacemaker", name);
 		Optional<Effective<String>> set = CibTree.graph(cluster).property(name);
 		if (!CibStatements.isWritten(cluster.design())
-				&& set.filter(value -> value.origin().element() instanceof Option).isEmpty()) {
+				&& set.filter(value -> value.origin().element() instanceof Option || !value.isSet()).isEmpty()) {
 			return own;
 		}
 		Optional<String> text = set.map(Effective::value)
 				.or(() -> cluster.catalog().spec("pacemaker", name).flatMap(SettingSpec::defaultText));
 		return new Span(text.flatMap(Span::millis).orElse(0L), own.source(), set.map(v -> v.origin().element()));
+	}
+
+	@Override
+	public boolean confirmsTooEarly(EffectiveFenceCall call) {
+		return call.isForSbd() && SbdSettings.of(cluster).waitsTooBriefly();
 	}
 }

@@ -12,7 +12,9 @@ import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigFile;
+import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.design.LogicalVolume;
+import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.effective.ClusterFile;
 import org.clusterwright.model.effective.ClusterVersions;
@@ -172,6 +174,12 @@ public final class PacemakerStack implements Stack {
 	}
 
 	@Override
+	public List<AgentNeeds> agentNeeds(EffectiveCluster cluster) {
+		return CibTree.graph(cluster).resources().stream().filter(CibResource::isPrimitive).map(CibResource::needs)
+				.toList();
+	}
+
+	@Override
 	public Optional<String> portOwner(int port) {
 		return DaemonPorts.owner(port);
 	}
@@ -206,6 +214,7 @@ public final class PacemakerStack implements Stack {
 		return switch (key) {
 			case "no-quorum-policy" -> Optional.of(CibTree.frozenWithoutQuorum(cluster).orElseGet(() -> Effective.byDefault("stop", owner, "Pacemaker")));
 			case "auto-tie-breaker" -> Sbd.tieBreaker(cluster);
+			case "stonith-timeout" -> Optional.ofNullable(SbdSettings.properties(cluster).get(key));
 			case "mount-options" -> owner instanceof LogicalVolume volume && volume.getGfs2() != null
 					? Optional.of(Effective.byDefault(StorageResources.GFS2_OPTIONS, owner, "gfs2(5)")) : Optional.empty();
 			default -> Optional.empty();
@@ -236,8 +245,22 @@ public final class PacemakerStack implements Stack {
 
 	@Override
 	public Optional<SbdSetup> sbd(EffectiveCluster cluster) {
-		long seconds = Sbd.isDiskless(cluster) ? Sbd.watchdogSeconds(cluster) : Sbd.DEFAULT_WATCHDOG_SECONDS;
-		return Sbd.isUsed(cluster) ? Optional.of(new SbdSetup(Sbd.devices(cluster), seconds)) : Optional.empty();
+		return Optional.of(cluster).filter(Sbd::isUsed).map(c -> new SbdSetup(Sbd.devices(c), Sbd.watchdogSeconds(c)));
+	}
+
+	@Override
+	public Optional<Effective<String>> sbdParameter(EffectiveCluster cluster, String key) {
+		return Optional.of(cluster).filter(Sbd::isUsed).flatMap(c -> SbdSettings.of(c).parameter(key));
+	}
+
+	private record WrittenDevices(boolean exist) {
+	}
+
+	@Override
+	public boolean hasWrittenFenceDevices(EffectiveCluster cluster) {
+		return cluster.theme(WrittenDevices.class, () -> new WrittenDevices(CibStatements.isWritten(cluster.design())
+				&& CibTree.graph(cluster).resources().stream().filter(CibResource::isFenceDevice)
+						.anyMatch(device -> CibStatements.isWritten(device.element().origin())))).exist();
 	}
 
 	@Override

@@ -5,10 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
+import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -75,21 +77,14 @@ final class Packages {
 	private void resourceAgent(String agent) {
 		String why = "the agent " + agent;
 		PackagedAgents.packageOf(distribution, agent).ifPresent(name -> add(why, HIGH_AVAILABILITY, name, name));
-		switch (agent) {
-			case "ocf:heartbeat:apache" -> add(why, BASE, "", "curl");
-			case "ocf:heartbeat:MailTo" -> add(why, BASE, "s-nail", "bsd-mailx");
-			case "ocf:heartbeat:named" -> add(why, BASE, "bind-utils", "bind9-host");
-			case "ocf:heartbeat:podman" -> add(why, BASE, "podman", "podman");
-			case "ocf:heartbeat:portblock" -> add(why, BASE, "iptables-nft", "iptables");
-			case "ocf:heartbeat:slapd" -> add(why, BASE, "openldap-clients", "ldap-utils");
-			default -> {
-				// needs nothing beyond its daemon
-			}
+		if (agent.startsWith("ocf:heartbeat:")) {
+			add(why, BASE, String.join(" ", AgentNeeds.facts(agent, "el")),
+					String.join(" ", AgentNeeds.facts(agent, "debian")));
 		}
 	}
 
 	private void system() {
-		if (cluster.manages(ManagedPart.CLOCK)) {
+		if (cluster.serves(ManagedPart.PACKAGES, ManagedPart.CLOCK)) {
 			add("time synchronization", BASE, "chrony", "chrony");
 		}
 		add("unpacking the bundle", BASE, "tar", "");
@@ -98,10 +93,10 @@ final class Packages {
 		}
 		add("copying between nodes", BASE, "openssh-clients rsync", "openssh-client openssh-server rsync");
 		MailAlerts.of(cluster).ifPresent(a -> add("alerts by email", BASE, "postfix", "postfix"));
-		if (cluster.firewall().managed().value() && cluster.manages(ManagedPart.FIREWALL)) {
+		if (cluster.firewall().managed().value() && cluster.serves(ManagedPart.PACKAGES, ManagedPart.FIREWALL)) {
 			add("the firewall", BASE, "firewalld", "nftables");
 		}
-		cluster.nodes().stream().filter(n -> cluster.manages(ManagedPart.NETWORK)).flatMap(n -> cluster.interfaces().of(n).stream()).forEach(device -> {
+		cluster.nodes().stream().filter(n -> cluster.serves(ManagedPart.PACKAGES, ManagedPart.NETWORK)).flatMap(n -> cluster.interfaces().of(n).stream()).forEach(device -> {
 			distribution.network().packages(device).forEach(name -> add("the network", BASE, name, name));
 			device.network().filter(n -> !cluster.networks().dns(n).isEmpty()).ifPresent(n -> distribution.network()
 					.nameServerPackages().forEach(name -> add("name servers", BASE, name, name)));
@@ -119,7 +114,8 @@ final class Packages {
 			add("multipath disks", BASE, "device-mapper-multipath", "multipath-tools");
 		}
 		cluster.replication().design().ifPresent(d -> drbd(Settings.text(d, "version").map(v -> v.value().equals("9")).orElse(distribution.drbd() == DrbdDialect.V9)));
-		if (!cluster.volumes().groups().isEmpty() || !cluster.volumes().undeclared().isEmpty()) {
+		if (!cluster.volumes().groups().isEmpty() || !cluster.volumes().undeclared().isEmpty()
+				|| Locking.runs(cluster, "ocf:heartbeat:LVM-activate")) {
 			add("volume groups", BASE, "lvm2", "lvm2");
 		}
 		if (Locking.isNeeded(cluster)) {
@@ -128,16 +124,22 @@ final class Packages {
 		if (Locking.usesSctp(cluster)) {
 			add("SCTP for the lock manager", BASE, "kernel-modules-extra", "");
 		}
-		if (Locking.locksVolumes(cluster)) {
+		if (Locking.runsVolumeLocks(cluster)) {
 			add("shared volume groups", RESILIENT_STORAGE, "lvm2-lockd", "lvm2-lockd");
 		}
-		if (cluster.volumes().all().stream().anyMatch(v -> v.gfs2().isPresent()) || ServiceFileSystem.all(cluster).stream().anyMatch(ServiceFileSystem::isGfs2)) {
+		if (cluster.volumes().all().stream().anyMatch(v -> v.gfs2().isPresent()) || ServiceFileSystem.all(cluster).stream().anyMatch(ServiceFileSystem::isGfs2)
+				|| mounts("gfs2")) {
 			add("GFS2", RESILIENT_STORAGE, "gfs2-utils", "gfs2-utils");
 		}
 		if (Stream.concat(cluster.volumes().all().stream().flatMap(v -> v.fileSystem().stream()), ServiceFileSystem.all(cluster).stream().map(ServiceFileSystem::type))
-				.anyMatch(t -> t.value().equals("xfs"))) {
+				.anyMatch(t -> t.value().equals("xfs")) || mounts("xfs")) {
 			add("XFS", BASE, "xfsprogs", "xfsprogs");
 		}
+	}
+
+	private boolean mounts(String type) {
+		return CibTree.graph(cluster).resources().stream()
+				.anyMatch(resource -> resource.parameter("fstype").filter(type::equals).isPresent());
 	}
 
 	private void drbd(boolean version9) {

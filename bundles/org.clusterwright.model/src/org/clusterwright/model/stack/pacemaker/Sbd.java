@@ -1,38 +1,38 @@
 package org.clusterwright.model.stack.pacemaker;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.constraints.FencingProperties;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.sbd.SbdVariable;
 
 /** Fencing by SBD: a node resets itself through its watchdog, when told to on a shared disk or when it loses quorum. */
 public final class Sbd {
 	/** What pcs writes as SBD_WATCHDOG_TIMEOUT unless it is given one, in seconds. */
 	public static final long DEFAULT_WATCHDOG_SECONDS = 5;
 	/** corosync-qdevice(8). */
-	private static final long DEFAULT_SYNC_MILLIS = 30_000;
+	public static final long DEFAULT_SYNC_MILLIS = 30_000;
 
 	private Sbd() {
 	}
 
 	public static boolean isUsed(EffectiveCluster cluster) {
-		return watchdogTimeout(cluster).isPresent() || CibTree.view(cluster).fenceDevices().stream().anyMatch(d -> CibView.agent(d).endsWith(":fence_sbd"));
+		return cluster.daemons().section(SbdSettings.SECTION).isPresent() || watchdogTimeout(cluster).isPresent()
+				|| !SbdSettings.of(cluster).devices().isEmpty();
 	}
 
-	/** The shared disks of fence_sbd. */
+	/** The shared disks. */
 	public static List<String> devices(EffectiveCluster cluster) {
-		return CibTree.view(cluster).fenceDevices().stream().filter(d -> CibView.agent(d).endsWith(":fence_sbd")).flatMap(d -> CibView.parameter(d, "devices").stream())
-				.flatMap(list -> Stream.of(list.split("[,;]"))).map(String::strip).filter(d -> !d.isEmpty()).distinct().toList();
+		return SbdSettings.of(cluster).disks();
 	}
 
 	/** Whether SBD runs without a disk, so that a node resets itself only when it loses quorum. */
 	public static boolean isDiskless(EffectiveCluster cluster) {
-		return isUsed(cluster) && devices(cluster).isEmpty();
+		return isUsed(cluster) && !SbdSettings.of(cluster).hasDisks();
 	}
 
 	/** The sync_timeout of the quorum device in seconds, rounded up; absent without a device. */
@@ -43,20 +43,20 @@ public final class Sbd {
 				.map(millis -> Math.ceilDiv(millis, 1000));
 	}
 
-	/** SBD_WATCHDOG_TIMEOUT without a disk. SBD distrusts quorum if the quorum device's sync_timeout is longer. */
+	/** Until the watchdog resets a node. */
 	public static long watchdogSeconds(EffectiveCluster cluster) {
-		return DEFAULT_WATCHDOG_SECONDS + syncSeconds(cluster).orElse(0L);
+		return SbdSettings.of(cluster).timeout().value();
 	}
 
-	/** The settings of SBD's own file that must differ from the package's. */
+	/** The settings of SBD's own file that must differ from the package's, apart from the disks. */
 	public static Map<String, String> options(EffectiveCluster cluster) {
-		if (isDiskless(cluster)) {
-			return syncSeconds(cluster).orElse(0L) == 0 ? Map.of()
-					: Map.of("SBD_WATCHDOG_TIMEOUT", String.valueOf(watchdogSeconds(cluster)));
-		}
-		// A virtual machine can be back before its fencing has ended.
-		return cluster.nodes().stream().anyMatch(cluster.hypervisors()::isVirtual)
-				&& cluster.bootServices().startsAtBoot("corosync") ? Map.of("SBD_DELAY_START", "yes") : Map.of();
+		Map<String, String> options = new LinkedHashMap<>();
+		SbdSettings.of(cluster).variables().forEach((variable, value) -> {
+			if (variable != SbdVariable.SBD_DEVICE && !value.value().equals(variable.byDefault())) {
+				options.put(variable.name(), value.value());
+			}
+		});
+		return options;
 	}
 
 	/** Whether the nodes can split into halves that both lose quorum, and so all reset themselves. */

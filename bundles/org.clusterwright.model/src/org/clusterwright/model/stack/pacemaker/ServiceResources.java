@@ -280,7 +280,9 @@ final class ServiceResources {
 	private String write(Unit unit, Policy policy, EffectiveResource member, ConfigElement parent, NameValues meta) {
 		String id = primitives.write(parent, unit.first(), member, policy.onFailure(), meta);
 		claim(unit, member);
-		member.tree().filter(primitives::isInfrastructure).findFirst().ifPresent(inner -> cib.report(Code.NO_EQUIVALENT, member.name().origin(),
+		// A second volume is nested in the first one's mount, which DRBD itself does not need.
+		member.tree().filter(inner -> !member.type().equals("fs") || !inner.type().equals("drbd"))
+				.filter(primitives::isInfrastructure).findFirst().ifPresent(inner -> cib.report(Code.NO_EQUIVALENT, member.name().origin(),
 				"Starting " + member.text() + " before " + inner.text(), "Storage starts before every service; start what it needs at boot."));
 		return id;
 	}

@@ -1,9 +1,12 @@
 package org.clusterwright.model.stack.pacemaker;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +15,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.cib.CibOwnership;
+import org.clusterwright.model.cib.ValueOwner;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.Location;
@@ -39,6 +44,7 @@ final class StatedPlaces {
 		graph.orderings().stream().filter(order -> order.thenAction().equals("start"))
 				.forEach(order -> link(startsAfter, order.then(), order.first()));
 		locations = graph.locations().stream().filter(location -> location.role() != Role.PROMOTED)
+				.filter(location -> CibOwnership.ofConstraint(location.constraint().id()) == ValueOwner.DESIGN)
 				.collect(Collectors.groupingBy(location -> location.resource().top()));
 	}
 
@@ -49,18 +55,23 @@ final class StatedPlaces {
 	/** Some resources and all that they lead to, each after those that it leads to. */
 	private static Stream<CibResource> closure(List<CibResource> from, Map<CibResource, List<CibResource>> links) {
 		List<CibResource> found = new ArrayList<>();
-		visit(from, links, new HashSet<>(), found);
-		return found.stream();
-	}
-
-	private static void visit(List<CibResource> from, Map<CibResource, List<CibResource>> links,
-			Set<CibResource> seen, List<CibResource> found) {
-		for (CibResource resource : from) {
-			if (seen.add(resource)) {
-				visit(links.getOrDefault(resource, List.of()), links, seen, found);
-				found.add(resource);
+		Set<CibResource> seen = new HashSet<>();
+		// Without recursion, because a chain can be longer than the stack is deep.
+		Deque<CibResource> path = new ArrayDeque<>();
+		Deque<Iterator<CibResource>> left = new ArrayDeque<>(List.of(from.iterator()));
+		while (left.peek().hasNext() || !path.isEmpty()) {
+			if (!left.peek().hasNext()) {
+				left.pop();
+				found.add(path.pop());
+				continue;
+			}
+			CibResource next = left.peek().next();
+			if (seen.add(next)) {
+				path.push(next);
+				left.push(links.getOrDefault(next, List.of()).iterator());
 			}
 		}
+		return found.stream();
 	}
 
 	/** What a resource directly runs with or starts after. */

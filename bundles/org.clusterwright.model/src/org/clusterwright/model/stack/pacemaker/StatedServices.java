@@ -89,7 +89,8 @@ final class StatedServices {
 		Effective<String> name = new Effective<>(guest.map(Guest::getName).orElse(head.id()), head.element().origin());
 		List<Parameter> parameters = parameters(head.primitives().getFirst(), guest.isPresent());
 		List<EffectiveResource> order = guest.isPresent() ? List.of() : members.nested(
-				Stream.concat(replicas(tops), tops.stream().flatMap(top -> top.primitives().stream())).toList());
+				Stream.concat(replicas(tops), tops.stream().flatMap(top -> top.primitives().stream()))
+						.limit(CibTree.MOST_TIED + 1).toList());
 		List<EffectiveNode> allowed = places.allowed(tops);
 		for (List<EffectiveNode> nodes : head.isClone() ? allowed.stream().map(List::of).toList() : List.of(allowed)) {
 			services.add(new EffectiveService(design, guest.isPresent(), name, Optional.empty(), nodes,

@@ -59,7 +59,7 @@ final class StorageResources {
 		services = own;
 		cluster.replication().resources().forEach(r -> services.promoter(r.name().value())
 				.ifPresentOrElse(clone -> replicas.put(r.name().value(), clone), () -> drbd(r)));
-		if (Locking.isNeeded(cluster)) {
+		if (Locking.isImplied(cluster)) {
 			locking = Optional.of(services.lockManager().orElseGet(this::locking));
 		}
 		cluster.volumes().groups().stream().filter(g -> g.clustered().value()).forEach(this::sharedGroup);

@@ -58,14 +58,15 @@ final class SystemdUnits implements BootServices {
 
 	private void system() {
 		if (!cluster.networks().all().isEmpty()) {
-			if (!NetworkOwner.isAllExternal(cluster.design()) && cluster.manages(ManagedPart.NETWORK)) {
+			if (!NetworkOwner.isAllExternal(cluster.design())
+					&& cluster.serves(ManagedPart.BOOT, ManagedPart.NETWORK)) {
 				add(distribution.network().unit(), usual(true), "", false);
 			}
-			if (cluster.firewall().managed().value() && cluster.manages(ManagedPart.FIREWALL)) {
+			if (cluster.firewall().managed().value() && cluster.serves(ManagedPart.BOOT, ManagedPart.FIREWALL)) {
 				add(distribution.choose("firewalld", "nftables"), usual(true), "", false);
 			}
 		}
-		if (cluster.manages(ManagedPart.CLOCK)) {
+		if (cluster.serves(ManagedPart.BOOT, ManagedPart.CLOCK)) {
 			add(distribution.choose("chronyd", "chrony"), usual(true), "Logs from different nodes only line up if their clocks agree.", true);
 		}
 		add("pcsd", usual(true), "pcs reaches the other nodes through it.", true);
@@ -83,7 +84,7 @@ final class SystemdUnits implements BootServices {
 		if (Locking.isNeeded(cluster)) {
 			add("dlm", usual(false), MANAGED, false);
 		}
-		if (Locking.locksVolumes(cluster)) {
+		if (Locking.runsVolumeLocks(cluster)) {
 			Stream.of("lvmlockd", "lvmlocks").forEach(u -> add(u, usual(false), MANAGED, false));
 		}
 	}

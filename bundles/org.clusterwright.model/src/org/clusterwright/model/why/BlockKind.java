@@ -1,0 +1,57 @@
+package org.clusterwright.model.why;
+
+import java.util.Locale;
+
+/**
+ * Where an explanation can end, the most telling first.
+ * In the texts, %1$s is the resource, %2$s the node and %3$s the detail.
+ */
+public enum BlockKind {
+	NO_QUORUM("the cluster has no quorum", "start", "Bring the missing nodes back."),
+	UNFENCED("%2$s is lost and has not been fenced", "check-fencing", "See why its fencing has not ended."),
+	NO_FENCE_DEVICE("fencing is enabled but has no device, so the cluster starts nothing", "", "Add a fence device."),
+	ALL_STOPPED("stop-all-resources is set", "", "Finish the stop or the apply that has set it, or unset it."),
+	MAINTENANCE("the cluster is in maintenance mode", "maintenance off", "End that when the work is done."),
+	DISABLED("%1$s is disabled", "enable %1$s", "Enable it, unless that was done on purpose."),
+	KEPT_UNPROMOTED("%1$s has target-role=%3$s", "enable %1$s", "Enable it, unless that was done on purpose."),
+	UNMANAGED("%1$s is not managed by the cluster", "maintenance off %1$s", "End that when the work is done."),
+	TICKET("%1$s needs the ticket %3$s", "", "Grant or activate it, but only if no other site has it."),
+	FAILED("%1$s %3$s", "cleanup %1$s", "Remove the cause, then clear the failure."),
+	STANDBY("%2$s is in standby", "unstandby %2$s", "End the standby when the node is ready."),
+	NODE_MAINTENANCE("%2$s is in maintenance mode", "maintenance off %2$s", "End that when the work is done."),
+	BAN("a ban or move keeps %1$s %3$s", "clear %1$s", "Clear it, unless it is still needed."),
+	LOCKED_OUT("DRBD has locked %2$s out of %1$s, because that copy has missed writes", "",
+			"Reconnect DRBD, and wait for the resync. Removing the constraint would serve old data."),
+	ATTRIBUTE("a rule keeps %1$s %3$s", "", "Repair what that attribute measures, or correct it or the rule."),
+	UNHEALTHY("%2$s counts as unhealthy: %3$s", "", "Repair what that attribute measures."),
+	PROMOTION_SCORE("the agent of %1$s does not offer %2$s for promotion: %3$s", "",
+			"Its log says why. Bring back the last primary, or let this copy catch up; forcing it can lose data."),
+	FULL("%2$s has no capacity for %1$s, which needs %3$s", "",
+			"Move or stop another resource, or correct the utilization."),
+	OFFLINE("%2$s is offline", "start %2$s", "Start it when the machine is ready."),
+	CHANGING("%2$s is %3$s", "", "Wait for that."),
+	SHUTDOWN_LOCK("shutdown-lock keeps %1$s for %2$s", "start %2$s", "Bring that node back."),
+	DATE("a rule on the time keeps %1$s %3$s", "", "Wait for its time, or change the rule."),
+	APART("%1$s must not be with %3$s", "", "Move one of them, or change the constraint."),
+	LIMIT("%1$s has %3$s", "", "Raise that, if more are wanted."),
+	LOCATION("a constraint keeps %1$s %3$s", "", "Change the constraint, if that is not meant."),
+	NOT_ADMITTED("no constraint admits %1$s to %2$s, as %3$s demands", "", "Add a location constraint."),
+	TOGETHER("%1$s goes with %3$s", "", "Move that one."),
+	MOVED("a move has left %1$s tied to %2$s", "clear %1$s", "Clear it, unless it is still needed."),
+	PREFERENCE("%1$s %3$s", "", "Change that score, if it is not meant."),
+	STICKINESS("%1$s stays where it is, with a stickiness of %3$s", "move %1$s", "Move it, if you want to.");
+
+	final String says;
+	final String action;
+	final String advice;
+
+	BlockKind(String says, String action, String advice) {
+		this.says = says;
+		this.action = action;
+		this.advice = advice;
+	}
+
+	public String id() {
+		return name().toLowerCase(Locale.ROOT).replace('_', '-');
+	}
+}
