@@ -10,6 +10,7 @@ import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.edit.Names;
+import org.clusterwright.model.effective.StandIn;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EStructuralFeature;
 
@@ -31,7 +32,7 @@ public record ElementPath(List<Step> steps) {
 
 	public static ElementPath of(EObject element) {
 		List<Step> steps = new ArrayList<>();
-		for (EObject e = Objects.requireNonNull(element); e.eContainer() != null; e = e.eContainer()) {
+		for (EObject e = StandIn.source(Objects.requireNonNull(element)); e.eContainer() != null; e = e.eContainer()) {
 			EStructuralFeature feature = e.eContainingFeature();
 			Optional<String> name = name(e);
 			int place = name.isPresent() ? 0 : nameless(e.eContainer(), feature, e.eClass().getName()).indexOf(e);

@@ -13,6 +13,7 @@ import org.clusterwright.model.design.CibStatement;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.StandIn;
 import org.clusterwright.model.findings.Place;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.nodemodel.ICompositeNode;
@@ -30,7 +31,7 @@ public final class ElementsInText {
 
 	/** Where an element is written; nowhere for elements that are not of a text. */
 	public static Optional<Place> place(EObject element, String text) {
-		ICompositeNode node = NodeModelUtils.getNode(element);
+		ICompositeNode node = NodeModelUtils.getNode(StandIn.source(element));
 		return node == null ? Optional.empty() : Optional.of(Place.in(text, node.getOffset(), node.getLength()));
 	}
 

@@ -29,6 +29,8 @@ public final class TextLimits {
 	/** Words in configure blocks, resources and constraints count for less, because their rules take linear time. */
 	private static final int CONFIGURE_WORDS_PER_WORD = 6;
 
+	private static final String CONFLICT = "<<<<<<< ";
+
 	private TextLimits() {
 	}
 
@@ -93,7 +95,22 @@ public final class TextLimits {
 		if (deep >= 0) {
 			return Optional.of(new Finding(Code.NESTED_TOO_DEEP, Code.NESTED_TOO_DEEP.severity(), Place.in(text, deep, 1), List.of(String.valueOf(MAX_DEPTH))));
 		}
-		return tooManyWords(text);
+		return mergeConflict(text).or(() -> tooManyWords(text));
+	}
+
+	/** Git's marker. In raw text or a comment, it is the user's text. */
+	private static Optional<Finding> mergeConflict(String text) {
+		int from = 0;
+		List<CommentsAndStrings.Span> spans = text.contains(CONFLICT) ? CommentsAndStrings.of(text) : List.of();
+		for (int i = 0; i <= spans.size(); i++) {
+			int at = text.indexOf(CONFLICT, from, i < spans.size() ? spans.get(i).start() : text.length());
+			if (at >= 0) {
+				return Optional.of(new Finding(Code.SYNTAX, Code.SYNTAX.severity(), Place.in(text, at, 7), List.of(
+						"An unresolved merge conflict starts here; keep one of its versions, and delete the markers")));
+			}
+			from = i < spans.size() ? spans.get(i).end() : from;
+		}
+		return Optional.empty();
 	}
 
 	private static Optional<Finding> tooManyWords(String text) {

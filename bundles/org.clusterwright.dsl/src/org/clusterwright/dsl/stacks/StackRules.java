@@ -2,9 +2,12 @@ package org.clusterwright.dsl.stacks;
 
 import org.clusterwright.dsl.validation.ClusterDslValidator;
 import org.clusterwright.dsl.validation.pacemaker.AgentChecks;
+import org.clusterwright.dsl.validation.pacemaker.AgentNeedChecks;
 import org.clusterwright.dsl.validation.pacemaker.CibChecks;
+import org.clusterwright.dsl.validation.pacemaker.CibLimitChecks;
 import org.clusterwright.dsl.validation.pacemaker.CibNameChecks;
 import org.clusterwright.dsl.validation.pacemaker.CloneChecks;
+import org.clusterwright.dsl.validation.pacemaker.CloudChecks;
 import org.clusterwright.dsl.validation.pacemaker.ConfigureChecks;
 import org.clusterwright.dsl.validation.pacemaker.ConstraintChecks;
 import org.clusterwright.dsl.validation.pacemaker.CorosyncChecks;
@@ -25,9 +28,12 @@ import org.clusterwright.dsl.validation.pacemaker.OverrideSafetyChecks;
 import org.clusterwright.dsl.validation.pacemaker.RawDeviceChecks;
 import org.clusterwright.dsl.validation.pacemaker.ResourceSafetyChecks;
 import org.clusterwright.dsl.validation.pacemaker.RetiredChecks;
+import org.clusterwright.dsl.validation.pacemaker.RuleChecks;
 import org.clusterwright.dsl.validation.pacemaker.SbdChecks;
 import org.clusterwright.dsl.validation.pacemaker.StonithChecks;
 import org.clusterwright.dsl.validation.pacemaker.StorageToolChecks;
+import org.clusterwright.dsl.validation.pacemaker.TimeoutChecks;
+import org.clusterwright.dsl.validation.pacemaker.TotemValueChecks;
 import org.clusterwright.dsl.validation.pacemaker.VersionChecks;
 import org.clusterwright.dsl.validation.rhcs3.BootChecks;
 import org.clusterwright.dsl.validation.rhcs3.ClusterConfChecks;
@@ -52,9 +58,10 @@ import org.eclipse.xtext.validation.ComposedChecks;
 		HiddenParameterChecks.class, ResourceSafetyChecks.class,
 
 		// the finished CIB and corosync.conf
-		ConstraintChecks.class, CloneChecks.class, AgentChecks.class,
-		CibNameChecks.class, OperationChecks.class, StonithChecks.class,
+		ConstraintChecks.class, CloneChecks.class, AgentChecks.class, AgentNeedChecks.class,
+		CibLimitChecks.class, CibNameChecks.class, OperationChecks.class, StonithChecks.class,
 		CorosyncResultChecks.class, CorosyncNodeChecks.class, VersionChecks.class,
+		TotemValueChecks.class, CloudChecks.class, TimeoutChecks.class, RuleChecks.class,
 
 		// the system
 		BootChecks.class, NetworkScriptChecks.class, DeviceFileChecks.class, NetplanChecks.class, DebianChecks.class,

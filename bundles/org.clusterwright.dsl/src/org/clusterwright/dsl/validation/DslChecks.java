@@ -11,6 +11,7 @@ import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.StandIn;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FindingTexts;
@@ -83,6 +84,12 @@ public class DslChecks extends AbstractDeclarativeValidator {
 	}
 
 	private void report(Code code, Severity severity, EObject element, EStructuralFeature written, int index, Object... args) {
+		if (StandIn.is(element)) {
+			// Released designs with such resources must still generate their files.
+			report(code, severity == Severity.ERROR ? Severity.WARNING : severity, StandIn.source(element),
+					DesignPackage.Literals.NAMED__NAME, -1, args);
+			return;
+		}
 		// What a parameter says may also be passed through by an option, which has the same features.
 		EStructuralFeature feature = written == null ? null : element.eClass().getEStructuralFeature(written.getName());
 		if (repeatsForInstance(code, element, feature, index, args)) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
@@ -29,6 +30,7 @@ import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.secrets.PasswordFinder;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
@@ -76,12 +78,12 @@ public class FenceDeviceChecks extends DslChecks {
 	@Check
 	public void aLoginHasAPassword(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
-		effective.nodes().stream().flatMap(n -> effective.fencing().methods(n).stream()).flatMap(m -> m.calls().stream())
+		effective.nodes().stream().flatMap(n -> effective.fencing().allMethods(n).stream()).flatMap(m -> m.calls().stream())
 				.filter(call -> call.device().filter(d -> d.agent().value().matches("fence_(?:ipmilan.*|idrac|ilo[345]|imm)")).isPresent())
 				.filter(call -> Stream.of("login", "username").anyMatch(key -> call.parameter(key).isPresent()))
 				.filter(call -> Stream.of("passwd", "password", "passwd_script", "password_script").noneMatch(key -> call.parameter(key).isPresent()))
 				.map(call -> call.design().getDevice()).distinct()
-				.forEach(device -> report(Code.FENCE_PASSWORD_MISSING, device, DesignPackage.Literals.NAMED__NAME, device.getName(), catalog(device).fenceAgents().words().password()));
+				.forEach(device -> report(Code.FENCE_PASSWORD_MISSING, device, DesignPackage.Literals.NAMED__NAME, device.getName(), catalog(cluster).fenceAgents().words().password()));
 	}
 
 	@Check
@@ -94,6 +96,17 @@ public class FenceDeviceChecks extends DslChecks {
 		}
 		Statements.all(cluster, FenceDevice.class).stream().filter(d -> !called.contains(d))
 				.forEach(d -> report(Code.UNUSED_FENCE_DEVICE, d, DesignPackage.Literals.NAMED__NAME, d.getName()));
+		// Pacemaker starts and monitors it all the same.
+		for (EffectiveFenceDevice device : effective.fencing().devices()) {
+			if (!called.contains(device.design()) && effective.failover().placesByCib() && device.node().isEmpty()) {
+				device.metadata().stream().flatMap(agent -> agent.needs().stream()).map(List::getFirst)
+						.filter(catalog(cluster).fenceAgents().words()::isAddress).limit(1)
+						.filter(address -> device.parameters().stream()
+								.noneMatch(given -> catalog(cluster).fenceAgents().words().isAddress(given.key())))
+						.forEach(address -> reportValue(Code.MISSING_FENCE_PARAMETER, Severity.WARNING, device.name(),
+								device.design(), Arg.of("parameter", address), device.agent().value()));
+			}
+		}
 	}
 
 	@Check
@@ -226,8 +239,11 @@ public class FenceDeviceChecks extends DslChecks {
 	public void agentsWaitUntilTheNodeIsOff(Cluster design) {
 		EffectiveCluster cluster = effective(design);
 		Set<EObject> reported = new HashSet<>();
-		cluster.nodes().stream().flatMap(node -> cluster.fencing().methods(node).stream())
-				.flatMap(method -> method.calls().stream()).flatMap(call -> call.parameter("method").stream())
+		cluster.nodes().stream().flatMap(node -> cluster.fencing().allMethods(node).stream())
+				.flatMap(method -> method.calls().stream())
+				// These agents wait in that mode too, and it is their default.
+				.filter(call -> !call.isForSbd() && !call.goesThrough("cloud")).flatMap(call -> call.parameter("method")
+						.stream())
 				.map(Parameter::value)
 				.filter(method -> method.value().equals("cycle") && reported.add(method.origin().element()))
 				.forEach(method -> reportOrigin(Code.UNSAFE_PROPERTY, method.origin(), "method cycle",

@@ -20,6 +20,7 @@ import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.FenceTarget;
 import org.clusterwright.model.effective.Fencing;
+import org.clusterwright.model.effective.StandIn;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
@@ -50,6 +51,8 @@ public class FenceMethodChecks extends DslChecks {
 					method(effective, node, method);
 				}
 			}
+			effective.fencing().allMethods(node).stream().filter(method -> StandIn.is(method.design()))
+					.forEach(method -> power(effective, node, method));
 			List<EffectiveFenceCall> calls = methods.stream().flatMap(m -> m.calls().stream()).toList();
 			if (!calls.isEmpty() && calls.stream().allMatch(c -> agent(c).equals(WAITS))) {
 				report(Code.NO_POWER_OFF, calls.get(0).design(), DesignPackage.Literals.FENCE_CALL__DEVICE, WAITS,
@@ -59,13 +62,17 @@ public class FenceMethodChecks extends DslChecks {
 	}
 
 	private void method(EffectiveCluster cluster, EffectiveNode node, EffectiveFenceMethod method) {
-		Map<EffectiveFenceCall, FenceTarget.Outlet> outlets = outlets(cluster, method);
 		if (method.calls().stream().noneMatch(c -> TAKES_AWAY.contains(action(c)) && !agent(c).equals(PRETENDS))) {
 			EffectiveFenceCall call = method.calls().get(0);
 			boolean pretends = agent(call).equals(PRETENDS);
 			report(Code.NO_POWER_OFF, call.design(), DesignPackage.Literals.FENCE_CALL__DEVICE, pretends ? PRETENDS : "action " + action(call),
 					"the cluster would consider it fenced while it is still running. " + (pretends ? "Call a BMC or PDU instead" : "Use 'action reboot'"));
 		}
+		power(cluster, node, method);
+	}
+
+	private void power(EffectiveCluster cluster, EffectiveNode node, EffectiveFenceMethod method) {
+		Map<EffectiveFenceCall, FenceTarget.Outlet> outlets = outlets(cluster, method);
 		bmcHasPower(node, method, outlets);
 		if (!outlets.isEmpty() && outlets.size() == method.calls().size() && outlets.values().stream().allMatch(o -> o.pdu().isPresent())) {
 			everyFeedIsCut(node, method, outlets.values());
@@ -102,7 +109,7 @@ public class FenceMethodChecks extends DslChecks {
 	public void somethingWorksWithoutPower(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
 		List<EffectiveNode> nodes = effective.nodes().stream().filter(n -> {
-			List<EffectiveFenceCall> calls = effective.fencing().methods(n).stream().flatMap(m -> m.calls().stream()).toList();
+			List<EffectiveFenceCall> calls = effective.fencing().allMethods(n).stream().flatMap(m -> m.calls().stream()).toList();
 			return !calls.isEmpty() && calls.stream().allMatch(c -> c.metadata().filter(FenceAgent::isOfOneMachine).isPresent());
 		}).toList();
 		if (!nodes.isEmpty() && effective.nodes().size() > 1) {

@@ -27,6 +27,7 @@ import org.clusterwright.model.effective.FenceTarget;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.StandIn;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
@@ -51,6 +52,13 @@ public class FenceTargetChecks extends DslChecks {
 			List<EffectiveFenceCall> calls = new ArrayList<>();
 			effective.fencing().methods(node).stream().map(EffectiveFenceMethod::calls).forEach(calls::addAll);
 			calls.addAll(effective.fencing().unfence(node));
+			// A resource that lists no nodes is asked whom it can fence.
+			effective.fencing().allMethods(node).stream().flatMap(method -> method.calls().stream())
+					.filter(call -> StandIn.is(call.design()) && (!call.parameters().isEmpty()
+							|| call.parameter("pcmk_host_list").isPresent() && (call.plug().isPresent()
+									|| call.isForBmc())))
+					.forEach(call -> isItsOwn(call, effective.fenceTargets().of(call), taken));
+			someResourceReaches(effective, node);
 			Set<FenceTarget> told = new HashSet<>();
 			for (EffectiveFenceCall call : calls) {
 				if (call.device().isEmpty() || !addressIsFound(effective, call, reported) || isOfTheCluster(effective, call, reported)) {
@@ -69,12 +77,32 @@ public class FenceTargetChecks extends DslChecks {
 					}
 				}
 				// What is wrong already is not compared.
-				boolean open = target instanceof FenceTarget.Unknown && call.address().filter(p -> reported.contains(p.value().origin().element())).isEmpty() || target instanceof FenceTarget.Outlet o && o.fed().isEmpty();
-				EffectiveNode first = open ? taken.putIfAbsent(target, node) : null;
-				if (first != null && first != node) {
-					report(Code.FENCE_TARGET_TWICE, call.design(), Literals.FENCE_CALL__DEVICE, first.name().value(), node.name().value());
+				if (!(target instanceof FenceTarget.Unknown)
+						|| call.address().filter(p -> reported.contains(p.value().origin().element())).isEmpty()) {
+					isItsOwn(call, target, taken);
 				}
 			}
+		}
+	}
+
+	/** Guides give each resource a fixed plug, and rely on bans to have the right one used. */
+	private void someResourceReaches(EffectiveCluster cluster, EffectiveNode victim) {
+		List<EffectiveFenceCall> usable = cluster.fencing().allMethods(victim).stream()
+				.flatMap(method -> method.calls().stream()).filter(call -> cluster.nodes().stream()
+						.anyMatch(node -> node != victim && cluster.failover().mayCall(node, call))).toList();
+		if (!usable.isEmpty() && usable.stream().allMatch(call -> StandIn.is(call.design())
+				&& cluster.fenceTargets().of(call) instanceof FenceTarget.OfNode hit && hit.node() != victim
+				&& call.plug().isPresent())) {
+			isTheVictim(cluster, usable.getFirst(), (FenceTarget.OfNode) cluster.fenceTargets().of(usable.getFirst()));
+		}
+	}
+
+	private void isItsOwn(EffectiveFenceCall call, FenceTarget target, Map<FenceTarget, EffectiveNode> taken) {
+		boolean open = target instanceof FenceTarget.Unknown || target instanceof FenceTarget.Outlet o && o.fed().isEmpty();
+		EffectiveNode first = open ? taken.putIfAbsent(target, call.victim()) : null;
+		if (first != null && first != call.victim()) {
+			report(Code.FENCE_TARGET_TWICE, call.design(), Literals.FENCE_CALL__DEVICE, first.name().value(),
+					call.victim().name().value());
 		}
 	}
 

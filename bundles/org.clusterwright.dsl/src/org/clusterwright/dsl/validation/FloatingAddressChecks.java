@@ -15,8 +15,10 @@ import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveResource;
+import org.clusterwright.model.failure.CloudAddresses;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
 import org.eclipse.xtext.EcoreUtil2;
@@ -38,7 +40,8 @@ public class FloatingAddressChecks extends DslChecks {
 			String written = ip.name().value();
 			// The checks of the CIB find a stated address that is used twice.
 			boolean isStated = ip.design() instanceof ResourceStatement;
-			boolean isHostRoute = isStated && written.endsWith(address.isIpv6() ? "/128" : "/32");
+			boolean isHostRoute = Stacks.resources(effective).isPresent()
+					&& written.endsWith(address.isIpv6() ? "/128" : "/32");
 			String other = seen.putIfAbsent(address, "ip " + written);
 			// A further line of /etc/hosts may well name a floating address.
 			Optional<String> owner = effective.addressOwners().of(address).filter(o -> o.kind() != AddressOwners.Kind.HOST).map(String::valueOf)
@@ -46,7 +49,9 @@ public class FloatingAddressChecks extends DslChecks {
 			if (owner.isPresent()) {
 				report(Code.FLOATING_ADDRESS_TAKEN, ip.design(), Literals.NAMED__NAME, Arg.of("address", address), owner.get());
 			} else if (!subnets.isEmpty() && !(address.isIpv6() && hasUnplannedIpv6(cluster))
-					&& !RoutedNetworkChecks.isOverlay(effective, ip) && !(isHostRoute && ip.parameter("nic").isPresent())
+					// One that a provider routes to the node lies in no subnet, and names its interface.
+					&& !(ip.parameter("nic").isPresent() && (isHostRoute || CloudAddresses.of(effective)
+							.isRouted(address)))
 					&& subnets.stream().noneMatch(s -> s.isHost(address) && (isHostRoute || !written.contains("/") || written.endsWith("/" + s.prefix())))) {
 				report(Code.FLOATING_ADDRESS_NOWHERE, ip.design(), Literals.NAMED__NAME, written, Wording.list(subnets));
 			}

@@ -47,7 +47,7 @@ public class HypervisorChecks extends DslChecks {
 	private static boolean isStuckWithIt(EffectiveCluster cluster, EffectiveNode node) {
 		Hypervisors hypervisors = cluster.hypervisors();
 		Optional<Hypervisors.Hypervisor> own = hypervisors.of(node);
-		List<EffectiveFenceMethod> methods = cluster.fencing().methods(node);
+		List<EffectiveFenceMethod> methods = cluster.fencing().allMethods(node);
 		return own.filter(h -> hypervisors.nodesOn(h).size() < cluster.nodes().size()).isPresent()
 				&& !methods.isEmpty() && methods.stream().allMatch(method -> method.calls().stream()
 						.anyMatch(call -> Hypervisors.isAsked(call) || hypervisors.under(call).equals(own)));
@@ -57,7 +57,7 @@ public class HypervisorChecks extends DslChecks {
 	public void libvirtIsAskedWhereTheNodeRuns(Cluster design) {
 		EffectiveCluster cluster = effective(design);
 		for (EffectiveNode node : cluster.nodes()) {
-			cluster.fencing().methods(node).stream().flatMap(method -> method.calls().stream())
+			cluster.fencing().allMethods(node).stream().flatMap(method -> method.calls().stream())
 					.forEach(call -> cluster.hypervisors().wronglyAsked(call).ifPresent(asked -> report(
 							Code.WRONG_HYPERVISOR, call.design(), DesignPackage.Literals.FENCE_CALL__DEVICE,
 							node.name().value(), cluster.hypervisors().of(node).orElseThrow().name(), asked.name())));
@@ -79,7 +79,7 @@ public class HypervisorChecks extends DslChecks {
 		EffectiveCluster cluster = effective(design);
 		Set<String> used = new HashSet<>();
 		quorumHost(cluster).ifPresent(used::add);
-		cluster.nodes().stream().flatMap(node -> cluster.fencing().methods(node).stream())
+		cluster.nodes().stream().flatMap(node -> cluster.fencing().allMethods(node).stream())
 				.flatMap(method -> method.calls().stream()).flatMap(call -> call.address().stream())
 				.forEach(address -> used.add(address.value().value()));
 		for (Hypervisors.Hosted hosted : cluster.hypervisors().hosted()) {
@@ -110,7 +110,7 @@ public class HypervisorChecks extends DslChecks {
 			}
 			List<EffectiveNode> nodes = hypervisors.nodesOn(hypervisor);
 			// fence_virsh has to log in to the node's own hypervisor.
-			Stream<String> asked = nodes.stream().flatMap(node -> cluster.fencing().methods(node).stream())
+			Stream<String> asked = nodes.stream().flatMap(node -> cluster.fencing().allMethods(node).stream())
 					.flatMap(method -> method.calls().stream())
 					.filter(call -> call.device().filter(d -> d.agent().value().equals("fence_virsh")).isPresent())
 					.flatMap(call -> call.address().stream()).map(address -> address.value().value())

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveMount;
@@ -16,6 +17,7 @@ import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.model.failure.Companions;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.values.Spelling;
@@ -99,7 +101,10 @@ public class MountChecks extends DslChecks {
 		Map<String, List<Mount>> byPath = mounts.stream().collect(Collectors.groupingBy(Mount::path));
 		Set<EffectiveResource> reported = new HashSet<>();
 		for (Mount mount : mounts) {
-			outer(byPath, mount.path(), mount.service().nodes()).filter(o -> o.service() != mount.service() && reported.add(mount.resource()))
+			outer(byPath, mount.path(), mount.service().nodes()).filter(o -> o.service() != mount.service())
+					// The order of services that are colocated is checked on the finished CIB.
+					.filter(o -> !Companions.in(effective).areTied(o.service(), mount.service()))
+					.filter(o -> reported.add(mount.resource()))
 					.ifPresent(o -> at(mount.point(), mount.resource(), Code.MOUNT_INSIDE_OTHER, mount.path(), o.path(), o.service().name().value()));
 		}
 		for (EffectiveVolume volume : effective.volumes().all()) {

@@ -10,6 +10,7 @@ import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.Failover;
 import org.clusterwright.model.effective.Quorum;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.findings.Arg;
@@ -105,7 +106,8 @@ public class QuorumChecks extends DslChecks {
 			effective.nodes().stream().filter(n -> all - n.votes().value() < needed)
 					.forEach(n -> reportValue(Code.VOTES_OF_ONE_NODE, Severity.WARNING, n.votes(), n.design(), n.name().value(), all - n.votes().value(), all, needed));
 		}
-		if (effective.nodes().size() == 2 && quorum.disk().isEmpty()) {
+		if (effective.nodes().size() == 2 && quorum.disk().isEmpty()
+				&& effective.failover().noQuorum() != Failover.NoQuorum.IGNORE) {
 			Optional<Setting> kind = Settings.find(cluster, "quorum");
 			report(Code.TWO_NODE_LOST, kind.<EObject>map(s -> s).orElse(cluster),
 					kind.<EStructuralFeature>map(s -> DesignPackage.Literals.SETTING__VALUES).orElse(DesignPackage.Literals.NAMED__NAME));

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Cluster;
@@ -20,6 +19,7 @@ import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.NetworkOwner;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Subnets;
+import org.clusterwright.model.failure.CloudAddresses;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
@@ -29,10 +29,6 @@ import org.eclipse.xtext.validation.Check;
 
 /** Networks whose nodes are in different subnets. */
 public class RoutedNetworkChecks extends DslChecks {
-	/** Resource agents that have a cloud's routers or load balancer send an address to the node that runs them. */
-	private static final Pattern PROVIDER_AGENT = Pattern.compile(
-			"(?:.*:)?(?:(?:aws|aliyun|gcp)-vpc-move-(?:ip|route)|azure-lb|gcp-ilb)");
-
 	@Check
 	public void routedSubnetsFitTheNetwork(Network design) {
 		EffectiveCluster cluster = effective(design);
@@ -110,10 +106,8 @@ public class RoutedNetworkChecks extends DslChecks {
 		EffectiveCluster cluster = effective(design);
 		Map<EffectiveResource, Address> floating = cluster.services().floatingAddresses();
 		for (EffectiveService service : cluster.services().all()) {
-			if (!hasProviderAgent(cluster, service)) {
-				service.all().stream().map(cluster.services()::definition).filter(floating::containsKey)
-						.forEach(ip -> staysInItsSubnet(cluster, service, ip, floating.get(ip)));
-			}
+			service.all().stream().map(cluster.services()::definition).filter(floating::containsKey)
+					.forEach(ip -> staysInItsSubnet(cluster, service, ip, floating.get(ip)));
 		}
 	}
 
@@ -124,24 +118,11 @@ public class RoutedNetworkChecks extends DslChecks {
 				Map<Cidr, List<EffectiveNode>> others = nodesBySubnet(cluster, service.nodes(), network,
 						address.version());
 				others.remove(subnet);
-				if (!others.isEmpty()) {
+				if (!others.isEmpty() && !CloudAddresses.of(cluster).isRouted(address)) {
 					report(Code.FLOATING_ADDRESS_ACROSS_SUBNETS, ip.design(), DesignPackage.Literals.NAMED__NAME,
 							address, subnet, Wording.nodes(others.values().stream().flatMap(List::stream).toList()));
 				}
 			});
 		}
-	}
-
-	/** Whether a provider routes the address to the node. It then lies in no subnet, and names its interface. */
-	static boolean isOverlay(EffectiveCluster cluster, EffectiveResource ip) {
-		return ip.parameter("nic").isPresent() && cluster.services().all().stream()
-				.anyMatch(service -> hasProviderAgent(cluster, service)
-						&& service.all().stream().map(cluster.services()::definition).anyMatch(ip::equals));
-	}
-
-	private static boolean hasProviderAgent(EffectiveCluster cluster, EffectiveService service) {
-		return service.all().stream().map(cluster.services()::definition)
-				.flatMap(resource -> resource.parameter("type").stream())
-				.anyMatch(agent -> PROVIDER_AGENT.matcher(agent.value().value()).matches());
 	}
 }

@@ -13,6 +13,7 @@ import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.failure.Companions;
 import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.eclipse.xtext.validation.Check;
@@ -41,6 +42,7 @@ public class ServiceDataChecks extends DslChecks {
 							.flatMap(key -> r.parameter(key).stream())).map(Parameter::value);
 			Stream.concat(written, usualData(cluster, service, resources))
 					.filter(path -> mounts.stream().noneMatch((path.value() + "/")::startsWith))
+					.filter(path -> !isMountedByCompanion(cluster, service, path.value()))
 					.forEach(path -> reportOrigin(Code.DATA_STAYS_BEHIND, path.origin(), Arg.of("path", path.value()),
 							service.name().value(), Arg.of("mount", own.getFirst())));
 		}
@@ -65,5 +67,12 @@ public class ServiceDataChecks extends DslChecks {
 				conventions.mariadb().name(), conventions.mariadb().directory());
 		return cluster.servicePrograms().of(service).stream().filter(u -> usual.containsKey(u.program().script()))
 				.map(u -> new Effective<>(usual.get(u.program().script()), u.origin()));
+	}
+
+	private static boolean isMountedByCompanion(EffectiveCluster cluster, EffectiveService service, String path) {
+		return cluster.services().all().stream().anyMatch(other -> other.all().stream()
+				.flatMap(resource -> cluster.services().definition(resource).parameter("mountpoint").stream())
+				.anyMatch(point -> (path + "/").startsWith(point.value().value().replaceFirst("/*$", "/")))
+				&& Companions.in(cluster).areTied(service, other));
 	}
 }

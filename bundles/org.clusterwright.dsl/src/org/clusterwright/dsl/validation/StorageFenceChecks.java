@@ -21,8 +21,6 @@ import org.eclipse.xtext.validation.Check;
 
 /** Fencing that takes a node's access to a shared disk instead of its power, and gives it back when the node starts. From fence_node(8) and fence_scsi(8). */
 public class StorageFenceChecks extends DslChecks {
-	/** They work by keys that each node must have registered on the disks. */
-	private static final Set<String> BY_KEYS = Set.of("fence_scsi", "fence_mpath");
 	private static final Set<String> BY_SAN_SWITCH = Set.of("fence_brocade", "fence_cisco_mds", "fence_sanbox2");
 	private static final String BY_NETWORK_SWITCH = "fence_ifmib";
 
@@ -65,7 +63,7 @@ public class StorageFenceChecks extends DslChecks {
 	public void allSharedDisksAreCutOff(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
 		Set<FenceDevice> seen = new HashSet<>();
-		effective.nodes().stream().flatMap(n -> effective.fencing().methods(n).stream()).flatMap(m -> m.calls().stream()).filter(StorageFenceChecks::isByKeys)
+		effective.nodes().stream().flatMap(n -> effective.fencing().allMethods(n).stream()).flatMap(m -> m.calls().stream()).filter(StorageFenceChecks::isByKeys)
 				.filter(c -> seen.add(c.design().getDevice())).forEach(c -> cutsOff(effective, c));
 	}
 
@@ -92,7 +90,7 @@ public class StorageFenceChecks extends DslChecks {
 	}
 
 	public static boolean isByKeys(EffectiveFenceCall call) {
-		return BY_KEYS.contains(FenceMethodChecks.agent(call));
+		return call.goesThrough("keys");
 	}
 
 	/** DRBD's disks are the node's own: a node without access to the SAN goes on writing to them. */
@@ -101,13 +99,13 @@ public class StorageFenceChecks extends DslChecks {
 		EffectiveCluster effective = effective(cluster);
 		for (EffectiveNode node : effective.nodes()) {
 			if (effective.replication().resources().stream().anyMatch(r -> r.isOn(node))) {
-				effective.fencing().methods(node).stream().filter(m -> !m.calls().isEmpty() && m.calls().stream().allMatch(StorageFenceChecks::isOfStorage))
+				effective.fencing().allMethods(node).stream().filter(m -> !m.calls().isEmpty() && m.calls().stream().allMatch(StorageFenceChecks::isOfStorage))
 						.forEach(m -> report(Code.STORAGE_FENCE_DRBD, m.design(), Literals.NAMED__NAME, node.name().value(), FenceMethodChecks.agent(m.calls().get(0))));
 			}
 		}
 	}
 
 	private static boolean isOfStorage(EffectiveFenceCall call) {
-		return BY_KEYS.contains(FenceMethodChecks.agent(call)) || BY_SAN_SWITCH.contains(FenceMethodChecks.agent(call));
+		return call.goesThrough("keys") || BY_SAN_SWITCH.contains(FenceMethodChecks.agent(call));
 	}
 }

@@ -1,5 +1,7 @@
 package org.clusterwright.dsl.validation;
 
+import java.util.List;
+
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Switch;
@@ -10,6 +12,7 @@ import org.clusterwright.model.failure.Hazards;
 import org.clusterwright.model.failure.Phrases;
 import org.clusterwright.model.failure.Wiring;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.FixArg;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
 
@@ -50,9 +53,11 @@ public class TimingChecks extends DslChecks {
 	public void fencingFitsItsTimeout(Cluster design) {
 		EffectiveCluster cluster = effective(design);
 		for (EffectiveNode node : cluster.nodes()) {
-			cluster.fencing().methods(node).forEach(method -> cluster.failover().runs(method).stream().filter(run -> Hazards.lateCall(cluster, run).isPresent()).findFirst()
+			cluster.fencing().allMethods(node).forEach(method -> cluster.failover().runs(method).stream().filter(run -> Hazards.lateCall(cluster, run).isPresent()).findFirst()
 					.ifPresent(run -> report(Code.FENCE_BEYOND_TIMEOUT, run.call().design(), Literals.FENCE_CALL__DEVICE, node.name().value(),
-							Phrases.seconds(Hazards.longest(cluster, run)), Phrases.seconds(Hazards.lateCall(cluster, run).orElseThrow().millis()))));
+							Phrases.seconds(Hazards.longest(cluster, run)), Phrases.seconds(Hazards.lateCall(cluster, run).orElseThrow().millis()),
+							FixArg.of("seconds", run.call().parameter("pcmk_reboot_timeout").isPresent() ? List.of()
+									: List.of(60 + Math.ceilDiv(Hazards.longest(cluster, run), 1000))))));
 		}
 	}
 

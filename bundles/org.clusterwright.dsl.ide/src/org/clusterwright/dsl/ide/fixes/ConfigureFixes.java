@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.cib.ParameterDigests;
 import org.clusterwright.model.cib.StatedElements;
 import org.clusterwright.model.cibedit.CibRewrite;
 import org.clusterwright.model.cibedit.Spelled;
@@ -47,12 +48,20 @@ final class ConfigureFixes {
 			Stream.of(Code.ATTRIBUTE_NEVER_SET, Code.OPERATION_IGNORED, Code.FENCE_HOST_UNKNOWN,
 					Code.FENCE_ADDRESS_UNKNOWN).map(code -> of(code, ConfigureFixes::value)),
 			Stream.of(of(Code.NAME_MISSPELLED, ConfigureFixes::name), of(Code.MONITOR_MISSING, ConfigureFixes::monitor),
+					of(Code.PARAMETER_DIGEST, ConfigureFixes::digests),
 					of(Code.NO_QUORUM_PROVIDER, ConfigureFixes::provider)))
 			.flatMap(rules -> rules).toList();
 	/** A design can write these around resources and constraints, or leave them out. */
 	private static final Set<String> CONTAINERS = Set.of("configuration", "resources", "constraints");
 
 	private ConfigureFixes() {
+	}
+
+	private static Stream<Cure> digests(Problem problem) {
+		return problem.change(problem.cluster(), "Delete the saved digests", design -> {
+			ConfigFile.STATUS.block(design).ifPresent(EcoreUtil::remove);
+			ParameterDigests.in(design).forEach(EcoreUtil::remove);
+		});
 	}
 
 	/** Sets values and adds constraints, all in one step. */

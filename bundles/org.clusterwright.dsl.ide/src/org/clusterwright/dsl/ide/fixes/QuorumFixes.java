@@ -6,21 +6,29 @@ import static org.clusterwright.dsl.ide.fixes.FixRule.removing;
 
 import java.util.List;
 import java.util.stream.Stream;
+
+import org.clusterwright.model.design.CibPair;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.stack.Stacks;
+import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** The cluster's identity, its nodes' ids, and votes. */
 final class QuorumFixes {
 	static final List<FixRule> RULES = List.of(
-			of(Code.SBD_TIMEOUT, p -> p.change(Option.class, "Change to " + p.arg("seconds"),
-					option -> Parameters.set(option.getValues(), List.of(p.arg("seconds"))))),
+			of(Code.SBD_TIMEOUT, p -> property(p, "Change to " + p.arg("seconds"), "stonith-watchdog-timeout",
+					p.arg("seconds"))),
+			of(Code.FENCE_BEYOND_TIMEOUT, p -> p.values("seconds").stream().map(seconds -> seconds + "s")
+					.flatMap(time -> property(p, "Set 'stonith-timeout " + time + "'", "stonith-timeout", time))),
 			of(Code.CLUSTER_NAME_TOO_LONG, p -> name(p, p.cluster().getName())),
 			of(Code.CLUSTER_NAME_CHARACTERS, p -> name(p, p.cluster().getName())),
 			of(Code.CONFIG_VERSION, p -> p.change(p.cluster(), "Change to version 1", c -> c.setVersion(1L))),
@@ -47,6 +55,20 @@ final class QuorumFixes {
 			of(Code.QUORUM_DISK_SLOW, QuorumFixes::slowDisk));
 
 	private QuorumFixes() {
+	}
+
+	/** Changes a cluster property where it is written. */
+	private static Stream<Cure> property(Problem problem, String title, String name, String value) {
+		return problem.change(problem.cluster(), title, design -> {
+			EObject written = Stacks.resources(Stacks.effective(design)).flatMap(cib -> cib.property(name))
+					.filter(Effective::isSet).map(set -> set.origin().element()).orElse(design);
+			switch (written) {
+				case Option option -> Parameters.set(option.getValues(), List.of(value));
+				case CibPair pair -> Parameters.set(pair.getValues(), List.of(value));
+				case ConfigEntry entry -> Parameters.set(entry.getValues(), List.of(value));
+				default -> Parameters.set(Parameters.section(design, "pacemaker"), name, value);
+			}
+		});
 	}
 
 	private static void majority(Cluster cluster) {

@@ -55,13 +55,29 @@ final class ResourceFixes {
 	private static void nest(ServiceResource resource, List<String> types, List<String> names) {
 		List<ServiceResource> all = Stream.of(EObjects.above(resource, Service.class)).flatMap(ResourceFixes::resources).toList();
 		List<ServiceResource> chain = IntStream.range(0, types.size()).boxed().flatMap(i -> all.stream()
-				.filter(r -> types.get(i).equals(r.getType()) && names.get(i).equals(r.getName())).limit(1)).toList();
+				.filter(r -> types.get(i).equals(r.getType()) && names.get(i).equals(r.getName())).limit(1))
+				.collect(Collectors.toList());
+		// A mount takes its device from the DRBD resource around it, so that has to come along.
+		boolean hasSeveralVolumes = all.stream().filter(r -> "drbd".equals(r.getType())).count() > 1;
+		for (ServiceResource member : hasSeveralVolumes ? List.copyOf(chain) : List.<ServiceResource>of()) {
+			Stream.iterate(member.eContainer(), ServiceResource.class::isInstance, EObject::eContainer)
+					.map(ServiceResource.class::cast).filter(around -> "drbd".equals(around.getType())).findFirst()
+					.filter(around -> "fs".equals(member.getType()) && !chain.contains(around))
+					.ifPresent(around -> chain.add(chain.indexOf(member), around));
+		}
 		Block top = (Block) all.stream().filter(chain::contains).findFirst().orElseThrow().eContainer();
 		int at = top.getStatements().indexOf(all.stream().filter(chain::contains).findFirst().orElseThrow());
 		chain.forEach(EcoreUtil::remove);
 		top.getStatements().add(Math.min(at, top.getStatements().size()), chain.get(0));
 		for (int i = 1; i < chain.size(); i++) {
+			// What has waited for the first volume now waits for the second one too.
+			List<ServiceResource> users = Statements.all(chain.get(i - 1), ServiceResource.class).stream()
+					.filter(user -> hasSeveralVolumes && Stream.concat(Stream.of(user), resources(user))
+							.noneMatch(inner -> "fs".equals(inner.getType()))).toList();
 			chain.get(i - 1).getStatements().add(chain.get(i));
+			if ("fs".equals(chain.getLast().getType())) {
+				chain.getLast().getStatements().addAll(users);
+			}
 		}
 	}
 

@@ -26,7 +26,7 @@ final class NodeHover {
 			}
 			cluster.hardware().bmc(node).filter(b -> b.getAddress() != null)
 					.ifPresent(b -> facts.add("BMC", b.getAddress().toString(), cluster.hostNames().bmcName(node).map(n -> n.value()).orElse("")));
-			facts.add("Fence methods", cluster.fencing().methods(node).stream().map(m -> m.name().value()).collect(Collectors.joining(", then ")));
+			facts.add("Fence methods", cluster.fencing().allMethods(node).stream().map(m -> m.name().value()).collect(Collectors.joining(", then ")));
 			facts.add("DRBD", cluster.replication().resources().stream().filter(r -> r.isOn(node)).map(r -> r.name().value()).collect(Collectors.joining(", ")));
 		});
 		return "A cluster node";

@@ -1,7 +1,5 @@
 package org.clusterwright.dsl.validation.pacemaker;
 
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,12 +9,8 @@ import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.cib.CibStatements;
-import org.clusterwright.model.cib.KnownAgents;
-import org.clusterwright.model.cib.StatedElements;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.constraints.CibResource;
-import org.clusterwright.model.design.Block;
-import org.clusterwright.model.design.CibClause;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.ResourceStatement;
@@ -28,25 +22,18 @@ import org.clusterwright.model.effective.Fencing;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Services;
-import org.clusterwright.model.effective.Settings;
-import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.failure.Hazards;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.model.stack.pacemaker.OcfAgents;
-import org.clusterwright.model.stack.pacemaker.ResourceType;
-import org.clusterwright.model.values.Duration;
 import org.clusterwright.model.values.Spelling;
-import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
 
 /** What the CIB cannot express, and what makes it unsafe. */
 @ForStack(family = StackFamily.PACEMAKER)
 public class CibChecks extends DslChecks {
-	/** What VirtualDomain advises. */
-	private static final String GUEST_TIMEOUT = "90s";
 	private static final String PRIORITY_DELAY = "priority-fencing-delay";
 
 	@Check
@@ -113,71 +100,16 @@ public class CibChecks extends DslChecks {
 	}
 
 	@Check
-	public void operationsHaveTime(Cluster cluster) {
-		EffectiveCluster effective = effective(cluster);
-		Map<EObject, String> types = new LinkedHashMap<>();
-		Stream.concat(effective.services().defined().stream(), effective.services().all().stream().flatMap(s -> s.all().stream())).forEach(r -> types.put(r.design(), r.type()));
-		types.forEach((design, type) -> OcfAgents.type(effective, type).filter(t -> t.agent().isPresent()).map(ResourceType::timing).ifPresent(advised -> {
-			atLeast((Block) design, "start-timeout", advised.start());
-			atLeast((Block) design, "stop-timeout", advised.stop());
-			atLeast((Block) design, "monitor-timeout", advised.monitor());
-		}));
-		effective.services().all().stream().filter(EffectiveService::isVm).forEach(guest -> {
-			atLeast(guest.design(), "start-timeout", GUEST_TIMEOUT);
-			atLeast(guest.design(), "stop-timeout", GUEST_TIMEOUT);
-		});
-	}
-
-	/** Vendors' guides often give less than the agent advises, so for a stated operation it is only a note. */
-	@Check
-	public void statedOperationsHaveTime(Cluster cluster) {
-		EffectiveCluster effective = effective(cluster);
-		for (EffectiveResource resource : effective.services().defined()) {
-			if (resource.design() instanceof ResourceStatement stated) {
-				OcfAgents.type(effective, resource.type()).filter(t -> t.agent().isPresent()).map(ResourceType::timing).ifPresent(
-						advised -> atLeast(stated, Map.of("start", advised.start(), "stop", advised.stop(), "monitor", advised.monitor())));
-			}
-		}
-	}
-
-	/** The same for the agents that the design describes. */
-	@Check
-	public void describedOperationsHaveTime(ResourceStatement resource) {
-		Map<String, String> advised = new HashMap<>();
-		for (Map<String, String> op : KnownAgents.of(effective(resource)).operations(StatedElements.fullAgent(String.valueOf(resource.getAgent())))) {
-			// Of several monitors, the shortest.
-			OperationChecks.millis(op.getOrDefault("timeout", "")).filter(millis -> millis >= 1000 && millis <= 86_400_000).ifPresent(millis -> advised
-					.merge(op.get("name"), millis / 1000 + "s", (a, b) -> Duration.parse(a).millis() < Duration.parse(b).millis() ? a : b));
-		}
-		atLeast(resource, advised);
-	}
-
-	@Check
 	public void statedGuestsCanMove(Cluster cluster) {
 		EffectiveCluster effective = effective(cluster);
 		for (EffectiveService guest : effective.services().all()) {
 			if (guest.isVm() && guest.design() instanceof ResourceStatement stated) {
-				atLeast(stated, Map.of("start", GUEST_TIMEOUT, "stop", GUEST_TIMEOUT));
 				CibTree.graph(effective).resource(stated.getName()).map(resource -> resource.meta().get("allow-migrate"))
 						.filter(on -> CibResource.isTrue(on.value()) && !effective.storageStart().replicasOf(guest).stream().allMatch(effective.replication()::isDualPrimary))
 						.ifPresent(on -> reportOrigin(Code.UNSAFE_PROPERTY, on.origin(), "allow-migrate true",
 								"every move fails: the guest's disks are active on one node only"));
 			}
 		}
-	}
-
-	private void atLeast(ResourceStatement resource, Map<String, String> advisedByAction) {
-		for (CibClause op : Statements.all(resource, CibClause.class)) {
-			String advised = advisedByAction.get(String.valueOf(op.getAction()));
-			op.getPairs().stream().filter(pair -> advised != null && "timeout".equals(pair.getKey())).map(CibStatements::value)
-					.filter(time -> OperationChecks.millis(time.value()).filter(millis -> millis < Duration.parse(advised).millis()).isPresent())
-					.forEach(time -> reportValue(Code.TIMEOUT_SHORT, Severity.INFO, time, resource, "The " + op.getAction() + " timeout", advised));
-		}
-	}
-
-	private void atLeast(Block block, String key, String advised) {
-		Settings.parsed(block, key, Duration::parse).filter(t -> t.value().millis() < Duration.parse(advised).millis())
-				.ifPresent(t -> reportOrigin(Code.TIMEOUT_SHORT, t.origin(), key, advised));
 	}
 
 	/** Other agents than ours may well exist, so only near misses are reported. */

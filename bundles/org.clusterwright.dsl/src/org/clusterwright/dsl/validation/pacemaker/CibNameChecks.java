@@ -183,7 +183,9 @@ public class CibNameChecks extends ResultChecks {
 		free(cib.settings("crm_config")).forEach((name, value) -> {
 			value(name, value);
 			if (DROPPED.containsKey(name)) {
-				at(Code.NAME_MISPLACED, key(value), name, DROPPED.get(name));
+				if (!StatedVersions.of(effective(design)).pacemakerIsBefore("2")) {
+					at(Code.NAME_MISPLACED, key(value), name, DROPPED.get(name));
+				}
 			} else if (!FencingProperties.oldName(name).equals(name)
 					&& !Distribution.of(effective(design).stack().name()).has(Trait.NEW_FENCING_NAMES)
 					&& StatedVersions.of(effective(design)).pacemakerIsBefore("3.0.2")) {

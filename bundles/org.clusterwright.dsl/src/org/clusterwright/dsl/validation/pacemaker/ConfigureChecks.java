@@ -249,7 +249,8 @@ public class ConfigureChecks extends DslChecks {
 						+ Spelling.nearest(id, ids, 1).stream().findFirst().map(meant -> "; did you mean " + meant + "?").orElse(""));
 			case "name" -> unless(!element.tag().equals("nvpair") || PARAMETER.matcher(value).matches(), "a name cannot start with '-' or contain spaces or '='");
 			case "class" -> unless(!(found.origin().element() instanceof ResourceStatement) || !value.equals("ocf") || element.value("provider").isPresent(), "an OCF agent is ocf:PROVIDER:TYPE");
-			case "provider" -> unless(PROVIDER.matcher(value).matches(), "a provider is a name, not a path");
+			case "provider" -> unless(PROVIDER.matcher(value).matches(), value.isEmpty()
+					? "write ocf:PROVIDER:TYPE with single colons" : "a provider is a name, not a path");
 			case "score" -> unless(SCORE.matcher(value).matches(), "score must be a number, INFINITY or \"-INFINITY\"");
 			case "interval", "timeout" -> unless(!isWritten(found.origin()) || TIME.matcher(value).matches(), name + " must be a time such as 30s");
 			default -> unless(choices.isEmpty() || choices.contains(value), name + " must be one of " + String.join(", ", choices));

@@ -1,19 +1,16 @@
 package org.clusterwright.dsl.validation.pacemaker;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.dsl.validation.Wording;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.cib.CibStatements;
-import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.Colocation;
@@ -23,10 +20,14 @@ import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.constraints.Role;
 import org.clusterwright.model.constraints.Scores;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;
+import org.eclipse.emf.ecore.util.EcoreUtil;
 import org.eclipse.xtext.validation.Check;
 
 /** Constraints of the finished CIB that are missing, have no effect or cannot all be met. */
@@ -175,31 +176,18 @@ public class ConstraintChecks extends ResultChecks {
 		}
 	}
 
-	/** A rule about connectivity bans every node if nothing measures it under that name. */
 	@Check
-	public void connectivityIsMeasured(Cluster design) {
-		ResourceGraph graph = graph(design);
-		Set<String> measured = new TreeSet<>();
-		for (CibResource resource : graph.resources()) {
-			switch (Purpose.type(resource)) {
-				case "ping", "pingd", "healthLNET" -> measured.add(resource.parameter("name").orElse("pingd"));
-				case "ethmonitor" -> measured.add(resource.parameter("name")
-						.orElse("ethmonitor-" + resource.parameter("interface").orElse("")));
-				default -> {
-					// It sets no attribute of this kind.
-				}
+	public void drbdIsUsed(Cluster design) {
+		EffectiveCluster cluster = effective(design);
+		Set<CibResource> followed = graph(design).colocations().stream().map(tie -> tie.primary().top())
+				.collect(Collectors.toSet());
+		for (CibResource agent : cluster.services().all().isEmpty() ? List.<CibResource>of() : graph(design)
+				.resources()) {
+			if (Purpose.of(agent) == Purpose.DRBD && !followed.contains(agent.top())
+					&& agent.top().element().origin().element() instanceof DrbdResource resource
+					&& EcoreUtil.UsageCrossReferencer.find(resource, design).isEmpty()) {
+				report(Code.DRBD_UNUSED, resource, Literals.NAMED__NAME, resource.getName());
 			}
 		}
-		Set<String> known = new HashSet<>(measured);
-		// Other agents can set an attribute too, and are mostly told its name.
-		graph.resources().forEach(resource -> resource.parameter("name").ifPresent(known::add));
-		graph.cib().section("nodes").forEach(node -> known.addAll(CibView.parameters(node).keySet()));
-		graph.cib().section("constraints").stream().flatMap(ConfigElement::all)
-				.map(part -> part.attributes().get("attribute")).filter(Objects::nonNull)
-				.filter(name -> name.value().matches("ping.*|ethmonitor.*") && !known.contains(name.value()))
-				.forEach(name -> at(Code.ATTRIBUTE_NEVER_SET, name.origin(), name.value(),
-						measured.isEmpty() ? "add a clone of ocf:pacemaker:ping or ethmonitor"
-								: "the cluster measures " + Wording.list(measured),
-						FixArg.of("meant", measured.size() == 1 ? measured : List.of())));
 	}
 }

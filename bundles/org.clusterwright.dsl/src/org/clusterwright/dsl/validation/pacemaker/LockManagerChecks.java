@@ -37,7 +37,7 @@ public class LockManagerChecks extends DslChecks {
 		if (!distribution.has(Trait.NO_LOCK_MANAGER)) {
 			return;
 		}
-		if (!Locking.isNeeded(cluster)) {
+		if (!Locking.isImplied(cluster)) {
 			checkCib(cluster, distribution);
 			return;
 		}

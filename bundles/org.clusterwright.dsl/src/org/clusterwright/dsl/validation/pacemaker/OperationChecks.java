@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
+import org.clusterwright.model.cib.AgentCatalog;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
@@ -26,6 +27,7 @@ import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.FixArg;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.pacemaker.CorosyncTree;
+import org.clusterwright.model.values.Spelling;
 import org.eclipse.xtext.validation.Check;
 
 /** Operations of the finished CIB that Pacemaker ignores, and resources that it does not watch. */
@@ -67,6 +69,13 @@ public class OperationChecks extends ResultChecks {
 				String name = operation.value("name").orElse("");
 				long interval = interval(operation).orElse(0L);
 				ConfigElement other = interval == 0 ? null : seen.putIfAbsent(List.of(name, interval), operation);
+				if (!name.equals("monitor") && !ONE_TIME.contains(name)) {
+					AgentCatalog.meant(name, List.of("monitor", "start", "stop", "promote", "demote"))
+							.filter(meant -> Spelling.distance(name, meant) <= 1)
+							.ifPresent(meant -> at(Code.AGENT_MISUSED,
+									origin(operation, "name"), resource.agent(),
+									"has no operation '" + name + "'; did you mean " + meant + "?"));
+				}
 				if (interval > 0 && ONE_TIME.contains(name)) {
 					at(Code.OPERATION_IGNORED, origin(operation, "interval"), name, resource.id(),
 							"it cannot recur, so its interval must be 0", FixArg.of("meant", List.of("0s")));

@@ -186,7 +186,9 @@ public class OverrideSafetyChecks extends DslChecks {
 	private void same(ConfigElement designed, ConfigElement actual, String key) {
 		String expected = designed.value(key).orElse(key.equals("two_node") ? "0" : "");
 		actual.value(key).filter(value -> !value.equals(expected)).ifPresent(value -> unsafe(Stream.of(actual.attributes().get(key)),
-				"the rest of the design is not aware that " + key + " is " + value + "; set it there instead"));
+				"the rest of the design is not aware that " + key + " is " + value + "; set it there instead"
+						+ (key.equals("two_node") && value.equals("0")
+								? ". Without two_node, losing either node loses quorum" : "")));
 	}
 
 	/** Reports at the first of the values that the block sets, or else at the block. */

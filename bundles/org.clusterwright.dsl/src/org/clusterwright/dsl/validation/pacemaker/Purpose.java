@@ -1,8 +1,12 @@
 package org.clusterwright.dsl.validation.pacemaker;
 
+import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+
 import org.clusterwright.model.constraints.CibResource;
+import org.clusterwright.model.effective.AgentNeeds;
 
 /** What a primitive does for the resources around it, as far as its agent tells. */
 enum Purpose {
@@ -13,17 +17,12 @@ enum Purpose {
 	SUPPORT, SERVER;
 
 	static Purpose of(CibResource primitive) {
-		return primitive.isFenceDevice() ? FENCING : switch (type(primitive)) {
-			case "IPaddr", "IPaddr2", "IPv6addr", "awsvip", "awseip", "aws-vpc-move-ip", "aliyun-vpc-move-ip",
-					"gcp-vpc-move-vip", "gcp-vpc-move-ip", "gcp-vpc-move-route", "azure-lb", "gcp-ilb" -> ADDRESS;
-			case "Filesystem" -> MOUNT;
-			case "LVM", "LVM-activate", "Raid1", "mdraid", "crypt", "iscsi", "ZFS" -> VOLUME;
-			case "drbd" -> primitive.agent().startsWith("ocf:") ? DRBD : SERVER;
-			case "controld", "lvmlockd", "clvm", "o2cb" -> LOCKING;
-			case "ping", "pingd", "ethmonitor", "MailTo", "Delay", "portblock", "IPsrcaddr", "Route", "SendArp",
-					"attribute", "ClusterMon", "SysInfo", "NodeUtilization", "remote", "symlink" -> SUPPORT;
-			default -> SERVER;
-		};
+		if (primitive.isFenceDevice()) {
+			return FENCING;
+		}
+		List<String> listed = AgentNeeds.facts(primitive.agent(), "is");
+		return !listed.isEmpty() ? valueOf(listed.getFirst().toUpperCase(Locale.ROOT))
+				: type(primitive).equals("drbd") && primitive.agent().startsWith("ocf:") ? DRBD : SERVER;
 	}
 
 	/** Those of all primitives in a resource. */

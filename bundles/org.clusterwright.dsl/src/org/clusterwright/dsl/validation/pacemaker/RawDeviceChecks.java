@@ -2,15 +2,21 @@ package org.clusterwright.dsl.validation.pacemaker;
 
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveFenceDevice;
 import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.sbd.SbdReliance;
+import org.clusterwright.model.sbd.SbdVariable;
 import org.clusterwright.model.stack.pacemaker.Sbd;
+import org.clusterwright.model.stack.pacemaker.SbdSettings;
 import org.eclipse.xtext.validation.Check;
 
 /** SBD and iSCSI LUNs write to a block device directly, so nothing else stops them from using the wrong one. */
@@ -20,9 +26,14 @@ public class RawDeviceChecks extends DslChecks {
 	public void sbdHasADiskOfItsOwn(Cluster design) {
 		EffectiveCluster cluster = effective(design);
 		for (String device : Sbd.devices(cluster)) {
-			sbdFault(cluster, device).ifPresent(why -> cluster.fencing().devices().stream()
-					.filter(fence -> fence.agent().value().equals("fence_sbd")).findFirst().ifPresent(
-							fence -> reportOrigin(Code.WRONG_BLOCK_DEVICE, fence.name().origin(), "SBD", device, why)));
+			Optional<Effective<String>> fence = cluster.fencing().devices().stream()
+					.filter(own -> SbdReliance.isAgent(own.agent().value())).findFirst()
+					.map(EffectiveFenceDevice::name);
+			Effective<String> place = fence.orElseGet(() -> SbdSettings.of(cluster).value(SbdVariable.SBD_DEVICE));
+			// Released designs with SBD as a primitive must still generate their files.
+			boolean isStated = fence.isEmpty();
+			sbdFault(cluster, device).ifPresent(why -> reportValue(Code.WRONG_BLOCK_DEVICE,
+					isStated ? Severity.WARNING : Severity.ERROR, place, place.origin().element(), "SBD", device, why));
 		}
 	}
 

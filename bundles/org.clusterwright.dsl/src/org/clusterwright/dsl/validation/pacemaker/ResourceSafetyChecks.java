@@ -12,9 +12,12 @@ import org.clusterwright.dsl.validation.DslChecks;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.cib.CibStyle;
+import org.clusterwright.model.cib.ParameterDigests;
 import org.clusterwright.model.cib.SuggestedOperations;
+import org.clusterwright.model.cib.ValueOwner;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
@@ -34,6 +37,7 @@ import org.clusterwright.model.findings.Arg;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.clusterwright.model.text.WordList;
 import org.clusterwright.model.values.Address;
 import org.eclipse.xtext.validation.Check;
 
@@ -119,8 +123,31 @@ public class ResourceSafetyChecks extends DslChecks {
 
 	@Check
 	public void noConstraintIsLeftOver(Cluster cluster) {
-		CibTree.view(effective(cluster)).section("constraints").stream().filter(c -> c.id().matches("(?:cli-(?:ban|prefer)|drbd-fence-by-handler)-.*")).forEach(c -> reportOrigin(
-				Code.CONSTRAINT_LEFT_OVER, c.origin(), c.id(), c.id().startsWith("cli-") ? "moving a resource by hand" : "an interruption of DRBD's replication"));
+		for (ConfigElement constraint : CibTree.view(effective(cluster)).section("constraints")) {
+			ValueOwner owner = CibOwnership.ofConstraint(constraint.id());
+			if (owner != ValueOwner.DESIGN) {
+				reportOrigin(Code.CONSTRAINT_LEFT_OVER, constraint.origin(), constraint.id(),
+						owner == ValueOwner.OPERATOR ? "a move or ban" : "DRBD's fence-peer handler");
+			}
+		}
+	}
+
+	@Check
+	public void noStateIsDesigned(Cluster cluster) {
+		CibOwnership ownership = CibTree.ownership(effective(cluster));
+		List<ConfigElement> pairs = ownership.stateIn(CibTree.view(effective(cluster))).stream()
+				.filter(element -> element.value("name").isPresent()).toList();
+		if (!pairs.isEmpty()) {
+			reportOrigin(Code.STATE_IN_DESIGN, pairs.getFirst().origin(),
+					ownership.presumedNames().isEmpty() ? "writes" : "may write",
+					WordList.of(pairs.stream().flatMap(pair -> pair.value("name").stream()).distinct().toList()));
+		}
+	}
+
+	@Check
+	public void noDigestIsKept(Cluster cluster) {
+		ParameterDigests.in(cluster).stream().limit(1)
+				.forEach(entry -> report(Code.PARAMETER_DIGEST, entry, Literals.CONFIG_ENTRY__KEY));
 	}
 
 	private static Set<String> subjects(ConfigElement constraint) {

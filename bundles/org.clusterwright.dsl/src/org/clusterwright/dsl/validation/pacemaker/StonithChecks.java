@@ -184,6 +184,20 @@ public class StonithChecks extends ResultChecks {
 				device.id(), name, CibRepair.pair(device, "params", name, longer + "s"));
 	}
 
+	@Check
+	public void theBusyNodeWins(Cluster design) {
+		EffectiveCluster cluster = effective(design);
+		long head = graph(design).property("priority-fencing-delay")
+				.flatMap(delay -> OperationChecks.millis(delay.value())).orElse(0L);
+		if (cluster.quorum().twoNode().value() && graph(design).tops().stream()
+				.anyMatch(top -> !top.isFenceDevice() && (!top.hasInstances() || top.isPromotable()))) {
+			graph(design).resources().stream().filter(device -> device.isFenceDevice() && hasRandomDelay(device))
+					.map(device -> device.parameters().get("pcmk_delay_max")).limit(1)
+					.forEach(most -> OperationChecks.millis(most.value()).filter(millis -> head < millis)
+							.ifPresent(millis -> at(Code.FENCE_BY_CHANCE, most.origin(), millis / 1000)));
+		}
+	}
+
 	/** Whether a {@code configure} block adds a fence device or sets a delay. */
 	static boolean isFencingConfigured(EffectiveCluster cluster) {
 		return CibTree.graph(cluster).resources().stream().filter(CibResource::isFenceDevice)

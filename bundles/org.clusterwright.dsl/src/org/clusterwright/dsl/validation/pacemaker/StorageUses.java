@@ -34,12 +34,15 @@ final class StorageUses {
 	private final Map<String, List<CibResource>> providers = new HashMap<>();
 	private final Map<String, List<String>> drbdOfGroups = new HashMap<>();
 	private final Map<String, String> drbdOfDevices = new HashMap<>();
+	private final List<CibResource> mounts;
 	private final List<Use> uses = new ArrayList<>();
 
 	StorageUses(EffectiveCluster cluster, ResourceGraph graph) {
 		this.cluster = cluster;
 		List<CibResource> primitives = graph.resources().stream().filter(CibResource::isPrimitive).toList();
 		primitives.forEach(this::offer);
+		mounts = primitives.stream()
+				.filter(each -> Purpose.of(each) == Purpose.MOUNT && each.parameter("directory").isPresent()).toList();
 		cluster.volumes().groups().forEach(group -> drbdOfGroups.put(group.name().value(), group.physicalVolumes()
 				.stream().flatMap(volume -> volume.resource().stream()).map(DrbdResource::getName).toList()));
 		primitives.stream().filter(primitive -> !primitive.isFenceDevice()).forEach(this::find);
@@ -87,11 +90,37 @@ final class StorageUses {
 		group(user).filter(group -> purpose == Purpose.VOLUME).ifPresent(group -> drbdOfGroups
 				.getOrDefault(group.value(), List.of())
 				.forEach(name -> use(user, group.map(text -> "the volume group " + text), named("drbd " + name))));
+		mountsOfDatabase(user);
 		Origin own = user.element().origin();
 		if (Purpose.isClusterFileSystem(user) || Set.of("lvmlockd", "clvm").contains(Purpose.type(user))) {
 			use(user, new Effective<>("the lock manager", own), named("controld"));
 		} else if (user.parameter("vg_access_mode").filter("lvmlockd"::equals).isPresent()) {
 			use(user, new Effective<>("lvmlockd", own), named("lvmlockd"));
+		}
+	}
+
+	/** Its logs and table spaces can be anywhere, and no parameter names them. */
+	private void mountsOfDatabase(CibResource user) {
+		List<String> data = user.needs().dataDirectories().stream().map(path -> withoutSlash(path.value()) + "/")
+				.toList();
+		if (data.isEmpty()) {
+			return;
+		}
+		List<CibResource> group = user.top().primitives();
+		// In a service, ResourceOrderChecks reports a program that comes before all mounts.
+		if (!ResultChecks.isConfigured(user.element().origin()) && group.stream().anyMatch(mounts::contains)
+				&& group.subList(0, group.indexOf(user)).stream().noneMatch(mounts::contains)) {
+			return;
+		}
+		boolean isLastServer = group.stream().skip(group.indexOf(user) + 1L)
+				.noneMatch(later -> Purpose.of(later) == Purpose.SERVER);
+		for (CibResource mount : mounts) {
+			String path = withoutSlash(mount.parameter("directory").orElseThrow());
+			boolean isBeside = mount.top() == user.top();
+			if (isBeside && isLastServer || data.stream().anyMatch(directory -> (path + "/").startsWith(directory)
+					|| isBeside && directory.startsWith(path + "/"))) {
+				use(user, new Effective<>(path, user.element().origin()), named("mount " + path));
+			}
 		}
 	}
 
