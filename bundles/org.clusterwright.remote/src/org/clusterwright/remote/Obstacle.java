@@ -39,4 +39,16 @@ public enum Obstacle {
 			default -> CLOSED;
 		};
 	}
+
+	/**
+	 * Whether the host's SSH server had answered before an attempt to connect failed. A refused or closed connection
+	 * may be the answer of a tunnel, and so says nothing of the host.
+	 */
+	public static boolean showsLife(IOException failure) {
+		return switch (failure) {
+			case LoginException e -> e.obstacle() == HOST_KEY || e.obstacle() == LOGIN || e.obstacle() == ALGORITHMS;
+			case UnreachedException e -> e.hasShownKey();
+			default -> failure.getCause() instanceof IOException cause && showsLife(cause);
+		};
+	}
 }

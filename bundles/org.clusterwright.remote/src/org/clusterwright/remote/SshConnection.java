@@ -78,6 +78,10 @@ public final class SshConnection implements Closeable {
 			}
 		} catch (JSchException e) {
 			IOException reason = isClosed() ? new IOException("cancelled", e) : failure(e);
+			Session tried = session;
+			if (reason instanceof UnreachedException unreached && tried != null && tried.getHostKey() != null) {
+				unreached.markKeyShown();
+			}
 			close();
 			throw reason;
 		} catch (IOException | RuntimeException e) {

@@ -7,6 +7,7 @@ final class UnreachedException extends IOException {
 	private static final long serialVersionUID = 1;
 
 	private final Obstacle obstacle;
+	private boolean hasShownKey;
 
 	UnreachedException(String message, Obstacle obstacle, Throwable cause) {
 		super(message, cause);
@@ -15,5 +16,14 @@ final class UnreachedException extends IOException {
 
 	Obstacle obstacle() {
 		return obstacle;
+	}
+
+	/** Notes that the host has identified itself, and that only the login has hung or broken off. */
+	void markKeyShown() {
+		hasShownKey = true;
+	}
+
+	boolean hasShownKey() {
+		return hasShownKey;
 	}
 }

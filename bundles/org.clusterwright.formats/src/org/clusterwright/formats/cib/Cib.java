@@ -11,12 +11,14 @@ import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.formats.config.ConfigEdits;
+import org.clusterwright.formats.config.ParsedConfig;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.formats.imports.NativeFact;
 import org.clusterwright.formats.imports.Probe;
 import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.stack.pacemaker.CibTree;
@@ -86,7 +88,8 @@ public final class Cib implements EditableFormat, ImportableFormat {
 
 	@Override
 	public List<NativeFact> facts(String path, String text) {
-		return CibParser.parse(text).facts();
+		ParsedConfig parsed = CibParser.parse(text);
+		return parsed.facts(new FoundState(new CibView(parsed.root())).elements());
 	}
 
 	@Override

@@ -17,7 +17,6 @@ import org.clusterwright.formats.xml.XmlParser;
 import org.clusterwright.model.cibedit.CibRewrite;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.config.ConfigElement;
-import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.config.Vocabulary;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
@@ -88,14 +87,14 @@ final class CibImport {
 	}
 
 	void settings() {
-		// A CIB that is imported by itself comes back whole. From a node or a report, only the configuration is wanted.
-		boolean whole = file.alone() && cib.root().value("epoch").isPresent();
-		if (!whole) {
+		// A CIB that is imported by itself keeps its head.
+		if (!file.alone() || cib.root().value("epoch").isEmpty()) {
 			dropState();
 		}
+		// The status has digests of each resource's parameters, against which a password can be guessed.
+		cib.root().children("status").forEach(status -> status.children().clear());
+		new FoundState(cib).leaveOut(draft, file);
 		hidePasswords(cib.root(), "password");
-		List<ConfigElement> status = cib.root().children("status").stream().filter(s -> !s.children().isEmpty()).toList();
-		cib.root().children().replaceAll(e -> status.contains(e) ? new ConfigElement("status", e.origin()) : e);
 		Lifting lifting = new Lifting(draft, parsed, CibTree::derived);
 		ResourceGraph graph = new ResourceGraph(cib);
 		EffectiveCluster cluster = draft.effective();
@@ -106,11 +105,6 @@ final class CibImport {
 		CibRewrite.state(draft.design(), cib.root()).forEach((statement, source) -> lifting.comment(statement, source, ""));
 		new FencingByHardware(draft, () -> CibPrinter.print(CibTree.derived(draft.effective())).text()).find();
 		new ResourceNotes(draft, file, graph).write();
-		status.stream().limit(1).forEach(s -> CibRewrite.keepStatus(draft.design(), s));
-		ConfigFile.STATUS.block(draft.design())
-				.ifPresent(block -> draft.comment(block, List.of("The state of the cluster when the CIB was saved. It is never loaded; delete it unless you use crm_simulate.")));
-		cib.root().children().removeIf(e -> !status.isEmpty() && e.tag().equals("status"));
-		cib.root().children().addAll(status);
 		lifting.finish();
 	}
 

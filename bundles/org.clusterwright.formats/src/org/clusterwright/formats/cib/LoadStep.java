@@ -12,10 +12,12 @@ import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.SecretLines;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.StepScript;
+import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.clusterwright.model.stack.pacemaker.Locking;
 
 /** The step that fills the secrets into cib.xml and hands it to Pacemaker. */
 final class LoadStep {
@@ -32,13 +34,22 @@ final class LoadStep {
 				"Add \"--dry-run\" to only show that, or \"--yes\" not to be asked.",
 				"It prompts for the secrets, or reads lines of name=value from standard input."), "");
 		script.line("cib=" + ShellWords.quote(Cib.PATH.text()));
-		script.line("locking=" + ShellWords.quote(CibTree.lockingId(cluster).orElse("")));
+		script.line("locking=" + ShellWords.quote(String.join(" ", Locking.resourceIds(cluster))));
 		script.out().put(fixed, SecretLines.shell());
 		script.line("# shellcheck disable=SC2016 # an awk program");
+		CibOwnership ownership = CibTree.ownership(cluster);
 		String merge = "BEGIN {\n\tPASSWORD_NAMES = \"" + Secrets.PASSWORD_NAMES + "\"\n\tHARMLESS_NAMES = \""
-				+ Secrets.HARMLESS_NAMES + "\"\n}\n" + resource("merge-cib.awk");
+				+ Secrets.HARMLESS_NAMES + "\"\n" + pattern("CLUSTERS_NAMES", ownership.clustersNames())
+				+ pattern("PRESUMED_NAMES", ownership.presumedNames()) + pattern("OPTIONS", CibOwnership.options())
+				+ "}\n" + resource("merge-cib.awk");
 		script.out().put(fixed, "merge='\n" + merge + "'\n").put(fixed, resource("load-cib.sh"));
 		return script.finish(Procedure.LOAD_CIB);
+	}
+
+	/** The names have no quotes or backslashes. Without any, it matches only a space. */
+	private static String pattern(String variable, List<String> names) {
+		String any = names.isEmpty() ? " " : String.join("|", names).replaceAll("[.+]", "[$0]").replace("*", ".*");
+		return "\t" + variable + " = \"^(" + any + ")$\"\n";
 	}
 
 	private static String resource(String name) {

@@ -24,8 +24,8 @@ if [ -r "$bundled" ] && ! cmp -s "$bundled" "$cib"; then
 fi
 cibadmin --query > /dev/null || die "Pacemaker is not running on this node"
 
-early="@class='stonith' or @id='$locking'"
-late="/cib/configuration/resources/*[not($early)]"
+early="@class='stonith' or contains(' $locking ', concat(' ', @id, ' '))"
+late="/cib/configuration/resources/*[not($early)] | //group[$early]/primitive[not($early)]"
 if [ "$mode" != --replace ] && cibadmin --query --xpath "$late" > /dev/null 2>&1; then
 	die "the cluster has resources already. To change them, run this with --replace"
 fi
@@ -40,7 +40,8 @@ refuse() {
 }
 cp "$cib" "$work/cib.xml"
 if [ "$mode" = fencing ]; then
-	unused="//constraints/*[not(self::rsc_location and @rsc=//resources/*[$early]/@id)]"
+	named='(@rsc | @with-rsc | @first | @then)'
+	unused="//constraints/*[not($named) or ${named}[not(. = //resources//*[$early]/@id)]]"
 	for path in "$unused" //tags //acls "$late"; do
 		CIB_file=$work/cib.xml cibadmin --delete-all --force --xpath "$path"
 	done

@@ -2,7 +2,8 @@
 # The variable "template" names the second with its placeholders, and "task" is one of:
 #   current, stopping, merged   print the configuration as it is, with removed resources stopped, or as it will be
 #   plan                        write those, with the secrets hidden, and the lists for the user into "work"
-# LoadStep puts PASSWORD_NAMES and HARMLESS_NAMES in front, from Secrets.java.
+# LoadStep puts PASSWORD_NAMES and HARMLESS_NAMES in front, from Secrets.java, and CLUSTERS_NAMES, PRESUMED_NAMES
+# and OPTIONS from CibOwnership.java.
 # This text ends up between single quotes, so it must not contain one.
 
 # Elements are numbered. A comment is an element without a tag.
@@ -86,12 +87,34 @@ function isOperators(owner, kind, name) {
 	if (tag[owner] == "node") return name ~ /^(standby|maintenance)$/
 	return kind == "meta_attributes" && name ~ /^(target-role|is-managed|maintenance)$/
 }
-# Written by Pacemaker or by an agent; any attribute of a node may be.
+# Written by Pacemaker or by an agent, whatever the design states.
 function isClusters(owner, kind, name) {
-	if (tag[owner] == "crm_config")
-		return name ~ /^(dc-version|cluster-infrastructure|cluster-name|have-watchdog|last-lrm-refresh|.*_REPL_INFO)$/
+	if (isOperators(owner, kind, name)) return 0
+	if (tag[owner] ~ /^(crm_config|node)$/) return name ~ CLUSTERS_NAMES
+	return isResource(owner) && (get(owner, "id") ":" name) ~ CLUSTERS_NAMES && name !~ CLUSTERS_NAMES
+}
+# The same, unless the design states it.
+function mayBeClusters(owner, kind, name) {
+	if (tag[owner] == "crm_config") return name !~ OPTIONS
 	if (tag[owner] == "node") return 1
-	return kind == "utilization" && get(owner, "type") == "VirtualDomain" && name ~ /^(cpu|hv_memory|host_memory)$/
+	return kind == "utilization" && get(owner, "type") ~ /^(VirtualDomain|Xen)$/ && name ~ /^(cpu|hv_memory|host_memory)$/
+}
+# A design that an earlier release has imported has the state of that day.
+function dropState(element,    owner, i) {
+	owner = parent[parent[element]]
+	if (tag[element] == "rsc_location" && get(element, "id") ~ /^(cli-(ban|prefer)-|drbd-fence-by-handler)/) {
+		deleted[element] = 1
+		delete byId[DESIGN, get(element, "id")]
+	} else if (tag[element] == "nvpair" && isClusters(owner, tag[parent[element]], get(element, "name"))) {
+		if (!isResource(owner) || (CLUSTER, get(owner, "id")) in byId) dropUnlessLive(element)
+	}
+	for (i = 1; i <= children[element]; i++) dropState(child[element, i])
+}
+function dropUnlessLive(pair,    owner, live) {
+	owner = parent[parent[pair]]
+	if (tag[owner] == "node") live = find(find(current, "nodes"), "node", "uname", get(owner, "uname"))
+	else live = isResource(owner) ? byId[CLUSTER, get(owner, "id")] : find(current, tag[owner])
+	if (!findPair(live, tag[parent[pair]], get(pair, "name"))) deleted[pair] = 1
 }
 function hasSurvivor(element,    i) {
 	for (i = 1; i <= children[element]; i++)
@@ -108,9 +131,9 @@ function keepPair(pair,    set, owner, name, target, own, setting, into, i) {
 	target = counterpart(owner)
 	own = target ? findPair(target, tag[set], name) : 0
 	setting = label(owner) ": " name (isHidden(pair, "value") ? "" : "=" get(pair, "value"))
-	if (!isOperators(owner, tag[set], name)) {
-		if (own) return
-		if (!isClusters(owner, tag[set], name)) {
+	if (!isOperators(owner, tag[set], name) && !isClusters(owner, tag[set], name)) {
+		if (own && (tag[owner] !~ /^(crm_config|node)$/ || name !~ PRESUMED_NAMES)) return
+		if (!mayBeClusters(owner, tag[set], name)) {
 			if (target || tag[owner] ~ /_defaults$/) list("dropped", setting)
 			return
 		}
@@ -118,7 +141,7 @@ function keepPair(pair,    set, owner, name, target, own, setting, into, i) {
 	if (!target && tag[owner] ~ /_defaults$/) target = add(design, tag[owner], "")
 	if (!target && hasSurvivor(owner)) list("lost", setting)
 	if (!target || own && get(own, "value") == get(pair, "value")) return
-	list("kept", setting (own ? " (the design has " get(own, "value") ")" : ""))
+	list("kept", setting (own && !isHidden(own, "value") ? " (the design has " get(own, "value") ")" : ""))
 	if (own) deleted[own] = 1
 	if (!(into = find(target, tag[set], "id", get(set, "id")))) {
 		into = add(target, tag[set], text[set])
@@ -211,7 +234,7 @@ function noteSecrets(element,    rest, name) {
 function isPassword(name) { return tolower(name) ~ PASSWORD_NAMES && tolower(name) !~ HARMLESS_NAMES }
 # In mount options, a URL or a command line. Hiding too much does no harm here.
 function hasPassword(value) {
-	if (value ~ /:\/\/[^\/ ]*:[^\/ ]*@|user(name)?=[^ ,]*%|(^| )-([pPAXcu]|-user)|(echo|printf|Bearer|Basic) /) return 1
+	if (value ~ /:\/\/[^\/ ]*:[^\/ ]*@|user(name)?=[^ ,]*%|(^| )-([apPAXcu]|-user)|(echo|printf|Bearer|Basic) /) return 1
 	while (match(value, /[A-Za-z0-9_.-]+[= ]/)) {
 		if (isPassword(substr(value, RSTART, RLENGTH - 1))) return 1
 		value = substr(value, RSTART + RLENGTH)
@@ -296,6 +319,7 @@ END {
 	if (task == "current") { writeWhole(current); exit }
 	if (task == "plan") write(current, "current")
 	for (id in hasSecret) wasSecret[id] = 1
+	dropState(design)
 	merge(current)
 	keepComments(current, design)
 	stopRemoved(current)

@@ -39,7 +39,8 @@ final class CrmAttributes {
 
 	static void pairs(Element set, Words words) {
 		while (words.hasMore() && !KEYWORDS.contains(words.peek())) {
-			Element pair = new Element("nvpair", words.line());
+			int line = words.line();
+			Element pair = new Element("nvpair", line);
 			Optional<Element> read = words.take(REFERENCE).map(m -> pair.set("id-ref", m.group(1))
 					.set("name", m.group(2)))
 					.or(() -> words.take(NAMED_PAIR).map(m -> pair.set("id", m.group(2) == null ? null : m.group(1))
@@ -49,6 +50,9 @@ final class CrmAttributes {
 							: words.take(NAME).map(m -> pair.set("name", m.group())));
 			if (read.isEmpty()) {
 				return;
+			}
+			if (!read.get().has("value") && !read.get().has("id-ref")) {
+				words.bareNames.add(line);
 			}
 			set.add(read.get());
 		}

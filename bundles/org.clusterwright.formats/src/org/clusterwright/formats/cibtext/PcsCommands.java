@@ -66,7 +66,8 @@ final class PcsCommands {
 				} else if (words.take("level")) {
 					settings.level();
 				} else if (words.at("sbd")) {
-					throw new NotUnderstood("this changes sbd's own file, which a design does not describe");
+					throw new NotUnderstood("this changes sbd's own file or disks; import that file, and the output "
+							+ "of sbd dump");
 				} else {
 					new PcsResources(cib, options).run(command.equals("stonith"));
 				}

@@ -24,6 +24,10 @@ final class Script {
 	private static final Pattern FAILURE = Pattern.compile("\\h*+(?:Error|ERROR): .*+");
 	private static final Pattern MESSAGE = Pattern
 			.compile("(?:Adding|Set|Removing|Deleted|Assumed agent|(?:Deprecation )?Warning:|WARNING:|INFO:) .*+");
+	/** Neither indented nor a label, heading or property. */
+	private static final Pattern REST_OF_LINE = Pattern
+			.compile(" ?(?![A-Za-z][\\w ()-]{0,40}:(?: |$)|(?:No|NO) |[-#`]{3}|# )\\S");
+	private static final int NARROWEST_TERMINAL = 60;
 	private static final String NO_COMMAND = "not a pcs or crm command";
 	private static final String NO_BACKSLASH = "; if it continues the line above, end that with \\";
 	/** What these lines do has no effect on a cluster. */
@@ -52,6 +56,7 @@ final class Script {
 	private Optional<ShellLexer.HereDocument> here = Optional.empty();
 	private boolean hereIsCrm;
 	private long budget;
+	private int widest;
 
 	Script(TextCib cib, ClusterNodes nodes) {
 		this.cib = cib;
@@ -69,6 +74,7 @@ final class Script {
 		// Among plain commands, one with # in front is commented out.
 		hashIsPrompt = text.lines().noneMatch(line -> LineKinds.isCommand(line) && LineKinds.prompt(line, true) == 0
 				|| line.startsWith("#!")) && (!statements || text.contains("crm conf"));
+		widest = text.lines().mapToInt(String::length).max().orElse(0);
 		afterPrompt = false;
 		here = Optional.empty();
 		loops.clear();
@@ -167,9 +173,10 @@ final class Script {
 		while (lexer.hasMore() && LineKinds.prompt(lexer.restOfLine(), hashIsPrompt) == 0
 				&& !LineKinds.startsCommand(lexer.restOfLine())) {
 			int number = lexer.line();
-			String line = lexer.skipLine().replace("\t", "        ");
+			String line = wholeLine().replace("\t", "        ");
 			if (!line.isBlank() && !line.strip().startsWith("# ")) {
-				lines.add(new ListedLine(line.strip(), line.length() - line.stripLeading().length(), number, number));
+				lines.add(new ListedLine(line.strip(), line.length() - line.stripLeading().length(), number,
+						lexer.lastLine()));
 			}
 		}
 		if (lines.isEmpty()) {
@@ -177,6 +184,21 @@ final class Script {
 			throw new NotUnderstood(NO_COMMAND);
 		}
 		new PcsListing(cib, nodes).read(lines);
+	}
+
+	/** A terminal breaks a line at its last column, even inside a word, and does not indent the rest. */
+	private String wholeLine() {
+		String part = lexer.skipLine();
+		StringBuilder whole = new StringBuilder(part);
+		// A space in the last column is often lost in copying.
+		while (widest >= NARROWEST_TERMINAL && part.length() >= widest - 1 && whole.charAt(0) == ' '
+				&& REST_OF_LINE.matcher(lexer.restOfLine()).lookingAt() && !LineKinds.startsCommand(lexer.restOfLine())
+				&& LineKinds.prompt(lexer.restOfLine(), hashIsPrompt) == 0) {
+			whole.append(part.length() < widest ? " " : "");
+			part = lexer.skipLine();
+			whole.append(part);
+		}
+		return whole.toString();
 	}
 
 	/** {@code level} is that of crmsh's prompt, if there is one. */
@@ -195,7 +217,10 @@ final class Script {
 		if (!level.isEmpty() && !words.isEmpty()) {
 			words.addFirst(new Word(level, first));
 		}
-		run(first, () -> crm.run(new Words(words, first)));
+		Words statement = new Words(words, first);
+		run(first, () -> crm.run(statement));
+		statement.bareNames.forEach(line -> remarks.note(line, Kind.MISSING, "a word without a value was read as "
+				+ "a parameter; if it is a comment or the line was wrapped, correct the text and import it again"));
 	}
 
 	private void xml() {

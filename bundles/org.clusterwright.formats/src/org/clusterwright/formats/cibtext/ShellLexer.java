@@ -30,6 +30,9 @@ final class ShellLexer {
 			.compile("\\$(?:([A-Za-z_]\\w*+|[0-9@*])|\\{(\\w++)(?::?[-=]([^{}$\\n]*+))?\\}|\\{[^{}\\n]*+\\}"
 					+ "|\\((?:[^()\\n]++|\\([^()\\n]*+\\))*+\\))|`[^`\\n]*+`");
 	private static final Pattern CONTINUATION = Pattern.compile("\\\\[ \\t]*+(?:\\n(?:> )?|\\z)");
+	/** Guides write comments where neither the shell nor crmsh takes one. */
+	private static final Pattern COMMENTED_CONTINUATION = Pattern.compile("\\\\[ \\t]++#++[ \\t]");
+	private static final Pattern COMMENT = Pattern.compile("#++[ \\t]");
 	private static final Pattern ONLY_SPACE = Pattern.compile("\\s*+\\z");
 	private static final Pattern HERE = Pattern.compile("<<-?[ \\t]*+(['\"\\\\]?)([\\w!-]++)['\"]?");
 	private static final Pattern PLACEHOLDER = Pattern.compile("<[\\w .-]{1,80}+>");
@@ -147,6 +150,8 @@ final class ShellLexer {
 		} else if (c == '\n' || shell && word == null && c == '#' && find(ATTRIBUTE).isEmpty()) {
 			skipLine();
 			return false;
+		} else if (c == '#' && word == null && find(COMMENT).isPresent()) {
+			return skipLine().stripTrailing().endsWith("\\");
 		} else if (c == ' ' || c == '\t') {
 			endWord();
 			at++;
@@ -183,7 +188,10 @@ final class ShellLexer {
 
 	/** A backslash between two spaces is what remains of a continued line that was joined. */
 	private void backslash() {
-		if (!continuation()) {
+		if (find(COMMENTED_CONTINUATION).isPresent()) {
+			endWord();
+			skipLine();
+		} else if (!continuation()) {
 			if (word != null || text.charAt(at + 1) != ' ') {
 				append(text.charAt(at + 1));
 			}

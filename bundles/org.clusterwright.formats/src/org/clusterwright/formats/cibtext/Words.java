@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,6 +16,8 @@ import org.clusterwright.model.effective.Secrets;
 final class Words {
 	private static final int LONGEST_SHOWN = 60;
 
+	/** The lines with a word that was taken for a name without a value. */
+	final Set<Integer> bareNames = new TreeSet<>();
 	private final List<Word> words;
 	private final int firstLine;
 	private int at;

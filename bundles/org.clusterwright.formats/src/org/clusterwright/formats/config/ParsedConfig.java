@@ -6,6 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -71,12 +72,17 @@ public final class ParsedConfig {
 
 	/** With keys such as {@code primitive vip > params > ip}. Only for a tree that has not been changed. */
 	public List<NativeFact> facts() {
+		return facts(Set.of());
+	}
+
+	/** @param state elements that are no configuration. Their keys begin with "status", and the others' are as without them. */
+	public List<NativeFact> facts(Set<ConfigElement> state) {
 		List<NativeFact> facts = new ArrayList<>();
-		facts(root, root.tag(), "", facts);
+		facts(root, root.tag(), "", state, facts);
 		return facts;
 	}
 
-	private void facts(ConfigElement element, String key, String prefix, List<NativeFact> facts) {
+	private void facts(ConfigElement element, String key, String prefix, Set<ConfigElement> state, List<NativeFact> facts) {
 		boolean pair = element.tag().equals(Vocabulary.PAIR);
 		element.attributes().forEach((name, value) -> {
 			String own = pair && name.equals("value") ? key : key.isEmpty() ? name : key + " > " + name;
@@ -89,9 +95,14 @@ public final class ParsedConfig {
 		Map<String, Integer> uses = new HashMap<>();
 		for (ConfigElement child : element.children()) {
 			String name = name(child);
+			if (state.contains(child)) {
+				String apart = "status > " + tail(prefix + name);
+				facts(child, apart, apart + " > ", child.all().collect(Collectors.toSet()), facts);
+				continue;
+			}
 			int use = uses.merge(name, 1, Integer::sum);
 			String own = prefix + (use == 1 ? name : "#" + use + " " + name);
-			facts(child, own, use == 1 && wrappers.contains(child.tag()) ? prefix : tail(own) + " > ", facts);
+			facts(child, own, use == 1 && wrappers.contains(child.tag()) ? prefix : tail(own) + " > ", state, facts);
 		}
 	}
 

@@ -33,7 +33,6 @@ final class MetadataStep {
 			-*) die "usage: sh $0 [--wipe] [RESOURCE...]" ;;
 			esac
 			""";
-	/** What drbdmeta says where there is none, and where the kernel uses the device. */
 	private static final String CREATE = """
 			todo=
 			wipe=
@@ -46,6 +45,43 @@ final class MetadataStep {
 					must_be_blank "$1"
 				fi
 			}
+			""";
+	/** Only for a node with external metadata. drbdadm has a role only for a resource that is up. */
+	private static final String EXTERNAL = """
+			void=
+			external=
+			is_attached() { # resource
+				case $(drbdadm role "${1%/*}" 2>/dev/null || true):$(drbdadm dstate "$1" 2>/dev/null || true) in
+				:* | Unconfigured* | *:Diskless*) return 1 ;;
+				esac
+			}
+			# External metadata outlives its backing disk, and would make DRBD take a blank one for up to date.
+			is_void() { # resource, backing disk
+				! is_attached "$1" && (must_be_blank "$2") 2>/dev/null || return 1
+				say "$1: $2 looks blank, so its old metadata will be discarded."
+				say "Stop here if that disk has the only current copy of data without a signature."
+				void="$void $1"
+			}
+			is_shared() { # a device for metadata; whether DRBD uses another index of it
+				[ "$(drbdadm sh-md-dev all | grep -Fxc -e "$1")" -gt 1 ] &&
+					ls -d "/sys/class/block/$(basename "$(readlink -m "$1")")"/holders/drbd* >/dev/null 2>&1
+			}
+			""";
+	private static final String KEEP = """
+					say "$1: ${4:-$2} already has DRBD metadata; left alone"
+					return 0
+			""";
+	private static final String DISCARD = """
+			for resource in $void; do
+				drbdadm -- --force wipe-md "$resource"
+			done
+			""";
+	private static final String FORCE = """
+				# wipe-md leaves the activity log, which create-md takes for data. The device has been checked above.
+				case "$external " in *" $resource "*) force=yes ;; *) force= ;; esac
+			""";
+	/** What drbdmeta says where there is none, and where the kernel uses the device. */
+	private static final String WANT = """
 			want() { # resource, backing disk, planned bytes or -, external metadata device (optional)
 				chosen "${1%/*}" || return 0
 				for device in "$2" ${4:+"$4"}; do
@@ -56,13 +92,12 @@ final class MetadataStep {
 				case $found in
 				*"No valid meta data found"*) ;;
 				meta-data | *"unclean"* | *"is configured"*)
-					say "$1: ${4:-$2} already has DRBD metadata; left alone"
-					return 0
+			@KEEP@
 					;;
 				*) die "drbdadm dump-md $1 says: $found; nothing was changed" ;;
 				esac
 				for device in "$2" ${4:+"$4"}; do
-					unused "$device"
+					@UNUSED@
 				done
 				todo="$todo $1"
 			}
@@ -77,7 +112,6 @@ final class MetadataStep {
 			for device in $wipe; do
 				dd if=/dev/zero of="$device" bs=1M count=10 conv=fsync
 			done
-			for resource in $todo; do
 			""";
 
 	private MetadataStep() {
@@ -88,8 +122,11 @@ final class MetadataStep {
 		DrbdDialect dialect = cluster.replication().dialect();
 		String disks = resources.stream().flatMap(r -> r.volumes().stream()).flatMap(v -> disk(v, node).stream())
 				.flatMap(d -> Stream.concat(Stream.of(d.disk().get().value()), d.metaDevice().stream())).distinct().collect(Collectors.joining(" "));
+		boolean hasExternal = resources.stream().flatMap(r -> r.volumes().stream())
+				.anyMatch(v -> disk(v, node).flatMap(ReplicaDisk::metaDevice).isPresent());
 		StepScript script = new StepScript(node, fixed, List.of("Creates the DRBD metadata on the backing disks. Run it on all hosts of each resource.",
-				"Disks that already have metadata are skipped. Other data is refused, or with --wipe, wiped.",
+				"Disks that already have metadata are skipped" + (hasExternal ? ", unless they are blank" : "")
+						+ ". Other data is refused, or with --wipe, wiped.",
 				Operands.usage("resources")),
 				disks.isEmpty() ? "" : "all data on " + disks + ", which DRBD treats as new and empty.");
 		if (disks.isEmpty()) {
@@ -98,7 +135,7 @@ final class MetadataStep {
 		TracedWriter out = script.out();
 		out.put(fixed, OPTION);
 		Operands.define(script, "resources", resources.stream().map(ReplicatedResource::name).toList(), fixed);
-		out.put(fixed, TargetChecks.UNUSED + CREATE);
+		out.put(fixed, TargetChecks.UNUSED + CREATE + want(hasExternal));
 		TargetChecks.notOnSystemDisk(out, cluster, node, resources.stream().flatMap(r -> r.volumes().stream())
 				.flatMap(v -> disk(v, node).stream()).flatMap(d -> Stream.concat(d.disk().stream(),
 						d.metaDevice().map(m -> d.metaDisk().map(written -> m)).stream())).toList(), fixed);
@@ -112,12 +149,24 @@ final class MetadataStep {
 				out.line(fixed, "");
 			}));
 		}
-		out.put(fixed, WRITE);
+		out.put(fixed, WRITE + (hasExternal ? DISCARD : "") + "for resource in $todo; do\n");
 		for (ReplicatedResource resource : resources.stream().filter(r -> dialect.hasMesh()).toList()) {
 			out.put(resource.name().origin(), "\t[ \"${resource%/*}\" != " + ShellWords.quote(resource.name().value()) + " ] || peers=").put(resource.maxPeers()).line(fixed, "");
 		}
-		out.line(fixed, "\tdrbdadm create-md " + (dialect.hasMesh() ? "--max-peers=\"$peers\" " : "") + "\"$resource\"").line(fixed, "done");
+		String create = !hasExternal ? "create-md "
+				: dialect.volumes() ? "create-md ${force:+--force} " : "${force:+-- --force} create-md ";
+		out.line(fixed, (hasExternal ? FORCE : "") + "\tdrbdadm " + create
+				+ (dialect.hasMesh() ? "--max-peers=\"$peers\" " : "") + "\"$resource\"").line(fixed, "done");
 		return script.finish(Procedure.DRBD_METADATA);
+	}
+
+	private static String want(boolean hasExternal) {
+		if (!hasExternal) {
+			return WANT.replace("@KEEP@\n", KEEP).replace("@UNUSED@", "unused \"$device\"");
+		}
+		return EXTERNAL + WANT.replace("@UNUSED@", "is_shared \"$device\" || unused \"$device\"").replace("@KEEP@",
+				"\t\tif [ -z \"${4:-}\" ] || ! is_void \"$1\" \"$2\"; then\n" + KEEP.replace("\t\t", "\t\t\t")
+						+ "\t\tfi").replace("\ttodo=", "\texternal=\"$external ${4:+$1}\"\n\ttodo=");
 	}
 
 	/** The size that the disk must have; absent where it is not known or, for a whole array or a logical volume, only predicted. */

@@ -34,7 +34,7 @@ record AgentSteps(EffectiveCluster cluster, List<BuildStep> steps) {
 			steps.add(new BuildStep(BuildSteps.SBD, Phase.SERVICES, Handling.CHECK, cluster.nodes(), "SBD")
 					.withTest("systemctl --quiet is-enabled sbd 2> /dev/null || exit 1"));
 		}
-		if (cluster.fencing().devices().stream().anyMatch(device -> device.agent().value().equals("fence_kdump"))) {
+		if (cluster.fencing().uses("fence_kdump")) {
 			steps.add(new BuildStep("kdump", Phase.SERVICES, Handling.NAME, cluster.nodes(), "Crash dumps"));
 		}
 	}

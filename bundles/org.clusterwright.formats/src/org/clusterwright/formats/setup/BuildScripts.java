@@ -40,6 +40,9 @@ public final class BuildScripts implements NativeFormat {
 					+ step.test() + "\n)\n" + UNLESS_DONE);
 		}
 		String advice = ShellQuote.single("see \"" + step.section() + "\" in the runbook, and try again");
+		if (step.id().equals("packages")) {
+			script.line(SoftwareSteps.LOGIN_LOCALE);
+		}
 		// The shell's own -e ignores a failure before "&&".
 		step.commands().forEach(command -> script.line("{ " + command + "; } || die " + advice));
 		if (isTested) {

@@ -20,6 +20,12 @@ import org.clusterwright.model.text.WordList;
 
 /** Repositories, packages and kernel modules. */
 public final class SoftwareSteps {
+	/**
+	 * Gives the rest of a shell the login's locale back. Our scripts set LC_ALL=C to read what programs print, but what
+	 * a package or a user's command creates may keep its locale for good, as a database does.
+	 */
+	public static final String LOGIN_LOCALE = "unset LC_ALL; export LANG=\"${LANG:-C.UTF-8}\"";
+
 	private static final String SECTION = "Packages";
 	/** Debian would start a package's services at once, beside Pacemaker. */
 	private static final String POLICY = "/usr/sbin/policy-rc.d";
@@ -43,8 +49,9 @@ public final class SoftwareSteps {
 	/** The step "packages" for a node that may be running: it takes only these, asks nothing and starts nothing. */
 	public static List<String> installUnattended(Distribution distribution, List<String> packages) {
 		return switch (distribution.family()) {
-			case EL -> List.of("dnf -y install " + words(packages));
-			case DEBIAN -> List.of(APT_UPDATE, "([ -e " + POLICY + " ] || { trap 'rm -f " + POLICY + "' EXIT; "
+			case EL -> List.of(LOGIN_LOCALE, "dnf -y install " + words(packages));
+			case DEBIAN -> List.of(APT_UPDATE, LOGIN_LOCALE,
+					"([ -e " + POLICY + " ] || { trap 'rm -f " + POLICY + "' EXIT; "
 					+ "printf '#!/bin/sh\\nexit 101\\n' > " + POLICY + "; chmod 755 " + POLICY + "; }; "
 					+ aptInstall(UNATTENDED_APT, distribution, packages) + ")");
 		};
@@ -56,8 +63,8 @@ public final class SoftwareSteps {
 	 */
 	public static List<String> updateUnattended(Distribution distribution) {
 		return switch (distribution.family()) {
-			case EL -> List.of("dnf -y upgrade");
-			case DEBIAN -> List.of(APT_UPDATE.replace(" update ", " --error-on=any update "),
+			case EL -> List.of(LOGIN_LOCALE, "dnf -y upgrade");
+			case DEBIAN -> List.of(APT_UPDATE.replace(" update ", " --error-on=any update "), LOGIN_LOCALE,
 					UNATTENDED_APT + " --with-new-pkgs upgrade");
 		};
 	}

@@ -3,11 +3,13 @@ package org.clusterwright.formats.stacks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.cib.AgentMetadata;
 import org.clusterwright.formats.cib.Cib;
 import org.clusterwright.formats.clusterconf.ClusterConf;
 import org.clusterwright.formats.corosync.CorosyncConf;
+import org.clusterwright.formats.corosync.SbdFile;
 import org.clusterwright.formats.corosync.SctpStep;
 import org.clusterwright.formats.drbd.DrbdConf;
 import org.clusterwright.formats.drbd.DrbdSteps;
@@ -86,7 +88,8 @@ public final class NativeFormats {
 			TimeZoneStep.SYSCONFIG);
 
 	/** The files that are the same on every distribution. */
-	private static final List<NativeFormat> ANY_SYSTEM = List.of(new Hosts(), new CorosyncConf(), new KeySteps(), new Cib(), new DrbdConf(), new LibvirtDomains(), new DlmConf());
+	private static final List<NativeFormat> ANY_SYSTEM = List.of(new Hosts(), new CorosyncConf(), new KeySteps(), new Cib(), new DrbdConf(), new LibvirtDomains(), new DlmConf(),
+			new SbdFile());
 
 	private NativeFormats() {
 	}
@@ -118,7 +121,7 @@ public final class NativeFormats {
 				firewall, new NfsConf(), new CorosyncConf(), new Cib(), new AgentMetadata(),
 				new InstallSources(), new LibvirtDomains(), new HostnameFile(), new Hosts(), network, new LinkFiles(), new RawSysctl(),
 				new DrbdConf(), new RaidArrays(), new MultipathDisks(), new PartitionTables(), new VolumeGroups(), new Fstab(), new LvmConf(), new DlmConf(),
-				TimeZoneStep.SYSTEMD, new EnabledUnits(), new LinkAddresses(network), new SshRoute()));
+				TimeZoneStep.SYSTEMD, new EnabledUnits(), new LinkAddresses(network), new SshRoute(), new SbdFile()));
 	}
 
 	/** Netplan names the NICs itself. */
@@ -165,7 +168,7 @@ public final class NativeFormats {
 		formats.addAll(List.of(new LinkFiles(), new HostnameFile(), new Hosts(), new RawSysctl(), new NfsConf(), new UnitSteps()));
 
 		// the cluster
-		formats.addAll(List.of(new CorosyncConf(), new KeySteps(), new Cib()));
+		formats.addAll(List.of(new CorosyncConf(), new KeySteps(), new Cib(), new SbdFile()));
 
 		// storage and guests
 		formats.addAll(List.of(new MultipathAliases(), new PartitionSteps(), new DrbdConf(), new DrbdUpSteps(), new LvmConf(), new LockdSteps(), new FileSystemSteps(),

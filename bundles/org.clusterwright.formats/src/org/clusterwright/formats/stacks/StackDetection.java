@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import org.clusterwright.formats.drbd.DrbdVersions;
@@ -26,6 +27,9 @@ import org.clusterwright.model.text.WordList;
 public final class StackDetection {
 	/** A crm report's file about the system. Import over SSH puts the programs' versions there too. */
 	public static final String SYSINFO = "/etc/sysinfo.txt";
+
+	private static final Pattern DEBIAN_PATH = Pattern
+			.compile("value=\"/(?:usr/lib/postgresql/|etc/postgresql/|etc/mysql/|etc/apache2/apache2\\.conf)");
 
 	private final List<String> reasons = new ArrayList<>();
 	private List<StackName> stacks = StackName.withSystem();
@@ -93,6 +97,10 @@ public final class StackDetection {
 		}
 		preferIf(s -> Stacks.named(s).wrapsFencePeer() && files.stream().anyMatch(f -> f.text().contains("/etc/drbd/crm-fence-peer")), "DRBD's handlers are those of that stack");
 		preferIf(s -> Stacks.named(s).packaging().format() == Packaging.Format.DEB && files.stream().anyMatch(f -> f.text().contains("logfile: /var/log/corosync/")), "corosync logs to /var/log/corosync, as on Debian");
+		if (files.stream().anyMatch(file -> DEBIAN_PATH.matcher(file.text()).find())) {
+			preferIf(s -> Stacks.named(s).packaging().format() == Packaging.Format.DEB,
+					"the resources use Debian's paths");
+		}
 		DrbdDialect drbd = DrbdVersions.oldestFor(files);
 		if (drbd != DrbdDialect.V8_3) {
 			preferIf(s -> Stacks.named(s).drbd() == drbd, "the DRBD files are written for version " + (drbd.hasMesh() ? "9" : "8.4"));
