@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.clusterwright</groupId>
   <artifactId>org.clusterwright.parent</artifactId>
-  <version>1.2.0-SNAPSHOT</version>
+  <version>1.3.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <properties>
     <tycho.version>5.0.2</tycho.version>
@@ -29,6 +29,7 @@
     <module>bundles/org.clusterwright.formats</module>
     <module>bundles/org.clusterwright.remote</module>
     <module>bundles/org.clusterwright.core</module>
+    <module>bundles/org.clusterwright.evidence</module>
     <module>bundles/org.clusterwright.apply</module>
     <module>bundles/org.clusterwright.ui</module>
     <module>bundles/org.clusterwright.remote.ui</module>

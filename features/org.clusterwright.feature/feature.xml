@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<feature id="org.clusterwright.feature" label="Clusterwright" provider-name="The Clusterwright project" version="1.2.0.qualifier">
+<feature id="org.clusterwright.feature" label="Clusterwright" provider-name="The Clusterwright project" version="1.3.0.qualifier">
   <license url="https://www.eclipse.org/legal/epl-2.0/">Eclipse Public License 2.0</license>
   <plugin id="bcpg" version="0.0.0"/>
   <plugin id="bcprov" version="0.0.0"/>
@@ -11,6 +11,7 @@
   <plugin id="com.google.guava.failureaccess" version="0.0.0"/>
   <plugin id="com.google.inject" version="0.0.0"/>
   <plugin id="com.ibm.icu" version="0.0.0"/>
+  <plugin id="com.google.re2j" version="0.0.0"/>
   <plugin id="com.jcraft.jzlib" version="0.0.0"/>
   <plugin id="com.sun.jna" version="0.0.0"/>
   <plugin id="com.sun.jna.platform" version="0.0.0"/>
@@ -38,6 +39,7 @@
   <plugin id="org.clusterwright.formats" version="0.0.0"/>
   <plugin id="org.clusterwright.model" version="0.0.0"/>
   <plugin id="org.clusterwright.rcp" version="0.0.0"/>
+  <plugin id="org.clusterwright.evidence" version="0.0.0"/>
   <plugin id="org.clusterwright.apply" version="0.0.0"/>
   <plugin id="org.clusterwright.remote" version="0.0.0"/>
   <plugin id="org.clusterwright.remote.ui" version="0.0.0"/>

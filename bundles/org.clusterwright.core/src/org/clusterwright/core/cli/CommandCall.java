@@ -149,7 +149,7 @@ final class CommandCall implements Invocation, AutoCloseable {
 	@Override
 	public synchronized void print(String line) {
 		Output output = has("--json") ? streams.err() : streams.out();
-		output.line(VisibleText.of(line.replace("\t", "    ")));
+		output.line(VisibleText.of(pasted(line).replace("\t", "    ")));
 		output.flush();
 	}
 
@@ -165,7 +165,7 @@ final class CommandCall implements Invocation, AutoCloseable {
 
 	@Override
 	public void complain(String message) {
-		streams.complain(message);
+		streams.complain(pasted(message));
 	}
 
 	@Override
@@ -193,5 +193,9 @@ final class CommandCall implements Invocation, AutoCloseable {
 		if (signal != null) {
 			signal.close();
 		}
+	}
+
+	private String pasted(String text) {
+		return operands().isEmpty() ? text : new PastedCommands(operands().getFirst(), arguments).in(text);
 	}
 }

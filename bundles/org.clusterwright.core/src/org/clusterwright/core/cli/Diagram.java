@@ -102,6 +102,9 @@ final class Diagram implements Verb {
 		}
 		EffectiveCluster cluster = Stacks.effective(design.root().get());
 		DiagramOptions options = options(arguments, cluster);
+		if (kind.equals("constraints") && ConstraintScene.obstacle(cluster).isPresent()) {
+			throw new IOException(ConstraintScene.obstacle(cluster).get());
+		}
 		Scene scene = switch (kind) {
 			case "network" -> NetworkScene.of(cluster, options);
 			case "constraints" -> ConstraintScene.of(cluster, options);

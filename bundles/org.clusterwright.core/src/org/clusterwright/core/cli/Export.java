@@ -40,6 +40,7 @@ final class Export implements Verb {
 	private static final String WITH_SECRETS = "--with-secrets";
 	private static final String SIGN = "--sign";
 	private static final String SIGN_PASSPHRASE = "--sign-passphrase-file";
+	private static final String MANAGED_ONLY = "--managed-only";
 	private static final String JSON = "--json";
 
 	private final Supplier<ClusterLanguage> language;
@@ -56,7 +57,7 @@ final class Export implements Verb {
 	@Override
 	public String synopsis() {
 		return "FILE -o DIR [--node N]... [--format tar.gz|dir|rpm] [--packages DIR] [--with-secrets --secrets FILE] [--sign KEY] "
-				+ "[--since OLD] [--json]";
+				+ "[--since OLD] [--managed-only] [--json]";
 	}
 
 	@Override
@@ -80,6 +81,7 @@ final class Export implements Verb {
 				  --sign KEY             sign the bundles with an RSA key from gpg --export-secret-keys --armor (owned by you, mode 0600)
 				  --sign-passphrase-file FILE  like --passphrase-file, for the signing key
 				  --since OLD            add change.html and change.md: the steps from the design OLD to this one
+				  --managed-only         leave out what the design only describes, as apply does
 				  --json                 print problems, written archives and warnings as one JSON object
 				""";
 	}
@@ -87,7 +89,7 @@ final class Export implements Verb {
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
 		Arguments arguments = Arguments.parse(words, Set.of(Arguments.OUTPUT, NODE, FORMAT, PACKAGES, SECRETS, PASSPHRASE, SIGN, SIGN_PASSPHRASE,
-				EarlierDesign.OPTION), Set.of(WITH_SECRETS, JSON), Set.of(NODE));
+				EarlierDesign.OPTION), Set.of(WITH_SECRETS, MANAGED_ONLY, JSON), Set.of(NODE));
 		if (arguments.operands().size() != 1) {
 			throw new UsageException("specify one file");
 		}
@@ -124,7 +126,8 @@ final class Export implements Verb {
 		Map<String, Document> documents = change.map(c -> Map.of("change", c.document())).orElse(Map.of());
 		Optional<SecretSeal> seal = secrets.isEmpty() ? Optional.empty() : Optional.of(seal(secrets.get(), arguments, streams));
 		BundleRequest request = new BundleRequest(fileName(source), planned.design(), plan.get(), arguments.values(NODE), format, directory,
-				arguments.value(PACKAGES).map(Path::of), seal, time(planned, streams));
+				arguments.value(PACKAGES).map(Path::of), seal, time(planned, streams))
+				.withManagedOnly(arguments.has(MANAGED_ONLY));
 		Optional<BundleSigner> signer = signer(arguments, streams);
 		EarlierExport earlier = EarlierExport.of(request);
 		if (stale.stream().noneMatch(f -> f.code() == Code.VERSION_NOT_RAISED)) {
@@ -166,6 +169,12 @@ final class Export implements Verb {
 				for (BundleExport.Archive archive : archives) {
 					json.beginObject().name("name").value(archive.name()).name("bytes").value(archive.size()).name("sha256").value(archive.sha256()).endObject();
 				}
+				json.endArray().name("unmanaged").beginArray();
+				for (var part : written.map(BundleExport.Result.Written::unmanaged).orElse(Map.of()).entrySet()) {
+					json.beginObject().name("part").value(part.getKey().word());
+					FindingReport.texts(json, "paths", part.getValue());
+					json.endObject();
+				}
 				json.endArray();
 			});
 		} else {
@@ -184,7 +193,7 @@ final class Export implements Verb {
 			return Optional.empty();
 		}
 		SecretSource environment = SecretSource.environment(streams.environment());
-		return Optional.of(file.isEmpty() ? environment : SecretFile.read(Path.of(file.get()), streams::warn).or(environment));
+		return Optional.of(file.isEmpty() ? environment : SecretFile.read(file.get(), streams.in(), streams::warn).or(environment));
 	}
 
 	private static SecretSeal seal(SecretSource secrets, Arguments arguments, Streams streams) throws UsageException, IOException {

@@ -17,13 +17,9 @@ final class FailoverPrinter {
 	private FailoverPrinter() {
 	}
 
-	/** They end with an empty line. */
+	/** They end with an empty line. The reasons are told with their causes. */
 	static List<String> lines(FailoverOutlook outlook) {
 		List<String> lines = new ArrayList<>(List.of(outlook.headline()));
-		for (Reason reason : outlook.reasons()) {
-			lines.add("  " + reason.says());
-			Paragraph.lines(reason.look(), "    ").forEach(lines::add);
-		}
 		outlook.notes().forEach(note -> lines.add("  " + note));
 		lines.add("");
 		return lines;

@@ -1,20 +1,31 @@
 package org.clusterwright.core.cli;
 
-import com.google.gson.FormattingStyle;
-import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.text.WordList;
+
+import com.google.gson.FormattingStyle;
+import com.google.gson.stream.JsonWriter;
 
 /** The findings of a run, as lines for people or as one JSON object for machines. */
 final class FindingReport {
 	private record Entry(String file, Finding finding) {
 	}
+
+	/** One omission causes these for each node or NIC, so people get them once. JSON keeps each place. */
+	private static final Set<Code> ONE_CAUSE = Set.of(Code.NIC_WITHOUT_MAC, Code.NOT_FENCED,
+			Code.FENCE_BEYOND_TIMEOUT, Code.CLOUD_FENCE_TIMEOUT, Code.CLOUD_INSTANCE, Code.FENCE_PASSWORD_MISSING);
 
 	private final List<Entry> entries = new ArrayList<>();
 
@@ -42,10 +53,32 @@ final class FindingReport {
 	}
 
 	private static void print(Output out, List<Entry> shown) {
-		shown.forEach(entry -> out.line(line(entry)));
+		Map<Object, List<Entry>> causes = new LinkedHashMap<>();
+		shown.forEach(entry -> causes.computeIfAbsent(cause(entry), cause -> new ArrayList<>()).add(entry));
+		for (List<Entry> alike : causes.values()) {
+			alike.sort(Comparator.comparing(entry -> !isFencingOff(entry.finding())));
+			out.line(line(alike.getFirst()) + others(alike.subList(1, alike.size())));
+		}
 	}
 
-	/** What {@link #printAll} prints. */
+	private static Object cause(Entry entry) {
+		Finding finding = entry.finding();
+		Code code = isFencingOff(finding) ? Code.NOT_FENCED : finding.code();
+		return ONE_CAUSE.contains(code) ? List.of(entry.file(), code, finding.severity()) : new Object();
+	}
+
+	private static boolean isFencingOff(Finding finding) {
+		return finding.code() == Code.UNSAFE_PROPERTY && finding.args().getFirst()
+				.matches("(stonith|fencing)-enabled.*");
+	}
+
+	private static String others(List<Entry> alike) {
+		List<Integer> lines = alike.stream().map(entry -> entry.finding().place().line()).distinct().toList();
+		return alike.isEmpty() ? "" : " (and " + alike.size() + " more like it, in line"
+				+ (lines.size() > 1 ? "s " : " ") + WordList.of(lines) + ")";
+	}
+
+	/** One for each place. */
 	List<String> lines() {
 		return entries.stream().map(FindingReport::line).toList();
 	}

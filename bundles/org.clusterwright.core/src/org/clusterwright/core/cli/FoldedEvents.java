@@ -5,8 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+
 import org.clusterwright.core.logs.LogEvent;
 import org.clusterwright.core.logs.LogMoment;
+import org.clusterwright.core.logs.LogSecrets;
 
 /** A list of events in which what keeps happening takes one line, with its count and span. */
 final class FoldedEvents {
@@ -39,7 +41,7 @@ final class FoldedEvents {
 	}
 
 	private static String text(LogEvent event) {
-		return LogMoment.text(event.time()) + "  " + event.host() + "  " + event.text()
+		return LogMoment.text(event.time()) + "  " + event.host() + "  " + new LogSecrets().hide(event.text())
 				+ (event.seconds().isPresent() ? " (took " + event.seconds().getAsLong() + " s)" : "");
 	}
 

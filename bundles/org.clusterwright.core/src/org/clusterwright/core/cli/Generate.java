@@ -74,7 +74,8 @@ final class Generate implements Verb {
 				  --replace-edited also replace the files that you have edited; your versions go to DIR/.clusterwright-edited
 				  --base ROOT      also apply the patches to the files under ROOT and write the results
 				  --secrets FILE   read secrets from NAME=VALUE lines in FILE (owned by you, mode 0600). Any others are taken from the
-				                   environment (CLUSTERWRIGHT_SECRET_NAME), or left as @SECRET(NAME)@ with a warning
+				                   environment (CLUSTERWRIGHT_SECRET_NAME), or left as @SECRET(NAME)@ with a warning.
+				                   FILE may be a pipe, or - for standard input
 				  --for-comparison write only the configuration files, even if the design is unsafe to run, for comparison with the files it was
 				                   imported from (which also supply its secrets). Never install these files
 				  --json           print problems and written files as one JSON object
@@ -179,13 +180,14 @@ final class Generate implements Verb {
 	}
 
 	static void warnOfMisspelled(Optional<String> file, ParsedDesign design, Streams streams) throws IOException {
-		if (file.isPresent() && design.root().isPresent() && Files.isRegularFile(Path.of(file.get()))) {
+		if (file.isPresent() && design.root().isPresent() && !file.get().equals("-")
+				&& Files.isRegularFile(Path.of(file.get()))) {
 			SecretFile.read(Path.of(file.get())).misspelled(Secrets.usedIn(design.root().get()).keySet()).forEach(text -> streams.warn(file.get() + ": " + text));
 		}
 	}
 
 	private static SecretSource secrets(Optional<String> file, Streams streams) throws IOException {
 		SecretSource environment = SecretSource.environment(streams.environment());
-		return file.isEmpty() ? environment : SecretFile.read(Path.of(file.get()), streams::warn).or(environment);
+		return file.isEmpty() ? environment : SecretFile.read(file.get(), streams.in(), streams::warn).or(environment);
 	}
 }

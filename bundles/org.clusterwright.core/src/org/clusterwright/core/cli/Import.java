@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.files.OutputFile;
 import org.clusterwright.core.imports.AddressLogin;
 import org.clusterwright.core.imports.ConnectedCluster;
@@ -23,6 +24,7 @@ import org.clusterwright.core.live.SharedAnswers;
 import org.clusterwright.core.write.SecretFile;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.formats.imports.FoundFile;
+import org.clusterwright.model.catalog.Protection;
 import org.clusterwright.remote.HostLink;
 
 /** Creates a design from the files of an existing cluster. */
@@ -44,7 +46,7 @@ final class Import implements Verb {
 
 	@Override
 	public String synopsis() {
-		return "SOURCE... [-o FILE] [--secrets FILE] [--report] [--json]";
+		return "SOURCE... [-o FILE] [--secrets FILE] [--protect] [--report] [--json]";
 	}
 
 	@Override
@@ -63,6 +65,7 @@ final class Import implements Verb {
 				Anything the language cannot express is kept as raw text. Conflicts, and lines that the design would drop or add, are listed on standard error.
 				  -o FILE         write the design to FILE instead of standard output
 				  --secrets FILE  save the passwords in a new file with mode 0600, for generate --secrets; the design contains only their names
+				  --protect       write "protect yes": apply asks before it deletes a service or undoes another's change
 				  --report        show how each line was imported
 				  --json          print the report and the design's problems as one JSON object
 				""" + NodeLogin.HOST_DETAILS;
@@ -70,7 +73,8 @@ final class Import implements Verb {
 
 	@Override
 	public int run(List<String> words, Streams streams) throws UsageException, IOException {
-		Set<String> flags = Stream.concat(Stream.of(JSON, REPORT), NodeLogin.HOST_PLAIN.stream()).collect(Collectors.toSet());
+		Set<String> flags = Stream.concat(Stream.of(JSON, REPORT, Protection.OPTION), NodeLogin.HOST_PLAIN.stream())
+				.collect(Collectors.toSet());
 		Arguments arguments = Arguments.parse(words, Set.of(Arguments.OUTPUT, SECRETS, "-F", "--password-file"), flags);
 		if (arguments.operands().isEmpty()) {
 			throw new UsageException("specify what to import");
@@ -97,6 +101,7 @@ final class Import implements Verb {
 			printer.json();
 		} else {
 			printer.text(arguments.has(REPORT), secrets.isPresent());
+			streams.note(Protection.note(arguments.has(Protection.OPTION)));
 		}
 		return OK;
 	}
@@ -124,7 +129,7 @@ final class Import implements Verb {
 			found.addAll(files);
 		}
 		try {
-			return new DesignImport(language.get()).read(found, local);
+			return new DesignImport(language.get(), arguments.has(Protection.OPTION)).read(found, local);
 		} catch (ImportRefused e) {
 			throw new IOException(ImportPrinter.printable(e.getMessage()), e);
 		}

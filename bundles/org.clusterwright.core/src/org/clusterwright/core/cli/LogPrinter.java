@@ -1,7 +1,5 @@
 package org.clusterwright.core.cli;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
@@ -10,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+
 import org.clusterwright.core.incidents.Diagnosis;
 import org.clusterwright.core.incidents.Verdict;
 import org.clusterwright.core.logs.EventRule;
@@ -18,9 +17,13 @@ import org.clusterwright.core.logs.LogExtent;
 import org.clusterwright.core.logs.LogLine;
 import org.clusterwright.core.logs.LogMoment;
 import org.clusterwright.core.logs.LogReport;
+import org.clusterwright.core.logs.LogSecrets;
 import org.clusterwright.core.logs.LogStory;
 import org.clusterwright.core.logs.OtherProblems;
 import org.clusterwright.core.logs.VisibleText;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
 
 /** How lines of logs are shown. */
 sealed interface LogPrinter {
@@ -155,13 +158,13 @@ sealed interface LogPrinter {
 			object.addProperty("program", line.program());
 			event.ifPresent(e -> {
 				object.addProperty("event", e.rule().id());
-				object.addProperty("says", e.text());
+				object.addProperty("says", new LogSecrets().hide(e.text()));
 				e.about().ifPresent(a -> object.addProperty("about", (a.kind() + " " + a.name()).strip()));
 				e.seconds().ifPresent(s -> object.addProperty("seconds", s));
 				object.addProperty("means", e.rule().meaning());
 				object.addProperty("look", e.rule().look());
 			});
-			object.addProperty("text", line.text());
+			object.addProperty("text", event.isPresent() ? new LogSecrets().hide(line.text()) : line.text());
 			out.line(VisibleText.escaped(object.toString()));
 		}
 

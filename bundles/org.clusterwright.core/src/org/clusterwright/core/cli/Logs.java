@@ -14,21 +14,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
+
 import org.clusterwright.core.extension.DriftVerdict;
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.imports.ConnectedCluster;
 import org.clusterwright.core.imports.SshSource;
-import org.clusterwright.core.incidents.Configuration;
-import org.clusterwright.core.incidents.Diagnosis;
-import org.clusterwright.core.incidents.LogEvidence;
-import org.clusterwright.core.incidents.Verdicts;
+import org.clusterwright.core.incidents.Inquiry;
 import org.clusterwright.core.live.NodeLogs;
 import org.clusterwright.core.live.SharedAnswers;
-import org.clusterwright.core.logs.EventRules;
 import org.clusterwright.core.logs.LiveLogs;
 import org.clusterwright.core.logs.LogClocks;
 import org.clusterwright.core.logs.LogEvent;
@@ -44,6 +41,7 @@ import org.clusterwright.core.logs.MergedLogs;
 import org.clusterwright.core.logs.OtherProblems;
 import org.clusterwright.core.logs.Severity;
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.status.NodeWatches;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.remote.FollowedLog;
 import org.clusterwright.remote.HostLink;
@@ -121,21 +119,24 @@ final class Logs implements Verb {
 		LogFilter lines = LogFilter.ALL.ofHosts(arguments.values("--host")).matching(pattern(arguments.value("--grep")).orElse(null)).atLeast(severity(arguments.value("--severity")));
 		Map<String, HostLink> links = new LinkedHashMap<>();
 		List<RunningNodes> clusters = new ArrayList<>();
-		Optional<Configuration> designed = Optional.empty();
+		Inquiry inquiry = Inquiry.open();
+		Optional<StatusReading> reading = Optional.empty();
 		if (arguments.value("--design").isPresent()) {
-			designed = configuration(arguments.value("--design").get(), NodeLogin.read(arguments.value("--design").get(), arguments, language.get(), streams));
+			addDesign(inquiry, arguments.value("--design").get(), NodeLogin.read(arguments.value("--design").get(), arguments, language.get(), streams));
 		}
-		SharedAnswers answers = NodeLogin.answers(new LocalTerminal(streams), arguments);
+		LocalTerminal terminal = new LocalTerminal(streams);
+		SharedAnswers answers = NodeLogin.answers(terminal, arguments);
 		LogPrinter printer = LogPrinter.of(streams.out(), arguments.has("--events"), arguments.has("--json"),
 				arguments.has("--follow") || arguments.operands().contains(DesignInput.STANDARD_INPUT), detail(arguments, streams));
 		try (LogFiles sources = new LogFiles((name, failure) -> streams.complain(unread(name, failure)))) {
-			LogAttachments attachments = new LogAttachments(sources, language);
 			if (arguments.has("--events")) {
-				sources.keepTexts(attachments::wants);
+				sources.keepTexts(inquiry::wants);
 			}
 			for (String design : designs) {
 				clusters.add(RunningNodes.of(design, arguments, language, streams, answers, ConnectedCluster.Listener.NOBODY));
-				designed = designed.isPresent() || !arguments.has("--events") ? designed : configuration(design, clusters.getLast().design());
+				if (arguments.has("--events")) {
+					addDesign(inquiry, design, clusters.getLast().design());
+				}
 				for (Map.Entry<String, DriftVerdict.Node> node : clusters.getLast().nodes().entrySet()) {
 					if (LogFilter.isWanted(node.getKey(), arguments.values("--host"))) {
 						// Two clusters may have nodes of the same name.
@@ -150,15 +151,22 @@ final class Logs implements Verb {
 					add(operand, sources, arguments, streams);
 				}
 			}
-			Optional<Configuration> configuration = arguments.has("--events") ? designed.or(() -> configuration(sources, streams)) : Optional.empty();
+			if (arguments.has("--events")) {
+				inquiry.addFiles(sources, language).forEach(streams::warn);
+			}
+			if (arguments.has("--events") && clusters.size() == 1 && !arguments.has("--follow")
+					&& Stream.of("--until", "--around", "--host", "--save").allMatch(option -> arguments.value(option)
+							.isEmpty())) {
+				reading = Optional.of(new StatusReading(clusters.getFirst(), new NodeWatches(), arguments, terminal));
+			}
 			List<LogFile> files = new ArrayList<>(sources.files());
 			long now = LogMoment.of(Instant.now());
 			long last = files.stream().mapToLong(LogFile::last).max().orElse(now);
 			Optional<Long> around = moment("--around", arguments, last);
 			long since = moment("--since", arguments, last).or(() -> around.map(a -> a - BEFORE)).orElse(designs.isEmpty() || arguments.has("--follow") ? Long.MIN_VALUE : now - DAY);
 			LogFilter filter = lines.between(since, moment("--until", arguments, last).or(() -> around.map(a -> a + AFTER)).orElse(Long.MAX_VALUE));
-			Printing printing = new Printing(new SmallHeap(), filter, arguments.has("--events"), printer, new LogEvidence(EventRules.ours(), filter.until()), new ArrayList<>(), new TreeMap<>(), new OtherProblems(), configuration,
-					(diagnosis, unread) -> attachments.addTo(diagnosis, unread, streams));
+			inquiry.limitTo(filter.since(), filter.until());
+			Printing printing = new Printing(new SmallHeap(), filter, arguments.has("--events"), printer, inquiry, new ArrayList<>(), new TreeMap<>(), new OtherProblems());
 			if (arguments.has("--follow")) {
 				follow(links, arguments.value("--since").isPresent() ? ALL_LINES : LAST_LINES, printing, streams);
 			} else {
@@ -166,6 +174,9 @@ final class Logs implements Verb {
 				if (arguments.value("--save").isPresent()) {
 					save(Path.of(arguments.value("--save").get()), files, filter, streams);
 				} else {
+					if (reading.isPresent()) {
+						inquiry.addStatus(reading.get().first());
+					}
 					print(files, printing, streams);
 				}
 			}
@@ -174,6 +185,7 @@ final class Logs implements Verb {
 		} catch (UncheckedIOException e) {
 			throw e.getCause();
 		} finally {
+			reading.ifPresent(StatusReading::close);
 			clusters.forEach(RunningNodes::close);
 		}
 		return streams.errors().isEmpty() ? OK : FAILED;
@@ -183,7 +195,7 @@ final class Logs implements Verb {
 		int texts = sources.texts().size();
 		try {
 			if (sources.add(Path.of(operand)) == 0 && sources.texts().size() == texts && !isCibBesideLogs(operand, sources, arguments)) {
-				throw new IOException("no logs found in " + operand);
+				throw new IOException(sources.textsLeftOut().orElse("no logs found in " + operand));
 			}
 		} catch (IOException e) {
 			if (!arguments.has("--events") || arguments.operands().size() == 1) {
@@ -203,16 +215,9 @@ final class Logs implements Verb {
 		return arguments.operands().size() > 1 && sources.cib().filter(cib -> Path.of(cib.name()).equals(Path.of(operand))).isPresent();
 	}
 
-	private static Optional<Configuration> configuration(String name, NodeLogin.ReadDesign design) {
-		return Configuration.ofDesign(name, design.text(), design.cluster());
-	}
-
-	private static Optional<Configuration> configuration(LogFiles sources, Streams streams) {
-		Optional<Configuration> read = sources.cib().flatMap(cib -> Configuration.ofCib(cib.name(), cib.xml()));
-		if (sources.cib().isPresent() && read.isEmpty()) {
-			streams.warn(VisibleText.of(sources.cib().get().name()) + " is not a whole CIB, so the verdicts name no settings");
-		}
-		return read;
+	private static void addDesign(Inquiry inquiry, String name, NodeLogin.ReadDesign design) {
+		inquiry.addDesign(name, design.text(), design.cluster(), () -> design.language().validate(design.text())
+				.findings());
 	}
 
 	private static void complain(Streams streams, IOException failure) {
@@ -222,8 +227,7 @@ final class Logs implements Verb {
 	}
 
 	/** Which lines are printed, and how. */
-	private record Printing(SmallHeap heap, LogFilter filter, boolean events, LogPrinter printer, LogEvidence evidence, List<LogEvent> told, Map<String, LogExtent> read, OtherProblems others,
-			Optional<Configuration> configuration, BiFunction<Diagnosis, Map<String, Long>, Diagnosis> completion) {
+	private record Printing(SmallHeap heap, LogFilter filter, boolean events, LogPrinter printer, Inquiry evidence, List<LogEvent> told, Map<String, LogExtent> read, OtherProblems others) {
 		void print(LogLine line) {
 			heap.countLine();
 			// Before the filter: fencing may have begun in a line that is not wanted.
@@ -243,7 +247,7 @@ final class Logs implements Verb {
 		void end(Map<String, Long> unread) {
 			Map<String, Long> clocks = LogClocks.guess(told);
 			if (events) {
-				printer.answer(completion.apply(Verdicts.of(evidence, configuration, filter.since(), filter.until()), unread), others.groups());
+				printer.answer(evidence.judge(unread), others.groups());
 			}
 			printer.end(clocks, LogStories.of(told, clocks).stream().filter(s -> s.end() >= filter.since() && s.begin() <= filter.until()).toList(), read.values());
 		}
@@ -264,7 +268,7 @@ final class Logs implements Verb {
 
 	private static void save(Path archive, List<LogFile> files, LogFilter filter, Streams streams) throws IOException {
 		try (LogReport report = new LogReport(archive)) {
-			print(files, new Printing(new SmallHeap(), filter, false, new LogPrinter.Saved(report), new LogEvidence(EventRules.ours(), filter.until()), new ArrayList<>(), new TreeMap<>(), new OtherProblems(), Optional.empty(), (diagnosis, unread) -> diagnosis), streams);
+			print(files, new Printing(new SmallHeap(), filter, false, new LogPrinter.Saved(report), Inquiry.open(), new ArrayList<>(), new TreeMap<>(), new OtherProblems()), streams);
 			streams.note(archive + ": " + report.finish() + " lines");
 		}
 	}

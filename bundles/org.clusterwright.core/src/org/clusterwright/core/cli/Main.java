@@ -28,7 +28,7 @@ public final class Main {
 				new Validate(language), new Generate(language), new Export(language), new Import(language), new Format(language), new Show(language), new Diagram(language),
 				new WhatIfVerb(language),
 				new RunbookVerb(language), new MonitoringVerb(language),
-				new Migrate(() -> language.stack, language::asWritten), new Logs(language), new Status(language), new Ssh(language),
+				new Migrate(() -> language.stack, language::asWritten), new Logs(language), new Status(language), new Why(language), new Ssh(language),
 				new Console(language), new Practice(language),
 				new Prove(language, language::asWritten),
 				new Lsp(language), new Explain(), new Version());

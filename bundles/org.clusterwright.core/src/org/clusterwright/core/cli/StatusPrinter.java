@@ -1,25 +1,35 @@
 package org.clusterwright.core.cli;
 
-import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.extension.DriftVerdict;
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.status.AliasJson;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.ClusterStatus.Placed;
+import org.clusterwright.core.status.Concern;
 import org.clusterwright.core.status.FailoverOutlook.Reply;
 import org.clusterwright.core.status.Judgement;
 import org.clusterwright.core.status.NodeState;
+import org.clusterwright.core.status.StatusCause;
 import org.clusterwright.core.status.StatusTable;
 import org.clusterwright.core.status.StatusTable.Cell;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.stack.ServiceAlias;
+
+import com.google.gson.Gson;
+import com.google.gson.stream.JsonWriter;
 
 /** Shows the state of a cluster: whether it would survive a node's death, in one line how it is, then what is wrong, then each node beside the others. */
 final class StatusPrinter {
@@ -28,9 +38,11 @@ final class StatusPrinter {
 	private static final String CLEAR = "\033[H\033[2J";
 
 	private final Output out;
+	private final PastedCommands pasted;
 	private List<String> last = List.of();
 
-	StatusPrinter(Output out) {
+	StatusPrinter(Output out, PastedCommands pasted) {
+		this.pasted = pasted;
 		this.out = out;
 	}
 
@@ -49,7 +61,7 @@ final class StatusPrinter {
 		}
 	}
 
-	private static List<String> steady(ClusterStatus status, DriftVerdict drift) {
+	private List<String> steady(ClusterStatus status, DriftVerdict drift) {
 		return Stream.concat(FailoverPrinter.lines(status.failover()).stream(), body(status, drift, false).stream()).toList();
 	}
 
@@ -61,27 +73,29 @@ final class StatusPrinter {
 	}
 
 	/** @param load with the machines' load and uptime, which never stand still */
-	private static List<String> body(ClusterStatus status, DriftVerdict drift, boolean load) {
+	private List<String> body(ClusterStatus status, DriftVerdict drift, boolean load) {
 		List<String> lines = new ArrayList<>();
-		List<Judgement> judgements = judgements(status, drift);
-		for (int i = 0; i < judgements.size(); i++) {
-			Judgement judgement = judgements.get(i);
-			boolean again = i > 0 && judgements.get(i - 1).isLike(judgement);
-			if (!again) {
-				lines.add("");
-			}
-			lines.add("%-8s %s".formatted(again ? "" : judgement.severity() == Severity.ERROR ? "ERROR" : judgement.severity().label(), judgement.says()));
-			if (i + 1 == judgements.size() || !judgements.get(i + 1).isLike(judgement)) {
-				Paragraph.lines(judgement.means() + " " + judgement.look(), INDENT).forEach(lines::add);
-			}
+		List<StatusCause> causes = new ArrayList<>(status.causes(drift.judgements(), drift.cures()));
+		// A change by hand that does harm is one problem, so beside another, the line about drift names it.
+		Optional<StatusCause> difference = causes.stream().filter(cause -> cause.code().equals(Concern.DRIFT.id())
+				&& causes.stream().anyMatch(other -> other != cause && other.severity() != Severity.INFO)).findFirst();
+		difference.ifPresent(causes::remove);
+		for (StatusCause cause : causes) {
+			lines.add("");
+			lines.add("%-8s %s".formatted(cause.severity() == Severity.ERROR ? "ERROR" : cause.severity().label(),
+					cause.says()));
+			cause.firstEffects().forEach(effect -> lines.add(INDENT + "- " + effect));
+			lines.addAll(Paragraph.lines(pasted.in(cause.means() + " " + cause.look()).strip(), INDENT));
+			cause.command().ifPresent(command -> lines.add(INDENT + "  " + pasted.in(command)));
 		}
-		if (judgements.isEmpty() && status.isCertain() && status.failover().reply() != Reply.NO) {
+		if (causes.isEmpty() && status.isCertain() && status.failover().reply() != Reply.NO) {
 			lines.add(!status.hasDesign() ? "No problem was found." : drift.state() == DriftVerdict.State.NONE ? "Everything matches the design."
 					: "No problem was found, but not everything was compared with the design.");
 		}
 		if (status.hasDesign()) {
-			lines.addAll(judgements.isEmpty() ? List.of() : List.of(""));
+			lines.addAll(causes.isEmpty() ? List.of() : List.of(""));
 			lines.add("Drift: " + VisibleText.of(drift.summary()));
+			difference.ifPresent(cause -> lines.add("  " + cause.says() + "; see \"clusterwright drift\"."));
 		}
 		lines.add("");
 		lines.addAll(table(StatusTable.of(status), load));
@@ -123,7 +137,7 @@ final class StatusPrinter {
 	}
 
 	/** The same for machines. */
-	static void json(ClusterStatus status, DriftVerdict drift, JsonWriter json) throws IOException {
+	void json(ClusterStatus status, DriftVerdict drift, JsonWriter json) throws IOException {
 		json.name("cluster").value(status.design().name()).name("place").value(status.isPractice() ? "practice" : "site").name("time").value(status.time().toString()).name("summary").value(status.summary());
 		FailoverPrinter.json(status, json);
 		json.name("nodes").beginArray();
@@ -140,7 +154,11 @@ final class StatusPrinter {
 			FindingReport.texts(json, "nodes", placed.nodes());
 			json.endObject();
 		}
-		json.endArray().name("judgements").beginArray();
+		if (status.hasDesign()) {
+			partsOfClones(status, json);
+		}
+		new Gson().toJson(AliasJson.of(status.design().aliases()), json.endArray().name("aliases"));
+		json.name("judgements").beginArray();
 		for (Judgement judgement : judgements(status, drift)) {
 			json.beginObject().name("severity").value(judgement.severity().label()).name("code").value(judgement.concern().id()).name("about").value(judgement.name());
 			Optional<String> node = judgement.node();
@@ -151,7 +169,37 @@ final class StatusPrinter {
 			FailoverPrinter.actions(judgement.actions(), json);
 			json.endObject();
 		}
+		json.endArray().name("causes").beginArray();
+		for (StatusCause cause : status.causes(drift.judgements(), drift.cures())) {
+			json.beginObject().name("severity").value(cause.severity().label()).name("code").value(cause.code())
+					.name("about").value(cause.about()).name("says").value(cause.says()).name("means")
+					.value(cause.means());
+			FindingReport.texts(json, "effects", cause.effects());
+			json.name("look").value(pasted.in(cause.look())).name("command").value(cause.command().map(pasted::in)
+					.orElse(null)).endObject();
+		}
 		json.endArray().name("drift").beginObject().name("state").value(drift.state().name().toLowerCase(Locale.ROOT))
 				.name("summary").value(drift.summary()).endObject();
+	}
+
+	/** Scripts of release 1.1.0 look for a clone by the names of its primitives and of its instances. */
+	private static void partsOfClones(ClusterStatus status, JsonWriter json) throws IOException {
+		Map<String, List<ServiceAlias>> aliases = status.design().aliases().stream()
+				.collect(Collectors.groupingBy(ServiceAlias::id));
+		for (Placed clone : status.services()) {
+			Map<String, List<String>> parts = new LinkedHashMap<>();
+			// Its other primitives are listed anyway.
+			clone.planned().filter(planned -> !planned.cloned().isEmpty()).flatMap(planned -> clone.state())
+					.ifPresent(primitive -> parts.put(primitive.name(), clone.nodes()));
+			aliases.getOrDefault(clone.name(), List.of()).forEach(alias -> alias.node().ifPresent(node -> parts
+					.put(alias.name(), Stream.of(node).filter(clone.nodes()::contains).toList())));
+			for (Map.Entry<String, List<String>> part : parts.entrySet()) {
+				boolean isMissing = part.getValue().isEmpty() && !clone.nodes().isEmpty();
+				json.beginObject().name("name").value(part.getKey()).name("partOf").value(clone.name()).name("state")
+						.value(isMissing ? "stopped" : clone.state().map(state -> state.word()).orElse("unknown"));
+				FindingReport.texts(json, "nodes", part.getValue());
+				json.endObject();
+			}
+		}
 	}
 }

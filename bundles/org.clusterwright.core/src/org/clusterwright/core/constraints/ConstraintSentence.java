@@ -45,8 +45,13 @@ record ConstraintSentence(ConstraintDraft draft) {
 	private String location() {
 		return !draft.hasRules() ? wish(draft.head, draft.head.get("node")) : draft.rules.stream()
 				.map(rule -> rule.isOpaque() ? "follows the rule " + rule.get("id-ref") + rule.get("id")
-						: wish(rule, "nodes where " + rule.get(DraftPart.CONDITION)) + others(rule, "role"))
+						: wish(rule, "nodes where " + rule.get(DraftPart.CONDITION))
+								+ (isNeverPromoted(rule) ? "" : others(rule, "role")))
 				.collect(Collectors.joining("; "));
+	}
+
+	private static boolean isNeverPromoted(DraftPart rule) {
+		return rule.get("role").matches("Promoted|Master") && Scores.parse(rule.get("score")) == -Scores.INFINITY;
 	}
 
 	private boolean isExclusive() {
@@ -59,7 +64,7 @@ record ConstraintSentence(ConstraintDraft draft) {
 		}
 		int score = Scores.parse(part.get("score"));
 		if (score == -Scores.INFINITY) {
-			return "never runs on " + nodes;
+			return (part != draft.head && isNeverPromoted(part) ? "is never promoted on " : "never runs on ") + nodes;
 		}
 		return (score < 0 ? "avoids " : isExclusive() ? "runs only on " : score == 0 ? "may run on " : "prefers ")
 				+ nodes + (score == 0 ? "" : " (" + part.get("score") + ")");

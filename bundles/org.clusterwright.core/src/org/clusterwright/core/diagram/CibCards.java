@@ -83,8 +83,11 @@ final class CibCards {
 		Map<CibResource, List<CibResource>> needs = new HashMap<>();
 		tops.forEach(top -> needs.put(top, new ArrayList<>()));
 		Set<CibResource> ordered = new HashSet<>();
+		Set<List<CibResource>> starts = orderings.stream().filter(order -> !isDown(order))
+				.map(order -> List.of(order.first().top(), order.then().top())).collect(Collectors.toSet());
 		for (Ordering order : orderings) {
-			boolean down = order.firstAction().matches("stop|demote") && order.thenAction().matches("stop|demote");
+			// A database is often both promoted and demoted ahead of its address.
+			boolean down = isDown(order) && !starts.contains(List.of(order.first().top(), order.then().top()));
 			needs.get((down ? order.first() : order.then()).top()).add((down ? order.then() : order.first()).top());
 			ordered.addAll(List.of(order.first().top(), order.then().top()));
 		}
@@ -98,6 +101,10 @@ final class CibCards {
 			needs.get(against ? primary : dependent).add(against ? dependent : primary);
 		}
 		return CardOrder.of(tops, needs::get);
+	}
+
+	private static boolean isDown(Ordering order) {
+		return order.firstAction().matches("stop|demote") && order.thenAction().matches("stop|demote");
 	}
 
 	private void rows(ConstraintCard card, CibResource resource, boolean followsPrevious) {
@@ -146,8 +153,11 @@ final class CibCards {
 				+ (optional ? " prefers to run " : " must run ") + (apart ? "away from " : "with ")
 				+ role(colocation.primaryRole()) + colocation.primary() + score
 				+ colocation.constraint().value("node-attribute").map(name -> ", by " + name).orElse("");
-		connect(colocation.primary(), colocation.dependent(), (own + (apart ? "away from " : "with ") + other).strip()
-				+ score, tag(apart ? Kind.SEPARATION : Kind.COLOCATION, optional, colocation.constraint(), sentence));
+		// Against the arrow, "with" would say that the wrong one depends on the other.
+		String link = forward ? apart ? "away from " : "with " : apart ? "keeps away " : "is followed by ";
+		connect(colocation.primary(), colocation.dependent(),
+				(own + link + other + (forward ? "" : colocation.dependent())).strip() + score,
+				tag(apart ? Kind.SEPARATION : Kind.COLOCATION, optional, colocation.constraint(), sentence));
 	}
 
 	private static String role(Role role) {
@@ -185,10 +195,16 @@ final class CibCards {
 		String member = resource.parent().isPresent() ? resource.id() + " " : "";
 		for (List<Location> alike : tags.values()) {
 			Location first = alike.getFirst();
+			if (!first.rules().isEmpty()) {
+				first.rules().stream().map(rule -> describe(first, rule)).forEach(text -> rows.get(resource)
+						.card().locations.add(tag(Kind.LOCATION, false, first.constraint(), resource + ": " + text)
+								.apply(member + text)));
+				continue;
+			}
 			String text = alike.size() == 1 ? describe(first)
 					: wish(first) + first.node().orElse("") + " and " + (alike.size() - 1) + " more";
 			rows.get(resource).card().locations.add(ConstraintCard.tag(Kind.LOCATION, member + text,
-					first.rules().isEmpty() && !isExclusive(first) && Math.abs(first.score()) < Scores.INFINITY,
+					!isExclusive(first) && Math.abs(first.score()) < Scores.INFINITY,
 					first.constraint().origin().element(), alike.stream()
 							.map(each -> ConstraintBoxes.tip(resource + ": " + describe(each), each.constraint()))
 							.toList()));
@@ -196,18 +212,20 @@ final class CibCards {
 	}
 
 	private static String describe(Location location) {
-		if (location.rules().isEmpty()) {
-			return wish(location) + location.node().orElse("") + (location.score() == Scores.INFINITY ? " (INFINITY)"
-					: location.score() == -Scores.INFINITY || location.score() == 0 ? ""
-							: " (" + location.score() + ")");
-		}
-		return location.rules().stream().map(rule -> {
-			int score = Scores.parse(rule.value("score").orElse(""));
-			return role(rule.value("role").map(Role::of).orElse(location.role()))
-					+ rule.value("score-attribute").map(name -> "by " + name).orElse(score == -Scores.INFINITY ? "never"
-							: score < 0 ? "avoids" : isExclusive(location) ? "only"
-							: score == 0 ? "allowed" : "prefers") + " if " + condition(rule);
-		}).collect(Collectors.joining("; "));
+		return wish(location) + location.node().orElse("") + score(location.score());
+	}
+
+	private static String describe(Location location, ConfigElement rule) {
+		int score = Scores.parse(rule.value("score").orElse(""));
+		return role(rule.value("role").map(Role::of).orElse(location.role()))
+				+ rule.value("score-attribute").map(name -> "by " + name).orElse(score == -Scores.INFINITY ? "never"
+						: score < 0 ? "avoids" : isExclusive(location) ? "only" : score == 0 ? "allowed" : "prefers")
+				+ " if " + condition(rule) + score(score);
+	}
+
+	private static String score(int score) {
+		return score == Scores.INFINITY ? " (INFINITY)" : score == -Scores.INFINITY || score == 0 ? ""
+				: " (" + score + ")";
 	}
 
 	private static String wish(Location location) {

@@ -24,6 +24,7 @@ import org.clusterwright.model.stack.Stacks;
  * start order of the services.
  */
 public final class ConstraintScene {
+	private static final int MOST_PAIRS = 20_000;
 	private static final int GAP = 32;
 	private static final int HEADING = 24;
 	/** Up to this height, blocks stay below each other. */
@@ -46,17 +47,26 @@ public final class ConstraintScene {
 	private ConstraintScene() {
 	}
 
+	/** Why there is no diagram. Sets are drawn pair by pair. */
+	public static Optional<String> obstacle(EffectiveCluster cluster) {
+		return Stacks.resources(cluster).map(graph -> graph.orderings().size() + graph.colocations().size())
+				.filter(pairs -> pairs > MOST_PAIRS).map(pairs -> "The constraints tie " + pairs
+						+ " pairs of resources, and a diagram shows at most " + MOST_PAIRS);
+	}
+
 	public static Scene of(EffectiveCluster cluster, DiagramOptions options) {
+		Optional<String> obstacle = obstacle(cluster);
 		Optional<ResourceGraph> cib = Stacks.resources(cluster);
 		List<EffectiveNode> shown = options.nodes(cluster);
 		Set<String> hidden = cluster.nodes().stream().filter(node -> !shown.contains(node))
 				.map(node -> node.uname().value()).collect(Collectors.toSet());
-		List<ConstraintCard> cards = cib.map(graph -> CibCards.of(graph, options, hidden))
+		List<ConstraintCard> cards = obstacle.isPresent() ? List.of() : cib
+				.map(graph -> CibCards.of(graph, options, hidden))
 				.orElseGet(() -> ServiceCards.of(cluster, options));
 		ConstraintScene scene = new ConstraintScene();
 		scene.arrange(cards);
 		if (cards.isEmpty()) {
-			scene.note(List.of("No resources"));
+			scene.note(List.of(obstacle.orElse("No resources")));
 		} else if (options.shows(Layer.NOTES)) {
 			scene.note(cib.isPresent() ? KEY : SERVICES_KEY);
 		}

@@ -23,6 +23,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.failure.SinglePoints;
+import org.clusterwright.model.failure.Wiring;
 import org.eclipse.emf.ecore.EObject;
 
 /** What the network diagram shows, before anything has a place. */
@@ -55,7 +56,7 @@ final class NetworkParts {
 		nodes = options.nodes(cluster).stream().map(node -> new NodeParts(cluster, node, points, options)).toList();
 		List<FloatingAddress> floating = FloatingAddress.all(cluster);
 		List<Switch> switches = Statements.all(cluster.design(), Switch.class);
-		List<Pdu> pdus = options.shows(Layer.POWER) ? Statements.all(cluster.design(), Pdu.class) : List.of();
+		List<Pdu> pdus = options.shows(Layer.POWER) ? Wiring.of(cluster).pdus() : List.of();
 		switches.forEach(s -> addBar(Kind.SWITCH, s, withAddress(s.getName(), s.getAddress()), List.of("switch")));
 		Set<EObject> reached = nodes.stream().flatMap(NodeParts::nicCables).map(Cable::bar).collect(Collectors.toSet());
 		cluster.networks().all().stream().filter(network -> switches.isEmpty() || reached.contains(network.design()))
@@ -156,7 +157,7 @@ final class NetworkParts {
 			List<String> methods = paths.of(node);
 			List<Labeled> row = new ArrayList<>(List.of(Labeled.note(node.name().value(), node.design(), Mark.NONE)));
 			for (int i = 0; i < methods.size(); i++) {
-				row.add(Labeled.note(methods.get(i), cluster.fencing().methods(node).get(i).design(), Mark.NONE));
+				row.add(Labeled.note(methods.get(i), cluster.fencing().allMethods(node).get(i).design(), Mark.NONE));
 			}
 			if (methods.isEmpty()) {
 				row.add(Labeled.note("no fence method", node.design(), Mark.SINGLE_POINT));

@@ -21,8 +21,8 @@ import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.NetworkOwner;
-import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.failure.SinglePoints;
+import org.clusterwright.model.failure.Wiring;
 import org.clusterwright.model.values.Address;
 import org.eclipse.emf.ecore.EObject;
 
@@ -82,7 +82,7 @@ final class NodeParts {
 				.filter(n -> nics.stream().noneMatch(nic -> nic.networks().contains(n))).forEach(this::addExternal);
 		if (options.shows(Layer.POWER)) {
 			cluster.hardware().bmc(node).ifPresent(this::addBmc);
-			Statements.all(node.design(), Psu.class).forEach(this::addSupply);
+			Wiring.of(cluster).feeds(node).forEach(this::addSupply);
 		}
 	}
 

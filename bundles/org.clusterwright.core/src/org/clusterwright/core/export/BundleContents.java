@@ -25,6 +25,7 @@ import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.ParallelTask;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.catalog.ManagedPart;
+import org.clusterwright.model.cib.ParameterDigests;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Packaging;
@@ -60,7 +61,7 @@ final class BundleContents {
 		cluster = Stacks.effective(request.design().root().orElseThrow());
 		gates = new InstallGuards(cluster);
 		sources = new FileSources(request.design());
-		needed = cluster.manages(ManagedPart.PACKAGES) ? cluster.packages() : List.of();
+		needed = !request.managedOnly() || cluster.manages(ManagedPart.PACKAGES) ? cluster.packages() : List.of();
 		Packaging packaging = cluster.stack().packaging();
 		List<PackageFiles.Found> found = request.packages().isPresent() ? PackageFiles.in(request.packages().get(), packaging.format()) : List.of();
 		packages = found.stream().filter(p -> p.facts().unfit(packaging.release()).isEmpty()).toList();
@@ -72,7 +73,7 @@ final class BundleContents {
 			document("runbook", Manuals.runbook(cluster, request.plan(), Optional.of(request.format())));
 			documents.addAll(others.result());
 			int mode = request.holdsPasswords() ? PRIVATE : FILE;
-			documents.add(BundleEntry.of(designName(), mode, LineEnds.plain(request.design().text())));
+			documents.add(BundleEntry.of(designName(), mode, LineEnds.plain(ParameterDigests.blanked(cluster.design(), request.design().text()))));
 		}
 		documents.add(BundleEntry.of("packages.txt", FILE, packageList()));
 		for (String script : BundleScripts.NAMES) {
@@ -92,7 +93,7 @@ final class BundleContents {
 		entries.addAll(scripts);
 		packages.forEach(p -> entries.add(p.entry()));
 		Set<String> secrets = new TreeSet<>();
-		List<NativeFile> files = ManagedFiles.in(tree, cluster);
+		List<NativeFile> files = request.managedOnly() ? ManagedFiles.in(tree, cluster) : tree.files();
 		// Including those that a step fills in: they are piped to it from secrets.gpg.
 		files.forEach(f -> secrets.addAll(Secrets.namesIn(f.content().text())));
 		Manifest manifest = new Manifest(gates, sources);

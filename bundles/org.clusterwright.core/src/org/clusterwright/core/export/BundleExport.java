@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.bundle.Bundle;
 import org.clusterwright.core.bundle.BundleEntry;
 import org.clusterwright.core.bundle.BundleFormat;
@@ -26,6 +27,7 @@ import org.clusterwright.core.document.Document;
 import org.clusterwright.core.files.DirectoryExchange;
 import org.clusterwright.core.files.OutputLock;
 import org.clusterwright.core.files.TreeScan;
+import org.clusterwright.core.plan.ManagedFiles;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.write.FlushedDirectory;
@@ -45,6 +47,7 @@ public final class BundleExport {
 	private final String cluster;
 	private final IProgressMonitor monitor;
 	private final DeflatedFiles deflated = new DeflatedFiles();
+	private Map<ManagedPart, List<String>> described;
 
 	private BundleExport(BundleRequest request, String cluster, IProgressMonitor monitor) {
 		this.request = request;
@@ -58,7 +61,12 @@ public final class BundleExport {
 
 	public sealed interface Result {
 		/** {@code warnings} are what the user should know of the bundles, in sentences without a full stop. */
-		record Written(Path directory, List<Archive> archives, List<String> warnings) implements Result {
+		record Written(Path directory, List<Archive> archives, List<String> warnings,
+				Map<ManagedPart, List<String>> unmanaged) implements Result {
+			public Written(Path directory, List<Archive> archives, List<String> warnings) {
+				this(directory, archives, warnings, Map.of());
+			}
+
 			public Written {
 				Objects.requireNonNull(directory);
 				archives = List.copyOf(archives);
@@ -92,9 +100,6 @@ public final class BundleExport {
 			return new Result.Refused(incomplete.get());
 		}
 		Stack stack = Stacks.of(request.design().root().get());
-		if (request.format() == BundleFormat.RPM && !stack.name().hasSystem()) {
-			return new Result.Refused("No RPM can be made, because " + ClusterVersions.NO_SYSTEM + "; export tar.gz archives or directories instead");
-		}
 		if (request.format() == BundleFormat.RPM && stack.packaging().format() != Packaging.Format.RPM) {
 			return new Result.Refused(stack.programs().system() + " does not use RPM packages; export tar.gz archives or directories instead");
 		}
@@ -108,10 +113,10 @@ public final class BundleExport {
 				+ ". Enter it, or give the NIC its predictable name, such as eno1.");
 	}
 
-	/** The bundle of each node of the plan, with its files and scripts but without documents. Nothing is written. */
+	/** The bundle of each node of the plan, with its managed files and scripts but no documents. Nothing is written. */
 	public static List<Bundle> installers(ParsedDesign design, Plan plan) throws IOException {
 		BundleContents contents = new BundleContents(new BundleRequest("", design, plan, List.of(), BundleFormat.TAR_GZ,
-				Path.of(""), Optional.empty(), Optional.empty(), 0), false);
+				Path.of(""), Optional.empty(), Optional.empty(), 0).withManagedOnly(true), false);
 		List<Bundle> bundles = new ArrayList<>();
 		for (NodeTree tree : plan.trees()) {
 			bundles.add(contents.of(tree));
@@ -132,6 +137,7 @@ public final class BundleExport {
 		monitor.beginTask(request.directory().toString(), 2 * trees.size() + 2);
 		List<Bundle> bundles = new ArrayList<>();
 		BundleContents contents = new BundleContents(request);
+		described = ManagedFiles.describedIn(trees, contents.cluster());
 		documents.forEach(contents::document);
 		List<BundleEntry> common = request.format() == BundleFormat.TAR_GZ ? contents.common() : List.of();
 		Thread.ofPlatform().daemon().name("export").start(() -> {
@@ -254,7 +260,7 @@ public final class BundleExport {
 			FlushedDirectory.checkCancelled(monitor);
 			staged.commit(before);
 		}
-		return new Result.Written(directory, archives, warnings);
+		return new Result.Written(directory, archives, warnings, described);
 	}
 
 	/** Without the hidden directory that the user never sees. */
@@ -296,11 +302,15 @@ public final class BundleExport {
 			warnings.add("the exported files still list " + String.join(", ", absent) + ". The cluster counts the votes of absent nodes and tries to fence them before it starts any service."
 					+ " To go live without them, remove them from the design for now; see \"Add a node\" in the runbook");
 		}
-		List<String> unmanaged = contents.cluster().unmanaged().stream().map(ManagedPart::word).toList();
+		List<String> unmanaged = described.keySet().stream().map(ManagedPart::word).toList();
 		if (!unmanaged.isEmpty()) {
-			warnings.add("the bundles leave out what the design does not manage: " + String.join(", ", unmanaged)
-					+ (contents.cluster().stack().name().hasSystem() ? ". To build a cluster from them, delete the line 'manages'"
-							: ". They cannot build a cluster, because " + ClusterVersions.NO_SYSTEM));
+			warnings.add("the bundles " + (request.managedOnly() ? "leave out" : "also install")
+					+ " what the design does not manage: " + String.join(", ", unmanaged) + (request.managedOnly() ? ""
+							: ". For nodes that already run, export only the managed part (--managed-only)"));
+		}
+		if (!contents.cluster().stack().name().hasSystem()) {
+			warnings.add("the bundles cannot build a cluster, because " + ClusterVersions.NO_SYSTEM
+					+ ". For packages, network and storage too, import again with --stack el9 or another stack");
 		}
 		request.literalPasswords().map(f -> f.place().line()).distinct()
 				.forEach(l -> warnings.add("line " + l + " of the design has a plain-text password, which ends up in the bundles; use a secret instead"));

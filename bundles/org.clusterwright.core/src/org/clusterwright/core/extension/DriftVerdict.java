@@ -1,6 +1,8 @@
 package org.clusterwright.core.extension;
 
 import java.util.List;
+import java.util.Map;
+
 import org.clusterwright.core.status.Judgement;
 import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.SshHost;
@@ -10,8 +12,10 @@ import org.clusterwright.remote.SshHost;
  *
  * @param summary    a few words
  * @param judgements to be listed with those of the status
+ * @param cures      for the judgement of a hold, the words of the action that ends it
  */
-public record DriftVerdict(State state, String summary, List<Judgement> judgements) {
+public record DriftVerdict(State state, String summary, List<Judgement> judgements, Map<Judgement,
+		List<String>> cures) {
 	public enum State {
 		/** Everything was checked, and agrees with the design. */
 		NONE,
@@ -30,6 +34,6 @@ public record DriftVerdict(State state, String summary, List<Judgement> judgemen
 	}
 
 	public static DriftVerdict notChecked(String why) {
-		return new DriftVerdict(State.UNCHECKED, "not checked (" + why + ")", List.of());
+		return new DriftVerdict(State.UNCHECKED, "not checked (" + why + ")", List.of(), Map.of());
 	}
 }

@@ -66,6 +66,14 @@ public final class FenceFacts {
 		return node instanceof Node n ? org.clusterwright.model.effective.Statements.all(n, FenceMethod.class).stream().map(m -> String.valueOf(m.getName())).collect(Collectors.joining(", then ")) : "";
 	}
 
+	/** The same with the fence devices that are written as resources, and the watchdog. */
+	public static String order(EffectiveCluster cluster, EObject design) {
+		return design instanceof Node node ? cluster.node(node).stream()
+				.flatMap(known -> cluster.fencing().allMethods(known).stream()).map(method -> method.name().value())
+				.reduce((first, then) -> first + ", then " + then)
+				.orElseGet(() -> cluster.failover().watchdog().map(wait -> "its watchdog").orElse("")) : "";
+	}
+
 	/** The method that an element is, or is a call of. */
 	public static Optional<EffectiveFenceMethod> method(EffectiveCluster cluster, EffectiveNode node, EObject element) {
 		EObject method = element instanceof FenceCall ? element.eContainer() : element;

@@ -22,7 +22,7 @@ public final class FencePaths {
 
 	public List<String> of(EffectiveNode node) {
 		List<String> paths = new ArrayList<>();
-		for (EffectiveFenceMethod method : cluster.fencing().methods(node)) {
+		for (EffectiveFenceMethod method : cluster.fencing().allMethods(node)) {
 			// What is switched off and on again is told once.
 			Map<String, String> calls = new LinkedHashMap<>();
 			for (EffectiveFenceCall call : method.calls()) {

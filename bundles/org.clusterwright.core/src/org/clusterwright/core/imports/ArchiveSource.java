@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 import org.apache.commons.compress.MemoryLimitException;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -76,7 +77,21 @@ final class ArchiveSource {
 		}
 	}
 
-	private static InputStream decompressed(InputStream in) throws IOException {
+	/** The content of a CIB that is only compressed, as Pacemaker keeps its scheduler's inputs. */
+	static Optional<byte[]> compressedCib(Path file, SourceTree tree) {
+		try (InputStream packed = new BufferedInputStream(Files.newInputStream(file));
+				InputStream in = new BufferedInputStream(decompressed(packed))) {
+			in.mark(512);
+			byte[] start = in.readNBytes(512);
+			in.reset();
+			return !isArchive(start) && LargeCib.isCib(start) ? Optional.of(tree.read(in)) : Optional.empty();
+		} catch (IOException | IllegalArgumentException e) {
+			// Reading it as an archive says what is wrong.
+			return Optional.empty();
+		}
+	}
+
+	static InputStream decompressed(InputStream in) throws IOException {
 		in.mark(16);
 		boolean compressed = isArchive(in.readNBytes(16));
 		in.reset();

@@ -65,8 +65,19 @@ public final class DesignImport {
 
 	private final ClusterLanguage language;
 	private final ClusterEditor editor;
+	private final Optional<Boolean> protection;
 
+	/** Its designs are protected if they have resources. */
 	public DesignImport(ClusterLanguage language) {
+		this(language, Optional.empty());
+	}
+
+	public DesignImport(ClusterLanguage language, boolean protects) {
+		this(language, Optional.of(protects));
+	}
+
+	private DesignImport(ClusterLanguage language, Optional<Boolean> protection) {
+		this.protection = protection;
 		this.language = language;
 		editor = new ClusterEditor(language);
 	}
@@ -96,7 +107,9 @@ public final class DesignImport {
 		});
 		notes.replaceAll(texts::retold);
 		notes.replaceAll(filled.translated()::atSource);
-		notes.addAll(filled.translated().notes(imported, filled.leased()));
+		if (cluster.stack().name().hasSystem()) {
+			notes.addAll(filled.translated().notes(imported, filled.leased()));
+		}
 		imported.forEach(file -> notes.addAll(notes(file, draft.notes())));
 		imported.forEach(file -> notes.addAll(controlCharacters(file)));
 		Truncation.dropConsequences(notes);
@@ -116,7 +129,7 @@ public final class DesignImport {
 	/** @param secrets gets the values of the design's secrets */
 	private ParsedDesign written(Filled filled, Map<String, String> secrets, List<String> sources) {
 		DesignDraft draft = filled.draft();
-		MissingParts.mark(draft, filled.read().keySet(), filled.texts().isPartial());
+		MissingParts.mark(draft, filled.read().keySet(), filled.texts().isPartial(), protection);
 		ImportedScope.mark(draft, filled.read().keySet());
 		secrets.putAll(draft.secrets());
 		secrets.keySet().retainAll(Secrets.usedIn(draft.design()).keySet());

@@ -1,5 +1,6 @@
 package org.clusterwright.core.imports;
 
+import java.io.BufferedInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.stacks.NativeFormats;
 
@@ -57,6 +59,8 @@ public final class ImportSources {
 		try (InputStream in = Files.newInputStream(source)) {
 			content = tree.read(in);
 		}
+		content = ArchiveSource.isArchive(content) ? ArchiveSource.compressedCib(source, tree).orElse(content)
+				: content;
 		if (ArchiveSource.isArchive(content)) {
 			ArchiveSource.read(source, "", tree);
 			return tree.files();
@@ -72,6 +76,23 @@ public final class ImportSources {
 			throw new IOException(name + (content.length == 0 ? " is empty" : " is an archive; name its file instead"));
 		}
 		return single(name, "/" + name, node, content, tree);
+	}
+
+	/** The XML of a saved CIB with its status, compressed or not, without what a terminal has put around it. */
+	public static String cib(String name, InputStream in) throws IOException {
+		byte[] content;
+		try {
+			content = ArchiveSource.decompressed(new BufferedInputStream(in)).readNBytes(2 * LargeCib.MAX_BYTES + 1);
+		} catch (IOException | IllegalArgumentException e) {
+			throw new IOException(name + " cannot be read or unpacked: " + e.getMessage(), e);
+		}
+		if (content.length > 2 * LargeCib.MAX_BYTES || ArchiveSource.isArchive(content)) {
+			throw new IOException(name + (ArchiveSource.isArchive(content) ? " is an archive; unpack its cib.xml"
+					: " is larger than the limit of " + (LargeCib.MAX_BYTES >> 19) + " MiB"));
+		}
+		String text = SourceText.of(content);
+		int end = text.indexOf("</cib>");
+		return end < 0 ? text : text.substring(Math.clamp(text.indexOf("<cib"), 0, end), end + "</cib>".length());
 	}
 
 	/** Whether an import would read a file: one of a format that it knows, or the text of pcs or crmsh. */

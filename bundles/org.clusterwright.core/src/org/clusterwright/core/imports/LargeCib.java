@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 final class LargeCib {
 	/** The largest configuration section; about 5,000 resources as pcs writes them. */
 	static final int MAX_BYTES = 8 << 20;
-	/** A CIB of up to this size keeps its status. */
+	/** A CIB of up to this size is read with its status. */
 	static final int WHOLE_BYTES = 1 << 20;
 	static final String STATUS_SKIPPED = "the status section was not read, because the CIB is larger than "
 			+ (WHOLE_BYTES >> 20) + " MiB; the configuration is complete";

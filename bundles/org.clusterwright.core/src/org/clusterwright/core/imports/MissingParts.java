@@ -3,7 +3,9 @@ package org.clusterwright.core.imports;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+
 import org.clusterwright.formats.corosync.CorosyncConf;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.ImportNote;
@@ -32,7 +34,8 @@ final class MissingParts {
 	}
 
 	/** @param isPartial whether what stands for the CIB shows only a part of it */
-	static void mark(DesignDraft draft, Collection<ImportableFormat> read, boolean isPartial) {
+	static void mark(DesignDraft draft, Collection<ImportableFormat> read, boolean isPartial,
+			Optional<Boolean> protection) {
 		List<Node> nodes = Statements.all(draft.design(), Node.class);
 		boolean pacemaker = Stacks.of(draft.design()).name().family() == StackFamily.PACEMAKER;
 		boolean corosync = read.stream().anyMatch(CorosyncConf.class::isInstance);
@@ -52,7 +55,7 @@ final class MissingParts {
 			missing.add(Unimported.NICS);
 		}
 		// Services that were read are those of a cluster that somebody else may work on.
-		if (resources) {
+		if (protection.orElse(resources)) {
 			addAtTop(draft, Protection.KEY, List.of("yes"));
 		}
 		if (!missing.isEmpty()) {

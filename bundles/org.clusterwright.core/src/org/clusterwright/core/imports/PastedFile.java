@@ -25,6 +25,7 @@ final class PastedFile {
 			+ "|\\(B|[=>])|\\^\\[\\[[0-9;]*+[mK]|ESC\\[[0-9;]*+[mK]|--More--(?:\\(\\d++%\\))?(?:\r *+\r|\r(?!$))?");
 	private static final Pattern QUOTED = Pattern.compile("^(?:> ?)++");
 	private static final Pattern NUMBERED = Pattern.compile("^ *+\\d{1,6}(?:\t|[: ]|(?=\r?$))");
+	private static final Pattern HOST = Pattern.compile("^(?![0-9]++:)[\\w.-]{1,253}+:(?: |(?=\r?$))");
 	private static final int MOST_FILES = 200;
 	private static final Boundary UNNAMED = new Boundary(Optional.empty(), Optional.empty());
 
@@ -78,6 +79,7 @@ final class PastedFile {
 		if (written.size() > 1 && written.stream().allMatch(line -> line.startsWith(">"))) {
 			change(0, lines.size(), line -> QUOTED.matcher(line).replaceFirst(""), "removed the > of a quoted mail");
 		}
+		hostPrefixes();
 		List<Integer> numbers = written.stream().flatMap(line -> NUMBERED.matcher(line).results())
 				.map(number -> Integer.valueOf(number.group().replaceAll("\\D", ""))).toList();
 		if (numbers.size() > Math.max(2, written.size() - 3)
@@ -87,6 +89,22 @@ final class PastedFile {
 		if (file.text().indexOf('<') < 0 && file.text().stripLeading().startsWith("&lt;")) {
 			change(0, lines.size(), line -> line.replace("&lt;", "<").replace("&gt;", ">").replace("&quot;", "\"")
 					.replace("&amp;", "&"), "replaced HTML entities");
+		}
+	}
+
+	/** pdsh and clush put "node: " before each line. The nodes' lines may be mixed, so only one node's are read. */
+	private void hostPrefixes() {
+		List<String> written = !file.alone() ? List.of() : lines.stream()
+				.filter(line -> !line.isBlank() && PastedLines.boundary(line.strip()).isEmpty()).toList();
+		if (written.size() < 3 || !written.stream().allMatch(HOST.asPredicate())) {
+			return;
+		}
+		String first = written.getFirst().split(":", 2)[0] + ":";
+		if (written.stream().filter(line -> line.startsWith(first)).count() > 2) {
+			change(0, lines.size(), line -> line.startsWith(first) || !HOST.matcher(line).find() ? line : "",
+					"dropped what the other nodes printed; to compare them, give each its own file");
+			change(0, lines.size(), line -> HOST.matcher(line).replaceFirst(""),
+					"removed the node's name before each line");
 		}
 	}
 

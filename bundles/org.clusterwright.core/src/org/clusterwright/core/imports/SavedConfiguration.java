@@ -14,6 +14,7 @@ import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.formats.cibtext.CibText;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.stack.Stacks;
 
 /** The configuration files that were handed over beside logs, and what is certainly wrong in them. */
@@ -33,7 +34,8 @@ public final class SavedConfiguration {
 	/** Also the files that name the system, without which the rules of its corosync are not known. */
 	private static final Pattern USUAL_NAME = Pattern.compile("/(?:hosts|hostname|os-release|debian_version"
 			+ "|sysinfo\\.txt|drbd\\.conf|global_common\\.conf|[^/]+\\.(?:res|nmconnection)|ifcfg-[^/]+|interfaces"
-			+ "|(?:interfaces\\.d|system-connections)/[^/]+|netplan/[^/]+\\.yaml|sysconfig/network)$");
+			+ "|(?:interfaces\\.d|system-connections)/[^/]+|netplan/[^/]+\\.yaml|sysconfig/network"
+			+ "|(?:sysconfig|default)/sbd)$");
 	private static final Pattern NOT_CURRENT = Pattern.compile("(?i)/(?:usr/(?:share|lib|lib64|src)|pengine|proc|sys"
 			+ "|avahi|ansible|sysconfig/networking)/|/(?:old|backups?|docs?|examples?|samples?|templates?)/[^/]*+$"
 			+ "|/(?:pe-(?:input|warn|error)|cib-[0-9]++\\.raw|shadow\\.|readme|\\._)[^/]*+$|~$|\\.(?:md|rst|adoc|html)$"
@@ -45,15 +47,19 @@ public final class SavedConfiguration {
 			"/(?:corosync\\.conf|cluster\\.conf|cib\\.xml|pcs_config|crm_configure_show)$");
 	/** The first line that says anything. A log may quote configuration, but does not begin with it. */
 	private static final Pattern OPENING = Pattern.compile("<(?:cib|cluster)(?:\\s|>|$)|compatibility:"
+			+ "|SBD_[A-Z_]++=|==Dumping header|Resource: \\S++ \\(class="
 			+ "|(?:totem|nodelist|quorum|logging|system|aisexec|service|global|common|resource\\s++[^\\s{]++)\\s*+\\{");
-	private static final Pattern LISTING = Pattern.compile("Cluster Name:|(?:node|primitive|property) ");
+	private static final Pattern LISTING = Pattern.compile("(?:Cluster Name|Resources|Stonith "
+			+ "Devices|Group|Clone|Master):|(?:node|primitive|property|pcs) ");
 	private static final Pattern COMMENT_OR_PROMPT = Pattern.compile("$|[#$]|\\S++(?: \\S*)?(?<=[#$]) |\\S++ [#$] ");
 	private static final Pattern XML_PREAMBLE = Pattern.compile("(?s)\\uFEFF|<\\?xml[^>]*+>?|<!--.*?(?:-->|\\z)");
 
 	private final EffectiveCluster cluster;
 	private final List<Fault> faults;
+	private final List<Finding> findings;
 
-	private SavedConfiguration(EffectiveCluster cluster, List<Fault> faults) {
+	private SavedConfiguration(EffectiveCluster cluster, List<Fault> faults, List<Finding> findings) {
+		this.findings = findings;
 		this.cluster = cluster;
 		this.faults = List.copyOf(faults);
 	}
@@ -88,7 +94,7 @@ public final class SavedConfiguration {
 					.read(files.stream().filter(file -> !corosync.hasOtherName(file)).toList(), List.of());
 			EffectiveCluster cluster = Stacks.effective(language.parse(imported.text()).root().orElseThrow());
 			return Optional.of(new SavedConfiguration(cluster, Stream.concat(corosync.faults(imported),
-					new ImportedFaults(imported, cluster).faults()).distinct().toList()));
+					new ImportedFaults(imported, cluster).faults()).distinct().toList(), imported.findings()));
 		} catch (RuntimeException refused) {
 			// The logs are worth reading without the configuration, whatever kept it from being imported.
 			return Optional.empty();
@@ -98,6 +104,11 @@ public final class SavedConfiguration {
 	/** Where files were missing, it has defaults. */
 	public EffectiveCluster cluster() {
 		return cluster;
+	}
+
+	/** Those of the imported design. Some may come from the files that are missing. */
+	public List<Finding> findings() {
+		return findings;
 	}
 
 	/** None does not mean that all is well: what depends on a missing file or an unknown version is not judged. */

@@ -35,7 +35,7 @@ final class SourceTree {
 	static final List<String> BELOW_VAR = List.of("var/lib/pacemaker/cib/", "var/lib/libvirt/cluster/");
 	/** Files that matter to a cluster, but that no format reads. */
 	private static final Pattern RELEVANT = Pattern.compile("/etc/(?:(?:cluster|corosync|pacemaker|booth|drbd\\.d|dlm)/.*[^/]|exports|(?:resolv|ntp|chrony|chrony/chrony)\\.conf"
-			+ "|(?:sysconfig|default)/(?:corosync|pacemaker|sbd|dlm|libvirt-guests)|iscsi/\\w+\\.\\w+|libvirt/(?:libvirtd|qemu)\\.conf|netplan/.+)");
+			+ "|(?:sysconfig|default)/(?:corosync|pacemaker|dlm|libvirt-guests)|iscsi/\\w+\\.\\w+|libvirt/(?:libvirtd|qemu)\\.conf|netplan/.+)");
 	/** A CIB or corosync.conf that somebody has saved under a name of their own, at the top of a folder or archive. */
 	private static final Pattern LOOSE = Pattern.compile("(?:/(?!etc/)[^/]+)?/[^/]+\\.(?:xml|conf|cib)");
 	private static final int MAX_TOTAL_BYTES = 16 << 20;

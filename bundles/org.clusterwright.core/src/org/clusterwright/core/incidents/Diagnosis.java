@@ -12,28 +12,29 @@ import java.util.stream.Stream;
  *
  * @param standing a sentence for the end of the logs, and one for each saved status
  * @param verdicts those from logs are in the order of time
- * @param unusual  if no verdict on the logs has a cause, the errors that stand out
+ * @param unusual  the errors that stand out, and belong to no verdict
  */
-public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verdict.Quote> unusual) {
+public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verdict.Quote> unusual,
+		String unusualAdvice) {
 	public static final Diagnosis NONE = new Diagnosis(List.of(), List.of(), List.of());
 	/** A log without dates counts from 1970. */
 	private static final long UNDATED_MILLIS = 10 * 365 * 86_400_000L;
+	private static final long FOLLOWS_MILLIS = 600_000;
 
-	/** What to do about the unusual lines. */
-	public String unusualAdvice() {
-		return Remedy.of(unusual.stream().limit(2).map(Verdict.Quote::text))
-				.or(() -> unusual.stream().findFirst().flatMap(first -> Remedy.general(first.text())))
-				.orElse("If something is wrong, begin with the first of them.") + " Whole logs of all nodes, and the "
-				+ "output of \"crm_mon -1rf\" or \"clustat\", would show what came of it.";
+	public Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verdict.Quote> unusual) {
+		this(standing, verdicts, unusual, "");
 	}
 
 	/** With another sentence about how things stand, such as on what could not be read. */
 	public Diagnosis with(String sentence) {
-		return new Diagnosis(Stream.concat(standing.stream(), Stream.of(sentence)).toList(), verdicts, unusual);
+		return new Diagnosis(Stream.concat(standing.stream(), Stream.of(sentence)).toList(), verdicts, unusual,
+				unusualAdvice);
 	}
 
+	/** What no rule knows comes last, so that it hides nothing. */
 	public List<Verdict> stillWrong() {
-		return arranged(false);
+		return arranged(false).stream().sorted(Comparator.comparing(each -> each.kind().equals(Verdict.COMPLAINT)))
+				.toList();
 	}
 
 	public List<Verdict> over() {
@@ -54,8 +55,8 @@ public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verd
 			}
 			groups.getLast().add(verdict);
 			// What begins before an incident is over may follow from it.
-			together = Math.max(together, Math.min(verdict.course().over() + Timeline.MOMENT,
-					verdict.time() < UNDATED_MILLIS ? Timeline.NEVER : verdict.time() + LogEvidence.BEFORE_MILLIS));
+			together = Math.max(together, Math.min(verdict.course().over() + Verdict.MOMENT,
+					verdict.time() < UNDATED_MILLIS ? Verdict.NEVER : verdict.time() + FOLLOWS_MILLIS));
 		}
 		groups.sort(Comparator.comparingLong(group -> -group.stream().mapToLong(Verdict::end).max().orElseThrow()));
 		return groups.stream().flatMap(List::stream).toList();

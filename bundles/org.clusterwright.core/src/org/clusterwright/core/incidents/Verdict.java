@@ -2,10 +2,11 @@ package org.clusterwright.core.incidents;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
+
 import org.clusterwright.core.logs.LogLine;
 import org.clusterwright.core.logs.LogLines;
 import org.clusterwright.core.logs.LogMoment;
+import org.clusterwright.core.logs.LogSecrets;
 
 /**
  * What the evidence says about one incident.
@@ -15,10 +16,16 @@ import org.clusterwright.core.logs.LogMoment;
  * @param cause    the cause, or that it is not shown
  * @param advice   what to do; if the cause is not shown, the command or log that would show it
  * @param quotes   in the order of time
- * @param settings those of the cluster that bear on it, each as a sentence with its place; see {@link Configuration}
+ * @param settings those of the cluster that bear on it, each as a sentence with its place
  */
 public record Verdict(String kind, String what, Certainty certainty, String cause, String advice, Subject subject,
 		Course course, List<Quote> quotes, List<String> settings) {
+	/** Syslog has whole seconds, and clocks differ a little. */
+	public static final long MOMENT = 1000;
+	public static final long NEVER = Long.MAX_VALUE / 2;
+	/** The kind for a line that no rule knows, and that repeats up to the end. */
+	public static final String COMPLAINT = "complaint";
+
 	/** How sure the cause is. */
 	public enum Certainty {
 		SHOWN, SUGGESTED, UNKNOWN;
@@ -40,7 +47,7 @@ public record Verdict(String kind, String what, Certainty certainty, String caus
 	 * @param isMembership whether it keeps the node from being a member
 	 */
 	public record Subject(String node, String resource, String timedOut, boolean isMembership) {
-		static Subject ofNode(String node) {
+		public static Subject ofNode(String node) {
 			return new Subject(node, "", "", true);
 		}
 	}
@@ -55,37 +62,40 @@ public record Verdict(String kind, String what, Certainty certainty, String caus
 	 */
 	public record Course(long begin, long end, long over, String outcome, int times) {
 		public boolean isOver() {
-			return over < Timeline.NEVER;
+			return over < NEVER;
 		}
 
-		Course from(long time) {
+		public Course from(long time) {
 			return new Course(time, end, over, outcome, times);
 		}
 	}
 
 	/** @param line see {@link LogLines#number}; -1 where the line is in no index */
 	public record Quote(String text, int line) {
-		static List<Quote> of(Stream<Logged> lines) {
-			return lines.distinct().map(line -> new Quote(line.quote(), line.event().line())).toList();
+		public Quote {
+			text = new LogSecrets().hide(text);
 		}
 	}
 
 	public Verdict {
+		// People paste the answer into tickets and forums.
+		what = new LogSecrets().hide(what);
+		cause = new LogSecrets().hide(cause);
 		what = what.replaceFirst("^th(?=is node|e node of)", "Th").replaceFirst("^node ID", "Node ID");
 	}
 
 	/** @param comesFirst whether it stands above the incidents, whose cause it may be */
 	public static Verdict ofConfiguration(String what, String cause, boolean comesFirst) {
 		return new Verdict("configuration", what, Certainty.SHOWN, cause, "Correct that on every node that has it.",
-				new Subject("", "", "", false), new Course(0, comesFirst ? Timeline.NEVER : 0, Timeline.NEVER, "", 1),
+				new Subject("", "", "", false), new Course(0, comesFirst ? NEVER : 0, NEVER, "", 1),
 				List.of(), List.of());
 	}
 
-	Verdict with(List<String> found) {
+	public Verdict with(List<String> found) {
 		return new Verdict(kind, what, certainty, cause, advice, subject, course, quotes, found);
 	}
 
-	Verdict with(Course other) {
+	public Verdict with(Course other) {
 		return new Verdict(kind, what, certainty, cause, advice, subject, other, quotes, settings);
 	}
 
@@ -108,7 +118,7 @@ public record Verdict(String kind, String what, Certainty certainty, String caus
 
 	/** How often it happened, and what became of it. */
 	public String outcome() {
-		return ((course.times() > 1 && end() - time() >= Timeline.MOMENT
+		return ((course.times() > 1 && end() - time() >= MOMENT
 				? course.times() + " times until " + LogMoment.text(end()) + ". " : "") + course.outcome()).strip();
 	}
 

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /** Keeps the files that are wanted besides the logs, such as saved status output. */
@@ -17,6 +18,7 @@ final class KeptTexts {
 
 	private final BiPredicate<String, String> wanted;
 	private final List<LogFiles.Text> texts = new ArrayList<>();
+	private final List<String> tooLarge = new ArrayList<>();
 	private int totalBytes;
 
 	KeptTexts(BiPredicate<String, String> wanted) {
@@ -62,7 +64,10 @@ final class KeptTexts {
 	}
 
 	private void keep(String name, byte[] bytes) {
-		if (totalBytes + bytes.length <= MAX_TOTAL_BYTES) {
+		// Failures stand at the end of status output, so its beginning would look healthy.
+		if (bytes.length >= MAX_BYTES || totalBytes + bytes.length > MAX_TOTAL_BYTES) {
+			tooLarge.add(name);
+		} else {
 			totalBytes += bytes.length;
 			texts.add(new LogFiles.Text(name, UntidyLog.decode(bytes)));
 		}
@@ -70,5 +75,11 @@ final class KeptTexts {
 
 	List<LogFiles.Text> all() {
 		return List.copyOf(texts);
+	}
+
+	Optional<String> leftOut() {
+		return tooLarge.stream().findFirst().map(name -> name
+				+ (tooLarge.size() > 1 ? " and " + (tooLarge.size() - 1) + " more files were" : " was")
+				+ " not read: status output and configuration are limited to 4 MiB a file, and 32 MiB in all.");
 	}
 }

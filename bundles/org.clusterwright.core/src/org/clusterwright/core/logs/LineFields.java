@@ -93,6 +93,12 @@ final class LineFields {
 			return;
 		}
 		message = is(message, ':') ? blanks(message + 1) : message;
+		// With CONFIG_PRINTK_CALLER, the thread or the CPU follows the seconds since the boot.
+		if (is(message, '[') && program.equals("kernel")) {
+			int id = blanks(message + 1);
+			boolean isCaller = (is(id, 'T') || is(id, 'C')) && isDigit(id + 1) && is(word(id) - 1, ']');
+			message = isCaller ? blanks(word(id)) : message;
+		}
 		readMessage();
 	}
 

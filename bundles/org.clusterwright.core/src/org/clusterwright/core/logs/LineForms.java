@@ -43,7 +43,8 @@ final class LineForms {
 			+ "(?:(?<date>[0-9]{4}/[0-9]{2}/[0-9]{2})_|(?<month>\\p{L}{3}) +(?<day>[0-9]{1,2}) )(?<time>" + TIME
 			+ ")\\s+");
 	private static final Pattern UPTIME = Pattern
-			.compile("(?:([\\w.-]+): )?(?:<[0-7]>)?\\[ *([0-9]{1,9})\\.[0-9]+(?: <[ 0-9.]+>)? *\\] ");
+			.compile("(?:([\\w.-]+): )?(?:<[0-7]>)?\\[ *([0-9]{1,9})\\.[0-9]+(?: <[ 0-9.]+>)? *\\](?:\\[ "
+					+ "*[TC][0-9]+\\])? ");
 	/** Not a state or a version, which lists have behind a program's name. */
 	private static final Pattern SEVERAL_WORDS = Pattern.compile("(?![0-9]+\\.[0-9])\\S++\\s++\\S");
 	/** Apache has the same stamp as "dmesg -T", and a severity behind it. */

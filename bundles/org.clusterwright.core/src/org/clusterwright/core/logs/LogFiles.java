@@ -82,7 +82,7 @@ public final class LogFiles implements Closeable {
 	}
 
 	/**
-	 * Keeps the first 4 MiB of each wanted file, log or not, up to 32 MiB in all. Call it before adding sources.
+	 * Keeps each wanted file below 4 MiB, log or not, up to 32 MiB in all. Call it before adding sources.
 	 *
 	 * @param wanted gets a file's name, with its path inside an archive, and its first 8 KiB as text
 	 */
@@ -93,6 +93,11 @@ public final class LogFiles implements Closeable {
 	/** The wanted files. A stream is among them once it has been read. */
 	public List<Text> texts() {
 		return texts.all();
+	}
+
+	/** A sentence, if wanted files were too large. */
+	public Optional<String> textsLeftOut() {
+		return texts.leftOut();
 	}
 
 	/** Adds the logs of one source. @return how many there are */

@@ -30,14 +30,15 @@ public final class LogSecrets {
 			Pattern.compile("(?i)(--?(?:password|passwd|passphrase|secret|community)[ =])" + VALUE),
 			// The iSCSITarget agent logs what targetcli says, which escapes nothing between its quotes.
 			Pattern.compile("(?i)(password is )(now .*)"),
-			Pattern.compile("(?i)((?:password|passphrase) (?:is|was) |auth[-_]key )" + VALUE),
+			Pattern.compile("(?i)((?:password|passphrase) (?:is|was) |auth[-_]key |identified by )" + VALUE),
 			Pattern.compile("(?i)(\\becho )" + VALUE + "(?=\\s{0,3}\\|\\s{0,3}(?:ch)?passwd)"),
 			// fence_ipmilan -a 10.0.0.1 -l admin -p x, ipmitool -P x
 			Pattern.compile("((?:fence_\\w+|ipmitool|snmp\\w+)\\b[^|]*?\\s-[pPAX] ?)" + VALUE),
 			Pattern.compile("((?:\\bpcs|\\bsshpass|\\bmysql\\w*)\\b[^|]*?\\s-p ?)" + VALUE),
 			// As in /etc/shadow
 			Pattern.compile("(\\$[0-9a-z]{1,3}\\$)([./\\w=,$-]{8,})"));
-	private static final Pattern CHANCE = Pattern.compile("(?i)://|%| -[AXu]|curl|fence_|ipmitool|snmp|authorization|mysql|\\bpcs|\\$");
+	private static final Pattern CHANCE = Pattern
+			.compile("(?i)identified by|://|%| -[AXu]|curl|fence_|ipmitool|snmp|authorization|mysql|\\bpcs|\\$");
 	private static final Pattern KEY_BEGIN = Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY");
 	private static final Pattern KEY_END = Pattern.compile("-----END [A-Z ]*PRIVATE KEY");
 	private static final int LONGEST_KEY = 200;

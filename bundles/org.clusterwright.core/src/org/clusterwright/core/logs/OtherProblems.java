@@ -1,6 +1,8 @@
 package org.clusterwright.core.logs;
 
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,9 @@ public final class OtherProblems {
 	private static final Pattern NUMBER = Pattern.compile("\\b[0-9a-f-]*[0-9][0-9a-f-]*");
 
 	private final Map<String, Group> groups = new LinkedHashMap<>();
+	/** How often each log has had each line in this second. A log's reader stands for all of its lines. */
+	private final Map<String, Map<LogLine, Integer>> copies = new HashMap<>();
+	private long second;
 
 	/** Whether lines of this program can count, so that others need not be read. */
 	public static boolean isWatched(String program) {
@@ -45,13 +50,17 @@ public final class OtherProblems {
 	public void add(LogLine line) {
 		String message = message(line);
 		String program = VisibleText.of(line.program());
+		if (isCopy(line, program + message)) {
+			return;
+		}
 		String key = program + " " + NUMBER.matcher(message).replaceAll("0");
 		if (groups.size() >= MOST_GROUPS && !groups.containsKey(key)) {
 			key = "";
 			program = "and more";
 			message = "too many kinds to list; read them with --severity warning";
 		}
-		Group old = groups.getOrDefault(key, new Group(line.severity(), program, message, line.time(), 0,
+		Group old = groups.getOrDefault(key, new Group(line.severity(), program, groups.containsKey(key) ? ""
+				: new LogSecrets().hide(message), line.time(), 0,
 				new TreeSet<>()));
 		if (old.hosts().size() < MOST_HOSTS) {
 			old.hosts().add(VisibleText.of(line.host()));
@@ -63,5 +72,17 @@ public final class OtherProblems {
 	/** The worst first, and then the earliest. */
 	public List<Group> groups() {
 		return groups.values().stream().sorted(Comparator.comparing(Group::severity)).toList();
+	}
+
+	/** A report may hold one log several times. */
+	private boolean isCopy(LogLine line, String text) {
+		if (second != line.time() / 1000 || copies.size() > MOST_GROUPS) {
+			second = line.time() / 1000;
+			copies.clear();
+		}
+		Map<LogLine, Integer> counts = copies.computeIfAbsent(LogStories.shortName(line.host()) + text,
+				same -> new IdentityHashMap<>(2));
+		int most = counts.values().stream().reduce(0, Math::max);
+		return counts.merge(line, 1, Integer::sum) <= most;
 	}
 }

@@ -9,7 +9,7 @@ import org.clusterwright.model.effective.EffectiveGuest;
 
 /**
  * The migration on the machines: copy the data out, rebuild on other disks, copy it back. The old disks are never written to, which is what makes every step
- * reversible. Moving one node at a time is not offered, because each half would fence the other.
+ * reversible.
  */
 record MigrationSteps(EffectiveCluster before, EffectiveCluster after, Departure departure) {
 	private static final String UNTOUCHED = "The old cluster has not been touched.";
@@ -26,7 +26,8 @@ record MigrationSteps(EffectiveCluster before, EffectiveCluster after, Departure
 				new MigrationStep("Rehearse", (virtual ? "Check that your hypervisors support " + system + ". Build the new cluster on further virtual machines"
 						: "Check that " + system + " supports your CPUs, disk controllers and NICs. Build the new cluster on spare machines") + " and restore a backup onto it. "
 						+ "Use an isolated network: it has the same addresses and could fence your production nodes.", List.of(), UNTOUCHED),
-				new MigrationStep("Stop the services", "The downtime starts here. There is no rolling upgrade: old and new nodes would fence each other. Dump any databases first.",
+				new MigrationStep("Stop the services", "The downtime starts here. " + whyNotRolling()
+						+ " Dump any databases first.",
 						before.services().all().stream().filter(s -> s.nodes().size() > 1 || s.isVm()).map(departure::disable).toList(), "Enable the services again."),
 				new MigrationStep("Copy the data out", "Copy " + (guests ? "the guests' disks and " : "") + "the contents of every cluster file system to storage outside the cluster, "
 						+ "along with each node's /etc. Storage that stopped with its service has to be activated by hand, on one node only. Verify the copies." + (guests ? " Run each command on a node that has the disk." : ""),
@@ -54,5 +55,12 @@ record MigrationSteps(EffectiveCluster before, EffectiveCluster after, Departure
 			}
 		}
 		return lines;
+	}
+
+	private String whyNotRolling() {
+		return before.stack().name().family() != after.stack().name().family()
+				? "There is no rolling upgrade: old and new nodes would fence each other."
+				: "These steps rebuild the cluster, which keeps the old disks as a way back. Whether its nodes could "
+						+ "be upgraded one at a time instead depends on the distribution; see its manual.";
 	}
 }

@@ -2,7 +2,9 @@ package org.clusterwright.core.plan;
 
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.catalog.ManagedPart;
@@ -38,7 +40,20 @@ public final class ManagedFiles {
 	}
 
 	public static ManagedPart partOf(NativeFile file) {
-		return partOf((file instanceof NativeFile.Patch patch ? patch.target() : file.path()).text());
+		// sbd runs as a part of corosync's unit. As raw text, its file is one like any other.
+		return file instanceof NativeFile.Patch && pathOnNode(file).endsWith("/sbd") ? ManagedPart.COROSYNC
+				: partOf(pathOnNode(file));
+	}
+
+	private static String pathOnNode(NativeFile file) {
+		return (file instanceof NativeFile.Patch patch ? patch.target() : file.path()).text();
+	}
+
+	/** The paths of the files and steps that the design does not manage. */
+	public static Map<ManagedPart, List<String>> describedIn(List<NodeTree> trees, EffectiveCluster cluster) {
+		return cluster.unmanaged().isEmpty() ? Map.of() : trees.stream().flatMap(tree -> tree.files().stream())
+				.filter(file -> !cluster.manages(partOf(file))).map(ManagedFiles::pathOnNode).distinct().sorted()
+				.collect(Collectors.groupingBy(ManagedFiles::partOf, TreeMap::new, Collectors.toList()));
 	}
 
 	/** Those of a node's files and steps that the design manages. */

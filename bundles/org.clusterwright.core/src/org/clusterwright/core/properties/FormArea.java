@@ -34,6 +34,7 @@ public enum FormArea {
 				case FenceMethod m -> FENCING;
 				case Unfence u -> FENCING;
 				case FenceDevice d -> FENCING;
+				case Section s when "sbd".equals(s.getName()) -> FENCING;
 				case Disk d -> STORAGE;
 				case RaidArray a -> STORAGE;
 				case Drbd d -> DRBD;

@@ -22,8 +22,14 @@ public record CrmMon(boolean hasController, boolean hasQuorum, Map<String, Strin
 	/** Pacemaker's INFINITY. */
 	public static final long INFINITY = 1_000_000;
 
-	/** @param flags the attributes that are true */
-	public record Node(String name, String id, Set<String> flags) {
+	/**
+	 * @param flags      the attributes that are true
+	 * @param isRemote   it runs Pacemaker Remote, and no corosync
+	 * @param featureSet older versions do not tell it
+	 * @param staleReplicas the primitives whose agent has noted that it must not promote them here
+	 */
+	public record Node(String name, String id, Set<String> flags, boolean isRemote, Optional<FeatureSet> featureSet,
+			Set<String> staleReplicas) {
 		public boolean isOnline() {
 			return flags.contains("online");
 		}

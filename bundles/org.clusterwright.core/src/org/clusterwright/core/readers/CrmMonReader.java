@@ -99,7 +99,9 @@ final class CrmMonReader {
 	private static CrmMon report(Element root, Element controller) {
 		return new CrmMon(controller.is("present"), controller.is("with_quorum"),
 				root.children("summary", "cluster_options").findFirst().map(Element::attributes).orElse(Map.of()),
-				root.children("nodes", "node").map(n -> new Node(n.get("name"), n.get("id"), n.flags())).toList(),
+				root.children("nodes", "node").map(n -> new Node(n.get("name"), n.get("id"), n.flags(),
+						n.get("type").equals("remote"), FeatureSet.read(n.get("feature_set")),
+						staleReplicas(root, n.get("name")))).toList(),
 				root.children("resources").flatMap(section -> resources(section).stream()).toList(),
 				root.children("failures", "failure").map(CrmMonReader::failure).toList(),
 				root.children("node_history", "node").flatMap(CrmMonReader::failCounts).toList(),
@@ -158,5 +160,13 @@ final class CrmMonReader {
 			return text.startsWith("-") ? -CrmMon.INFINITY : CrmMon.INFINITY;
 		}
 		return text.matches("-?[0-9]{1,18}") ? Long.parseLong(text) : 0;
+	}
+
+	/** As have_master_right in the agent pgsql reads it. */
+	private static Set<String> staleReplicas(Element root, String node) {
+		return root.children("node_attributes", "node").filter(owner -> owner.get("name").equals(node))
+				.flatMap(owner -> owner.children("attribute"))
+				.filter(pair -> pair.get("name").endsWith("-data-status") && pair.get("value").equals("DISCONNECT"))
+				.map(pair -> pair.get("name").replaceFirst("-data-status$", "")).collect(Collectors.toSet());
 	}
 }

@@ -36,6 +36,23 @@ public record DrbdState(List<Resource> resources) {
 			return !connections.isEmpty() && connections.stream().allMatch(Connection::isConnected);
 		}
 
+		public boolean isStandAlone() {
+			return connections.stream().allMatch(connection -> connection.state().equals("StandAlone"));
+		}
+
+		/** Whether all of the data is on peers too. Only a connection shows that: a peer that is cut off lags. */
+		public boolean hasCurrentPeer() {
+			return volumes.stream().allMatch(volume -> volume.peers().stream().anyMatch(Peer::isUpToDate));
+		}
+
+		/** What is wrong with this node's copy, to follow "It is". */
+		public Optional<String> fault() {
+			if (volumes.stream().anyMatch(volume -> !volume.isUpToDate() && !volume.isClient())) {
+				return Optional.of("not up to date");
+			}
+			return isConnected() ? Optional.empty() : Optional.of(isStandAlone() ? "StandAlone" : "not connected");
+		}
+
 		/** All of its volumes on this node. */
 		public boolean isUpToDate() {
 			return !volumes.isEmpty() && volumes.stream().allMatch(Volume::isUpToDate);
@@ -76,7 +93,7 @@ public record DrbdState(List<Resource> resources) {
 	public record Peer(Connection connection, String disk, String replication, OptionalDouble percentDone,
 			String timeLeft, OptionalLong outOfSyncKiB) {
 		public boolean isUpToDate() {
-			return connection.isConnected() && disk.equals(UP_TO_DATE);
+			return isCurrent(connection.state(), disk);
 		}
 
 		/** As in /proc/drbd, where the state of a resync takes the place of Connected. */
@@ -94,6 +111,11 @@ public record DrbdState(List<Resource> resources) {
 		List<String> lines = text.lines().map(String::strip).toList();
 		return (lines.stream().anyMatch(line -> line.startsWith("exists ")) ? DrbdEvents.read(lines)
 				: ProcDrbd.read(lines)).map(DrbdState::new);
+	}
+
+	/** Whether a peer with this {@link Peer#state} and disk has all of the data. */
+	public static boolean isCurrent(String state, String disk) {
+		return isConnected(state) && disk.equals(UP_TO_DATE);
 	}
 
 	/** Whether a {@link Peer#state} is that of a connected peer. */

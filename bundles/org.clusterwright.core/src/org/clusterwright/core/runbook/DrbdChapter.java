@@ -165,4 +165,16 @@ public final class DrbdChapter {
 	public static String names(List<ReplicatedResource> resources) {
 		return resources.stream().map(r -> ShellWords.quote(r.name().value())).collect(Collectors.joining(" "));
 	}
+
+	/** Writes the commands of an update. DRBD's module is looked for while the old kernel still runs. */
+	public static void updateAndReboot(RunbookCluster site, DocumentBuilder out, String update) {
+		out.run("On the node that you took out:", update + (site.hasDrbd() ? "" : "\nreboot"));
+		if (site.hasDrbd()) {
+			out.text("Before the reboot, check that the newest kernel has a module for DRBD "
+					+ site.cluster().replication().dialect().version() + ". If not, install one or remove that kernel.");
+			out.run("On that node:",
+					"modinfo -F version -k \"$(ls /boot | sed -n 's/^vmlinuz-//p' | sort -V | tail -n 1)\" drbd");
+			out.run("Only if it has, on that node:", "reboot");
+		}
+	}
 }

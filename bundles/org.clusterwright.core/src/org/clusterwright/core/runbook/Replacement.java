@@ -3,6 +3,7 @@ package org.clusterwright.core.runbook;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -62,7 +63,7 @@ public final class Replacement {
 		}
 		List<ReplicaDisk> apart = replicas().stream().filter(d -> !onSystemDisk(d)).toList();
 		if (!apart.isEmpty()) {
-			backingDisk(apart.getFirst());
+			backingDisk(apart.stream().filter(d -> d.metaDevice().isPresent()).findFirst().orElse(apart.getFirst()));
 		}
 		if (replicas().stream().anyMatch(this::onSystemDisk) || replicas().isEmpty()) {
 			out.text("If the system disk is lost, rebuild the node: [[" + NODE + "]].");
@@ -81,6 +82,7 @@ public final class Replacement {
 			String between = volume.isPresent() ? "repair its volume group, create the volume again with the same size as on the peer, " : partition;
 			out.text(lead + "Detach the disk, unless DRBD already shows it as `Diskless`." + example);
 			out.run(RunbookCluster.on(node), "drbdadm detach " + names);
+			discardMetadata("Before the swap", RunbookCluster.on(node), other -> isBeside(disk, other));
 			out.text("Swap the disk" + (between.isEmpty() ? " " : ", " + between) + "and let DRBD resync it.");
 			out.run(RunbookCluster.on(node), inBundle(node, Stream.concat(volume.map(DrbdChapter::lvcreate).stream(),
 					Stream.of(DrbdChapter.CREATE_METADATA, "drbdadm attach " + names)).toList()) + watch());
@@ -88,10 +90,30 @@ public final class Replacement {
 		}
 		out.text(lead + "Its volume group is lost with it. Stop the cluster on that node, swap the disk, reboot without starting the cluster, " + partition
 				+ "and create the volumes again before DRBD resyncs them." + example);
+		discardMetadata("Once the cluster is stopped there", RunbookCluster.on(node), other -> isBeside(disk, other));
 		List<String> lines = recreate(node, List.of(group.get()));
 		lines.addAll(List.of(DrbdChapter.CREATE_METADATA, site.commands().start()));
 		out.run(RunbookCluster.on(node), inBundle(node, lines) + watch());
 		restore(List.of(group.get()));
+	}
+
+	/** It comes before the new disk can be found, because a reboot or the cluster may attach that at any time. */
+	private void discardMetadata(String when, String caption, Predicate<ReplicaDisk> isLost) {
+		List<String> commands = wipeCommands(isLost);
+		if (!commands.isEmpty()) {
+			out.warn(when + ", check that another node is `UpToDate`, and discard the external metadata. Otherwise "
+					+ "DRBD takes the blank disk for up to date, and the next failover loses the data.");
+			out.run(caption, CommandChain.of(commands));
+		}
+	}
+
+	private List<String> wipeCommands(Predicate<ReplicaDisk> isLost) {
+		boolean hasVolumes = site.cluster().replication().dialect().volumes();
+		return site.cluster().replication().resources().stream().flatMap(resource -> resource.volumes().stream()
+				.filter(volume -> volume.copies().stream().filter(isLost).anyMatch(d -> d.metaDevice().isPresent()))
+				.map(volume -> "drbdadm -- --force wipe-md "
+						+ ShellWords.quote(resource.name().value() + (hasVolumes ? "/" + volume.number() : ""))))
+				.toList();
 	}
 
 	/** A repair starts in any directory. */
@@ -147,9 +169,14 @@ public final class Replacement {
 
 	/** The resources of the same node that lie on the same disk. */
 	private List<ReplicatedResource> of(ReplicaDisk disk) {
-		Optional<PlannedDisk> parent = parent(disk);
-		return site.cluster().replication().resources().stream().filter(r -> r.volumes().stream().flatMap(v -> v.disks().stream()).anyMatch(d -> d == disk
-				|| d.host().node() == disk.host().node() && (parent.isPresent() && parent(d).equals(parent) || group(d).isPresent() && group(d).equals(group(disk))))).toList();
+		return site.cluster().replication().resources().stream().filter(r -> r.volumes().stream()
+				.flatMap(v -> v.disks().stream()).anyMatch(d -> isBeside(disk, d))).toList();
+	}
+
+	private boolean isBeside(ReplicaDisk disk, ReplicaDisk other) {
+		return other == disk || other.host().node() == disk.host().node()
+				&& (parent(disk).isPresent() && parent(other).equals(parent(disk))
+						|| group(disk).isPresent() && group(other).equals(group(disk)));
 	}
 
 	private Optional<PlannedDisk> parent(ReplicaDisk disk) {
@@ -186,6 +213,11 @@ public final class Replacement {
 		if (site.nodes().size() > 1) {
 			site.cluster().keyFiles().forEach(k -> steps.add("Do not create a new " + RunbookCluster.code(k.path()) + "; copy it from another node with `scp -p`."));
 			steps.addAll(beforeRejoining);
+			List<String> wipes = wipeCommands(disk -> true).stream().map(RichText::value).toList();
+			if (!wipes.isEmpty()) {
+				steps.add("If it has a new backing disk but the old disk for DRBD's metadata, discard that metadata "
+						+ "there, or the blank disk counts as up to date: " + String.join(", ", wipes) + ".");
+			}
 			steps.add("Start the cluster there, check that it joins, and run its fence tests from the test plan.");
 		}
 		List<String> undeclared = site.cluster().volumes().undeclared().stream().map(RichText::value).toList();

@@ -105,7 +105,7 @@ public final class SharedDisks {
 				"All paths fail on one node: **its services hang or fail.** If the cluster has not fenced the node, fence it, so that they move. Repair its connection before [[" + Headings.BACK + "]].",
 				"All paths fail on every node: **it is the array or the fabric.** Rebooting nodes does not help. Restore the storage, then see [[" + Headings.COLD_START
 						+ "]] if file systems have gone read-only or have withdrawn.").filter(i -> site.nodes().size() > 1 || !i.contains(Headings.BACK)).toList());
-		if (site.cluster().fencing().devices().stream().anyMatch(d -> d.agent().value().equals("fence_sbd"))) {
+		if (site.cluster().fencing().uses("fence_sbd")) {
 			boolean trustsQuorum = site.cluster().quorum().disk().isEmpty();
 			out.note("SBD cannot fence while its disks are lost. A node that loses them " + (trustsQuorum
 					? "keeps running as long as it has quorum, and resets itself if it loses that too."

@@ -25,13 +25,14 @@ public final class VirtualMachines {
 		this.site = site;
 		this.out = out;
 		nodes = site.nodes().stream().filter(site.cluster().hypervisors()::isVirtual).toList();
-		calls = nodes.stream().flatMap(node -> site.cluster().fencing().methods(node).stream())
+		calls = nodes.stream().flatMap(node -> site.cluster().fencing().allMethods(node).stream())
 				.flatMap(method -> method.calls().stream()).toList();
 	}
 
 	/** Whether every node is a virtual machine, so that there are no BMCs, cables or outlets to speak of. */
 	public static boolean areAll(RunbookCluster site) {
-		return site.nodes().stream().allMatch(site.cluster().hypervisors()::isVirtual);
+		return site.nodes().stream().allMatch(node -> site.cluster().hypervisors().isVirtual(node)
+				|| site.cluster().hypervisors().isInCloud(node));
 	}
 
 	void write() {

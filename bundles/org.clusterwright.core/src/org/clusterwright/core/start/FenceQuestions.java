@@ -137,6 +137,9 @@ final class FenceQuestions {
 		FenceDevice device = ask.put(cluster, named(MAKE.createFenceDevice(), "sbd"), "bmc-only");
 		device.setAgent("fence_sbd");
 		ask.set(device, "devices", "/dev/" + lun.getName(), "sbd-lun");
+		Section sbd = Parameters.section(cluster, "sbd");
+		Parameters.set(sbd, "timeout", "30s");
+		ask.comments.put(sbd, "The watchdog must outlast the failure of a path to the SAN.");
 		return device;
 	}
 

@@ -28,6 +28,7 @@ import org.clusterwright.model.design.NodeAddress;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Bonding;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.NetworkOwner;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
@@ -128,12 +129,35 @@ final class NetworkQuestions {
 	private void corosyncLinks() {
 		Network firstLink = networks.containsKey(CLUSTER) ? networks.get(ask.choice("first-link", CLUSTER, List.of(CLUSTER, LAN))) : lan();
 		firstLink.getRoles().addFirst(NetworkRole.CLUSTER);
-		Network secondLink = networks.get(ask.choice("second-link", NONE, Stream.concat(Stream.of(NONE), networks.keySet().stream().filter(n -> networks.size() > 1)).toList()));
-		if (secondLink == firstLink) {
+		secondLink(NONE);
+	}
+
+	private void secondLink(String proposal) {
+		Network secondLink = networks.get(ask.choice("second-link", proposal, Stream.concat(Stream.of(NONE),
+				networks.keySet().stream().filter(n -> networks.size() > 1)).toList()));
+		if (secondLink != null && secondLink.getRoles().contains(NetworkRole.CLUSTER)) {
 			ask.reject("second-link", "The first link already uses this network; choose another one");
 		} else if (secondLink != null) {
 			secondLink.getRoles().add(NetworkRole.RING1);
 		}
+	}
+
+	/** Once the storage is known: the lock manager wants one link, and so may two primaries on a single cable. */
+	void proposeSecondLink() {
+		EffectiveCluster built = Stacks.effective(cluster);
+		if (nodes.size() < 2 || !ask.peek("second-link").isEmpty() || !built.failover().placesByCib()
+				|| built.volumes().groups().stream().anyMatch(group -> group.clustered().value())) {
+			return;
+		}
+		String first = built.networks().clusterNetwork().orElseThrow().link().value();
+		boolean wouldFreeze = built.replication().resources().stream().anyMatch(built.replication()::isDualPrimary)
+				&& built.networks().replicationNetwork()
+						.filter(n -> n.design().getBond() == null && n.link().value().equals(first)).isPresent();
+		ask.topic(Question.Topic.NETWORKS);
+		Stream.of(STORAGE, CLUSTER, LAN).filter(networks::containsKey).filter(name -> !wouldFreeze
+				&& !networks.get(name).getRoles().contains(NetworkRole.CLUSTER) && (ask.isVirtual()
+						|| !built.networks().of(networks.get(name)).orElseThrow().link().value().equals(first)))
+				.findFirst().ifPresent(this::secondLink);
 	}
 
 	Network lan() {

@@ -86,6 +86,7 @@ public final class NewDesign {
 		}
 		ping(networks, nodes);
 		alerts();
+		networks.proposeSecondLink();
 		Statements.section(cluster, Silences.SECTION).ifPresent(s -> cluster.getStatements().move(cluster.getStatements().size() - 1, s));
 		ask.comments.put(cluster, template.label() + ".\nAnything not set here is derived; hover over a word to see its value.");
 	}
@@ -110,6 +111,11 @@ public final class NewDesign {
 		return MachineRun.warning(templates, Stacks.of(cluster).name(),
 				question("drbd-version").map(version -> "DRBD " + version.value())
 						.or(() -> question("storage").map(storage -> "the storage " + storage.value())));
+	}
+
+	/** Leaves out {@code protect yes}. */
+	public void unprotect() {
+		Parameters.unset(cluster, Protection.KEY);
 	}
 
 	public List<Question> questions() {

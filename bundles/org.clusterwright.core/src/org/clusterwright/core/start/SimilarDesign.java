@@ -132,7 +132,7 @@ public final class SimilarDesign {
 		numbered.stream().filter(n -> all(Bmc.class).stream().anyMatch(b -> n.subnet().orElseThrow().value().contains(b.getAddress()))).findFirst()
 				.map(n -> names.computeIfAbsent(n, k -> NetworkQuestions.MANAGEMENT)).filter(n -> !n.equals(NetworkQuestions.STORAGE)).ifPresent(n -> put("management", n));
 		networks.clusterNetwork().ifPresent(n -> put("first-link", names.get(n)));
-		networks.withRole(NetworkRole.RING1).ifPresent(n -> put("second-link", names.get(n)));
+		put("second-link", networks.withRole(NetworkRole.RING1).map(names::get).orElse("none"));
 		Map<String, String> owners = new HashMap<>();
 		names.forEach((network, name) -> network(network, name, Optional.ofNullable(owners.putIfAbsent(network.link().value(), name))));
 		all(Bonds.class).stream().findFirst().flatMap(b -> Settings.text(b, "mode")).map(Effective::value)

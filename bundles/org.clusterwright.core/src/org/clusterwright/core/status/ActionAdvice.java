@@ -5,8 +5,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.formats.ShellWords;
+import org.clusterwright.model.why.Blocker;
 
 /** Which action solves which problem, on the stack and in the state of one cluster. */
 public final class ActionAdvice {
@@ -46,9 +48,9 @@ public final class ActionAdvice {
 			case DISK_LOST -> refill("Once a blank disk is in its place, run");
 			case OLD_VERSION -> apply(OR);
 			case SERVICE_MISSING -> apply("To add it, run");
-			case NOT_MEMBER, NOT_RUNNING -> start(node);
+			case NOT_MEMBER, NOT_RUNNING, TOO_OLD -> start(node);
 			case NO_QUORUM -> both(startAll(), hasQuorum() ? List.of()
-					: operate("If the others stay off, run", "start", "--alone"));
+					: operate("Only if you know that the others are off, run", "start", "--alone"));
 			case FENCING -> confirmFenced(node);
 			case FENCING_STUCK -> both(operate("Once a device works, run", "fence", node), confirmFenced(node));
 			case FENCING_OFF, FENCING_FAILED, FENCING_PENDING -> operate(TEST, "check-fencing");
@@ -56,7 +58,9 @@ public final class ActionAdvice {
 			case SPLIT_BRAIN -> operate("To compare the copies and recover, run", "split-brain", words.get("replica"));
 			case STANDALONE -> operate("If it is there, run", "split-brain", words.get("replica"));
 			case FAILED -> both(operate(THAT, "disable", service), operate("Then run", "enable", service));
-			case RESOURCE_STOPPED -> both(operate(OR, "cleanup", service), clearIfBanned(service));
+			case RESOURCE_STOPPED -> both(status.monitor().stream().flatMap(monitor -> monitor.failCounts().stream())
+					.anyMatch(count -> count.resource().equals(service)) || !words.getOrDefault("failure", "").isEmpty()
+							? operate(OR, "cleanup", service) : List.of(), clearIfBanned(service));
 			case RESOURCE_FAILED, BARRED, FAIL_COUNT -> operate(OR, "cleanup", service);
 			case MAINTENANCE -> operate(THAT, "maintenance", "off");
 			case BY_HAND, GUEST_OFF -> operate(THAT, "enable", service);
@@ -64,7 +68,8 @@ public final class ActionAdvice {
 					clearIfBanned(service));
 			case WRONG_NODE -> isMovable(service) ? operate("To move it, run", "move", service) : List.of();
 			case AWAY -> isMovable(service) ? operate(THAT, "move", service, words.get("planned")) : List.of();
-			case APPLY_SILENT, APPLY_UNFINISHED -> apply("To finish it, run");
+			case APPLY_SILENT, APPLY_UNFINISHED -> words.containsKey("rollback") && status.hasDesign()
+					? command("To finish it, run", "rollback FILE") : apply("To finish it, run");
 			case JOB_SILENT, JOB_UNFINISHED -> resume(words.get("job").split(" "));
 			default -> List.of();
 		};
@@ -95,6 +100,16 @@ public final class ActionAdvice {
 		};
 	}
 
+	/** The action that cures it or, if only the agent's log can tell more, the command that reads that. */
+	public List<AdvisedAction> of(Blocker cause) {
+		return switch (cause.kind()) {
+		case OFFLINE, SHUTDOWN_LOCK -> start(cause.node());
+		case PROMOTION_SCORE -> command("To read that log, run",
+				"logs " + (status.hasDesign() ? "FILE" : "ssh://HOST") + " --events");
+		default -> cause.action().isEmpty() ? List.of() : operate(THAT, cause.action().toArray(String[]::new));
+		};
+	}
+
 	private List<AdvisedAction> resume(String... job) {
 		return switch (job[0]) {
 			case "confirm-fenced" -> confirmFenced(job[job.length - 1]);
@@ -111,6 +126,9 @@ public final class ActionAdvice {
 
 	/** One node can only be started into a cluster that runs. */
 	private List<AdvisedAction> start(String node) {
+		if (PacemakerJudge.newerThan(status, node).isPresent()) {
+			return operate("To update it and let it join, run", "update", node);
+		}
 		return hasQuorum() ? operate("When the machine is ready to join, run", "start", node) : startAll();
 	}
 
@@ -147,7 +165,7 @@ public final class ActionAdvice {
 	}
 
 	private List<AdvisedAction> refill(String lead) {
-		return isOffered(REFILL) ? apply(lead) : List.of();
+		return isOffered(REFILL) && status.design().managesStorage() ? apply(lead) : List.of();
 	}
 
 	private List<AdvisedAction> apply(String lead) {

@@ -34,12 +34,18 @@ final class ApplyJudge {
 					expected.isEmpty() ? "" : " Probably because of that, " + FailoverReasons.some(expected) + ".",
 					"job", state.job().orElse("")).advising(actions(state)));
 		}
+		if (!apply.isRunning() && apply.hasMark("held")
+				&& status.monitor().filter(monitor -> monitor.option("stop-all-resources").equals("true"))
+						.isPresent()) {
+			all.add(Judgement.ofCluster(Concern.LEFT_STOPPED, status.design().name()).advising(actions(apply)));
+		}
 		all.sort(Judgement.ORDER);
 		return List.copyOf(all);
 	}
 
 	private List<AdvisedAction> actions(ApplyState state) {
-		return advice.of(state.concern(), Map.of("job", state.job().orElse("")));
+		return advice.of(state.concern(), state.isRollback() ? Map.of("rollback", "")
+				: Map.of("job", state.job().orElse("")));
 	}
 
 	private String noun() {
@@ -52,6 +58,7 @@ final class ApplyJudge {
 			return "Wait for the " + noun() + " to end.";
 		}
 		return apply.job().isPresent() ? "The unfinished job may have caused this. Do not undo it by hand."
+				: apply.isRollback() ? "The unfinished rollback may have caused this. Do not undo it by hand."
 				: "The unfinished apply may have caused this. Do not undo it by hand: plan and apply again.";
 	}
 
@@ -115,6 +122,7 @@ final class ApplyJudge {
 			case STOPPED, RESOURCE_STOPPED, FENCE_STOPPED -> !hasFailed(judgement.name());
 			case SERVICE_MISSING, OLD_VERSION, NOT_LOADED, DRIFT -> apply.isApplying();
 			case AWAY -> apply.isRunning();
+			case NO_PRIMARY -> apply.isRunning() && !hasFailed(judgement.name());
 			case HELD -> apply.isRunning() || isAnyNodeOut() || apply.hasMark("maintenance");
 			default -> false;
 		};
@@ -156,7 +164,7 @@ final class ApplyJudge {
 		for (Reason reason : found.reasons()) {
 			if (!isFalseAlarm(reason, kept)) {
 				reasons.add(!explains(reason) ? reason : new Reason(reason.obstacle(), reason.nodes(), reason.says(),
-						look()).advising(actions(apply)));
+						look(), List.of(), reason.words()).advising(actions(apply)));
 			}
 		}
 		if (apply.isRunning() && reasons.stream().noneMatch(reason -> reason.nodes().isEmpty())) {
@@ -192,7 +200,7 @@ final class ApplyJudge {
 			case MAINTENANCE -> apply.isApplying() || apply.hasMark("maintenance");
 			case STANDBY -> apply.isRunning() || apply.hasMark("standby");
 			case NO_FENCE_DEVICE, UNMANAGED -> apply.isApplying();
-			case NOTHING_RUNS, NO_PLACE -> apply.isRunning();
+			case NOTHING_RUNS, NO_PLACE, NO_PRIMARY -> apply.isRunning();
 			case NOT_RUNNING, NO_QUORUM, LAST_NODE, QUORUM_AT_RISK, OFFLINE, NO_CURRENT_COPY,
 					DRBD_QUORUM_AT_RISK, DRBD_QUORUM_UNKNOWN, DRBD_UNKNOWN -> isAnyNodeOut();
 			default -> false;

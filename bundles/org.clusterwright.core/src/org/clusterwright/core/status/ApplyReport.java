@@ -22,7 +22,7 @@ import com.google.gson.JsonParseException;
 record ApplyReport(boolean isLocked, boolean isActive, String who, String since, Set<String> marks,
 		List<Entry> entries) {
 	/** The part of a journal entry that status needs. An apply has no {@code job}. */
-	record Entry(int number, String who, String started, String outcome, List<Step> steps, String job) {
+	record Entry(int number, String who, String started, String outcome, List<Step> steps, String job, int rollback) {
 		/** Nodes may have missed the last updates of an entry. */
 		static final Comparator<Entry> PROGRESS = Comparator.comparing(Entry::number).thenComparing(Entry::hasEnded)
 				.thenComparing(Entry::stepsDone);

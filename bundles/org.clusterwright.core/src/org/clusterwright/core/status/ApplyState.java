@@ -98,6 +98,10 @@ final class ApplyState {
 		return entry.filter(Entry::isJob).map(e -> VisibleText.of(e.job().strip()));
 	}
 
+	boolean isRollback() {
+		return entry.filter(e -> e.rollback() > 0).isPresent();
+	}
+
 	boolean isFencing() {
 		return entry.filter(Entry::isFencing).isPresent();
 	}

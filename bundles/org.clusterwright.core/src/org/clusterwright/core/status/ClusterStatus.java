@@ -10,11 +10,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+
 import org.clusterwright.core.status.NodeState.Contact;
 import org.clusterwright.core.status.PlannedCluster.Node;
 import org.clusterwright.core.status.PlannedCluster.Service;
 import org.clusterwright.core.status.ServiceState.Phase;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.stack.ServiceAlias;
+import org.clusterwright.model.why.Explainer;
+import org.clusterwright.model.why.Explanation;
 import org.clusterwright.remote.Obstacle;
 
 /** The whole cluster at a moment: what its nodes say, compared with each other and with the design. */
@@ -66,6 +71,7 @@ public final class ClusterStatus {
 	private final Optional<ApplyState> apply;
 	private final List<Judgement> judgements;
 	private final FailoverOutlook failover;
+	private final List<StatusCause> causes;
 
 	/** @param practice the cluster is one without real disks, so none are missed */
 	public ClusterStatus(PlannedCluster design, List<NodeState> nodes, Instant time, boolean practice) {
@@ -105,6 +111,7 @@ public final class ClusterStatus {
 		Optional<ApplyJudge> judge = apply.map(state -> new ApplyJudge(this, state));
 		this.judgements = judge.map(j -> j.judgements(all, states)).orElse(all);
 		this.failover = judge.map(j -> j.outlook(outlook, judgements())).orElse(outlook);
+		this.causes = StatusCause.of(new Symptoms(this).all(List.of(), Map.of()));
 	}
 
 	private Set<String> members(Membership membership) {
@@ -154,6 +161,32 @@ public final class ClusterStatus {
 	/** Judgements from elsewhere, without advice that would undo what an apply has begun. */
 	public List<Judgement> revised(List<Judgement> others) {
 		return apply.map(state -> new ApplyJudge(this, state).revised(others)).orElse(others);
+	}
+
+	/** Each cause once, with its effects, the most urgent first. */
+	public List<StatusCause> causes() {
+		return causes;
+	}
+
+	/** With judgements from elsewhere, and for those of holds the words of the action that ends each. */
+	public List<StatusCause> causes(List<Judgement> others, Map<Judgement, List<String>> cures) {
+		return others.isEmpty() ? causes : StatusCause.of(new Symptoms(this).all(others, cures));
+	}
+
+	/** Empty unless a node has shown Pacemaker's CIB. */
+	public Optional<Explainer> explainer() {
+		return managers().stream().filter(node -> node.hanging(Probe.FAILOVER, time).isEmpty())
+				.flatMap(node -> node.facts().failover().explainer(design::called).stream()).findFirst();
+	}
+
+	/** For a service of the design or any resource. Of a service in several parts, the first that is down counts. */
+	public Optional<Explanation> why(String name, Optional<String> node) {
+		Stream<String> parts = design.services().stream().filter(service -> service.name().equals(name))
+				.flatMap(service -> service.resources().stream());
+		Stream<String> aliases = design.aliases().stream().filter(alias -> alias.name().equals(name))
+				.map(ServiceAlias::id);
+		return explainer().flatMap(cib -> Stream.of(Stream.of(name), parts, aliases).flatMap(ids -> ids).distinct()
+				.flatMap(id -> cib.why(id, node).stream()).min(Comparator.comparing(Explanation::isInService)));
 	}
 
 	/** Whether services would come back if a node died now. */
@@ -271,7 +304,7 @@ public final class ClusterStatus {
 
 	/** Nobody would see a difference, but for the time. */
 	boolean isSame(ClusterStatus other) {
-		return judgements.equals(other.judgements) && failover.equals(other.failover) && fenceHistory().equals(other.fenceHistory())
+		return judgements.equals(other.judgements) && causes.equals(other.causes) && failover.equals(other.failover) && fenceHistory().equals(other.fenceHistory())
 				&& services.equals(other.services) && design.equals(other.design) && StatusTable.of(this).equals(StatusTable.of(other));
 	}
 

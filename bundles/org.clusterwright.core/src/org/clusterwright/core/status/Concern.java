@@ -163,7 +163,7 @@ public enum Concern {
 			"The cluster does not fence failed nodes. Two nodes may write to the same disk.",
 			"Set the cluster property stonith-enabled to true, once the fence devices work."),
 	RESOURCE_STOPPED(Severity.ERROR, "{service} is stopped",
-			"The cluster should run it, but it failed too often, or something that it needs is missing.{failure}",
+			"The cluster should run it.{cause}{failure}",
 			"Find the cause in the nodes' logs and fix it. After a failure, run \"pcs resource cleanup {service}\" or \"crm resource cleanup {service}\"."),
 	RESOURCE_FAILED(Severity.ERROR, "{service} has failed",
 			"The cluster is recovering it, or leaves it alone until somebody has checked it.",
@@ -215,6 +215,8 @@ public enum Concern {
 	FENCING_FAILED(Severity.WARNING, "{what} {node} failed earlier",
 			"The last attempt ended at {time}{failure}, and no device has succeeded since.",
 			"Repair and test its fence devices. Then run \"stonith_admin --cleanup --history {uname}\"."),
+	SBD_BROKEN(Severity.ERROR, "SBD cannot fence {nodes} safely", "There, {why}.", "{advice}"),
+	SBD_DEGRADED(Severity.WARNING, "SBD is weakened on {nodes}", "There, {why}.", "{advice}"),
 	FENCING_PENDING(Severity.WARNING, "{what} {node} is pending",
 			"The fencer has a request for it that is not finished.",
 			"If it takes more than a minute, check its fence devices."),
@@ -261,7 +263,21 @@ public enum Concern {
 			"Check on it. If it has died, the next action says how to break its lock."),
 	JOB_UNFINISHED(Severity.WARNING, "A job has stopped ({job}) at {step}",
 			"{who} did not finish it{title}, so a node may still be out of service.",
-			"Fix what stopped it.");
+			"Fix what stopped it."),
+	LEFT_STOPPED(Severity.ERROR, "Unfinished work has left all services stopped",
+			"It has told the cluster to stop all resources, and nothing is going to start them again.",
+			"Do not undo it by hand."),
+	REPLICA_STALE(Severity.WARNING, "{service} has no current replica on {node}",
+			"Its agent has marked that copy as disconnected, and will not promote it.",
+			"See the database's log there. If that node was the primary before, copy the database from the present "
+					+ "one before you remove PGSQL.lock."),
+	NO_PRIMARY(Severity.ERROR, "{service} has no primary",
+			"It runs on {nodes}, but is promoted nowhere, so it serves no client.",
+			"Its agent promotes only a copy that it knows to be current, and says in the log why it does not. Bring "
+					+ "back the node that was primary last. Forcing an old copy loses data."),
+	TOO_OLD(Severity.ERROR, "Pacemaker on {node} is too old to join",
+			"It has the feature set {own}, and the others have {theirs}.",
+			"Finish the update of that node.");
 
 	private final Severity severity;
 	private final String says;

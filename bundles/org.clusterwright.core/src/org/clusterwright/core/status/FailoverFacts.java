@@ -1,14 +1,21 @@
 package org.clusterwright.core.status;
 
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.readers.Clustat;
 import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.core.readers.ExplainedCib;
+import org.clusterwright.core.readers.FeatureSet;
+import org.clusterwright.core.readers.VoteCount;
+import org.clusterwright.model.sbd.SbdState;
+import org.clusterwright.model.why.Explainer;
 
 /** What a node has said that bears on failover. Only this package reads it. */
 public final class FailoverFacts {
@@ -30,8 +37,12 @@ public final class FailoverFacts {
 	/** The lines of {@code alerts} in {@code probe.sh}. */
 	final List<String> alerts;
 	final ApplyReport apply;
+	final Optional<SbdState> sbd;
+	/** Of the Pacemaker that is installed; told only while that does not run. */
+	final Optional<FeatureSet> featureSet;
 
 	private final List<Answer> source;
+	private Optional<Explainer> explainer = Optional.empty();
 
 	FailoverFacts(Map<Probe, Answer> answers, Optional<CrmMon> report) {
 		Answer nothing = new Answer(0, "");
@@ -52,13 +63,24 @@ public final class FailoverFacts {
 				.anyMatch(line -> line.startsWith("Flags:") && line.contains(" Error"));
 		outsideFenceDomain = answers.containsKey(Probe.FENCING) && !answers.get(Probe.FENCING).isBrokenOff()
 				&& !answers.get(Probe.FENCING).text().contains("member count");
+		sbd = SbdState.read(answers.getOrDefault(Probe.FENCING, nothing).text());
 		alerts = answers.getOrDefault(Probe.ALERTS, nothing).text().lines().toList();
 		apply = ApplyReport.of(answers.getOrDefault(Probe.APPLY, nothing).text());
+		featureSet = FeatureSet.read(answers.getOrDefault(Probe.SYSTEM, nothing).text());
+	}
+
+	/** The CIB is read only when somebody asks why. */
+	synchronized Optional<Explainer> explainer(UnaryOperator<String> called) {
+		explainer = explainer.or(() -> death.map(known -> known.cib().split("\n", 2))
+				.filter(parts -> parts.length == 2 && parts[0].matches("[+-](0[0-9]|1[0-4])[0-5][0-9]"))
+				.flatMap(parts -> ExplainedCib.read(parts[1], ZoneOffset.of(parts[0]), called)));
+		return explainer;
 	}
 
 	@Override
 	public boolean equals(Object other) {
-		return other instanceof FailoverFacts facts && source.equals(facts.source);
+		return other instanceof FailoverFacts facts && source.equals(facts.source)
+				&& featureSet.equals(facts.featureSet);
 	}
 
 	@Override

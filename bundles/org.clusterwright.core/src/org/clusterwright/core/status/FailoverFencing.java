@@ -2,9 +2,11 @@ package org.clusterwright.core.status;
 
 import java.util.List;
 import java.util.Optional;
+
 import org.clusterwright.core.status.MonitorReport.Member;
 import org.clusterwright.model.catalog.FenceAgent;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.sbd.SbdState;
 import org.clusterwright.model.stack.Stacks;
 
 /** Decides whether a dead node could be fenced. Nothing is recovered before that. */
@@ -42,8 +44,7 @@ final class FailoverFencing {
 			reasons.ifDead(dead, FailoverObstacle.FENCING_FAILED, "uname", uname);
 		}
 		// Without a simulation the answer is unknown already.
-		Optional<FenceSetup> setup = status.managers().stream().flatMap(n -> n.facts().failover().death.stream())
-				.map(SimulatedDeath::fencing).findFirst();
+		Optional<FenceSetup> setup = FenceSetup.of(status);
 		if (setup.isEmpty()) {
 			return;
 		}
@@ -54,6 +55,10 @@ final class FailoverFencing {
 		String named = FailoverReasons.some(broken.stream().map(d -> d + " (" + state(monitor, d) + ")").toList());
 		List<List<String>> working = ways.orElse(List.of()).stream()
 				.filter(way -> way.stream().noneMatch(broken::contains)).toList();
+		// Behind another way, a broken SBD is only a problem of its own.
+		if (working.stream().limit(1).allMatch(way -> way.stream().anyMatch(setup.get()::isSbd))) {
+			sbd(setup.get(), dead);
+		}
 		if (setup.get().hasWatchdog()) {
 			return;
 		}
@@ -67,6 +72,17 @@ final class FailoverFencing {
 			reasons.ifDead(dead, FailoverObstacle.FENCE_DEVICE_DOWN, "devices", named, "device", broken.getFirst());
 		} else if (working.stream().allMatch(way -> way.stream().anyMatch(device -> isBmc(monitor, device)))) {
 			reasons.note("Not if a node loses all power and only its BMC can fence it: then recovery waits for you.");
+		}
+	}
+
+	/** One of two nodes has to write the message itself, and lives on its disks alone. */
+	private void sbd(FenceSetup setup, String dead) {
+		for (String node : members) {
+			if (node.equals(dead) || members.size() == 2 && status.node(node)
+					.flatMap(other -> other.facts().failover().sbd).filter(SbdState::hasLostDisks).isPresent()) {
+				setup.sbdFaults(status, node).stream().filter(SbdState.Fault::isFatal).limit(1).forEach(fault -> reasons
+						.ifDead(dead, FailoverObstacle.SBD_BROKEN, "why", fault.text(), "advice", fault.advice()));
+			}
 		}
 	}
 

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.readers.VoteCount;
 import org.clusterwright.core.status.ClusterStatus.Health;
 import org.clusterwright.core.status.ClusterStatus.Placed;
 import org.clusterwright.core.status.PlannedCluster.Node;
@@ -49,6 +50,8 @@ final class FailoverJudge {
 		// While nothing at all recovers, the obstacles for single services are only noise.
 		if (reasons.isEmpty()) {
 			eachDeath();
+			judgements.stream().filter(j -> j.concern() == Concern.NO_PRIMARY)
+					.forEach(j -> reasons.always(FailoverObstacle.NO_PRIMARY, "resource", j.name()));
 		}
 		unanswered();
 		return reasons.outlook(members, new ActionAdvice(status));
@@ -174,17 +177,12 @@ final class FailoverJudge {
 				.or(() -> status.design().node(dead).map(Node::id)).orElse(0L);
 		String deciding = facts.stream().flatMap(f -> f.failover().death.stream()).map(SimulatedDeath::tieBreaker)
 				.findFirst().orElse("");
-		// Each node has its own connection to the quorum device, and only a survivor's counts.
 		List<VoteCount> survivors = status.nodes().stream().filter(n -> n.answers() && !n.name().equals(dead))
-				.filter(n -> members.contains(n.name())).flatMap(n -> n.facts().failover().votes.stream())
-				.filter(votes -> votes.votes().containsKey(id)).toList();
-		List<VoteCount> views = survivors.isEmpty() ? List.of(count.get()) : survivors;
-		if (views.stream().noneMatch(votes -> votes.survives(id, deciding))) {
-			VoteCount votes = views.getFirst();
-			reasons.ifDead(dead, FailoverObstacle.QUORUM_AT_RISK, "left", String.valueOf(votes.without(id)), "needed",
-					String.valueOf(votes.needed()), "advice", votes.deviceLost()
-							? "The quorum device does not vote. Check its host, and the network to it." : bringBack());
-		}
+				.filter(n -> members.contains(n.name())).flatMap(n -> n.facts().failover().votes.stream()).toList();
+		VoteCount.shortWithout(id, survivors, count, deciding).ifPresent(votes -> reasons.ifDead(dead,
+				FailoverObstacle.QUORUM_AT_RISK, "left", String.valueOf(votes.without(id)),
+				"needed", String.valueOf(votes.needed()), "advice", votes.deviceLost()
+						? "The quorum device does not vote. Check its host, and the network to it." : bringBack()));
 	}
 
 	/** The cluster starts services on a node that lacks a network or a mount, unless something monitors that. */
@@ -194,7 +192,8 @@ final class FailoverJudge {
 		}
 		judgements.stream().filter(j -> IMPAIRING.contains(j.concern()))
 				.filter(j -> j.node().filter(node -> !node.equals(dead) && members.contains(node)).isPresent())
-				.findFirst().ifPresent(j -> reasons.ifDead(dead, FailoverObstacle.IMPAIRED, "problem", j.says()));
+				.findFirst().ifPresent(j -> reasons.ifDead(dead, FailoverObstacle.IMPAIRED, "problem", j.says(),
+						"concern", j.concern().id(), "name", j.name()));
 	}
 
 	private void notes() {

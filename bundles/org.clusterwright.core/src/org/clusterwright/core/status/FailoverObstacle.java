@@ -34,6 +34,7 @@ public enum FailoverObstacle {
 	FENCE_DEVICE_DOWN(Reply.NO, "If {dead} dies, recovery hangs: it cannot be fenced without {devices}.",
 			"Check that the device answers and accepts the login. Then enable the device, or run "
 					+ "\"pcs resource cleanup {device}\" or \"crm resource cleanup {device}\"."),
+	SBD_BROKEN(Reply.NO, "If {dead} dies, it is not fenced safely: {why}.", "{advice}"),
 	NO_FENCE_DOMAIN(Reply.NO, "If {dead} dies, it is not fenced: {node} is not in the fence domain.",
 			"Check the log of fenced on {node}, then run \"fence_tool join\" there."),
 	NO_CURRENT_COPY(Reply.NO, "If {dead} dies, no up-to-date copy of {replica} is left: {state}.", "{advice}"),
@@ -63,7 +64,7 @@ public enum FailoverObstacle {
 	LOCKED_OUT(Reply.NO, "If {dead} dies, {services} would stay down: DRBD has locked {node} out as outdated.",
 			"Reconnect DRBD. It removes its constraint after the resync."),
 	CONSTRAINT(Reply.NO, "If {dead} dies, {services} would stay down: {constraint} keeps {resource} off {node}.",
-			"Look at that constraint. If it tests a link or a ping, repair the network of {node}."),
+			"Look at that constraint. {advice}"),
 	FAIL_COUNT(Reply.NO, "If {dead} dies, {services} would stay down: {resource} has failed too often on {node}.",
 			"Fix the cause, then run \"pcs resource cleanup {resource}\" or \"crm resource cleanup {resource}\"."),
 	NO_PLACE(Reply.NO, "If {dead} dies, {services} would stay down: Pacemaker finds no node that can take over.",
@@ -94,7 +95,10 @@ public enum FailoverObstacle {
 			+ "promoted now, though its agent may choose one then.", "Check that its replicas are in sync."),
 	IMPAIRED(Reply.UNKNOWN, "If {dead} dies, its services may not work on another node: {problem}.",
 			"Repair that first."),
-	JOB_RUNNING(Reply.UNKNOWN, "The answer can change with each step of the job.", "Wait for the job to end.");
+	JOB_RUNNING(Reply.UNKNOWN, "The answer can change with each step of the job.", "Wait for the job to end."),
+	REPLICAS_STALE(Reply.NO, "If {dead} dies, {services} would stay down: no other copy of {resource} is current.",
+			"Reconnect its replicas."),
+	NO_PRIMARY(Reply.NO, "{resource} is down already: it is promoted on no node.", "See the problem about it.");
 
 	private final Reply reply;
 	private final String says;
@@ -132,7 +136,8 @@ public enum FailoverObstacle {
 		for (int i = 0; i + 1 < words.length; i += 2) {
 			named.put(words[i], VisibleText.of(words[i + 1]));
 		}
-		return new Reason(this, List.copyOf(dead), Concern.filled(says, named), Concern.filled(look, named))
+		return new Reason(this, List.copyOf(dead), Concern.filled(says, named), Concern.filled(look, named),
+				List.of(), Map.copyOf(named))
 				.advising(advice.of(this, named));
 	}
 }

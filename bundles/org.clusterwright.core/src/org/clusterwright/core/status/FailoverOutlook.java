@@ -29,16 +29,22 @@ public record FailoverOutlook(List<Reason> reasons, List<String> notes, Map<Stri
 	 * @param says  what would happen and why, as a sentence
 	 * @param look  what to do, as a sentence
 	 * @param actions those that {@code look} names
+	 * @param words what stands for each placeholder in the obstacle's texts
 	 */
 	public record Reason(FailoverObstacle obstacle, List<String> nodes, String says, String look,
-			List<AdvisedAction> actions) {
+			List<AdvisedAction> actions, Map<String, String> words) {
+		public Reason(FailoverObstacle obstacle, List<String> nodes, String says, String look,
+				List<AdvisedAction> actions) {
+			this(obstacle, nodes, says, look, actions, Map.of());
+		}
+
 		public Reason(FailoverObstacle obstacle, List<String> nodes, String says, String look) {
 			this(obstacle, nodes, says, look, List.of());
 		}
 
 		/** With these actions after its advice. */
 		Reason advising(List<AdvisedAction> advised) {
-			return new Reason(obstacle, nodes, says, AdvisedAction.appended(look, advised), advised);
+			return new Reason(obstacle, nodes, says, AdvisedAction.appended(look, advised), advised, words);
 		}
 
 		public Reply reply() {

@@ -14,6 +14,8 @@ import org.clusterwright.core.readers.CrmMon.Ban;
 import org.clusterwright.core.status.ClusterStatus.Placed;
 import org.clusterwright.core.status.MonitorReport.Resource;
 import org.clusterwright.core.status.PlannedCluster.Service;
+import org.clusterwright.model.cib.CibOwnership;
+import org.clusterwright.model.cib.ValueOwner;
 
 /**
  * Decides whether another node would take over a dead node's services. On Pacemaker, the dead node's own crm_simulate
@@ -119,9 +121,15 @@ final class FailoverPlacement {
 				.flatMap(n -> n.facts().failover().death);
 		List<Resource> services = death.map(SimulatedDeath::before).orElse(live).resources().stream()
 				.filter(this::isService).toList();
+		List<Resource> pinned = services.stream().filter(resource -> isPinned(live, resource)).toList();
+		if (!pinned.isEmpty()) {
+			reasons.note("Not counted, because a node attribute allows only one node: "
+					+ FailoverReasons.some(pinned.stream().map(resource -> resource.id).toList()) + ".");
+			services = services.stream().filter(resource -> !pinned.contains(resource)).toList();
+		}
 		hasServices |= !services.isEmpty();
 		List<Resource> lost = services.stream().filter(resource -> death.isPresent()
-				? !survives(resource, death.get().after(), uname) : isStranded(live, resource, dead)).toList();
+				? !resource.survives(death.get().after(), uname) : isStranded(live, resource, dead)).toList();
 		if (death.isEmpty() && lost.isEmpty() && node.isPresent() && live.is(uname, "online")) {
 			String problem = node.get().facts().failover().deathProblem;
 			reasons.ifDead(dead, FailoverObstacle.NOT_SIMULATED, "why", problem.isEmpty() ? "" : " (" + problem + ")");
@@ -130,7 +138,9 @@ final class FailoverPlacement {
 		List<Cause> shared = Stream.concat(lost.stream(), live.resources().stream().filter(Resource::isCloned))
 				.flatMap(resource -> causes(live, resource, dead).stream()).distinct().toList();
 		Optional<Resource> unpromoted = lost.stream().filter(resource -> lacksOnlyScore(resource, uname)).findFirst();
-		Cause unexplained = unpromoted.map(r -> new Cause(FailoverObstacle.NO_PROMOTION_SCORE, "resource", r.id))
+		Cause unexplained = unpromoted.map(r -> new Cause(r.active().flatMap(member -> member.nodes.stream())
+				.allMatch(host -> host.equals(uname) || live.staleReplicas(r).contains(host))
+						? FailoverObstacle.REPLICAS_STALE : FailoverObstacle.NO_PROMOTION_SCORE, "resource", r.id))
 				.orElse(new Cause(FailoverObstacle.NO_PLACE, "uname", uname));
 		for (Resource resource : lost) {
 			List<Cause> own = causes(live, resource, dead);
@@ -143,31 +153,31 @@ final class FailoverPlacement {
 						"Shut it down, then start it through the cluster.", "resource", s.name()), s.name()));
 	}
 
+	/** A pin that only the running cluster can work out: rules on permanent attributes close all other nodes. */
+	private boolean isPinned(MonitorReport live, Resource resource) {
+		List<String> others = candidates(resource, "").stream().map(status::uname)
+				.filter(uname -> !resource.hosts().contains(uname)).toList();
+		return resource.hosts().size() == 1 && !others.isEmpty() && others.stream().allMatch(uname -> live.bans()
+				.stream().anyMatch(ban -> ban.node().equals(uname) && resource.ids().contains(ban.resource())
+						&& status.design().pins().contains(ban.id())));
+	}
+
+	private String advice(Ban ban, String node) {
+		return status.design().pins().contains(ban.id()) ? "It tests a permanent attribute of " + node + "."
+				: "If it tests a link or a ping, repair the network of " + node + ".";
+	}
+
 	private Optional<Service> service(Resource resource) {
 		return resource.ids().stream().map(planned::get).filter(service -> service != null).findFirst();
 	}
 
-	/** A plain clone counts only through what needs it, unless the design calls it a service. */
+	/** A plain clone with several instances counts only through what needs it, unless it is a designed service. */
 	private boolean isService(Resource resource) {
 		Optional<Service> service = service(resource);
 		return !resource.hosts().isEmpty() && service.filter(s -> s.nodes().size() == 1).isEmpty()
 				&& (!resource.isCloned() || !resource.promoted.isEmpty()
+						|| resource.hosts().size() == 1 && !resource.lacksPrimary()
 						|| service.filter(s -> s.cloned().isEmpty()).isPresent());
-	}
-
-	/** What Pacemaker does not manage still seems to run on the dead node. */
-	private static boolean survives(Resource before, MonitorReport after, String dead) {
-		Optional<Resource> then = after.resource(before.id);
-		if (!before.promoted.isEmpty()) {
-			return then.filter(resource -> isElsewhere(resource.promoted, dead)).isPresent();
-		}
-		if (before.isBundle()) {
-			return then.stream().flatMap(Resource::active)
-					.anyMatch(member -> isElsewhere(member.nodes, dead) && !member.id.contains(before.id + "-"))
-					|| then.filter(r -> r.active().allMatch(member -> member.id.startsWith(before.id + "-")))
-							.filter(resource -> isElsewhere(resource.hosts(), dead)).isPresent();
-		}
-		return before.active().allMatch(m -> after.member(m.id).filter(a -> isElsewhere(a.nodes, dead)).isPresent());
 	}
 
 	private static boolean isElsewhere(Set<String> nodes, String dead) {
@@ -219,12 +229,14 @@ final class FailoverPlacement {
 		}
 		boolean isUsable = causes.isEmpty();
 		for (Ban ban : live.bans()) {
+			boolean isHold = CibOwnership.ofConstraint(ban.id()) == ValueOwner.OPERATOR;
 			// A rule on an attribute that an agent sets also matches a node on which that agent is stopped.
 			if (ban.node().equals(uname) && resource.ids().contains(ban.resource())
-					&& (isUsable || ban.id().startsWith("cli-"))) {
+					&& (isUsable || isHold)) {
 				causes.add(ban.isDrbds() ? ofNode(FailoverObstacle.LOCKED_OUT, node)
-						: new Cause(ban.id().startsWith("cli-") ? FailoverObstacle.BAN : FailoverObstacle.CONSTRAINT,
-								"node", node, "resource", ban.resource(), "constraint", ban.id()));
+						: new Cause(isHold ? FailoverObstacle.BAN : FailoverObstacle.CONSTRAINT,
+								"node", node, "resource", ban.resource(), "constraint", ban.id(), "advice",
+								advice(ban, node)));
 			}
 		}
 		live.failCounts().stream()

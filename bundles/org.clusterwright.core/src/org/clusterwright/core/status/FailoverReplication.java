@@ -2,6 +2,7 @@ package org.clusterwright.core.status;
 
 import java.util.List;
 import java.util.Map;
+import org.clusterwright.core.readers.DrbdState;
 import org.clusterwright.core.status.PlannedCluster.Replica;
 import org.clusterwright.core.status.ReplicaState.Peer;
 
@@ -60,7 +61,8 @@ final class FailoverReplication {
 	}
 
 	private void copies(Replica replica, String primary, ReplicaState state) {
-		List<Peer> current = state.peers().stream().filter(peer -> peer.disk().equals(CURRENT)).toList();
+		List<Peer> current = state.peers().stream().filter(peer -> DrbdState.isCurrent(peer.connection(), peer.disk()))
+				.toList();
 		if (current.isEmpty()) {
 			List<String> peers = state.peers().stream()
 					.map(peer -> ReplicaJudge.name(status, replica, primary, peer) + " is " + word(peer)).toList();

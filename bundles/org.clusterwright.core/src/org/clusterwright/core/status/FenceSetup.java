@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.status.Tags.Tag;
+import org.clusterwright.model.sbd.SbdReliance;
+import org.clusterwright.model.sbd.SbdState;
 
 /** Which devices fence which node, from the few lines of the live CIB that {@code probe.sh} sends. */
 final class FenceSetup {
@@ -19,6 +22,7 @@ final class FenceSetup {
 	private final Set<String> asked = new HashSet<>();
 	private final List<Tag> levels = new ArrayList<>();
 	private final Map<String, String> properties = new HashMap<>();
+	private final Map<String, Map<String, String>> sbdDevices = new HashMap<>();
 
 	private FenceSetup() {
 	}
@@ -32,6 +36,11 @@ final class FenceSetup {
 				if (tag.get("class").equals("stonith")) {
 					setup.devices.add(primitive);
 				}
+				if (SbdReliance.isAgent(tag.get("type"))) {
+					setup.sbdDevices.put(primitive, new HashMap<>());
+				}
+			} else if (tag.get("name").matches("pcmk_reboot_timeout|stonith-timeout") && !primitive.isEmpty()) {
+				setup.sbdDevices.getOrDefault(primitive, new HashMap<>()).put(tag.get("name"), tag.get("value"));
 			} else if (tag.name().equals("fencing-level")) {
 				setup.levels.add(tag);
 			} else if (tag.get("name").equals("pcmk_host_check")) {
@@ -47,6 +56,22 @@ final class FenceSetup {
 			}
 		}
 		return setup;
+	}
+
+	static Optional<FenceSetup> of(ClusterStatus status) {
+		return status.managers().stream().flatMap(node -> node.facts().failover().death.stream())
+				.map(SimulatedDeath::fencing).findFirst();
+	}
+
+	boolean isSbd(String device) {
+		return sbdDevices.containsKey(device);
+	}
+
+	/** A practice cluster only simulates SBD. */
+	List<SbdState.Fault> sbdFaults(ClusterStatus status, String node) {
+		return status.node(node).filter(known -> known.answers() && !status.isPractice())
+				.flatMap(known -> known.facts().failover().sbd)
+				.map(sbd -> sbd.faults(SbdReliance.of(properties, List.copyOf(sbdDevices.values())))).orElse(List.of());
 	}
 
 	/** Whether a lost node is taken to have reset itself through sbd's watchdog. */

@@ -11,6 +11,8 @@ import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.readers.CrmMon.Ban;
 import org.clusterwright.core.readers.CrmMon.FailCount;
 import org.clusterwright.core.readers.CrmMon.Instance;
+import org.clusterwright.core.readers.FeatureSet;
+import org.clusterwright.core.readers.InService;
 
 /** crm_mon's report, arranged for the questions about failover. Nodes have the cluster's names. */
 final class MonitorReport {
@@ -63,8 +65,13 @@ final class MonitorReport {
 			return source.kind() == CrmMon.Kind.CLONE;
 		}
 
-		boolean isBundle() {
-			return source.kind() == CrmMon.Kind.BUNDLE;
+		boolean survives(MonitorReport after, String dead) {
+			return InService.lost(List.of(source), after.resource(id).map(then -> then.source).stream().toList(),
+					Set.of(dead)).isEmpty();
+		}
+
+		boolean lacksPrimary() {
+			return InService.lacksPrimary(source) && active().noneMatch(member -> member.unmanaged);
 		}
 
 		/** Its own ID, and those of all that is inside. */
@@ -119,6 +126,11 @@ final class MonitorReport {
 		return report.node(node).filter(found -> found.flags().contains(flag)).isPresent();
 	}
 
+	List<FeatureSet> featureSets() {
+		return report.nodes().stream().filter(CrmMon.Node::isOnline).flatMap(node -> node.featureSet().stream())
+				.toList();
+	}
+
 	List<Resource> resources() {
 		return List.copyOf(resources.values());
 	}
@@ -145,5 +157,12 @@ final class MonitorReport {
 
 	List<FenceEvent> fencings() {
 		return report.fencings().stream().map(FenceEvent::of).toList();
+	}
+
+	/** The online nodes on which the agent will not promote it. */
+	List<String> staleReplicas(Resource resource) {
+		return report.nodes().stream().filter(node -> node.isOnline() && !node.isInStandby()
+				&& resource.active().anyMatch(member -> node.staleReplicas().contains(member.id)))
+				.map(CrmMon.Node::name).toList();
 	}
 }

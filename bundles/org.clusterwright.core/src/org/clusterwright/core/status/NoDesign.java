@@ -21,7 +21,8 @@ final class NoDesign {
 
 	static FailoverOutlook outlook(FailoverOutlook outlook) {
 		return new FailoverOutlook(outlook.reasons().stream().map(reason -> new FailoverOutlook.Reason(
-				reason.obstacle(), reason.nodes(), worded(reason.says()), worded(reason.look()), reason.actions()))
+				reason.obstacle(), reason.nodes(), worded(reason.says()), worded(reason.look()), reason.actions(),
+				reason.words()))
 				.toList(),
 				outlook.notes().stream().map(NoDesign::worded).toList(), outlook.nodes());
 	}

@@ -90,7 +90,7 @@ final class NodeJudge {
 		for (Probe probe : List.of(Probe.MEMBERS, Probe.FENCING, Probe.SERVICES, Probe.DRBD, Probe.KERNEL)) {
 			node.hanging(probe, status.time()).ifPresent(t -> node(Concern.HANGING, node.name(), "time", time(t), "program", switch (probe) {
 				case MEMBERS -> "The membership query";
-				case FENCING -> "fence_tool";
+				case FENCING -> facts.failover().sbd.isPresent() ? "sbd" : "fence_tool";
 				case SERVICES -> "The service query (clustat or crm_mon)";
 				default -> "The DRBD status query";
 			}));

@@ -11,7 +11,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+
 import org.clusterwright.core.status.NodeState.Contact;
+import org.clusterwright.model.sbd.SbdState;
 import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.LinkState;
 import org.clusterwright.remote.Obstacle;
@@ -61,7 +63,8 @@ public final class NodeWatch implements Closeable {
 
 	private static String script() {
 		try (InputStream in = NodeWatch.class.getResourceAsStream("probe.sh")) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+			return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("# NodeWatch defines sbd_state.",
+					"sbd_state() {\n" + SbdState.POLL_COMMAND + "}");
 		} catch (IOException e) {
 			throw new UncheckedIOException(e);
 		}

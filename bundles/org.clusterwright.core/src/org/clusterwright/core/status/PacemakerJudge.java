@@ -1,13 +1,19 @@
 package org.clusterwright.core.status;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+
 import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.readers.CrmMon.Ban;
 import org.clusterwright.core.readers.CrmMon.FailCount;
+import org.clusterwright.core.readers.FeatureSet;
 import org.clusterwright.core.status.Judgement.Thing;
 import org.clusterwright.core.status.PlannedCluster.Replica;
+import org.clusterwright.model.sbd.SbdState;
 
 /** Judges what stays hidden while all services run: the fencer's history, fail counts, DRBD's bans, and alerts. */
 final class PacemakerJudge {
@@ -25,11 +31,38 @@ final class PacemakerJudge {
 	void judge() {
 		status.monitor().ifPresent(monitor -> {
 			history(monitor);
+			monitor.resources().stream().filter(resource -> monitor.isElected() && resource.lacksPrimary())
+					.forEach(resource -> found.add(Concern.NO_PRIMARY, Thing.SERVICE, resource.id, Optional.empty(),
+							"service", resource.id, "nodes",
+							Judgements.listed(resource.hosts().stream().map(status.design()::called).toList())));
+			monitor.resources().stream().filter(resource -> !resource.promoted.isEmpty()).forEach(resource -> monitor
+					.staleReplicas(resource).forEach(uname -> found.add(Concern.REPLICA_STALE, Thing.SERVICE,
+							resource.id, Optional.of(status.design().called(uname)), "service", resource.id)));
+			status.nodes().forEach(node -> newerThan(status, node.name()).ifPresent(theirs -> found.add(Concern.TOO_OLD,
+					Thing.NODE, node.name(), Optional.of(node.name()), "theirs", theirs.toString(),
+					"own", node.facts().failover().featureSet.orElseThrow().toString())));
 			monitor.failCounts().stream().filter(count -> !count.isAtThreshold()).forEach(this::failures);
 			monitor.bans().stream().filter(ban -> ban.isDrbds() && monitor.is(ban.node(), "online"))
 					.forEach(this::lockedOut);
 		});
 		status.nodes().stream().filter(NodeState::answers).forEach(this::alerts);
+		FenceSetup.of(status).ifPresent(this::sbd);
+	}
+
+	private void sbd(FenceSetup setup) {
+		Map<SbdState.Fault, List<String>> faults = new LinkedHashMap<>();
+		status.nodes().forEach(node -> setup.sbdFaults(status, node.name())
+				.forEach(fault -> faults.computeIfAbsent(fault, same -> new ArrayList<>()).add(node.name())));
+		faults.forEach((fault, nodes) -> found.add(fault.isFatal() ? Concern.SBD_BROKEN : Concern.SBD_DEGRADED,
+				Thing.NODE, nodes.getFirst(), Optional.of(nodes.getFirst()), "nodes", Judgements.listed(nodes), "why",
+				fault.text(), "advice", fault.advice()));
+	}
+
+	/** The feature set of the members, if it is too new to let a node join. */
+	static Optional<FeatureSet> newerThan(ClusterStatus status, String name) {
+		return status.node(name).filter(NodeState::answers).flatMap(node -> node.facts().failover().featureSet)
+				.flatMap(own -> status.monitor().flatMap(monitor -> own.refusedBy(monitor.featureSets()))
+						.filter(theirs -> theirs.major() >= own.major()));
 	}
 
 	private void history(MonitorReport monitor) {

@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.catalog.ManagedPart;
+import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.model.constraints.CibResource;
+import org.clusterwright.model.design.NetworkRole;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveBond;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -23,6 +26,7 @@ import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.NetworkOwner;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.stack.ManagedService;
+import org.clusterwright.model.stack.ServiceAlias;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Mac;
 
@@ -31,8 +35,15 @@ import org.clusterwright.model.values.Mac;
  *
  * @param manager the program that should run the services
  * @param token how long the other nodes may take to notice that one is dead: token and consensus
+ * @param pins the IDs of the location rules that read only node attributes which the design sets
  */
-public record PlannedCluster(String name, String stack, String manager, long version, Duration token, List<Node> nodes, List<Replica> replicas, List<Service> services) {
+public record PlannedCluster(String name, String stack, String manager, long version, Duration token, List<Node> nodes, List<Replica> replicas, List<Service> services,
+		Set<String> pins, List<ServiceAlias> aliases, boolean managesStorage) {
+	public PlannedCluster(String name, String stack, String manager, long version, Duration token, List<Node> nodes,
+			List<Replica> replicas, List<Service> services) {
+		this(name, stack, manager, version, token, nodes, replicas, services, Set.of(), List.of(), true);
+	}
+
 	public record Node(String name, String hostName, long id, List<Bond> bonds, List<Network> networks, Set<String> mounts) {
 	}
 
@@ -42,7 +53,10 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 	 * @param link    the bond or NIC
 	 * @param devices from the link to the interface that has the address
 	 */
-	public record Network(String label, String link, List<String> devices) {
+	public record Network(String label, String link, List<String> devices, Set<NetworkRole> roles) {
+		public Network(String label, String link, List<String> devices) {
+			this(label, link, devices, Set.of());
+		}
 	}
 
 	/** @param primary the link that the design prefers, where it says so */
@@ -103,7 +117,10 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 			}
 		}
 		return new PlannedCluster(cluster.name().value(), cluster.stackName().value(), cluster.stack().programs().services(), cluster.version().value(), token(cluster),
-				cluster.nodes().stream().map(n -> node(cluster, n)).toList(), cluster.replication().resources().stream().map(r -> replica(cluster, r)).toList(), ordered);
+				cluster.nodes().stream().map(n -> node(cluster, n)).toList(), cluster.replication().resources().stream().map(r -> replica(cluster, r)).toList(), ordered,
+				Stacks.resources(cluster).map(graph -> CibOwnership.of(cluster.design(), graph.cib())
+						.rulesOnDesignedAttributes(graph.cib())).orElse(Set.of()), ServiceAlias.all(cluster),
+				cluster.manages(ManagedPart.STORAGE));
 	}
 
 	private static Duration token(EffectiveCluster cluster) {
@@ -136,7 +153,8 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 	}
 
 	private static Network network(EffectiveNetwork network) {
-		return new Network(network.label().value(), network.link().value(), Stream.of(network.link(), network.carrier(), network.device()).map(Effective::value).distinct().toList());
+		return new Network(network.label().value(), network.link().value(), Stream.of(network.link(), network.carrier(), network.device()).map(Effective::value).distinct().toList(),
+				Set.copyOf(network.design().getRoles()));
 	}
 
 	private static Link link(EffectiveNic nic) {

@@ -23,6 +23,7 @@ final class ProbeReader extends OutputStream {
 	private final Map<Probe, List<String>> coming = new EnumMap<>(Probe.class);
 	private final Map<Probe, Answer> answers = new EnumMap<>(Probe.class);
 	private final Map<Probe, Instant> heard = new EnumMap<>(Probe.class);
+	/** Null until the new answers are read. Most come in a burst, and are read once. */
 	private Facts facts = Facts.NONE;
 	private Instant begun;
 
@@ -93,7 +94,7 @@ final class ProbeReader extends OutputStream {
 		List<String> lines = coming.remove(probe);
 		answers.put(probe, lines == null ? Answer.of(List.of())
 				: lines.size() < MOST_LINES ? Answer.of(lines) : Answer.TOO_LONG);
-		facts = Facts.of(answers);
+		facts = null;
 		heard(probe);
 	}
 
@@ -102,10 +103,15 @@ final class ProbeReader extends OutputStream {
 	}
 
 	synchronized NodeState state(String name, NodeState.Contact contact) {
-		return new NodeState(name, contact, Optional.empty(), "", facts, heard, Optional.ofNullable(begun));
+		return new NodeState(name, contact, Optional.empty(), "", facts(), heard, Optional.ofNullable(begun));
 	}
 
 	synchronized NodeState lost(String name, Obstacle obstacle, String why) {
-		return new NodeState(name, NodeState.Contact.LOST, Optional.of(obstacle), why, facts, heard, Optional.ofNullable(begun));
+		return new NodeState(name, NodeState.Contact.LOST, Optional.of(obstacle), why, facts(), heard, Optional.ofNullable(begun));
+	}
+
+	private Facts facts() {
+		facts = facts == null ? Facts.of(answers) : facts;
+		return facts;
 	}
 }

@@ -34,6 +34,10 @@ public record ResourceTrouble(String name, boolean fence, boolean running, List<
 						Collectors.mapping(FailCount::node, Collectors.toList())));
 		Map<String, String> failures = new HashMap<>();
 		report.failures().forEach(failure -> failures.put(failure.resource(), failure.reason()));
+		// The failure that bars it from a node matters more than one that it has recovered from.
+		report.failures().stream()
+				.filter(failure -> blocked.getOrDefault(failure.resource(), List.of()).contains(failure.node()))
+				.forEach(failure -> failures.put(failure.resource(), failure.reason()));
 		Map<String, ResourceTrouble> found = new LinkedHashMap<>();
 		for (Instance instance : report.instances()) {
 			if (instance.isManaged() && !instance.isDisabled() && !instance.isOrphaned()) {

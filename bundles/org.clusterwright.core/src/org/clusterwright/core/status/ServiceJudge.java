@@ -3,6 +3,7 @@ package org.clusterwright.core.status;
 import java.util.Arrays;
 import java.util.Optional;
 
+import org.clusterwright.core.logs.LogSecrets;
 import org.clusterwright.core.status.ClusterStatus.Health;
 import org.clusterwright.core.status.ClusterStatus.Placed;
 import org.clusterwright.core.status.Judgement.Thing;
@@ -70,7 +71,10 @@ final class ServiceJudge {
 
 	private void resource(Concern concern, Placed placed, ResourceTrouble trouble, Optional<String> node) {
 		String why = trouble.why().strip().replaceAll("[.\\s]+$", "");
-		add(concern, placed, node, "failure", why.isEmpty() ? "" : " Last failure: " + why + ".");
+		add(concern, placed, node, "failure", why.isEmpty() ? "" : " Last failure: " + new LogSecrets().hide(why) + ".",
+				"cause", status.why(placed.name(), Optional.empty()).filter(answer -> !answer.isInService())
+						.flatMap(answer -> answer.chains().stream().findFirst())
+						.map(chain -> " Cause: " + chain.text() + ".").orElse(""));
 	}
 
 	private void add(Concern concern, Placed placed, Optional<String> node, String... words) {

@@ -60,6 +60,7 @@ public record StatusTable(List<String> nodes, List<Row> rows) {
 		if (status.services().stream().anyMatch(s -> s.planned().filter(p -> !p.guest()).isPresent() || s.planned().isEmpty())) {
 			rows.add(row(status, "Services", Thing.SERVICE, "", n -> running(status, n, false, separator)));
 		}
+		rows.add(row(status, "Promoted", Thing.CLUSTER, "", n -> promoted(status, n, separator)));
 		for (Replica replica : design.replicas()) {
 			rows.add(row(status, replica.name(), Thing.REPLICA, replica.name(), n -> replica(n, replica)));
 		}
@@ -129,6 +130,13 @@ public record StatusTable(List<String> nodes, List<Row> rows) {
 			names.add(others + (others == 1 ? " resource" : " resources"));
 		}
 		return names.isEmpty() ? NOTHING : String.join(separator, names);
+	}
+
+	private static String promoted(ClusterStatus status, NodeState node, String separator) {
+		List<String> ids = status.monitor().stream().flatMap(live -> live.resources().stream())
+				.filter(resource -> resource.promoted.contains(status.uname(node.name()))).map(resource -> resource.id)
+				.toList();
+		return ids.isEmpty() ? NOTHING : String.join(separator, ids);
 	}
 
 	private static String replica(NodeState node, Replica replica) {

@@ -21,7 +21,8 @@ every() { s=$1; shift; while :; do for p in "$@"; do tell "$p"; done; sleep "$s"
 has() { command -v "$1" > /dev/null; }
 
 members() { if has cman_tool; then cman_tool status && cman_tool nodes; else corosync-quorumtool -s; fi; }
-fencing() { ! has fence_tool || fence_tool ls; }
+# NodeWatch defines sbd_state.
+fencing() { if has fence_tool; then fence_tool ls; elif has sbd; then sbd_state; fi; }
 # Before 2.0.3, crm_mon has only --as-xml.
 xml=--output-as=xml
 ! crm_mon --version 2>&1 | grep -Eq '^Pacemaker (1[.]|2[.]0[.][0-2])' || xml=--as-xml
@@ -55,6 +56,7 @@ guests() { set +f; for f in /var/run/libvirt/qemu/*.pid; do [ ! -e "$f" ] || { [
 system() {
   IFS=' '; read -r up _ < /proc/uptime; read -r load _ < /proc/loadavg; echo "up $((${up%.*} / 60))"; echo "load ${load%?}"
   grep -hso -e ' /[^ ]* gfs2 ' -e 'config_version="[0-9]*"' /proc/mounts /etc/cluster/cluster.conf
+  ! has pacemakerd || ps -C pacemakerd > /dev/null || pacemakerd --features 2>&1 | grep -o 'Supporting v[0-9.]*'
   ps -C corosync,fenced,dlm_controld,rgmanager,clvmd,lvmlockd,pacemakerd,libvirtd -o comm= | sort -u
 }
 # What Pacemaker would do if this node died, in parts that end with "==". The copy of the CIB has passwords, and stays here.
@@ -72,8 +74,29 @@ failover() {
     grep -Eq '<rsc_op .*operation="(start|promote)"' "$work/graph" || break
   done
   corosync-cmapctl -g quorum.auto_tie_breaker_node 2> /dev/null; echo ==
-  grep -E '<(primitive|fencing-level) |<nvpair .*name="(pcmk_host_(list|map|check)|have-watchdog|[a-z]*-watchdog-timeout)"' "$work/now"; echo ==
+  grep -E '<(primitive|fencing-level) |<nvpair .*name="(pcmk_host_(list|map|check)|pcmk_reboot_timeout|(stonith|fencing)-timeout|have-watchdog|[a-z]*-watchdog-timeout)"' "$work/now"; echo ==
   placed "$work/now"; placed "$work/in"
+  date +%z; without_parameters "$work/now"
+}
+# What "why" needs of a CIB, in few lines. A password that an agent has quoted is hidden here, where it is known.
+without_parameters() {
+  awk '
+    /<(resources|alerts|op_defaults)>/ { private = 1 }
+    /<\/(resources|alerts|op_defaults)>/ { private = 0 }
+    private && /<(instance_attributes|alerts)[ >]/ && !/\/>$/ { depth++ }
+    depth && tolower($0) ~ /name="[^"]*(pass|secret|token)/ && match($0, / value="[^"]+/) { secrets[substr($0, RSTART + 8, RLENGTH - 8)] }
+    depth { if (/<\/(instance_attributes|alerts)>/) depth--; next }
+    match($0, / exit-reason="[^"]+/) {
+      said = substr($0, RSTART + 14, RLENGTH - 14)
+      for (secret in secrets) if (index(said, secret)) said = substr(said, 1, index(said, secret) - 1) "(hidden)"
+      $0 = substr($0, 1, RSTART + 13) said substr($0, RSTART + RLENGTH)
+    }
+    {
+      gsub(/^ +| (op-(digest|secure|restart|force)[a-z-]*|transition-magic|crm[a-z_-]*(origin|set)|options|run-command|description)="[^"]*"/, "")
+      if (!/name="#digests-/) line = line $0
+      if (length(line) > 600) { print line; line = "" }
+    }
+    END { print line }' "$1"
 }
 # Like every, but a simulation is repeated only when the CIB has changed, and every five minutes for rules with times.
 every_change() {

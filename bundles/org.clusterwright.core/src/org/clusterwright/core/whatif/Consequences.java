@@ -57,7 +57,7 @@ public final class Consequences {
 			prediction.services().forEach(fate -> service(node, fate, rack));
 		}
 		Wiring.of(cluster).switches().stream().filter(s -> !rack.isUp(s)).forEach(s -> mark("", s, 0, Tone.DOWN, "failed", s.getName() + " is down"));
-		Statements.all(cluster.design(), Pdu.class).stream().filter(p -> !rack.answers(p)).forEach(p -> mark("", p, 0, Tone.TROUBLED, "no link", p.getName() + " does not answer"));
+		Wiring.of(cluster).pdus().stream().filter(p -> !rack.answers(p)).forEach(p -> mark("", p, 0, Tone.TROUBLED, "no link", p.getName() + " does not answer"));
 		prediction.failed().forEach(this::failed);
 	}
 
@@ -146,7 +146,7 @@ public final class Consequences {
 		}
 		Statements.all(node.design(), Nic.class).stream().filter(nic -> !rack.hasCarrier(nic)).forEach(nic -> mark(name, nic, 0, Tone.DOWN, "", ""));
 		cluster.hardware().bmc(node).filter(b -> !rack.answers(b)).ifPresent(b -> mark(name, b, 0, Tone.DOWN, "", ""));
-		Wiring.of(cluster).supplies(node).stream().filter(s -> !rack.feeds(s)).forEach(s -> mark(name, s, 0, Tone.DOWN, "", ""));
+		Wiring.of(cluster).feeds(node).stream().filter(s -> !rack.feeds(s)).forEach(s -> mark(name, s, 0, Tone.DOWN, "", ""));
 	}
 
 	private void replica(EffectiveNode node, Replica replica, Prediction prediction) {

@@ -1,5 +1,7 @@
 package org.clusterwright.core.write;
 
+import java.io.BufferedInputStream;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+
 import org.clusterwright.dsl.ide.TextLimits;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.values.Spelling;
@@ -68,6 +71,21 @@ public final class SecretFile implements SecretSource {
 		return secrets;
 	}
 
+	/** For the value of an option, where {@code -} is standard input. A pipe from the shell is private too. */
+	public static SecretFile read(String name, InputStream standardInput, Consumer<String> warn) throws IOException {
+		Path file = Path.of(name);
+		boolean isPipe = name.matches("/dev/stdin|/(dev|proc/self)/fd/[0-9]+") && !Files.isRegularFile(file);
+		if (!isPipe && !name.equals("-")) {
+			return read(file, warn);
+		}
+		SecretFile secrets = new SecretFile();
+		try (InputStream pipe = isPipe ? new FileInputStream(name) : InputStream.nullInputStream()) {
+			secrets.parse(file, text(file, new BufferedInputStream(isPipe ? pipe : standardInput)));
+		}
+		secrets.warnings.forEach(warn);
+		return secrets;
+	}
+
 	/** Writes a new file that {@link #read} takes, its owner's alone from the first byte on. @throws IOException when there is a file of the name, or a value has a line break */
 	public static void create(Path file, Map<String, String> values) throws IOException {
 		StringBuilder text = new StringBuilder();
@@ -104,10 +122,13 @@ public final class SecretFile implements SecretSource {
 		if (!attributes.owner().getName().equals(owner())) {
 			throw new IOException(file + " is owned by " + attributes.owner().getName() + "; a secrets file must be owned by you (" + owner() + ")");
 		}
-		byte[] bytes;
 		try (InputStream in = Files.newInputStream(file)) {
-			bytes = in.readNBytes(MAX_BYTES + 1);
+			return text(file, in);
 		}
+	}
+
+	private static String text(Path file, InputStream in) throws IOException {
+		byte[] bytes = in.readNBytes(MAX_BYTES + 1);
 		if (bytes.length > MAX_BYTES) {
 			throw new IOException(file + " is larger than " + MAX_BYTES + " bytes, too large for a secrets file");
 		}

@@ -22,6 +22,7 @@ import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Quorum;
+import org.clusterwright.model.sbd.SbdVariable;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.KernelModules;
@@ -29,6 +30,7 @@ import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.model.stack.pacemaker.PackagedAgents;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 import org.clusterwright.model.stack.pacemaker.Sbd;
+import org.clusterwright.model.stack.pacemaker.SbdSettings;
 
 /** From an installed operating system to a cluster that has quorum and fencing, but no services yet. */
 record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux system) {
@@ -107,7 +109,7 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 		if (Sbd.isUsed(site.cluster())) {
 			sbd();
 		}
-		if (site.cluster().fencing().devices().stream().anyMatch(d -> d.agent().value().equals("fence_kdump"))) {
+		if (site.cluster().fencing().uses("fence_kdump")) {
 			kdump();
 		}
 	}
@@ -121,23 +123,33 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 		out.run(site.onAll(), "pcs stonith sbd watchdog list");
 		long sync = Sbd.syncSeconds(site.cluster()).orElse(0L);
 		Map<String, String> options = Sbd.options(site.cluster());
-		String watchdog = options.entrySet().stream().map(option -> " " + option).collect(Collectors.joining());
-		if (options.containsKey("SBD_WATCHDOG_TIMEOUT")) {
+		SbdSettings sbd = SbdSettings.of(site.cluster());
+		// pcs refuses these two as options.
+		String watchdog = options.entrySet().stream().filter(o -> !o.getKey().matches("SBD_(WATCHDOG_DEV|PACEMAKER)"))
+				.map(option -> " " + option.getKey() + "=" + quote(option.getValue())).collect(Collectors.joining());
+		if (sync > 0 && !sbd.hasDisks()) {
 			out.text("SBD trusts quorum only if the watchdog's timeout covers the quorum device's sync timeout of "
 					+ sync + " s.");
-		} else if (sync > Sbd.DEFAULT_WATCHDOG_SECONDS) {
+		} else if (sync > sbd.timeout().value()) {
 			out.note("The quorum device's sync timeout of " + sync + " s is longer than the watchdog's, so SBD "
 					+ "does not trust quorum: a node that loses the SBD disks resets itself, even with quorum.");
 		}
 		if (!devices.isEmpty()) {
 			out.warn("This overwrites the start of the SBD disks. Never run it for a node that joins or rejoins a running cluster.");
-			out.run("Once, on " + code(site.first()) + ":", "pcs stonith sbd device setup" + devices);
+			out.run("Once, on " + code(site.first()) + ":", "pcs stonith sbd device setup" + devices
+					+ (sbd.section().isEmpty() && sbd.raw().isEmpty() ? "" : " watchdog-timeout="
+							+ sbd.timeout().value() + " msgwait-timeout=" + sbd.msgwait().value()));
 		}
 		if (options.containsKey("SBD_DELAY_START")) {
 			out.text("A virtual machine can be back before its fencing has ended, so SBD is told to wait at boot.");
 		}
 		out.run("Before the cluster starts, once on " + code(site.first()) + ":",
-				"pcs stonith sbd enable watchdog=/dev/watchdog" + devices + watchdog + "\npcs stonith sbd status");
+				"pcs stonith sbd enable watchdog=" + quote(sbd.value(SbdVariable.SBD_WATCHDOG_DEV).value()) + devices
+						+ watchdog + "\npcs stonith sbd status");
+		if (sbd.section().isPresent() || sbd.raw().isPresent()) {
+			out.text("pcs has rewritten `" + sbd.file() + "`. Put back what else the design sets there:");
+			out.run(site.onAll(), "sh install.sh");
+		}
 		out.check(site.boxes(), "SBD is installed and enabled");
 	}
 

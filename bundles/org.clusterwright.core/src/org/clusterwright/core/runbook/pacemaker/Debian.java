@@ -82,7 +82,7 @@ final class Debian implements SystemdLinux {
 
 	@Override
 	public List<String> initPostgres(String data, String mountPoint) {
-		return List.of("runuser -u postgres -- " + release.postgresPrograms() + "/initdb --auth-local=peer --auth-host=scram-sha-256 -D " + data);
+		return List.of("runuser -u postgres -- " + release.postgresPrograms() + "/" + INITDB + data);
 	}
 
 	@Override

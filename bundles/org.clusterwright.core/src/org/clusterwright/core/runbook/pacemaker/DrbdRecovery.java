@@ -58,6 +58,7 @@ record DrbdRecovery(RunbookCluster site, DocumentBuilder out, Resources resource
 
 	private void split() {
 		out.section(Headings.SPLIT);
+		out.note(Maintenance.job("split-brain RESOURCE"));
 		out.text("Both sides of a resource were written to while they were disconnected, and the log says `Split-Brain detected`. "
 				+ "You must choose whose changes to discard. Decide per resource, and keep the side that was really in use.");
 		new ReplicaUse(site).table(out);

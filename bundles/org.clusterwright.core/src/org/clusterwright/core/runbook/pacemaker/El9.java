@@ -96,7 +96,7 @@ final class El9 implements SystemdLinux {
 
 	@Override
 	public List<String> initPostgres(String data, String mountPoint) {
-		return List.of("restorecon -R " + mountPoint, "runuser -u postgres -- initdb --auth-local=peer --auth-host=scram-sha-256 -D " + data);
+		return List.of("restorecon -R " + mountPoint, "runuser -u postgres -- " + INITDB + data);
 	}
 
 	@Override

@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.core.runbook.Growth;
+import org.clusterwright.core.runbook.DrbdChapter;
 import org.clusterwright.core.runbook.Headings;
 import org.clusterwright.core.runbook.Placement;
 import org.clusterwright.core.runbook.RunbookCluster;
@@ -44,8 +45,14 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 		stop();
 	}
 
+	/** The sentence that names the job for a section. */
+	static String job(String words) {
+		return "With SSH to the nodes, `clusterwright operate FILE " + words + "` does this, and checks each step.";
+	}
+
 	private void takeOut() {
 		out.section(Headings.OUT);
+		out.note(job("stop NODE"));
 		out.text("Take out one node at a time, and only while the cluster is healthy."
 				+ (site.hasDrbd() ? " Every DRBD disk must be `UpToDate`; otherwise this node may have the only good copy." : ""));
 		out.run("On the node:", "pcs status" + (site.hasDrbd() ? "\ndrbdadm status" : ""));
@@ -71,6 +78,7 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 
 	private void bringBack() {
 		out.section(Headings.BACK);
+		out.note(job("start NODE"));
 		out.run("On the node:", "pcs cluster start --wait\npcs node unstandby --wait\npcs status");
 		if (site.hasDrbd()) {
 			out.run("DRBD now resyncs. Do not move anything until every disk is `UpToDate` again:", "watch drbdadm status");
@@ -84,10 +92,10 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 
 	private void update() {
 		out.section("Install updates");
+		out.note(job("update"));
 		out.text("Update one node at a time, so that the services stay available. Start with " + link(Headings.OUT) + ".");
-		out.run("On the node that you took out:", system.update() + "\nreboot");
-		out.items(List.of("An update may re-enable services at boot. " + RunbookCluster.script(Procedure.BOOT_SERVICES) + " resets them."
-				+ (site.hasDrbd() ? " After a kernel update, check that `modinfo drbd` still finds the same major version." : ""),
+		DrbdChapter.updateAndReboot(site, out, system.update());
+		out.items(List.of("An update may re-enable services at boot. " + RunbookCluster.script(Procedure.BOOT_SERVICES) + " resets them.",
 				link(Headings.BACK) + ", and check that the cluster is healthy before you start on the next."));
 		out.note("Update " + site.all() + " within a few days. A node with an older Pacemaker may be unable to rejoin once the others are newer.");
 	}
@@ -178,6 +186,7 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 
 	private void stop() {
 		out.section(Headings.STOP);
+		out.note(job("stop"));
 		out.run("Disable the services first, so that they do not move while the nodes leave. On any node:", resources.command("disable", resources.services()));
 		out.run(site.onAny(), "pcs cluster stop --all");
 		out.run(site.onAll(), "poweroff");

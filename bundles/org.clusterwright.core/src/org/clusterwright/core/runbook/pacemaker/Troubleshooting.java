@@ -122,6 +122,8 @@ record Troubleshooting(RunbookCluster site, DocumentBuilder out, Resources resou
 
 	private void fencing() {
 		out.section(Headings.FENCING);
+		out.note("With SSH to the nodes, `clusterwright operate FILE confirm-fenced NODE` confirms a node whose power "
+				+ "you have cut. It refuses one that still answers.");
 		out.text("Nothing fails over until the lost node is fenced" + (Locking.isNeeded(site.cluster()) ? ", and shared storage hangs" : "")
 				+ ". Pacemaker stops retrying after " + CibTree.graph(site.cluster()).property("stonith-max-attempts")
 						.or(() -> site.cluster().daemons().value("pacemaker", "stonith-max-attempts")).map(RunbookCluster::code).orElseThrow()
@@ -143,6 +145,7 @@ record Troubleshooting(RunbookCluster site, DocumentBuilder out, Resources resou
 
 	private void coldStart() {
 		out.section(Headings.COLD_START);
+		out.note(Maintenance.job("start"));
 		out.text("Use the same procedure after a planned shutdown.");
 		List<String> first = new ArrayList<>(List.of("the switches"));
 		if (!SharedDisks.devices(site).isEmpty()) {
@@ -207,6 +210,7 @@ record Troubleshooting(RunbookCluster site, DocumentBuilder out, Resources resou
 	}
 
 	private boolean isVirtual() {
-		return site.nodes().stream().allMatch(site.cluster().hypervisors()::isVirtual);
+		return site.nodes().stream().allMatch(node -> site.cluster().hypervisors().isVirtual(node)
+				|| site.cluster().hypervisors().isInCloud(node));
 	}
 }

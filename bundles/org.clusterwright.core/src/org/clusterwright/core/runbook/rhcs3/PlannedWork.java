@@ -6,6 +6,7 @@ import java.util.Optional;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.runbook.Growth;
+import org.clusterwright.core.runbook.DrbdChapter;
 import org.clusterwright.core.runbook.Headings;
 import org.clusterwright.core.runbook.Placement;
 import org.clusterwright.core.runbook.RunbookCluster;
@@ -93,9 +94,8 @@ final class PlannedWork {
 	private void update() {
 		out.section("Install updates");
 		out.text("Update one node at a time, so that the services stay available. Start with [[" + Headings.OUT + "]].");
-		out.run("On the node that you took out:", "yum update\nreboot");
-		out.items(List.of("An update may re-enable services at boot. " + RunbookCluster.script(Procedure.BOOT_SERVICES) + " resets them."
-				+ (site.hasDrbd() ? " A new kernel needs a DRBD module built for it: `modinfo drbd` must find one before the cluster starts again." : ""),
+		DrbdChapter.updateAndReboot(site, out, "yum update");
+		out.items(List.of("An update may re-enable services at boot. " + RunbookCluster.script(Procedure.BOOT_SERVICES) + " resets them.",
 				"[[" + Headings.BACK + "]], and check that the cluster is healthy before you start on the next."));
 		if (!Placement.guests(site).isEmpty()) {
 			out.note("A running guest can migrate from an older release to a newer one, but not always back. Update " + site.all() + " within a few days.");

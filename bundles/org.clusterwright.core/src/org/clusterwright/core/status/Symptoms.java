@@ -1,0 +1,135 @@
+package org.clusterwright.core.status;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.status.Symptom.Effect;
+import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.why.BlockKind;
+import org.clusterwright.model.why.Blocker;
+import org.clusterwright.model.why.Explanation;
+
+/** Turns the judgements and the obstacles to failover into symptoms, and asks "why" for those of services. */
+final class Symptoms {
+	/** They say more about a node than that it is down. */
+	private static final Set<Concern> TELLING = Set.of(Concern.FENCING_STUCK, Concern.TOO_OLD);
+	private static final Set<Concern> IDLE = Set.of(Concern.RESOURCE_STOPPED, Concern.STOPPED, Concern.NO_PRIMARY,
+			Concern.FENCE_STOPPED, Concern.RESOURCE_FAILED);
+	/** An apply or a job sets these for a while. */
+	private static final Set<BlockKind> OF_WORK = Set.of(BlockKind.STANDBY, BlockKind.MAINTENANCE,
+			BlockKind.ALL_STOPPED, BlockKind.DISABLED, BlockKind.OFFLINE);
+	private static final Map<FailoverObstacle, BlockKind> HOLDS = Map.of(FailoverObstacle.STANDBY, BlockKind.STANDBY,
+			FailoverObstacle.NODE_MAINTENANCE, BlockKind.NODE_MAINTENANCE,
+			FailoverObstacle.UNMANAGED, BlockKind.UNMANAGED);
+
+	private final ClusterStatus status;
+	private final Topics topics;
+	private final Map<Blocker, Symptom> blockers = new LinkedHashMap<>();
+
+	Symptoms(ClusterStatus status) {
+		this.status = status;
+		topics = new Topics(status);
+	}
+
+	List<Symptom> all(List<Judgement> others, Map<Judgement, List<String>> cures) {
+		List<Symptom> judged = status.judgements().stream()
+				.sorted(Comparator.comparing(found -> !TELLING.contains(found.concern()))).map(this::of).toList();
+		List<Symptom> reasons = status.failover().reasons().stream().map(this::of).toList();
+		status.monitor().ifPresent(live -> live.nodes().stream().filter(uname -> live.is(uname, "standby"))
+				.map(uname -> new Blocker(BlockKind.STANDBY, "", status.design().called(uname), "", "", ""))
+				.forEach(standby -> blockers.putIfAbsent(standby, of(standby, true))));
+		Stream<Symptom> drift = others.stream().flatMap(other -> status.revised(List.of(other)).stream()
+				.map(found -> new Symptom(alone(found), Effect.of(""), List.of(), List.of(cures
+						.getOrDefault(other, List.of()).stream().map(status.design()::called)
+						.collect(Collectors.joining(" "))), false)));
+		return Stream.of(judged.stream(), blockers.values().stream(), reasons.stream(), drift)
+				.flatMap(symptoms -> symptoms).toList();
+	}
+
+	private static StatusCause alone(Judgement found) {
+		return StatusCause.alone(found.severity(), found.concern().id(), found.name(), found.says(), found.means(),
+				found.look(), found.actions());
+	}
+
+	private Symptom of(Judgement found) {
+		List<String> causes = new ArrayList<>();
+		if (IDLE.contains(found.concern())) {
+			status.why(found.name(), Optional.empty()).filter(why -> !why.isInService() && why.doubt().isEmpty())
+					.ifPresent(why -> causes.addAll(blame(why, kind -> true)));
+		} else if (found.concern() == Concern.BARRED) {
+			status.why(found.name(), found.node())
+					.ifPresent(why -> causes.addAll(blame(why, BlockKind.FAILED::equals)));
+		}
+		causes.addAll(topics.causes(found));
+		String where = found.name() + found.node().map(node -> " on " + node).orElse("");
+		return new Symptom(alone(found), switch (found.concern()) {
+		case RESOURCE_STOPPED, STOPPED, LOST -> new Effect("Not running", VisibleText.of(found.name()));
+		case OUTDATED, LOCKED_OUT -> new Effect("Out of date", VisibleText.of(where));
+		case ALONE -> new Effect("Only one copy", VisibleText.of(where));
+		case BARRED, FAIL_COUNT -> Effect.of("");
+		default -> Effect.of(found.says());
+		}, topics.of(found), causes, false);
+	}
+
+	/** Adds the first cause, and the others that are no matter of configuration. Returns their topics. */
+	private List<String> blame(Explanation why, Predicate<BlockKind> counts) {
+		List<Blocker> causes = why.chains().stream().map(Explanation.Chain::cause)
+				.filter(cause -> counts.test(cause.kind())).toList();
+		return causes.stream().filter(cause -> cause == causes.getFirst() || !cause.action().isEmpty()
+				|| cause.kind() == causes.getFirst().kind()).map(this::add).toList();
+	}
+
+	private String add(Blocker cause) {
+		blockers.computeIfAbsent(cause, same -> of(cause, false));
+		return topics.of(cause);
+	}
+
+	private Symptom of(Blocker cause, boolean isLatent) {
+		boolean isOfWork = OF_WORK.contains(cause.kind())
+				&& status.judgements().stream().anyMatch(found -> found.concern().isAboutApply());
+		String says = Pattern.compile("^(the|a|no) ").matcher(VisibleText.of(cause.says()))
+				.replaceFirst(word -> Character.toUpperCase(word.group().charAt(0)) + word.group().substring(1));
+		boolean isJudged = cause.kind() == BlockKind.LOCKED_OUT || topics.of(cause).matches("node .*|quorum");
+		return new Symptom(StatusCause.alone(Severity.WARNING, cause.kind().id(),
+				cause.resource().isEmpty() ? cause.node() : cause.resource(), says, "",
+				isOfWork ? "The apply or job that has not ended may have done that. Do not undo it by hand."
+						: cause.advice(), isOfWork ? List.of() : new ActionAdvice(status).of(cause)),
+				Effect.of(isJudged ? "" : says), List.of(topics.of(cause)), topics.causes(cause), isLatent);
+	}
+
+	private Symptom of(FailoverOutlook.Reason reason) {
+		String resource = reason.words().getOrDefault("resource", "");
+		Optional<String> node = Optional.ofNullable(reason.words().get("node"));
+		List<String> causes = new ArrayList<>(switch (reason.obstacle()) {
+		case STANDBY, NODE_MAINTENANCE, UNMANAGED ->
+			List.of(add(new Blocker(HOLDS.get(reason.obstacle()), resource, node.orElse(""), "", "", "")));
+		case BAN -> blame(resource, node, BlockKind.BAN);
+		case FAIL_COUNT -> blame(resource, node, BlockKind.FAILED);
+		case CONSTRAINT -> blame(resource, node, BlockKind.ATTRIBUTE, BlockKind.LOCATION, BlockKind.DATE);
+		case NO_PLACE -> blame(reason.words().get("services").split("[, ]")[0], node, BlockKind.FULL,
+				BlockKind.FAILED, BlockKind.DISABLED, BlockKind.TICKET,
+				BlockKind.PROMOTION_SCORE, BlockKind.UNHEALTHY, BlockKind.APART, BlockKind.NOT_ADMITTED);
+		default -> List.<String>of();
+		});
+		causes.addAll(topics.causes(reason));
+		String says = reason.says().replaceFirst("\\.$", "");
+		return new Symptom(StatusCause.alone(Severity.WARNING, reason.obstacle().id(), node.orElse(resource), says, "",
+				reason.look(), reason.actions()),
+				Effect.of(reason.nodes().isEmpty() && reason.obstacle() != FailoverObstacle.NOT_FENCED_YET ? ""
+						: says.replaceFirst(": .*", "")), List.of(), causes, false);
+	}
+
+	private List<String> blame(String resource, Optional<String> node, BlockKind... kinds) {
+		return status.why(resource, node).map(why -> blame(why, List.of(kinds)::contains)).orElse(List.of());
+	}
+}

@@ -1,0 +1,133 @@
+package org.clusterwright.evidence.incidents;
+
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+import org.clusterwright.core.imports.SavedConfiguration;
+import org.clusterwright.core.incidents.Diagnosis;
+import org.clusterwright.core.incidents.Inquiry;
+import org.clusterwright.core.logs.EventRules;
+import org.clusterwright.core.logs.LogEvent;
+import org.clusterwright.core.logs.LogFiles;
+import org.clusterwright.core.logs.LogLine;
+import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.readers.ExplainedCib;
+import org.clusterwright.core.status.ClusterStatus;
+import org.clusterwright.dsl.ide.ClusterLanguage;
+import org.clusterwright.evidence.saved.SavedStatus;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.findings.Finding;
+import org.clusterwright.model.why.Explainer;
+
+/** One body of evidence: logs, saved and live status, and the configuration with its problems. */
+public final class Dossier implements Inquiry {
+	LogEvidence logs;
+	long since = Long.MIN_VALUE;
+	long until = Long.MAX_VALUE;
+	Optional<Configuration> configuration = Optional.empty();
+	Optional<SavedConfiguration> saved = Optional.empty();
+	Optional<String> corosyncFile = Optional.empty();
+	Supplier<List<Finding>> problems = List::of;
+	Supplier<Optional<Explainer>> savedCib = Optional::empty;
+	Optional<ClusterStatus> live = Optional.empty();
+	final List<SavedStatus> statuses = new ArrayList<>();
+	private final Set<String> statusNames = new HashSet<>();
+	private final Set<String> configurationNames = new HashSet<>();
+	private Optional<String> leftOut = Optional.empty();
+
+	public Dossier() {
+		this(new LogEvidence(EventRules.ours(), Long.MAX_VALUE), Optional.empty(), Long.MIN_VALUE, Long.MAX_VALUE);
+	}
+
+	/** For logs that have been read. All of their lines count as evidence, also those outside the time. */
+	public Dossier(LogEvidence logs, Optional<Configuration> configuration, long since, long until) {
+		this.logs = logs;
+		this.configuration = configuration;
+		this.since = since;
+		this.until = until;
+	}
+
+	@Override
+	public boolean wants(String name, String head) {
+		if (SavedStatus.isOne(head)) {
+			statusNames.add(name);
+		} else if (SavedConfiguration.isOne(name, head)) {
+			configurationNames.add(name);
+		}
+		return statusNames.contains(name) || configurationNames.contains(name);
+	}
+
+	@Override
+	public List<String> addFiles(LogFiles sources, Supplier<ClusterLanguage> language) {
+		List<String> warnings = new ArrayList<>();
+		leftOut = sources.textsLeftOut().map(VisibleText::of);
+		sources.texts().stream().filter(text -> statusNames.contains(text.name())).forEach(this::addStatus);
+		Map<String, String> files = sources.texts().stream().filter(text -> configurationNames.contains(text.name()))
+				.collect(Collectors.toMap(LogFiles.Text::name, LogFiles.Text::text, (first, second) -> first));
+		if (!files.isEmpty()) {
+			saved = SavedConfiguration.read(files, language.get());
+			saved.ifPresentOrElse(read -> problems = configuration.isPresent() ? problems : read::findings,
+					() -> warnings.add("the configuration files were not checked; \"clusterwright import\" says what "
+							+ "they lack"));
+			corosyncFile = files.keySet().stream().filter(name -> name.endsWith("corosync.conf")).sorted().findFirst();
+		}
+		sources.cib().ifPresent(cib -> {
+			savedCib = () -> ExplainedCib.read(cib.xml(), ZoneOffset.UTC, uname -> uname);
+			configuration = configuration.or(() -> Configuration.ofCib(cib.name(), cib.xml()));
+			if (configuration.isEmpty()) {
+				warnings.add(VisibleText.of(cib.name()) + " is not a whole CIB, so the verdicts name no settings");
+			}
+		});
+		return warnings;
+	}
+
+	/** A text that is no status output is passed over. */
+	public void addStatus(LogFiles.Text text) {
+		SavedStatus.read(text.name(), text.text()).ifPresent(statuses::add);
+	}
+
+	@Override
+	public void addStatus(ClusterStatus status) {
+		live = Optional.of(status).filter(ClusterStatus::knowsServices);
+	}
+
+	@Override
+	public void addDesign(String name, String text, EffectiveCluster cluster, Supplier<List<Finding>> found) {
+		if (configuration.isEmpty()) {
+			configuration = Configuration.ofDesign(name, text, cluster);
+			problems = found;
+		}
+	}
+
+	@Override
+	public void limitTo(long from, long to) {
+		since = from;
+		until = to;
+		logs = new LogEvidence(EventRules.ours(), to);
+	}
+
+	@Override
+	public Optional<LogEvent> add(LogLine line) {
+		return logs.add(line);
+	}
+
+	@Override
+	public Diagnosis judge(Map<String, Long> unread) {
+		Diagnosis judged = Verdicts.of(this);
+		Diagnosis all = leftOut.map(judged::with).orElse(judged);
+		List<Map.Entry<String, Long>> counts = unread.entrySet().stream()
+				.filter(file -> !statusNames.contains(file.getKey()) && !configurationNames.contains(file.getKey()))
+				.sorted(Map.Entry.comparingByValue()).toList();
+		long count = counts.stream().mapToLong(Map.Entry::getValue).sum();
+		return count == 0 ? all : all.with(count + (count == 1 ? " line" : " lines") + " could not be read as a "
+				+ "program's message, " + (counts.size() == 1 ? "in " : "most of them in ")
+				+ VisibleText.of(counts.getLast().getKey()) + ".");
+	}
+}

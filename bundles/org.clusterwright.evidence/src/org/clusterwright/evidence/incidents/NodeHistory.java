@@ -1,0 +1,272 @@
+package org.clusterwright.evidence.incidents;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The states of each node over time: booted, member, stopping, lost, to be fenced, fenced, back. */
+final class NodeHistory {
+	/** Longer than corosync takes from a lost token to the new membership. */
+	private static final long CONSENSUS_MILLIS = 90_000;
+	/** A few lines of a boot come before the kernel's first. */
+	private static final long BOOT_MILLIS = 5000;
+	private static final long STOP_MILLIS = 600_000;
+	/** A machine has its own name within this time of its boot. */
+	private static final long NAMING_MILLIS = 60_000;
+	private static final String WITHOUT_CLUSTER = "has no cluster software running";
+	private final Timeline timeline;
+	private final List<Outage> outages = new ArrayList<>();
+	private final Map<String, NavigableMap<Long, Outage>> byNode = new HashMap<>();
+	private final Map<String, Outage> latest = new HashMap<>();
+	private final Map<String, Logged> silences = new HashMap<>();
+	private final Map<Logged, Long> answered = new HashMap<>();
+	private final Map<String, List<String>> members = new HashMap<>();
+	private final Map<String, NavigableMap<Long, Boolean>> stopping = new HashMap<>();
+	private final Map<String, NavigableMap<Long, String>> states = new TreeMap<>();
+	private final Set<String> running = new HashSet<>();
+	private final Set<String> inquorate = new HashSet<>();
+
+	NodeHistory(Timeline timeline) {
+		this.timeline = timeline;
+		timeline.all().forEach(this::add);
+		latest.values().forEach(this::waive);
+		outages.sort(Comparator.comparingLong(Outage::begin));
+		outages.forEach(each -> byNode.computeIfAbsent(each.node, node -> new TreeMap<>()).put(each.begin(), each));
+	}
+
+	private void add(Logged line) {
+		switch (line.kind()) {
+			case "booted", "corosync-started" -> started(line);
+			case "shutdown", "manager-stopping", "corosync-stopping", "system-stopping" -> stopping(line);
+			case "peer-silent" -> silences.put(line.host(), silence(line).orElse(line));
+			case "members" -> membership(line);
+			case "left-silently", "members-left" -> line.ids().forEach(id -> lost(timeline.names().ofId(id), line));
+			case "node-lost", "evicted" -> lost(line.node(), line);
+			case "node-back" -> joined(isFormerOwnName(line) ? line.host() : line.node(), line);
+			case "no-quorum", "quorum-lost", "waits-for-all" -> inquorate.add(line.host());
+			case "quorum-regained" -> inquorate.remove(line.host());
+			case "fencing", "fencing-decided", "fencing-requested", "drbd-fences", "fence-delayed", "fenced",
+					"fence-confirmed", "fence-failed", "fence-device-failed", "no-fence-device", "cannot-fence",
+					"fenced-but-alive", "sbd-reset", "expelled" -> fencing(line);
+			case "service-started", "service-promoted" -> states.putIfAbsent(line.node(),
+					new TreeMap<>(Map.of(line.time(), "is a member")));
+			default -> { }
+		}
+		if (DaemonExit.endsCluster(line)) {
+			running.remove(line.host());
+			boolean isCorosync = DaemonExit.daemon(line).equals("corosync");
+			if (isCorosync ? !new DaemonExit(timeline, line).findsAnother()
+					: !WITHOUT_CLUSTER.equals(statesAt(line.time()).get(line.host()))) {
+				set(line.host(), line, isCorosync ? WITHOUT_CLUSTER : "has no Pacemaker running");
+			}
+		} else if (line.isOfCluster() && !DaemonExit.isOne(line)) {
+			running.add(line.host());
+		}
+	}
+
+	/** As long as it wants a node fenced, the scheduler says so at each decision. */
+	private void waive(Outage outage) {
+		if (outage.back().isEmpty() && !outage.isFenced() && outage.has(Outage.UNFENCED)) {
+			timeline.between(outage.lastSign() + STOP_MILLIS, Timeline.NEVER, "scheduled", "service-started")
+					.filter(line -> !line.host().equals(outage.node) && !inquorate.contains(line.host())).findFirst()
+					.ifPresent(line -> {
+						outage.setWaived(line);
+						set(outage.node, line, "is away");
+					});
+		}
+	}
+
+	private void set(String node, Logged line, String state) {
+		states.computeIfAbsent(node, key -> new TreeMap<>()).put(line.time(), state);
+	}
+
+	private void started(Logged line) {
+		String host = line.host();
+		boolean isAway = latest.containsKey(host) && (latest.get(host).back().isEmpty()
+				|| latest.get(host).takes(line));
+		long lastLogged = timeline.lastLogged(host, line.time() - BOOT_MILLIS).orElse(line.time());
+		if (line.is("booted") && running.remove(host) && !isAway && lastStop(host, line.time()).isEmpty()) {
+			begin(Outage.ofCrash(line, lastLogged), lastLogged);
+		}
+		Optional.ofNullable(latest.get(host)).ifPresent(outage -> outage.setRestarted(line));
+		// Checking a configuration logs a start too, so only a boot changes the state.
+		if (line.is("booted") && !isPassingName(line)) {
+			set(host, line, "has booted, but not joined");
+		}
+		latest.values().forEach(outage -> outage.dropRequestsOf(host));
+		members.remove(host);
+		silences.remove(host);
+		setStopping(host, line, false);
+	}
+
+	/** A machine may boot as localhost, or with the name of its image. The logs then go on without that name. */
+	private boolean isPassingName(Logged boot) {
+		long named = boot.time() + NAMING_MILLIS;
+		return !states.containsKey(boot.host()) && !timeline.hasLogged(boot.host(), named, Timeline.NEVER)
+				&& timeline.end(Timeline.NEVER).orElse(named) > named;
+	}
+
+	/** Whoever joins a membership of one is its host, as in the sample cluster that Debian's package starts. */
+	private boolean isFormerOwnName(Logged joining) {
+		return members.getOrDefault(joining.host(), List.of()).size() == 1 && !states.containsKey(joining.node())
+				&& timeline.lastLogged(joining.node(), Timeline.NEVER).isEmpty() && timeline.by(joining.host(),
+						joining.time() + Timeline.MOMENT, Timeline.NEVER, "corosync-started").findAny().isPresent();
+	}
+
+	private void stopping(Logged line) {
+		// Pacemaker also shuts down in order after one of its daemons has failed.
+		if (timeline.by(line.node(), line.time() - BOOT_MILLIS, line.time())
+				.noneMatch(earlier -> earlier.isBefore(line) && DaemonExit.endsCluster(earlier))) {
+			setStopping(line.node(), line, true);
+			set(line.node(), line, "was stopped");
+		}
+	}
+
+	private void setStopping(String node, Logged line, boolean isStopping) {
+		stopping.computeIfAbsent(node, key -> new TreeMap<>()).put(line.time(), isStopping);
+	}
+
+	private void membership(Logged line) {
+		List<String> now = line.ids();
+		List<String> before = Objects.requireNonNullElse(members.put(line.host(), now), List.of());
+		before.stream().filter(id -> !now.contains(id)).forEach(id -> lost(timeline.names().ofId(id), line));
+		for (String id : now) {
+			String node = timeline.names().ofId(id);
+			// The first list of a log, after a silence, has those who stayed. The other side may have lost them.
+			if (before.isEmpty() && now.size() > 1 && latest.containsKey(node) && silence(line).isPresent()
+					&& !latest.get(node).observers().contains(line.host())) {
+				continue;
+			}
+			// A node may leave and join in one change, so that the list stays the same.
+			if (!before.contains(id) || latest.containsKey(node) && latest.get(node).has("left-silently")
+					&& latest.get(node).observers().contains(line.host())) {
+				joined(node, line);
+			}
+		}
+	}
+
+	private Optional<Logged> silence(Logged line) {
+		return Optional.ofNullable(silences.get(line.host())).filter(silence -> isUnanswered(silence, line));
+	}
+
+	/** Corosync does not say whom it misses. That is whoever is named next, and nobody later. */
+	private boolean isUnanswered(Logged silence, Logged now) {
+		return now.time() - silence.time() <= CONSENSUS_MILLIS
+				&& now.time() - answered.getOrDefault(silence, now.time()) <= LogEvidence.AFTER_MILLIS;
+	}
+
+	private void lost(String node, Logged line) {
+		if (!node.equals(line.host())) {
+			Outage outage = outage(node, line);
+			set(node, line, outage.isFenced() ? "is fenced" : outage.isIncident() ? "is lost, with no fencing logged"
+					: isStopping(node, line.time()) ? "was stopped" : "has left");
+		}
+	}
+
+	private void fencing(Logged line) {
+		// Without quorum, Pacemaker says that it cannot fence the nodes that it does not see.
+		if (line.is("cannot-fence") && inquorate.contains(line.host())) {
+			return;
+		}
+		Outage outage = outage(line.node(), line);
+		if (line.is(Outage.FENCED)) {
+			latest.values().forEach(other -> other.dropRequestsOf(line.node()));
+		}
+		if (outage.back().isEmpty()) {
+			set(line.node(), line, outage.isFenced() ? "is fenced" : line.is(Outage.UNFENCED) ? "could not be fenced"
+					: line.is("sbd-reset", "expelled", "fenced-but-alive") ? "has left" : "is to be fenced");
+		}
+	}
+
+	private Outage outage(String node, Logged line) {
+		if (!latest.containsKey(node) || !latest.get(node).takes(line)) {
+			begin(new Outage(node), line.time());
+		}
+		Outage outage = latest.get(node);
+		// Only the node whose timer runs out first may notice the silence.
+		Optional<Logged> silence = silence(line).or(() -> silences.values().stream().filter(other -> line
+				.is("left-silently") && isUnanswered(other, line)).min(Logged.ORDER));
+		silence.filter(each -> !node.equals(line.host()) || line.is("sbd-reset", "expelled")).ifPresent(each -> {
+			answered.putIfAbsent(each, line.time());
+			outage.add(each);
+		});
+		outage.add(line);
+		return outage;
+	}
+
+	private void begin(Outage outage, long time) {
+		Optional.ofNullable(latest.put(outage.node, outage)).ifPresent(earlier -> earlier.setNext(time));
+		outages.add(outage);
+	}
+
+	private void joined(String node, Logged line) {
+		// Each side of a split has lost the other. That a node sees itself proves nothing.
+		for (String each : new TreeSet<>(List.of(node, line.host()))) {
+			Outage outage = latest.get(each);
+			boolean isAway = outage != null && outage.back().isEmpty();
+			if (isAway && !node.equals(line.host())
+					&& (each.equals(node) || outage.restart().isPresent() || outage.observers().contains(node))) {
+				outage.setBack(line);
+				silences.clear();
+				isAway = outage.back().isEmpty();
+			}
+			if (!isAway || outage.restart().isPresent()) {
+				set(each, line, isAway ? "has started, but not joined" : "is a member");
+			}
+		}
+		if (line.is("node-back")) {
+			setStopping(node, line, false);
+		}
+	}
+
+	List<Outage> outages() {
+		return outages;
+	}
+
+	/** Those that begin in this time, and each node's last one before it. */
+	Stream<Outage> outagesIn(long from, long to) {
+		return byNode.values().stream().flatMap(own -> own
+				.subMap(Objects.requireNonNullElse(own.floorKey(from), from), true, to, true).values().stream());
+	}
+
+	private Optional<Long> lastStop(String node, long time) {
+		return Optional.ofNullable(stopping.get(node)).map(changes -> changes.floorEntry(time))
+				.filter(Map.Entry::getValue).map(Map.Entry::getKey);
+	}
+
+	/** Whether somebody is stopping the cluster or the machine. */
+	boolean isStopping(String node, long time) {
+		return lastStop(node, time).filter(stop -> time - stop <= STOP_MILLIS).isPresent();
+	}
+
+	boolean isAnyStopping(long time) {
+		return stopping.keySet().stream().anyMatch(node -> isStopping(node, time));
+	}
+
+	/** What was logged before a node last started or came back cannot explain what happens to it at this time. */
+	long soundSince(String node, long time) {
+		long from = time - Clues.WINDOW;
+		long back = outagesIn(from, time).filter(outage -> outage.isIncident() && outage.end() < time)
+				.mapToLong(Outage::end).max().orElse(from);
+		return timeline.by(node, from, time - Timeline.MOMENT, "booted", "corosync-started").mapToLong(Logged::time)
+				.reduce(Math.max(from, back), Math::max);
+	}
+
+	/** By node, such as "is a member". */
+	Map<String, String> statesAt(long time) {
+		Map<String, String> found = new TreeMap<>();
+		states.forEach((node, own) -> Optional.ofNullable(own.floorEntry(time))
+				.ifPresent(state -> found.put(node, state.getValue())));
+		return found;
+	}
+}

@@ -1,0 +1,199 @@
+package org.clusterwright.evidence.incidents;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import org.clusterwright.core.incidents.Verdict;
+import org.clusterwright.model.text.WordList;
+
+/** The states of each resource over time. An incident runs from a first failure until the resource works again. */
+final class ResourceHistory {
+	private static final String[] RESULTS = { "operation-failed", "service-failed", "resource-failed" };
+	/** What other daemons log of the same failure. They stand in for a log that is missing. */
+	private static final String[] ECHOES = { "operation-timed-out", "failure-recorded", "action-failed",
+		"migration-failed", "operation-stuck" };
+	private static final String[] WORKS = { "service-started", "service-watched", "service-promoted", "service-moved",
+		"service-migrated" };
+	private static final long ECHO_MILLIS = 30_000;
+	/** In a loop of failures, later ones are only counted. */
+	private static final int MOST_READ = 20;
+
+	/** Failures of one resource, until it works again. */
+	private static final class Stretch {
+		private final List<ResourceFailure> failures = new ArrayList<>();
+		private Logged end;
+	}
+
+	private final Timeline timeline;
+	private final List<Stretch> stretches = new ArrayList<>();
+	private final Map<String, Stretch> open = new HashMap<>();
+	/** By rgmanager's resource. */
+	private final Map<String, String> services = new HashMap<>();
+	/** By resource and node, and by those with the operation. */
+	private final Map<String, Long> lastFailure = new HashMap<>();
+	private final Map<String, Logged> lastResult = new HashMap<>();
+	private final Map<String, Long> lastStart = new HashMap<>();
+	private final NavigableMap<Long, List<ResourceFailure>> byTime = new TreeMap<>();
+
+	ResourceHistory(Timeline timeline) {
+		this.timeline = timeline;
+		timeline.all().stream().filter(line -> line.is("resource-failed")).forEach(line -> serviceOf(line)
+				.ifPresent(service -> services.putIfAbsent(ResourceFailure.part(line), service)));
+		for (Logged line : timeline.all()) {
+			if (line.is(RESULTS) || line.is(ECHOES)) {
+				failed(line);
+			} else if (line.is(WORKS) || line.is("service-stopped")) {
+				worked(line);
+			}
+		}
+	}
+
+	private void failed(Logged line) {
+		String resource = !line.is("resource-failed") ? line.resource()
+				: serviceOf(line).orElse(services.getOrDefault(ResourceFailure.part(line), ResourceFailure.part(line)));
+		String place = resource + " " + line.node();
+		ResourceFailure failure = new ResourceFailure(timeline, line, resource,
+				Optional.ofNullable(lastResult.get(place)));
+		// Pacemaker 1.1.7 does not record which operation it was.
+		String key = failure.action().equals("failure") ? place : place + " " + failure.action();
+		boolean isEcho = line.is(ECHOES) || line.is("service-failed") && failure.isOfRgmanager();
+		long since = line.time() - lastFailure.getOrDefault(key, -Timeline.NEVER);
+		if (since <= (isEcho ? ECHO_MILLIS : Timeline.MOMENT) || line.is("failure-recorded")
+				&& lastFailure.containsKey(key) || line.is(ECHOES) && hasResultSoon(failure)) {
+			return;
+		}
+		lastFailure.put(key, line.time());
+		lastFailure.put(place, line.time());
+		lastResult.put(place, line);
+		byTime.computeIfAbsent(line.time(), time -> new ArrayList<>()).add(failure);
+		open.computeIfAbsent(resource, name -> {
+			stretches.add(new Stretch());
+			return stretches.getLast();
+		}).failures.add(failure);
+	}
+
+	private boolean hasResultSoon(ResourceFailure echo) {
+		return timeline.between(echo.time(), echo.time() + ECHO_MILLIS, RESULTS)
+				.anyMatch(line -> line.resource().equals(echo.resource()) && line.node().equals(echo.node())
+						&& (ResourceFailure.action(line).equals(echo.action()) || echo.action().equals("failure")));
+	}
+
+	/** rgmanager names only the resource. Its service is the one that it was working on, or stops next. */
+	private Optional<String> serviceOf(Logged line) {
+		if (line.word("type").equals("vm")) {
+			return Optional.of(ResourceFailure.part(line));
+		}
+		String[] begun = line.word("action").equals("stop") ? new String[] { "service-stopping" }
+				: new String[] { "service-starting", "service-recovering" };
+		return timeline.by(line.host(), line.time(), line.time() + Timeline.MOMENT, "service-failed")
+				.filter(line::isBefore).findFirst()
+				.or(() -> timeline.by(line.host(), line.time() - Clues.WINDOW, line.time(), begun)
+						.filter(other -> other.isBefore(line) && !line.word("action").equals("status")
+								&& lastStart.getOrDefault(other.resource() + " " + other.host(), -1L) < other.time())
+						.max(Logged.ORDER))
+				.or(() -> timeline.by(line.host(), line.time(), line.time() + ECHO_MILLIS, "service-stopping",
+						"service-failed").filter(line::isBefore).findFirst())
+				.map(Logged::resource);
+	}
+
+	private void worked(Logged line) {
+		String place = line.resource() + " " + line.node();
+		if (!line.is("service-watched")) {
+			lastResult.put(place, line);
+		}
+		if (line.is(WORKS)) {
+			lastStart.put(place, line.time());
+		}
+		Stretch stretch = open.get(line.resource());
+		if (stretch == null) {
+			return;
+		}
+		ResourceFailure first = stretch.failures.getFirst();
+		// A check that is set up in the same moment was planned before the failure.
+		boolean isLater = !line.is("service-watched") || line.time() > stretch.failures.getLast().time();
+		if (first.action().equals("promote") ? line.is("service-promoted") : line.is(WORKS) ? isLater
+				: first.action().equals("stop") && first.node().equals(line.node())) {
+			stretch.end = line;
+			open.remove(line.resource());
+		}
+	}
+
+	Stream<ResourceFailure> failures(long from, long to) {
+		return byTime.subMap(from, true, to, true).values().stream().flatMap(List::stream);
+	}
+
+	/** Those whose last failure is followed by no success. A guest that rgmanager could not move may still run. */
+	List<String> failedAt(long time) {
+		return stretches.stream().filter(stretch -> stretch.failures.getFirst().time() <= time
+				&& (stretch.end == null || stretch.end.time() > time)
+				&& !stretch.failures.getLast().action().equals("migrate"))
+				.map(stretch -> stretch.failures.getFirst().resource()).toList();
+	}
+
+	/** One for each operation and cause in a stretch. The lines that they rest on are added to those told. */
+	List<Verdict> verdicts(Set<Logged> told) {
+		Simultaneous verdicts = new Simultaneous();
+		for (Stretch stretch : stretches) {
+			Map<String, List<ResourceFailure>> alike = new LinkedHashMap<>();
+			Map<String, String> lastKey = new HashMap<>();
+			int read = 0;
+			for (ResourceFailure failure : stretch.failures) {
+				if (told.contains(failure.line())) {
+					continue;
+				}
+				if (read++ < MOST_READ || !lastKey.containsKey(failure.action())) {
+					Cause cause = failure.cause();
+					told.addAll(cause.lines());
+					// The same failure on a node whose log is missing is no news.
+					if (cause.certainty() != Verdict.Certainty.UNKNOWN || !lastKey.containsKey(failure.action())) {
+						lastKey.put(failure.action(), failure.action() + cause.text().replaceAll("[0-9]+", ""));
+					}
+				}
+				alike.computeIfAbsent(lastKey.get(failure.action()), key -> new ArrayList<>()).add(failure);
+			}
+			alike.values().stream().map(same -> verdict(stretch, same)).forEach(verdict -> verdicts
+					.add(verdict.kind() + verdict.subject().node() + verdict.cause(), verdict));
+		}
+		return verdicts.all();
+	}
+
+	private Verdict verdict(Stretch stretch, List<ResourceFailure> same) {
+		ResourceFailure failure = same.getFirst();
+		Cause cause = failure.cause();
+		Optional<ResourceFailure> unstopped = stretch.failures.stream().takeWhile(other -> other != failure)
+				.filter(other -> other.isOfRgmanager() && other.action().equals("stop")
+						&& !other.node().equals(failure.node())).findFirst();
+		if (unstopped.isPresent()) {
+			cause = new Cause(cause.kind(), cause.certainty(), cause.text(), "Begin on " + unstopped.get().node()
+					+ ": it could not stop there, so that node may still hold it.", cause.lines(), cause.clues());
+		}
+		String nodes = WordList.of(same.stream().map(ResourceFailure::node).distinct().toList());
+		return cause.verdict(failure.what(nodes) + ".", failure.subject(), new Verdict.Course(failure.time(),
+				same.getLast().time(), stretch.end == null ? Timeline.NEVER : stretch.end.time(),
+				outcome(stretch, failure), same.size()), Stream.of(failure.line()));
+	}
+
+	private String outcome(Stretch stretch, ResourceFailure failure) {
+		Logged end = stretch.end;
+		if (end == null) {
+			return failure.line().is("failure-recorded")
+					? "Pacemaker repeats this until it is cleaned up, so it may be older than these logs."
+					: "These logs do not show that it " + (failure.action().equals("promote") ? "was promoted"
+							: failure.action().startsWith("migrate") ? "moved" : "worked") + " later.";
+		}
+		boolean isUntried = failure.action().equals("start")
+				&& lastStart.getOrDefault(failure.resource() + " " + failure.node(), -Timeline.NEVER) < failure.time();
+		return "It " + (end.is("service-stopped") ? "stopped" : end.is("service-promoted") ? "was promoted" : "ran")
+				+ " on " + end.node() + " after "
+				+ Timeline.duration(end.time() - stretch.failures.getFirst().time())
+				+ (isUntried ? ", but has not started on " + failure.node() + " since." : ".");
+	}
+}

@@ -1,0 +1,142 @@
+package org.clusterwright.evidence.incidents;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.clusterwright.core.incidents.Verdict;
+import org.clusterwright.core.incidents.Verdict.Certainty;
+import org.clusterwright.core.logs.LogMoment;
+import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.evidence.saved.SavedStatus;
+import org.clusterwright.model.why.Explainer;
+import org.clusterwright.model.why.Explanation;
+
+/** Joins saved status output to the verdicts on the logs, so that each incident is told once. */
+final class StatusVerdicts {
+	private static final int MOST_SUMMARIES = 4;
+	private static final int MOST_QUOTED = 3;
+
+	private final List<SavedStatus> statuses;
+	private final Timeline timeline;
+	private final Optional<Explainer> cib;
+
+	StatusVerdicts(Dossier dossier, Timeline timeline) {
+		this.timeline = timeline;
+		statuses = dossier.statuses;
+		cib = statuses.stream().allMatch(status -> status.problems().isEmpty()) ? Optional.empty()
+				: dossier.savedCib.get();
+	}
+
+	List<Verdict> joinedWith(List<Verdict> ofLogs) {
+		List<Verdict> verdicts = new ArrayList<>(ofLogs);
+		long well = wellAt(statuses);
+		verdicts.replaceAll(each -> each.isOver() || each.end() == 0 || each.end() >= well || !isSeenInStatus(each)
+				? each : each.with(new Verdict.Course(each.time(), each.end(), well, "The status of "
+						+ LogMoment.text(well) + " shows nothing wrong.", each.course().times())));
+		List<Verdict> own = new ArrayList<>();
+		Set<String> said = new HashSet<>();
+		for (SavedStatus status : statuses) {
+			for (SavedStatus.Problem problem : status.problems()) {
+				Optional<Verdict> same = verdicts.reversed().stream().filter(each -> isSame(each, problem, status))
+						.findFirst();
+				if (same.isPresent() && problem.isCauseShown() && same.get().certainty() == Certainty.UNKNOWN) {
+					verdicts.set(verdicts.indexOf(same.get()), verdict(problem).with(same.get().course()));
+				} else if (same.isEmpty() && ofLogs.stream().noneMatch(each -> outdates(each, status, problem))
+						&& said.add(problem.what())) {
+					own.add(explained(verdict(problem)));
+				}
+			}
+		}
+		verdicts.addAll(own);
+		return verdicts;
+	}
+
+	Stream<String> summaries() {
+		Set<String> said = new HashSet<>();
+		return statuses.stream().filter(status -> said.add(status.summary())).limit(MOST_SUMMARIES)
+				.map(status -> "Status in " + status.name().replaceFirst(".*/", "") + (status.time().isEmpty() ? ""
+						: ", " + LogMoment.text(status.time().getAsLong())) + ": " + status.summary() + ".");
+	}
+
+	/** What a status does not show of a resource, the CIB or the logs may. */
+	private Verdict explained(Verdict bare) {
+		String resource = bare.subject().resource();
+		if (bare.certainty() != Certainty.UNKNOWN || resource.isEmpty()) {
+			return bare;
+		}
+		List<Explanation.Chain> chains = cib.filter(known -> bare.kind().matches("stopped|not-promoted"))
+				.flatMap(known -> known.why(resource, Optional.empty()))
+				.filter(why -> !why.isInService() && why.doubt().isEmpty()).map(Explanation::chains).orElse(List.of());
+		if (!chains.isEmpty()) {
+			return revised(bare, Certainty.SHOWN, VisibleText.of(chains.stream().limit(MOST_QUOTED)
+					.map(Explanation.Chain::text).collect(Collectors.joining(". Also, ", "By the CIB, ", "."))),
+					chains.getFirst().cause().advice(), List.of());
+		}
+		Clues ranking = new Clues(timeline, timeline.names().of(bare.subject().node()), bare.time(),
+				Set.of(resource.toLowerCase(Locale.ROOT)));
+		// The time of a failure may be that at which its operation began.
+		List<Logged> named = Cause.firstAndLast((bare.time() == 0 ? timeline.all().stream()
+				: timeline.between(bare.time() - Clues.WINDOW, bare.time() + Clues.WINDOW))
+				.filter(line -> bare.kind().endsWith("-failed") && line.severity().isProblem() && Clues.mayTell(line)
+						&& ranking.names(line)));
+		return named.isEmpty() ? bare : revised(bare, Certainty.SUGGESTED, "The log says of it: "
+				+ named.stream().map(Logged::message).collect(Collectors.joining(" / ")),
+				Remedy.of(named).map(step -> bare.advice().replaceFirst("^.*?(?= Then )",
+						Matcher.quoteReplacement(step)))
+						.orElse(bare.advice()), named);
+	}
+
+	private static Verdict revised(Verdict bare, Certainty certainty, String cause, String advice, List<Logged> lines) {
+		return new Verdict(bare.kind(), bare.what(), certainty, cause, advice, bare.subject(), bare.course(),
+				Stream.concat(Logged.quotes(lines.stream()).stream(), bare.quotes().stream()).toList(), List.of());
+	}
+
+	/** When the nodes and resources were last seen in order; 0 if they were not. */
+	private static long wellAt(List<SavedStatus> statuses) {
+		return statuses.stream().flatMap(status -> status.problems().stream()).anyMatch(each -> !each.isOver()) ? 0
+				: statuses.stream().filter(SavedStatus::listsResources).flatMapToLong(status -> status.time().stream())
+						.max().orElse(0);
+	}
+
+	/** The cluster's status says nothing about links, disks and replicas. */
+	private static boolean isSeenInStatus(Verdict verdict) {
+		return !verdict.subject().resource().isEmpty() || verdict.subject().isMembership();
+	}
+
+	/** A status from the middle of a node's incident shows only what the logs then tell to its end. */
+	private static boolean outdates(Verdict verdict, SavedStatus status, SavedStatus.Problem problem) {
+		long time = status.time().orElse(Timeline.NEVER);
+		return verdict.subject().isMembership() && problem.time().orElse(time) >= verdict.time()
+				&& time <= (verdict.isOver() ? verdict.course().over() : verdict.end());
+	}
+
+	private static boolean isSame(Verdict verdict, SavedStatus.Problem problem, SavedStatus status) {
+		Verdict.Subject subject = verdict.subject();
+		boolean fitsInTime = problem.isOver() || !verdict.isOver()
+				|| status.time().orElse(Timeline.NEVER) <= verdict.course().over();
+		if (!problem.resource().isEmpty()) {
+			return fitsInTime && problem.resource().equals(subject.resource())
+					&& (problem.kind().equals(verdict.kind()) || !problem.isCauseShown());
+		}
+		boolean isSameNode = problem.node().split("\\.", 2)[0].equalsIgnoreCase(subject.node().split("\\.", 2)[0]);
+		return fitsInTime && (problem.kind().equals(verdict.kind()) && (isSameNode || problem.node().isEmpty())
+				|| isSameNode && subject.isMembership() && problem.kind().equals("node-lost"));
+	}
+
+	private static Verdict verdict(SavedStatus.Problem problem) {
+		long time = problem.time().orElse(0);
+		return new Verdict(problem.kind(), problem.what(), problem.isCauseShown() ? Certainty.SHOWN : Certainty.UNKNOWN,
+				problem.cause(), Remedy.of(Stream.of(problem.cause()).filter(cause -> problem.isCauseShown()))
+						.map(step -> problem.advice().replace("Fix that.", step)).orElse(problem.advice()),
+				new Verdict.Subject(problem.node(), problem.resource(), "", false),
+				new Verdict.Course(time, time, problem.isOver() ? time : Timeline.NEVER, "", 1),
+				problem.lines().stream().map(line -> new Verdict.Quote(line, -1)).toList(), List.of());
+	}
+}

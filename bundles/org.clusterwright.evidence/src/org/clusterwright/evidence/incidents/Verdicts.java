@@ -1,0 +1,206 @@
+package org.clusterwright.evidence.incidents;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.clusterwright.core.incidents.Diagnosis;
+import org.clusterwright.core.incidents.Verdict;
+import org.clusterwright.core.logs.LogMoment;
+import org.clusterwright.model.text.WordList;
+
+/** Rebuilds the histories of nodes, resources and other faults from the evidence, and judges each incident in them. */
+public final class Verdicts {
+	private static final long LOOP_MILLIS = 3_600_000;
+	private static final long LEAD_MILLIS = 60_000;
+	private static final int LOOP_TIMES = 3;
+	private static final int MOST_NAMED = 4;
+
+	private final Timeline timeline;
+	private final NodeHistory nodes;
+	private final ResourceHistory resources;
+	private final List<NodeIncident> incidents;
+	private final List<Verdict> verdicts = new ArrayList<>();
+	private final Map<Verdict, Long> blocking = new HashMap<>();
+	/** A line that is the cause in one verdict gets no other. */
+	private final Set<Logged> told = new HashSet<>();
+	private final Map<String, List<Logged>> fencings = new HashMap<>();
+
+	private Verdicts(LogEvidence evidence, Optional<Configuration> configuration) {
+		timeline = new Timeline(evidence, configuration);
+		nodes = new NodeHistory(timeline);
+		resources = new ResourceHistory(timeline);
+		incidents = NodeIncident.of(timeline, nodes);
+		incidents.forEach(this::judge);
+		verdicts.addAll(resources.verdicts(told));
+		verdicts.addAll(new FaultHistory(timeline, nodes).verdicts(told));
+		nodes.outages().forEach(outage -> alone(outage).ifPresent(verdicts::add));
+		if (verdicts.isEmpty()) {
+			agentError().ifPresent(verdicts::add);
+		}
+		verdicts.addAll(new LastingComplaints(timeline).beside(verdicts));
+		// What keeps services down now comes before what led to it.
+		verdicts.sort(Comparator.comparingLong(each -> blocking.getOrDefault(each, each.time())));
+	}
+
+	/** Of all the evidence, without a configuration. */
+	public static Diagnosis of(LogEvidence evidence) {
+		return of(evidence, Optional.empty(), Long.MIN_VALUE, Long.MAX_VALUE);
+	}
+
+	/** Only the incidents that reach into a time. All lines count as their evidence. */
+	public static Diagnosis of(LogEvidence evidence, Optional<Configuration> configuration, long since, long until) {
+		return of(new Dossier(evidence, configuration, since, until));
+	}
+
+	static Diagnosis of(Dossier dossier) {
+		Verdicts all = new Verdicts(dossier.logs, dossier.configuration);
+		long to = Math.min(dossier.until, Timeline.NEVER);
+		List<Verdict> ofLogs = all.verdicts.stream().filter(each -> each.end() >= dossier.since && each.time() <= to)
+				.map(new OwnWork(all.timeline)::notedIn).toList();
+		StatusVerdicts statuses = new StatusVerdicts(dossier, all.timeline);
+		List<Verdict> verdicts = statuses.joinedWith(ofLogs);
+		Optional<PresentState> now = dossier.live.map(PresentState::new);
+		now.ifPresent(state -> verdicts.replaceAll(state::revised));
+		List<Verdict.Quote> unusual = new StrayErrors(all.timeline, all.nodes).beside(ofLogs, dossier.since, to)
+				.stream()
+				.filter(quote -> verdicts.stream().noneMatch(each -> each.quotes().contains(quote))).toList();
+		new ConfigurationVerdicts(dossier).addTo(verdicts);
+		List<String> standing = Stream.of(all.standing(to).stream(), all.timeline.skews(), statuses.summaries(),
+				now.map(PresentState::sentence).stream()).flatMap(sentences -> sentences).toList();
+		Diagnosis diagnosis = new Diagnosis(standing.isEmpty() && dossier.saved.isPresent()
+				? List.of("Only configuration was given, so how the cluster runs is unknown.") : standing, verdicts,
+				unusual, StrayErrors.advice(unusual));
+		return !dossier.logs.hasDropped() ? diagnosis : diagnosis.with("Only the last " + LogEvidence.MOST_EVENTS
+				+ " events were judged; choose an earlier end to see the ones before.");
+	}
+
+	private void judge(NodeIncident incident) {
+		Outage outage = incident.outage();
+		FailedFencing fencing = new FailedFencing(incident);
+		LossCause.Finding finding = new LossCause(incident, nodes, resources).find();
+		told.addAll(finding.cause().lines());
+		// The connection to a remote node is a resource of its name.
+		resources.failures(incident.begin() - LEAD_MILLIS, outage.lastSign()).filter(each -> each.action()
+				.equals("monitor") && timeline.names().of(each.resource()).equals(incident.node()))
+				.forEach(each -> told.add(each.line()));
+		Optional<Verdict> failure = fencing.failure();
+		List<Verdict> urgent = Stream.concat(fencing.toldOfOwnFencing().stream(),
+				failure.filter(verdict -> !outage.isFenced()).stream()).toList();
+		verdicts.addAll(urgent);
+		urgent.forEach(verdict -> blocking.put(verdict, incident.begin() - LEAD_MILLIS));
+		if (urgent.isEmpty() || incident.wasMissed() || !finding.cause().kind().matches("unknown|requested")) {
+			verdicts.add(incident.verdict(finding.what(), finding.cause(), finding.subject()));
+		}
+		failure.filter(verdict -> outage.isFenced()).ifPresent(verdicts::add);
+		outage.first("fenced").ifPresent(fenced -> loop(incident, fenced, finding));
+	}
+
+	/** Fencings for different causes are bad luck, not a loop. */
+	private void loop(NodeIncident incident, Logged fenced, LossCause.Finding finding) {
+		String kind = finding.cause().kind();
+		List<Logged> times = fencings.computeIfAbsent(finding.what() + kind, key -> new ArrayList<>());
+		times.removeIf(earlier -> fenced.time() - earlier.time() > LOOP_MILLIS);
+		times.add(fenced);
+		if (times.size() == LOOP_TIMES && !kind.equals("requested")) {
+			verdicts.add(Cause.unknown("fence-loop", "It may be meeting the same fault after each reboot.",
+					"Keep the cluster from starting at boot on that node until the fault is fixed.")
+					.verdict(incident.node() + " was fenced " + LOOP_TIMES + " times in an hour, each time in the same "
+							+ "way.", Verdict.Subject.ofNode(incident.node()), incident.course(), times.stream()));
+		}
+	}
+
+	/** A node that starts again and never meets the others need not log any error. */
+	private Optional<Verdict> alone(Outage outage) {
+		return outage.restart().filter(start -> outage.end() == Timeline.NEVER && verdicts.stream()
+				.noneMatch(each -> each.time() >= start.time() && each.subject().node().equals(outage.node)))
+				.flatMap(start -> timeline.by(outage.node, start.time(), Timeline.NEVER, "members").max(Logged.ORDER))
+				.filter(line -> line.ids().size() == 1 && !nodes.isAnyStopping(line.time() + Clues.WINDOW)
+						&& timeline.hasLogged(outage.node, line.time() + Clues.WINDOW, Timeline.NEVER))
+				.map(line -> {
+					List<Logged> clues = new Clues(timeline, outage.node, line.time(), Set.of())
+							.rank(timeline.between(line.time(), line.time() + Clues.WINDOW));
+					return Cause.unknown("network", Clues.notShown(clues), "If the others run, compare corosync.conf "
+							+ "and the key, and check \"corosync-cfgtool -s\" and the firewall.").with(clues)
+							.verdict(outage.node + " started again, but sees no other node.", Verdict.Subject
+									.ofNode(outage.node), new Verdict.Course(line.time(), line.time(), Timeline.NEVER,
+											"", 1), Stream.of(line));
+				});
+	}
+
+	/** An excerpt may lack the result. But an agent also logs errors when a probe finds its resource stopped. */
+	private Optional<Verdict> agentError() {
+		Set<String> working = timeline.all().stream().filter(line -> line.is("service-started", "service-watched",
+				"service-stopped")).map(Logged::resource).collect(Collectors.toSet());
+		return timeline.all().stream().filter(line -> line.is("agent-said") && !working.contains(line.word("resource")))
+				.filter(line -> timeline.between(line.time() - Clues.WINDOW, line.time(), "node-back", "shutdown")
+						.findAny().isEmpty()).findFirst().map(line -> {
+					String resource = line.word("resource");
+					Logged last = timeline.by(line.host(), line.time(), line.time() + Clues.WINDOW, "agent-said")
+							.filter(other -> other.word("resource").equals(resource)).max(Logged.ORDER).orElse(line);
+					Cause own = new ResourceFailure(timeline, last, resource, Optional.empty()).cause();
+					return new Cause("agent-error", own.certainty(), own.text(), Remedy.of(own.lines())
+							.or(() -> Remedy.of(own.clues())).orElse("Look into that on " + line.host() + ".")
+							+ " \"crm_mon -1rf\" shows whether the resource has failed.", own.lines(), own.clues())
+							.verdict("The agent of " + resource + " reported an error on " + line.host() + ".",
+									new Verdict.Subject(line.host(), resource, "", false), new Verdict.Course(
+											line.time(), last.time(), Timeline.NEVER, "No result is logged.", 1),
+									Stream.of(line));
+				});
+	}
+
+	private Optional<String> standing(long until) {
+		OptionalLong end = timeline.end(until);
+		if (end.isEmpty()) {
+			return Optional.empty();
+		}
+		Map<String, String> states = nodes.statesAt(until);
+		// That the others are gone is only the view of the node that was cut off.
+		for (NodeIncident incident : incidents) {
+			boolean isOpen = incident.begin() <= until && incident.outage().end() >= until;
+			Optional<Split> split = Split.of(incident.outages());
+			if (isOpen && split.isPresent()) {
+				incident.outages().stream().filter(each -> !each.isFenced()).forEach(each -> states.put(each.node,
+						split.get().one().contains(each.node) ? "is on one side" : "is on the other"));
+			} else if (isOpen && !incident.mirrors().isEmpty()) {
+				incident.mirrors().stream().filter(other -> !other.isFenced() && other.end() >= until)
+						.forEach(other -> states.compute(other.node, (node, known) -> !incident.outage().observers()
+								.contains(node) ? null : incident.outage().isFenced() ? "is a member" : known));
+				states.merge(incident.node(), "is cut off", (known, cut) -> known.equals("is a member") ? cut : known);
+			}
+		}
+		Map<String, List<String>> byState = new TreeMap<>();
+		states.entrySet().stream().filter(state -> !NodeNames.isOnlyId(state.getKey())
+				|| incidents.stream().anyMatch(incident -> incident.node().equals(state.getKey())))
+				.forEach(state -> byState.computeIfAbsent(state.getValue(), key -> new ArrayList<>())
+						.add(state.getKey()));
+		List<String> failed = resources.failedAt(until);
+		if (!failed.isEmpty()) {
+			byState.put("has failed", failed);
+		}
+		String parts = byState.entrySet().stream().map(state -> describe(state.getValue(), state.getKey()))
+				.collect(Collectors.joining("; "));
+		return Optional.of("At the end" + (end.getAsLong() == 0 ? "" : ", " + LogMoment.text(end.getAsLong())) + ": "
+				+ (!parts.isEmpty() && timeline.all().stream().noneMatch(line -> line.isOfCluster()
+						|| DaemonExit.isOne(line))
+						? "no cluster program logs here"
+						: parts.isEmpty() ? "these logs do not show which nodes are members" : parts) + ".");
+	}
+
+	private static String describe(List<String> names, String state) {
+		String who = names.size() <= MOST_NAMED ? WordList.of(names)
+				: String.join(", ", names.subList(0, MOST_NAMED - 1)) + " and " + (names.size() - MOST_NAMED + 1)
+						+ " more";
+		return who + " " + (names.size() == 1 ? state : state.replace("a member", "members").replace("is ", "are ")
+				.replace("was ", "were ").replace("has ", "have ").replace("its ", "their "));
+	}
+}

@@ -1,0 +1,55 @@
+package org.clusterwright.evidence.saved;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.clusterwright.core.readers.CrmMon;
+
+/**
+ * An entry under "Failed Resource Actions", in any wording since Pacemaker 1.1.7.
+ *
+ * @param result the exit status or, if the agent did not finish, what happened instead
+ * @param reason the exit reason; may be empty
+ */
+record FailedAction(String resource, String task, String node, boolean isComplete, String result, String reason,
+		String line) {
+	private static final String TASK = "(start|stop|monitor|probe|promote|demote|notify|reload|reload-agent"
+			+ "|migrate_to|migrate_from|asyncmon|last_failure)";
+	private static final String TECHNICAL = "([\\w.:-]+)_" + TASK + "_\\d+ (?:on (?=\\S+ ')|\\(node=)([^ ,]+)(.*)";
+	private static final String FRIENDLY = "([\\w.:-]+) (?:\\S+-interval )?" + TASK
+			+ " on (\\S+)( (?:returned '|could not be executed).*)";
+	static final Pattern SIGN = Pattern.compile(TECHNICAL + "|" + FRIENDLY);
+
+	static Optional<FailedAction> read(Line line) {
+		return line.match(TECHNICAL).or(() -> line.match(FRIENDLY)).map(match -> {
+			Line rest = new Line(match.group(4), 0);
+			String status = rest.find("(?:status='?|^ could not be executed \\()([^,':)]*)");
+			boolean isComplete = status.matches("(?i)complete|done|");
+			String reason = rest.find("exitreason='(.*?)(?:', (?:last-rc|queued)|',?$|$)")
+					+ rest.find("^ (?:returned '[^']*' \\(|could not be executed \\([^:)]*: )(.*?)"
+							+ "(?:\\) (?:at \\w{3} |after \\d)|\\)?$)");
+			return new FailedAction(CrmMon.withoutNumber(match.group(1)),
+					match.group(2).replaceFirst("probe|asyncmon|last_failure", "monitor").replaceFirst("[_-].*", ""),
+					match.group(3), isComplete, isComplete ? rest.find("^(?: '| returned '|,.*\\): )([^']*)") : status,
+					reason.equals("none") ? "" : reason, line.text());
+		});
+	}
+
+	/** Pacemaker's own reason for a timeout only repeats that it is one. */
+	boolean showsCause() {
+		return !reason.isEmpty() && !result.equalsIgnoreCase("Timed Out");
+	}
+
+	String told() {
+		if (!reason.isEmpty()) {
+			return (isComplete ? "The agent says: " : "Pacemaker says: ") + reason;
+		}
+		return switch (result.toLowerCase(Locale.ROOT)) {
+			case "" -> "The result is cut off.";
+			case "timed out" -> "The " + task + " timed out.";
+			case "not installed" -> "The agent, or a program or file that it needs, is not installed.";
+			case "not configured", "invalid parameter" -> "The agent rejects its parameters (" + result + ").";
+			default -> "The result was \"" + result + "\".";
+		};
+	}
+}

@@ -1,0 +1,72 @@
+package org.clusterwright.evidence.saved;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.clusterwright.core.logs.VisibleText;
+
+/**
+ * What the saved output of the status commands of Pacemaker, corosync, cman, rgmanager and DRBD shows. One text may
+ * hold several outputs among other lines. Times are wall clock, in milliseconds as if it were UTC.
+ *
+ * @param summary  one line; of several outputs of one command, it describes the last
+ * @param problems the worst and most causal first, those that are over last
+ * @param time     when the newest output was made
+ */
+public record SavedStatus(String name, String summary, List<Problem> problems, OptionalLong time) {
+	private static final int MOST_LINES_BEFORE = 60;
+	/** Status output has one of these, and most other files can be refused without splitting them. */
+	private static final List<String> WORDS = List.of("DC:", "Online", "OFFLINE", "Node", "(ocf:", "(stonith:", "(lsb:",
+			"(systemd:", "Set:", "Failed ", "call=", "returned '", "be executed", "Quor", "Member", "Owner", "RING ID",
+			"LINK ID", "victim", "cluster", "CIB", "CMAN", "cman", "not initialize", "cs:", "role:", "crm_mon");
+	private static final Pattern DOCUMENT = Pattern.compile("\\A#!|\\x00|<(?:html|para|screen|pre)\\b|\"\"\""
+			+ "|(?m)^(?:\\.(?:TH|SH) |\\.\\. \\w|SYNOPSIS$|\\[source|Transition Summary:)");
+	private static final Pattern LOG_LINE = Pattern.compile("\\[?(?:\\w{3} \\d+ |[\\d/-]{10}[T _])\\d\\d:\\d\\d:");
+
+	/**
+	 * @param kind     the word that a verdict on logs would have, such as {@code start-failed}
+	 * @param resource may be empty
+	 * @param node     the first, if it concerns several; may be empty
+	 * @param lines    at most four; XML is restated as lines of text output
+	 * @param time     of the failure, if the output has it
+	 * @param isOver   the output also shows that the cluster has recovered from it
+	 */
+	public record Problem(String kind, String resource, String node, String what, String cause, boolean isCauseShown,
+			String advice, List<String> lines, OptionalLong time, boolean isOver) {
+	}
+
+	/** Whether it has the resource manager's list, and not only votes, links or replicas. */
+	public boolean listsResources() {
+		return summary.matches(".* (?:resource|service)s? running(?! \\(stopped).*");
+	}
+
+	/** Whether a file that begins like this is status output, and not a log, script or manual that quotes some. */
+	public static boolean isOne(String head) {
+		if (WORDS.stream().noneMatch(head::contains)) {
+			return false;
+		}
+		List<Line> lines = Line.split(head);
+		int first = (int) lines.stream().limit(MOST_LINES_BEFORE).takeWhile(line -> Stream.of(PacemakerText.SIGN,
+				Membership.SIGN, Rgmanager.SIGN, Drbd.SIGN, XmlStatus.SIGN).noneMatch(line::starts)).count();
+		return first < Math.min(lines.size(), MOST_LINES_BEFORE) && !DOCUMENT.matcher(head).find()
+				&& !(head.contains("\n```") && head.contains("## "))
+				&& !(isLog(lines.subList(0, first)) && isLog(lines));
+	}
+
+	private static boolean isLog(List<Line> lines) {
+		return lines.stream().filter(line -> line.starts(LOG_LINE)).count() * 2 > lines.size();
+	}
+
+	/** Empty if the text holds no status output. Passwords that an agent printed are not hidden. */
+	public static Optional<SavedStatus> read(String name, String text) {
+		Report report = new Report();
+		List<Line> lines = Line.split(XmlStatus.asText(text, report));
+		PacemakerProblems.find(Line.outputs(lines, PacemakerText.ONCE, PacemakerText.SIGN), report);
+		Line.outputs(lines, Rgmanager.ONCE, Rgmanager.SIGN).forEach(output -> Rgmanager.find(output, report));
+		Membership.find(lines, report);
+		Drbd.find(lines, report);
+		return report.status(VisibleText.of(name));
+	}
+}
