@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Step;
@@ -38,7 +39,7 @@ final class Approval {
 			steps = Stream.of(new Gson().fromJson(plan.get("steps"), Approved[].class)).filter(Objects::nonNull)
 					.toList();
 		} catch (JsonParseException e) {
-			throw new Refusal("the plan's steps cannot be read; plan again");
+			throw new Refusal(RefusalCode.UNSUPPORTED, "the plan's steps cannot be read; plan again");
 		}
 	}
 

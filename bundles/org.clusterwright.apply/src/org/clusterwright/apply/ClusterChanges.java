@@ -1,7 +1,6 @@
 package org.clusterwright.apply;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import java.util.UUID;
 import org.clusterwright.apply.drift.Drift;
 import org.clusterwright.apply.drift.FoundDesign;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.plan.BuildProbe;
 import org.clusterwright.apply.plan.ChangePlanner;
@@ -195,7 +195,7 @@ public final class ClusterChanges implements AutoCloseable {
 	 * @param rollback the number of the journal entry that the design is from, or 0
 	 */
 	public Proposal plan(Design design, SecretSource secrets, int rollback) throws IOException {
-		long deadline = System.nanoTime() + SETTLING.toNanos();
+		long deadline = shells.nanoTime() + SETTLING.toNanos();
 		while (true) {
 			Draft.Inputs inputs = survey(design, secrets, rollback > 0);
 			if (!inputs.state().unreachable().isEmpty() && addPracticeNodes(inputs.design())) {
@@ -204,14 +204,10 @@ public final class ClusterChanges implements AutoCloseable {
 			Proposal proposal = plan(FoundDesign.addedTo(inputs, language), rollback);
 			// Under a lock, it is busy with somebody's apply.
 			if (!proposal.result().isSettling() || inputs.state().lock().isPresent()
-					|| System.nanoTime() - deadline > 0) {
+					|| shells.nanoTime() - deadline > 0) {
 				return Reviewer.review(language, shells, proposal);
 			}
-			try {
-				Thread.sleep(Duration.ofSeconds(2));
-			} catch (InterruptedException e) {
-				throw new InterruptedIOException("cancelled");
-			}
+			shells.pause(Duration.ofSeconds(2));
 		}
 	}
 
@@ -248,14 +244,16 @@ public final class ClusterChanges implements AutoCloseable {
 	public Outcome apply(Proposal proposal, Set<Consent> consents, Progress progress) throws IOException {
 		ChangePlan plan = proposal.plan();
 		if (!plan.obstacles().isEmpty()) {
-			throw new Refusal(String.join(" ", plan.obstacles()));
+			throw Refusal.of(plan.refusals());
 		}
 		if (!consents.containsAll(Consent.neededFor(plan))) {
-			throw new Refusal("an outage, destroying data, deleting a service and undoing another's change must each "
+			throw new Refusal(RefusalCode.CONSENT,
+					"an outage, destroying data, deleting a service and undoing another's change must each "
 					+ "be agreed to");
 		}
 		if (!plan.steps().isEmpty() && !plan.secrets().isEmpty()) {
-			throw new Refusal("the cluster has no value for the secret " + WordList.of(plan.secrets()));
+			throw new Refusal(RefusalCode.NOT_READY,
+					"the cluster has no value for the secret " + WordList.of(plan.secrets()));
 		}
 		Design design = proposal.design();
 		SecretSource secrets = proposal.inputs().secrets();
@@ -268,7 +266,7 @@ public final class ClusterChanges implements AutoCloseable {
 			// The user may have taken a while to answer.
 			Proposal now = plan(surveyAgain(proposal), proposal.rollback());
 			if (!now.plan().obstacles().isEmpty()) {
-				throw new Refusal(String.join(" ", now.plan().obstacles()));
+				throw Refusal.of(now.plan().refusals());
 			}
 			SavedPlan.of(proposal, place, designFile).check(now);
 			if (practice.isPresent()) {
@@ -310,7 +308,7 @@ public final class ClusterChanges implements AutoCloseable {
 		ClusterState state = surveyWithoutStorage(design).state();
 		Optional<Lock> other = state.lock().filter(lock -> !lock.id().equals(id));
 		if (other.isPresent()) {
-			throw new Refusal("the lock's ID is not " + id + ". " + other.get().sentence());
+			throw new Refusal(RefusalCode.LOCKED, "the lock's ID is not " + id + ". " + other.get().sentence());
 		}
 		ClusterLock.breakLock(shells, state.nodes().stream().map(NodeState::name).toList(), id);
 	}
@@ -334,7 +332,7 @@ public final class ClusterChanges implements AutoCloseable {
 	/** The text of the design of a journal entry. */
 	public String designOf(Design design, int number) throws IOException {
 		return Journal.design(shells, reachable(design), number)
-				.orElseThrow(() -> new Refusal("the history has no entry " + number));
+				.orElseThrow(() -> new Refusal(RefusalCode.UNKNOWN_NAME, "the history has no entry " + number));
 	}
 
 	private List<String> reachable(Design design) throws IOException {
@@ -343,16 +341,21 @@ public final class ClusterChanges implements AutoCloseable {
 		for (NodeState node : inputs.state().nodes()) {
 			Optional<String> other = draft.clusterName(node).filter(name -> !name.equals(design.name()));
 			if (other.isPresent()) {
-				throw new Refusal(node.name() + " belongs to the cluster " + other.get() + ", not to " + design.name());
+				throw new Refusal(RefusalCode.WRONG_MACHINE,
+						node.name() + " belongs to the cluster " + other.get() + ", not to " + design.name());
 			}
 		}
 		return inputs.state().nodes().stream().map(NodeState::name).toList();
 	}
 
-	/** The entry to go back to if the user names none: the last complete one before the latest. */
+	/**
+	 * The entry to go back to if the user names none: the last complete one before the latest. After a rollback that
+	 * has not finished, that would be the design which it was to undo.
+	 */
 	public static Optional<JournalEntry> entryBefore(List<JournalEntry> history) {
-		List<JournalEntry> earlier = history.isEmpty() ? history : history.subList(0, history.size() - 1);
-		return earlier.reversed().stream().filter(JournalEntry::isComplete).findFirst();
+		int resumed = history.isEmpty() || history.getLast().isComplete() ? 0 : history.getLast().rollback();
+		return history.reversed().stream().skip(1)
+				.filter(entry -> resumed > 0 ? entry.number() == resumed : entry.isComplete()).findFirst();
 	}
 
 	/** The design of a journal entry, ready to be planned. cman only takes a higher version, so it gets one. */
@@ -362,7 +365,8 @@ public final class ClusterChanges implements AutoCloseable {
 			long next = history.stream().mapToLong(JournalEntry::designVersion).max().orElse(0) + 1;
 			text = text.replaceFirst("(?m)^(\\s*cluster\\s+\\S+)(\\s+version\\s+\\d+)?", "$1 version " + next);
 		}
-		return Design.of(language.validate(text)).orElseThrow(() -> new Refusal("the design of entry " + number
+		return Design.of(language.validate(text)).orElseThrow(() -> new Refusal(RefusalCode.DESIGN,
+				"the design of entry " + number
 				+ " has errors in this version of Clusterwright. Print it with history --design, correct it and apply "
 				+ "it"));
 	}

@@ -3,12 +3,14 @@ package org.clusterwright.apply;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.ClusterChanges.Consent;
 import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.cib.ResourceChange;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Consequences;
 import org.clusterwright.apply.step.Precondition;
@@ -43,6 +45,7 @@ public final class PlanJson {
 		json.add("irreversible", GSON.toJsonTree(plan.irreversible()));
 		json.add("steps", array(plan.steps(), PlanJson::of));
 		json.add("obstacles", GSON.toJsonTree(plan.obstacles()));
+		json.add("refusals", of(plan.refusals()));
 		json.add("kept", array(plan.holds(), PlanJson::of));
 		json.add("siteObstacles", GSON.toJsonTree(plan.siteObstacles()));
 		json.add("notes", GSON.toJsonTree(Stream.concat(plan.practiceWarning().stream(), plan.notes().stream())
@@ -114,5 +117,14 @@ public final class PlanJson {
 		json.addProperty("subject", hold.subject());
 		json.addProperty("text", hold.sentence());
 		return json;
+	}
+
+	public static JsonArray of(Map<String, RefusalCode> refusals) {
+		return array(refusals.entrySet(), refusal -> {
+			JsonObject json = new JsonObject();
+			json.addProperty("code", refusal.getValue().id());
+			json.addProperty("text", refusal.getKey());
+			return json;
+		});
 	}
 }

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.plan.Fingerprint;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.core.live.Place;
@@ -97,14 +98,15 @@ public record SavedPlan(String format, int formatVersion, String id, Place place
 			// Its own steps have changed the cluster, so the fingerprint cannot tell.
 			List<String> excess = new Approval(plan).excess(now.plan());
 			if (!excess.isEmpty()) {
-				throw new Refusal("to finish this plan would now " + WordList.of(excess)
+				throw new Refusal(RefusalCode.CHANGED, "to finish this plan would now " + WordList.of(excess)
 						+ ", which it did not say. Plan again");
 			}
 			return;
 		}
 		List<String> changed = now.result().fingerprint().changesSince(fingerprint);
 		if (!changed.isEmpty()) {
-			throw new Refusal("the cluster has changed since the plan was made: " + String.join("; ", changed)
+			throw new Refusal(RefusalCode.CHANGED,
+					"the cluster has changed since the plan was made: " + String.join("; ", changed)
 					+ ". Plan again");
 		}
 		List<String> before = outline(plan);
@@ -113,7 +115,7 @@ public record SavedPlan(String format, int formatVersion, String id, Place place
 			List<String> other = IntStream.range(0, after.size()).filter(i -> !before.contains(after.get(i)))
 					.mapToObj(i -> now.plan().steps().get(i)).map(step -> step.title() + " (" + step.effectText() + ")")
 					.toList();
-			throw new Refusal("the steps are no longer those of the plan" + (other.isEmpty() ? ""
+			throw new Refusal(RefusalCode.CHANGED, "the steps are no longer those of the plan" + (other.isEmpty() ? ""
 					: ": " + String.join("; ", other))
 					+ ". Services may have moved, or other secrets were given. Plan again");
 		}

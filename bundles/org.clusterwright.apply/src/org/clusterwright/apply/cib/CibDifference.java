@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
+import org.clusterwright.model.cib.CibOwnership;
+
 /**
  * One element that two configurations do not have in common. Passwords are hidden.
  *
@@ -52,10 +54,10 @@ public record CibDifference(String owner, String id, String before, String after
 	}
 
 	/** What the configuration says, without passwords and without what the cluster writes as it runs. */
-	public static Map<String, String> contents(CibElement cib, CibSecrets secrets) {
+	public static Map<String, String> contents(CibElement cib, CibSecrets secrets, CibOwnership ownership) {
 		Map<String, String> contents = new TreeMap<>();
 		facts(cib, secrets).values().stream()
-				.filter(fact -> !fact.element().tag().equals("nvpair") || !CibMerge.isClusters(fact.element()))
+				.filter(fact -> !fact.element().mayBeClusters(ownership))
 				.forEach(fact -> contents.merge(owner(fact.element()), fact.shown(), String::concat));
 		return contents;
 	}

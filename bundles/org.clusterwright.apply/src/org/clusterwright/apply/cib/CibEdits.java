@@ -13,6 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.cib.CibOwnership;
+import org.clusterwright.model.cib.ValueOwner;
+
 /** Changes to a whole CIB. Each returns a new one. */
 public final class CibEdits {
 	private static final String BAN_PREFIX = "apply-ban-";
@@ -69,24 +72,23 @@ public final class CibEdits {
 	}
 
 	/** The design's CIB with only what needs no storage: the properties, fencing and the lock manager. */
-	public static CibElement foundation(CibElement design, Optional<String> lockingId) {
+	public static CibElement foundation(CibElement design, Set<String> kept) {
 		CibElement changed = design.copy();
 		CibElement configuration = changed.configuration();
-		configuration.section("resources").children().stream()
-				.filter(r -> !r.isFenceDevice() && !lockingId.equals(Optional.of(r.id()))).forEach(CibElement::remove);
-		Set<String> kept = configuration.section("resources").byId().keySet();
-		configuration.section("constraints").children().stream()
-				.filter(c -> !c.tag().equals("rsc_location") || !kept.contains(c.get("rsc")))
-				.forEach(CibElement::remove);
+		Stream.concat(configuration.section("resources").all("primitive"), Stream.of("resources", "constraints")
+				.flatMap(tag -> configuration.section(tag).children().stream())).distinct()
+				.filter(element -> !kept.contains(element.id())).toList().forEach(CibElement::remove);
 		configuration.children().stream().filter(s -> s.tag().matches("tags|acls")).forEach(CibElement::remove);
 		return changed;
 	}
 
-	/** @param resource at the top of the design's resources */
-	public static CibElement withResource(CibElement cib, CibElement resource) {
+	/** Adds the resources and constraints of another CIB that it lacks. */
+	public static CibElement withResourcesOf(CibElement cib, CibElement other) {
 		CibElement changed = cib.copy();
-		if (!changed.configuration().byId().containsKey(resource.id())) {
-			changed.configuration().section("resources").add(resource.copy());
+		Set<String> known = cib.configuration().byId().keySet();
+		for (String tag : List.of("resources", "constraints")) {
+			other.configuration().section(tag).children().stream().filter(element -> !known.contains(element.id()))
+					.forEach(element -> changed.configuration().section(tag).add(element.copy()));
 		}
 		return changed;
 	}
@@ -95,7 +97,8 @@ public final class CibEdits {
 	public static boolean isBanned(CibElement cib, String resource, String uname) {
 		return cib.configuration().section("constraints").children("rsc_location").anyMatch(location -> location
 				.get("rsc").equals(resource) && location.get("node").equals(uname) && location.get("role").isEmpty()
-				&& location.get("score").equals("-INFINITY") && !location.id().startsWith("cli-"));
+				&& location.get("score").equals("-INFINITY")
+				&& CibOwnership.ofConstraint(location.id()) == ValueOwner.DESIGN);
 	}
 
 	public static CibElement withBan(CibElement cib, String resource, String uname) {
@@ -164,7 +167,7 @@ public final class CibEdits {
 
 	/** DRBD's fence handler sets one while a peer's data is outdated. */
 	public static boolean isDrbdsBan(CibElement constraint) {
-		return constraint.id().startsWith("drbd-fence-by-handler");
+		return CibOwnership.ofConstraint(constraint.id()) == ValueOwner.CLUSTER;
 	}
 
 	public static CibElement withProperty(CibElement cib, String name, boolean isOn) {

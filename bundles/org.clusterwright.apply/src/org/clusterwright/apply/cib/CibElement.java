@@ -12,9 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 import org.clusterwright.formats.ReadResult;
 import org.clusterwright.formats.xml.XmlParser;
 import org.clusterwright.formats.xml.XmlTree;
+import org.clusterwright.model.cib.CibOwnership;
+import org.clusterwright.model.cib.PairPlace;
+import org.clusterwright.model.cib.ValueOwner;
 import org.clusterwright.model.text.XmlEscape;
 
 /** An element of a CIB, to be edited in place. */
@@ -69,6 +73,10 @@ public final class CibElement {
 	public CibElement set(String attribute, String value) {
 		attributes.put(attribute, value);
 		return this;
+	}
+
+	void unset(String attribute) {
+		attributes.remove(attribute);
 	}
 
 	public Map<String, String> attributes() {
@@ -201,6 +209,22 @@ public final class CibElement {
 
 	public boolean isFenceDevice() {
 		return tag.equals("primitive") && get("class").equals("stonith");
+	}
+
+	/** Of an nvpair. */
+	public PairPlace place() {
+		CibElement holder = parent.parent;
+		return new PairPlace(holder.tag, holder.id(), holder.get("type"), parent.tag, get("name"));
+	}
+
+	/** Whether the cluster may write this element as it runs. */
+	public boolean mayBeClusters(CibOwnership ownership) {
+		if (tag.equals("nvpair")) {
+			ValueOwner owner = ownership.of(place());
+			return owner.isClusters() || owner == ValueOwner.DESIGN_IF_STATED;
+		}
+		return tag.equals("rsc_location") ? CibOwnership.ofConstraint(id()) == ValueOwner.CLUSTER
+				: parent != null && parent.mayBeClusters(ownership);
 	}
 
 	/** The outermost group or clone that this resource is in, or itself. */

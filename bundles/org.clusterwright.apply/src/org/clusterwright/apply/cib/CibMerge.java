@@ -1,11 +1,19 @@
 package org.clusterwright.apply.cib;
 
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
+
+import org.clusterwright.model.cib.CibOwnership;
+import org.clusterwright.model.cib.ValueOwner;
 
 /**
  * The configuration that a cluster gets from a design: the design's, plus what operators and the cluster itself have
@@ -13,14 +21,21 @@ import java.util.stream.Stream;
  */
 public final class CibMerge {
 	static final String STOP_SUFFIX = "-stopped-for-removal";
-	private static final Pattern CLUSTERS_PROPERTY = Pattern
-			.compile("dc-version|cluster-infrastructure|cluster-name|have-watchdog|last-lrm-refresh|.*_REPL_INFO");
+
+	/** @param ruledSet the ID of its set if that has a rule. Tools name and split the other sets as they like. */
+	private record Key(String holder, String set, String ruledSet, String name) {
+	}
 
 	private final CibElement live;
 	private final CibElement merged;
 	private final Map<String, CibElement> designIds;
 	private final Optional<CibElement> base;
 	private final Map<String, CibElement> baseIds;
+	private final MergeRules rules;
+	private final boolean isWholeCopy;
+	private final List<String> unrestored = new ArrayList<>();
+	private final Set<String> ignoredEdits = new TreeSet<>();
+	private final List<String> lostBans = new ArrayList<>();
 	private final List<Hold> holds = new ArrayList<>();
 	private final List<Hold> lost = new ArrayList<>();
 
@@ -30,16 +45,25 @@ public final class CibMerge {
 	 * @param base that of the design that was applied last. A setting that the cluster has from it is no operator's.
 	 */
 	public CibMerge(CibElement live, CibElement design, Optional<CibElement> base) {
+		this(live, design, base, new MergeRules(CibOwnership.BUILT_IN, CibOwnership.BUILT_IN,
+				MergeRules.Purpose.RESTORE, base.isPresent(), false, List.of()));
+	}
+
+	public CibMerge(CibElement live, CibElement design, Optional<CibElement> base, MergeRules rules) {
+		this.rules = rules;
 		this.live = live;
 		this.base = base.map(CibElement::configuration);
 		merged = design.configuration().copy();
+		merged.all("rsc_location").filter(constraint -> CibOwnership.ofConstraint(constraint.id()) != ValueOwner.DESIGN)
+				.forEach(CibElement::remove);
+		isWholeCopy = isWholeCopy(merged);
 		designIds = merged.byId();
 		baseIds = this.base.map(CibElement::byId).orElse(Map.of());
+		live.configuration().all("node").forEach(this::keepNode);
+		mergePairs();
 		for (CibElement element : live.configuration().all()) {
 			switch (element.tag()) {
-				case "nvpair" -> keepPair(element);
 				case "op" -> keepDisabled(element);
-				case "node" -> keepNode(element);
 				case "rsc_location" -> keepConstraint(element);
 				default -> { }
 			}
@@ -65,6 +89,9 @@ public final class CibMerge {
 		for (CibElement element : merged.all()) {
 			if (element.tag().matches("resources|constraints|nodes")) {
 				element.orderLike(live.configuration().section(element.tag()));
+			} else if (element.tag().matches("node|crm_config") && element.all("nvpair").count()
+					== element.all("nvpair").map(pair -> pair.get("name")).distinct().count()) {
+				counterpart(element, live.configuration(), liveIds).ifPresent(element::orderLike);
 			} else if (element.children("nvpair").findAny().isPresent() && liveIds.containsKey(element.id())) {
 				element.orderLike(liveIds.get(element.id()));
 			}
@@ -87,7 +114,8 @@ public final class CibMerge {
 	public List<Hold> holdsInForce() {
 		Map<String, CibElement> liveIds = live.configuration().byId();
 		return Stream.concat(holds.stream(), merged.all("nvpair")
-				.filter(pair -> liveIds.containsKey(pair.id()) && isOperators(pair.parent().parent(), pair)
+				.filter(pair -> liveIds.containsKey(pair.id())
+						&& rules.ownership().of(pair.place()) == ValueOwner.OPERATOR
 						&& liveIds.get(pair.id()).get("value").equals(pair.get("value")))
 				.flatMap(pair -> hold(pair.parent().parent(), pair).stream())).distinct().toList();
 	}
@@ -97,24 +125,19 @@ public final class CibMerge {
 		return List.copyOf(lost);
 	}
 
-	/** Whether Pacemaker or an agent writes this nvpair as it runs. */
-	public static boolean isClusters(CibElement pair) {
-		CibElement owner = pair.parent().parent();
-		String name = pair.get("name");
-		return switch (owner.tag()) {
-			case "crm_config" -> CLUSTERS_PROPERTY.matcher(name).matches();
-			case "node" -> !isOperators(owner, pair);
-			default -> pair.parent().tag().equals("utilization") && owner.get("type").equals("VirtualDomain")
-					&& name.matches("cpu|hv_memory|host_memory");
-		};
+	/** The resources that go away although DRBD's handler has a ban on them. */
+	public List<String> lostBans() {
+		return List.copyOf(lostBans);
 	}
 
-	private static boolean isOperators(CibElement owner, CibElement pair) {
-		return pair.get("name").matches(switch (owner.tag()) {
-			case "crm_config" -> "maintenance-mode|stop-all-resources";
-			case "node" -> "standby|maintenance";
-			default -> pair.parent().tag().equals("meta_attributes") ? "target-role|is-managed|maintenance" : "";
-		});
+	/** The names of the values that the design has changed although they are the cluster's. */
+	public List<String> ignoredEdits() {
+		return List.copyOf(ignoredEdits);
+	}
+
+	/** The designed values that somebody else has changed, and that stay so, such as "rack of node1". */
+	public List<String> unrestored() {
+		return List.copyOf(unrestored);
 	}
 
 	private static Optional<CibElement> counterpart(CibElement element, CibElement in, Map<String, CibElement> ids) {
@@ -131,35 +154,90 @@ public final class CibMerge {
 		return resource.all().stream().anyMatch(member -> member.isResource() && designIds.containsKey(member.id()));
 	}
 
-	private void keepPair(CibElement pair) {
+	/** Without those that are the design's in any case. */
+	private Map<Key, List<CibElement>> pairs(CibElement configuration) {
+		Map<Key, List<CibElement>> pairs = new LinkedHashMap<>();
+		configuration.all("nvpair").filter(pair -> rules.owner(pair.place(), false) != ValueOwner.DESIGN)
+				.forEach(pair -> {
+					CibElement set = pair.parent();
+					CibElement holder = set.parent();
+					Key key = new Key(holder.isResource() ? holder.id() : holder.tag() + " " + holder.get("uname"),
+							set.tag(), set.children("rule").findAny().isPresent() ? set.id() : "", pair.get("name"));
+					pairs.computeIfAbsent(key, same -> new ArrayList<>()).add(pair);
+				});
+		return pairs;
+	}
+
+	private void mergePairs() {
+		Map<Key, List<CibElement>> found = pairs(live.configuration());
+		Map<Key, List<CibElement>> designed = pairs(merged);
+		Map<Key, List<CibElement>> earlier = base.map(this::pairs).orElse(Map.of());
+		Set<String> liveIds = live.configuration().byId().keySet();
+		for (Key key : Stream.concat(found.keySet().stream(), designed.keySet().stream()).distinct().toList()) {
+			List<CibElement> theirs = found.getOrDefault(key, List.of());
+			List<CibElement> own = designed.getOrDefault(key, List.of());
+			CibElement pair = (theirs.isEmpty() ? own : theirs).getFirst();
+			CibElement holder = pair.parent().parent();
+			MergeRules.Values values = new MergeRules.Values(values(theirs), values(own),
+					values(earlier.getOrDefault(key, List.of())));
+			if (values.live().equals(values.design()) || holder.isResource() && !liveIds.contains(holder.id())
+					|| theirs.stream().anyMatch(other -> other.id().endsWith(STOP_SUFFIX))) {
+				continue;
+			}
+			MergeRules.Choice choice = isImportedHold(pair, !own.isEmpty()) ? MergeRules.Choice.LIVE
+					: rules.choose(pair, values);
+			if (choice == MergeRules.Choice.LIVE_UNTIL_RESTORED) {
+				unrestored.add(key.name() + (holder.id().isEmpty() ? "" : " of " + subject(holder)));
+			} else if (choice == MergeRules.Choice.LIVE_DESPITE_EDIT) {
+				ignoredEdits.add(key.name());
+			}
+			if (choice != MergeRules.Choice.DESIGN) {
+				theirs.forEach(this::keepPair);
+				own.forEach(CibMerge::removePair);
+			}
+		}
+	}
+
+	private static List<String> values(List<CibElement> pairs) {
+		return pairs.stream().map(pair -> pair.get("value") + pair.get("id-ref")).toList();
+	}
+
+	/** Up to release 1.2.0, an import took the holds. Between such a design and a newer one, they differ unedited. */
+	private boolean isImportedHold(CibElement pair, boolean isStated) {
+		return rules.ownership().of(pair.place()) == ValueOwner.OPERATOR && !CibOwnership.isStartingValue(pair.place())
+				&& pair.parent().children("rule").findAny().isEmpty()
+				&& isWholeCopy == isStated && base.filter(other -> isWholeCopy(other) != isStated).isPresent();
+	}
+
+	private static boolean isWholeCopy(CibElement configuration) {
+		return configuration.children("crm_config")
+				.anyMatch(section -> section.pair("cluster_property_set", "dc-version").isPresent());
+	}
+
+	private static void removePair(CibElement pair) {
 		CibElement set = pair.parent();
-		CibElement owner = set.parent();
-		String name = pair.get("name");
-		boolean isOperators = isOperators(owner, pair);
-		if (pair.id().endsWith(STOP_SUFFIX) || !isOperators && !isClusters(pair)
-				|| !owner.isResource() && !owner.tag().matches("crm_config|node|rsc_defaults|op_defaults")) {
-			return;
+		pair.remove();
+		if (set.children("nvpair").findAny().isEmpty()) {
+			set.remove();
 		}
-		Optional<String> earlier = base.flatMap(b -> counterpart(owner, b, baseIds))
-				.flatMap(o -> o.pair(set.tag(), name)).map(p -> p.get("value"));
-		if (earlier.equals(Optional.of(pair.get("value"))) && !name.equals("cluster-name")) {
-			return;
-		}
+	}
+
+	private void keepPair(CibElement pair) {
+		CibElement owner = pair.parent().parent();
+		Optional<Hold> hold = hold(owner, pair)
+				.filter(any -> rules.ownership().of(pair.place()) == ValueOwner.OPERATOR);
 		Optional<CibElement> target = owner.tag().endsWith("_defaults") ? Optional.of(merged.section(owner.tag()))
 				: counterpart(owner, merged, designIds);
-		if (target.isEmpty()) {
-			hold(owner, pair).filter(hold -> hasSurvivor(owner)).ifPresent(lost::add);
-			return;
+		if (target.isPresent()) {
+			hold.ifPresent(holds::add);
+			setIn(target.get(), pair.parent()).add(pair.copy());
+		} else if (hasSurvivor(owner)) {
+			hold.ifPresent(lost::add);
 		}
-		Optional<CibElement> own = target.get().pair(set.tag(), name);
-		// A value that the design has just been given is newer than the operator's.
-		boolean isNew = base.isPresent() && !own.map(p -> p.get("value")).equals(earlier);
-		if (own.isPresent() && (!isOperators || isNew || own.get().get("value").equals(pair.get("value")))) {
-			return;
-		}
-		hold(owner, pair).filter(hold -> isOperators).ifPresent(holds::add);
-		own.ifPresent(CibElement::remove);
-		setIn(target.get(), set).add(pair.copy());
+	}
+
+	private static String subject(CibElement owner) {
+		return owner.tag().equals("node") ? owner.get("uname") : owner.isResource() ? owner.id() : "cluster";
 	}
 
 	private static CibElement setIn(CibElement owner, CibElement set) {
@@ -182,8 +260,8 @@ public final class CibMerge {
 			case "target-role" -> value.matches("(?i)Stopped|Unpromoted|Slave") ? Hold.Kind.DISABLED : null;
 			default -> null;
 		};
-		String subject = owner.tag().equals("node") ? owner.get("uname") : owner.isResource() ? owner.id() : "cluster";
-		return Optional.ofNullable(kind).map(k -> new Hold(k, subject, pair.get("name") + "=" + value, pair.id()));
+		return Optional.ofNullable(kind)
+				.map(k -> new Hold(k, subject(owner), pair.get("name") + "=" + value, pair.id()));
 	}
 
 	/** "pcs resource unmanage --monitor" disables operations. */
@@ -191,7 +269,10 @@ public final class CibMerge {
 		CibElement own = designIds.get(op.id());
 		String enabled = op.get("enabled");
 		boolean isFromBase = baseIds.containsKey(op.id()) && baseIds.get(op.id()).get("enabled").equals(enabled);
-		if (own != null && !enabled.isEmpty() && own.get("enabled").isEmpty() && !isFromBase) {
+		if (own != null && enabled.isEmpty() && rules.isImported() && rules.knowsBase() && baseIds.containsKey(op.id())
+				&& baseIds.get(op.id()).get("enabled").equals(own.get("enabled"))) {
+			own.unset("enabled");
+		} else if (own != null && !enabled.isEmpty() && own.get("enabled").isEmpty() && !isFromBase) {
 			own.set("enabled", enabled);
 			if (!CibElement.isTrue(enabled)) {
 				holds.add(new Hold(Hold.Kind.UNMONITORED, op.parent().parent().id(), "enabled=" + enabled, op.id()));
@@ -202,20 +283,33 @@ public final class CibMerge {
 	private void keepConstraint(CibElement constraint) {
 		String id = constraint.id();
 		String resource = constraint.get("rsc");
-		if (designIds.containsKey(id) || baseIds.containsKey(id)
-				|| !id.matches("(cli-ban|cli-prefer|drbd-fence-by-handler)-.*")) {
+		ValueOwner owner = CibOwnership.ofConstraint(id);
+		if (owner == ValueOwner.DESIGN) {
 			return;
 		}
 		// A constraint with a lifetime names its node in a rule.
 		String node = constraint.all().stream().map(e -> e.tag().equals("expression") ? e.get("value") : e.get("node"))
 				.filter(name -> !name.isEmpty()).findFirst().orElse("");
 		Optional<Hold> hold = Optional.of(new Hold(id.startsWith("cli-ban") ? Hold.Kind.BAN : Hold.Kind.MOVE, resource,
-				node, id)).filter(h -> id.startsWith("cli-"));
+				node, id)).filter(h -> owner == ValueOwner.OPERATOR && !hasExpired(constraint));
 		if (designIds.containsKey(resource)) {
 			merged.section("constraints").add(constraint.copy());
 			hold.ifPresent(holds::add);
+		} else if (owner == ValueOwner.CLUSTER) {
+			lostBans.add(resource);
 		} else if (live.configuration().all().stream().anyMatch(r -> r.id().equals(resource) && hasSurvivor(r))) {
 			hold.ifPresent(lost::add);
+		}
+	}
+
+	/** crm_resource ends a lifetime at a time such as "2026-03-02 10:00:00Z" or "2026-03-02 10:00:00 +01:00". */
+	public static boolean hasExpired(CibElement constraint) {
+		try {
+			return constraint.all("date_expression").filter(date -> date.get("operation").equals("lt"))
+					.map(date -> OffsetDateTime.parse(date.get("end").replaceFirst(" ", "T").replace(" ", "")))
+					.anyMatch(end -> end.toInstant().isBefore(Instant.now()));
+		} catch (DateTimeException otherForm) {
+			return false;
 		}
 	}
 

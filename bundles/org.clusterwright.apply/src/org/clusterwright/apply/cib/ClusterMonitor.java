@@ -1,16 +1,17 @@
 package org.clusterwright.apply.cib;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.core.readers.InService;
 
 /**
  * A summary of what crm_mon says.
@@ -41,14 +42,25 @@ public record ClusterMonitor(boolean hasQuorum, List<String> online, List<String
 				running, failures, report);
 	}
 
-	/** The primitives that run, without those of a promotable clone that is promoted nowhere. */
 	public Set<String> inService() {
-		return report.resources().stream()
-				.filter(top -> !top.isPromotable() || top.instances().stream()
-						.anyMatch(instance -> instance.isPromoted() || instance.targetRole()
-						.matches("(?i)unpromoted|slave")))
-				.flatMap(top -> top.instances().stream())
-				.filter(instance -> instance.isActive() && (!instance.isFailed() || instance.isFailureIgnored()))
-				.map(CrmMon.Instance::id).collect(Collectors.toCollection(TreeSet::new));
+		return InService.primitives(report);
+	}
+
+	/** See {@link InService#lost}. */
+	public Map<String, String> lostBy(ClusterMonitor later) {
+		return InService.lost(report.resources(), later.report.resources(), Set.of());
+	}
+
+	/** The members on which a primitive is promoted. */
+	public List<String> promoted(String id) {
+		return report.instances().stream().filter(one -> one.id().equals(id) && one.isPromoted())
+				.flatMap(one -> one.nodes().stream()).filter(online::contains).toList();
+	}
+
+	/** The primitives that are active on any of these nodes, but for fence devices. */
+	public List<String> activeOn(Collection<String> unames) {
+		return report.instances().stream()
+				.filter(one -> !one.isFenceDevice() && !Collections.disjoint(one.nodes(), unames))
+				.map(CrmMon.Instance::id).distinct().toList();
 	}
 }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.nodes.Shells;
@@ -21,14 +22,17 @@ import org.clusterwright.formats.Passwords;
 /** Asks a node's own crm_simulate what the cluster would do with a CIB. */
 public final class Simulation {
 	/** @param after the CIB with the status that it has when the cluster is done */
-	public record Outcome(List<ResourceChange> changes, CibElement after, Map<String, List<String>> running) {
+	public record Outcome(List<ResourceChange> changes, CibElement after, ClusterMonitor monitor) {
+		public Map<String, List<String>> running() {
+			return monitor.running();
+		}
 	}
 
 	/** @param round counts the transitions that the cluster needs to settle */
 	private record Operation(String name, String node, int round) {
 	}
 
-	private record Run(List<CibElement> graphs, CibElement after, Map<String, List<String>> running) {
+	private record Run(List<CibElement> graphs, CibElement after, ClusterMonitor monitor) {
 	}
 
 	private final Shells shells;
@@ -57,18 +61,20 @@ public final class Simulation {
 		Optional<CibElement> after = CibElement.parse(answers.getOrDefault("after", ""));
 		Optional<ClusterMonitor> monitor = ClusterMonitor.parse(answers.getOrDefault("monitor", ""));
 		if (!result.isOk() || after.isEmpty() || monitor.isEmpty()) {
-			throw new Refusal("crm_simulate on " + node + " fails on this configuration, so its effects are unknown: "
+			throw new Refusal(RefusalCode.UNSEEN,
+					"crm_simulate on " + node + " fails on this configuration, so its effects are unknown: "
 					+ Passwords.masked(result.lastWords()));
 		}
 		List<CibElement> graphs = new ArrayList<>();
 		for (Map.Entry<String, String> answer : answers.entrySet()) {
 			if (answer.getKey().startsWith("graph")) {
 				graphs.add(CibElement.parse(answer.getValue()).orElseThrow(
-						() -> new Refusal("the result of crm_simulate on " + node + " cannot be read. Check that it "
+						() -> new Refusal(RefusalCode.UNSEEN,
+								"the result of crm_simulate on " + node + " cannot be read. Check that it "
 								+ "works there, and that /dev/shm has room")));
 			}
 		}
-		return new Run(graphs, after.get(), monitor.get().running());
+		return new Run(graphs, after.get(), monitor.get());
 	}
 
 	private Outcome of(CibElement cib, boolean mayClear, String... events) throws IOException {
@@ -83,7 +89,7 @@ public final class Simulation {
 			hasCleared |= clearFailures(graph, cleared);
 		}
 		if (MonitorAgents.follow(run.after(), id -> nodes(operations.getOrDefault(id, List.of()), "start|stop"),
-				run.running())) {
+				run.monitor().running())) {
 			run = run(run.after());
 			for (CibElement graph : run.graphs()) {
 				read(graph, round++, operations, changes);
@@ -95,9 +101,9 @@ public final class Simulation {
 			// What happens before the failures are cleared still does.
 			return new Outcome(Stream.concat(changes(cib, operations, changes).stream(), later.changes().stream()
 					.filter(change -> change.kind() != ResourceChange.Kind.FENCE && !known.contains(change.resource())))
-					.toList(), later.after(), later.running());
+					.toList(), later.after(), later.monitor());
 		}
-		return new Outcome(changes(cib, operations, changes), run.after(), run.running());
+		return new Outcome(changes(cib, operations, changes), run.after(), run.monitor());
 	}
 
 	/**

@@ -12,6 +12,7 @@ import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.ClusterChanges.Consent;
 import org.clusterwright.apply.SavedPlan;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.run.ChangeSummary;
 import org.clusterwright.apply.run.Outcome;
 import org.clusterwright.apply.run.Progress;
@@ -91,14 +92,15 @@ final class Application implements Progress {
 		Optional<Lock> lock = proposal.state().lock();
 		if (lock.isPresent()) {
 			session.json().add("lock", new Gson().toJsonTree(lock.get()));
-			throw new Refusal(lock.get().sentence());
+			throw new Refusal(RefusalCode.LOCKED, lock.get().sentence());
 		}
 		ChangePlan plan = proposal.plan();
 		if (plan.steps().isEmpty() || !plan.obstacles().isEmpty() || plan.secrets().isEmpty()) {
 			return proposal;
 		}
 		if (!plan.secrets().stream().allMatch(session::askForSecret)) {
-			throw new Refusal("the cluster has no value for the secret " + WordList.of(plan.secrets())
+			throw new Refusal(RefusalCode.NOT_READY,
+					"the cluster has no value for the secret " + WordList.of(plan.secrets())
 					+ "; use --secrets FILE");
 		}
 		return session.changes().plan(design, session.secrets(), rollback);
@@ -115,7 +117,7 @@ final class Application implements Progress {
 			Optional<String> typed = call.ask("This " + what + " on " + session.place()
 					+ ". To go on, type the cluster's name: ", false);
 			if (typed.filter(name -> name.strip().equals(plan.cluster())).isEmpty()) {
-				throw new Refusal("this " + what + ", which needs " + WordList.of(lacking.stream()
+				throw new Refusal(RefusalCode.CONSENT, "this " + what + ", which needs " + WordList.of(lacking.stream()
 						.map(CONSENT_FLAGS::get).toList())
 						+ ", or the cluster's name typed. Nothing was changed");
 			}
@@ -123,7 +125,8 @@ final class Application implements Progress {
 			Optional<String> typed = call.ask("Apply this to " + session.place() + " " + plan.cluster() + "? (yes/no) ",
 					false);
 			if (typed.filter(answer -> answer.strip().matches("(?i)y|yes")).isEmpty()) {
-				throw new Refusal((typed.isEmpty() ? "there is no terminal to ask at; use --yes. " : "")
+				throw new Refusal(RefusalCode.CONSENT,
+						(typed.isEmpty() ? "there is no terminal to ask at; use --yes. " : "")
 						+ "Nothing was changed");
 			}
 		}
@@ -135,7 +138,9 @@ final class Application implements Progress {
 		outcome.warnings().forEach(call::warn);
 		if (outcome.failure().isPresent()) {
 			call.complain(outcome.failure().get() + "\n" + entry.stepsDone() + " of " + steps + " steps are done."
-					+ (outcome.isResumable() ? " Run apply again to do the rest, or rollback to undo them." : ""));
+					+ (!outcome.isResumable() ? "" : entry.rollback() > 0 ? " Run rollback again to do the rest."
+							: " Run apply again to do the rest, or rollback to undo them."));
+			session.addRefusals(Map.of(outcome.failure().get(), outcome.code().orElseThrow()));
 			return ChangeCommands.REFUSED;
 		}
 		String done = outcome.warnings().isEmpty() ? "Done. The cluster is as designed"

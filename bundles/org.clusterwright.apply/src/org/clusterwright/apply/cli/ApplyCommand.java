@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.clusterwright.apply.SavedPlan;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.core.extension.Command;
 import org.clusterwright.core.extension.Invocation;
@@ -60,7 +61,8 @@ final class ApplyCommand implements Command {
 		ClusterLanguage language = call.language().on(StackName.of(saved.stack()).orElseThrow());
 		return Session.run(call, language, Optional.of(design(saved, language)), saved.designFile(), session -> {
 			if (saved.place() != session.place()) {
-				throw new Refusal("this plan was made for " + saved.place() + ", and is never applied to "
+				throw new Refusal(RefusalCode.WRONG_MACHINE,
+						"this plan was made for " + saved.place() + ", and is never applied to "
 						+ session.place() + (call.has("--practice") ? ""
 						: "; add --practice, or plan again for the site"));
 			}

@@ -20,6 +20,7 @@ import org.clusterwright.apply.drift.Drift.Cause;
 import org.clusterwright.apply.drift.Drift.Item;
 import org.clusterwright.apply.drift.Drift.Kind;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.core.extension.Command;
@@ -188,7 +189,8 @@ final class DriftCommand implements Command {
 		if (!session.call().has(YES)) {
 			Optional<String> typed = session.call().ask("Write this into " + file + "? (yes/no) ", false);
 			if (typed.filter(answer -> answer.strip().matches("(?i)y|yes")).isEmpty()) {
-				throw new Refusal((typed.isEmpty() ? "there is no terminal to ask at; use --yes. " : "")
+				throw new Refusal(RefusalCode.CONSENT,
+						(typed.isEmpty() ? "there is no terminal to ask at; use --yes. " : "")
 						+ "The design is unchanged");
 			}
 		}

@@ -2,9 +2,11 @@ package org.clusterwright.apply.cli;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.core.extension.Command;
@@ -36,7 +38,7 @@ final class HistoryCommand implements Command {
 	@Override
 	public String details() {
 		return """
-				Reads the journal that the nodes keep, oldest entry first, with the jobs of operate. Times are in UTC.
+				Reads the journal that the nodes keep, oldest entry first, with what operate has done. Times are in UTC.
 				  --design N     print the design of entry N instead
 				  --json         print the entries, with their steps, as one JSON object
 				""" + Session.SUDO_HELP;
@@ -85,13 +87,16 @@ final class HistoryCommand implements Command {
 	}
 
 	private static void list(Session session, List<JournalEntry> entries) {
-		entries.stream().collect(Collectors.partitioningBy(entry -> !entry.job().isEmpty()))
-				.forEach((isJob, part) -> session.json().add(isJob ? "jobs" : "entries", new Gson().toJsonTree(part)));
+		Map<String, List<JournalEntry>> parts = entries.stream().collect(Collectors
+				.groupingBy(entry -> entry.isAction() ? "actions" : entry.job().isEmpty() ? "entries" : "jobs"));
+		Stream.of("entries", "jobs", "actions")
+				.forEach(part -> session.json().add(part, new Gson().toJsonTree(parts.getOrDefault(part, List.of()))));
 		if (entries.isEmpty()) {
 			session.say("Nothing has been applied to " + session.place() + " " + session.design().name() + " yet.");
 		}
 		for (JournalEntry entry : entries) {
-			String heading = !entry.job().isEmpty() ? "job  " + entry.started() + "  " + entry.who()
+			String heading = !entry.job().isEmpty()
+					? (entry.isAction() ? "action  " : "job  ") + entry.started() + "  " + entry.who()
 					: "%3d  %s  %s  version %d".formatted(entry.number(), entry.started(), entry.who(),
 							entry.designVersion());
 			session.say(heading + "  " + entry.outcome()
@@ -103,7 +108,8 @@ final class HistoryCommand implements Command {
 			if (!entry.impact().isEmpty()) {
 				session.say("     " + entry.impact());
 			}
-			entry.steps().forEach(step -> session.say("     - " + step.title() + (step.done() ? "" : " (not done)")));
+			entry.steps().stream().filter(step -> !entry.isAction())
+					.forEach(step -> session.say("     - " + step.title() + (step.done() ? "" : " (not done)")));
 		}
 	}
 }

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.operate.ActionPlan;
 import org.clusterwright.apply.operate.ActionResult;
 import org.clusterwright.apply.operate.ClusterActions;
@@ -15,6 +16,7 @@ import org.clusterwright.apply.operate.Request.Kind;
 import org.clusterwright.core.extension.Command;
 import org.clusterwright.core.extension.Invocation;
 import org.clusterwright.core.imports.SshSource;
+import org.clusterwright.model.text.WordList;
 
 /** Lists what runs where, and carries out an operator's actions. */
 final class OperateCommand implements Command {
@@ -72,7 +74,7 @@ final class OperateCommand implements Command {
 				  --allow-outage  agree that a service which the action does not name stops, or that a node is fenced
 				  --destroy-data  agree to losing the changes of the node that --discard names
 				  --alone        agree to starting without the nodes that are down, whose data may be newer
-				  --node-is-off  vouch that the node of confirm-fenced has no power
+				  --node-is-off  vouch that the node of confirm-fenced has no power, or those that start cannot fence
 				  --command TEXT  what update runs on each node, as root, in place of apt-get or dnf
 				  --without LIST  the nodes and fence devices that a job goes without, separated by commas
 				  --discard NODE  the node whose changes a split brain loses
@@ -187,7 +189,8 @@ final class OperateCommand implements Command {
 		// Whoever is asked must see the plan, also with --json.
 		printer.plan(plan, call.has(YES) || call.has(DRY_RUN) ? session::say : call::print);
 		if (!plan.obstacles().isEmpty()) {
-			throw new Refusal(String.join("\n", plan.obstacles()) + (plan.destroysData() && request.node().isEmpty()
+			throw new Refusal(Refusal.of(plan.refusals()).code(),
+					String.join("\n", plan.obstacles()) + (plan.destroysData() && request.node().isEmpty()
 					&& !plan.facts().isEmpty() ? "\nTo recover, name that node with " + DISCARD + " NODE." : ""));
 		}
 		if (!plan.canRun() || call.has(DRY_RUN)) {
@@ -196,7 +199,12 @@ final class OperateCommand implements Command {
 		confirm(session, plan);
 		call.interruptOnSignal();
 		call.print("");
-		ActionResult result = actions.run(plan, call::print);
+		ActionResult result = actions.run(plan, line -> {
+			// The preview has shown the commands, except in JSON.
+			if (call.has("--json") || !plan.commandLines().contains(line.strip())) {
+				call.print(line);
+			}
+		});
 		printer.result(result);
 		return result.isOk() ? ChangeCommands.OK : ChangeCommands.REFUSED;
 	}
@@ -205,25 +213,28 @@ final class OperateCommand implements Command {
 		Invocation call = session.call();
 		List<String> lacking = Stream.of(plan.isOutage() ? ALLOW_OUTAGE : "", plan.destroysData() ? DESTROY_DATA : "",
 				plan.startsAlone() ? ALONE : "").filter(flag -> !flag.isEmpty() && !call.has(flag)).toList();
-		String node = plan.request().node();
+		String node = String.join(",", plan.vouch().seenOff());
 		if (plan.confirmsFencing() && !call.has(NODE_IS_OFF)) {
-			if (call.ask("If you have seen that " + node + " has no power, type its name: ", false)
+			if (call.ask("If you have seen that " + node + " has no power, type " + node + ": ", false)
 					.filter(name -> name.strip().equals(node)).isEmpty()) {
-				throw new Refusal("this needs " + NODE_IS_OFF + ", or the node's name typed. Nothing was changed");
+				throw new Refusal(RefusalCode.CONSENT, "this needs " + WordList.of(Stream
+						.concat(lacking.stream(), Stream.of(NODE_IS_OFF)).toList())
+						+ ", or the node's name typed. Nothing was changed");
 			}
 		} else if (!lacking.isEmpty()) {
 			String what = plan.destroysData() ? "destroys data"
 					: plan.startsAlone() ? "starts without all nodes" : "is an outage";
 			if (call.ask("This " + what + " on " + session.place() + ". To go on, type the cluster's name: ", false)
 					.filter(name -> name.strip().equals(plan.cluster())).isEmpty()) {
-				throw new Refusal("this " + what + ", which needs " + String.join(" and ", lacking)
+				throw new Refusal(RefusalCode.CONSENT, "this " + what + ", which needs " + String.join(" and ", lacking)
 						+ ", or the cluster's name typed. Nothing was changed");
 			}
 		} else if (!call.has(YES)) {
 			Optional<String> typed = call.ask("Do this on " + session.place() + " " + plan.cluster() + "? (yes/no) ",
 					false);
 			if (typed.filter(answer -> answer.strip().matches("(?i)y|yes")).isEmpty()) {
-				throw new Refusal((typed.isEmpty() ? "there is no terminal to ask at; use --yes. " : "")
+				throw new Refusal(RefusalCode.CONSENT,
+						(typed.isEmpty() ? "there is no terminal to ask at; use --yes. " : "")
 						+ "Nothing was changed");
 			}
 		}

@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.clusterwright.apply.PlanJson;
@@ -69,13 +70,15 @@ final class OperatePrinter {
 		json.add("steps", array(plan.steps(), step -> {
 			JsonObject object = new JsonObject();
 			object.addProperty("node", step.node());
-			object.add("commands", tree(step.allCommands()));
+			object.add("commands", tree(step.commands()));
 			return object;
 		}));
 		json.add("effects", tree(plan.effects()));
 		json.add("changes", array(plan.changes(), OperatePrinter::change));
 		json.add("cautions", tree(plan.warnings()));
 		json.add("obstacles", tree(plan.obstacles()));
+		session.addRefusals(plan.refusals());
+		json.add("mustBeOff", tree(plan.vouch().seenOff()));
 		plan.job().ifPresent(job -> json.add("jobSteps", PlanJson.of(job).get("steps")));
 		json.add("lock", new Gson().toJsonTree(plan.lock().orElse(null)));
 		json.addProperty("startsAlone", plan.startsAlone());
@@ -84,10 +87,10 @@ final class OperatePrinter {
 		json.addProperty("outcome", !plan.obstacles().isEmpty() ? "refused" : !plan.canRun() ? "unchanged"
 				: "not-run");
 		out.accept(cluster() + ": " + plan.request().title());
-		section("Now", plan.facts(), out);
-		section("Commands", plan.commandLines(), out);
-		section("Predicted effect", plan.effects(), out);
+		section("Predicted effect", plan.outline(), out);
 		section("Caution", plan.warnings(), out);
+		section("Now", plan.facts(), out);
+		section("Commands", plan.distinctCommands(), out);
 	}
 
 	void result(ActionResult result) {
@@ -98,6 +101,7 @@ final class OperatePrinter {
 		if (result.isOk()) {
 			session.say("Done.");
 		}
+		result.problems().stream().findFirst().ifPresent(first -> session.addRefusals(Map.of(first, result.code())));
 		result.problems().forEach(session.call()::complain);
 	}
 

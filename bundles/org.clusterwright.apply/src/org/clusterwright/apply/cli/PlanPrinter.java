@@ -69,6 +69,7 @@ final class PlanPrinter {
 			return;
 		}
 		out.accept("");
+		out.accept(plan.summary());
 		out.accept("Changes:");
 		plan.changes().forEach(change -> out.accept("  " + change));
 		for (Review.Undone work : plan.review().undone()) {

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.core.extension.Command;
@@ -63,7 +64,8 @@ final class RollbackCommand implements Command {
 			}
 			List<JournalEntry> history = session.changes().history(session.design());
 			int number = named.or(() -> ClusterChanges.entryBefore(history).map(JournalEntry::number))
-					.orElseThrow(() -> new Refusal("the history has no earlier design to go back to"));
+					.orElseThrow(() -> new Refusal(RefusalCode.UNKNOWN_NAME,
+							"the history has no earlier design to go back to"));
 			Design earlier = session.changes().earlierDesign(session.design(), history, number);
 			session.json().addProperty("rollback", number);
 			session.say("Going back to entry " + number + " of the history.");

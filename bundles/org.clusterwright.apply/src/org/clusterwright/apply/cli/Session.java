@@ -1,6 +1,7 @@
 package org.clusterwright.apply.cli;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -12,8 +13,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.ClusterChanges;
+import org.clusterwright.apply.PlanJson;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.SshShell;
 import org.clusterwright.apply.operate.ReadOnlyMark;
 import org.clusterwright.apply.state.Design;
@@ -22,9 +25,11 @@ import org.clusterwright.core.extension.Invocation;
 import org.clusterwright.core.imports.ConnectedCluster;
 import org.clusterwright.core.imports.SshSource;
 import org.clusterwright.core.live.Place;
+import org.clusterwright.core.status.AliasJson;
 import org.clusterwright.core.write.SecretFile;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
+import org.clusterwright.model.stack.ServiceAlias;
 import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.SecretRequest;
 import org.clusterwright.remote.SshHost;
@@ -74,6 +79,7 @@ final class Session {
 		changes.leaveOut(without(call));
 		file.ifPresent(changes::setCopy);
 		json.addProperty("place", place().name().toLowerCase(Locale.ROOT));
+		json.add("aliases", AliasJson.of(ServiceAlias.all(design.cluster())));
 	}
 
 	static Set<Skip> skipped(Invocation call) throws IOException {
@@ -135,6 +141,7 @@ final class Session {
 				exit = work.with(session);
 			} catch (Refusal refusal) {
 				call.complain(refusal.getMessage());
+				session.addRefusals(Map.of(refusal.getMessage(), refusal.code()));
 			}
 		}
 		if (call.has("--json")) {
@@ -186,6 +193,13 @@ final class Session {
 		return json;
 	}
 
+	/** Tells programs why the command has stopped, unless its plan has done so. */
+	void addRefusals(Map<String, RefusalCode> refusals) {
+		if (!json.has("refusals") || json.getAsJsonArray("refusals").isEmpty()) {
+			json.add("refusals", PlanJson.of(refusals));
+		}
+	}
+
 	/** Prints a line for people, unless the result is wanted as JSON. */
 	void say(String line) {
 		if (!call.has("--json")) {
@@ -198,7 +212,10 @@ final class Session {
 		SecretSource source = name -> Optional.ofNullable(typedSecrets.get(name));
 		Optional<String> given = call.value(SECRETS);
 		if (given.isPresent() && secretFile.isEmpty()) {
-			secretFile = Optional.of(SecretFile.read(Path.of(given.get()), call::warn));
+			if (given.get().equals("-")) {
+				throw new IOException("standard input is for your answers; give the secrets as --secrets <(COMMAND)");
+			}
+			secretFile = Optional.of(SecretFile.read(given.get(), InputStream.nullInputStream(), call::warn));
 		}
 		source = secretFile.map(source::or).orElse(source);
 		SecretSource all = place() == Place.SITE ? source.or(SecretSource.environment(call.environment())) : source;

@@ -2,6 +2,7 @@ package org.clusterwright.apply.cli;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,11 +41,13 @@ final class StatusVerdict {
 
 	private static DriftVerdict of(Drift drift, String cluster) {
 		List<Judgement> judgements = new ArrayList<>();
+		Map<Judgement, List<String>> cures = new HashMap<>();
 		for (Item item : drift.items()) {
 			if (!item.isDrift() && item.isProblem()) {
 				// Standby and maintenance mode are seen by all. A ban is easily forgotten.
 				Concern concern = item.id().matches("(ban|move):.*") ? Concern.NOWHERE_TO_GO : Concern.HELD;
 				judgements.add(Judgement.ofCluster(concern, cluster, "what", item.title(), "advice", item.advice()));
+				cures.put(judgements.getLast(), item.cure());
 			}
 		}
 		List<String> ids = drift.items().stream().filter(Item::isDrift).map(Item::id).toList();
@@ -55,6 +58,6 @@ final class StatusVerdict {
 			}
 			judgements.add(Judgement.ofCluster(Concern.DRIFT, cluster, "things", WordList.of(named)));
 		}
-		return new DriftVerdict(drift.state(), drift.verdict(), judgements);
+		return new DriftVerdict(drift.state(), drift.verdict(), judgements, cures);
 	}
 }

@@ -15,6 +15,7 @@ import org.clusterwright.apply.ClusterChanges.Consent;
 import org.clusterwright.apply.drift.Adoption;
 import org.clusterwright.apply.drift.Drift;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.operate.ActionPlan;
 import org.clusterwright.apply.operate.ActionResult;
@@ -76,7 +77,8 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 	/** @throws Refusal if it does not start. Once it has, a failure is in the outcome. */
 	public Outcome apply(PlanReport report, Set<Consent> consents, Progress progress) throws IOException {
 		if (report.place() != place) {
-			throw new Refusal("this plan was made for " + report.place() + ", and is never applied to " + place);
+			throw new Refusal(RefusalCode.WRONG_MACHINE,
+					"this plan was made for " + report.place() + ", and is never applied to " + place);
 		}
 		Proposal proposal = report.proposal();
 		mark(proposal.design()).check();
@@ -150,7 +152,8 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 
 	private Design design(String text) throws Refusal {
 		ParsedDesign parsed = language.get().validate(text);
-		return Design.of(parsed).orElseThrow(() -> new Refusal("the design has errors; correct them first."
+		return Design.of(parsed).orElseThrow(() -> new Refusal(RefusalCode.DESIGN,
+				"the design has errors; correct them first."
 				+ parsed.findings().stream().filter(Finding::isError).findFirst()
 						.map(error -> "\nLine " + error.place().line() + ": " + error.message()).orElse("")));
 	}

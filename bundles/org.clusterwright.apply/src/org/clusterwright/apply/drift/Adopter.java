@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+
 import org.clusterwright.apply.drift.Drift.Cause;
 import org.clusterwright.apply.drift.Drift.Item;
 import org.clusterwright.apply.drift.Drift.Kind;
@@ -18,6 +19,7 @@ import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
+import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.core.nativeedit.EditableDesign;
 import org.clusterwright.core.nativeedit.NativeEdit;
 import org.clusterwright.core.write.SecretSource;
@@ -46,6 +48,7 @@ final class Adopter {
 	private final Comparison first;
 	private final Map<String, String> reasons = new LinkedHashMap<>();
 	private final boolean isRecord;
+	private final boolean restores;
 	private Comparison current;
 
 	/** @param isRecord whether the result only records the cluster, with whatever errors and holds that has */
@@ -53,7 +56,10 @@ final class Adopter {
 		this.isRecord = isRecord;
 		this.language = language;
 		this.inputs = inputs;
-		first = new Comparison(inputs);
+		// In a record, a value that the plan leaves alone would look like an edit of the design ever after.
+		restores = !isRecord || !inputs.design().software().hasCib() || !inputs.state().unreachable().isEmpty()
+				|| new LiveCib(new Draft(inputs)).restores();
+		first = new Comparison(inputs, restores);
 		current = first;
 	}
 
@@ -120,14 +126,14 @@ final class Adopter {
 			return Optional.of("An apply has not finished, and the difference may come from it.");
 		}
 		Optional<Item> now = first.findings().item(item.id());
-		boolean isComparable = item.id().matches("(file|cib|" + CmanDrift.NAME + "):.*|" + RunningDrift.COROSYNC);
+		boolean isComparable = item.id().matches("(file|cib|sbd|" + CmanDrift.NAME + "):.*|" + RunningDrift.COROSYNC);
 		if (isComparable && now.filter(same -> same.diff().equals(item.diff())).isEmpty()) {
 			return Optional.of("It has changed since it was listed. Check for drift again.");
 		}
 		if (item.cause() == Cause.DESIGN) {
 			return Optional.of("It is the design that has changed. Apply it, or undo the edit.");
 		}
-		if (!isComparable || !source(item).matches("(file|cib):.*")) {
+		if (!isComparable || !source(item).matches("(file|cib|sbd):.*")) {
 			return Optional.of("No file of the nodes says it. "
 					+ (item.advice().isEmpty() ? "Change the design by hand, or put it back." : item.advice()));
 		}
@@ -144,7 +150,15 @@ final class Adopter {
 			accept(id, editable().propose(node, Cib.PATH, text), "");
 			return;
 		}
+		if (id.startsWith("sbd:")) {
+			takeSbd(id, first.draft().members().getFirst(), "");
+			return;
+		}
 		FileChange file = first.files().changesById().get(id).getFirst();
+		if (SbdAdoption.takes(design().cluster(), file.path())) {
+			takeSbd(id, file.node(), file.path());
+			return;
+		}
 		Optional<String> obstacle = obstacle(file);
 		if (obstacle.isPresent()) {
 			reasons.put(id, obstacle.get());
@@ -154,6 +168,14 @@ final class Adopter {
 		NativeEdit edit = editable().propose(file.node(), new NativePath(file.path()),
 				asGenerated(file, file.after().orElseThrow()), asGenerated(file, file.before().orElseThrow()));
 		accept(id, edit, NodeDifferences.isClusterWide(design(), file.path()) ? file.path() : "");
+	}
+
+	private void takeSbd(String id, String node, String sharedPath) throws IOException {
+		Optional<String> text = first.draft().node(node).sbd()
+				.flatMap(sbd -> SbdAdoption.text(language, design().parsed().text(), sbd));
+		if (text.isPresent()) {
+			tryOut(id, text.get(), sharedPath).ifPresent(objection -> reasons.put(id, objection));
+		}
 	}
 
 	/** An edit can be traced only in the generated layout, and a file that is edited in place has another. */
@@ -220,7 +242,11 @@ final class Adopter {
 				.anyMatch(f -> f.code() == Code.LITERAL_PASSWORD || f.code() == Code.DRBD_SECRET_LITERAL)) {
 			return Optional.of("It would put a password into the design. Add it by hand, with \"secret NAME\".");
 		}
-		ParsedDesign parsed = language.validate(proposal.design());
+		return tryOut(id, proposal.design(), sharedPath);
+	}
+
+	private Optional<String> tryOut(String id, String text, String sharedPath) throws IOException {
+		ParsedDesign parsed = language.validate(text);
 		Optional<Design> edited = Design.despiteErrors(parsed);
 		if (edited.isEmpty() || !isRecord && !ClusterEditor.newErrors(design().parsed(), parsed).isEmpty()) {
 			return Optional.of("It would cause an error in the design.");
@@ -228,7 +254,7 @@ final class Adopter {
 		Comparison next;
 		try {
 			next = new Comparison(new Draft.Inputs(edited.get().on(inputs.state()), inputs.previous(), inputs.state(),
-					SecretSource.NONE, false, false));
+					SecretSource.NONE, false, false), restores);
 		} catch (Refusal refusal) {
 			return Optional.of("The design would no longer fit the nodes: " + refusal.getMessage());
 		}

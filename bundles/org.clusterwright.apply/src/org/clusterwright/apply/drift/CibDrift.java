@@ -16,8 +16,8 @@ import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.drift.Drift.Cause;
 import org.clusterwright.apply.drift.Drift.Item;
 import org.clusterwright.apply.drift.Drift.Kind;
-import org.clusterwright.apply.plan.LiveCib;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.LiveCib;
 
 /** Compares the live CIB with the design's. An item is a resource, a constraint or a section. */
 final class CibDrift {
@@ -27,9 +27,9 @@ final class CibDrift {
 	private final Map<String, Set<String>> ownersById = new LinkedHashMap<>();
 
 	/** @param previous the same cluster with the design that was applied last */
-	CibDrift(Draft draft, Optional<Draft> previous) {
-		cib = new LiveCib(draft);
-		applied = previous.map(old -> old == draft ? cib : new LiveCib(old));
+	CibDrift(Draft draft, Optional<Draft> previous, boolean restores) {
+		cib = LiveCib.compared(draft, restores);
+		applied = previous.map(old -> old == draft ? cib : LiveCib.compared(old, restores));
 	}
 
 	LiveCib cib() {

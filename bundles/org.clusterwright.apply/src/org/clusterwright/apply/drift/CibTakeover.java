@@ -5,13 +5,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.cib.CibElement;
-import org.clusterwright.apply.cib.CibMerge;
 import org.clusterwright.apply.cib.CibSecrets;
-import org.clusterwright.apply.plan.LiveCib;
+import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.formats.Passwords;
 import org.clusterwright.formats.imports.NativePasswords;
+import org.clusterwright.model.cib.CibOwnership;
+import org.clusterwright.model.cib.ValueOwner;
 import org.clusterwright.model.effective.Secrets;
 
 /**
@@ -65,9 +68,11 @@ final class CibTakeover {
 	 */
 	private CibElement blend(CibElement own, CibElement expected, CibElement live, boolean isTaken) {
 		CibElement result = isTaken ? blendAttributes(own, expected, live) : own.withoutChildren();
-		Map<String, CibElement> owns = byKey(own);
-		Map<String, CibElement> expecteds = byKey(expected);
-		Map<String, CibElement> lives = byKey(live);
+		Set<String> shared = expected.children().stream().map(CibElement::id).collect(Collectors.toSet());
+		shared.retainAll(live.children().stream().map(CibElement::id).collect(Collectors.toSet()));
+		Map<String, CibElement> owns = byKey(own, shared);
+		Map<String, CibElement> expecteds = byKey(expected, shared);
+		Map<String, CibElement> lives = byKey(live, shared);
 		Map<String, CibElement> children = new LinkedHashMap<>();
 		owns.forEach((key, child) -> {
 			if (lives.containsKey(key) && expecteds.containsKey(key)) {
@@ -112,7 +117,8 @@ final class CibTakeover {
 
 	/** A copy of what the design lacks here; empty if nothing is left of it. */
 	private Optional<CibElement> fresh(CibElement live) {
-		if (live.tag().equals("nvpair") && (CibMerge.isClusters(live) || !takesHolds && isHold(live))) {
+		if (live.tag().equals("nvpair") && (live.mayBeClusters(cib.ownership()) || !takesHolds && isHold(live))
+				|| live.tag().equals("rsc_location") && CibOwnership.ofConstraint(live.id()) != ValueOwner.DESIGN) {
 			return Optional.empty();
 		}
 		CibElement copy = new CibElement(live.tag());
@@ -121,9 +127,8 @@ final class CibTakeover {
 		return Optional.of(copy).filter(c -> !isSet(c) || !c.children().isEmpty() || !c.get("id-ref").isEmpty());
 	}
 
-	private static boolean isHold(CibElement pair) {
-		return pair.parent().tag().equals("meta_attributes")
-				&& pair.get("name").matches("target-role|is-managed|maintenance");
+	private boolean isHold(CibElement pair) {
+		return cib.ownership().of(pair.place()) == ValueOwner.OPERATOR;
 	}
 
 	/** A password becomes a secret, whose value apply finds in the live CIB. */
@@ -156,12 +161,12 @@ final class CibTakeover {
 		return element.isResource() || element.tag().matches("resource_ref|resource_set|op");
 	}
 
-	/** Tools name sets and pairs as they like, so those go by their position and name. */
-	private static Map<String, CibElement> byKey(CibElement parent) {
+	/** Tools name sets and pairs as they like, so pairs go by their name, and renamed sets by their position. */
+	private static Map<String, CibElement> byKey(CibElement parent, Set<String> sharedIds) {
 		Map<String, CibElement> children = new LinkedHashMap<>();
 		for (CibElement child : parent.children()) {
 			String key = child.tag().equals("nvpair") ? "nvpair " + child.get("name")
-					: isSet(child) ? child.tag() : CibDrift.name(child);
+					: isSet(child) && !sharedIds.contains(child.id()) ? child.tag() : CibDrift.name(child);
 			while (children.containsKey(key)) {
 				key += "'";
 			}

@@ -9,6 +9,7 @@ import org.clusterwright.apply.drift.Drift.Cause;
 import org.clusterwright.apply.drift.Drift.Item;
 import org.clusterwright.apply.drift.Drift.Kind;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.plan.IdentityCheck;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
@@ -28,6 +29,11 @@ final class Comparison {
 
 	/** @throws Refusal if a node is another machine, or in another cluster */
 	Comparison(Draft.Inputs inputs) throws Refusal {
+		this(inputs, true);
+	}
+
+	/** @param restores false to leave out the values that a plan with other changes leaves as they are */
+	Comparison(Draft.Inputs inputs, boolean restores) throws Refusal {
 		draft = draft(inputs, inputs.design());
 		checkIdentity(inputs.state());
 		members = draft.members().stream().map(draft::node).toList();
@@ -48,7 +54,7 @@ final class Comparison {
 		files.find();
 		new RunningDrift(draft, members, findings).find();
 		new BuildDrift(draft, members, findings).find();
-		cib = compareCib(inputs);
+		cib = compareCib(inputs, restores);
 		noteApply(inputs.state());
 	}
 
@@ -67,18 +73,19 @@ final class Comparison {
 		for (EffectiveNode node : draft.cluster().nodes()) {
 			Optional<NodeState> answer = state.node(node.name().value());
 			if (answer.isPresent() && !check.isRightMachine(node, answer.get())) {
-				throw new Refusal(draft.build(List.of()).obstacles().getFirst());
+				throw new Refusal(RefusalCode.WRONG_MACHINE, draft.build(List.of()).obstacles().getFirst());
 			}
 			Optional<String> other = answer.flatMap(draft::clusterName)
 					.filter(name -> !name.equals(draft.design().name()));
 			if (other.isPresent()) {
-				throw new Refusal(node.name().value() + " belongs to the cluster " + other.get() + ", not to "
+				throw new Refusal(RefusalCode.WRONG_MACHINE,
+						node.name().value() + " belongs to the cluster " + other.get() + ", not to "
 						+ draft.design().name());
 			}
 		}
 	}
 
-	private Optional<CibDrift> compareCib(Draft.Inputs inputs) {
+	private Optional<CibDrift> compareCib(Draft.Inputs inputs, boolean restores) {
 		if (!draft.design().software().hasCib() || !draft.design().manages(ManagedPart.RESOURCES)
 				|| members.isEmpty()) {
 			return Optional.empty();
@@ -91,7 +98,7 @@ final class Comparison {
 			findings.unchecked("Pacemaker answers on no node, so the CIB on their disks was compared.");
 		}
 		CibDrift drift = new CibDrift(draft, inputs.previous()
-				.map(previous -> previous == inputs.design() ? draft : draft(inputs, previous)));
+				.map(previous -> previous == inputs.design() ? draft : draft(inputs, previous)), restores);
 		drift.find(findings);
 		return Optional.of(drift);
 	}

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterwright.apply.nodes.Shells;
-import org.clusterwright.apply.plan.LiveCib;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.core.extension.DriftVerdict;
 
 /**
@@ -63,9 +63,13 @@ public record Drift(List<Item> items, List<String> unchecked) {
 	 * @param diff      lines with - are the cluster's and lines with + the design's, as in a plan; may be empty
 	 * @param isProblem whether it endangers a service now
 	 * @param advice    what to do, in sentences; may be empty
+	 * @param cure      for a hold, the words of the action that ends it
 	 */
 	public record Item(Kind kind, String id, String title, String diff, boolean isProblem, Cause cause,
-			String advice) {
+			String advice, List<String> cure) {
+		public Item(Kind kind, String id, String title, String diff, boolean isProblem, Cause cause, String advice) {
+			this(kind, id, title, diff, isProblem, cause, advice, List.of());
+		}
 
 		public boolean isDrift() {
 			return kind != Kind.HOLD;

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,35 +14,38 @@ import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.cib.Hold;
-import org.clusterwright.apply.cib.OperationHistory;
 import org.clusterwright.apply.cib.Simulation;
 import org.clusterwright.apply.nodes.Shells;
-import org.clusterwright.apply.plan.LiveCib;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.LiveCib;
+import org.clusterwright.core.readers.InService;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 
 /** Asks Pacemaker's simulator which services would be down after a node fails. */
 final class Failover {
 	private final Simulation simulation;
 	private final CibElement cib;
-	private final Map<String, List<String>> running;
+	private final Optional<ClusterMonitor> now;
 	/** The primitives of services. Fence devices, and clones that only serve others, count through what needs them. */
 	private final List<CibElement> primitives;
 
 	Failover(Draft draft, LiveCib live, Shells shells, NodeState speaker) {
 		simulation = new Simulation(shells, speaker.name(), live::serviceName);
 		cib = live.withoutOwnHolds();
-		running = speaker.monitor().map(ClusterMonitor::running).orElse(Map.of());
+		now = speaker.monitor();
 		Set<String> services = draft.cluster().services().all().stream()
 				.flatMap(service -> CibTree.resourceIds(draft.cluster(), service).stream()).collect(Collectors.toSet());
 		primitives = cib.configuration().section("resources").all("primitive").filter(p -> !p.isFenceDevice())
-				.filter(p -> !isCloned(p) || services.contains(p.topResource().id())).toList();
+				.filter(p -> !p.topResource().tag().matches("clone|master")
+						|| services.contains(p.topResource().id())).toList();
 	}
 
 	/** The nodes that serve something now. */
 	Set<String> hosts() {
-		return primitives.stream().flatMap(primitive -> serving(primitive, cib, running).stream())
+		return now.stream().flatMap(monitor -> primitives.stream().map(CibElement::id)
+				.filter(monitor.inService()::contains).flatMap(id -> (monitor.promoted(id).isEmpty()
+						? monitor.running().getOrDefault(id, List.of()) : monitor.promoted(id)).stream()))
 				.collect(Collectors.toCollection(TreeSet::new));
 	}
 
@@ -55,22 +57,8 @@ final class Failover {
 						: hold.subject()));
 		Simulation.Outcome outcome = simulation.of(input,
 				failed.stream().flatMap(node -> Stream.of("--node-fail", node)).toArray(String[]::new));
-		// What Pacemaker does not manage still seems to run on the node that has failed.
-		return primitives.stream().filter(primitive -> serving(primitive, outcome.after(), outcome.running()).stream()
-				.allMatch(node -> failed.equals(Optional.of(node)))).map(CibElement::id)
+		Set<String> serving = InService.primitives(outcome.monitor().report(), failed.map(Set::of).orElse(Set.of()));
+		return primitives.stream().map(CibElement::id).filter(id -> !serving.contains(id))
 				.collect(Collectors.toCollection(HashSet::new));
-	}
-
-	/** Of a promotable clone, only the promoted instances serve. */
-	private static List<String> serving(CibElement primitive, CibElement state, Map<String, List<String>> active) {
-		CibElement top = primitive.topResource();
-		boolean isPromotable = top.tag().equals("master")
-				|| top.pair("meta_attributes", "promotable").filter(p -> CibElement.isTrue(p.get("value"))).isPresent();
-		return active.getOrDefault(primitive.id(), List.of()).stream()
-				.filter(node -> !isPromotable || OperationHistory.isPromoted(primitive.id(), node, state)).toList();
-	}
-
-	private static boolean isCloned(CibElement primitive) {
-		return primitive.topResource().tag().matches("clone|master");
 	}
 }

@@ -66,7 +66,7 @@ final class Findings {
 				.map(line -> line.charAt(0) + NativePasswords.masked(line.substring(1)) + "\n")
 				.collect(Collectors.joining());
 		return new Item(item.kind(), item.id(), item.title(), withoutSecrets(diff), item.isProblem(), item.cause(),
-				item.advice());
+				item.advice(), item.cure());
 	}
 
 	String withoutSecrets(String text) {

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 
 import org.clusterwright.apply.drift.Drift.Item;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Draft;
@@ -45,7 +46,8 @@ public final class FoundDesign {
 			Finding error = found.map(other -> ClusterEditor.newErrors(other.parsed(), parsed)).stream()
 					.flatMap(List::stream).findFirst()
 					.orElseGet(() -> parsed.findings().stream().filter(Finding::isError).findFirst().orElseThrow());
-			throw new Refusal("the design has an error that the cluster is not known to have; correct it first.\nLine "
+			throw new Refusal(RefusalCode.DESIGN,
+					"the design has an error that the cluster is not known to have; correct it first.\nLine "
 					+ error.place().line() + ": " + error.message());
 		}
 		return new Draft.Inputs(inputs.design(), inputs.previous().or(() -> found), inputs.state(), inputs.secrets(),
@@ -117,7 +119,7 @@ public final class FoundDesign {
 		return Optional.ofNullable(switch (id[0]) {
 			case "cib" -> ManagedPart.RESOURCES;
 			case "file" -> ManagedFiles.partOf(id[1]);
-			case RunningDrift.COROSYNC -> ManagedPart.COROSYNC;
+			case RunningDrift.COROSYNC, "sbd" -> ManagedPart.COROSYNC;
 			case "boot" -> ManagedPart.BOOT;
 			case "timezone" -> ManagedPart.CLOCK;
 			default -> null;

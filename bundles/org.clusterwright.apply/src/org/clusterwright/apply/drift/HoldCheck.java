@@ -15,13 +15,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.clusterwright.apply.act.CibCommand;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.drift.Drift.Cause;
 import org.clusterwright.apply.drift.Drift.Item;
 import org.clusterwright.apply.drift.Drift.Kind;
-import org.clusterwright.apply.plan.LiveCib;
 import org.clusterwright.apply.state.ClusterState;
+import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.model.text.WordList;
 
 /** Lists what operators have set, and finds the holds that leave a service nowhere to go. */
@@ -62,7 +63,9 @@ final class HoldCheck {
 			String title = hold.sentence() + (effect.isEmpty() ? "" : ", so " + String.join(", and ", effect));
 			findings.add(new Item(Kind.HOLD, id(hold), title, "", !effect.isEmpty(), Cause.CLUSTER,
 					state.withOwnFlag("To end it, " + action(hold).map(words -> "use \"clusterwright operate FILE "
-							+ words + "\", or ").orElse("")) + "run on a node: " + endingCommand(hold)));
+							+ words + "\", or ").orElse("")) + "run on a node: "
+							+ CibCommand.endByHand(hold, live.live()),
+					action(hold).map(words -> List.of(words.split(" "))).orElse(List.of())));
 		}
 	}
 
@@ -133,24 +136,5 @@ final class HoldCheck {
 			case BAN, MOVE -> "clear ";
 			case UNMONITORED -> null;
 		}).map(verb -> verb + quote(hold.subject()));
-	}
-
-	private String endingCommand(Hold hold) {
-		String subject = quote(hold.subject());
-		if (hold.kind() == Hold.Kind.BAN || hold.kind() == Hold.Kind.MOVE) {
-			return "crm_resource --clear --resource " + subject
-					+ (hold.setting().isEmpty() ? "" : " --node " + quote(hold.setting()));
-		}
-		if (hold.kind() == Hold.Kind.UNMONITORED) {
-			return "pcs resource manage --monitor " + subject;
-		}
-		String name = hold.setting().split("=")[0];
-		String owner = live.live().configuration().byId().get(hold.id()).parent().parent().tag();
-		return switch (owner) {
-			case "node" -> "crm_attribute --node " + subject + " --name " + name + " --delete";
-			case "crm_config", "rsc_defaults", "op_defaults" ->
-				"crm_attribute --type " + owner + " --name " + name + " --delete";
-			default -> "crm_resource --resource " + subject + " --meta --delete-parameter " + name;
-		};
 	}
 }

@@ -13,13 +13,16 @@ import org.clusterwright.apply.cib.CibSecrets;
 import org.clusterwright.apply.drift.Drift.Cause;
 import org.clusterwright.apply.drift.Drift.Item;
 import org.clusterwright.apply.drift.Drift.Kind;
-import org.clusterwright.apply.plan.CorosyncSettings;
+import org.clusterwright.apply.plan.SbdComparison;
 import org.clusterwright.apply.plan.TimeZoneChange;
 import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.step.CorosyncSettings;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.storage.StorageSteps;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.BootServices;
+import org.clusterwright.model.effective.SbdSetup;
+import org.clusterwright.model.sbd.SbdHeader;
 import org.clusterwright.model.text.WordList;
 
 /** Compares corosync, cman, DRBD, the packages and what starts at boot with the design. */
@@ -49,10 +52,30 @@ final class RunningDrift {
 		if (draft.design().manages(ManagedPart.STORAGE)) {
 			compareDrbd();
 		}
+		if (draft.design().software().hasCib()) {
+			compareSbd(new SbdComparison(draft));
+		}
 		draft.design().packages().forEach(this::findPackage);
 		if (draft.design().software().hasUnits()) {
 			compareBoot(draft, nodes, "units", RunningDrift::unitStartsAtBoot, findings);
 		}
+	}
+
+	private void compareSbd(SbdComparison sbd) {
+		sbd.unread().forEach(findings::unchecked);
+		for (SbdHeader wanted : sbd.otherHeaders()) {
+			SbdHeader found = sbd.header(wanted.disk()).orElseThrow();
+			Cause cause = draft.previous().flatMap(old -> old.cluster().stack().sbd(old.cluster()))
+					.map(SbdSetup::watchdogSeconds)
+					.map(old -> Cause.of(old != found.watchdog(), old != wanted.watchdog()))
+					.orElse(Cause.UNKNOWN);
+			findings.add(new Item(Kind.RUNNING, "sbd:" + wanted.disk(), "The SBD disk " + wanted.disk()
+					+ " has other timeouts", "-" + found.timeouts() + "\n+" + wanted.timeouts() + "\n", false, cause,
+					"To keep the disk's, set them in the section 'sbd'."), List.of("sbd:" + wanted.disk()));
+		}
+		sbd.faults().forEach((fault, names) -> findings.add(new Item(Kind.RUNNING,
+				"sbd-fault:" + fault.text().replaceAll(",.*", "").replace(' ', '-'),
+				"On " + WordList.of(names) + ", " + fault.text(), "", true, Cause.UNKNOWN, fault.advice())));
 	}
 
 	private void compareTimeZone(String wanted) {

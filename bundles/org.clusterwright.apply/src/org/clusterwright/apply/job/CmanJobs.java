@@ -1,7 +1,9 @@
 package org.clusterwright.apply.job;
 
 import java.io.IOException;
+import org.clusterwright.apply.act.CmanFencing;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Draft;
 
@@ -19,6 +21,7 @@ record CmanJobs(Job job, Draft draft, Shells shells) {
 	}
 
 	private static Refusal refusal(String section) {
-		return new Refusal("This job needs Pacemaker. Follow \"" + section + "\" in the runbook.");
+		return new Refusal(RefusalCode.UNSUPPORTED,
+				"This job needs Pacemaker. Follow \"" + section + "\" in the runbook.");
 	}
 }

@@ -8,16 +8,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterwright.apply.cib.ClusterMonitor;
-import org.clusterwright.apply.cib.ResourceChange;
+import org.clusterwright.apply.guard.IdleServices;
+import org.clusterwright.apply.guard.NodeIsGone;
+import org.clusterwright.apply.guard.ServicesRun;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
-import org.clusterwright.apply.plan.Forecast;
-import org.clusterwright.apply.plan.IdleServices;
-import org.clusterwright.apply.plan.LiveCib;
-import org.clusterwright.apply.plan.NodeIsGone;
-import org.clusterwright.apply.plan.NodeOutages;
+import org.clusterwright.apply.run.Journal;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.StepKind;
 
 /** A job while it is planned, on a Pacemaker cluster. */
@@ -27,19 +28,14 @@ final class JobDraft {
 
 	final Job job;
 	final Draft draft;
-	final Shells shells;
 	final LiveCib cib;
 	final Forecast forecast;
-	final NodeOutages outages;
-	boolean startsAlone;
 
 	JobDraft(Job job, Draft draft, Shells shells) {
 		this.job = job;
 		this.draft = draft;
-		this.shells = shells;
-		cib = LiveCib.asFound(draft);
-		forecast = new Forecast(draft, cib, Optional.of(shells));
-		outages = new NodeOutages(draft, cib, forecast, new RunningDrbd(draft));
+		forecast = Forecast.asFound(draft, shells);
+		cib = forecast.live();
 	}
 
 	/** The node that the job names, or all that answer. */
@@ -67,22 +63,17 @@ final class JobDraft {
 				.filter(node -> !node.get("type").equals("remote")).map(node -> node.get("uname")).toList();
 	}
 
-	/** A node where Pacemaker answers, which the caller knows to exist. */
-	List<String> speaker() {
-		return List.of(draft.state().speaker().orElseThrow().name());
-	}
-
 	/** The last job, if it is the same one and has not finished. */
 	Optional<JournalEntry> unfinished() throws Refusal {
 		String limit = Instant.now().minus(RESUMABLE).toString();
 		return draft.state().lastJob().filter(last -> !last.isComplete() && last.job().equals(job.words())
-				&& last.started().compareTo(limit) > 0);
+				&& last.started().compareTo(limit) > 0 && Journal.hasRun(draft.state(), last, job.command()));
 	}
 
 	void refuseUnlessLeftOut() {
 		for (String node : absent().stream().filter(name -> !job.without().contains(name)).toList()) {
-			draft.refuse(JobPlanner.silence(draft.state(), node) + " If it is booting, wait for it. If it is down, go "
-					+ "on with --without " + node + ".");
+			draft.refuse(RefusalCode.UNREACHABLE, JobPlanner.silence(draft.state(), node)
+					+ " If it is booting, wait for it. If it is down, go on with --without " + node + ".");
 		}
 	}
 
@@ -103,10 +94,9 @@ final class JobDraft {
 		}
 		if (job.kind() == Job.Kind.STOP) {
 			// The plan has said that these have no other node.
-			draft.steps().stream().flatMap(step -> step.changes().stream())
-					.filter(change -> change.kind() == ResourceChange.Kind.STOP)
-					.forEach(change -> excused.add(change.service()));
+			monitor.orElseThrow().lostBy(forecast.monitor().orElseThrow()).values()
+					.forEach(top -> excused.add(cib.serviceName(top)));
 		}
-		draft.step(StepKind.CHECK, "Check the services").requires(new ServicesRun(draft, shells, excused));
+		draft.step(StepKind.CHECK, "Check the services").add(new ServicesRun(forecast, excused));
 	}
 }

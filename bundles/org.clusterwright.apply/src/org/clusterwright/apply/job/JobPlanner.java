@@ -3,16 +3,12 @@ package org.clusterwright.apply.job;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
-import org.clusterwright.apply.cib.Hold;
+import org.clusterwright.apply.act.Fencing;
+import org.clusterwright.apply.act.OverrideQuorum;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
-import org.clusterwright.apply.plan.ChangePlanner;
-import org.clusterwright.apply.plan.Fingerprint;
-import org.clusterwright.apply.plan.LiveCib;
 import org.clusterwright.apply.run.Journal;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.ClusterState;
@@ -20,63 +16,84 @@ import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Survey;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Marks;
-import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.model.text.WordList;
 
 /** Plans a job. It changes nothing on the nodes. */
 public final class JobPlanner {
-	private static final List<String> NEEDED = List.of("quorum", "cib", "stored-cib", "monitor", "job");
-
-	/** @param startsAlone whether it starts the cluster without some of its nodes, which needs its own consent */
-	public record Result(Job job, Proposal proposal, boolean startsAlone) {
-	}
+	private static final List<String> NEEDED = List.of("quorum", "cib", "stored-cib", "monitor", "job",
+			"drbd-state");
 
 	private JobPlanner() {
 	}
 
 	/** What a survey has to ask beside its basics. */
 	public static String questions(Job job) {
-		return "for file in " + Journal.JOBS + "/*/entry.json; do last=$file; done\nask job show_file \"$last\"\n"
-				+ Survey.onRealNodes(RunningDrbd.QUESTION + (job.kind() == Job.Kind.START ? Startup.QUESTION : ""));
+		return Journal.JOB_QUESTIONS + Survey.onRealNodes(job.kind() == Job.Kind.START ? OverrideQuorum.QUESTION : "");
 	}
 
 	/**
 	 * @param found of the nodes that have answered, whose identities the caller has checked
 	 * @throws Refusal if there is not even a plan to show
 	 */
-	public static Result plan(Job job, Design given, ClusterState found, Shells shells) throws IOException {
+	public static Proposal plan(Job job, Design given, ClusterState found, Shells shells) throws IOException {
 		Design design = given.on(found);
 		if (!job.node().isEmpty() && design.node(job.node()).isEmpty()) {
-			throw new Refusal("The cluster has no node " + job.node() + "; its nodes are "
-					+ WordList.of(design.nodeNames()) + ".");
+			checkRemote(job, design, found);
 		}
 		ClusterState state = found.leavingOut(job.without()).leavingOut(design.nodeNames().stream()
 				.filter(name -> found.node(name).filter(node -> takesPart(job, node)).isEmpty()).toList());
-		Draft draft = draft(design, state);
+		Draft draft = new Draft(Draft.Inputs.asFound(design, state));
 		if (!design.software().hasCib()) {
 			new CmanJobs(job, draft, shells).plan();
-			return new Result(job, proposal(draft, List.of(), Set.of()), false);
+			return Proposal.asFound(draft, Optional.empty());
 		}
 		if (!job.isFencing()) {
 			check(job, draft);
 		} else if (draft.members().isEmpty()) {
-			throw new Refusal("No other node of the cluster answers.");
+			throw new Refusal(RefusalCode.UNREACHABLE, "No other node of the cluster answers.");
 		}
 		JobDraft planned = new JobDraft(job, draft, shells);
 		List<String> strangers = new ArrayList<>(planned.unames());
 		strangers.removeAll(draft.unames(design.nodeNames()));
 		if (!strangers.isEmpty() && !job.isFencing()) {
-			throw new Refusal("The cluster has " + WordList.of(strangers) + ", and the design does not. Use a design "
+			throw new Refusal(RefusalCode.UNKNOWN_NAME,
+					"The cluster has " + WordList.of(strangers) + ", and the design does not. Use a design "
 					+ "with all nodes, or ssh://HOST.");
 		}
 		switch (job.kind()) {
 			case UPDATE, REBOOT -> new RollingUpdate(planned).plan();
 			case STOP -> new Shutdown(planned).plan();
 			case START -> new Startup(planned).plan();
-			case FENCE, CONFIRM_FENCED -> new Fencing(planned).plan();
+			case FENCE, CONFIRM_FENCED -> fence(planned);
 		}
-		return new Result(job, proposal(draft, planned.cib.holds(), planned.cib.secretValues()), planned.startsAlone);
+		return Proposal.asFound(draft, Optional.of(planned.cib));
+	}
+
+	/** A node that the design does not have can only be fenced. */
+	private static void checkRemote(Job job, Design design, ClusterState state) throws Refusal {
+		CrmMon.Node node = state.speaker().flatMap(NodeState::monitor).flatMap(seen -> seen.report().node(job.node()))
+				.filter(CrmMon.Node::isRemote).orElseThrow(() -> new Refusal(RefusalCode.UNKNOWN_NAME, "The cluster "
+						+ "has no node " + job.node() + "; its nodes are " + WordList.of(design.nodeNames()) + "."));
+		if (!job.isFencing()) {
+			throw new Refusal(RefusalCode.UNSUPPORTED, node.name() + " is a remote node, to which no job logs in. "
+					+ "Before you work on it, use \"clusterwright operate FILE standby " + node.name() + "\", and "
+					+ "disable the resource that connects it.");
+		}
+	}
+
+	private static void fence(JobDraft job) throws IOException {
+		Fencing fencing = new Fencing(job.forecast, job.job.node());
+		if (job.job.kind() == Job.Kind.FENCE) {
+			fencing.addFence();
+		} else {
+			fencing.addConfirmation();
+		}
+		if (fencing.alsoLost().isEmpty()) {
+			job.addFinalCheck();
+		}
 	}
 
 	private static boolean takesPart(Job job, NodeState node) {
@@ -84,16 +101,17 @@ public final class JobPlanner {
 			return !job.isFencing();
 		}
 		// Nodes that are stopped already have no say in the stop of another.
-		return job.kind() != Job.Kind.STOP || job.node().isEmpty() || node.runs("pacemakerd");
+		return job.kind() != Job.Kind.STOP || job.node().isEmpty() || node.runs("corosync");
 	}
 
 	private static void check(Job job, Draft draft) throws Refusal {
 		ClusterState state = draft.state();
 		if (draft.absentNodes().contains(job.node())) {
-			throw new Refusal(silence(state, job.node()) + " If it is booting, wait for it.");
+			throw new Refusal(RefusalCode.UNREACHABLE, silence(state, job.node()) + " If it is booting, wait for it.");
 		}
 		if (!draft.newNodes().isEmpty()) {
-			throw new Refusal(WordList.of(draft.newNodes()) + " is in no cluster. Set it up with \"clusterwright "
+			throw new Refusal(RefusalCode.NOT_READY,
+					WordList.of(draft.newNodes()) + " is in no cluster. Set it up with \"clusterwright "
 					+ "apply\", or go on with --without " + String.join(",", draft.newNodes()) + ".");
 		}
 		// A restart would put its files into effect on some nodes only. After a crash, a node has to start anyway.
@@ -101,14 +119,14 @@ public final class JobPlanner {
 				.anyMatch(path -> !path.endsWith(LiveCib.PATH))
 				&& (job.kind() != Job.Kind.START || state.hasMark(Marks.STOPPED) || draft.hasNodeOut())
 				&& job.kind() != Job.Kind.STOP) {
-			throw new Refusal("An apply has not finished. First apply again, or roll back.");
+			throw new Refusal(RefusalCode.UNFINISHED, "An apply has not finished. First apply again, or roll back.");
 		}
 		for (NodeState node : state.nodes()) {
 			Optional<String> gap = NEEDED.stream().flatMap(heading -> node.answer(heading).whyUnknown().stream())
-					.findFirst().or(() -> Optional.of("the state of DRBD on " + node.name() + " cannot be read")
-							.filter(reason -> RunningDrbd.on(node).isEmpty()));
+					.findFirst();
 			if (gap.isPresent()) {
-				throw new Refusal("A job acts only on what it has seen, and " + gap.get() + ". If the node is just "
+				throw new Refusal(RefusalCode.UNSEEN,
+						"A job acts only on what it has seen, and " + gap.get() + ". If the node is just "
 						+ "starting or stopping, try again in a moment.");
 			}
 		}
@@ -118,19 +136,5 @@ public final class JobPlanner {
 	static String silence(ClusterState state, String node) {
 		return state.unreachable().containsKey(node)
 				? node + " cannot be reached: " + state.unreachable().get(node) + "." : node + " is left out.";
-	}
-
-	static Draft draft(Design design, ClusterState state) {
-		return new Draft(inputs(design, state));
-	}
-
-	private static Draft.Inputs inputs(Design design, ClusterState state) {
-		return new Draft.Inputs(design, Optional.empty(), state, SecretSource.NONE, false, false);
-	}
-
-	private static Proposal proposal(Draft draft, List<Hold> holds, Set<String> secrets) {
-		// A job's plan is not saved, so it needs no fingerprint.
-		return new Proposal(UUID.randomUUID().toString(), inputs(draft.design(), draft.state()),
-				new ChangePlanner.Result(draft.build(holds), new Fingerprint(Map.of(), "", ""), secrets, false), 0);
 	}
 }

@@ -7,7 +7,7 @@ public final class CommandFailure extends Refusal {
 	private final int exit;
 
 	public CommandFailure(String node, NodeShell.Result result) {
-		super("a command failed on " + node + ": " + result.lastWords());
+		super(RefusalCode.FAILED, "a command failed on " + node + ": " + result.lastWords());
 		exit = result.exit();
 	}
 

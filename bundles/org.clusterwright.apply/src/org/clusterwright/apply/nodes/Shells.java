@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -32,11 +33,40 @@ public final class Shells implements AutoCloseable {
 		V on(K key) throws IOException;
 	}
 
+	/** What all waits for the nodes go by. */
+	public interface Clock {
+		default long nanoTime() {
+			return System.nanoTime();
+		}
+
+		default void pause(Duration time) throws InterruptedIOException {
+			try {
+				Thread.sleep(time);
+			} catch (InterruptedException e) {
+				throw new InterruptedIOException("cancelled");
+			}
+		}
+	}
+
+	private volatile Clock clock = new Clock() { };
 	private final Login login;
 	private final Map<String, NodeShell> shells = new ConcurrentHashMap<>();
 
 	public Shells(Login login) {
 		this.login = login;
+	}
+
+	/** For nodes whose time is not this machine's. */
+	public void useClock(Clock other) {
+		clock = other;
+	}
+
+	public long nanoTime() {
+		return clock.nanoTime();
+	}
+
+	public void pause(Duration time) throws InterruptedIOException {
+		clock.pause(time);
 	}
 
 	public synchronized void add(DesignNode node) throws IOException {
@@ -52,6 +82,21 @@ public final class Shells implements AutoCloseable {
 	/** Runs a script that only reads. */
 	public NodeShell.Result query(String node, String script) throws IOException {
 		return of(node).run(script, QUERY, line -> { });
+	}
+
+	/** Runs a script on the first of the nodes that can be reached. Empty if none can. */
+	public Optional<NodeShell.Result> onAny(List<String> nodes, String script, Duration patience)
+			throws InterruptedIOException {
+		if (nodes.isEmpty()) {
+			return Optional.empty();
+		}
+		try {
+			return Optional.of(of(nodes.getFirst()).run(script, patience, line -> { }));
+		} catch (InterruptedIOException e) {
+			throw e;
+		} catch (IOException e) {
+			return onAny(nodes.subList(1, nodes.size()), script, patience);
+		}
 	}
 
 	/** Works on all keys at once. If some fail, this waits for the others and throws the first failure. */

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.clusterwright.remote.HostLink;
+import org.clusterwright.remote.Obstacle;
 import org.clusterwright.remote.SshConnection;
 import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.SshProcess;
@@ -141,16 +142,17 @@ public final class SshShell implements NodeShell {
 	}
 
 	private synchronized SshConnection connected() throws IOException {
-		if (link != null) {
-			return link.connection();
+		try {
+			SshConnection open = link != null ? link.connection() : connection;
+			if (open == null) {
+				open = new SshConnection(host, questions);
+				connection = open;
+				open.connect();
+			}
+			return open;
+		} catch (IOException e) {
+			throw e instanceof InterruptedIOException || Obstacle.showsLife(e) ? e : new NoAnswer(e.getMessage());
 		}
-		SshConnection open = connection;
-		if (open == null) {
-			open = new SshConnection(host, questions);
-			connection = open;
-			open.connect();
-		}
-		return open;
 	}
 
 	@Override

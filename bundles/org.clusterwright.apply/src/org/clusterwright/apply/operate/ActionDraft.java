@@ -1,6 +1,7 @@
 package org.clusterwright.apply.operate;
 
 import java.io.IOException;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -8,19 +9,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import org.clusterwright.apply.act.EditCib;
+import org.clusterwright.apply.act.Vouch;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ResourceChange;
-import org.clusterwright.apply.job.JobPlanner;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.operate.ActionPlan.Step;
 import org.clusterwright.apply.operate.ResourceList.Node;
 import org.clusterwright.apply.operate.ResourceList.Resource;
+import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.step.Action;
+import org.clusterwright.apply.step.ChangePlan;
+import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.core.readers.ExplainedCib;
 import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.model.why.Explanation;
 
 /** An action while it is planned: what the nodes have answered, and what has been decided so far. */
 final class ActionDraft {
@@ -29,19 +43,22 @@ final class ActionDraft {
 	final ClusterState state;
 	final Shells shells;
 	final List<String> facts = new ArrayList<>();
-	final List<Step> steps = new ArrayList<>();
+	/** Questions that are shown like commands, and change nothing. */
+	final List<Step> questions = new ArrayList<>();
 	final List<ResourceChange> changes = new ArrayList<>();
 	final List<String> effects = new ArrayList<>();
 	final List<String> warnings = new ArrayList<>();
-	final List<String> obstacles = new ArrayList<>();
+	final Map<String, RefusalCode> refusals = new LinkedHashMap<>();
 	/** What must be true afterward, by the sentence that says so. */
 	final Map<String, Predicate<ResourceList>> goals = new LinkedHashMap<>();
 	Request request;
-	boolean isOutage;
 	/** Whether other services change only after the command has returned. */
 	boolean hasFollowers;
 	Optional<ResourceList> predicted = Optional.empty();
-	Optional<JobPlanner.Result> job = Optional.empty();
+	/** What is run, once it has been planned. */
+	Optional<Proposal> proposal = Optional.empty();
+	private Draft work;
+	private Forecast forecast;
 	private final Map<String, ResourceList> lists = new LinkedHashMap<>();
 
 	ActionDraft(Design design, ClusterState state, Shells shells, Request request) {
@@ -60,7 +77,8 @@ final class ActionDraft {
 	}
 
 	String speaker() throws Refusal {
-		return speakers().stream().findFirst().orElseThrow(() -> new Refusal(planned.manager() + " does not answer on "
+		return speakers().stream().findFirst().orElseThrow(() -> new Refusal(RefusalCode.NOT_RUNNING,
+				planned.manager() + " does not answer on "
 				+ WordList.of(answering()) + ". Start the cluster, or see what status says."));
 	}
 
@@ -81,12 +99,19 @@ final class ActionDraft {
 	CibElement cib() throws Refusal {
 		String speaker = speaker();
 		return state.node(speaker).orElseThrow().cib().ifKnown()
-				.orElseThrow(() -> new Refusal("The CIB on " + speaker + " cannot be read."));
+				.orElseThrow(() -> new Refusal(RefusalCode.UNSEEN, "The CIB on " + speaker + " cannot be read."));
+	}
+
+	/** Why a resource is not in service, or not on a node, in the words of "why". */
+	String why(CibElement cib, Resource resource, Optional<String> node) {
+		return ExplainedCib.read(cib.xml(), ZoneOffset.UTC, planned::called)
+				.flatMap(explainer -> explainer.why(resource.id(), node)).map(Explanation::sentences).orElse("");
 	}
 
 	Node node(String name) throws Refusal {
 		ResourceList list = list();
-		return list.node(name).orElseThrow(() -> new Refusal("The cluster has no node " + name + "; its nodes are "
+		return list.node(name).orElseThrow(() -> new Refusal(RefusalCode.UNKNOWN_NAME,
+				"The cluster has no node " + name + "; its nodes are "
 				+ list.nodeNames() + "."));
 	}
 
@@ -98,15 +123,13 @@ final class ActionDraft {
 		if (!found.isEmpty()) {
 			return found;
 		}
-		// Scripts for earlier releases call a clone after one of its instances.
-		found = design.cluster().services().all().stream().filter(s -> s.name().value().equals(request.subject()))
-				.flatMap(service -> design.cluster().stack().resourceIds(design.cluster(), service).stream())
-				.flatMap(id -> list.resource(id).stream()).distinct().toList();
+		found = planned.aliases().stream().filter(alias -> alias.name().equals(request.subject()))
+				.flatMap(alias -> list.resource(alias.id()).stream()).toList();
 		if (!found.isEmpty() && list.resource(request.subject()).isEmpty()) {
 			return found;
 		}
 		List<String> names = list.services().stream().map(Resource::name).toList();
-		return List.of(list.resource(request.subject()).orElseThrow(() -> new Refusal(
+		return List.of(list.resource(request.subject()).orElseThrow(() -> new Refusal(RefusalCode.UNKNOWN_NAME,
 				"The cluster has no service or resource " + request.subject()
 						+ (names.isEmpty() || names.size() > 20 ? "." : "; it has " + WordList.of(names) + "."))));
 	}
@@ -120,10 +143,37 @@ final class ActionDraft {
 		}
 	}
 
-	void run(String node, List<String> commands) {
-		if (!commands.isEmpty()) {
-			steps.add(new Step(node, List.copyOf(commands), Optional.empty()));
+	/** Begins the planning of an action, which goes without the nodes that do not answer. */
+	Draft begin() throws IOException {
+		work = new Draft(Draft.Inputs.asFound(design.on(state), state.leavingOut(
+				design.nodeNames().stream().filter(node -> state.node(node).isEmpty()).toList())));
+		return work;
+	}
+
+	/** The only step of an action. */
+	StepBuilder step() {
+		return hasStep() ? work.lastStep() : work.step(StepKind.ACTION, request.title());
+	}
+
+	boolean hasStep() {
+		return work.stepCount() > 0;
+	}
+
+	Forecast forecast() throws Refusal {
+		if (forecast == null) {
+			cib();
+			forecast = Forecast.asFound(work, shells);
 		}
+		return forecast;
+	}
+
+	EditCib edit() throws Refusal {
+		return new EditCib(forecast(), speaker());
+	}
+
+	/** Ends the planning of an action. */
+	void propose() {
+		proposal = Optional.of(Proposal.asFound(work, Optional.ofNullable(forecast).map(Forecast::live)));
 	}
 
 	void goal(String sentence, String id, Predicate<Resource> test) {
@@ -132,14 +182,27 @@ final class ActionDraft {
 
 	void needQuorum() throws IOException {
 		if (!list().hasQuorum()) {
-			throw new Refusal("No node that answers has quorum. Bring back the missing nodes first.");
+			throw new Refusal(RefusalCode.NOT_RUNNING,
+					"No node that answers has quorum. Bring back the missing nodes first.");
 		}
 	}
 
+	List<Action> actions() {
+		return proposal.stream().flatMap(planned -> planned.plan().steps().stream())
+				.flatMap(step -> step.actions().stream()).flatMap(action -> action.parts().stream()).toList();
+	}
+
 	ActionPlan build() {
-		return new ActionPlan(request, design.name(), List.copyOf(facts), List.copyOf(steps), List.copyOf(changes),
-				List.copyOf(effects), List.copyOf(warnings), List.copyOf(obstacles), isOutage, answering(),
-				job.map(planned -> planned.proposal().plan()), job.filter(JobPlanner.Result::startsAlone).isPresent(),
-				state.lock());
+		ChangePlan plan = proposal.map(Proposal::plan).orElse(new ChangePlan(design.name(), List.of()));
+		List<Step> steps = new ArrayList<>(questions);
+		actions().stream().filter(action -> !action.commandLines().isEmpty())
+				.forEach(action -> action.nodes().forEach(node -> steps.add(new Step(node, action.commandLines()))));
+		Map<String, RefusalCode> all = new LinkedHashMap<>(refusals);
+		all.putAll(plan.refusals());
+		// Scripts read destroysData also from the plan that only shows the copies.
+		return new ActionPlan(request, design.name(), List.copyOf(facts), steps, List.copyOf(changes),
+				List.copyOf(effects), Stream.concat(plan.warnings().stream(), warnings.stream()).toList(), all,
+				plan.isOutage(), plan.destroysData() || request.kind() == Request.Kind.SPLIT_BRAIN, answering(),
+				proposal.map(Proposal::plan).filter(job -> request.kind().isJob()), Vouch.of(plan), state.lock());
 	}
 }

@@ -8,11 +8,17 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
+import org.clusterwright.apply.guard.DrbdCopies;
+import org.clusterwright.apply.guard.DrbdCopy;
 import org.clusterwright.apply.job.Job;
 import org.clusterwright.apply.job.JobPlanner;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.plan.IdentityCheck;
+import org.clusterwright.apply.run.Journal;
+import org.clusterwright.apply.run.Preconditions;
+import org.clusterwright.apply.run.StepRun;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
@@ -21,7 +27,6 @@ import org.clusterwright.apply.state.Survey;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.core.status.PlannedCluster;
-import org.clusterwright.core.status.PlannedCluster.Replica;
 import org.clusterwright.core.write.SecretSource;
 
 /**
@@ -88,24 +93,32 @@ public final class ClusterActions {
 		Planned now = plan(shown.request(), shown.nodes());
 		ActionPlan plan = now.draft().build();
 		if (!plan.obstacles().isEmpty()) {
-			throw new Refusal(String.join(" ", plan.obstacles()));
+			throw Refusal.of(plan.refusals());
 		}
 		if (!shown.covers(plan)) {
-			throw new Refusal("The cluster has changed since the prediction, so nothing was done. Try again.");
+			throw new Refusal(RefusalCode.CHANGED,
+					"The cluster has changed since the prediction, so nothing was done. Try again.");
 		}
 		if (plan.job().isPresent()) {
 			JobAction job = new JobAction(now.draft());
 			return job.run(() -> survey(plan.request(), job.nodes()).state, log, stopsAfterStep);
 		}
-		return now.fencing().isPresent() ? now.fencing().get().run(log)
-				: new ActionRun(now.draft(), log).run(now.splitBrain());
+		if (now.fencing().isPresent()) {
+			return now.fencing().get().run(log);
+		}
+		Request request = plan.request();
+		ReadBack readBack = new ReadBack(now.draft(), now.splitBrain(), log);
+		return readBack.result(new StepRun(shells, now.draft().proposal.orElseThrow(),
+				new JobAction.Lines(log, 0, () -> false),
+				new Preconditions(List.of(), () -> survey(request, plan.nodes()).state))
+				.runAction(request.words(), request.title(), readBack));
 	}
 
 	private ActionDraft survey(Request request, List<String> nodes) throws IOException {
 		// No question about storage: LVM's commands hang on a suspended DRBD device.
 		String more = Skip.asSection(skipped) + DrbdCopy.SCRIPT
 				+ (design.software().hasCib() ? "" : ResourceList.SCRIPT)
-				+ request.job().map(JobPlanner::questions).orElse("");
+				+ request.job().map(JobPlanner::questions).orElse(Journal.ACTION_QUESTIONS);
 		ClusterState state = new Survey(shells, mark.place(), node -> more).of(design,
 				DesignNode.of(design.cluster()).stream().filter(node -> nodes.contains(node.name())).toList(),
 				List.of());
@@ -125,12 +138,13 @@ public final class ClusterActions {
 		for (NodeState node : state.nodes()) {
 			if (new IdentityCheck(draft).isRightMachine(design.node(node.name()).orElseThrow(), node)) {
 				draft.clusterName(node).filter(name -> !name.equals(design.name())).ifPresent(other -> draft
-						.refuse(node.name() + " belongs to the cluster " + other + ", not to " + design.name() + "."));
+						.refuse(RefusalCode.WRONG_MACHINE,
+								node.name() + " belongs to the cluster " + other + ", not to " + design.name() + "."));
 			}
 		}
 		List<String> obstacles = draft.build(List.of()).obstacles();
 		if (!obstacles.isEmpty()) {
-			throw new Refusal(obstacles.getFirst());
+			throw new Refusal(RefusalCode.WRONG_MACHINE, obstacles.getFirst());
 		}
 	}
 
@@ -138,12 +152,12 @@ public final class ClusterActions {
 		ActionDraft draft = survey(request, nodes);
 		Optional<FenceDeviceCheck> fencing = Optional.empty();
 		Optional<SplitBrain> splitBrain = Optional.empty();
-		mark.refusal().ifPresent(draft.obstacles::add);
+		mark.refusal().ifPresent(why -> draft.refusals.put(why, RefusalCode.READ_ONLY));
 		draft.state.lock().ifPresent(lock -> {
 			if (isFencing(request)) {
 				draft.facts.add(lock.holder() + " holds the lock, and may be waiting for this. It goes ahead.");
 			} else {
-				draft.obstacles.add("An apply or a job is under way. " + lock.sentence());
+				draft.refusals.put("An apply or a job is under way. " + lock.sentence(), RefusalCode.LOCKED);
 			}
 		});
 		draft.state.unreachable().forEach((node, why) -> draft.warnings.add(node + " cannot be reached: " + why));
@@ -151,7 +165,10 @@ public final class ClusterActions {
 			checkIdentity(draft.state);
 			if (request.kind().isJob()) {
 				new JobAction(draft).plan(request.job().orElseThrow());
-			} else if (request.kind() == Request.Kind.SPLIT_BRAIN) {
+				return new Planned(draft, fencing, splitBrain);
+			}
+			warnOfReplication(draft, draft.begin());
+			if (request.kind() == Request.Kind.SPLIT_BRAIN) {
 				splitBrain = Optional.of(new SplitBrain(draft));
 				splitBrain.get().plan();
 			} else if (!design.software().hasCib()) {
@@ -166,25 +183,18 @@ public final class ClusterActions {
 			} else {
 				new PacemakerActions(draft).plan();
 			}
+			draft.propose();
 		} catch (Refusal refusal) {
-			draft.obstacles.add(draft.state.withOwnFlag(refusal.getMessage()));
-			draft.steps.clear();
-		}
-		if (Set.of(Request.Kind.MOVE, Request.Kind.BAN, Request.Kind.STANDBY).contains(request.kind())) {
-			warnOfReplication(draft);
+			draft.refusals.put(draft.state.withOwnFlag(refusal.getMessage()), refusal.code());
 		}
 		return new Planned(draft, fencing, splitBrain);
 	}
 
 	/** Neither cluster manager knows enough about DRBD to predict this. */
-	private static void warnOfReplication(ActionDraft draft) {
-		for (Replica replica : draft.planned.replicas()) {
-			List<String> troubled = draft.state.nodes().stream().flatMap(node -> DrbdCopy.of(node, replica).stream())
-					.filter(copy -> !copy.isHealthy()).map(DrbdCopy::states).toList();
-			if (!troubled.isEmpty()) {
-				draft.warnings.add("The DRBD resource " + replica.name() + " is not in sync (" + String.join("; ",
-						troubled) + "). What uses it may not start on another node, or may find old data there.");
-			}
+	private static void warnOfReplication(ActionDraft draft, Draft work) {
+		if (Set.of(Request.Kind.MOVE, Request.Kind.BAN, Request.Kind.STANDBY).contains(draft.request.kind())) {
+			new DrbdCopies(work).faults().forEach(fault -> draft.warnings
+					.add(fault + " What uses it may not start on another node, or may find old data there."));
 		}
 	}
 }

@@ -16,6 +16,7 @@ import org.clusterwright.apply.cib.FenceDevice;
 import org.clusterwright.apply.cib.FenceQuery;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceList.Node;
@@ -43,7 +44,8 @@ final class FenceDeviceCheck {
 		List<Resource> found = (draft.request.subject().isEmpty() ? list.resources() : draft.subjects()).stream()
 				.flatMap(Resource::withMembers).filter(r -> r.is(Mark.FENCE_DEVICE) && r.members().isEmpty()).toList();
 		if (found.isEmpty()) {
-			throw new Refusal(draft.request.subject().isEmpty() ? "The cluster has no fence device to ask."
+			throw new Refusal(RefusalCode.UNKNOWN_NAME,
+					draft.request.subject().isEmpty() ? "The cluster has no fence device to ask."
 					: draft.request.subject() + " is not a fence device.");
 		}
 		if (!list.hasFencing()) {
@@ -63,7 +65,8 @@ final class FenceDeviceCheck {
 				add(new FenceDevice(ids.get(device.id()), ids), users, list);
 			}
 		}
-		(questions.isEmpty() ? draft.obstacles : draft.warnings).addAll(unchecked);
+		unchecked.forEach(questions.isEmpty() ? why -> draft.refusals.put(why, RefusalCode.FENCING)
+				: draft.warnings::add);
 		draft.effects.add("Each device must report the running nodes as on. Nothing is switched, so this does not "
 				+ "show that a device switches the right machine.");
 	}
@@ -83,7 +86,7 @@ final class FenceDeviceCheck {
 			for (String node : users) {
 				boolean isFirst = node.equals(users.getFirst());
 				questions.add(new Question(query, node, isFirst));
-				draft.run(node, query.commands(isFirst));
+				draft.questions.add(new ActionPlan.Step(node, query.commands(isFirst)));
 			}
 		}
 	}
@@ -113,6 +116,6 @@ final class FenceDeviceCheck {
 			});
 			(verdict.result() == FenceQuery.Result.FAILED ? problems : found).add(verdict.text() + ".");
 		}
-		return new ActionResult(found, problems, Optional.of(draft.list()));
+		return new ActionResult(found, problems, Optional.of(draft.list()), RefusalCode.FENCING);
 	}
 }

@@ -12,30 +12,27 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.job.Job;
 import org.clusterwright.apply.job.JobPlanner;
-import org.clusterwright.apply.plan.Reboot;
-import org.clusterwright.apply.run.JobRun;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.run.Outcome;
 import org.clusterwright.apply.run.Preconditions;
 import org.clusterwright.apply.run.Progress;
 import org.clusterwright.apply.run.Proposal;
+import org.clusterwright.apply.run.StepRun;
 import org.clusterwright.apply.state.NodeState;
-import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Step;
+import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.formats.Passwords;
 import org.clusterwright.model.text.WordList;
 
 /** Shows and runs a job as one of the actions. */
 record JobAction(ActionDraft draft) {
+	static final String CHECKS = "Checks that ";
 	private static final String INDENT = "    ";
 
 	void plan(Job job) throws IOException {
-		JobPlanner.Result planned = JobPlanner.plan(job, draft.design, draft.state, draft.shells);
-		draft.job = Optional.of(planned);
-		ChangePlan plan = planned.proposal().plan();
-		draft.obstacles.addAll(plan.obstacles());
-		draft.isOutage = plan.isOutage();
-		draft.warnings.addAll(plan.warnings());
+		draft.proposal = Optional.of(JobPlanner.plan(job, draft.design, draft.state, draft.shells));
+		ChangePlan plan = draft.proposal.get().plan();
 		plan.notes().stream().filter(note -> !plan.warnings().contains(note)).forEach(draft.facts::add);
 		plan.holds().forEach(hold -> draft.facts.add("Kept: " + hold.sentence() + "."));
 		for (int i = 0; i < plan.steps().size(); i++) {
@@ -60,27 +57,20 @@ record JobAction(ActionDraft draft) {
 		Stream<String> services = changes.isEmpty() ? step.services().stream().map(service -> service + " stops.")
 				: changes.stream().map(JobAction::sentence).distinct();
 		Stream.of(services, step.notes().stream(),
-				step.preconditions().stream().map(condition -> "Checks that " + condition.text() + ".").distinct())
+				step.preconditions().stream().map(condition -> CHECKS + condition.text() + ".").distinct())
 				.flatMap(Function.identity()).forEach(line -> draft.effects.add(INDENT + line));
-		for (Action action : step.actions()) {
-			if (action instanceof Commands.Run run) {
-				run.nodes().forEach(node -> draft.run(node, run.commands().lines().toList()));
-			} else if (action instanceof Reboot reboot) {
-				reboot.nodes().forEach(node -> draft.run(node, List.of(Reboot.COMMAND)));
-			}
-		}
 	}
 
 	/** @param survey asks the nodes that take part */
 	ActionResult run(Preconditions.Surveying survey, Consumer<String> log, BooleanSupplier stopsAfterStep)
 			throws IOException {
-		JobPlanner.Result planned = draft.job.orElseThrow();
-		Proposal proposal = planned.proposal();
+		Proposal proposal = draft.proposal.orElseThrow();
 		int steps = proposal.plan().steps().size();
-		Job job = planned.job();
+		Job job = draft.request.job().orElseThrow();
 		List<String> without = proposal.state().without().stream().filter(name -> !name.equals(job.node())).toList();
-		Outcome outcome = new JobRun(draft.shells, proposal, new Lines(log, steps, stopsAfterStep),
-				new Preconditions(nodes(), survey)).run(job.words(), draft.request.title(), without, job.isFencing());
+		Outcome outcome = new StepRun(draft.shells, proposal, new Lines(log, steps, stopsAfterStep),
+				new Preconditions(nodes(), survey))
+				.runJob(job.words(), job.command(), draft.request.title(), without, job.isFencing());
 		List<String> found = new ArrayList<>(outcome.warnings());
 		List<String> problems = new ArrayList<>();
 		outcome.failure().ifPresent(problems::add);
@@ -95,12 +85,18 @@ record JobAction(ActionDraft draft) {
 		} catch (IOException e) {
 			problems.add("The result is unknown: " + e.getMessage() + ".");
 		}
-		outcome.failure().ifPresent(failure -> problems.add(outcome.entry().stepsDone() + " of " + steps
-				+ " steps are done. " + wayOn(job)));
-		return new ActionResult(found, problems, after);
+		if (outcome.isResumable()) {
+			problems.add(outcome.entry().stepsDone() + " of " + steps + " steps are done. " + wayOn(job, outcome));
+		}
+		return new ActionResult(found, problems, after, outcome.code().orElse(RefusalCode.UNSEEN));
 	}
 
-	private static String wayOn(Job job) {
+	private static String wayOn(Job job, Outcome outcome) {
+		if (job.kind() == Job.Kind.UPDATE && outcome.entry().steps().stream()
+				.anyMatch(step -> step.done() && step.kind().equals(StepKind.PACKAGES.id()))) {
+			return "Run the same job again to finish the update. Until then, a node with an older Pacemaker may be "
+					+ "unable to join.";
+		}
 		return switch (job.kind()) {
 			case UPDATE, REBOOT, STOP -> "Run the same job again to do the rest, or \"start\" to bring the nodes back "
 					+ "as they are.";
@@ -110,10 +106,11 @@ record JobAction(ActionDraft draft) {
 	}
 
 	List<String> nodes() {
-		return draft.job.orElseThrow().proposal().state().nodes().stream().map(NodeState::name).toList();
+		return draft.proposal.orElseThrow().state().nodes().stream().map(NodeState::name).toList();
 	}
 
-	private record Lines(Consumer<String> out, int steps, BooleanSupplier stopsAfterStep) implements Progress {
+	/** @param steps 0 for an action, whose only step needs no heading */
+	record Lines(Consumer<String> out, int steps, BooleanSupplier stopsAfterStep) implements Progress {
 		@Override
 		public boolean isCancelled() {
 			return stopsAfterStep.getAsBoolean();
@@ -121,7 +118,9 @@ record JobAction(ActionDraft draft) {
 
 		@Override
 		public void stepStarted(int index, Step step) {
-			out.accept("Step " + (index + 1) + " of " + steps + ": " + step.title());
+			if (steps > 0) {
+				out.accept("Step " + (index + 1) + " of " + steps + ": " + step.title());
+			}
 		}
 
 		@Override
@@ -131,7 +130,7 @@ record JobAction(ActionDraft draft) {
 
 		@Override
 		public void log(String line) {
-			line.lines().forEach(part -> out.accept("  " + part));
+			line.lines().forEach(part -> out.accept(steps > 0 ? "  " + part : Passwords.masked(part)));
 		}
 	}
 }

@@ -12,13 +12,20 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.act.CibCommand;
+import org.clusterwright.apply.act.EditCib;
+import org.clusterwright.apply.act.Impact;
+import org.clusterwright.apply.act.Standby;
 import org.clusterwright.apply.cib.CibElement;
-import org.clusterwright.apply.cib.MonitorAgents;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.operate.ResourceList.Constraint;
 import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceList.Node;
 import org.clusterwright.apply.operate.ResourceList.Resource;
 import org.clusterwright.apply.operate.ResourceList.State;
+import org.clusterwright.model.cib.CibOwnership;
+import org.clusterwright.model.cib.ValueOwner;
 import org.clusterwright.model.text.WordList;
 
 /** Plans the actions that set or remove something in the CIB. */
@@ -32,7 +39,7 @@ final class PacemakerActions {
 	private final Map<String, CibElement> ids;
 	/** The CIB that the nodes were given. Deleting one of its settings would be drift, so that is overridden. */
 	private final CibElement designed;
-	private final List<String> commands = new ArrayList<>();
+	private final List<CibCommand> commands = new ArrayList<>();
 
 	PacemakerActions(ActionDraft draft) throws Refusal {
 		this.draft = draft;
@@ -54,7 +61,7 @@ final class PacemakerActions {
 		case ENABLE -> enable();
 		case DISABLE -> disable();
 		case BAN -> ban();
-			case CLEAR -> clear();
+		case CLEAR -> clear();
 		case CLEANUP -> cleanup();
 		default -> throw new IllegalArgumentException(kind.name());
 		}
@@ -65,54 +72,63 @@ final class PacemakerActions {
 			draft.effects.add(unchanged);
 			return Optional.empty();
 		}
-		return Optional.of(finish(Prediction.start(draft).then(draft, commands), meantToStop));
+		EditCib edit = draft.edit();
+		Impact impact = edit.run(commands);
+		edit.add(draft.step(), draft.speaker(), meantToStop);
+		return Optional.of(show(impact));
 	}
 
-	private Prediction finish(Prediction prediction, List<String> meantToStop) throws Refusal {
-		prediction.addTo(draft, "", meantToStop);
+	private Prediction show(Impact impact) {
+		Prediction prediction = Prediction.of(draft, impact);
+		prediction.addTo(draft, "");
 		if (prediction.changes().isEmpty()) {
 			draft.effects.add("Nothing starts, stops or moves.");
 		}
-		MonitorAgents.dampening(draft.cib(), prediction.changes()).ifPresent(time -> commands
-				.addAll(List.of(PacemakerCommands.WAIT, "sleep " + time.toSeconds())));
-		draft.run(draft.speaker(), commands);
 		return prediction;
 	}
 
 	private void standby(boolean isOn) throws IOException {
 		draft.needQuorum();
 		Node node = draft.node(draft.request.node());
-		nodeAttribute(node, "standby", isOn, node.isInStandby());
+		Standby standby = new Standby(draft.forecast(), node.name(), node.uname());
 		String sentence = node.name() + (isOn ? " is in standby" : " is not in standby");
 		draft.goals.put(sentence, now -> now.node(node.name()).filter(n -> n.isInStandby() == isOn).isPresent());
-		if (!isOn && node.isInStandby() && commands.isEmpty()) {
-			throw new Refusal("No attribute has put " + node.name() + " in standby, so a failure has. Clean it up.");
+		if (isOn && !node.isInStandby()) {
+			warnOfStandby(node, show(standby.addForOperator(draft.step(), draft.speaker())).after());
+			return;
 		}
-		finish(sentence + " already.", List.of()).filter(prediction -> isOn).ifPresent(prediction -> {
-			List<String> left = prediction.after().services().stream().filter(r -> r.nodes().contains(node.name()))
-					.map(Resource::name).toList();
-			if (!left.isEmpty()) {
-				draft.warnings.add(node.name() + " will not be empty: the cluster cannot stop " + WordList.of(left)
-						+ ", because of maintenance mode or a failure.");
-			}
-			if (prediction.after().nodes().stream().filter(n -> n.isOnline() && !n.isInStandby()).count() == 1) {
-				draft.warnings.add("Only one node is left, so nothing can fail over until the standby ends.");
-			}
-		});
+		nodeAttribute(node, "standby", isOn, node.isInStandby());
+		if (!isOn && node.isInStandby() && commands.isEmpty()) {
+			throw new Refusal(RefusalCode.HELD,
+					"No attribute has put " + node.name() + " in standby, so a failure has. Clean it up.");
+		}
+		finish(sentence + " already.", List.of()).ifPresent(ended -> standby.disown(draft.step()));
+	}
+
+	private void warnOfStandby(Node node, ResourceList after) {
+		List<String> left = after.services().stream().filter(r -> r.nodes().contains(node.name()))
+				.map(Resource::name).toList();
+		if (!left.isEmpty()) {
+			draft.warnings.add(node.name() + " will not be empty: the cluster cannot stop " + WordList.of(left)
+					+ ", because of maintenance mode or a failure.");
+		}
+		if (after.nodes().stream().filter(n -> n.isOnline() && !n.isInStandby()).count() == 1) {
+			draft.warnings.add("Only one node is left, so nothing can fail over until the standby ends.");
+		}
 	}
 
 	private void nodeAttribute(Node node, String name, boolean isOn, boolean wasOn) {
 		String owner = "--node " + quote(node.uname());
 		Predicate<CibElement> isThisNode = element -> element.get("uname").equals(node.uname());
 		if (isOn && !wasOn) {
-			commands.add(PacemakerCommands.attribute(owner, name, Optional.of("on")));
+			commands.add(CibCommand.attribute(owner, name, Optional.of("on")));
 		}
 		if (!isOn && cib.configuration().all("node").filter(isThisNode).anyMatch(n -> hasTrue(n, name))) {
-			commands.add(PacemakerCommands.attribute(owner, name, Optional.of("off")
+			commands.add(CibCommand.attribute(owner, name, Optional.of("off")
 					.filter(off -> designed.all("node").filter(isThisNode).anyMatch(n -> has(n, name)))));
 		}
 		if (!isOn && cib.all("node_state").filter(isThisNode).anyMatch(state -> hasTrue(state, name))) {
-			commands.add(PacemakerCommands.attribute(owner + " --lifetime reboot", name, Optional.empty()));
+			commands.add(CibCommand.attribute(owner + " --lifetime reboot", name, Optional.empty()));
 		}
 	}
 
@@ -145,7 +161,7 @@ final class PacemakerActions {
 		} else {
 			sentence = "The cluster" + state;
 			if (list.isInMaintenance() != isOn) {
-				commands.add(PacemakerCommands.attribute("--type crm_config", "maintenance-mode", Optional
+				commands.add(CibCommand.attribute("--type crm_config", "maintenance-mode", Optional
 						.of(String.valueOf(isOn)).filter(v -> isOn || has(designed.section("crm_config"),
 								"maintenance-mode"))));
 			}
@@ -172,11 +188,12 @@ final class PacemakerActions {
 			return;
 		}
 		if (list.isInMaintenance()) {
-			throw new Refusal("The whole cluster is in maintenance mode. End that first.");
+			throw new Refusal(RefusalCode.HELD, "The whole cluster is in maintenance mode. End that first.");
 		}
 		for (Node node : list.nodes()) {
 			if (node.isInMaintenance() && resource.nodes().contains(node.name())) {
-				throw new Refusal(node.name() + " is in maintenance mode, with all that runs there. End that first.");
+				throw new Refusal(RefusalCode.HELD,
+						node.name() + " is in maintenance mode, with all that runs there. End that first.");
 			}
 		}
 		refuseIfInherited(element, "maintenance", CibElement::isTrue, "is in maintenance mode");
@@ -187,7 +204,8 @@ final class PacemakerActions {
 
 	private CibElement element(Resource resource) throws Refusal {
 		return Optional.ofNullable(ids.get(resource.id())).filter(CibElement::isResource).orElseThrow(
-				() -> new Refusal(resource.id() + " is not in the CIB: Pacemaker made it, or it has been deleted."));
+				() -> new Refusal(RefusalCode.UNKNOWN_NAME,
+						resource.id() + " is not in the CIB: Pacemaker made it, or it has been deleted."));
 	}
 
 	private static boolean isSet(CibElement resource, String name, Predicate<String> test) {
@@ -197,14 +215,15 @@ final class PacemakerActions {
 	private void setMeta(CibElement resource, String name, Optional<String> value) {
 		boolean hasRelative = resource.topResource().all().stream()
 				.anyMatch(other -> other != resource && other.pair(META, name).isPresent());
-		commands.add(PacemakerCommands.meta(resource.id(), name, value, hasRelative));
+		commands.add(CibCommand.meta(resource.id(), name, value, hasRelative));
 	}
 
 	private void refuseIfInherited(CibElement resource, String name, Predicate<String> holds, String state)
 			throws Refusal {
 		for (CibElement parent = resource.parent(); parent.isResource(); parent = parent.parent()) {
 			if (isSet(parent, name, holds)) {
-				throw new Refusal(resource.id() + " is part of " + parent.id() + ", which " + state + " as a whole. "
+				throw new Refusal(RefusalCode.HELD,
+						resource.id() + " is part of " + parent.id() + ", which " + state + " as a whole. "
 						+ "Name " + parent.id() + " instead.");
 			}
 		}
@@ -234,9 +253,10 @@ final class PacemakerActions {
 		}
 		Optional<Prediction> prediction = finish(draft.request.subject() + " is enabled already.", List.of());
 		ResourceList after = prediction.map(Prediction::after).orElse(list);
+		CibElement then = prediction.map(Prediction::cib).orElse(draft.cib());
 		for (Resource resource : subjects) {
 			after.resource(resource.id()).filter(r -> r.state() != State.RUNNING).ifPresent(r -> draft.warnings
-					.add(r.name() + " will not run. " + Hindrances.of(after, r, after.nodes())));
+					.add(r.name() + " will not run. " + draft.why(then, r, Optional.empty())));
 		}
 	}
 
@@ -255,28 +275,34 @@ final class PacemakerActions {
 						+ "do not come back.");
 			}
 		}
-		finish(draft.request.subject() + " is disabled already.", subjects.stream().map(r -> list.top(r).id()).toList())
+		finish(draft.request.subject() + " is disabled already.",
+				subjects.stream().flatMap(r -> list.top(r).withMembers()).map(Resource::id).toList())
 				.ifPresent(prediction -> subjects.stream().flatMap(r -> prediction.after().resource(r.id()).stream())
 						.filter(r -> !r.nodes().isEmpty()).forEach(r -> draft.warnings.add(r.name()
-								+ " will keep running. " + Hindrances.of(list, r, List.of()))));
+								+ " will keep running. " + draft.why(prediction.cib(), r, Optional.empty()))));
 	}
 
 	private void ban() throws IOException {
 		draft.needQuorum();
 		Resource resource = list.top(draft.subjects().getFirst());
 		if (draft.request.node().isEmpty() && resource.activeNodes().size() != 1) {
-			throw new Refusal(resource.name() + " is " + resource.placement() + ". Name the node to ban it from.");
+			throw new Refusal(RefusalCode.CONSENT,
+					resource.name() + " is " + resource.placement() + ". Name the node to ban it from.");
 		}
 		Node node = draft.node(draft.request.node().isEmpty() ? resource.activeNodes().getFirst()
 				: draft.request.node());
 		draft.request = new Request(Request.Kind.BAN, resource.name(), node.name());
-		String id = "cli-ban-" + resource.id() + "-on-" + node.uname();
-		if (!ids.containsKey(id)) {
-			// A promotable clone keeps its copy there, and with it the replication.
-			commands.add("crm_resource --ban --resource " + quote(resource.id()) + " --node " + quote(node.uname())
-					+ (resource.is(Mark.PROMOTABLE) ? PacemakerCommands.promoted(draft.design.cluster()) : ""));
+		String id = CibCommand.banId(resource.id(), node.uname());
+		Optional<Constraint> present = resource.constraints().stream().filter(ban -> ban.id().equals(id)).findFirst();
+		if (present.isEmpty()) {
+			if (ids.containsKey(id)) {
+				// It has expired, and crm_resource would merge the new ban into it.
+				commands.add(CibCommand.deleteConstraint(id));
+			}
+			commands.add(CibCommand.ban(draft.design.cluster(), resource.id(), node.uname(),
+					resource.is(Mark.PROMOTABLE)));
 		}
-		String sentence = resource.name() + " is banned from " + node.name();
+		String sentence = resource.name() + " is " + present.map(Constraint::text).orElse("banned from " + node.name());
 		draft.goal(sentence, resource.id(), now -> now.constraints().stream().anyMatch(ban -> ban.id().equals(id)));
 		finish(sentence + " already.", List.of()).ifPresent(prediction -> draft.warnings.add("Until you clear the ban, "
 				+ resource.name() + " cannot fail over to " + node.name() + "."));
@@ -285,8 +311,10 @@ final class PacemakerActions {
 	private void clear() throws IOException {
 		draft.needQuorum();
 		for (Resource resource : draft.subjects()) {
-			resource.withMembers().flatMap(r -> r.constraints().stream())
-					.forEach(constraint -> commands.add(PacemakerCommands.deleteConstraint(constraint.id())));
+			Set<String> members = resource.withMembers().map(Resource::id).collect(Collectors.toSet());
+			cib.configuration().all("rsc_location").filter(constraint -> members.contains(constraint.get("rsc"))
+					&& CibOwnership.ofConstraint(constraint.id()) == ValueOwner.OPERATOR)
+					.forEach(constraint -> commands.add(CibCommand.deleteConstraint(constraint.id())));
 			draft.goal(resource.name() + " has no move or ban", resource.id(),
 					now -> now.withMembers().allMatch(r -> r.constraints().isEmpty()));
 		}
@@ -311,11 +339,13 @@ final class PacemakerActions {
 			draft.effects.add("There are no failures to clean up.");
 			return;
 		}
-		(request.subject().isEmpty() ? Stream.of("") : subjects.stream().map(r -> " --resource " + quote(r.id())))
-				.forEach(resource -> commands.add("crm_resource --cleanup" + resource
-						+ node.map(n -> " --node " + quote(n.uname())).orElse("")));
+		List<String> options = (request.subject().isEmpty() ? Stream.of("")
+				: subjects.stream().map(r -> " --resource " + quote(r.id())))
+				.map(resource -> resource + node.map(n -> " --node " + quote(n.uname())).orElse("")).toList();
 		draft.goals.put("The failures are cleared", now -> now.failures().stream().noneMatch(isMeant));
-		finish(Prediction.start(draft).then(draft, cleaned), List.of());
+		EditCib edit = draft.edit();
+		show(edit.cleanUp(options, cleaned));
+		edit.add(draft.step(), draft.speaker(), List.of());
 		draft.warnings.add("The prediction assumes that the cause has been fixed. If not, it fails again.");
 	}
 }

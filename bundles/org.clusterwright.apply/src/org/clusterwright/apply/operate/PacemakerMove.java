@@ -1,14 +1,15 @@
 package org.clusterwright.apply.operate;
 
-import static org.clusterwright.formats.ShellWords.quote;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
+import org.clusterwright.apply.act.CibCommand;
+import org.clusterwright.apply.act.EditCib;
+import org.clusterwright.apply.guard.NodesAreOnline;
 import org.clusterwright.apply.nodes.Refusal;
-import org.clusterwright.apply.operate.ActionPlan.Step;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.operate.ResourceList.Constraint;
 import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceList.Node;
@@ -32,12 +33,14 @@ final class PacemakerMove {
 		draft.needQuorum();
 		String name = resource.name();
 		if (resource.is(Mark.CLONED) && !resource.is(Mark.PROMOTABLE) || resource.promoted().size() > 1) {
-			throw new Refusal(name + " is a clone that is active on several nodes at once, so it cannot be moved. "
+			throw new Refusal(RefusalCode.UNSUPPORTED,
+					name + " is a clone that is active on several nodes at once, so it cannot be moved. "
 					+ "To empty a node, put it in standby.");
 		}
 		if (resource.nodes().isEmpty()) {
-			throw new Refusal(name + " is not running. " + (resource.is(Mark.DISABLED) ? "Enable it first."
-					: Hindrances.of(list, resource, list.nodes())));
+			throw new Refusal(RefusalCode.NOT_IN_SERVICE,
+					name + " is not running. " + (resource.is(Mark.DISABLED) ? "Enable it first."
+					: draft.why(draft.cib(), resource, Optional.empty())));
 		}
 		List<Node> targets = draft.request.node().isEmpty()
 				? list.nodes().stream().filter(node -> !resource.activeNodes().contains(node.name())).toList()
@@ -52,14 +55,27 @@ final class PacemakerMove {
 				return;
 			}
 		}
-		throw new Refusal(name + " cannot be moved to " + (targets.size() == 1 ? targets.getFirst().name()
-				: "another node") + ". " + Hindrances.of(list, resource, targets));
+		if (!targets.isEmpty() && targets.stream().allMatch(this::hasStaleReplica)) {
+			throw new Refusal(RefusalCode.STALE_COPY, name + " has no current replica on "
+					+ WordList.of(targets.stream().map(Node::name).toList()) + "." + NodesAreOnline.SEE_STATUS);
+		}
+		throw new Refusal(RefusalCode.NO_TAKEOVER,
+				name + " cannot be moved to " + (targets.size() == 1 ? targets.getFirst().name()
+				: "another node") + ". " + draft.why(draft.cib(), resource,
+						targets.stream().map(Node::uname).filter(only -> targets.size() == 1).findFirst()));
 	}
 
 	/** crm_resource would overwrite an earlier move, and delete a ban from the target. Both are somebody's decision. */
 	private boolean replacesConstraint(Node target) {
 		return resource.constraints().stream().map(Constraint::id).anyMatch(id -> id.equals(constraint())
-				|| id.equals("cli-ban-" + resource.id() + "-on-" + target.uname()));
+				|| id.equals(CibCommand.banId(resource.id(), target.uname())));
+	}
+
+	private boolean hasStaleReplica(Node target) {
+		return draft.state.quorateMonitor().flatMap(monitor -> monitor.report().node(target.uname()))
+				.filter(node -> node.isOnline() && !node.isInStandby()
+						&& resource.withMembers().map(Resource::id).anyMatch(node.staleReplicas()::contains))
+				.isPresent();
 	}
 
 	private String constraint() {
@@ -72,21 +88,24 @@ final class PacemakerMove {
 	}
 
 	private boolean tryMove(Node target) throws IOException {
-		String command = "crm_resource --move --resource " + quote(resource.id()) + " --node " + quote(target.uname())
-				+ (resource.is(Mark.PROMOTABLE) ? PacemakerCommands.promoted(draft.design.cluster()) : "")
-				+ PacemakerCommands.LIFETIME;
-		Prediction moved = Prediction.start(draft).then(draft, List.of(command));
+		EditCib edit = draft.edit();
+		Prediction moved = Prediction.of(draft, edit.runBriefly(CibCommand.move(draft.design.cluster(), resource.id(),
+				target.uname(), resource.is(Mark.PROMOTABLE)), constraint()));
 		if (!isOn(moved.after(), target)) {
 			return false;
 		}
-		Prediction released = moved.then(draft, List.of(PacemakerCommands.deleteConstraint(constraint())));
+		Prediction released = moved.then(draft, edit.release());
 		draft.request = new Request(Request.Kind.MOVE, resource.name(), target.name());
-		moved.addTo(draft, "", List.of());
-		released.addTo(draft, "Once the constraint is gone: ", List.of());
+		moved.addTo(draft, "");
+		released.addTo(draft, "Once the constraint is gone: ");
 		if (isOn(released.after(), target)) {
 			draft.effects.add("The constraint is then deleted, and " + resource.name() + " stays on " + target.name()
 					+ ".");
 			draft.goals.put(resource.name() + " is on " + target.name(), now -> isOn(now, target));
+		} else if (resource.is(Mark.PROMOTABLE)) {
+			draft.warnings.add("With the present promotion scores, " + resource.name() + " moves back once the "
+					+ "constraint is gone. It stays on " + target.name() + " only if its agent changes them, as those "
+					+ "of databases do.");
 		} else {
 			List<String> last = new ArrayList<>();
 			released.after().resource(resource.id()).ifPresent(r -> last.addAll(r.activeNodes()));
@@ -96,7 +115,7 @@ final class PacemakerMove {
 		}
 		// If the stop fails, the old node is fenced. The new one is still there to delete the constraint.
 		String node = draft.speakers().contains(target.name()) ? target.name() : draft.speaker();
-		draft.steps.add(new Step(node, List.of(command, PacemakerCommands.WAIT), Optional.of(constraint())));
+		edit.add(draft.step(), node, List.of());
 		return true;
 	}
 }

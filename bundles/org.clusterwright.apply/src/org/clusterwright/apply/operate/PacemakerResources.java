@@ -8,7 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+
 import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.cib.CibMerge;
 import org.clusterwright.apply.operate.ResourceList.Constraint;
 import org.clusterwright.apply.operate.ResourceList.Failure;
 import org.clusterwright.apply.operate.ResourceList.Mark;
@@ -19,6 +21,8 @@ import org.clusterwright.core.readers.CrmMon;
 import org.clusterwright.core.readers.CrmMon.Instance;
 import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.formats.Passwords;
+import org.clusterwright.model.cib.CibOwnership;
+import org.clusterwright.model.cib.ValueOwner;
 
 /** Makes the list of resources from crm_mon's report. */
 final class PacemakerResources {
@@ -29,7 +33,8 @@ final class PacemakerResources {
 	private PacemakerResources(CrmMon report, String cib, PlannedCluster design) {
 		this.design = design;
 		constraints = CibElement.parse(cib).stream().flatMap(parsed -> parsed.all("rsc_location"))
-				.filter(constraint -> constraint.id().matches("cli-(ban|prefer)-.*"))
+				.filter(constraint -> CibOwnership.ofConstraint(constraint.id()) == ValueOwner.OPERATOR
+						&& !CibMerge.hasExpired(constraint))
 				.collect(Collectors.groupingBy(constraint -> constraint.get("rsc")));
 		unclean = report.nodes().stream().filter(CrmMon.Node::isUnclean).map(node -> design.called(node.name()))
 				.collect(Collectors.toSet());
@@ -37,7 +42,11 @@ final class PacemakerResources {
 
 	/** @param cib the CIB, or its constraints */
 	static Optional<ResourceList> read(String monitor, String cib, PlannedCluster design) {
-		return CrmMon.read(monitor).map(report -> new PacemakerResources(report, cib, design).list(report));
+		return CrmMon.read(monitor).map(report -> of(report, cib, design));
+	}
+
+	static ResourceList of(CrmMon report, String cib, PlannedCluster design) {
+		return new PacemakerResources(report, cib, design).list(report);
 	}
 
 	private ResourceList list(CrmMon report) {

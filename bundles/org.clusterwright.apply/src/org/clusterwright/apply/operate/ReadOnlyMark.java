@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.core.live.Place;
 
 /**
@@ -62,7 +63,7 @@ public final class ReadOnlyMark {
 	public void check() throws Refusal {
 		Optional<String> refusal = refusal();
 		if (refusal.isPresent()) {
-			throw new Refusal(refusal.get());
+			throw new Refusal(RefusalCode.READ_ONLY, refusal.get());
 		}
 	}
 }

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.apply.job.Job;
+import org.clusterwright.model.why.Blocker;
 
 /**
  * What an operator asks for.
@@ -34,9 +36,21 @@ public record Request(Kind kind, String subject, String node, String command, Li
 		this(kind, subject, node, "", List.of());
 	}
 
+	/** Empty if no action cures it. */
+	public static Optional<Request> curing(Blocker cause) {
+		return Stream.of(Kind.values()).flatMap(kind -> Stream.of(new Request(kind, "", ""),
+				new Request(kind, cause.resource(), ""), new Request(kind, "", cause.node())))
+				.filter(request -> request.words().equals(String.join(" ", cause.action()))).findFirst();
+	}
+
 	Optional<Job> job() {
 		return Optional.of(kind).filter(Kind::isJob)
 				.map(job -> new Job(Job.Kind.valueOf(job.name()), node, command, without));
+	}
+
+	/** As the history has an action. */
+	String words() {
+		return String.join(" ", Stream.of(kind.word(), subject, node).filter(word -> !word.isEmpty()).toList());
 	}
 
 	public String title() {

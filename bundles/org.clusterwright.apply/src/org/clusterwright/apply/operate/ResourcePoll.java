@@ -10,6 +10,7 @@ import java.util.Optional;
 
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.core.status.PlannedCluster;
@@ -43,6 +44,6 @@ public final class ResourcePoll {
 				failures.add(e.getMessage());
 			}
 		}
-		return withoutQuorum.orElseThrow(() -> new Refusal(String.join("; ", failures)));
+		return withoutQuorum.orElseThrow(() -> new Refusal(RefusalCode.NOT_RUNNING, String.join("; ", failures)));
 	}
 }

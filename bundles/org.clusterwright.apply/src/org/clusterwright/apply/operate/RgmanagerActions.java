@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceList.Node;
 import org.clusterwright.apply.operate.ResourceList.Resource;
@@ -35,18 +36,23 @@ final class RgmanagerActions {
 		case DISABLE -> disable(changeable());
 		case CLEANUP -> repair();
 		case MAINTENANCE_ON, MAINTENANCE_OFF -> freeze(kind == Request.Kind.MAINTENANCE_ON);
-		case STANDBY, UNSTANDBY -> throw new Refusal("rgmanager has no standby. Move the node's services, and then "
+		case STANDBY, UNSTANDBY -> throw new Refusal(RefusalCode.UNSUPPORTED,
+				"rgmanager has no standby. Move the node's services, and then "
 				+ "stop rgmanager there, as the runbook says.");
-		case RESTART -> throw new Refusal("On rhcs3, disable the service and enable it, or follow \"A service is "
+		case RESTART -> throw new Refusal(RefusalCode.UNSUPPORTED,
+				"On rhcs3, disable the service and enable it, or follow \"A service is "
 					+ "down\" in the runbook.");
-			case BAN -> throw new Refusal("rgmanager has no bans. Take the node out of the service's failover domain, "
+			case BAN -> throw new Refusal(RefusalCode.UNSUPPORTED,
+					"rgmanager has no bans. Take the node out of the service's failover domain, "
 					+ "as in \"Change the configuration\" in the runbook.");
-			case CLEAR -> throw new Refusal("rgmanager has no constraints to clear; a move leaves nothing behind.");
-		case CHECK_FENCING -> throw new Refusal("clusvcadm cannot ask fence devices. Use the runbook's commands for "
+			case CLEAR -> throw new Refusal(RefusalCode.UNSUPPORTED,
+					"rgmanager has no constraints to clear; a move leaves nothing behind.");
+		case CHECK_FENCING -> throw new Refusal(RefusalCode.UNSUPPORTED,
+				"clusvcadm cannot ask fence devices. Use the runbook's commands for "
 				+ "fencing.");
 		default -> throw new IllegalArgumentException(kind.name());
 		}
-		if (!draft.steps.isEmpty()) {
+		if (draft.hasStep()) {
 			draft.warnings.add("rgmanager has no simulator, so effects on other services are taken from the design.");
 		}
 	}
@@ -55,12 +61,12 @@ final class RgmanagerActions {
 		draft.needQuorum();
 		Resource service = draft.subjects().getFirst();
 		if (service.state() == State.UNKNOWN && !service.nodes().isEmpty()) {
-			throw new Refusal(service.name() + " was on " + service.nodes()
+			throw new Refusal(RefusalCode.NODE_NOT_GONE, service.name() + " was on " + service.nodes()
 					.getFirst() + ", which is lost. Nothing can be "
 					+ "done with it until that node is fenced. See \"clusterwright status\".");
 		}
 		if (service.is(Mark.UNMANAGED)) {
-			throw new Refusal(service.name() + " is frozen. Take it out of maintenance mode first.");
+			throw new Refusal(RefusalCode.HELD, service.name() + " is frozen. Take it out of maintenance mode first.");
 		}
 		return service;
 	}
@@ -70,14 +76,15 @@ final class RgmanagerActions {
 	}
 
 	private void run(String options, Resource service, String more, String effect) throws Refusal {
-		draft.run(draft.speaker(), List.of("clusvcadm " + options + " " + quote(service.id()) + more));
+		draft.step().run(List.of(draft.speaker()), "clusvcadm " + options + " " + quote(service.id()) + more);
 		draft.effects.add(service.name() + " " + effect + ".");
 	}
 
 	/** Given a name that it does not know, clusvcadm takes the most similar one. So it only gets names of clustat's. */
 	private void move(Resource service) throws IOException {
 		if (service.state() != State.RUNNING) {
-			throw new Refusal(service.name() + " is " + service.stateText() + ", so it cannot be moved.");
+			throw new Refusal(RefusalCode.NOT_IN_SERVICE,
+					service.name() + " is " + service.stateText() + ", so it cannot be moved.");
 		}
 		List<Node> allowed = draft.list().nodes().stream().filter(node -> node.isOnline() && designed(service)
 				.filter(s -> s.nodes().stream().noneMatch(n -> n.name().value().equals(node.name()))).isEmpty())
@@ -85,16 +92,18 @@ final class RgmanagerActions {
 		Node target = !draft.request.node().isEmpty() ? draft.node(draft.request.node())
 				: allowed.stream().filter(node -> !service.nodes().contains(node.name()))
 						.min(Comparator.comparing(node -> ties.missingStorage(service, node.name()).isPresent()))
-						.orElseThrow(() -> new Refusal(service.name() + " has no other node to run on."));
+						.orElseThrow(() -> new Refusal(RefusalCode.NO_TAKEOVER,
+								service.name() + " has no other node to run on."));
 		if (service.nodes().contains(target.name())) {
 			draft.effects.add(service.name() + " is on " + target.name() + " already.");
 			return;
 		}
 		if (!allowed.contains(target)) {
-			throw new Refusal(target.name() + " is " + (target.isOnline() ? "not among the nodes that "
+			throw new Refusal(RefusalCode.NO_TAKEOVER,
+					target.name() + " is " + (target.isOnline() ? "not among the nodes that "
 					+ service.name() + " may run on" : target.state()) + ".");
 		}
-		ties.missingStorage(service, target.name()).ifPresent(draft.obstacles::add);
+		ties.missingStorage(service, target.name()).ifPresent(why -> draft.refusals.put(why, RefusalCode.NO_TAKEOVER));
 		boolean isLive = designed(service).filter(s -> s.isVm() && cluster.storageStart().replicasOf(s).stream()
 				.allMatch(cluster.replication()::isDualPrimary)).isPresent();
 		String from = String.join(", ", service.nodes());
@@ -138,7 +147,8 @@ final class RgmanagerActions {
 
 	private static void refuseIfFailed(Resource service) throws Refusal {
 		if (service.state() == State.FAILED) {
-			throw new Refusal(service.name() + " has failed, and parts of it may still be active. Make sure on its "
+			throw new Refusal(RefusalCode.STILL_ACTIVE,
+					service.name() + " has failed, and parts of it may still be active. Make sure on its "
 					+ "last node that they have stopped. Then disable it, and enable it.");
 		}
 	}
@@ -152,7 +162,7 @@ final class RgmanagerActions {
 				draft.goal(service.name() + " is running", service.id(), now -> now.state() == State.RUNNING);
 			}
 		}
-		if (draft.steps.isEmpty()) {
+		if (!draft.hasStep()) {
 			draft.effects.add("There are no failures to clean up.");
 		}
 	}
@@ -164,7 +174,8 @@ final class RgmanagerActions {
 				// clusvcadm would fail halfway through the services.
 				refuseIfFailed(service);
 				if (service.state() == State.CHANGING || service.state() == State.UNKNOWN) {
-					throw new Refusal(service.name() + " is " + service.stateText() + ". Wait until it has settled.");
+					throw new Refusal(RefusalCode.NOT_SETTLED,
+							service.name() + " is " + service.stateText() + ". Wait until it has settled.");
 				}
 				run(isOn ? "-Z" : "-U", service, "", isOn ? "is frozen: it is neither checked nor moved"
 						: "is checked and recovered again");
@@ -172,7 +183,7 @@ final class RgmanagerActions {
 						now -> now.is(Mark.UNMANAGED) == isOn);
 			}
 		}
-		if (draft.steps.isEmpty()) {
+		if (!draft.hasStep()) {
 			draft.effects.add(isOn ? "It is frozen already." : "Nothing is frozen.");
 		}
 	}

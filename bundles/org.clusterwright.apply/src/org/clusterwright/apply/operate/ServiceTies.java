@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceList.Resource;
 import org.clusterwright.apply.operate.ResourceList.State;
@@ -40,7 +41,9 @@ record ServiceTies(ActionDraft draft) {
 	/** @param comesBack whether the service starts again at once */
 	void stops(Resource service, boolean comesBack) {
 		for (Resource other : dependents(service, true)) {
-			draft.isOutage |= !comesBack;
+			if (!comesBack) {
+				draft.step().outage();
+			}
 			draft.effects.add(other.name() + (comesBack ? " may restart" : " stops too") + ", because it depends on "
 					+ needs(other).dependency().orElseThrow() + ".");
 			expect(other, comesBack ? State.RUNNING : State.STOPPED);
@@ -48,7 +51,7 @@ record ServiceTies(ActionDraft draft) {
 		List<String> above = all().filter(other -> other.nodes().stream().filter(service.nodes()::contains)
 				.anyMatch(node -> needs(other).storageOn(node).contains(service.name()))).map(Resource::name).toList();
 		if (!above.isEmpty()) {
-			draft.isOutage = true;
+			draft.step().outage();
 			draft.warnings.add("This stops the storage under " + WordList.of(above) + ". Move or disable those first: "
 					+ "storage that is in use fails to stop, or is taken from them.");
 		}
@@ -59,7 +62,8 @@ record ServiceTies(ActionDraft draft) {
 				.filter(other -> other.nodes().isEmpty() && needs(service).dependency()
 				.equals(Optional.of(other.name()))).findFirst();
 		if (missing.isPresent()) {
-			throw new Refusal(service.name() + " depends on " + missing.get().name() + ", which is " + missing.get()
+			throw new Refusal(RefusalCode.NOT_IN_SERVICE,
+					service.name() + " depends on " + missing.get().name() + ", which is " + missing.get()
 					.stateText() + ". Enable that first.");
 		}
 		for (Resource other : dependents(service, false)) {

@@ -7,11 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
+import org.clusterwright.apply.act.CibCommand;
+import org.clusterwright.apply.act.DiscardChanges;
+import org.clusterwright.apply.act.EditCib;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ResourceChange;
+import org.clusterwright.apply.guard.DrbdCopy;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Sections;
-import org.clusterwright.apply.operate.ActionPlan.Step;
 import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceList.Resource;
 import org.clusterwright.apply.state.NodeState;
@@ -30,7 +34,8 @@ final class SplitBrain {
 		this.draft = draft;
 		List<Replica> all = draft.planned.replicas();
 		replica = all.stream().filter(r -> r.name().equals(draft.request.subject())).findFirst()
-				.orElseThrow(() -> new Refusal("The design has no DRBD resource " + draft.request.subject()
+				.orElseThrow(() -> new Refusal(RefusalCode.UNKNOWN_NAME,
+						"The design has no DRBD resource " + draft.request.subject()
 						+ (all.isEmpty() ? "." : "; it has " + WordList.of(all.stream().map(Replica::name).toList())
 								+ ".")));
 		name = replica.name();
@@ -39,7 +44,8 @@ final class SplitBrain {
 	void plan() throws IOException {
 		readCopies();
 		if (copies.stream().noneMatch(DrbdCopy::isStandAlone)) {
-			throw new Refusal("No copy of " + name + " is StandAlone, so DRBD has not found a split brain."
+			throw new Refusal(RefusalCode.UNSUPPORTED,
+					"No copy of " + name + " is StandAlone, so DRBD has not found a split brain."
 					+ (copies.stream().allMatch(DrbdCopy::hasConnection) ? "" : " Check the replication network."));
 		}
 		if (copies.stream().allMatch(copy -> copy.log().isEmpty())) {
@@ -47,18 +53,16 @@ final class SplitBrain {
 					+ "disconnected, \"drbdadm connect " + quote(name) + "\" brings it back without losing anything.");
 		}
 		if (draft.request.node().isEmpty()) {
-			throw new Refusal("Choose the node whose changes to discard. Keep the copy that clients really wrote to; "
+			throw new Refusal(RefusalCode.CONSENT,
+					"Choose the node whose changes to discard. Keep the copy that clients really wrote to; "
 					+ "the amount that has changed does not tell which that is.");
 		}
 		DrbdCopy victim = copies.stream().filter(copy -> copy.node().equals(draft.planned.called(draft.request.node())))
-				.findFirst().orElseThrow(() -> new Refusal(draft.request.node() + " has no copy of " + name + "."));
+				.findFirst().orElseThrow(() -> new Refusal(RefusalCode.UNKNOWN_NAME,
+						draft.request.node() + " has no copy of " + name + "."));
 		List<DrbdCopy> kept = copies.stream().filter(copy -> copy != victim).toList();
-		check(victim, kept);
-		// Otherwise the two would meet before the one has been told to give way, and part again.
-		draft.run(victim.node(), victim.isWhollyStandAlone() ? List.of()
-				: List.of("drbdadm disconnect " + quote(name)));
-		kept.forEach(copy -> reconnect(copy, victim));
-		discard(victim);
+		new DiscardChanges(name, victim, kept).add(draft.step(),
+				victim.isPrimary() ? demote(victim) : Optional.empty(), draft.planned::called);
 		draft.effects.add(victim.node() + " takes the data of " + WordList.of(kept.stream().map(DrbdCopy::node)
 				.toList()) + ". Until that resync is done, " + victim.node() + " cannot take over.");
 		draft.warnings.add("All that was written to " + name + " on " + victim.node() + " since the split is lost for "
@@ -67,7 +71,8 @@ final class SplitBrain {
 
 	private void readCopies() throws Refusal {
 		if (draft.state.isSimulated()) {
-			throw new Refusal("A practice cluster has no real DRBD, so it cannot have a split brain.");
+			throw new Refusal(RefusalCode.UNSUPPORTED,
+					"A practice cluster has no real DRBD, so it cannot have a split brain.");
 		}
 		List<String> missing = new ArrayList<>();
 		for (String node : replica.nodes()) {
@@ -78,7 +83,8 @@ final class SplitBrain {
 					+ (draft.state.node(node).isPresent() ? name + " is not up." : "unknown; it does not answer.")));
 		}
 		if (!missing.isEmpty()) {
-			throw new Refusal("The copy on " + WordList.of(missing) + " cannot be seen. Every node of " + name
+			throw new Refusal(RefusalCode.UNSEEN,
+					"The copy on " + WordList.of(missing) + " cannot be seen. Every node of " + name
 					+ " must answer and have it up, so that the copies can be compared.");
 		}
 	}
@@ -96,49 +102,15 @@ final class SplitBrain {
 				.map(Resource::name).toList();
 	}
 
-	private void check(DrbdCopy victim, List<DrbdCopy> kept) throws Refusal {
-		if (victim.disks().contains("Diskless")) {
-			throw new Refusal(victim.node() + " has no disk for " + name + ", so it has nothing to discard.");
-		}
-		if (kept.stream().noneMatch(copy -> copy.disks().stream().allMatch("UpToDate"::equals))) {
-			throw new Refusal("No other copy is UpToDate, so " + victim.node() + " may have the only good one.");
-		}
-		if (victim.hasConnection()) {
-			throw new Refusal(victim.node() + " is still connected to a peer, which shares its side of the split. "
-					+ "Choose a node that is alone, or recover by hand as the runbook says.");
-		}
-	}
-
-	private void reconnect(DrbdCopy copy, DrbdCopy victim) {
-		copy.connections().forEach((peer, state) -> {
-			if (state.equals("StandAlone") && (peer.isEmpty() || draft.planned.called(peer).equals(victim.node()))) {
-				draft.run(copy.node(), List.of("drbdadm connect " + quote(peer.isEmpty() ? name : name + ":" + peer)));
-			}
-		});
-	}
-
-	private void discard(DrbdCopy victim) throws IOException {
-		List<String> commands = new ArrayList<>();
-		Optional<String> constraint = Optional.empty();
-		if (victim.isPrimary()) {
-			constraint = demote(victim, commands);
-			commands.add("drbdadm secondary " + quote(name));
-		}
-		commands.add((victim.version().startsWith("8.3") ? "drbdadm -- --discard-my-data connect "
-				: "drbdadm connect --discard-my-data ") + quote(name));
-		commands.add("timeout 60 sh -c " + quote("until drbdadm cstate \"$0\" | grep -Eq \"Connected|Sync[ST]\"; "
-				+ "do sleep 1; done") + " " + quote(name));
-		draft.steps.add(new Step(victim.node(), List.copyOf(commands), constraint));
-	}
-
-	/** Pacemaker would promote it again, so a ban lasts until the copies have met. Returns the ban's ID. */
-	private Optional<String> demote(DrbdCopy victim, List<String> commands) throws IOException {
+	/** Pacemaker would promote it again, so a ban lasts until the copies have met. */
+	private Optional<EditCib> demote(DrbdCopy victim) throws IOException {
 		Optional<Resource> clone = managedClone();
 		List<String> running = running(victim.node());
 		boolean hasOtherPrimary = copies.stream().anyMatch(copy -> copy != victim && copy.isPrimary());
 		// With two primaries, a guest would migrate live onto a different copy of its disk.
 		if ((clone.isEmpty() || hasOtherPrimary) && !(running.isEmpty() && victim.users().isEmpty())) {
-			throw new Refusal(name + " is in use on " + victim.node() + ". First " + (running.isEmpty()
+			throw new Refusal(RefusalCode.STILL_ACTIVE,
+					name + " is in use on " + victim.node() + ". First " + (running.isEmpty()
 					? "release " + WordList.of(victim.users()) : "disable " + WordList.of(running))
 					+ ", and come back. Check a shared file system before it is mounted again, as the runbook says.");
 		}
@@ -148,22 +120,22 @@ final class SplitBrain {
 		}
 		draft.needQuorum();
 		String uname = draft.node(victim.node()).uname();
-		String id = "cli-ban-" + clone.get().id() + "-on-" + uname;
+		String id = CibCommand.banId(clone.get().id(), uname);
 		if (!clone.get().constraints().isEmpty()) {
-			throw new Refusal(clone.get().id() + " has a move or ban. Clear it first.");
+			throw new Refusal(RefusalCode.HELD, clone.get().id() + " has a move or ban. Clear it first.");
 		}
-		String ban = "crm_resource --ban --resource " + quote(clone.get().id()) + " --node " + quote(uname)
-				+ PacemakerCommands.promoted(draft.design.cluster()) + PacemakerCommands.LIFETIME;
-		Prediction banned = Prediction.start(draft).then(draft, List.of(ban));
+		EditCib ban = draft.edit();
+		Prediction banned = Prediction.of(draft,
+				ban.runBriefly(CibCommand.ban(draft.design.cluster(), clone.get().id(), uname, true), id));
 		List<String> migrating = banned.changes().stream().filter(c -> c.kind() == ResourceChange.Kind.MIGRATE)
 				.map(ResourceChange::service).toList();
 		if (!migrating.isEmpty()) {
-			throw new Refusal("Disable " + WordList.of(migrating) + " first, or it would migrate onto the other copy.");
+			throw new Refusal(RefusalCode.STILL_ACTIVE,
+					"Disable " + WordList.of(migrating) + " first, or it would migrate onto the other copy.");
 		}
-		banned.addTo(draft, "", List.of());
+		banned.addTo(draft, "");
 		draft.effects.add("The ban is deleted when the copies have connected. Services may then move back.");
-		commands.addAll(List.of(ban, PacemakerCommands.WAIT));
-		return Optional.of(id);
+		return Optional.of(ban);
 	}
 
 	private Optional<Resource> managedClone() throws Refusal {

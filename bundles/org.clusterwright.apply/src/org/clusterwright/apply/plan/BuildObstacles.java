@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.plan.BuildState.ModuleState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
@@ -41,10 +42,10 @@ public final class BuildObstacles {
 	void check(List<String> tryingModules) {
 		state.unknowns().forEach(draft::known);
 		List<String> all = draft.nodes();
-		report(all, this::packages, draft::refuse);
-		report(tryingModules, this::modules, draft::refuse);
+		report(all, this::packages, why -> draft.refuse(RefusalCode.NOT_READY, why));
+		report(tryingModules, this::modules, why -> draft.refuse(RefusalCode.NOT_READY, why));
 		report(all.stream().filter(node -> !tryingModules.contains(node)).toList(), this::modules, draft::warn);
-		report(draft.newNodes(), this::nameServers, draft::refuse);
+		report(draft.newNodes(), this::nameServers, why -> draft.refuse(RefusalCode.NOT_READY, why));
 	}
 
 	private static void report(List<String> nodes, Function<String, List<String>> find, Consumer<String> to) {

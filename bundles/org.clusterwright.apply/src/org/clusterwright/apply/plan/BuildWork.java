@@ -3,6 +3,7 @@ package org.clusterwright.apply.plan;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.plan.BuildState.ModuleState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Action;
@@ -38,7 +39,8 @@ final class BuildWork {
 	void check() {
 		new BuildObstacles(draft, state).check(tryingModules());
 		steps.all().stream().filter(step -> state.differs(step) && !newlyNeeding(step).isEmpty())
-				.forEach(step -> draft.refuse(SameOutput.complaint(state.undone(step)) + " " + advice(step)));
+				.forEach(step -> draft.refuse(RefusalCode.NOT_READY,
+						SameOutput.complaint(state.undone(step)) + " " + advice(step)));
 	}
 
 	/** A node that has not needed a module since it booted has not loaded it, and lacks nothing. */

@@ -6,11 +6,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterwright.apply.cib.Hold;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
+import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.storage.StorageSteps;
 import org.clusterwright.model.catalog.ManagedPart;
 
@@ -34,6 +37,7 @@ public final class ChangePlanner {
 	private final CorosyncChange corosync;
 	private final Forecast forecast;
 	private final NodeOutages outages;
+	private final SbdChange sbd;
 
 	private ChangePlanner(Draft draft, Optional<Shells> shells) {
 		this.draft = draft;
@@ -42,7 +46,8 @@ public final class ChangePlanner {
 		membership = new Membership(draft, cib.live());
 		corosync = new CorosyncChange(draft);
 		forecast = new Forecast(draft, cib, shells);
-		outages = new NodeOutages(draft, cib, forecast, storage);
+		outages = new NodeOutages(draft, forecast);
+		sbd = new SbdChange(forecast);
 	}
 
 	/** @param shells empty if the state is only what an earlier design generates */
@@ -73,6 +78,7 @@ public final class ChangePlanner {
 			corosync.check();
 		}
 		storage.check();
+		sbd.check();
 		new MissingParts(draft).refuseFullStop();
 		boolean isPossible = !draft.isRefused();
 		// The steps are worth reading while a repository or a module is still missing.
@@ -86,7 +92,7 @@ public final class ChangePlanner {
 				new HealthCheck(draft, cib, membership, forecast, storage).run();
 			}
 		}
-		return new Result(draft.build(cib.holds()), Fingerprint.of(draft.state(), Optional.of(cib.secrets())),
+		return new Result(draft.build(cib.holds()), Fingerprint.of(draft.state(), Optional.of(cib)),
 				cib.secretValues(), draft.isSettling());
 	}
 
@@ -99,7 +105,7 @@ public final class ChangePlanner {
 		FileSteps files = new FileSteps(draft);
 		FenceSteps fencing = new FenceSteps(draft, cib);
 		CorosyncSteps corosyncSteps = new CorosyncSteps(draft, corosync);
-		membership.addLeave(outages);
+		membership.addLeave(forecast);
 		setup.addPackages();
 		setup.addNewNodes();
 		setup.addKeys();
@@ -113,7 +119,9 @@ public final class ChangePlanner {
 		storage.prepareJoin();
 		List<FileChange> restarting = new ArrayList<>(storage.takeFilesForStoppedNodes());
 		restarting.addAll(files.takeFilesReadAtBoot());
+		sbd.addSteps();
 		addRestarts(restarting, corosyncSteps);
+		sbd.addStepAfterRestarts();
 		membership.addForget(forecast);
 		ResourceSteps resources = new ResourceSteps(draft, cib, forecast);
 		fencing.addLateCheck();
@@ -128,8 +136,8 @@ public final class ChangePlanner {
 		}
 		if (isRepair()) {
 			// Only now does the node have its disks, and the cluster its fence devices.
-			membership.addRejoin(outages);
-			outages.addRolling(List.of());
+			membership.addRejoin(forecast);
+			outages.addRolling(List.of(), List.of());
 			storage.addRefills(node -> cib.operatorHas(Hold.Kind.STANDBY, draft.uname(node)));
 		}
 		storage.addRemovals();
@@ -144,17 +152,18 @@ public final class ChangePlanner {
 			outages.addStart();
 		} else if (isRepair()) {
 			if (!restarting.isEmpty() || !corosync.keys().isEmpty() || !draft.fullStopReasons().isEmpty()
-					|| membership.changes()) {
-				draft.refuse("While a node or a disk is replaced, the others must run on undisturbed. First apply a "
+					|| membership.changes() || !sbd.restartingNodes().isEmpty()) {
+				draft.refuse(RefusalCode.UNSUPPORTED,
+						"While a node or a disk is replaced, the others must run on undisturbed. First apply a "
 						+ "design that changes neither their network or boot settings, nor corosync's.");
 			}
 		} else if (!draft.fullStopReasons().isEmpty()) {
 			restarting.addAll(draft.take(file -> file.kind() == FileKind.COROSYNC));
-			outages.addFullStop(restarting);
+			outages.addFullStop(restarting, sbd);
 		} else {
 			// A new link needs its network, and a network can only go after its link.
 			if (corosync.addsLink()) {
-				outages.addRolling(restarting);
+				outages.addRolling(restarting, sbd.restartingNodes());
 			}
 			membership.addMaintenance(cib, forecast);
 			if (draft.design().manages(ManagedPart.COROSYNC)) {
@@ -163,7 +172,7 @@ public final class ChangePlanner {
 			}
 			membership.addJoin(forecast);
 			if (!corosync.addsLink()) {
-				outages.addRolling(restarting);
+				outages.addRolling(restarting, sbd.restartingNodes());
 			}
 		}
 	}

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.guard.NodesAreOnline;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
@@ -17,6 +19,11 @@ import org.clusterwright.model.text.WordList;
 record CmanHealth(Draft draft, RgmanagerConfiguration design) {
 	/** The daemons run, and the services are where the prediction took them to be. */
 	private record AsPlanned(boolean needsRgmanager, Optional<RgmanagerState> planned) implements Precondition {
+		@Override
+		public RefusalCode code() {
+			return RefusalCode.CHANGED;
+		}
+
 		@Override
 		public String text() {
 			return "the cluster's daemons run on every node, and no service has started, stopped or moved meanwhile";
@@ -36,7 +43,7 @@ record CmanHealth(Draft draft, RgmanagerConfiguration design) {
 
 	void run() {
 		for (String name : draft.design().nodeNames()) {
-			fault(draft.node(name), design.runsServices()).ifPresent(draft::refuse);
+			fault(draft.node(name), design.runsServices()).ifPresent(why -> draft.refuse(RefusalCode.NOT_RUNNING, why));
 			checkReplication(draft.node(name));
 		}
 		RgmanagerState.of(draft.state()).ifPresent(state -> {
@@ -44,7 +51,7 @@ record CmanHealth(Draft draft, RgmanagerConfiguration design) {
 				design.services().forEach(service -> check(service, state));
 			} else {
 				draft.expectSettling();
-				draft.refuse("rgmanager is busy with " + WordList.of(state.changing()) + "."
+				draft.refuse(RefusalCode.NOT_SETTLED, "rgmanager is busy with " + WordList.of(state.changing()) + "."
 						+ NodesAreOnline.SEE_STATUS);
 			}
 		});
@@ -90,7 +97,8 @@ record CmanHealth(Draft draft, RgmanagerConfiguration design) {
 				&& design.dependencies(service).stream().anyMatch(needed -> state.isDisabled(needed.id()))) {
 			draft.warn(sentence + " What it depends on is disabled.");
 		} else if (!hasSteps) {
-			draft.refuse(sentence + " Find out why with \"clusterwright logs\". Then disable it, and enable it again.");
+			draft.refuse(RefusalCode.NOT_IN_SERVICE,
+					sentence + " Find out why with \"clusterwright logs\". Then disable it, and enable it again.");
 		} else if (state.services().containsKey(id)) {
 			// The steps may be the cure. If they are not, the plan after them is refused.
 			draft.warn(sentence);
@@ -110,10 +118,11 @@ record CmanHealth(Draft draft, RgmanagerConfiguration design) {
 		String drbd = node.section("drbd");
 		Optional<DrbdState> state = drbd.isBlank() ? Optional.of(DrbdState.NONE) : DrbdState.read(drbd);
 		if (state.isEmpty()) {
-			draft.refuse("The state of DRBD on " + node.name() + " cannot be read. See /proc/drbd there.");
+			draft.refuse(RefusalCode.UNSEEN,
+					"The state of DRBD on " + node.name() + " cannot be read. See /proc/drbd there.");
 		} else if (state.get().resources().stream().flatMap(resource -> resource.volumes().stream())
 				.anyMatch(own -> own.peers().stream().anyMatch(peer -> !own.isUpToDate() || !peer.isUpToDate()))) {
-			draft.refuse("DRBD is not in sync on " + node.name()
+			draft.refuse(RefusalCode.NOT_IN_SYNC, "DRBD is not in sync on " + node.name()
 					+ ". Wait for the resync, or see \"clusterwright status\".");
 		}
 	}

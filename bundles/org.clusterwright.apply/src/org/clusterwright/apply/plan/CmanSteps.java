@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
@@ -51,12 +52,13 @@ final class CmanSteps {
 
 	void add() {
 		if (!draft.newNodes().isEmpty()) {
-			draft.refuse(WordList.of(draft.newNodes())
+			draft.refuse(RefusalCode.UNSUPPORTED, WordList.of(draft.newNodes())
 					+ " is in no cluster yet. On this stack, build it by the runbook.");
 			return;
 		}
 		draft.files(file -> !file.isCosmetic() && (file.kind() == FileKind.DRBD || file.kind() == FileKind.LVM))
-				.forEach(file -> draft.refuse(file.path() + " changes, and storage is in use." + BY_HAND));
+				.forEach(file -> draft.refuse(RefusalCode.UNSUPPORTED,
+						file.path() + " changes, and storage is in use." + BY_HAND));
 		List<FileChange> configuration = draft.take(file -> file.kind() == FileKind.CLUSTER_CONF);
 		List<FileChange> files = draft.take(file -> file.kind() != FileKind.LVM);
 		if (!files.isEmpty()) {
@@ -90,7 +92,7 @@ final class CmanSteps {
 		StepBuilder step = draft.step(StepKind.RESOURCES, "Load version " + version + " of cluster.conf");
 		if (running >= version && files.stream().anyMatch(file -> !draft.node(file.node()).isPending(path))
 				&& !draft.isOffline()) {
-			draft.refuse("cluster.conf changes, and cman has version " + running
+			draft.refuse(RefusalCode.UNSUPPORTED, "cluster.conf changes, and cman has version " + running
 					+ " already. Raise the design's version.");
 		}
 		RgmanagerSteps services = new RgmanagerSteps(draft, step, wanted);
@@ -103,7 +105,8 @@ final class CmanSteps {
 		for (FileChange file : files) {
 			Optional<CibElement> before = file.before().flatMap(CibElement::parse);
 			if (before.isEmpty()) {
-				draft.refuse("cluster.conf on " + file.node() + " is not well-formed XML. Correct it there first.");
+				draft.refuse(RefusalCode.UNSUPPORTED,
+						"cluster.conf on " + file.node() + " is not well-formed XML. Correct it there first.");
 				continue;
 			}
 			CibElement next = CibElement.parse(file.after().orElseThrow()).orElseThrow();
@@ -128,15 +131,19 @@ final class CmanSteps {
 	private void checkSections(CibElement before, CibElement after) {
 		Stream.of(before, after).flatMap(root -> root.children().stream()).map(CibElement::tag).distinct()
 				.filter(tag -> !LIVE_SECTIONS.contains(tag) && !meaning(before, tag).equals(meaning(after, tag)))
-				.forEach(tag -> draft.refuse("<" + tag + "> changes in cluster.conf, which needs a restart."
+				.forEach(tag -> draft.refuse(RefusalCode.UNSUPPORTED,
+						"<" + tag + "> changes in cluster.conf, which needs a restart."
 				+ BY_HAND));
 		if (before.all("clusternode").count() != after.all("clusternode").count()) {
-			draft.refuse("The number of nodes changes. On this stack, follow \"Add a node\" in the runbook.");
+			draft.refuse(RefusalCode.UNSUPPORTED,
+					"The number of nodes changes. On this stack, follow \"Add a node\" in the runbook.");
 		} else if (!identities(before).equals(identities(after))) {
-			draft.refuse("A node's ID or name changes, which needs a restart of the whole cluster." + BY_HAND);
+			draft.refuse(RefusalCode.UNSUPPORTED,
+					"A node's ID or name changes, which needs a restart of the whole cluster." + BY_HAND);
 		}
 		if (RgmanagerConfiguration.of(before).isDisabled() != wanted.isDisabled()) {
-			draft.refuse((wanted.isDisabled() ? "Disabling rgmanager stops every service and guest."
+			draft.refuse(RefusalCode.UNSUPPORTED,
+					(wanted.isDisabled() ? "Disabling rgmanager stops every service and guest."
 					: "A reload does not start rgmanager, which was disabled.") + BY_HAND);
 		}
 	}
@@ -152,7 +159,8 @@ final class CmanSteps {
 		names.removeIf(name -> before.get(name).equals(after.get(name)));
 		for (String name : names) {
 			if (!LIVE_DELAYS.contains(name)) {
-				draft.refuse(name + " changes in <fence_daemon>, which needs a restart." + BY_HAND);
+				draft.refuse(RefusalCode.UNSUPPORTED,
+						name + " changes in <fence_daemon>, which needs a restart." + BY_HAND);
 			} else if (after.get(name).isEmpty()) {
 				draft.warn("fenced keeps " + name + " at " + before.get(name) + " until it restarts. To change it "
 						+ "now, set a value in the design.");

@@ -10,6 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.step.CorosyncSettings;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.model.effective.ClusterVersions;
@@ -125,7 +127,7 @@ final class CorosyncChange {
 				.map(version -> version.replaceFirst("-[^-]*$", ""))
 				.collect(Collectors.toSet());
 		if (!keys.isEmpty() && versions.size() > 1 && draft.fullStopReasons().isEmpty()) {
-			draft.refuse("The nodes have corosync " + WordList.of(new TreeSet<>(versions))
+			draft.refuse(RefusalCode.UNSUPPORTED, "The nodes have corosync " + WordList.of(new TreeSet<>(versions))
 					+ ", and a reload across versions is not supported. Finish the update first.");
 		}
 	}
@@ -162,7 +164,7 @@ final class CorosyncChange {
 		}
 		String version = "totem.config_version";
 		if (number(wanted.get(version)) < number(old.get(version))) {
-			draft.refuse("corosync runs with config_version " + old.get(version)
+			draft.refuse(RefusalCode.UNSUPPORTED, "corosync runs with config_version " + old.get(version)
 					+ ", and a node with a lower one exits when it joins. Raise it in the design.");
 		}
 	}

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import org.clusterwright.apply.cib.FenceQuery;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Site;
@@ -33,7 +34,8 @@ record FenceCheck(List<Query> queries) implements Action {
 		boolean isFirst = node.equals(query.nodes().getFirst());
 		FenceQuery.Verdict verdict = query.device().ask(node, isFirst, script -> site.query(node, script));
 		if (verdict.result() == FenceQuery.Result.FAILED) {
-			throw new Refusal("the fence device " + verdict.text() + ". To go on while it is broken, add --without "
+			throw new Refusal(RefusalCode.FENCING,
+					"the fence device " + verdict.text() + ". To go on while it is broken, add --without "
 					+ query.device());
 		}
 		if (verdict.result() == FenceQuery.Result.UNKNOWN && isFirst) {

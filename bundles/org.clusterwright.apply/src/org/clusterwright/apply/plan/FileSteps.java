@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.CibElement;
-import org.clusterwright.apply.cib.CibMerge;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
@@ -25,6 +24,7 @@ import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.formats.Procedure;
+import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.text.WordList;
 
@@ -47,13 +47,13 @@ final class FileSteps {
 	}
 
 	List<FileChange> takeFilesReadAtBoot() {
-		return draft.take(FileSteps::isReadAtBoot);
+		return draft.take(file -> isReadAtBoot(file) || file.kind() == FileKind.SBD);
 	}
 
 	void addPlainFiles() {
 		List<FileChange> files = draft.take(file -> !file.isRemoved() && !isReadAtBoot(file) && switch (file.kind()) {
 			case COROSYNC, CIB, CLUSTER_CONF, DRBD, LVM -> false;
-			case FIREWALL -> file.isCosmetic();
+			case FIREWALL, SBD -> file.isCosmetic();
 			default -> true;
 		});
 		if (!files.isEmpty()) {
@@ -82,7 +82,8 @@ final class FileSteps {
 
 	private static Optional<String> settings(Optional<String> cib) {
 		return cib.flatMap(CibElement::parse).map(CibElement::configuration).map(configuration -> {
-			configuration.all("nvpair").filter(CibMerge::isClusters).toList().forEach(CibElement::remove);
+			configuration.all("nvpair").filter(pair -> CibOwnership.BUILT_IN.of(pair.place()).isClusters())
+					.forEach(CibElement::remove);
 			return configuration.xml();
 		});
 	}
@@ -105,7 +106,7 @@ final class FileSteps {
 				&& !file.isCosmetic() && (file.kind() == FileKind.OTHER || file.kind() == FileKind.UNIT))
 				.map(FileChange::path).distinct().toList();
 		if (!later.isEmpty()) {
-			step.note("A service or guest that runs now keeps its old " + WordList.of(later)
+			draft.note("A service or guest that runs now keeps its old " + WordList.of(later)
 					+ " until it next starts.");
 		}
 		step.activated(files);

@@ -12,11 +12,11 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.CibElement;
-import org.clusterwright.apply.cib.CibMerge;
-import org.clusterwright.apply.cib.CibSecrets;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.core.files.Sha256;
+import org.clusterwright.model.cib.CibOwnership;
 
 /**
  * The cluster's configuration in a form that can be stored, to tell later where it has changed. It is made from
@@ -25,9 +25,14 @@ import org.clusterwright.core.files.Sha256;
  * @param parts    a checksum for each file, machine and part of the CIB, by words that name it
  * @param epoch    the version of the CIB's configuration
  * @param ownNotes a checksum of what the cluster writes into its configuration as it runs
+ * @param writer   the program that last changed the configuration; null in the plans of release 1.2.0 and older
  */
-public record Fingerprint(Map<String, String> parts, String epoch, String ownNotes) {
-	static Fingerprint of(ClusterState state, Optional<CibSecrets> secrets) {
+public record Fingerprint(Map<String, String> parts, String epoch, String ownNotes, String writer) {
+	public Fingerprint(Map<String, String> parts, String epoch, String ownNotes) {
+		this(parts, epoch, ownNotes, "");
+	}
+
+	static Fingerprint of(ClusterState state, Optional<LiveCib> compared) {
 		Map<String, String> parts = new TreeMap<>();
 		for (NodeState node : state.nodes()) {
 			parts.put("the machine behind the name " + node.name(), sum(node.fact("machine-id") + node.fact("uname")));
@@ -39,13 +44,15 @@ public record Fingerprint(Map<String, String> parts, String epoch, String ownNot
 						sum(isPublic ? text : node.modified(path).orElse(null) + " " + text.lines().count()));
 			}
 		}
-		Optional<CibElement> cib = secrets.flatMap(s -> state.cib());
-		cib.ifPresent(live -> CibDifference.contents(live, secrets.orElseThrow())
+		Optional<CibElement> cib = compared.flatMap(any -> state.cib());
+		CibOwnership ownership = compared.map(LiveCib::ownership).orElse(CibOwnership.BUILT_IN);
+		cib.ifPresent(live -> CibDifference.contents(live, compared.orElseThrow().secrets(), ownership)
 				.forEach((owner, text) -> parts.put(owner + " in the CIB", sum(text))));
-		String notes = cib.stream().flatMap(live -> live.configuration().all("nvpair")).filter(CibMerge::isClusters)
-				.map(CibElement::head).collect(Collectors.joining());
+		String notes = cib.stream().flatMap(live -> live.configuration().all().stream())
+				.filter(element -> element.mayBeClusters(ownership)).map(CibElement::head)
+				.collect(Collectors.joining());
 		return new Fingerprint(parts, cib.map(live -> live.get("admin_epoch") + "." + live.get("epoch")).orElse(""),
-				sum(notes));
+				sum(notes), cib.map(live -> live.get("update-client")).orElse(""));
 	}
 
 	private static String sum(String text) {
@@ -57,7 +64,9 @@ public record Fingerprint(Map<String, String> parts, String epoch, String ownNot
 		Set<String> places = new TreeSet<>(parts.keySet());
 		places.addAll(earlier.parts.keySet());
 		places.removeIf(place -> Objects.equals(parts.get(place), earlier.parts.get(place)));
-		if (places.isEmpty() && !epoch.equals(earlier.epoch) && ownNotes.equals(earlier.ownNotes)) {
+		// After a failover and back, an agent has its old values again. Its tool cannot change a resource.
+		boolean isByAgent = "crm_attribute".equals(writer);
+		if (places.isEmpty() && !isByAgent && !epoch.equals(earlier.epoch) && ownNotes.equals(earlier.ownNotes)) {
 			return List.of("a password in the CIB, or a setting that was then changed back");
 		}
 		return List.copyOf(places);

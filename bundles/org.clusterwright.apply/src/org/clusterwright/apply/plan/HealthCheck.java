@@ -8,9 +8,14 @@ import java.util.regex.Pattern;
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.cib.ResourceChange;
+import org.clusterwright.apply.guard.IdleServices;
+import org.clusterwright.apply.guard.NodesAreOnline;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.storage.StorageSteps;
 import org.clusterwright.model.text.WordList;
@@ -44,7 +49,7 @@ final class HealthCheck {
 		List<String> expected = draft.members().stream().filter(name -> !draft.isOut(name)).toList();
 		List<String> stopped = expected.stream().filter(name -> !draft.node(name).runs("pacemakerd")).toList();
 		if (!stopped.isEmpty()) {
-			draft.refuse("The cluster is not running on " + WordList.of(stopped)
+			draft.refuse(RefusalCode.NOT_RUNNING, "The cluster is not running on " + WordList.of(stopped)
 					+ ". Find out why, and start it with \"clusterwright operate FILE start\""
 					+ (stopped.equals(expected) ? "." : ", or go on with --without " + String.join(",", stopped)
 							+ "."));
@@ -80,7 +85,7 @@ final class HealthCheck {
 			if (hasSteps || service.isExplained()) {
 				draft.warn(service.sentence());
 			} else {
-				draft.refuse(service.sentence());
+				draft.refuse(RefusalCode.NOT_IN_SERVICE, service.sentence());
 			}
 		}
 		monitor.report().failCounts().stream().filter(count -> count.isAtThreshold() && idle.isEmpty())
@@ -113,7 +118,8 @@ final class HealthCheck {
 		if (!draft.state().hasMark(Marks.HELD) && cib.live().configuration().all("rsc_location")
 				.map(constraint -> FENCED.matcher(constraint.id())).filter(Matcher::matches)
 				.anyMatch(constraint -> !storage.isFenceOfMove(constraint.group(1)))) {
-			draft.refuse("DRBD has fenced a peer whose data is outdated. Wait until the resync has finished.");
+			draft.refuse(RefusalCode.NOT_IN_SYNC,
+					"DRBD has fenced a peer whose data is outdated. Wait until the resync has finished.");
 		} else {
 			storage.checkHealth();
 		}
@@ -121,6 +127,6 @@ final class HealthCheck {
 
 	private void wait(String sentence) {
 		draft.expectSettling();
-		draft.refuse(sentence + NodesAreOnline.SEE_STATUS);
+		draft.refuse(RefusalCode.NOT_SETTLED, sentence + NodesAreOnline.SEE_STATUS);
 	}
 }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
@@ -29,7 +30,8 @@ public final class IdentityCheck {
 		Stream.of(Skip.values()).filter(draft.state()::skips)
 				.forEach(skip -> draft.note("Not checked, because of --skip: " + skip.word() + "."));
 		if (!draft.isSimulated()) {
-			BundleExport.whyIncomplete(draft.design().parsed(), List.of()).ifPresent(draft::refuse);
+			BundleExport.whyIncomplete(draft.design().parsed(), List.of())
+					.ifPresent(why -> draft.refuse(RefusalCode.DESIGN, why));
 		}
 		for (EffectiveNode node : draft.cluster().nodes()) {
 			String name = node.name().value();
@@ -37,7 +39,8 @@ public final class IdentityCheck {
 			if (draft.absentNodes().contains(name)) {
 				continue;
 			} else if (state.isEmpty()) {
-				draft.refuse(name + " cannot be reached: " + draft.state().unreachable().get(name)
+				draft.refuse(RefusalCode.UNREACHABLE,
+						name + " cannot be reached: " + draft.state().unreachable().get(name)
 						+ ". Every node of the design must answer." + (draft.design().software().hasCib()
 								? " If it is down, go on with --without " + name + "." : ""));
 			} else if (isRightMachine(node, state.get())) {
@@ -54,13 +57,15 @@ public final class IdentityCheck {
 	private boolean checkMachine(EffectiveNode node, NodeState state) {
 		String uname = node.systemName().value();
 		if (!List.of(uname, uname.split("\\.")[0], state.name()).contains(state.fact("uname"))) {
-			draft.refuse("The machine that answers for " + state.name() + " is " + state.fact("uname") + ", not "
+			draft.refuse(RefusalCode.WRONG_MACHINE,
+					"The machine that answers for " + state.name() + " is " + state.fact("uname") + ", not "
 					+ uname + ". Check the address and your SSH configuration. A node is never renamed: remove it and "
 					+ "add it.");
 			return false;
 		}
 		if (state.isSimulated() != draft.isSimulated()) {
-			draft.refuse(state.name() + " is a real machine, and other nodes are those of a practice cluster. "
+			draft.refuse(RefusalCode.WRONG_MACHINE,
+					state.name() + " is a real machine, and other nodes are those of a practice cluster. "
 					+ "Check your SSH configuration.");
 			return false;
 		}
@@ -68,7 +73,8 @@ public final class IdentityCheck {
 				.map(mac -> mac.value().lowerCase()).toList();
 		if (!state.isSimulated() && !draft.isOffline() && !draft.state().skips(Skip.MACS) && !macs.isEmpty()
 				&& Collections.disjoint(macs, state.lines("macs"))) {
-			draft.refuse("The machine that answers for " + state.name() + " has none of its MAC addresses. "
+			draft.refuse(RefusalCode.WRONG_MACHINE,
+					"The machine that answers for " + state.name() + " has none of its MAC addresses. "
 					+ "Check that it is the right machine, or correct the design. For a test cluster, use --skip "
 					+ "macs.");
 			return false;
@@ -91,7 +97,8 @@ public final class IdentityCheck {
 		if (found.equals(wanted)) {
 			return true;
 		}
-		draft.refuse(state.name() + " runs " + found + ", and the design is for " + wanted + ". " + (state.isSimulated()
+		draft.refuse(RefusalCode.WRONG_MACHINE,
+				state.name() + " runs " + found + ", and the design is for " + wanted + ". " + (state.isSimulated()
 				? "Add --stack " + found + ", as when the practice cluster was started."
 				: "If the design is wrong, correct its stack. "
 						+ "A stack is never upgraded in place, because a failed upgrade has no way back. "
@@ -108,7 +115,7 @@ public final class IdentityCheck {
 				: Optional.of(" does not tell its versions of Pacemaker and corosync. Check that \""
 						+ ClusterVersions.COMMAND + "\" works there. Clusterwright cannot install them, because "
 						+ ClusterVersions.NO_SYSTEM + ".");
-		why.ifPresent(text -> draft.refuse(state.name() + text));
+		why.ifPresent(text -> draft.refuse(RefusalCode.WRONG_MACHINE, state.name() + text));
 		return why.isEmpty();
 	}
 
@@ -133,7 +140,8 @@ public final class IdentityCheck {
 	private Optional<String> stackOf(NodeState state, String wanted) {
 		Optional<String> unknown = state.osRelease().whyUnknown().or(state.redhatRelease()::whyUnknown);
 		if (unknown.isPresent()) {
-			draft.refuse("The system of " + state.name() + " is not known: " + unknown.get() + ". Correct that there.");
+			draft.refuse(RefusalCode.UNSEEN,
+					"The system of " + state.name() + " is not known: " + unknown.get() + ". Correct that there.");
 			return Optional.empty();
 		}
 		OsRelease system = OsRelease.read(state.osRelease().value().orElse(""));
@@ -142,7 +150,8 @@ public final class IdentityCheck {
 		if (stack.isEmpty()) {
 			String title = Stream.of(system.title(), redhat).flatMap(String::lines).findFirst()
 					.orElse("an unknown system");
-			draft.refuse(state.name() + " runs " + title + ", and the design is for " + wanted
+			draft.refuse(RefusalCode.WRONG_MACHINE,
+					state.name() + " runs " + title + ", and the design is for " + wanted
 					+ ". No stack is made for that system. Check that it is the right machine, or reinstall it. "
 					+ "If it runs Pacemaker already, write \"stack other\".");
 		}
@@ -152,7 +161,8 @@ public final class IdentityCheck {
 	private void checkCluster(NodeState state) {
 		Optional<String> other = draft.clusterName(state).filter(name -> !name.equals(draft.design().name()));
 		if (other.isPresent()) {
-			draft.refuse(state.name() + " belongs to the cluster " + other.get() + ", and the design is for "
+			draft.refuse(RefusalCode.WRONG_MACHINE,
+					state.name() + " belongs to the cluster " + other.get() + ", and the design is for "
 					+ draft.design().name() + ". A cluster is never renamed or taken over; see --replace-cluster "
 					+ "in the bundle's install.sh.");
 			return;
@@ -162,7 +172,8 @@ public final class IdentityCheck {
 		if (installed.find() && !draft.isRollback()) {
 			long found = Long.parseLong(installed.group(installed.group(1) == null ? 2 : 1));
 			if (found > version) {
-				draft.refuse("The nodes have version " + found + " of the design, and this is version " + version
+				draft.refuse(RefusalCode.CHANGED,
+						"The nodes have version " + found + " of the design, and this is version " + version
 						+ ". Use the newest design, or raise its version. To go back, use rollback.");
 			}
 		}

@@ -2,6 +2,7 @@ package org.clusterwright.apply.plan;
 
 import java.util.Set;
 
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
@@ -30,7 +31,8 @@ record KnowledgeCheck(Draft draft) {
 		}
 		// install.sh would find out only after earlier steps have run.
 		for (FileChange file : draft.files(change -> !change.isRemoved())) {
-			draft.node(file.node()).link(file.path()).ifPresent(link -> draft.refuse(file.path() + " has to change on "
+			draft.node(file.node()).link(file.path()).ifPresent(link -> draft.refuse(RefusalCode.UNSUPPORTED,
+					file.path() + " has to change on "
 					+ file.node() + ", but " + (link.equals(file.path()) ? "it" : link) + " is a symbolic link, which "
 					+ "apply neither replaces nor writes through. Put what it points to in its place."));
 		}

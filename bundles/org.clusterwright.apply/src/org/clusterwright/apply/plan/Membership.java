@@ -1,7 +1,5 @@
 package org.clusterwright.apply.plan;
 
-import static org.clusterwright.formats.ShellWords.quote;
-
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -10,13 +8,23 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
+import org.clusterwright.apply.act.CibPush;
+import org.clusterwright.apply.act.EditCib;
+import org.clusterwright.apply.act.StartNodes;
+import org.clusterwright.apply.act.StopNode;
 import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.Hold;
+import org.clusterwright.apply.guard.NodeIsBlank;
+import org.clusterwright.apply.guard.NodeIsGone;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.step.CorosyncSettings;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
@@ -107,17 +115,20 @@ public final class Membership {
 
 	void check() {
 		if (!draft.newNodes().isEmpty() && !draft.cluster().stack().name().hasSystem()) {
-			draft.refuse(WordList.of(draft.newNodes()) + " cannot be set up, because " + ClusterVersions.NO_SYSTEM
+			draft.refuse(RefusalCode.UNSUPPORTED,
+					WordList.of(draft.newNodes()) + " cannot be set up, because " + ClusterVersions.NO_SYSTEM
 					+ ". Build the cluster or add the node with the distribution's tools, and import it again.");
 			return;
 		}
 		draft.newNodes().forEach(name -> draft.check(new NodeIsBlank(name, draft.isBuild())));
 		if (!leaving.isEmpty() && !draft.design().manages(ManagedPart.COROSYNC)) {
-			draft.refuse("The cluster has " + WordList.of(leaving.values()) + ", and the design does not. Add that to "
+			draft.refuse(RefusalCode.UNSUPPORTED,
+					"The cluster has " + WordList.of(leaving.values()) + ", and the design does not. Add that to "
 					+ "the design. To remove a node, the design must manage corosync.");
 		}
 		if (joining.size() + leaving.size() > 1) {
-			draft.refuse("Add or remove one node at a time, so that the others keep quorum. This design adds "
+			draft.refuse(RefusalCode.UNSUPPORTED,
+					"Add or remove one node at a time, so that the others keep quorum. This design adds "
 					+ (joining.isEmpty() ? "none" : WordList.of(joining)) + " and removes "
 					+ (leaving.isEmpty() ? "none" : WordList.of(leaving.values())) + ".");
 		}
@@ -126,14 +137,15 @@ public final class Membership {
 			known.forEach((id, uname) -> {
 				if (uname.equals(node.uname().value()) && CorosyncSettings.isNodeId(id)
 						&& !id.equals(String.valueOf(node.id().value()))) {
-					draft.refuse(name + " has the ID " + id
+					draft.refuse(RefusalCode.DESIGN, name + " has the ID " + id
 							+ ", and Pacemaker knows it by that. Give it that ID in the design.");
 				}
 			});
 		}
 		for (String name : replaced) {
 			draft.state().quorateMonitor().flatMap(monitor -> monitor.report().node(uname(name)))
-					.filter(old -> old.isOnline() || old.isUnclean()).ifPresent(old -> draft.refuse(name + " is a "
+					.filter(old -> old.isOnline() || old.isUnclean()).ifPresent(old -> draft.refuse(
+							RefusalCode.NODE_NOT_GONE, name + " is a "
 							+ "member of the cluster, but has lost its configuration. To replace it, the cluster must "
 							+ "know that the old machine is off. " + NodeIsGone.fencingAdvice(name)));
 		}
@@ -146,7 +158,7 @@ public final class Membership {
 		if (!joining.isEmpty() && !draft.files(FileSteps::isReadAtBoot).stream()
 				.allMatch(f -> joining.contains(f.node()))) {
 			List<String> unknown = joining.stream().filter(this::lacksMacs).toList();
-			draft.refuse(unknown.isEmpty()
+			draft.refuse(RefusalCode.UNSUPPORTED, unknown.isEmpty()
 					? "Add the node, and change the other nodes' network or boot settings, in separate changes."
 					: "Enter the MAC addresses of " + WordList.of(unknown) + " first. Without them, the other nodes' "
 							+ "NICs would get other names.");
@@ -158,27 +170,27 @@ public final class Membership {
 				.needMacsOf(draft.design().node(name).orElseThrow().design())).isPresent();
 	}
 
-	void addLeave(NodeOutages outages) throws IOException {
+	void addLeave(Forecast forecast) throws IOException {
 		for (String uname : leaving.values()) {
 			Optional<NodeState> node = draft.state().nodes().stream().filter(n -> draft.uname(n).equals(uname))
 					.findAny();
 			boolean isOnline = draft.isOffline() || draft.state().speaker().flatMap(NodeState::monitor)
 					.filter(monitor -> monitor.online().contains(uname)).isPresent();
 			if (node.isEmpty() && isOnline) {
-				draft.refuse(uname + " is to leave the cluster, but cannot be reached: "
+				draft.refuse(RefusalCode.UNREACHABLE, uname + " is to leave the cluster, but cannot be reached: "
 						+ String.join("; ", draft.state().unreachable().values()) + ". Stop the cluster there first.");
 			} else if (node.isEmpty()) {
 				draft.note(uname + " was not reached. Before it boots again, keep it from starting the cluster.");
 			} else if (node.get().file(CorosyncSettings.PATH).isPresent()) {
-				addLeave(node.get().name(), uname, isOnline, outages);
+				addLeave(node.get().name(), uname, forecast);
 			}
 		}
 	}
 
-	private void addLeave(String name, String uname, boolean isOnline, NodeOutages outages) throws IOException {
+	private void addLeave(String name, String uname, Forecast forecast) throws IOException {
 		List<String> node = List.of(name);
 		StepBuilder step = draft.step(StepKind.REMOVE_NODE, "Take " + name + " out of the cluster for good");
-		outages.stop(step, name, uname, isOnline);
+		new StopNode(forecast, name, uname).add(step, StopNode.Sequel.REMOVAL);
 		step.run(node, "systemctl --quiet disable pacemaker corosync",
 				"mv --backup=numbered " + CorosyncSettings.PATH + " " + CorosyncSettings.PATH + ".removed")
 				.add(Marks.clear(node, Marks.STANDBY)).add(Marks.clear(node, Marks.OUT))
@@ -188,12 +200,9 @@ public final class Membership {
 	/** Pacemaker would fence a node that it knows of and has not seen, and use one that has no fence device yet. */
 	void addMaintenance(LiveCib cib, Forecast forecast) {
 		if (!joining.isEmpty() && !cib.operatorHas(Hold.Kind.MAINTENANCE, "cluster")) {
-			draft.step(StepKind.RESOURCES, "Turn on maintenance mode")
-					.add(Marks.set(draft.members(), Marks.MAINTENANCE))
-					.run(draft.members().subList(0, 1), "crm_attribute --name maintenance-mode --update true")
+			EditCib.addMaintenance(forecast, draft.step(StepKind.RESOURCES, "Turn on maintenance mode")
 					.note("Nothing fails over until the new node has its fence devices. The step that adds them turns "
-							+ "maintenance mode off again.");
-			forecast.setOwnProperty(LiveCib.MAINTENANCE_MODE, Marks.MAINTENANCE);
+							+ "maintenance mode off again."));
 		}
 	}
 
@@ -201,7 +210,7 @@ public final class Membership {
 		for (String name : joining) {
 			StepBuilder step = draft.step(StepKind.ADD_NODE, "Start the cluster on " + name)
 					.because(draft.design().node(name).orElseThrow().design());
-			NodeOutages.start(draft, step, List.of(name), unames.size());
+			new StartNodes(forecast).add(step, List.of(name), unames.size());
 			step.add(Marks.clear(joining, Marks.NEW));
 			String id = String.valueOf(draft.design().node(name).orElseThrow().id().value());
 			forecast.after(cib -> {
@@ -214,26 +223,25 @@ public final class Membership {
 	}
 
 	/** The cluster knows these nodes and can fence them, so it needs no maintenance mode. */
-	void addRejoin(NodeOutages outages) throws IOException {
+	void addRejoin(Forecast forecast) throws IOException {
 		if (!replaced.isEmpty()) {
 			StepBuilder step = draft.step(StepKind.ADD_NODE, "Start the cluster on " + WordList.of(replaced))
 					.note("The machine takes the place of the old one, which must never be switched on again.");
 			// Services start there as soon as it joins. From then on, no later plan may take it for blank.
 			step.add(Marks.set(replaced, Marks.OUT)).add(Marks.clear(replaced, Marks.NEW));
-			NodeOutages.start(draft, step, replaced,
+			new StartNodes(forecast).add(step, replaced,
 					(int) draft.nodes().stream().filter(name -> !draft.isOut(name)).count());
-			step.run(replaced.subList(0, 1), NodeOutages.SETTLE).add(Marks.clear(replaced, Marks.OUT));
+			step.run(replaced.subList(0, 1), CibPush.SETTLE).add(Marks.clear(replaced, Marks.OUT));
 			for (String name : replaced) {
-				outages.forecastReturn(step, name);
+				new StartNodes(forecast).forecastReturn(step, name);
 			}
 		}
 	}
 
 	void addForget(Forecast forecast) {
 		for (String uname : leaving.values()) {
-			draft.step(StepKind.REMOVE_NODE, "Make Pacemaker forget " + uname).about(List.of(uname))
-					.run(draft.members().subList(0, 1), "crm_node --force --remove " + quote(uname));
-			forecast.note(cib -> CibEdits.withoutNode(cib, uname));
+			EditCib.addForget(forecast,
+					draft.step(StepKind.REMOVE_NODE, "Make Pacemaker forget " + uname).about(List.of(uname)), uname);
 		}
 	}
 }

@@ -4,8 +4,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.guard.NodeIsGone;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
+import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
@@ -23,7 +26,8 @@ public record MissingParts(Draft draft) {
 			return;
 		}
 		if (!draft.design().software().hasCib()) {
-			draft.refuse("--without needs Pacemaker. Follow \"Change the configuration\" in the runbook.");
+			draft.refuse(RefusalCode.UNSUPPORTED,
+					"--without needs Pacemaker. Follow \"Change the configuration\" in the runbook.");
 			return;
 		}
 		List<String> devices = Stream.concat(draft.state().cib().stream(), CibElement.parse(draft.design()
@@ -35,7 +39,8 @@ public record MissingParts(Draft draft) {
 				draft.warn("The fence device " + name + " is not checked. If a node needs it and fails, or cannot "
 						+ "stop a service, recovery waits for you.");
 			} else if (!draft.absentNodes().contains(name)) {
-				draft.refuse("--without takes nodes and fence devices, and " + name + " is neither. There are "
+				draft.refuse(RefusalCode.UNKNOWN_NAME,
+						"--without takes nodes and fence devices, and " + name + " is neither. There are "
 						+ WordList.of(Stream.concat(draft.design().nodeNames().stream(), devices.stream()).toList())
 						+ ".");
 			}
@@ -82,7 +87,7 @@ public record MissingParts(Draft draft) {
 	}
 
 	private void refuse(String what) {
-		draft.refuse(what + " is not safe without " + WordList.of(draft.state().without())
+		draft.refuse(RefusalCode.UNSUPPORTED, what + " is not safe without " + WordList.of(draft.state().without())
 				+ ". Leave that out of this change until all is repaired.");
 	}
 }

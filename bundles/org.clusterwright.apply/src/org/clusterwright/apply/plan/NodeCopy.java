@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Action;
@@ -24,7 +25,7 @@ record NodeCopy(String path, String from, List<String> to) implements Action {
 		NodeShell.Result packed = site.query(from,
 				"test -e " + quote(path) + " && tar -C / -cf - " + quote(path.substring(1)) + " | base64");
 		if (!packed.isOk()) {
-			throw new Refusal(path + " cannot be read on " + from + ": " + packed.errors().strip());
+			throw new Refusal(RefusalCode.UNSEEN, path + " cannot be read on " + from + ": " + packed.errors().strip());
 		}
 		Shells.inParallel(to, node -> {
 			site.run(node, Scripts.print(packed.output()) + " | base64 -d | tar -C / -xpmf -; sync");

@@ -8,6 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import org.clusterwright.apply.act.Reboot;
+import org.clusterwright.apply.act.StopNode;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Draft;
@@ -20,6 +23,7 @@ import org.clusterwright.formats.setup.BuildSteps;
 import org.clusterwright.formats.setup.SoftwareSteps;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.KeyFile;
+import org.clusterwright.model.sbd.SbdState;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.Sbd;
 import org.clusterwright.model.text.WordList;
@@ -75,7 +79,7 @@ final class NodeSetup {
 		setUp = nodes;
 		if (!nodes.isEmpty()) {
 			StepBuilder step = draft.step(StepKind.ADD_NODE, "Set up " + WordList.of(nodes));
-			ClusterStop.onBlankNodes(draft, step, nodes);
+			StopNode.addOnBlankNodes(draft, step, nodes);
 			work.addTo(step, BuildStep.Phase.BEFORE_FILES, nodes);
 			// The newest CIB wins when a node joins, even one from another cluster.
 			step.run(nodes, "for file in /var/lib/pacemaker/cib/cib*; "
@@ -110,7 +114,7 @@ final class NodeSetup {
 							+ "configures.");
 		}
 		step.run(nodes, "sh steps/" + Procedure.BOOT_SERVICES);
-		Reboot.add(draft, step, nodes);
+		Reboot.addForFiles(draft, step, nodes);
 		step.run(nodes, "sh verify.sh --complete");
 	}
 
@@ -124,7 +128,7 @@ final class NodeSetup {
 			List<String> holders = draft.members().stream().filter(node -> draft.node(node).key(path).isPresent())
 					.toList();
 			if (holders.stream().map(node -> draft.node(node).key(path)).distinct().count() > 1) {
-				draft.refuse(WordList.of(holders) + " do not have the same " + path
+				draft.refuse(RefusalCode.NOT_READY, WordList.of(holders) + " do not have the same " + path
 						+ ". Copy the right one to all of them.");
 			}
 			if (holders.size() < all.size()) {
@@ -146,7 +150,10 @@ final class NodeSetup {
 	/** Runs what apply can, and then checks what needs a person. */
 	void addBuildSteps() {
 		boolean hadSbd = draft.previous().map(p -> Sbd.isUsed(p.cluster())).orElse(Sbd.isUsed(draft.cluster()));
-		if (!draft.isBuild() && hadSbd != Sbd.isUsed(draft.cluster())) {
+		// It may have been turned on by hand, or have been unknown to the last design.
+		boolean runsAsDesigned = Sbd.isUsed(draft.cluster()) && draft.members().stream()
+				.allMatch(node -> draft.node(node).sbd().filter(SbdState::isRunning).isPresent());
+		if (!draft.isBuild() && hadSbd != Sbd.isUsed(draft.cluster()) && !runsAsDesigned) {
 			draft.refuseOnRealNodes("SBD is not turned on or off by apply, since a mistake makes the nodes reset "
 					+ "themselves. Follow \"SBD\" in the runbook, or run \"pcs stonith sbd disable\", and install the "
 					+ "bundle by hand.");

@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.step.CorosyncSettings;
+import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -60,6 +62,8 @@ public final class OfflineState {
 					.map(mount -> mount.point().value())));
 			if (earlier.software().hasCib()) {
 				sections.put("cib", earlier.text(name, LiveCib.PATH));
+				SbdComparison.assumedAnswer(cluster).filter(answer -> later.practice().isEmpty())
+						.ifPresent(answer -> sections.put("sbd", answer));
 			}
 		}
 		return new NodeState(name, sections);

@@ -11,9 +11,11 @@ import java.util.Optional;
 import org.clusterwright.apply.nodes.CommandFailure;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Commands;
+import org.clusterwright.apply.step.CorosyncSettings;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Site;
@@ -104,7 +106,8 @@ record QuorumCertificates(DesignNode arbiter, String cluster, String node) imple
 		} catch (IOException e) {
 			reason = IoMessages.of(e);
 		}
-		throw new Refusal("the qnetd host " + arbiter.name() + " cannot sign a certificate (" + reason + "). Check "
+		throw new Refusal(RefusalCode.NOT_READY,
+				"the qnetd host " + arbiter.name() + " cannot sign a certificate (" + reason + "). Check "
 				+ "that corosync-qnetd runs there, and that you can log in; your SSH configuration may have an entry "
 				+ "for " + arbiter.name() + ". Or follow \"The quorum device\" in the runbook. Then apply again.");
 	}

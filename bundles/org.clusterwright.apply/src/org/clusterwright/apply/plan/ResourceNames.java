@@ -9,8 +9,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
+import org.clusterwright.apply.act.CibPush;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ResourceChange;
+import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.StepBuilder;
 
 /** Tells a step which services, or parts of them, loading the design's CIB deletes, starts and promotes. */

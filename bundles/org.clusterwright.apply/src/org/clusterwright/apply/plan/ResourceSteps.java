@@ -13,18 +13,25 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+
+import org.clusterwright.apply.act.CibPush;
+import org.clusterwright.apply.act.StopCluster;
 import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.cib.ResourceChange;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
+import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.formats.Procedure;
+import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.text.WordList;
 
@@ -50,7 +57,8 @@ final class ResourceSteps {
 	/** Fencing comes before any data, and shared volume groups can only be created under the lock manager. */
 	void addFoundation(boolean needsLockManager) throws IOException {
 		Optional<String> locking = CibTree.lockingId(draft.cluster());
-		CibElement foundation = CibEdits.foundation(cib.design(), locking);
+		CibElement foundation = CibEdits.foundation(cib.design(),
+				CibTree.fencingOnly(draft.cluster()).all().map(ConfigElement::id).collect(Collectors.toSet()));
 		if (draft.isBuild()) {
 			StepBuilder step = draft.step(StepKind.RESOURCES, "Load the fencing configuration");
 			// After an interrupted build, the cluster may have more than this already.
@@ -58,13 +66,13 @@ final class ResourceSteps {
 					? cib.merge(live, foundation).result() : live, LOAD + " fencing");
 			step.add(Marks.clear(nodes, Marks.NEW));
 		} else if (needsLockManager && locking.filter(id -> !forecast.cib().byId().containsKey(id)).isPresent()) {
-			CibElement clone = foundation.byId().get(locking.get());
 			if (!forecast.ownProperties().isEmpty() || draft.isOffline()) {
-				draft.refuse("The cluster has no lock manager yet. Add its first shared volume group with apply, in a "
+				draft.refuse(RefusalCode.UNSUPPORTED,
+						"The cluster has no lock manager yet. Add its first shared volume group with apply, in a "
 						+ "change that neither adds a node nor stops the cluster.");
 			}
-			push(draft.step(StepKind.RESOURCES, "Start the lock manager"), live -> CibEdits.withResource(live, clone),
-					"");
+			push(draft.step(StepKind.RESOURCES, "Start the lock manager"),
+					live -> CibEdits.withResourcesOf(live, foundation), "");
 		}
 	}
 
@@ -79,9 +87,7 @@ final class ResourceSteps {
 		if (clone.isEmpty()) {
 			return;
 		}
-		cib.holdsInForce().stream().filter(Hold::freezes).findFirst().ifPresent(hold -> draft.refuse(
-				"This change has to stop " + resource + " on " + node + ", which is not safe while "
-						+ hold.sentence() + ". End that first."));
+		StopCluster.refuseIfFrozen(forecast, "stop " + resource + " on " + node);
 		StepBuilder step = draft.step(StepKind.DRBD_COPIES, "Stop the DRBD resource " + resource + " on " + node)
 				.about(List.of(node)).aboutReplicas(List.of(resource));
 		List<ResourceChange> changes = push(step, live -> CibEdits.withBan(live, clone.get(), uname),
@@ -96,6 +102,7 @@ final class ResourceSteps {
 	}
 
 	void addLoad() throws IOException {
+		cib.reportMerge();
 		Map<String, String> own = forecast.ownProperties();
 		UnaryOperator<CibElement> load = live -> {
 			CibElement merged = cib.merge(live, cib.design()).result();
@@ -113,7 +120,7 @@ final class ResourceSteps {
 				: "Change the cluster's resources");
 		step.show(differences.stream().filter(difference -> own.keySet().stream()
 				.noneMatch(name -> difference.before().contains(" name=\"" + name + "\""))).toList(), LiveCib.PATH);
-		cib.merge(before, cib.design()).lostHolds().forEach(hold -> draft.refuse(hold.sentence()
+		cib.merge(before, cib.design()).lostHolds().forEach(hold -> draft.refuse(RefusalCode.HELD, hold.sentence()
 				+ ". That would end, because " + hold.subject() + " goes away while its members stay. End it first, "
 				+ "or keep the resource's ID with 'id' or 'clone-id'."));
 		// The copy on the nodes is the base of the next merge, so it stays pending until the cluster has it.
@@ -121,7 +128,7 @@ final class ResourceSteps {
 		step.install(copies);
 		List<ResourceChange> changes = new ArrayList<>(stopRemoved(step));
 		String manual = (draft.isBuild() ? LOAD : LOAD + " --replace") + own.keySet().stream()
-				.map(name -> "\ncrm_attribute --name " + name + " --delete").collect(Collectors.joining());
+				.map(name -> "\n" + CibPush.endByHand(name)).collect(Collectors.joining());
 		changes.addAll(push(step, load, manual, false));
 		own.values().forEach(mark -> step.add(Marks.clear(nodes, mark)));
 		if (own.containsKey(LiveCib.MAINTENANCE_MODE)) {
@@ -154,7 +161,8 @@ final class ResourceSteps {
 		List<ResourceChange> changes = push(step, live -> CibEdits.stopRemoved(live, cib.design()), "", false, removed);
 		List<String> active = removed.stream().filter(forecast::runs).toList();
 		if (!active.isEmpty()) {
-			draft.refuse("Pacemaker would not stop " + WordList.of(active) + " before the removal. " + (forecast
+			draft.refuse(RefusalCode.HELD,
+					"Pacemaker would not stop " + WordList.of(active) + " before the removal. " + (forecast
 					.ownProperties().isEmpty()
 					? "End maintenance mode, manage them again or clear their failures first."
 							: "Add the node and remove resources in separate changes."));
@@ -173,17 +181,10 @@ final class ResourceSteps {
 
 	private List<ResourceChange> push(StepBuilder step, UnaryOperator<CibElement> edit, String manual, boolean isShown,
 			List<String> mustStop) throws IOException {
-		List<CibDifference> differences = CibDifference.between(forecast.cib(), edit.apply(forecast.cib()),
-				cib.secrets());
 		if (isShown) {
-			step.show(differences, LiveCib.PATH);
+			step.show(CibDifference.between(forecast.cib(), edit.apply(forecast.cib()), cib.secrets()), LiveCib.PATH);
 		}
-		List<ResourceChange> changes = forecast.after(edit);
-		changes.stream().filter(change -> change.kind() == ResourceChange.Kind.FENCE).forEach(change -> draft
-				.refuse("Pacemaker would fence " + change.resource() + " after this change. Check the design."));
-		step.add(new CibPush(speaker, cib, edit, new CibPush.Expected(differences,
-				Optional.of(changes).filter(c -> forecast.isPossible()), mustStop), manual));
-		return changes;
+		return CibPush.add(forecast, step, speaker, edit, manual, mustStop);
 	}
 
 	/** A resource that stops for a removal and starts after it has restarted. */
@@ -209,15 +210,6 @@ final class ResourceSteps {
 	private void judge(StepBuilder step, List<ResourceChange> changes, List<CibDifference> differences)
 			throws IOException {
 		step.causes(changes);
-		Map<String, CibElement> wanted = cib.design().byId();
-		List<String> stranded = changes.stream().filter(change -> change.interrupts()
-				&& !forecast.runs(change.resource()) && wanted.containsKey(change.resource())
-				&& !CibPush.isDisabled(wanted.get(change.resource())))
-				.map(ResourceChange::service).distinct().toList();
-		if (!stranded.isEmpty()) {
-			step.outage().note("Pacemaker finds no node for " + WordList.of(stranded) + " after this, unless it only "
-					+ "waits for storage that is still to be promoted.");
-		}
 		boolean unfences = differences.stream().anyMatch(d -> d.after().contains("value=\"unfencing\""));
 		if (unfences && changes.stream().anyMatch(ResourceChange::interrupts)) {
 			step.outage().note("A device that unfences makes Pacemaker restart the resources on every node.");

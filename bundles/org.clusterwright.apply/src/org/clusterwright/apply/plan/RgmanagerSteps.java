@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 import org.clusterwright.apply.cib.ResourceChange;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.Marks;
@@ -59,7 +60,8 @@ final class RgmanagerSteps {
 			Optional<RgmanagerResource> next = after.service(old.id());
 			boolean isTouched = hits.containsKey(old) || dependents.contains(old) || reload.removes(old);
 			if (isTouched && live.filter(state -> state.frozen().contains(old.id())).isPresent()) {
-				draft.refuse(old.name() + " is frozen, and this change would not leave it alone. Unfreeze it first: "
+				draft.refuse(RefusalCode.HELD,
+						old.name() + " is frozen, and this change would not leave it alone. Unfreeze it first: "
 						+ "clusvcadm -U " + quote(old.id()));
 			}
 			if (next.isEmpty()) {
@@ -133,7 +135,8 @@ final class RgmanagerSteps {
 		if (live.isEmpty()) {
 			step.note("rgmanager starts " + next.name() + " even if it is disabled now.");
 		} else if (live.get().isDisabled(next.id()) && reload.placesOf(next).isEmpty()) {
-			draft.refuse(next.name() + " is disabled, and rgmanager would start it with this change. Enable it first, "
+			draft.refuse(RefusalCode.HELD,
+					next.name() + " is disabled, and rgmanager would start it with this change. Enable it first, "
 					+ "or give it \"autostart no\" in the same change.");
 		}
 	}
@@ -155,7 +158,8 @@ final class RgmanagerSteps {
 			draft.warn("If " + old.name() + " runs outside its new domain, rgmanager leaves it there. "
 					+ CmanHealth.howToMove(after, next));
 		} else if (!mayStay && isReplaced && old.isBareGuest()) {
-			draft.refuse(old.name() + " runs outside its new domain, where it could not be enabled again. "
+			draft.refuse(RefusalCode.UNSUPPORTED,
+					old.name() + " runs outside its new domain, where it could not be enabled again. "
 					+ CmanHealth.howToMove(after, next));
 		}
 		if (live.isPresent() ? isTouched : isReplaced && !next.startsByItself() || isShutDown(old)) {

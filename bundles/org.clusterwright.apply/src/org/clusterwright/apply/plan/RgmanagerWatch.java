@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
@@ -84,7 +85,8 @@ record RgmanagerWatch(String node, Duration pollInterval, List<Start> starts) im
 				return now.get();
 			}
 		}
-		throw new Refusal("rgmanager " + (last.isEmpty() ? "does not answer on " + node : "has not settled")
+		throw new Refusal(RefusalCode.NOT_SETTLED,
+				"rgmanager " + (last.isEmpty() ? "does not answer on " + node : "has not settled")
 				+ " after " + PATIENCE_SECONDS + " s. See \"clusterwright status\".");
 	}
 

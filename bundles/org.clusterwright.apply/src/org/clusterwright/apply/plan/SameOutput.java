@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Site;
@@ -25,12 +26,12 @@ record SameOutput(List<String> nodes, String test, String advice) implements Act
 		Map<String, List<String>> outputs = Shells.inParallel(nodes, node -> {
 			NodeShell.Result result = site.query(node, test);
 			if (!result.isOk()) {
-				throw new Refusal(node + " is not ready. " + advice);
+				throw new Refusal(RefusalCode.NOT_READY, node + " is not ready. " + advice);
 			}
 			return result.output().lines().toList();
 		});
 		if (Set.copyOf(outputs.values()).size() > 1) {
-			throw new Refusal(complaint(outputs) + " " + advice);
+			throw new Refusal(RefusalCode.NOT_READY, complaint(outputs) + " " + advice);
 		}
 	}
 

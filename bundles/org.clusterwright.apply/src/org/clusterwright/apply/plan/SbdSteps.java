@@ -5,17 +5,17 @@ import static org.clusterwright.formats.ShellWords.quote;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
+import org.clusterwright.apply.act.RewriteSbd;
 import org.clusterwright.apply.nodes.Scripts;
-import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.model.stack.pacemaker.Distribution;
+import org.clusterwright.formats.NativeFile;
+import org.clusterwright.model.effective.Parameter;
+import org.clusterwright.model.sbd.SbdState;
 import org.clusterwright.model.stack.pacemaker.Sbd;
+import org.clusterwright.model.stack.pacemaker.SbdSettings;
 import org.clusterwright.model.text.WordList;
 
 /** Sets up SBD on new nodes. "pcs stonith sbd enable" would also rewrite the members' settings and the CIB. */
@@ -32,44 +32,31 @@ final class SbdSteps {
 		String file = addSettings(draft, step);
 		step.require(added, "(. " + file + " && test -c \"${SBD_WATCHDOG_DEV:-/dev/watchdog}\")", "SBD needs a "
 				+ "watchdog. Turn it on in the firmware or add one to the virtual machine, then apply again.");
-		for (String device : devices) {
-			step.require(added, "test -b " + quote(device), "Attach the SBD disk " + device + ", then apply again.");
-			if (draft.isBuild()) {
-				addHeader(draft, step, device);
-			}
-			step.add(new SameOutput(draft.nodes(), sbd(device) + " dump | grep '^UUID'",
-					device + " must be the same disk on all nodes. Correct that, then apply again."));
+		if (draft.isBuild()) {
+			RewriteSbd headers = new RewriteSbd(draft,
+					devices.stream().map(new SbdComparison(draft)::wantedHeader).toList());
+			headers.addChecks(step, added);
+			// After an interrupted build, sbd may run already.
+			headers.addWhileStopped(step, !SbdSettings.of(draft.cluster()).ownsHeaders() || added.stream()
+					.anyMatch(node -> draft.node(node).sbd().filter(SbdState::isRunning).isPresent()));
+		} else {
+			devices.forEach(device -> step.require(added, "test -b " + quote(device),
+					"Attach the SBD disk " + device + ", then apply again."));
 		}
+		devices.forEach(device -> step.add(sameDisk(draft.nodes(), device)));
 		step.run(added, "systemctl enable sbd").require(added, "(" + test + ")", NodeSetup.runbook("SBD"));
 	}
 
-	private static String sbd(String device) {
-		return "sbd -d " + quote(device);
-	}
-
-	/** A header that is there is kept, with its timeouts, unless its slots show that another cluster has it. */
-	private static void addHeader(Draft draft, StepBuilder step, String device) {
-		List<String> first = draft.newNodes().subList(0, 1);
-		String hasHeader = sbd(device) + " dump > /dev/null 2>&1";
-		String names = draft.unames(draft.nodes()).stream().map(name -> " -e " + quote(name))
-				.collect(Collectors.joining());
-		// On a partition, blkid succeeds for its entry in the table alone.
-		String isBlank = "[ -z \"$(blkid -p -o value -s TYPE -s PTTYPE " + quote(device) + " 2>&1)\" ]";
-		step.require(first, "if " + hasHeader + "; then ! " + sbd(device) + " list | cut -f 2 | grep -vxF" + names
-				+ "; else " + isBlank + "; fi", device + " holds data, or the SBD slots of other nodes. If nobody "
-						+ "needs them, run \"" + sbd(device) + " create\". Then apply again.")
-				.add(new Commands.Run(first, hasHeader + " || " + sbd(device) + " create", Effect.DESTROYS_DATA))
-				.irreversible("writing SBD's header to " + device);
+	static SameOutput sameDisk(List<String> nodes, String device) {
+		return new SameOutput(nodes, "sbd -d " + quote(device) + " dump | grep '^UUID'",
+				device + " must be the same disk on all nodes. Correct that, then apply again.");
 	}
 
 	/** A node that joins takes the members' settings, since the timeouts must agree. Returns the file. */
 	private static String addSettings(Draft draft, StepBuilder step) {
-		String file = switch (Distribution.of(draft.cluster().stack().name()).family()) {
-		case EL -> "/etc/sysconfig/sbd";
-		case DEBIAN -> "/etc/default/sbd";
-		};
+		String file = SbdSettings.of(draft.cluster()).file();
 		for (String node : draft.newNodes()) {
-			if (draft.design().files(node).stream().anyMatch(own -> Design.target(own).equals(file))) {
+			if (draft.design().file(node, file).filter(NativeFile.Whole.class::isInstance).isPresent()) {
 				continue;
 			}
 			if (!draft.isBuild()) {
@@ -80,7 +67,9 @@ final class SbdSteps {
 				continue;
 			}
 			Map<String, String> values = new TreeMap<>(Sbd.options(draft.cluster()));
-			values.put("SBD_OPTS", "-n " + draft.uname(node));
+			if (Parameter.find(draft.cluster().daemons().written(SbdSettings.SECTION), "SBD_OPTS").isEmpty()) {
+				values.put("SBD_OPTS", "-n " + draft.uname(node));
+			}
 			if (!Sbd.isDiskless(draft.cluster())) {
 				values.put("SBD_DEVICE", String.join(";", Sbd.devices(draft.cluster())));
 			}

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.core.plan.ManagedFiles;
@@ -27,7 +28,8 @@ record ScopeCheck(Draft draft) {
 		draft.note("The design manages only " + words(design::manages) + ". The rest is neither compared nor changed.");
 		String needed = words(part -> !design.manages(part) && !OPTIONAL.contains(part));
 		if (!draft.newNodes().isEmpty() && !needed.isEmpty()) {
-			draft.refuse(WordList.of(draft.newNodes()) + " is in no cluster. To set up a node, the design must also "
+			draft.refuse(RefusalCode.UNSUPPORTED,
+					WordList.of(draft.newNodes()) + " is in no cluster. To set up a node, the design must also "
 					+ "manage " + needed + ". Add those to its line 'manages', or join the node by hand.");
 		}
 		draft.previous().filter(old -> old != design).ifPresent(old -> {

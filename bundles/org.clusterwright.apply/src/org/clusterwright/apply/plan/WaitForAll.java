@@ -3,6 +3,7 @@ package org.clusterwright.apply.plan;
 import java.util.Optional;
 
 import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.step.CorosyncSettings;
 
 /**
  * Whether one node's corosync waits for all nodes, and what a reload does to that. By votequorum_readconfig in

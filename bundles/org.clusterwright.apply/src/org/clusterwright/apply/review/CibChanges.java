@@ -12,8 +12,8 @@ import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibSecrets;
-import org.clusterwright.apply.plan.LiveCib;
 import org.clusterwright.apply.review.Outline.Form;
+import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.core.write.SecretSource;
 
 /** What it takes to get from the live CIB to another one, in Pacemaker's words. */

@@ -10,7 +10,9 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.CibSecrets;
 import org.clusterwright.apply.review.Outline.Form;
+import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.WrittenPasswords;
+import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.core.edits.ElementNames;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.design.Bonds;
@@ -45,19 +47,36 @@ final class DesignOutline {
 	private static final Pattern STAND_IN = Pattern.compile("secret \"?" + StandIns.PREFIX + "[\\w.-]+\"?");
 
 	private final WrittenPasswords passwords;
+	private final Set<EObject> skipped;
 
-	private DesignOutline(ParsedDesign design) {
+	private DesignOutline(ParsedDesign design, Set<EObject> skipped) {
+		this.skipped = skipped;
 		passwords = new WrittenPasswords(design);
 	}
 
 	/** Without the cluster's name and version. */
 	static List<Outline> of(ParsedDesign design) {
-		DesignOutline reader = new DesignOutline(design);
+		return without(design, Set.of());
+	}
+
+	/** Also without what either design leaves to the cluster. */
+	static List<Outline> of(Design own, Design other) {
+		return without(own.parsed(), Stream.of(own, other)
+				.filter(any -> own.software().hasCib() && other.software().hasCib())
+				.flatMap(either -> LiveCib.stateIn(own, either).stream())
+				.map(element -> element.origin().element()).collect(Collectors.toSet()));
+	}
+
+	private static List<Outline> without(ParsedDesign design, Set<EObject> skipped) {
+		DesignOutline reader = new DesignOutline(design, skipped);
 		return Outline.of(Form.SECTION, "", design.root().stream().flatMap(root -> root.getStatements().stream())
 				.flatMap(reader::read).toList()).parts();
 	}
 
 	private Stream<Outline> read(EObject element) {
+		if (skipped.contains(element)) {
+			return Stream.empty();
+		}
 		return switch (element) {
 			case Setting setting -> value(setting.getKey(), setting);
 			case Option option -> value(option.getKey(), option);

@@ -8,15 +8,15 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibSecrets;
-import org.clusterwright.apply.plan.CorosyncSettings;
-import org.clusterwright.apply.plan.LiveCib;
 import org.clusterwright.apply.review.Outline.Form;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.step.CorosyncSettings;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileComparison;
 import org.clusterwright.apply.step.FileKind;
+import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Review.Undone;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.formats.NativeFile;
@@ -82,6 +82,10 @@ final class HandEdits {
 				.flatMap(text -> CibElement.parse(text).stream()).toList())));
 		// No design has the value of a secret.
 		planned.stream().map(Change::text).filter(text -> text.endsWith(" changes")).forEach(changes::add);
+		// The designs are compared without what may be an agent's, because that is written only while it is untouched.
+		planned.stream().filter(change -> Stream.concat(bases.stream(), Stream.of(draft.design()))
+				.anyMatch(design -> LiveCib.ownership(design).isClustersName(change.newPath().getLast())))
+				.map(Change::text).forEach(changes::add);
 		(found.isEmpty() ? files() : editedFiles(bases)).forEach(file -> changes.addAll(inFile(file, bases)));
 		return changes;
 	}

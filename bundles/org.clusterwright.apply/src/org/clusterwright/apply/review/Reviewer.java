@@ -57,7 +57,7 @@ public final class Reviewer {
 
 	private static List<Change> between(Design old, Design next) {
 		return old == next ? List.of()
-				: OutlineDifference.between(DesignOutline.of(old.parsed()), DesignOutline.of(next.parsed()));
+				: OutlineDifference.between(DesignOutline.of(old, next), DesignOutline.of(next, old));
 	}
 
 	private Review review() throws IOException {

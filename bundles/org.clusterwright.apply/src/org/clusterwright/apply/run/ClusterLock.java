@@ -12,12 +12,15 @@ import java.util.Map;
 import java.util.Set;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.Lock;
 
 /** The lock that keeps two applies apart. It is a file on every node, so it outlives its holder. */
 public final class ClusterLock {
+	/** The exit status of a script that has not started. Pacemaker's tools do not use it. */
+	static final int GAVE_WAY = 224;
 	private static final String LOCK = Scripts.STATE + "/lock";
 	/** Waits for a command that an earlier holder has left running, and keeps others out meanwhile. */
 	private static final String EXCLUSIVE = "exec 8>> " + Scripts.STATE + "/busy\n"
@@ -29,6 +32,7 @@ public final class ClusterLock {
 	private final Shells shells;
 	private final String id = HexFormat.of().toHexDigits(new SecureRandom().nextInt());
 	private final List<String> held = new ArrayList<>();
+	private String unlockedGuard = "";
 
 	ClusterLock(Shells shells) {
 		this.shells = shells;
@@ -53,14 +57,24 @@ public final class ClusterLock {
 	}
 
 	private static Refusal refusal(String node, NodeShell.Result result) {
-		return new Refusal(Lock.parse(result.output()).map(Lock::sentence)
+		return new Refusal(RefusalCode.LOCKED, Lock.parse(result.output()).map(Lock::sentence)
 				.orElse("the lock on " + node + " cannot be changed: " + result.lastWords()));
+	}
+
+	/** Takes no lock, and lets no command run under another's. Work that is killed then leaves none to break. */
+	void giveWay(List<String> released) {
+		unlockedGuard = "mkdir -p -m 700 " + Scripts.STATE + " || exit 1\nexec 8>> " + Scripts.STATE + "/busy\n"
+				+ "flock -w 10 8 || { echo 'an apply or another action is still running there, and goes on if it was "
+				+ "canceled. Wait for its end; \"fuser -v " + Scripts.STATE + "/busy\" shows it'; exit " + GAVE_WAY
+				+ "; }\n" + READ
+				+ "for old in " + Scripts.words(released) + "; do [ \"$holder\" != \"$old\" ] || holder=; done\n"
+				+ "[ -z \"$holder\" ] || { echo 'an apply holds the lock'; exit " + GAVE_WAY + "; }\n";
 	}
 
 	/** Lines to start a script with. They end it unless a lock that was taken is still this one. */
 	String guard() {
 		if (held.isEmpty()) {
-			return "";
+			return unlockedGuard;
 		}
 		return EXCLUSIVE + READ + "[ \"$holder\" = " + id + " ] || { echo 'somebody has broken the lock'; exit 1; }\n"
 				+ "touch " + LOCK + "\n";

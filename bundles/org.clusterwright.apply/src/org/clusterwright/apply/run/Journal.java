@@ -1,22 +1,38 @@
 package org.clusterwright.apply.run;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.JournalEntry;
+import org.clusterwright.core.files.Sha256;
 
 /** The history of a cluster, which every node keeps: for each apply, an entry and the design. */
 public final class Journal {
 	private static final String DIRECTORY = Scripts.STATE + "/journal";
 	/** Apart from the applies, since a job has no design to go back to. */
-	public static final String JOBS = Scripts.STATE + "/jobs";
+	private static final String JOBS = Scripts.STATE + "/jobs";
+	/** Apart from the jobs, since nobody resumes an action, and earlier releases would try. */
+	private static final String ACTIONS = Scripts.STATE + "/actions";
+	/** Scripts may run actions all day. */
+	private static final int KEPT_ACTIONS = 1000;
+	public static final String ACTION_QUESTIONS = askLatest(ACTIONS);
+	/** Fencing is what helps a job that is stuck, so the job to resume is the last of the others. */
+	public static final String JOB_QUESTIONS = askLatest(JOBS) + """
+			last=$(grep -sEL '"job": "(fence|confirm-fenced) ' %s/*/entry.json | tail -n 1)
+			ask job show_file "$last"
+			ask job-command show_file "${last:+${last%%/*}/command}"
+			""".formatted(JOBS);
 	/** Designs can be large, so only this many are compared with a plan's. */
 	private static final int RECENT = 100;
 
@@ -37,9 +53,30 @@ public final class Journal {
 				+ ".new conv=fsync 2> /dev/null\nmv " + path + ".new " + path + "\n";
 	}
 
+	private static String askLatest(String directory) {
+		return "for file in " + directory + "/*/entry.json; do last=$file; done\nask latest show_file \"$last\"\n";
+	}
+
 	static String writeEntry(JournalEntry entry) {
-		return write(entry.json(),
-				(entry.job().isEmpty() ? DIRECTORY : JOBS) + "/%06d/entry.json".formatted(entry.number()));
+		String directory = entry.job().isEmpty() ? DIRECTORY : entry.isAction() ? ACTIONS : JOBS;
+		return write(entry.json(), directory + "/%06d/entry.json".formatted(entry.number()))
+				+ (entry.isAction() && entry.number() > KEPT_ACTIONS
+						? "rm -rf " + ACTIONS + "/%06d\n".formatted(entry.number() - KEPT_ACTIONS) : "");
+	}
+
+	/** A command may hold a password. So only its checksum is kept, and not in the entry, which gets passed around. */
+	static String writeCommand(JournalEntry job, String command) {
+		return command.isEmpty() ? "" : write(checksum(job, command), JOBS + "/%06d/command".formatted(job.number()));
+	}
+
+	/** Whether the last job has run this command of the user's, if there is one. */
+	public static boolean hasRun(ClusterState state, JournalEntry job, String command) {
+		return command.isEmpty() || state.nodes().stream()
+				.anyMatch(node -> node.answer("job-command").ifKnown().equals(Optional.of(checksum(job, command))));
+	}
+
+	private static String checksum(JournalEntry job, String command) {
+		return Sha256.of((job.plan() + command).getBytes(StandardCharsets.UTF_8)) + "\n";
 	}
 
 	static String writeDesign(JournalEntry entry, String design) {
@@ -55,8 +92,10 @@ public final class Journal {
 		return entries(shells, nodes, DIRECTORY);
 	}
 
+	/** The jobs, and then the actions. */
 	public static List<JournalEntry> jobs(Shells shells, List<String> nodes) throws IOException {
-		return entries(shells, nodes, JOBS).stream().filter(entry -> !entry.job().isEmpty()).toList();
+		return Stream.concat(entries(shells, nodes, JOBS).stream(), entries(shells, nodes, ACTIONS).stream())
+				.filter(entry -> !entry.job().isEmpty()).toList();
 	}
 
 	private static List<JournalEntry> entries(Shells shells, List<String> nodes, String directory) throws IOException {
@@ -86,7 +125,8 @@ public final class Journal {
 				done""";
 		for (NodeShell.Result result : Shells.inParallel(nodes, node -> shells.query(node, script)).values()) {
 			if (!result.isOk()) {
-				throw new Refusal("the journal cannot be read, so it is not known whose work this would undo: "
+				throw new Refusal(RefusalCode.UNSEEN,
+						"the journal cannot be read, so it is not known whose work this would undo: "
 						+ result.lastWords());
 			}
 			Map<String, String> answers = sections.read(result.output());

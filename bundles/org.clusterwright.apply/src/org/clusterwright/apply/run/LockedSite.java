@@ -15,9 +15,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.apply.cib.SecretValues;
 import org.clusterwright.apply.nodes.CommandFailure;
 import org.clusterwright.apply.nodes.NodeShell;
+import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.Design;
@@ -25,6 +26,7 @@ import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.practice.PracticePlan;
+import org.clusterwright.core.readers.SecretValues;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.model.effective.DrbdDialect;
 
@@ -81,6 +83,9 @@ final class LockedSite implements Site {
 						log(node + ": " + line);
 					}
 				});
+		if (result.exit() == ClusterLock.GAVE_WAY) {
+			throw new Refusal(RefusalCode.LOCKED, "Nothing was run on " + node + ": " + result.lastWords() + ".");
+		}
 		if (!result.isOk()) {
 			throw new CommandFailure(node, result);
 		}

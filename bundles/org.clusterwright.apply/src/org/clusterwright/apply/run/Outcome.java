@@ -3,6 +3,7 @@ package org.clusterwright.apply.run;
 import java.util.List;
 import java.util.Optional;
 
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.JournalEntry;
 
 /**
@@ -12,6 +13,8 @@ import org.clusterwright.apply.state.JournalEntry;
  * @param failure  why it has not finished; empty if it has
  * @param warnings sentences about things that did not stop it
  * @param isResumable after a failure, whether applying again may get further
+ * @param code     of the failure
  */
-public record Outcome(JournalEntry entry, Optional<String> failure, List<String> warnings, boolean isResumable) {
+public record Outcome(JournalEntry entry, Optional<String> failure, List<String> warnings, boolean isResumable,
+		Optional<RefusalCode> code) {
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.ClusterState;
@@ -116,7 +117,8 @@ public final class PlanRun {
 					+ String.join(" ", rest.obstacles()), true);
 		}
 		if (!rest.steps().isEmpty() || !rest.obstacles().isEmpty()) {
-			throw new Refusal("all steps have run, but the cluster is not as designed: " + String.join("; ", Stream
+			throw new Refusal(RefusalCode.FAILED,
+					"all steps have run, but the cluster is not as designed: " + String.join("; ", Stream
 					.concat(rest.obstacles().stream(), rest.steps().stream().map(step -> "left to do: " + step.title()))
 					.toList()));
 		}

@@ -2,16 +2,23 @@ package org.clusterwright.apply.run;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
+import org.clusterwright.apply.step.Check;
+import org.clusterwright.apply.step.LongWait;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Site;
 
 /** Checks what a step needs on fresh answers of the nodes. */
 public final class Preconditions {
 	private static final Duration PAUSE = Duration.ofSeconds(3);
+	/** Unlike DRBD, an agent does not tell how far its replica has got. */
+	private static final Duration PATIENCE = Duration.ofMinutes(30);
 
 	@FunctionalInterface
 	public interface Surveying {
@@ -31,22 +38,35 @@ public final class Preconditions {
 	public void require(Site site, List<Precondition> preconditions) throws IOException {
 		preconditions.forEach(precondition -> site.log("Checking that " + precondition.text()));
 		int looks = preconditions.stream().mapToInt(Precondition::looks).max().orElse(1);
-		for (int look = 1;; look++) {
-			List<String> violations = violations(surveying.again(), preconditions);
-			if (violations.isEmpty()) {
+		long deadline = site.nanoTime() + PATIENCE.toNanos();
+		LongWait wait = new LongWait(site, "the cluster");
+		for (int look = 1;; site.pause(PAUSE)) {
+			ClusterState state = surveying.again();
+			Map<String, RefusalCode> violations = violations(state, preconditions);
+			if (!violations.isEmpty()) {
+				String sentences = String.join(" ", violations.keySet());
+				if (look++ == looks) {
+					throw new Refusal(violations.values().iterator().next(), Check.UNSAFE + sentences);
+				}
+				wait.goesOn(state.withOwnFlag(sentences));
+				continue;
+			}
+			List<String> awaited = preconditions.stream().flatMap(one -> one.awaited(state).stream()).toList();
+			if (awaited.isEmpty() || site.nanoTime() - deadline > 0) {
+				awaited.forEach(site::warn);
 				return;
 			}
-			if (look == looks) {
-				throw new Refusal("it is not safe to go on. " + String.join(" ", violations));
-			}
-			site.pause(PAUSE);
+			wait.goesOn(awaited.getFirst());
 		}
 	}
 
-	private List<String> violations(ClusterState state, List<Precondition> preconditions) {
-		List<String> silent = nodes.stream().filter(node -> state.node(node).isEmpty())
-				.map(node -> node + " does not answer: " + state.unreachable().get(node) + ".").toList();
-		return !silent.isEmpty() ? silent
-				: preconditions.stream().flatMap(one -> one.violation(state).stream()).distinct().toList();
+	private Map<String, RefusalCode> violations(ClusterState state, List<Precondition> preconditions) {
+		Map<String, RefusalCode> violations = new LinkedHashMap<>();
+		nodes.stream().filter(node -> state.node(node).isEmpty()).forEach(node -> violations
+				.put(node + " does not answer: " + state.unreachable().get(node) + ".", RefusalCode.UNREACHABLE));
+		if (violations.isEmpty()) {
+			preconditions.forEach(one -> one.violation(state).ifPresent(text -> violations.put(text, one.code())));
+		}
+		return violations;
 	}
 }

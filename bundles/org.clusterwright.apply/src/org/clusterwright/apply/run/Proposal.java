@@ -1,10 +1,17 @@
 package org.clusterwright.apply.run;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import org.clusterwright.apply.plan.ChangePlanner;
+import org.clusterwright.apply.plan.Fingerprint;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Review;
 
 /**
@@ -17,6 +24,13 @@ import org.clusterwright.apply.step.Review;
 public record Proposal(String id, Draft.Inputs inputs, ChangePlanner.Result result, int rollback, String designFile) {
 	public Proposal(String id, Draft.Inputs inputs, ChangePlanner.Result result, int rollback) {
 		this(id, inputs, result, rollback, "");
+	}
+
+	/** Of a job or an action. It is not saved, so it needs no fingerprint. */
+	public static Proposal asFound(Draft draft, Optional<LiveCib> cib) {
+		return new Proposal(UUID.randomUUID().toString(), Draft.Inputs.asFound(draft.design(), draft.state()),
+				new ChangePlanner.Result(draft.build(cib.map(LiveCib::holds).orElse(List.of())),
+						new Fingerprint(Map.of(), "", ""), cib.map(LiveCib::secretValues).orElse(Set.of()), false), 0);
 	}
 
 	public ChangePlan plan() {

@@ -2,32 +2,40 @@ package org.clusterwright.apply.run;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+import org.clusterwright.apply.nodes.NodeShell;
+import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
+import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Review;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.Step;
+import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.model.text.WordList;
 
-/** Performs the steps of an apply or a job, and keeps its entry in the journal. */
-final class StepRun {
+/** Performs the steps of an apply, a rollback, a job or an action, and keeps its entry in the journal. */
+public final class StepRun {
 	@FunctionalInterface
 	interface Work {
 		Outcome run() throws IOException;
 	}
 
 	@FunctionalInterface
-	interface Verification {
+	public interface Verification {
 		void run() throws IOException;
 	}
 
@@ -38,12 +46,36 @@ final class StepRun {
 	private final List<String> nodes;
 	private JournalEntry entry;
 
-	StepRun(Shells shells, Proposal proposal, Progress progress, Preconditions checks) {
+	public StepRun(Shells shells, Proposal proposal, Progress progress, Preconditions checks) {
 		this.proposal = proposal;
 		this.progress = progress;
 		lock = new ClusterLock(shells);
 		site = new LockedSite(shells, lock, proposal, progress, checks);
 		nodes = proposal.state().nodes().stream().map(NodeState::name).toList();
+	}
+
+	/**
+	 * @param words    by which a later run knows what it resumes
+	 * @param command  the user's own, for an update; or empty
+	 * @param isUrgent whether it goes ahead while another holds the lock
+	 * @throws Refusal if it does not start. Once it has, a failure is in the outcome.
+	 */
+	public Outcome runJob(String words, String command, String title, List<String> without, boolean isUrgent)
+			throws IOException {
+		Work work = () -> {
+			JournalEntry first = entry(proposal.state().nextNumber(), title, words, without);
+			begin(first, node -> Journal.writeCommand(first, command) + Journal.writeEntry(first));
+			// The last step of a job reads its result back.
+			return attempt(() -> { }, "");
+		};
+		return isUrgent && proposal.state().lock().isPresent() ? work.run() : underLock(work);
+	}
+
+	public Outcome runAction(String words, String title, Verification readBack) throws IOException {
+		lock.giveWay(proposal.state().releasedLocks());
+		JournalEntry first = entry(proposal.state().nextNumber(), title, words, List.of());
+		begin(first, node -> Journal.writeEntry(first));
+		return attempt(readBack, "");
 	}
 
 	static String now() {
@@ -85,10 +117,11 @@ final class StepRun {
 	/** @param scripts for a node's name, the commands that write the entry there */
 	void begin(JournalEntry first, UnaryOperator<String> scripts) throws IOException {
 		entry = first;
-		Shells.inParallel(nodes, node -> {
-			site.run(node, scripts.apply(node));
-			return node;
-		});
+		// Under another's lock, a mark may be a moment ahead of the fact.
+		write(node -> logLine("begins") + scripts.apply(node) + proposal.state().node(node).orElseThrow().staleMarks()
+				.stream()
+				.filter(mark -> proposal.state().lock().isEmpty()).map(mark -> "\nrm -f " + Marks.path(mark))
+				.collect(Collectors.joining()));
 	}
 
 	/** @param whenComplete commands for every node, once all of the work is in place */
@@ -104,9 +137,10 @@ final class StepRun {
 			verification.run();
 			entry = entry.endedAs(JournalEntry.DONE, now());
 			record(whenComplete);
-			return new Outcome(entry, Optional.empty(), site.warnings(), false);
+			return new Outcome(entry, Optional.empty(), site.warnings(), false, Optional.empty());
 		} catch (IOException e) {
 			boolean isCancelled = e instanceof InterruptedIOException;
+			String message = isCancelled ? "cancelled" : e.getMessage();
 			Thread.interrupted();
 			entry = entry.endedAs(isCancelled ? JournalEntry.CANCELLED : JournalEntry.FAILED, now());
 			try {
@@ -114,8 +148,9 @@ final class StepRun {
 			} catch (IOException unrecorded) {
 				site.log("Not every node has the end of this in its journal: " + unrecorded.getMessage());
 			}
-			return new Outcome(entry, Optional.of(proposal.state().withOwnFlag(site.withoutSecrets(e.getMessage()))),
-					site.warnings(), !(e instanceof ServiceFailure));
+			return new Outcome(entry, Optional.of(proposal.state().withOwnFlag(site.withoutSecrets(message))),
+					site.warnings(), !(e instanceof ServiceFailure), Optional.of(
+							e instanceof Refusal refusal ? refusal.code() : RefusalCode.FAILED));
 		}
 	}
 
@@ -130,11 +165,28 @@ final class StepRun {
 	}
 
 	private void record(String more) throws IOException {
-		String script = more + Journal.writeEntry(entry);
+		String end = entry.outcome().equals(JournalEntry.UNFINISHED) ? "" : logLine("ends as " + entry.outcome());
+		write(node -> end + more + Journal.writeEntry(entry));
+	}
+
+	private void write(UnaryOperator<String> scripts) throws IOException {
 		Set<String> lost = site.lostNodes();
 		Shells.inParallel(nodes.stream().filter(node -> !lost.contains(node)).toList(), node -> {
-			site.run(node, script);
+			if (!entry.isAction()) {
+				site.run(node, scripts.apply(node));
+			} else if (site.shells().onAny(List.of(node), "set -e; umask 077\n" + scripts.apply(node),
+					Duration.ofSeconds(20)).filter(NodeShell.Result::isOk).isEmpty()) {
+				// A full disk is a reason to move a service away, and must not prevent that.
+				site.log("The history on " + node + " could not be written.");
+			}
 			return node;
 		});
+	}
+
+	/** For whoever reads the node's log later, and for the verdicts: see [operator-began] in history.txt. */
+	private String logLine(String what) {
+		String work = !entry.job().isEmpty() ? entry.job() : proposal.rollback() > 0 ? "rollback" : "apply";
+		return "timeout 5 logger -t clusterwright " + ShellQuote.single("Entry " + entry.number() + " by "
+				+ entry.who() + " " + what + ": " + work) + " 2> /dev/null || :\n";
 	}
 }

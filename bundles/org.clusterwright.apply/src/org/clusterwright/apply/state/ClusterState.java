@@ -47,7 +47,7 @@ public record ClusterState(List<NodeState> nodes, Map<String, String> unreachabl
 	/** Without the flag, a command that a message about a practice cluster quotes would act on the real one. */
 	public String withOwnFlag(String message) {
 		return !isSimulated() ? message
-				: message.replaceAll("(\"clusterwright (?:operate|apply|status)(?![^\"]*--practice)[^\"]*)\"",
+				: message.replaceAll("(\"clusterwright (?:operate|apply|status|logs)(?![^\"]*--practice)[^\"]*)\"",
 						"$1 --practice\"");
 	}
 
@@ -105,6 +105,11 @@ public record ClusterState(List<NodeState> nodes, Map<String, String> unreachabl
 	/** Empty unless the nodes were asked for it. */
 	public Optional<JournalEntry> lastJob() throws Refusal {
 		return last("job");
+	}
+
+	/** The number for the next job or action, whichever the nodes were asked for. */
+	public int nextNumber() throws Refusal {
+		return last("latest").map(JournalEntry::number).orElse(0) + 1;
 	}
 
 	/** The nodes that answer now, and that the last apply went without. */

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.plan.ManagedFiles;
 import org.clusterwright.core.plan.NodeTree;
 import org.clusterwright.core.plan.Plan;
@@ -20,6 +21,7 @@ import org.clusterwright.formats.TracedWriter;
 import org.clusterwright.formats.setup.BuildSteps;
 import org.clusterwright.formats.stacks.FileMeaning;
 import org.clusterwright.model.catalog.ManagedPart;
+import org.clusterwright.model.cib.ParameterDigests;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -222,7 +224,7 @@ public final class Design {
 	 */
 	public String textWithoutPasswords() {
 		if (masked == null) {
-			masked = new WrittenPasswords(parsed).maskedText();
+			masked = ParameterDigests.blanked(cluster.design(), new WrittenPasswords(parsed).maskedText());
 		}
 		return masked;
 	}

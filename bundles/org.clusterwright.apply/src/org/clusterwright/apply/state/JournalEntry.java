@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
@@ -88,7 +89,8 @@ public record JournalEntry(int formatVersion, int number, String who, String sta
 				return Optional.empty();
 			}
 			if (object.get("formatVersion").getAsInt() > FORMAT_VERSION) {
-				throw new Refusal("a newer Clusterwright has written the journal on the nodes; use that version");
+				throw new Refusal(RefusalCode.UNSUPPORTED,
+						"a newer Clusterwright has written the journal on the nodes; use that version");
 			}
 			JournalEntry entry = new Gson().fromJson(object, JournalEntry.class);
 			return Optional.of(entry).filter(e -> Stream
@@ -106,6 +108,10 @@ public record JournalEntry(int formatVersion, int number, String who, String sta
 	public List<String> moreChanges() {
 		List<String> named = List.of(summary.split("; "));
 		return changes.stream().filter(change -> named.stream().noneMatch(change::equalsIgnoreCase)).toList();
+	}
+
+	public boolean isAction() {
+		return steps.stream().anyMatch(step -> step.kind().equals("action"));
 	}
 
 	public long stepsDone() {

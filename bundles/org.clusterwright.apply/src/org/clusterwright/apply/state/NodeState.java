@@ -17,6 +17,9 @@ import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.nodes.Fact;
 import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.core.files.Sha256;
+import org.clusterwright.core.readers.DrbdState;
+import org.clusterwright.core.readers.FeatureSet;
+import org.clusterwright.model.sbd.SbdState;
 
 /**
  * What one node answered, read once. It may hold passwords. What depends on a program or a daemon is a {@link Fact}.
@@ -40,6 +43,7 @@ public final class NodeState {
 	private final Fact<CibElement> cib;
 	private final Fact<CibElement> storedCib;
 	private final Fact<ClusterMonitor> monitor;
+	private final Fact<DrbdState> drbd;
 
 	/** For answers of which none has failed. What they leave out is absent. */
 	public NodeState(String name, Map<String, String> sections) {
@@ -58,6 +62,9 @@ public final class NodeState {
 		cib = read("cib", NodeState::readCib);
 		storedCib = read("stored-cib", NodeState::readCib);
 		monitor = read("monitor", ClusterMonitor::parse);
+		// On cman, the answer is /proc/drbd.
+		drbd = answer("drbd").ifKnown().flatMap(DrbdState::read).<Fact<DrbdState>>map(Fact.Known::new)
+				.orElseGet(() -> read("drbd-state", DrbdState::read));
 	}
 
 	/** @param answers by the headings in survey.sh */
@@ -231,7 +238,33 @@ public final class NodeState {
 
 	/** Marks stand for work that an apply has begun on the node, and not finished. */
 	public boolean hasMark(String mark) {
-		return lines("marks").contains(mark);
+		return lines("marks").contains(mark) && !staleMarks().contains(mark);
+	}
+
+	/** See {@link StaleMarks}. */
+	public List<String> staleMarks() {
+		return lines("stale-marks");
+	}
+
+	NodeState withStaleMarks(List<String> marks) {
+		Map<String, Fact<String>> all = new LinkedHashMap<>(answers);
+		all.put("stale-marks", new Fact.Known<>(String.join("\n", marks)));
+		return marks.isEmpty() ? this : of(name, all);
+	}
+
+	/** As the kernel has it. Absent on a practice node, which has no kernel of its own. */
+	public Fact<DrbdState> drbd() {
+		return drbd;
+	}
+
+	/** Empty where sbd is not installed, or has not answered. */
+	public Optional<SbdState> sbd() {
+		return answer("sbd").ifKnown().flatMap(SbdState::read);
+	}
+
+	/** Of the Pacemaker that is installed. */
+	public Optional<FeatureSet> featureSet() {
+		return answer("features").ifKnown().flatMap(FeatureSet::read);
 	}
 
 	/** The checksum of a key file. */

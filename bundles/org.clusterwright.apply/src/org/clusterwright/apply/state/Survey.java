@@ -23,11 +23,14 @@ import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.core.readers.DrbdState;
+import org.clusterwright.core.readers.FeatureSet;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.sbd.SbdState;
 import org.clusterwright.model.text.ShellQuote;
 
 /** Asks all nodes at once what they have. */
@@ -41,6 +44,13 @@ public final class Survey {
 			ask practice show_file /etc/practice/stack
 			[ $ask_status != 0 ] || simulated=yes
 			""";
+
+	/** Neither a design nor a flag keeps these from being asked. */
+	private static final String FOR_GUARDS = "ask features show_reply " + FeatureSet.COMMAND + "\n"
+			+ onRealNodes("ask drbd-state limited sh -c " + quote(DrbdState.COMMAND) + "\n"
+					+ "! grep -REqs 'meta-disk[[:space:]\"]+/' /etc/drbd.conf /etc/drbd.d || ask " + NodeStorage.BACKING
+					+ " limited sh -c " + ShellQuote.single(NodeStorage.FUNCTIONS + "backing_disks")
+					+ "\n! command -v sbd > /dev/null || ask sbd limited sh -c " + quote(SbdState.COMMAND));
 
 	private final Shells shells;
 	private final Place place;
@@ -73,7 +83,8 @@ public final class Survey {
 			}
 			return Optional.empty();
 		});
-		return new ClusterState(answers.values().stream().flatMap(Optional::stream).toList(), new TreeMap<>(failures));
+		return new ClusterState(StaleMarks.setAside(answers.values().stream().flatMap(Optional::stream).toList()),
+				new TreeMap<>(failures));
 	}
 
 	private static NodeState read(String node, Sections sections, NodeShell.Result result) throws IOException {
@@ -111,7 +122,7 @@ public final class Survey {
 				+ "show_monitor() { limited " + CrmMon.COMMAND + "; }\n"
 				+ (cluster.stack().name().hasSystem() ? ""
 						: "ask versions limited sh -c " + quote(ClusterVersions.COMMAND) + "\n")
-				+ (design.software().hasCib() ? "ask_pacemaker\n" : "ask_cman\n")
+				+ (design.software().hasCib() ? "ask_pacemaker\n" + FOR_GUARDS : "ask_cman\n")
 				+ (paths.contains("/etc/nftables.conf") ? "ask_nftables\n" : "") + patches + moreQuestions.apply(node)
 				+ "\n" + Sections.END;
 	}

@@ -23,6 +23,16 @@ public interface Action {
 		return Effect.NONE;
 	}
 
+	/** What a preview shows of it for each of its nodes. */
+	default List<String> commandLines() {
+		return List.of();
+	}
+
+	/** Itself, or those that it is made of. */
+	default List<Action> parts() {
+		return List.of(this);
+	}
+
 	/** Tells a person how to do the same, in the directory of the new bundle. */
 	void describe(DocumentBuilder out);
 

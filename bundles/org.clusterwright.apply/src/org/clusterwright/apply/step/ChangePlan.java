@@ -3,18 +3,20 @@ package org.clusterwright.apply.step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.cib.ResourceChange;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.model.text.WordList;
 
 /**
  * What it takes to bring a cluster to a design.
  *
- * @param obstacles     why it cannot be applied, in sentences
+ * @param refusals      why it cannot be applied, in sentences, with their codes
  * @param holds         what operators have set, and what is kept
  * @param notes         other things to know
  * @param secrets       the names of those that apply needs values for
@@ -23,24 +25,21 @@ import org.clusterwright.model.text.WordList;
  * @param warnings      those of the notes that say what is not in order, or was not checked
  * @param isOnlyUnwell  whether the nodes have the design, and the obstacles are what does not run
  */
-public record ChangePlan(String cluster, List<Step> steps, List<String> obstacles, List<Hold> holds, List<String> notes,
-		List<String> secrets, List<String> siteObstacles, List<String> siteWork, List<String> warnings,
-		boolean isOnlyUnwell, Review review) {
-
-	public ChangePlan(String cluster, List<Step> steps, List<String> obstacles, List<Hold> holds, List<String> notes,
-			List<String> secrets, List<String> siteObstacles, List<String> siteWork, List<String> warnings,
-			boolean isOnlyUnwell) {
-		this(cluster, steps, obstacles, holds, notes, secrets, siteObstacles, siteWork, warnings, isOnlyUnwell,
+public record ChangePlan(String cluster, List<Step> steps, Map<String, RefusalCode> refusals, List<Hold> holds,
+		List<String> notes, List<String> secrets, List<String> siteObstacles, List<String> siteWork,
+		List<String> warnings, boolean isOnlyUnwell, Review review) {
+	/** One that nothing stands in the way of. */
+	public ChangePlan(String cluster, List<Step> steps) {
+		this(cluster, steps, Map.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), false,
 				Review.NONE);
 	}
 
-	public ChangePlan(String cluster, List<Step> steps, List<String> obstacles, List<Hold> holds, List<String> notes,
-			List<String> secrets) {
-		this(cluster, steps, obstacles, holds, notes, secrets, List.of(), List.of(), List.of(), false);
+	public List<String> obstacles() {
+		return List.copyOf(refusals.keySet());
 	}
 
 	public ChangePlan withReview(Review other) {
-		return new ChangePlan(cluster, steps, obstacles, holds, notes, secrets, siteObstacles, siteWork, warnings,
+		return new ChangePlan(cluster, steps, refusals, holds, notes, secrets, siteObstacles, siteWork, warnings,
 				isOnlyUnwell, other);
 	}
 
@@ -86,7 +85,7 @@ public record ChangePlan(String cluster, List<Step> steps, List<String> obstacle
 		if (isOnlyUnwell) {
 			return cluster + " has the design's configuration, but does not run as it should.";
 		}
-		if (!obstacles.isEmpty()) {
+		if (!refusals.isEmpty()) {
 			return "The change to " + cluster + " cannot be made now.";
 		}
 		if (steps.isEmpty() && !warnings.isEmpty() && siteWork.isEmpty() && siteObstacles.isEmpty()) {

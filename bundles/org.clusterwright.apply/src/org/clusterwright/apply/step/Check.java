@@ -2,26 +2,17 @@ package org.clusterwright.apply.step;
 
 import java.io.IOException;
 import java.util.List;
-import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 
-/**
- * Asks the nodes again, and stops the apply unless the preconditions hold now.
- *
- * @param retreat takes back the actions before it, if they do not
- */
-public record Check(List<Precondition> preconditions, List<Action> retreat) implements Action {
+/** Asks the nodes again, and stops the work unless the preconditions hold now. */
+public record Check(List<Precondition> preconditions) implements Action {
+	/** Comes before the violations in the refusal. */
+	public static final String UNSAFE = "it is not safe to go on. ";
+
 	@Override
 	public void perform(Site site) throws IOException {
-		try {
-			site.require(preconditions);
-		} catch (Refusal refusal) {
-			for (Action action : retreat) {
-				action.perform(site);
-			}
-			throw refusal;
-		}
+		site.require(preconditions);
 	}
 
 	@Override

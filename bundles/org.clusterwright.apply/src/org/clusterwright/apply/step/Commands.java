@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
@@ -22,6 +23,11 @@ public final class Commands {
 		/** For commands that touch nothing that runs. */
 		public Run(List<String> nodes, String commands) {
 			this(nodes, commands, Effect.NONE);
+		}
+
+		@Override
+		public List<String> commandLines() {
+			return commands.lines().toList();
 		}
 
 		@Override
@@ -75,7 +81,8 @@ public final class Commands {
 				for (NodeShell.Result result = site.query(node, test); !result.isOk(); result = site.query(node,
 						test)) {
 					if (site.nanoTime() - deadline > 0) {
-						throw new Refusal("on " + node + ", it is not true after " + patience.toSeconds() + " s that "
+						throw new Refusal(RefusalCode.FAILED,
+								"on " + node + ", it is not true after " + patience.toSeconds() + " s that "
 								+ what + " (" + result.lastWords() + ")");
 					}
 					wait.goesOn(result.output().isBlank() ? "" : result.lastWords());
@@ -103,7 +110,7 @@ public final class Commands {
 		public void perform(Site site) throws IOException {
 			Shells.inParallel(nodes, node -> {
 				if (!site.query(node, test).isOk()) {
-					throw new Refusal(node + " is not ready. " + advice);
+					throw new Refusal(RefusalCode.NOT_READY, node + " is not ready. " + advice);
 				}
 				return node;
 			});

@@ -3,8 +3,10 @@ package org.clusterwright.apply.step;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -14,6 +16,7 @@ import java.util.regex.Pattern;
 
 import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.nodes.Fact;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
@@ -36,6 +39,11 @@ public final class Draft {
 			this(design, previous, state, secrets, isOffline, isRollback, false);
 		}
 
+		/** For work that goes by the cluster as it runs, and applies nothing of the design. */
+		public static Inputs asFound(Design design, ClusterState state) {
+			return new Inputs(design, Optional.empty(), state, SecretSource.NONE, false, false);
+		}
+
 		public Inputs asReadBack() {
 			return new Inputs(design, previous, state, secrets, isOffline, isRollback, true);
 		}
@@ -46,7 +54,7 @@ public final class Draft {
 	private final List<FileChange> files = new ArrayList<>();
 	private final Set<FileChange> taken = new HashSet<>();
 	private final List<StepBuilder> steps = new ArrayList<>();
-	private final Set<String> obstacles = new LinkedHashSet<>();
+	private final Map<String, RefusalCode> obstacles = new LinkedHashMap<>();
 	private final Set<String> siteObstacles = new LinkedHashSet<>();
 	private final List<String> siteWork = new ArrayList<>();
 	private final Set<String> notes = new LinkedHashSet<>();
@@ -104,6 +112,10 @@ public final class Draft {
 
 	public boolean isOffline() {
 		return inputs.isOffline();
+	}
+
+	boolean isReadBack() {
+		return inputs.isReadBack();
 	}
 
 	public boolean isRollback() {
@@ -244,21 +256,21 @@ public final class Draft {
 	}
 
 	/** @param sentences what is wrong, then what to do */
-	public void refuse(String sentences) {
-		obstacles.add(state().withOwnFlag(sentences));
+	public void refuse(RefusalCode code, String sentences) {
+		obstacles.put(state().withOwnFlag(sentences), code);
 	}
 
 	/** Empty if the fact is absent, or after refusing because it is unknown. */
 	public <T> Optional<T> known(Fact<T> fact) {
-		fact.whyUnknown().ifPresent(reason -> refuse("Apply acts only on what it has seen, and " + reason
-				+ ". Correct that, and plan again."));
+		fact.whyUnknown().ifPresent(reason -> refuse(RefusalCode.UNSEEN, "Apply acts only on what it has seen, and "
+				+ reason + ". Correct that, and plan again."));
 		return fact.ifKnown();
 	}
 
 	/** Refuses now what a step would refuse later. Only for a precondition that no earlier step brings about. */
 	public void check(Precondition precondition) {
 		if (!isOffline()) {
-			precondition.violation(state()).ifPresent(this::refuse);
+			precondition.violation(state()).ifPresent(sentences -> refuse(precondition.code(), sentences));
 		}
 	}
 
@@ -290,7 +302,11 @@ public final class Draft {
 
 	/** For what a practice cluster can do only because it simulates it. */
 	public void refuseOnRealNodes(String sentences) {
-		(isSimulated() ? siteObstacles : obstacles).add(sentences);
+		if (isSimulated()) {
+			siteObstacles.add(sentences);
+		} else {
+			refuse(RefusalCode.UNSUPPORTED, sentences);
+		}
 	}
 
 	public boolean isRefused() {
@@ -330,8 +346,8 @@ public final class Draft {
 	}
 
 	public ChangePlan build(List<Hold> holds) {
-		return new ChangePlan(design().name(), steps(), List.copyOf(obstacles),
+		return new ChangePlan(design().name(), steps(), new LinkedHashMap<>(obstacles),
 				holds, List.copyOf(notes), List.copyOf(secrets), List.copyOf(siteObstacles),
-				List.copyOf(siteWork), List.copyOf(warnings), isConfigured && isRefused());
+				List.copyOf(siteWork), List.copyOf(warnings), isConfigured && isRefused(), Review.NONE);
 	}
 }

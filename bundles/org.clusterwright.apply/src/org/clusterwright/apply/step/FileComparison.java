@@ -21,6 +21,7 @@ import org.clusterwright.core.plan.ManagedFiles;
 import org.clusterwright.core.write.SecretSource;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Passwords;
+import org.clusterwright.formats.corosync.SbdFile;
 import org.clusterwright.formats.stacks.FileMeaning;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.secrets.PasswordFinder;
@@ -80,6 +81,9 @@ public final class FileComparison {
 				+ "\\.conf|drbd\\.d/global_common\\.conf|sysconfig/(nfs|network|ip6?tables)|.*/pg_hba\\.conf)")) {
 			return false;
 		}
+		if (FileKind.of(path) == FileKind.SBD) {
+			return false;
+		}
 		String text = node.file(path).orElseThrow();
 		Optional<NativeFile> earlier = previous.flatMap(p -> p.file(node.name(), path));
 		return earlier.filter(f -> f instanceof NativeFile.Whole && withPlaceholders(text, f.content().text())
@@ -93,7 +97,8 @@ public final class FileComparison {
 			return Optional.empty();
 		}
 		boolean isPatch = file instanceof NativeFile.Patch;
-		String wanted = isPatch ? node.answer("patched " + path).value().orElse(null) : file.content().text();
+		String wanted = isPatch ? node.file(path).filter(text -> SbdFile.isAsDesigned(design.cluster(), path, text))
+				.or(() -> node.answer("patched " + path).value()).orElse(null) : file.content().text();
 		if (wanted == null) {
 			// Its package is not installed yet.
 			return Optional.of(new FileChange(node.name(), path, Optional.empty(), Optional.of(""),

@@ -15,7 +15,9 @@ public enum FileKind {
 			+ "|/etc/hostname"),
 	/** Read by the kernel, or by a daemon that cannot restart under a running cluster. */
 	BOOT("/etc/(modprobe\\.d/|modules-load\\.d/|dlm/|multipath|nfs\\.conf|sysconfig/nfs|udev/"
-			+ "|(default|sysconfig)/(pacemaker|corosync|sbd|dlm)).*"),
+			+ "|(default|sysconfig)/(pacemaker|corosync|dlm)).*"),
+	/** Read when the cluster starts on a node. */
+	SBD("/etc/(default|sysconfig)/sbd"),
 	UNIT("/etc/systemd/system/.*"),
 	SYSCTL("/etc/sysctl\\.(conf|d/.*)"),
 	CHRONY("/etc/chrony.*"),

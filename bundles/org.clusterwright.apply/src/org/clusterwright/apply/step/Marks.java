@@ -7,21 +7,22 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 import org.clusterwright.apply.nodes.Scripts;
+import org.clusterwright.apply.state.StaleMarks;
 
 /** Notes on a node that an apply has begun something there which the next one must finish or undo. */
 public final class Marks {
 	/** The node is being set up, and has not joined yet. */
 	public static final String NEW = "new";
 	/** Apply has put the node in standby; an operator has not. */
-	public static final String STANDBY = "standby";
+	public static final String STANDBY = StaleMarks.STANDBY;
 	/** Apply has stopped the cluster on this node alone. */
-	public static final String OUT = "out";
+	public static final String OUT = StaleMarks.OUT;
 	/** Apply has turned on maintenance mode. */
-	public static final String MAINTENANCE = "maintenance";
+	public static final String MAINTENANCE = StaleMarks.MAINTENANCE;
 	/** Apply is stopping the whole cluster, or has not started it again. */
-	public static final String STOPPED = "stopped";
+	public static final String STOPPED = StaleMarks.STOPPED;
 	/** Apply has set stop-all-resources. */
-	public static final String HELD = "held";
+	public static final String HELD = StaleMarks.HELD;
 
 	private static final String RUNNING = "running-";
 	private static final String DIRECTORY = Scripts.STATE + "/marks";

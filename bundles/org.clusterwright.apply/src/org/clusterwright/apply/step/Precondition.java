@@ -2,12 +2,15 @@ package org.clusterwright.apply.step;
 
 import java.util.Optional;
 
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 
 /** What must be true of the nodes for a step to go on. */
 public interface Precondition {
 	/** A clause, such as "node1 runs no service". */
 	String text();
+
+	RefusalCode code();
 
 	/**
 	 * Why it does not hold and what to do, in sentences. Empty only if the state shows that it holds.
@@ -22,5 +25,10 @@ public interface Precondition {
 	 */
 	default int looks() {
 		return 4;
+	}
+
+	/** What the cluster is still working on, as a sentence. That is waited for much longer, and is no violation. */
+	default Optional<String> awaited(ClusterState state) {
+		return Optional.empty();
 	}
 }

@@ -1,6 +1,7 @@
 package org.clusterwright.apply.step;
 
 import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
 
 /** The nodes have taken a change, and something that should run does not. The same apply would not help. */
 public final class ServiceFailure extends Refusal {
@@ -13,7 +14,7 @@ public final class ServiceFailure extends Refusal {
 	}
 
 	public ServiceFailure(String message, boolean isComplete) {
-		super(message);
+		super(RefusalCode.NOT_IN_SERVICE, message);
 		this.isComplete = isComplete;
 	}
 

@@ -39,15 +39,11 @@ public interface Site {
 
 	/** The clock that {@link #pause} advances, for deadlines. */
 	default long nanoTime() {
-		return System.nanoTime();
+		return shells().nanoTime();
 	}
 
 	/** Waits a little before something is tried again. */
 	default void pause(Duration time) throws InterruptedIOException {
-		try {
-			Thread.sleep(time);
-		} catch (InterruptedException e) {
-			throw new InterruptedIOException("cancelled");
-		}
+		shells().pause(time);
 	}
 }

@@ -35,7 +35,7 @@ public record Step(StepKind kind, String title, List<String> nodes, List<String>
 
 	/** Each is checked just before the actions that depend on it. */
 	public List<Precondition> preconditions() {
-		return actions.stream().filter(Check.class::isInstance)
+		return actions.stream().flatMap(action -> action.parts().stream()).filter(Check.class::isInstance)
 				.flatMap(check -> ((Check) check).preconditions().stream()).distinct().toList();
 	}
 

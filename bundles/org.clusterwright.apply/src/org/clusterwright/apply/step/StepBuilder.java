@@ -79,7 +79,7 @@ public final class StepBuilder {
 			actions.removeLast();
 		}
 		all.add(precondition);
-		return add(new Check(List.copyOf(all), List.of()));
+		return add(new Check(List.copyOf(all)));
 	}
 
 	/** Runs commands that make a daemon or the kernel take new settings. */
@@ -230,6 +230,10 @@ public final class StepBuilder {
 	private StepBuilder atLeast(Effect least) {
 		effect = least.compareTo(effect) > 0 ? least : effect;
 		return this;
+	}
+
+	public StepBuilder destroysData() {
+		return atLeast(Effect.DESTROYS_DATA);
 	}
 
 	public StepBuilder outage() {

@@ -27,7 +27,9 @@ public enum StepKind {
 	/** Sets up, moves or removes copies of its DRBD resources, which are disconnected meanwhile. */
 	DRBD_COPIES,
 	/** Other work on disks, DRBD, volumes and file systems. */
-	STORAGE;
+	STORAGE,
+	/** An operator's action, such as a move. */
+	ACTION;
 
 	/** As in JSON. */
 	public String id() {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.effective.BlockDevice;
@@ -107,7 +108,7 @@ final class DesignedStorage {
 
 	private String content(String path) {
 		if (old.replication().resources().stream().anyMatch(resource -> DrbdGrowth.isBelow(resource, node, path))) {
-			return DrbdLayer.METADATA;
+			return NodeStorage.DRBD;
 		}
 		if (old.volumes().groups().stream().flatMap(group -> group.physicalVolumes().stream())
 				.anyMatch(volume -> volume.device().value().equals(path))) {

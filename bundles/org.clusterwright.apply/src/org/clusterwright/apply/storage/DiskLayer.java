@@ -9,6 +9,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.state.NodeStorage;
+import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.model.effective.Effective;
@@ -99,7 +101,17 @@ record DiskLayer(StorageSite site) {
 			site.create(node, array.device());
 			return true;
 		}
-		if (members.stream().anyMatch(member -> site.grows(node, member) || site.isCreated(node, member))) {
+		List<String> swapped = members.stream().filter(member -> site.on(node).isDegraded(array.device())
+				&& (site.isCreated(node, member)
+						|| site.on(node).device(member).filter(NodeStorage.Device::isBlank).isPresent())).toList();
+		for (String member : swapped) {
+			site.requireBlank(node, member, "", "a member of " + array.name());
+			site.changes().add("Add " + member + " to the RAID array " + array.name() + " on " + StorageSite.name(node),
+					Kind.CREATE, array.level().origin(), List.of(node),
+					here -> List.of(ShellLines.confirmed(Procedure.addMember(array.name()), member)));
+		}
+		if (members.stream().filter(member -> !swapped.contains(member))
+				.anyMatch(member -> site.grows(node, member) || site.isCreated(node, member))) {
 			site.refuse("The members of the RAID array " + array.name() + " on " + StorageSite.name(node)
 					+ " would change. Apply does not grow or reshape an array: use mdadm --grow, then plan again.");
 		}

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-import org.clusterwright.apply.storage.NodeStorage.Disk;
+import org.clusterwright.apply.state.NodeStorage;
+import org.clusterwright.apply.state.NodeStorage.Disk;
+import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.PlannedDisk;

@@ -6,7 +6,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
+import org.clusterwright.apply.guard.AwaitSync;
 import org.clusterwright.apply.step.Commands;
+import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
 import org.clusterwright.model.effective.DrbdSums;
 import org.clusterwright.model.effective.EffectiveNode;
@@ -29,7 +31,7 @@ record DrbdGrowth(StorageSite site, ReplicatedResource resource) {
 	static List<String> guard(StorageSite site, ReplicatedResource resource) {
 		String name = resource.name().value();
 		return !site.managed().hasDrbd(name) ? List.of()
-				: List.of(ShellLines.require(DrbdHealth.isInSync(resource),
+				: List.of(ShellLines.require(AwaitSync.shellTest(resource),
 						"the DRBD resource " + name + " is not in sync, so its disk must not grow"));
 	}
 
@@ -81,8 +83,9 @@ record DrbdGrowth(StorageSite site, ReplicatedResource resource) {
 	}
 
 	private void grow(ReplicaVolume volume, long bytes) {
-		String name = quote(StorageProbe.name(resource, volume));
-		String title = resource.volumes().size() == 1 ? resource.name().value() : StorageProbe.name(resource, volume);
+		String numbered = resource.name().value() + "/" + volume.number();
+		String name = quote(numbered);
+		String title = resource.volumes().size() == 1 ? resource.name().value() : numbered;
 		site.changes().add("Grow the DRBD resource " + title + " to " + ShellLines.size(bytes), Kind.GROW,
 				resource.name().origin(), List.of(primary().orElseThrow()), node -> List.of("drbdadm resize " + name));
 		List<String> nodes = DrbdLayer.nodes(resource).stream().map(StorageSite::name).toList();

@@ -4,36 +4,36 @@ import static org.clusterwright.formats.ShellWords.quote;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.act.AttachCopy;
+import org.clusterwright.apply.act.DiscardCopy;
+import org.clusterwright.apply.guard.CopyDisk;
+import org.clusterwright.apply.state.NodeDrbd;
+import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
-import org.clusterwright.formats.Procedure;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Origin;
-import org.clusterwright.model.effective.ReplicaDisk;
 import org.clusterwright.model.effective.ReplicaHost;
-import org.clusterwright.model.effective.ReplicaVolume;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.text.WordList;
 
 /** Plans DRBD: options, sizes and hosts of the resources that exist, and the first start of the others. */
 final class DrbdLayer {
-	/** What probe.sh calls a device with internal metadata. */
-	static final String METADATA = "drbd";
-
 	private final StorageSite site;
 	private final Draft draft;
+	private final CopyMarks marks;
 	private final List<ReplicatedResource> started = new ArrayList<>();
 
 	DrbdLayer(StorageSite site, Draft draft) {
 		this.site = site;
 		this.draft = draft;
+		marks = new CopyMarks(site, draft);
 	}
 
 	static List<EffectiveNode> nodes(ReplicatedResource resource) {
@@ -44,6 +44,7 @@ final class DrbdLayer {
 	void plan(Set<String> changedFiles) {
 		List<ReplicatedResource> all = site.runbook().replicated();
 		for (ReplicatedResource resource : all) {
+			discardVoidMetadata(resource);
 			Optional<DrbdMove> move = DrbdMove.of(site, draft, resource);
 			if (move.isPresent()) {
 				prepare(move.get());
@@ -55,11 +56,10 @@ final class DrbdLayer {
 			if (new DrbdSettings(site, resource).compare()) {
 				adjust(resource, changedFiles);
 			}
-			if (nodes(resource).stream().anyMatch(node -> hasMetadata(resource, node))) {
+			if (CopyDisk.of(resource).stream().anyMatch(this::hasMetadata)) {
 				new DrbdGrowth(site, resource).plan();
 			}
-			nodes(resource).stream().filter(node -> lacksMetadata(resource, node))
-					.forEach(node -> checkDisks(resource, node));
+			nodes(resource).forEach(node -> withoutMetadata(resource, node).forEach(this::checkDisks));
 			String name = resource.name().value();
 			if (!site.managed().hasDrbd(name) && (site.wanted().hasDrbd(name)
 					|| nodes(resource).stream().anyMatch(node -> lacksMetadata(resource, node)))) {
@@ -70,17 +70,42 @@ final class DrbdLayer {
 		List<ReplicatedResource> blank = all.stream().filter(resource -> !site.isMoving(resource))
 				.filter(resource -> !site.managed().hasDrbd(resource.name().value()))
 				.filter(resource -> nodes(resource).stream().anyMatch(node -> lacksMetadata(resource, node))).toList();
-		add("Create the metadata of", Kind.CREATE, blank, (names, node) -> List.of(ShellLines.confirmed(
-				Procedure.DRBD_METADATA, names.toArray(String[]::new))));
-		add("Start", Kind.PLAIN, started,
-				(names, node) -> List.of(ShellLines.script(Procedure.DRBD_FIRST_START, names)));
+		if (!blank.isEmpty()) {
+			createMetadata(title("Create the metadata of", blank), blank, site.cluster().nodes());
+		}
+		if (!started.isEmpty()) {
+			site.changes().addAct(title("Start", started), Kind.PLAIN, started.getFirst().name().origin(),
+					step -> AttachCopy.forFirstTime(step, started, site.cluster().nodes()));
+		}
 		for (DrbdMove move : site.moves()) {
 			new DrbdMoveCheck(site, draft, move).checkCircumstances();
-			site.changes().add("Create the metadata of " + move.name() + " on "
-					+ WordList.of(DrbdMove.names(move.coming())), Kind.CREATE, move.resource().name().origin(),
-					DrbdMove.nodes(move.coming()).stream().filter(node -> lacksMetadata(move.resource(), node))
-							.toList(), node -> List.of(ShellLines.confirmed(Procedure.DRBD_METADATA, move.name())));
+			createMetadata("Create the metadata of " + move.name() + " on "
+					+ WordList.of(DrbdMove.names(move.coming())), List.of(move.resource()),
+					DrbdMove.nodes(move.coming()));
 			new DrbdMoveWork(site, move).planSync();
+		}
+	}
+
+	private void createMetadata(String title, List<ReplicatedResource> resources, List<EffectiveNode> nodes) {
+		List<CopyDisk> disks = nodes.stream()
+				.flatMap(node -> resources.stream().flatMap(resource -> withoutMetadata(resource, node).stream()))
+				.toList();
+		if (!disks.isEmpty()) {
+			site.changes().addAct(title, Kind.CREATE, resources.getFirst().name().origin(),
+					new DiscardCopy(disks)::createMetadata);
+		}
+	}
+
+	/** Once the new disk has its partitions, a reboot or Pacemaker could attach it. So this comes first. */
+	private void discardVoidMetadata(ReplicatedResource resource) {
+		for (CopyDisk disk : CopyDisk.of(resource)) {
+			if (disk.hasVoidMetadata(site::named, mayBeNew(disk))) {
+				site.changes().addFirst("Discard the old metadata of " + disk.name() + " on " + disk.node(),
+						resource.name().origin(), new DiscardCopy(List.of(disk))::wipeMetadata);
+			} else if (disk.isFalselyCurrent(site::named)) {
+				site.refuse("DRBD calls " + disk + " up to date, but it is blank, and another copy of "
+						+ disk.resourceName() + " is not. A failover would lose the data. " + DiscardCopy.advice(disk));
+			}
 		}
 	}
 
@@ -88,15 +113,13 @@ final class DrbdLayer {
 	private boolean refill(ReplicatedResource resource) {
 		List<EffectiveNode> lost = resource.hosts().stream().filter(host -> !host.isDiskless()).map(ReplicaHost::node)
 				.filter(node -> lacksMetadata(resource, node) || draft.newNodes().contains(StorageSite.name(node))
-						|| draft.state().node(StorageSite.name(node))
-								.filter(state -> state.hasMark(DrbdRefill.mark(resource))).isPresent()).toList();
+						|| marks.isRefilling(resource, node)).toList();
 		if (lost.isEmpty() || !site.managed().hasDrbd(resource.name().value())) {
 			return false;
 		}
 		new DrbdSettings(site, resource).compare();
 		for (EffectiveNode node : lost) {
-			new DrbdRefill(site, draft, resource, node, lost).plan(resource.volumes().stream()
-					.filter(volume -> !hasMetadata(resource, volume, node).orElse(true)).toList());
+			new DrbdRefill(site, draft, resource, node, lost).plan(withoutMetadata(resource, node));
 		}
 		return true;
 	}
@@ -110,7 +133,7 @@ final class DrbdLayer {
 		site.moves().add(move);
 		new DrbdSettings(site, resource).compare();
 		for (ReplicaHost host : move.coming()) {
-			String own = DrbdMove.isBegun(draft, resource, host) ? METADATA : "";
+			String own = marks.isMovingTo(resource, host.node()) ? NodeStorage.DRBD : "";
 			resource.volumes().stream().flatMap(volume -> volume.on(host.node()).stream())
 					.filter(copy -> own.isEmpty() || copy.metaDevice().isEmpty())
 					.flatMap(copy -> Stream.concat(copy.disk().map(Effective::value).stream(),
@@ -126,67 +149,58 @@ final class DrbdLayer {
 
 	/** Stops what the plan has started, so that Pacemaker finds it stopped everywhere. */
 	void release() {
-		add("Demote", Kind.PLAIN, started.stream().filter(site.cluster().replication()::isDualPrimary).toList(),
-				(names, node) -> names.stream().map(name -> "drbdadm secondary " + quote(name)).toList());
-		add("Stop", Kind.PLAIN, started,
-				(names, node) -> names.stream().map(name -> "drbdadm down " + quote(name)).toList());
+		add("Demote", started.stream().filter(site.cluster().replication()::isDualPrimary).toList(), "secondary");
+		add("Stop", started, "down");
 	}
 
-	private interface NodeCommands {
-		List<String> of(List<String> resources, EffectiveNode node);
-	}
-
-	private void add(String verb, Kind kind, List<ReplicatedResource> resources, NodeCommands commands) {
-		if (resources.isEmpty()) {
-			return;
+	private void add(String verb, List<ReplicatedResource> resources, String command) {
+		if (!resources.isEmpty()) {
+			site.changes().add(title(verb, resources), Kind.PLAIN, resources.getFirst().name().origin(),
+					names(resources, resource -> true), site.cluster().nodes(),
+					node -> names(resources, resource -> resource.isOn(node)).stream()
+							.map(name -> "drbdadm " + command + " " + quote(name)).toList());
 		}
-		String title = verb + " the DRBD resource" + (resources.size() == 1 ? " " : "s ")
+	}
+
+	private static String title(String verb, List<ReplicatedResource> resources) {
+		return verb + " the DRBD resource" + (resources.size() == 1 ? " " : "s ")
 				+ WordList.of(names(resources, resource -> true));
-		site.changes().add(title, kind, resources.getFirst().name().origin(), site.cluster().nodes(), node -> {
-			List<String> here = names(resources, resource -> resource.isOn(node));
-			return here.isEmpty() ? List.of() : commands.of(here, node);
-		}).aboutCopiesOf(names(resources, resource -> true));
 	}
 
 	private static List<String> names(List<ReplicatedResource> resources, Predicate<ReplicatedResource> chosen) {
 		return resources.stream().filter(chosen).map(resource -> resource.name().value()).toList();
 	}
 
-	private boolean hasMetadata(ReplicatedResource resource, EffectiveNode node) {
-		return resource.volumes().stream().anyMatch(volume -> hasMetadata(resource, volume, node).orElse(false));
-	}
-
 	private boolean lacksMetadata(ReplicatedResource resource, EffectiveNode node) {
-		return resource.volumes().stream().anyMatch(volume -> !hasMetadata(resource, volume, node).orElse(true));
+		return !withoutMetadata(resource, node).isEmpty();
 	}
 
-	/** Absent for a node without a disk. */
-	private Optional<Boolean> hasMetadata(ReplicatedResource resource, ReplicaVolume volume, EffectiveNode node) {
-		NodeStorage storage = site.on(node);
-		String name = resource.name().value();
-		// Only the installed path of a disk that gets a stable name has been looked at.
-		String installed = storage.drbd().hosts(name).getOrDefault(node.systemName().value(), Map.of())
-				.getOrDefault(volume.number() + " backing", "");
-		return volume.on(node).flatMap(copy -> copy.disk().map(disk -> storage.drbd().isAttached(name, volume.number())
-				|| (copy.metaDevice().isPresent()
-						? storage.drbd().hasExternalMetadata(StorageProbe.name(resource, volume))
-						: storage.device(disk.value()).or(() -> storage.device(installed))
-								.filter(device -> device.content().equals(METADATA)).isPresent())));
+	private List<CopyDisk> withoutMetadata(ReplicatedResource resource, EffectiveNode node) {
+		return CopyDisk.on(resource, node).stream().filter(disk -> !hasMetadata(disk)).toList();
 	}
 
-	private void checkDisks(ReplicatedResource resource, EffectiveNode node) {
-		String name = resource.name().value();
-		for (ReplicaVolume volume : resource.volumes()) {
-			Optional<ReplicaDisk> copy = volume.on(node).filter(c -> !hasMetadata(resource, volume, node).orElse(true));
-			copy.flatMap(ReplicaDisk::disk)
-					.ifPresent(disk -> site.requireBlank(node, disk.value(), "", "the backing disk of " + name));
-			copy.flatMap(ReplicaDisk::metaDevice)
-					.ifPresent(disk -> site.requireBlank(node, disk, "", "the metadata disk of " + name));
-			copy.ifPresent(c -> site.create(node, volume.device().value()));
-		}
+	private boolean hasMetadata(CopyDisk disk) {
+		return disk.hasMetadata(site::named, mayBeNew(disk));
 	}
 
-	/** "drbdadm adjust" would also start a resource that is down, and connect one after a split brain. */
+	/** Of a detached disk: DRBD runs without it, its node has been away, or it has never been this copy. */
+	private boolean mayBeNew(CopyDisk disk) {
+		NodeDrbd drbd = site.named(disk.node()).drbd();
+		ReplicaHost host = disk.disk().host();
+		return drbd.isUp(disk.resourceName()) || !drbd.hosts(disk.resourceName()).containsKey(host.name().value())
+				|| draft.newNodes().contains(disk.node()) || draft.state().behind().contains(disk.node())
+				|| marks.isRefilling(disk.resource(), host.node()) || marks.isMovingTo(disk.resource(), host.node());
+	}
+
+	private void checkDisks(CopyDisk copy) {
+		EffectiveNode node = copy.disk().host().node();
+		site.requireBlank(node, copy.path(), "", "the backing disk of " + copy.resourceName());
+		copy.disk().metaDevice()
+				.ifPresent(disk -> site.requireBlank(node, disk, "", "the metadata disk of " + copy.resourceName()));
+		site.create(node, copy.volume().device().value());
+	}
+
+	/** Adjusting would also start a resource that is down, and connect one after a split brain. */
 	private void adjust(ReplicatedResource resource, Set<String> changedFiles) {
 		String name = resource.name().value();
 		boolean isChanged = changedFiles.contains(resource.file()) || site.cluster().replication().files().stream()
@@ -207,16 +221,7 @@ final class DrbdLayer {
 		Origin origin = resource.name().origin();
 		// A change of protocol on one node is sent to its peer, so the nodes must not do it at the same time.
 		nodes.forEach(node -> site.changes().add("Adjust the options of the DRBD resource " + name + " on "
-				+ StorageSite.name(node), Kind.RELOAD, origin, List.of(node), here -> adjustCommands(name)));
-	}
-
-	/** The dry run's arguments are never printed: they may hold a shared secret. */
-	private static List<String> adjustCommands(String name) {
-		String calls = "calls=$(drbdadm -d adjust " + quote(name) + ")";
-		return List.of(calls,
-				ShellLines.require("! echo \"$calls\" | awk 'NF && $2 !~ /-options$/ { print $2 }' | grep .",
-						name + " needs these calls, which would interrupt or start it; it was not adjusted"),
-				"drbdadm adjust " + quote(name), calls,
-				ShellLines.require("[ -z \"$calls\" ]", name + " still differs from its files"));
+				+ StorageSite.name(node), Kind.RELOAD, origin, List.of(node),
+				here -> AttachCopy.adjustOnlyOptions(name)));
 	}
 }

@@ -40,21 +40,10 @@ record DrbdMove(ReplicatedResource resource, List<String> gone, List<ReplicaHost
 		List<ReplicaHost> staying = new ArrayList<>();
 		for (ReplicaHost host : resource.hosts()) {
 			boolean isNew = installed.stream().anyMatch(hosts -> !hosts.contains(host.name().value()));
-			(isNew || isBegun(draft, resource, host) ? coming : staying).add(host);
+			(isNew || new CopyMarks(site, draft).isMovingTo(resource, host.node()) ? coming : staying).add(host);
 		}
 		return gone.isEmpty() && coming.isEmpty() ? Optional.empty()
 				: Optional.of(new DrbdMove(resource, List.copyOf(gone), coming, staying));
-	}
-
-	/** Whether an apply has found the host's disk blank, so that the metadata on it is that of the new copy. */
-	static boolean isBegun(Draft draft, ReplicatedResource resource, ReplicaHost host) {
-		return draft.state().node(StorageSite.name(host.node())).filter(node -> node.hasMark(mark(resource)))
-				.isPresent();
-	}
-
-	/** It is on the node that gets the copy, until Pacemaker runs the resource there. */
-	static String mark(ReplicatedResource resource) {
-		return "drbd-copy-" + resource.name().value();
 	}
 
 	String name() {

@@ -3,6 +3,8 @@ package org.clusterwright.apply.storage;
 import java.util.List;
 import java.util.Optional;
 
+import org.clusterwright.apply.state.NodeDrbd;
+import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.core.runbook.Replacement;
@@ -67,7 +69,8 @@ record DrbdMoveCheck(StorageSite site, Draft draft, DrbdMove move) {
 	}
 
 	private boolean isBegun() {
-		return move.coming().stream().anyMatch(host -> DrbdMove.isBegun(draft, move.resource(), host));
+		CopyMarks marks = new CopyMarks(site, draft);
+		return move.coming().stream().anyMatch(host -> marks.isMovingTo(move.resource(), host.node()));
 	}
 
 	private boolean knowsGoneAsDiskless(ReplicaHost host) {

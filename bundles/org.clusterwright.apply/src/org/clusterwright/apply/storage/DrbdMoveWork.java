@@ -6,9 +6,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.clusterwright.apply.act.AttachCopy;
+import org.clusterwright.apply.guard.AwaitSync;
 import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
@@ -22,8 +25,6 @@ import org.clusterwright.model.text.WordList;
  */
 record DrbdMoveWork(StorageSite site, DrbdMove move) {
 	private static final Duration PATIENCE = Duration.ofMinutes(2);
-	/** The calls of drbdadm_adjust.c that leave the disk and the role alone, in DRBD 8.4 and 9. */
-	private static final String HARMLESS = "/^(disconnect|connect|new-peer|new-path|del-path|.*-options)$/";
 
 	private String name() {
 		return quote(move.name());
@@ -54,7 +55,7 @@ record DrbdMoveWork(StorageSite site, DrbdMove move) {
 			step.require(DrbdMove.names(knowing.stream().filter(host -> !host.isDiskless()).toList()), isUpToDate(),
 					"Its copy of " + move.name() + " is not up to date, so that of " + old + " is still needed.");
 			if (!move.coming().isEmpty()) {
-				step.add(Marks.set(DrbdMove.names(move.coming()), DrbdMove.mark(move.resource())));
+				step.add(Marks.set(DrbdMove.names(move.coming()), CopyMarks.move(move.resource())));
 			}
 			// DRBD 9 keeps a bitmap for each peer, and the new one needs that of the old.
 			for (ReplicaHost host : hasPeerIds ? knowing : List.<ReplicaHost>of()) {
@@ -74,9 +75,8 @@ record DrbdMoveWork(StorageSite site, DrbdMove move) {
 	void planSync() {
 		Origin origin = move.resource().name().origin();
 		String coming = WordList.of(DrbdMove.names(move.coming()));
-		site.changes().add("Start the DRBD resource " + move.name() + " on " + coming, Kind.PLAIN, origin,
-				DrbdMove.nodes(move.coming()), node -> List.of("modprobe drbd", "drbdadm adjust " + name()))
-				.aboutCopiesOf(List.of(move.name()));
+		move.coming().forEach(host -> site.changes().addAct("Start the DRBD resource " + move.name() + " on " + coming,
+				Kind.PLAIN, origin, step -> AttachCopy.toBeFilled(step, move.resource(), host.node())));
 		for (ReplicaHost host : move.staying()) {
 			site.changes().add("Give " + move.name() + " its new peers on " + StorageSite.name(host.node()), Kind.PLAIN,
 					origin, List.of(host.node()), node -> connect(host));
@@ -96,17 +96,13 @@ record DrbdMoveWork(StorageSite site, DrbdMove move) {
 		site.note("A service that prefers " + coming + " and fails back moves there after the last step.");
 	}
 
-	/** The dry run's arguments are never printed: they may hold a shared secret. */
 	private List<String> connect(ReplicaHost host) {
 		List<String> commands = new ArrayList<>();
 		commands.add(ShellLines.require(events() + " | grep -Fq ' role:Primary'", move.name() + " has no primary"));
 		if (!host.isDiskless()) {
 			commands.add(ShellLines.require(isUpToDate(), "this copy of " + move.name() + " is not up to date"));
 		}
-		commands.add("calls=$(drbdadm -d adjust " + name() + ")");
-		commands.add(ShellLines.require("! echo \"$calls\" | awk 'NF && $2 !~ " + HARMLESS + " { print $2 }' | grep .",
-				move.name() + " needs these calls, which would interrupt it; it was not adjusted"));
-		commands.add("drbdadm adjust " + name());
+		commands.addAll(AttachCopy.adjustOnlyPeers(move.name()));
 		return commands;
 	}
 }

@@ -1,18 +1,23 @@
 package org.clusterwright.apply.storage;
 
-import static org.clusterwright.formats.ShellWords.quote;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+
+import org.clusterwright.apply.act.AttachCopy;
+import org.clusterwright.apply.act.DiscardCopy;
+import org.clusterwright.apply.guard.AwaitSync;
+import org.clusterwright.apply.guard.CopyDisk;
+import org.clusterwright.apply.guard.StorageCondition;
+import org.clusterwright.apply.state.NodeDrbd;
+import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.step.Check;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.formats.Procedure;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.ReplicaDisk;
@@ -28,11 +33,6 @@ import org.clusterwright.model.text.WordList;
  */
 record DrbdRefill(StorageSite site, Draft draft, ReplicatedResource resource, EffectiveNode node,
 		List<EffectiveNode> lost) {
-	/** It is on the node from before its metadata is created until the copy is current. */
-	static String mark(ReplicatedResource resource) {
-		return "drbd-refill-" + resource.name().value();
-	}
-
 	private String name() {
 		return resource.name().value();
 	}
@@ -41,8 +41,8 @@ record DrbdRefill(StorageSite site, Draft draft, ReplicatedResource resource, Ef
 		return StorageSite.name(node);
 	}
 
-	/** @param blank the volumes that have no metadata on the node */
-	void plan(List<ReplicaVolume> blank) {
+	/** @param blank the node's disks that have no metadata that counts */
+	void plan(List<CopyDisk> blank) {
 		List<String> survivors = DrbdMove.names(resource.hosts().stream()
 				.filter(host -> !host.isDiskless() && !lost.contains(host.node())).toList());
 		if (survivors.isEmpty()) {
@@ -53,20 +53,21 @@ record DrbdRefill(StorageSite site, Draft draft, ReplicatedResource resource, Ef
 		site.refills().add(this);
 		draft.bringBack(host());
 		boolean bringsData = blank.size() < resource.volumes().size() && draft.newNodes().contains(host())
-				&& !draft.node(host()).hasMark(mark(resource));
+				&& !new CopyMarks(site, draft).isRefilling(resource, node);
 		Precondition source = new StorageCondition("the DRBD resource " + name() + " is current on "
 				+ WordList.of(survivors), survivors, (state, storage) -> fault(state.name(), storage, bringsData));
 		DrbdLayer.nodes(resource).stream().filter(other -> survivors.contains(StorageSite.name(other)))
 				.forEach(other -> fault(StorageSite.name(other), site.on(other), bringsData).ifPresent(site::refuse));
 		if (bringsData) {
 			site.changes().add("Check that " + name() + " is primary on a node that stays", resource.name().origin(),
-					new Check(List.of(source), List.of()));
+					new Check(List.of(source)));
 		}
-		blank.forEach(this::checkDisks);
-		site.changes().add("Create the metadata of " + name() + " on " + host(), StorageChanges.Kind.CREATE,
-				resource.name().origin(), blank.isEmpty() ? List.of() : List.of(node),
-				here -> List.of(ShellLines.confirmed(Procedure.DRBD_METADATA, name()))).requires(source)
-				.first(Marks.set(List.of(host()), mark(resource))).aboutCopiesOf(List.of(name()));
+		blank.forEach(disk -> checkDisks(disk.volume()));
+		if (!blank.isEmpty()) {
+			site.changes().addAct("Create the metadata of " + name() + " on " + host(), StorageChanges.Kind.CREATE,
+					resource.name().origin(), new DiscardCopy(blank)::createMetadata).requires(source)
+					.first(Marks.set(List.of(host()), CopyMarks.refill(resource)));
+		}
 		site.note("The data of " + name() + " is copied from " + WordList.of(survivors) + " to " + host()
 				+ ", and never the other way. Until that is done, it cannot fail over there.");
 	}
@@ -86,7 +87,8 @@ record DrbdRefill(StorageSite site, Draft draft, ReplicatedResource resource, Ef
 		for (String disk : Stream.concat(copy.disk().map(Effective::value).stream(), copy.metaDevice().stream())
 				.toList()) {
 			site.on(node).device(disk).filter(device -> !device.isBlank()).ifPresent(device -> site.refuse(disk + " on "
-					+ host() + " has no metadata of " + name() + ", but holds data. " + resizeAdvice()));
+					+ host() + " has no metadata of " + name() + ", but holds data."
+					+ (copy.metaDevice().isPresent() ? "" : " " + resizeAdvice())));
 			site.requireBlank(node, disk, "", "the new copy of " + name());
 		}
 		new DrbdMoveCheck(site, draft, new DrbdMove(resource, List.of(), List.of(copy.host()),
@@ -104,19 +106,18 @@ record DrbdRefill(StorageSite site, Draft draft, ReplicatedResource resource, Ef
 				.about(here).aboutReplicas(List.of(name()));
 		if (site.on(node).drbd().isUp(name())) {
 			// It has run on without its disk.
-			step.run(here, "drbdadm adjust " + quote(name()));
+			AttachCopy.toBeFilled(step, resource, node);
 		}
-		// Pacemaker may have given up on it while it had no metadata.
-		draft.state().cib().stream().flatMap(cib -> cib.configuration().all("primitive"))
+		AttachCopy.byPacemaker(step, resource, node, draft.state().cib().stream()
+				.flatMap(cib -> cib.configuration().all("primitive"))
 				.filter(primitive -> primitive.pair("instance_attributes", "drbd_resource")
 						.filter(pair -> pair.get("value").equals(name())).isPresent())
-				.forEach(primitive -> step.run(here, "crm_resource --cleanup --resource " + quote(primitive.id())
-						+ " --node " + quote(node.uname().value())));
+				.map(primitive -> primitive.id()).toList());
 		if (isInStandby.test(host())) {
 			step.note(host() + " is in standby, so the copying begins when you end that.");
 		} else {
 			step.add(AwaitSync.of(here, resource));
 		}
-		step.add(Marks.clear(here, mark(resource)));
+		step.add(Marks.clear(here, CopyMarks.refill(resource)));
 	}
 }

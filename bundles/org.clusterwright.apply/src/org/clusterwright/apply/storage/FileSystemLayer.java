@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
+import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
 import org.clusterwright.core.runbook.Storage;
 import org.clusterwright.formats.Procedure;

@@ -9,8 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 
 import org.clusterwright.apply.nodes.Scripts;
+import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
 import org.clusterwright.core.runbook.DiskCommands;
 import org.clusterwright.core.runbook.NodeDatabase;
@@ -102,7 +104,8 @@ record FirstData(StorageSite site) {
 			filling.addAll(List.of("sync", "rm " + mark));
 			commands.addAll(ShellLines.onlyIf("! ls -A " + point + " | grep -qvx lost+found", filling));
 			commands.add(ShellLines.require("[ ! -e " + mark + " ]", "an interrupted run has left incomplete data in "
-					+ disk.mountPoint() + ". It is mounted now; empty it, and apply again"));
+					+ disk.mountPoint() + ". It is mounted now; empty it, and apply again. If you have completed "
+					+ "the data since, remove " + mark + " instead"));
 		}
 		commands.addAll(site.runbook().system().relabel(point));
 		commands.add("umount " + point);

@@ -5,6 +5,8 @@ import java.util.Map;
 
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
+import org.clusterwright.apply.step.RunTogether;
+import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.effective.EffectiveMount;

@@ -6,7 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.apply.storage.NodeStorage.PhysicalVolume;
+import org.clusterwright.apply.state.NodeStorage.PhysicalVolume;
+import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveVolume;

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.lvm.LvmSteps;

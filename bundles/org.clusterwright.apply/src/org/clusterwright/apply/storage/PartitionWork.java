@@ -6,8 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.apply.storage.NodeStorage.Disk;
-import org.clusterwright.apply.storage.NodeStorage.Entry;
+import org.clusterwright.apply.state.NodeStorage.Disk;
+import org.clusterwright.apply.state.NodeStorage.Entry;
+import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.model.design.PartitionKind;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.PlannedDisk;

@@ -7,11 +7,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Precondition;
+import org.clusterwright.apply.step.RunTogether;
+import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Origin;
 
@@ -35,16 +39,10 @@ final class StorageChanges {
 	}
 
 	/** The making of one step. */
-	record Work(String title, Kind kind, Origin origin, List<Precondition> preconditions, List<Action> actions,
-			List<String> replicas) {
-		private Work(String title, Kind kind, Origin origin, Action action) {
-			this(title, kind, origin, new ArrayList<>(), new ArrayList<>(List.of(action)), new ArrayList<>());
-		}
-
-		/** For work during which these DRBD resources are disconnected. */
-		Work aboutCopiesOf(List<String> resources) {
-			replicas.addAll(resources);
-			return this;
+	record Work(String title, Kind kind, Origin origin, StepKind stepKind, List<Precondition> preconditions,
+			List<Consumer<StepBuilder>> parts) {
+		private Work(String title, Kind kind, Origin origin, StepKind stepKind, Consumer<StepBuilder> part) {
+			this(title, kind, origin, stepKind, new ArrayList<>(), new ArrayList<>(List.of(part)));
 		}
 
 		Work requires(Precondition precondition) {
@@ -53,12 +51,12 @@ final class StorageChanges {
 		}
 
 		Work first(Action action) {
-			actions.addFirst(action);
+			parts.addFirst(step -> step.add(action));
 			return this;
 		}
 
 		Work last(Action action) {
-			actions.add(action);
+			parts.add(step -> step.add(action));
 			return this;
 		}
 	}
@@ -73,16 +71,35 @@ final class StorageChanges {
 	/** Nodes without commands are left out, and so is work without nodes. */
 	Work add(String title, Kind kind, Origin origin, Collection<EffectiveNode> nodes,
 			Function<EffectiveNode, List<String>> commands) {
+		return add(title, kind, origin, List.of(), nodes, commands);
+	}
+
+	/** @param replicas the DRBD resources that are disconnected meanwhile */
+	Work add(String title, Kind kind, Origin origin, List<String> replicas, Collection<EffectiveNode> nodes,
+			Function<EffectiveNode, List<String>> commands) {
 		Map<String, String> byNode = new LinkedHashMap<>();
 		nodes.forEach(node -> byNode.put(node.name().value(), String.join("\n", commands.apply(node))));
 		byNode.values().removeIf(String::isEmpty);
-		Work added = new Work(title, kind, origin, new RunTogether(byNode, kind.effect));
-		if (!byNode.isEmpty()) {
-			work.add(added);
-			if (kind == Kind.CREATE) {
-				beforeNextWrite.forEach(added::requires);
-				beforeNextWrite.clear();
-			}
+		Work added = new Work(title, kind, origin, replicas.isEmpty() ? StepKind.STORAGE : StepKind.DRBD_COPIES,
+				step -> step.aboutReplicas(replicas).add(new RunTogether(byNode, kind.effect)));
+		return byNode.isEmpty() ? added : add(added);
+	}
+
+	/** Adds an act that attaches or discards DRBD copies. */
+	Work addAct(String title, Kind kind, Origin origin, Consumer<StepBuilder> act) {
+		return add(new Work(title, kind, origin, StepKind.DRBD_COPIES, act));
+	}
+
+	/** Adds an act that discards DRBD copies, ahead of the work that makes their new disks. */
+	void addFirst(String title, Origin origin, Consumer<StepBuilder> act) {
+		work.addFirst(new Work(title, Kind.CREATE, origin, StepKind.DRBD_COPIES, act));
+	}
+
+	private Work add(Work added) {
+		work.add(added);
+		if (added.kind() == Kind.CREATE) {
+			beforeNextWrite.forEach(added::requires);
+			beforeNextWrite.clear();
 		}
 		return added;
 	}
@@ -94,7 +111,7 @@ final class StorageChanges {
 
 	/** Adds an action that changes nothing: a wait, or a check of what a person must do. */
 	void add(String title, Origin origin, Action action) {
-		work.add(new Work(title, Kind.PLAIN, origin, action));
+		work.add(new Work(title, Kind.PLAIN, origin, StepKind.STORAGE, step -> step.add(action)));
 	}
 
 	List<Work> work() {

@@ -6,11 +6,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
+import org.clusterwright.apply.guard.CopyDisk;
 import org.clusterwright.apply.nodes.Scripts;
+import org.clusterwright.apply.state.NodeStorage;
+import org.clusterwright.apply.step.Marks;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.PlannedDisk;
-import org.clusterwright.model.effective.ReplicaVolume;
+import org.clusterwright.model.effective.ReplicaDisk;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.StorageLayout;
 
@@ -24,25 +27,31 @@ final class StorageProbe {
 		StorageLayout layout = cluster.partitions().of(node);
 		layout.partitioned().filter(PlannedDisk::isPlanned).forEach(
 				disk -> calls.add(layout.stableName(disk).isPresent() ? "all_disks" : "disk " + quote(disk.device())));
-		devices(cluster, node).forEach(path -> calls.add("device " + quote(path)));
 		for (ReplicatedResource resource : cluster.replication().resources()) {
 			if (resource.isOn(node)) {
 				calls.add("adjustments " + quote(resource.name().value()));
 			}
-			resource.volumes().stream().filter(v -> v.on(node).flatMap(copy -> copy.metaDevice()).isPresent())
-					.forEach(v -> calls.add("external_metadata " + quote(name(resource, v))));
+			for (CopyDisk copy : CopyDisk.on(resource, node)) {
+				calls.add("metadata " + quote(copy.name()) + " " + quote(copy.disk().metaDevice().orElse(copy.path()))
+						+ " " + (copy.isExternal() ? index(copy.disk()) : "internal"));
+				if (copy.isExternal()) {
+					calls.add("drop_cache " + quote(copy.path()));
+				}
+			}
 		}
+		devices(cluster, node).forEach(path -> calls.add("device " + quote(path)));
+		calls.add("expired_marks " + Marks.path(""));
 		if (!cluster.volumes().groups().isEmpty()) {
 			calls.add("lvm_volumes");
 		}
 		Mount.all(cluster).forEach(mount -> calls.add("mounted " + quote(mount.point())));
-		return "(\n" + Scripts.resource(StorageProbe.class, "probe.sh") + String.join("\n", calls)
-				+ "\necho " + NodeStorage.END + "\n)\n";
+		return "(\n" + NodeStorage.FUNCTIONS + Scripts.resource(StorageProbe.class, "probe.sh")
+				+ String.join("\n", calls) + "\necho " + NodeStorage.END + "\n)\n";
 	}
 
-	/** RESOURCE/VOLUME, as drbdadm takes it. */
-	static String name(ReplicatedResource resource, ReplicaVolume volume) {
-		return resource.name().value() + "/" + volume.number();
+	/** Without leading zeros, which the shell takes for octal. */
+	private static String index(ReplicaDisk disk) {
+		return ("0" + disk.metaIndex().orElse("")).replaceFirst("^0+(?=.)", "");
 	}
 
 	/** The block devices that the design puts something on. */

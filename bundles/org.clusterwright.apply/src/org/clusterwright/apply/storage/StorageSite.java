@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 
+import org.clusterwright.apply.guard.StorageCondition;
+import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -73,6 +75,10 @@ final class StorageSite {
 
 	NodeStorage on(EffectiveNode node) {
 		return nodes.get(node.name().value());
+	}
+
+	NodeStorage named(String node) {
+		return nodes.get(node);
 	}
 
 	/** What Pacemaker manages now. */

@@ -13,14 +13,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.guard.AwaitSync;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.Marks;
-import org.clusterwright.apply.step.Precondition;
-import org.clusterwright.apply.step.Replication;
+import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
@@ -30,11 +32,10 @@ import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
-import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.text.WordList;
 
 /** Plans the changes to storage. The planner calls the methods in the order in which they stand here. */
-public final class StorageSteps implements Replication {
+public final class StorageSteps {
 	/** The options of install.sh for DRBD's files on a node where the cluster is stopped. */
 	public static final List<String> WHILE_STOPPED = List.of("--reassign-drbd");
 
@@ -102,11 +103,11 @@ public final class StorageSteps implements Replication {
 			return;
 		}
 		if (draft.state().skips(Skip.STORAGE) && !drbdFiles.isEmpty()) {
-			draft.refuse("DRBD's files change, which cannot be judged with --skip storage.");
+			draft.refuse(RefusalCode.STORAGE, "DRBD's files change, which cannot be judged with --skip storage.");
 		}
 		site.filter(this::isKnown).ifPresent(known -> {
 			plan(known);
-			known.changes().refusals().forEach(draft::refuse);
+			known.changes().refusals().forEach(why -> draft.refuse(RefusalCode.STORAGE, why));
 			known.changes().notes().forEach(draft::note);
 			known.changes().nodeByNode().forEach(draft::note);
 			known.changes().fullStop().forEach(draft::requireFullStop);
@@ -126,7 +127,8 @@ public final class StorageSteps implements Replication {
 			isSame = designed.changes().work().isEmpty() && designed.changes().refusals().isEmpty();
 		}
 		if (!isSame) {
-			draft.refuse("The storage cannot change without " + WordList.of(draft.absentNodes()) + ", and "
+			draft.refuse(RefusalCode.STORAGE,
+					"The storage cannot change without " + WordList.of(draft.absentNodes()) + ", and "
 					+ (draft.previous().isPresent() ? "this design changes it. Leave that out until all nodes are back."
 							: "no earlier design shows that it stays. Take storage out of the line 'manages'."));
 		}
@@ -158,7 +160,7 @@ public final class StorageSteps implements Replication {
 	private boolean isKnown(StorageSite known) {
 		List<String> gaps = draft.cluster().nodes().stream()
 				.flatMap(node -> known.on(node).whyUnknown(node.name().value()).stream()).toList();
-		gaps.forEach(draft::refuse);
+		gaps.forEach(why -> draft.refuse(RefusalCode.UNSEEN, why));
 		return gaps.isEmpty();
 	}
 
@@ -240,7 +242,8 @@ public final class StorageSteps implements Replication {
 		List<Work> all = site.map(known -> known.changes().work()).orElse(List.of());
 		boolean isStopped = !draft.fullStopReasons().isEmpty();
 		if (isStopped && all.stream().anyMatch(work -> work.kind() == Kind.GROW)) {
-			draft.refuse("Storage only grows while it is in use, but this change stops the cluster. Apply the new "
+			draft.refuse(RefusalCode.STORAGE,
+					"Storage only grows while it is in use, but this change stops the cluster. Apply the new "
 					+ "sizes in a change of their own.");
 		}
 		// Options come first: a resync follows them, and nothing delays DRBD's resize once its disks have grown.
@@ -249,10 +252,9 @@ public final class StorageSteps implements Replication {
 	}
 
 	private void add(Work work) {
-		StepBuilder step = draft.step(work.replicas().isEmpty() ? StepKind.STORAGE : StepKind.DRBD_COPIES, work.title())
-				.aboutReplicas(work.replicas()).because(work.origin().element());
+		StepBuilder step = draft.step(work.stepKind(), work.title()).because(work.origin().element());
 		work.preconditions().forEach(step::requires);
-		work.actions().forEach(step::add);
+		work.parts().forEach(part -> part.accept(step));
 		if (work.kind() == Kind.GROW || work.kind() == Kind.CREATE) {
 			step.irreversible(ShellLines.asPhrase(work.title()));
 		}
@@ -275,9 +277,10 @@ public final class StorageSteps implements Replication {
 				StepBuilder step = draft.step(StepKind.DRBD_COPIES,
 						"Check the new copy of " + move.name() + " on " + node);
 				step.aboutReplicas(List.of(move.name())).add(AwaitSync.of(List.of(node), move.resource()));
-				step.add(Marks.clear(List.of(node), DrbdMove.mark(move.resource())));
+				step.add(Marks.clear(List.of(node), CopyMarks.move(move.resource())));
 			}
 		}
+		site.filter(known -> draft.stepCount() > 0).ifPresent(known -> new CopyMarks(known, draft).clearFinished());
 		Set<String> staying = draft.cluster().replication().resources().stream()
 				.map(resource -> resource.name().value()).collect(Collectors.toSet());
 		List<String> leaving = drbdFiles.stream().flatMap(file -> file.before().stream())
@@ -300,7 +303,8 @@ public final class StorageSteps implements Replication {
 
 	/** Refuses unless DRBD is in sync. Called only if the plan has steps, and no node is out through an apply. */
 	public void checkHealth() {
-		faults().forEach(fault -> draft.refuse(fault + " Wait until it is in sync; see drbdadm status."));
+		faults().forEach(fault -> draft.refuse(RefusalCode.NOT_IN_SYNC,
+				fault + " Wait until it is in sync; see drbdadm status."));
 	}
 
 	/**
@@ -313,25 +317,11 @@ public final class StorageSteps implements Replication {
 		return moves.stream().anyMatch(move -> id.startsWith(move.name() + "-"));
 	}
 
-	@Override
-	public void awaitSync(StepBuilder step, String node) {
-		for (ReplicatedResource resource : site.map(DrbdHealth::new).map(DrbdHealth::running).orElse(List.of())) {
-			if (draft.design().node(node).filter(resource::isOn).isPresent()
-					&& site.orElseThrow().wanted().hasDrbd(resource.name().value())) {
-				step.add(AwaitSync.of(List.of(node), resource));
-			}
-		}
-	}
-
-	@Override
-	public List<Precondition> otherCopiesAreCurrent(String uname, boolean runsCluster) {
-		return site.map(known -> new DrbdHealth(known).otherCopiesAreCurrent(uname, runsCluster)).orElse(List.of());
-	}
-
 	/** For a plan without steps. A resync or a standby ends, but a resource that is StandAlone stays so. */
 	public void reportFaults() {
 		boolean isSplit = site.map(DrbdHealth::new).filter(DrbdHealth::hasStandAlone).isPresent();
-		faults().forEach(isSplit ? fault -> draft.refuse(fault + " See \"clusterwright status\".") : draft::warn);
+		faults().forEach(isSplit ? fault -> draft.refuse(RefusalCode.NOT_IN_SYNC,
+				fault + " See \"clusterwright status\".") : draft::warn);
 	}
 
 	private List<String> faults() {

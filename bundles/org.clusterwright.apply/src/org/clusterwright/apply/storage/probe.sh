@@ -1,22 +1,10 @@
 # shellcheck shell=sh
 # Functions that describe a node's storage, one fact on each line. They change nothing. NodeStorage reads the lines.
+# They need those of disk-content.sh.
 set +ef
 PATH=$PATH:/sbin:/usr/sbin
 LC_ALL=C
 export PATH LC_ALL
-
-# Prints a tag that blkid finds, "-" if there is none, and "unknown" if it cannot read the device or finds several.
-tag() { # device, options of blkid
-	tag_device=$1
-	shift
-	tag_status=0
-	tag_value=$(blkid -p -o value "$@" "$tag_device" 2>&1) || tag_status=$?
-	case $tag_status:$tag_value in
-	[02]:) echo - ;;
-	0:*) echo "${tag_value%%[[:space:]]*}" ;;
-	*) echo unknown ;;
-	esac
-}
 
 # Looks for the magic number of DRBD 8.4 or 9 in the last 4 KiB. blkid misses that of 8.4 in use, and after a crash.
 has_metadata() { # device, its sectors
@@ -34,6 +22,9 @@ device() { # path
 	*) if has_metadata "$1" "$sectors"; then content=drbd; else content=$(tag "$1" -s TYPE -s PTTYPE); fi ;;
 	esac
 	echo "device $1 $real $((sectors * 512)) $content"
+	missing=0
+	[ ! -r "/sys/class/block/${real##*/}/md/degraded" ] || read -r missing < "/sys/class/block/${real##*/}/md/degraded"
+	[ "$missing" = 0 ] || echo "degraded $1"
 }
 
 # DRBD's metadata is in the last 4 KiB of its partition. If the disk ends there too, blkid takes the metadata for the
@@ -110,8 +101,10 @@ adjustments() { # resource
 	echo "$calls" | while read -r _ call _; do [ -z "$call" ] || echo "adjust $1 $call"; done
 }
 
-external_metadata() { # resource/volume
-	! drbdadm dstate "$1" >/dev/null 2>&1 || echo "metadata $1"
+# No mount outlasts a reboot, whatever a mark says.
+expired_marks() { # directory
+	set -- "$1"/mounted-*
+	[ ! -e "$1" ] || find "$@" ! -newermt "@$(sed -n 's/^btime //p' /proc/stat)" -printf 'expired %f\n'
 }
 
 lvm_volumes() {

@@ -11,10 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import org.clusterwright.core.incidents.Configuration;
-import org.clusterwright.core.incidents.Diagnosis;
-import org.clusterwright.core.incidents.LogEvidence;
-import org.clusterwright.core.incidents.Verdicts;
+
 import org.clusterwright.core.logs.EventRules;
 import org.clusterwright.core.logs.LogEvent;
 import org.clusterwright.core.logs.LogExtent;
@@ -23,6 +20,9 @@ import org.clusterwright.core.logs.LogLine;
 import org.clusterwright.core.logs.MergedLogs;
 import org.clusterwright.core.logs.OtherProblems;
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.evidence.incidents.Configuration;
+import org.clusterwright.evidence.incidents.Dossier;
+import org.clusterwright.evidence.incidents.LogEvidence;
 
 /** What a support case keeps of the logs. They are read once, in bounded memory. */
 final class LogDigest {
@@ -116,8 +116,8 @@ final class LogDigest {
 						+ VisibleText.of(line.bytes(), host, end);
 	}
 
-	Diagnosis diagnosis(Optional<Configuration> configuration) {
-		return Verdicts.of(evidence, configuration, since, until);
+	Dossier dossier(Optional<Configuration> configuration) {
+		return new Dossier(evidence, configuration, since, until);
 	}
 
 	/** Also those outside the time that is wanted. */

@@ -15,7 +15,7 @@ import org.clusterwright.core.imports.ImportSources;
 import org.clusterwright.core.logs.LogFile;
 import org.clusterwright.core.logs.LogFiles;
 import org.clusterwright.core.logs.LogMoment;
-import org.clusterwright.core.saved.SavedStatus;
+import org.clusterwright.evidence.saved.SavedStatus;
 import org.clusterwright.formats.imports.FoundFile;
 
 /** Collects from saved logs, configuration files, and the folders and archives of crm_report and sosreport. */
@@ -51,6 +51,7 @@ final class SavedEvidence {
 				evidence.attempt(() -> add(source, logs), Part.LOGS);
 			}
 			evidence.savedStatus.addAll(logs.texts());
+			logs.textsLeftOut().ifPresent(why -> evidence.missing(why, Part.LOGS));
 			List<LogFile> files = logs.files();
 			long last = files.stream().mapToLong(LogFile::last).max().orElse(LogMoment.of(Instant.now()));
 			LogDigest digest = new LogDigest(period.start(last).orElse(Long.MIN_VALUE), period.end(last),

@@ -6,20 +6,22 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.WrittenPasswords;
 import org.clusterwright.apply.support.Evidence.ConfigFile;
 import org.clusterwright.apply.support.Evidence.Part;
-import org.clusterwright.core.incidents.Configuration;
-import org.clusterwright.core.incidents.StatusVerdicts;
 import org.clusterwright.core.live.DesignNode;
 import org.clusterwright.core.live.Place;
 import org.clusterwright.core.logs.LogMoment;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.evidence.incidents.Configuration;
+import org.clusterwright.evidence.incidents.Dossier;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.remote.HostLink;
@@ -111,7 +113,10 @@ public record SupportCase(ClusterLanguage language, Optional<String> design, Per
 				.flatMap(d -> Configuration.ofDesign("design", d.parsed().text(), d.cluster()))
 				.or(() -> evidence.live.stream().filter(file -> file.text().contains("<cib"))
 						.flatMap(file -> Configuration.ofCib(file.path(), file.text()).stream()).findFirst());
-		evidence.diagnosis = StatusVerdicts.add(logs.diagnosis(settings), evidence.savedStatus);
+		Dossier dossier = logs.dossier(settings);
+		evidence.savedStatus.forEach(dossier::addStatus);
+		evidence.status.ifPresent(dossier::addStatus);
+		evidence.diagnosis = dossier.judge(Map.of());
 	}
 
 	private Page page(Evidence evidence, String source) throws InterruptedIOException {

@@ -1,0 +1,268 @@
+package org.clusterwright.apply.act;
+
+import static org.clusterwright.formats.ShellWords.quote;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+import org.clusterwright.apply.cib.CibDifference;
+import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.cib.ClusterMonitor;
+import org.clusterwright.apply.cib.MonitorAgents;
+import org.clusterwright.apply.cib.ResourceChange;
+import org.clusterwright.apply.cib.Simulation;
+import org.clusterwright.apply.nodes.CommandFailure;
+import org.clusterwright.apply.nodes.NodeShell;
+import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.nodes.Scripts;
+import org.clusterwright.apply.nodes.Sections;
+import org.clusterwright.apply.step.Action;
+import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.LiveCib;
+import org.clusterwright.apply.step.ServiceFailure;
+import org.clusterwright.apply.step.Site;
+import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.model.text.ShellQuote;
+import org.clusterwright.model.text.WordList;
+
+/**
+ * Edits the live CIB with one patch that applies only to the version it was made for, and reads the result back. It
+ * simulates the edit once more, and stops if that interrupts more than the plan said.
+ *
+ * @param manual the commands that do the same from a bundle
+ */
+public record CibPush(String node, LiveCib cib, UnaryOperator<CibElement> edit, Expected expected, String manual)
+		implements Action {
+
+	public static final String SETTLE = "crm_resource --quiet --wait --timeout=1800";
+	private static final int ATTEMPTS = 3;
+	/** The exit status of push.sh if somebody else has changed the CIB. Pacemaker's tools do not use it. */
+	private static final int CONFLICT = 223;
+	/** A promotable clone may wait for its peers before it has a score, and Pacemaker is idle meanwhile. */
+	private static final Duration PROMOTION = Duration.ofSeconds(90);
+
+	/** @param changes empty if nothing runs that could be interrupted */
+	record Expected(List<CibDifference> differences, Optional<List<ResourceChange>> changes, List<String> mustStop,
+			Set<String> lost) {
+	}
+
+	private record Snapshot(CibElement cib, ClusterMonitor monitor) {
+	}
+
+	/**
+	 * Adds the edit to a step, and returns what Pacemaker does about it.
+	 *
+	 * @param mustStop the resources that it is to stop, because they leave the design
+	 */
+	public static List<ResourceChange> add(Forecast forecast, StepBuilder step, String node,
+			UnaryOperator<CibElement> edit, String manual, List<String> mustStop) throws IOException {
+		LiveCib cib = forecast.live();
+		List<CibDifference> differences = CibDifference.between(forecast.cib(), edit.apply(forecast.cib()),
+				cib.secrets());
+		Optional<Impact> impact = Impact.of(forecast, edit);
+		Optional<List<ResourceChange>> changes = impact.map(known -> known.outcome().changes());
+		changes.stream().flatMap(List::stream).filter(change -> change.kind() == ResourceChange.Kind.FENCE)
+				.forEach(change -> forecast.draft().refuse(RefusalCode.FENCING,
+						"Pacemaker would fence " + change.resource() + " after this change. Check the design."));
+		impact.ifPresent(known -> known.guardPromotions(step));
+		// What stops with a removed resource comes back with the next edit, so only that one is judged.
+		if (impact.isPresent() && mustStop.isEmpty()) {
+			askConsent(step, new Impact(forecast, forecast.draft().state().quorateMonitor()
+					.orElse(impact.get().before()), impact.get().outcome()));
+		}
+		step.add(new CibPush(node, cib, edit, new Expected(differences, changes, mustStop,
+				impact.map(known -> known.lost().keySet()).orElse(Set.of())), manual));
+		return changes.orElse(List.of());
+	}
+
+	private static void askConsent(StepBuilder step, Impact impact) {
+		Map<String, CibElement> wanted = impact.forecast().live().design().byId();
+		List<String> stranded = impact.askConsent(step, id -> !wanted.containsKey(id) || isDisabled(wanted.get(id)));
+		if (!stranded.isEmpty()) {
+			step.note("Pacemaker finds no node for " + WordList.of(stranded) + " after this, unless it only waits for "
+					+ "storage that is still to be promoted.");
+		}
+	}
+
+	/** The command with which a person ends a property that a procedure has set. */
+	public static String endByHand(String property) {
+		return "crm_attribute --name " + property + " --delete";
+	}
+
+	@Override
+	public List<String> nodes() {
+		return List.of(node);
+	}
+
+	@Override
+	public void perform(Site site) throws IOException {
+		if (expected.changes().isPresent()) {
+			site.run(node, SETTLE);
+		}
+		Snapshot before = read(site);
+		for (int attempt = 1; !push(site, before); attempt++) {
+			if (attempt == ATTEMPTS) {
+				throw new Refusal(RefusalCode.CHANGED, "somebody keeps changing the CIB, so it was left as it is");
+			}
+			before = read(site);
+		}
+		site.log("Waiting until the cluster has settled");
+		site.run(node, SETTLE);
+		verify(site, before);
+		if (expected.mustStop().isEmpty()) {
+			cib.unrestored().ifPresent(site::warn);
+		}
+	}
+
+	private Snapshot read(Site site) throws IOException {
+		Sections sections = new Sections();
+		NodeShell.Result result = site.query(node, sections.function()
+				+ "section cib; cibadmin --query && section monitor && " + ClusterMonitor.COMMAND);
+		Map<String, String> answers = sections.read(result.output());
+		Optional<CibElement> live = CibElement.parse(answers.getOrDefault("cib", ""));
+		Optional<ClusterMonitor> monitor = ClusterMonitor.parse(answers.getOrDefault("monitor", ""));
+		if (live.isEmpty() || monitor.isEmpty()) {
+			throw new Refusal(RefusalCode.UNSEEN,
+					"Pacemaker does not answer on " + node + ": " + result.errors().strip());
+		}
+		return new Snapshot(live.get(), monitor.get());
+	}
+
+	/** False if the CIB has changed since it was read. */
+	private boolean push(Site site, Snapshot now) throws IOException {
+		CibElement live = now.cib();
+		CibElement next = edit.apply(live);
+		List<CibDifference> differences = CibDifference.between(live, next, cib.secrets());
+		if (differences.isEmpty()) {
+			return true;
+		}
+		Set<String> planned = expected.differences().stream().map(d -> d.owner() + d.before())
+				.collect(Collectors.toSet());
+		List<String> foreign = differences.stream().filter(d -> !d.before().isEmpty() && !d.owner().startsWith("node ")
+				&& !planned.contains(d.owner() + d.before())).map(CibDifference::owner).distinct().toList();
+		if (!foreign.isEmpty() && expected.changes().isPresent()) {
+			throw new Refusal(RefusalCode.CHANGED,
+					"somebody has changed " + WordList.of(foreign) + " since the plan was made; plan again");
+		}
+		checkEffects(site, now.monitor(), next);
+		site.log(node + ": loading " + differences.size() + (differences.size() == 1 ? " change" : " changes")
+				+ " into the CIB");
+		try {
+			site.run(node, Scripts.WORK_DIRECTORY + file(live, "before") + file(next, "after") + "admin_epoch="
+					+ quote(live.get("admin_epoch")) + " epoch=" + quote(live.get("epoch")) + " conflict="
+					+ CONFLICT + "\n" + Scripts.resource(CibPush.class, "push.sh"));
+			return true;
+		} catch (CommandFailure failure) {
+			if (failure.exit() == CONFLICT) {
+				return false;
+			}
+			throw failure;
+		}
+	}
+
+	private static String file(CibElement whole, String name) {
+		CibElement bare = whole.withoutChildren();
+		bare.add(whole.configuration().copy());
+		bare.section("status");
+		return Scripts.print(bare.xml()) + " > \"$work/" + name + "\"\n";
+	}
+
+	private void checkEffects(Site site, ClusterMonitor now, CibElement next) throws IOException {
+		if (expected.changes().isEmpty()) {
+			return;
+		}
+		Set<String> planned = expected.changes().get().stream().filter(ResourceChange::interrupts)
+				.map(ResourceChange::resource).collect(Collectors.toCollection(HashSet::new));
+		Simulation.Outcome outcome = new Simulation(site.shells(), node, cib::serviceName).of(next);
+		// A planned move is no consent to a stop.
+		now.lostBy(outcome.monitor()).keySet().stream().filter(id -> !expected.lost().contains(id))
+				.forEach(planned::remove);
+		List<String> more = outcome.changes().stream()
+				.filter(c -> c.kind() == ResourceChange.Kind.FENCE || c.interrupts() && !planned.contains(c.resource()))
+				.map(ResourceChange::text).toList();
+		if (!more.isEmpty()) {
+			throw new Refusal(RefusalCode.CHANGED,
+					"Pacemaker would now also " + WordList.of(more) + ", so the CIB was left as it is; "
+					+ "plan again");
+		}
+	}
+
+	private void verify(Site site, Snapshot before) throws IOException {
+		Optional<Duration> dampening = MonitorAgents.dampening(cib.design(), expected.changes().orElse(List.of()));
+		if (dampening.isPresent()) {
+			site.pause(dampening.get());
+			site.run(node, SETTLE);
+		}
+		long deadline = site.nanoTime() + PROMOTION.toNanos();
+		while (true) {
+			Snapshot now = read(site);
+			List<String> failures = now.monitor().failures().entrySet().stream()
+					.filter(failure -> !before.monitor().failures().containsKey(failure.getKey()))
+					.map(Map.Entry::getValue).toList();
+			List<String> idle = idle(before, now);
+			if (!failures.isEmpty() && !idle.isEmpty()) {
+				throw new ServiceFailure("the cluster has the new configuration, but " + String.join("; ", failures)
+						+ ". Correct the design or roll back.");
+			}
+			List<String> active = expected.mustStop().stream().filter(now.monitor().running()::containsKey).toList();
+			if (!active.isEmpty()) {
+				throw new Refusal(RefusalCode.STILL_ACTIVE, WordList.of(active) + " did not stop, and was not removed");
+			}
+			if (idle.isEmpty() || !awaitsPromotion(before, now) || site.nanoTime() - deadline > 0) {
+				failures.forEach(failure -> site.warn("During the change, " + failure + "."));
+				// What does not run is for the final check to judge.
+				return;
+			}
+			site.pause(Duration.ofSeconds(1));
+			site.run(node, SETTLE);
+		}
+	}
+
+	/** The resources that ought to have started, or to have come back, and have not. */
+	private List<String> idle(Snapshot before, Snapshot now) {
+		Set<String> old = before.cib().configuration().byId().keySet();
+		Set<String> starting = expected.changes().orElse(List.of()).stream().filter(change -> !change.to().isEmpty())
+				.map(ResourceChange::resource).collect(Collectors.toSet());
+		boolean isHeld = cib.holdsInForce().stream().anyMatch(hold -> hold.subject().equals("cluster"));
+		return now.cib().configuration().all("primitive")
+				.filter(r -> starting.contains(r.id()) || !isHeld && !isDisabled(r)
+						&& (expected.changes().isEmpty() || !old.contains(r.id())))
+				.map(CibElement::id).filter(id -> !now.monitor().running().containsKey(id)).toList();
+	}
+
+	private static boolean awaitsPromotion(Snapshot before, Snapshot now) {
+		return now.cib().configuration().all("primitive").anyMatch(r -> !before.monitor().running().containsKey(r.id())
+				&& now.monitor().running().containsKey(r.id())
+				&& (r.topResource().tag().equals("master")
+						|| r.topResource().pair("meta_attributes", "promotable").isPresent()));
+	}
+
+	/** The commands that set cluster properties, for a procedure. */
+	public static String setByHand(Map<String, String> properties) {
+		return properties.entrySet().stream().map(property -> "crm_attribute --name " + property.getKey()
+				+ " --update " + ShellQuote.single(property.getValue())).collect(Collectors.joining("\n"));
+	}
+
+	/** Whether it, or what it is in, has the target role Stopped. */
+	public static boolean isDisabled(CibElement resource) {
+		return resource.isResource() && (isDisabled(resource.parent()) || resource.pair("meta_attributes",
+				"target-role")
+				.filter(role -> role.get("value").equalsIgnoreCase("Stopped")).isPresent());
+	}
+
+	@Override
+	public void describe(DocumentBuilder out) {
+		if (!manual.isEmpty()) {
+			out.run(Action.on(List.of(node)), manual + "\n" + SETTLE + " && crm_mon -1");
+		}
+	}
+}

@@ -1,0 +1,131 @@
+package org.clusterwright.apply.act;
+
+import static org.clusterwright.formats.ShellWords.quote;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.clusterwright.apply.cib.CibEdits;
+import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.cib.ClusterMonitor;
+import org.clusterwright.apply.guard.DrbdCopies;
+import org.clusterwright.apply.guard.Guards;
+import org.clusterwright.apply.guard.QuorumRemains;
+import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.nodes.Scripts;
+import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.NodeScript;
+import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.core.readers.CrmMon;
+import org.clusterwright.model.constraints.FencingProperties;
+import org.clusterwright.model.text.WordList;
+
+/**
+ * Has the cluster fence a node, or tells it that a person has. The node may be a remote one, and is not among those
+ * that were asked.
+ */
+public final class Fencing {
+	private final Forecast forecast;
+	private final Draft draft;
+	private final String name;
+	private final ClusterMonitor monitor;
+	private final CrmMon.Node node;
+	private final List<String> speaker;
+
+	public Fencing(Forecast forecast, String name) throws Refusal {
+		this.forecast = forecast;
+		this.name = name;
+		draft = forecast.draft();
+		String uname = draft.design().node(name).isPresent() ? draft.uname(name) : name;
+		monitor = draft.state().quorateMonitor().orElseThrow(() -> new Refusal(RefusalCode.NOT_RUNNING, "No other node "
+				+ "runs the cluster with quorum, so none would act on it. First use \"clusterwright operate FILE "
+				+ "start\"."));
+		node = monitor.report().node(uname)
+				.orElseThrow(() -> new Refusal(RefusalCode.UNKNOWN_NAME, "The cluster does not know " + uname + "."));
+		speaker = List.of(draft.state().speaker().orElseThrow().name());
+	}
+
+	/** Under either of its names. */
+	static Optional<String> property(CibElement cib, String property) {
+		return FencingProperties.value(cib.configuration().section("crm_config").all("nvpair").collect(
+				Collectors.toMap(pair -> pair.get("name"), pair -> pair.get("value"), (first, other) -> first)),
+				property);
+	}
+
+	public void addFence() throws IOException {
+		StepBuilder step = draft.step(StepKind.FENCE, "Fence " + name).outage();
+		if (node.isOnline()) {
+			draft.warn(name + " is a healthy member, and loses its power abruptly. To take it out gently, use "
+					+ (node.isRemote() ? "standby." : "stop or reboot."));
+			if (new QuorumRemains(name, node.name()).violation(draft.state()).isPresent()) {
+				draft.warn("The others may lose quorum without " + name + ", and stop all services.");
+			}
+		}
+		predict(step);
+		boolean staysOff = property(forecast.cib(), "stonith-action").filter(action -> action.endsWith("off"))
+				.isPresent();
+		step.run(speaker, "stonith_admin " + (staysOff ? "--fence " : "--reboot ") + quote(node.name()));
+		addRecovery(step);
+	}
+
+	public void addConfirmation() throws IOException {
+		StepBuilder step = draft.step(StepKind.FENCE, "Tell the cluster that " + name + " is off");
+		forecast.require(step, Guards.isNoMember(node.name()));
+		if (draft.isRefused()) {
+			return;
+		}
+		if (!node.isUnclean()) {
+			draft.note("Pacemaker is not waiting for this: it knows that nothing runs on " + name + ".");
+		}
+		step.note("If Pacemaker is trying a fence device just then, recovery begins when that attempt has ended.");
+		Vouch.requireOff(draft, forecast.shells(), step, name, false);
+		predict(step);
+		step.run(speaker, "stonith_admin --confirm " + quote(node.name()));
+		addRecovery(step);
+	}
+
+	private void predict(StepBuilder step) throws IOException {
+		step.about(List.of(name));
+		try {
+			// The simulator fails only nodes that run corosync.
+			Optional<Impact> impact = !node.isOnline() ? Impact.of(forecast, cib -> cib)
+					: node.isRemote() ? Impact.of(forecast, cib -> CibEdits.withStandby(cib, node.name(), true))
+					: Impact.of(forecast, cib -> cib, "--node-fail", node.name());
+			impact.ifPresent(known -> step.causes(known.noticed()));
+			impact.filter(known -> node.isOnline())
+					.ifPresent(known -> EditCib.warnOfLoss(draft, known.askConsent(step, id -> false)));
+			// A node in trouble has to be fenced whatever that costs.
+			impact.filter(known -> !node.isUnclean()).ifPresent(known -> known.guardPromotions(step));
+		} catch (Refusal unpredicted) {
+			// The services stay down until this is done, so it does not wait for the simulator.
+			draft.warn(unpredicted.getMessage());
+		}
+		new DrbdCopies(draft).whyNeeded(name).ifPresent(draft::warn);
+	}
+
+	/** The other nodes for whose fencing recovery waits too. */
+	public List<String> alsoLost() {
+		return monitor.report().nodes().stream().filter(other -> other.isUnclean() && other != node)
+				.map(CrmMon.Node::name).toList();
+	}
+
+	private void addRecovery(StepBuilder step) {
+		if (!alsoLost().isEmpty()) {
+			draft.warn("Recovery also waits for the fencing of " + WordList.of(alsoLost()) + ".");
+			return;
+		}
+		Optional<String> peer = draft.design().node(name).map(known -> known.systemName().value());
+		if (peer.isPresent() && new DrbdCopies(draft).isUsed()) {
+			step.add(new NodeScript(draft.members().stream()
+					.filter(other -> monitor.online().contains(draft.uname(other))).toList(),
+					"looking for DRBD resources that wait for this fencing",
+					"peer=" + quote(peer.get()) + "\n" + Scripts.resource(Fencing.class, "resume-io.sh")))
+					.note("Where DRBD has frozen its I/O for this fencing, that is resumed.");
+		}
+		step.run(speaker, CibPush.SETTLE);
+	}
+}

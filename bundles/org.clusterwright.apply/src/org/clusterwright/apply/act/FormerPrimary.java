@@ -1,0 +1,36 @@
+package org.clusterwright.apply.act;
+
+import java.util.Optional;
+
+import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.cib.ClusterMonitor;
+
+/** What a database needs from a person once it has been demoted. The simulator knows nothing of that. */
+final class FormerPrimary {
+	private FormerPrimary() {
+	}
+
+	static Optional<String> afterTakeover(CibElement primitive, String uname) {
+		Optional<String> work = switch (primitive.get("type")) {
+			case "pgsql" -> Optional.of("it does not start there until you have copied the database from the new "
+					+ "primary, and removed PGSQL.lock");
+			case "SAPHana", "SAPHanaController" -> Optional.of("you have to register it as a secondary, because "
+					+ "AUTOMATED_REGISTER is off").filter(words -> primitive.pair("instance_attributes",
+							"AUTOMATED_REGISTER").filter(pair -> CibElement.isTrue(pair.get("value"))).isEmpty());
+			default -> Optional.empty();
+		};
+		return work.map(words -> "Once " + primitive.id() + " is demoted on " + uname + ", " + words
+				+ ". Until then, it has one replica less.");
+	}
+
+	/** pgsql_real_stop removes the lock only if no replica runs. */
+	static Optional<String> afterStop(CibElement primitive, String uname, ClusterMonitor before) {
+		if (!primitive.get("type").equals("pgsql") || before.running().get(primitive.id()).size() < 2) {
+			return Optional.empty();
+		}
+		return Optional.of(primitive.id() + " will not start on " + uname + " again by itself: a primary that stops "
+				+ "before its replicas leaves PGSQL.lock. To avoid that, first put the other nodes in standby. "
+				+ "Otherwise, remove that file afterward. Only if another node has been promoted, first copy the "
+				+ "database from there.");
+	}
+}

@@ -1,0 +1,134 @@
+package org.clusterwright.apply.act;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.cib.ClusterMonitor;
+import org.clusterwright.apply.cib.ResourceChange;
+import org.clusterwright.apply.cib.Simulation;
+import org.clusterwright.apply.guard.DrbdCopies;
+import org.clusterwright.apply.guard.Guards;
+import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.LiveCib;
+import org.clusterwright.apply.step.StepBuilder;
+
+/** What Pacemaker's answer to an act means for services and data, and so which consent and guards the act needs. */
+public record Impact(Forecast forecast, ClusterMonitor before, Simulation.Outcome outcome) {
+	private static final Set<ResourceChange.Kind> RESTARTS = Set.of(ResourceChange.Kind.RESTART,
+			ResourceChange.Kind.START);
+
+	/** Takes the forecast past an edit and events. Empty if nothing can be predicted. */
+	static Optional<Impact> of(Forecast forecast, UnaryOperator<CibElement> edit, String... events)
+			throws IOException {
+		Optional<ClusterMonitor> before = forecast.monitor().filter(monitor -> forecast.isPossible());
+		List<ResourceChange> changes = forecast.after(edit, events);
+		return before.map(monitor -> new Impact(forecast, monitor,
+				new Simulation.Outcome(changes, forecast.cib(), forecast.monitor().orElseThrow())));
+	}
+
+	/** The primitives that leave service, with the resources at their top. */
+	Map<String, String> lost() {
+		return before.lostBy(outcome.monitor());
+	}
+
+	/**
+	 * Makes the step an outage if a service is lost or a node is fenced.
+	 *
+	 * @param isMeant for a primitive, whether the user has asked for its stop
+	 * @return the names of the services that are lost
+	 */
+	public List<String> askConsent(StepBuilder step, Predicate<String> isMeant) {
+		Map<String, String> lost = lost();
+		boolean meansAny = lost.keySet().removeIf(isMeant);
+		Set<String> drbd = DrbdCopies.agents(outcome.after()).keySet();
+		// DRBD is missed through the service on it.
+		if (meansAny || !drbd.containsAll(lost.keySet())) {
+			lost.keySet().removeAll(drbd);
+		}
+		List<String> services = lost.values().stream().map(forecast.live()::serviceName).distinct().toList();
+		if (!services.isEmpty() || outcome.changes().stream().anyMatch(c -> c.kind() == ResourceChange.Kind.FENCE)) {
+			step.outage().interrupts(services);
+		}
+		return services;
+	}
+
+	/** The simulator promotes a copy that reads from its peer, even if that peer stops. */
+	void guardStoppedCopies(StepBuilder step) {
+		Draft draft = forecast.draft();
+		List<String> unames = DrbdCopies.agents(outcome.after()).keySet().stream()
+				.filter(outcome.running()::containsKey).flatMap(id -> before.running().getOrDefault(id, List.of())
+						.stream().filter(uname -> !outcome.running().get(id).contains(uname))).toList();
+		draft.state().nodes().stream().filter(node -> unames.contains(draft.uname(node)))
+				.forEach(node -> askConsentForCopies(step, node.name()));
+	}
+
+	/** Makes the step an outage if the data cannot do without the copies on a node. */
+	void askConsentForCopies(StepBuilder step, String name) {
+		new DrbdCopies(forecast.draft()).whyNeeded(name).ifPresent(reason -> {
+			step.outage();
+			forecast.draft().warn(reason);
+		});
+	}
+
+	/** Lets no stale copy take over from a primary, and warns where the former primary will not follow by itself. */
+	void guardPromotions(StepBuilder step) {
+		DrbdCopies.agents(outcome.after()).forEach((id, resource) -> outcome.monitor().promoted(id).stream()
+				.filter(uname -> !before.promoted(id).isEmpty() && !before.promoted(id).contains(uname))
+				.forEach(uname -> forecast.require(step, Guards.copyIsCurrent(forecast.draft(), resource, uname))));
+		outcome.after().configuration().all("primitive").forEach(primitive -> before.promoted(primitive.id())
+				.forEach(uname -> guardDemotion(step, primitive, uname)));
+	}
+
+	private void guardDemotion(StepBuilder step, CibElement primitive, String uname) {
+		String id = primitive.id();
+		List<String> primaries = outcome.monitor().promoted(id);
+		if (!primaries.contains(uname)) {
+			(primaries.isEmpty() ? FormerPrimary.afterStop(primitive, uname, before)
+					: FormerPrimary.afterTakeover(primitive, uname)).ifPresent(forecast.draft()::warn);
+		} else if (outcome.changes().stream().anyMatch(change -> change.resource().equals(id)
+				&& RESTARTS.contains(change.kind()) && change.promoted().contains(uname))) {
+			// The simulator promotes it again, but its agent may refuse to start it.
+			FormerPrimary.afterStop(primitive, uname, before).ifPresent(warning -> {
+				step.outage().interrupts(List.of(forecast.live().serviceName(primitive.topResource().id())));
+				forecast.draft().warn(warning);
+			});
+		}
+	}
+
+	/** The changes that clients notice when a node leaves or joins. A clone that loses one instance goes on. */
+	List<ResourceChange> noticed() {
+		Map<String, CibElement> resources = outcome.after().configuration().byId();
+		Set<String> drbd = DrbdCopies.agents(outcome.after()).keySet();
+		Set<String> lost = lost().keySet();
+		List<ResourceChange> noticed = new ArrayList<>();
+		for (ResourceChange change : outcome.changes()) {
+			String id = change.resource();
+			boolean isDemoted = !Collections.disjoint(before.promoted(id), change.from());
+			if (change.isFenceDevice() || !resources.containsKey(id) || isSupport(forecast.live(), resources.get(id))
+					&& (drbd.contains(id) || !isDemoted && !lost.contains(id))) {
+				continue;
+			}
+			if (change.kind() != ResourceChange.Kind.STOP || !outcome.running().containsKey(id)) {
+				noticed.add(change);
+			} else if (isDemoted) {
+				noticed.add(new ResourceChange(ResourceChange.Kind.DEMOTE, id, change.service(), false, change.from(),
+						List.of(), change.promoted()));
+			}
+		}
+		return noticed;
+	}
+
+	/** Whether it is a fence device, or in a clone that the design does not call a service. Only for wording. */
+	static boolean isSupport(LiveCib cib, CibElement resource) {
+		CibElement top = resource.topResource();
+		return resource.isFenceDevice() || top.tag().matches("clone|master") && !cib.isService(top.id());
+	}
+}

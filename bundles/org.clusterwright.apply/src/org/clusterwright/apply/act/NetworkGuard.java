@@ -1,0 +1,66 @@
+package org.clusterwright.apply.act;
+
+import java.time.Duration;
+import java.util.List;
+import org.clusterwright.apply.nodes.Scripts;
+import org.clusterwright.apply.step.Commands;
+import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.FileChange;
+import org.clusterwright.apply.step.FileKind;
+import org.clusterwright.apply.step.StepBuilder;
+
+/** Makes a node undo a change to its network by itself, unless a new connection confirms it. */
+public record NetworkGuard(Draft draft, List<String> nodes, List<FileChange> files) {
+	private static final Duration REVERT_AFTER = Duration.ofMinutes(10);
+	private static final String UNIT = "clusterwright-revert.service";
+	private static final String UNIT_FILE = "/etc/systemd/system/" + UNIT;
+	private static final String WANTED = "/etc/systemd/system/sysinit.target.wants/" + UNIT;
+	private static final String SCRIPT = Scripts.STATE + "/revert.sh";
+	private static final String REACHED = Scripts.STATE + "/reached";
+	private static final String PING = "ping -c 1 -W 2 \"$address\" > /dev/null 2>&1";
+
+	public void arm(StepBuilder step) {
+		if (nodes.isEmpty()) {
+			return;
+		}
+		step.note(draft.isOffline()
+				? "Have the console ready. If the node is unreachable afterwards, run rollback.sh there."
+				: "Unless it is reached again, and reaches what it did before, the node restores its old files and "
+				+ "reboots " + REVERT_AFTER.toMinutes() + " minutes after it has booted.");
+		for (String node : nodes) {
+			List<String> paths = files.stream().filter(file -> file.node().equals(node)
+					&& file.kind() == FileKind.NETWORK)
+					.map(FileChange::path).toList();
+			String script = "state=" + Scripts.STATE + " seconds=" + REVERT_AFTER.toSeconds() + "\nunit='" + UNIT_FILE
+					+ " " + WANTED + "'\nset -- " + Scripts.words(paths) + "\n" + Scripts.resource(NetworkGuard.class,
+					"revert.sh");
+			String unit = "[Unit]\nDescription=Undo a network change that was not confirmed\nDefaultDependencies=no\n"
+					+ "After=local-fs.target\n[Service]\nExecStart=/bin/sh " + SCRIPT + "\n";
+			// After an interrupted change, the list from before it is the one that counts.
+			step.add(new Commands.Quiet(List.of(node), "[ -e " + SCRIPT + " ] || { for address in "
+					+ Scripts.words(addresses()) + "; do { ! " + PING + " || echo \"$address\"; } & done; wait; } > "
+					+ REACHED + "\n" + Scripts.print(script) + " > " + SCRIPT + "\n" + Scripts.print(unit) + " > "
+					+ UNIT_FILE + "\nmkdir -p \"$(dirname " + WANTED + ")\"; ln -sf " + UNIT_FILE + " " + WANTED
+					+ "\nsystemctl daemon-reload; systemctl restart " + UNIT));
+		}
+	}
+
+	/** The nodes, fence devices and other hosts of the design. Floating addresses count too: services have moved. */
+	private List<String> addresses() {
+		return draft.cluster().hostNames().groups().stream().flatMap(group -> group.lines().stream())
+				.map(line -> line.address().value().toString()).distinct().toList();
+	}
+
+	public void confirm(StepBuilder step) {
+		if (nodes.isEmpty() || draft.isOffline()) {
+			return;
+		}
+		step.await(nodes, "for address in $(cat " + REACHED + "); do " + PING
+				+ " || { echo \"$address does not answer\"; exit 1; }; done",
+				"it reaches every host that it reached before",
+				REVERT_AFTER.dividedBy(2));
+		step.add(new Commands.Quiet(nodes, "[ -e " + SCRIPT + " ] || { echo the node has undone the change; exit 1; }\n"
+				+ "rm -f " + WANTED + "; systemctl stop " + UNIT + "; rm -f " + UNIT_FILE + " " + SCRIPT + " " + REACHED
+				+ "; systemctl daemon-reload"));
+	}
+}

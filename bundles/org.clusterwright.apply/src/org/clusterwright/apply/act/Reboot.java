@@ -1,0 +1,130 @@
+package org.clusterwright.apply.act;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+import org.clusterwright.apply.guard.DrbdCopies;
+import org.clusterwright.apply.guard.Guards;
+import org.clusterwright.apply.nodes.NodeShell;
+import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.nodes.Scripts;
+import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.step.Action;
+import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.LongWait;
+import org.clusterwright.apply.step.NodeScript;
+import org.clusterwright.apply.step.Site;
+import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.model.effective.Packaging;
+
+/** Reboots nodes, and waits until they answer over a new connection. */
+public final class Reboot implements Action {
+	private static final String COMMAND = "systemctl --no-block reboot";
+	private static final Duration PATIENCE = Duration.ofMinutes(30);
+	private static final Duration ANSWER = Duration.ofMinutes(1);
+	/** /run is empty after a boot. */
+	private static final String NOT_YET = "/run/clusterwright-apply-reboot";
+
+	private final List<String> nodes;
+
+	private Reboot(List<String> nodes) {
+		this.nodes = nodes;
+	}
+
+	/** For nodes that have just got files which are read at boot. */
+	public static void addForFiles(Draft draft, StepBuilder step, List<String> nodes) {
+		if (nodes.isEmpty()) {
+			return;
+		}
+		if (!draft.isSimulated() && draft.cluster().stack().packaging().format() == Packaging.Format.DEB) {
+			// The NICs get their names in the initramfs.
+			step.run(nodes, "update-initramfs -u");
+		}
+		add(draft, step, nodes);
+	}
+
+	public static void add(Draft draft, StepBuilder step, List<String> nodes) {
+		List<String> members = nodes.stream().filter(draft.members()::contains).toList();
+		if (!draft.isOffline() && !members.isEmpty()) {
+			step.requires(Guards.clusterIsStopped(members));
+			// DRBD that was started outside the cluster ends only now.
+			members.stream().map(draft::node).filter(node -> !node.runs("corosync") && !DrbdCopies.on(node).isEmpty())
+					.forEach(node -> step.requires(Guards.copiesRemain(draft, node.name())));
+			if (new DrbdCopies(draft).isUsed()) {
+				addKernelCheck(draft, step, members);
+			}
+		}
+		step.add(new Reboot(nodes)).reboots(nodes);
+	}
+
+	private static void addKernelCheck(Draft draft, StepBuilder step, List<String> nodes) {
+		// A node that was rebooted by hand has no module loaded to compare with. Only DRBD 9 names its peers.
+		boolean hasNine = draft.state().nodes().stream().flatMap(node -> DrbdCopies.on(node).stream())
+				.flatMap(copy -> copy.connections().stream()).anyMatch(peer -> peer.name().isPresent());
+		step.add(new NodeScript(nodes, "looking for DRBD in the kernel that boots next",
+				"major=" + (hasNine ? 9 : 8) + "\n" + Scripts.resource(Reboot.class, "next-kernel.sh")))
+				.note("Stops before the reboot if the kernel that boots next lacks DRBD's module.");
+	}
+
+	@Override
+	public List<String> nodes() {
+		return nodes;
+	}
+
+	@Override
+	public List<String> commandLines() {
+		return List.of(COMMAND);
+	}
+
+	@Override
+	public void perform(Site site) throws IOException {
+		Shells.inParallel(nodes, node -> {
+			site.log(node + ": rebooting");
+			site.run(node, ": > " + NOT_YET + "; sync");
+			// It may end the connection before it answers.
+			attempt(site, node, COMMAND);
+			long deadline = site.nanoTime() + PATIENCE.toNanos();
+			LongWait wait = new LongWait(site, node);
+			for (Optional<String> failure = Optional.of(""); failure.isPresent();) {
+				if (site.nanoTime() - deadline > 0) {
+					throw new Refusal(RefusalCode.UNREACHABLE,
+							node + " is not back " + PATIENCE.toMinutes() + " minutes after its reboot: "
+							+ failure.get() + ". If its address has changed, correct your SSH configuration");
+				}
+				wait.goesOn(failure.get());
+				site.shells().of(node).close();
+				site.pause(Duration.ofSeconds(3));
+				failure = attempt(site, node, "[ ! -e " + NOT_YET + " ] || { echo it has not rebooted; exit 1; }\n"
+						+ "systemctl is-system-running | grep -Ex 'running|degraded' || { echo it still boots; exit "
+						+ "1; }");
+			}
+			site.log(node + " is back");
+			return node;
+		});
+		// Other nodes may have been reached through these.
+		site.shells().close();
+	}
+
+	/** Why the script has failed, if it has. */
+	private static Optional<String> attempt(Site site, String node, String script) throws IOException {
+		try {
+			NodeShell.Result result = site.shells().of(node).run(script, ANSWER, line -> { });
+			return Optional.of(result.lastWords()).filter(words -> !result.isOk());
+		} catch (InterruptedIOException e) {
+			throw e;
+		} catch (IOException e) {
+			return Optional.of(e.getMessage());
+		}
+	}
+
+	@Override
+	public void describe(DocumentBuilder out) {
+		out.run(Action.on(nodes), "reboot");
+		out.text("Log in again, and return to the bundle's directory.");
+	}
+}

@@ -1,0 +1,157 @@
+package org.clusterwright.apply.act;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.clusterwright.apply.cib.CibEdits;
+import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.cib.ClusterMonitor;
+import org.clusterwright.apply.guard.AwaitCopies;
+import org.clusterwright.apply.guard.AwaitSync;
+import org.clusterwright.apply.guard.DrbdCopies;
+import org.clusterwright.apply.guard.ReplicasAreReady;
+import org.clusterwright.apply.guard.ServicesRemain;
+import org.clusterwright.apply.guard.VersionCanJoin;
+import org.clusterwright.apply.step.CorosyncSettings;
+import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.StepBuilder;
+import org.clusterwright.model.catalog.ManagedPart;
+import org.clusterwright.model.stack.pacemaker.QuorumDevice;
+
+/** Starts the cluster on nodes. One is back only when it could take over. */
+public record StartNodes(Forecast forecast) {
+	private static final Duration JOIN = Duration.ofMinutes(5);
+
+	/** Pacemaker starts only when corosync has this many nodes, so that it fences none for being late. */
+	public void add(StepBuilder step, List<String> nodes, int members) {
+		Draft draft = forecast.draft();
+		if (!forecast.isStopped() && draft.state().quorateMonitor().isPresent()) {
+			nodes.forEach(node -> step.requires(new VersionCanJoin(draft, node)));
+		}
+		addCorosync(step, nodes, members);
+		addPacemaker(step, nodes);
+	}
+
+	/** By the file that the nodes start with, which is the design's only if an apply installs it. */
+	boolean hasQuorumDevice() {
+		Draft draft = forecast.draft();
+		if (!forecast.live().isAsFound() && draft.design().manages(ManagedPart.COROSYNC)) {
+			return QuorumDevice.of(draft.cluster()).isPresent();
+		}
+		return draft.state().nodes().stream().flatMap(node -> node.file(CorosyncSettings.PATH).stream())
+				.map(CorosyncSettings::parse).anyMatch(CorosyncSettings::hasQuorumDevice);
+	}
+
+	void addCorosync(StepBuilder step, List<String> nodes, int members) {
+		nodes.forEach(node -> AttachCopy.guardStart(forecast, step, node));
+		step.run(nodes, "systemctl start corosync" + (hasQuorumDevice() ? " corosync-qdevice" : "")).await(nodes,
+				"[ \"$(corosync-cmapctl runtime. | grep -c 'members.*status.* = joined')\" -ge " + members + " ]",
+				"corosync has " + members + (members == 1 ? " node" : " nodes"), JOIN);
+	}
+
+	void addPacemaker(StepBuilder step, List<String> nodes) {
+		nodes.forEach(forecast::noteReturn);
+		step.run(nodes, "systemctl start pacemaker").await(nodes, ClusterMonitor.COMMAND
+				+ " | grep \"<node name=.$(crm_node -n). .*online=.true.*pending=.false\"",
+				"Pacemaker has the node online", JOIN);
+	}
+
+	/**
+	 * Lets a node that was taken out join, ends its standby, and waits for its copies.
+	 *
+	 * @param checks adds what else the caller asks of the node
+	 */
+	public void addReturn(StepBuilder step, String name, Runnable checks) throws IOException {
+		Draft draft = forecast.draft();
+		List<String> node = List.of(name);
+		List<String> others = draft.members().stream()
+				.filter(other -> !other.equals(name) && (forecast.hasReturned(other) || !draft.isOut(other))).toList();
+		add(step, node, others.size() + 1);
+		step.add(Marks.clear(node, Marks.OUT));
+		Standby standby = new Standby(forecast, name, draft.uname(name));
+		if (standby.isOperators()) {
+			step.note("It stays in the standby that an operator has set.");
+			return;
+		}
+		standby.addEnd(step);
+		step.run(node, CibPush.SETTLE);
+		forecastReturn(step, name);
+		awaitCopies(step, name);
+		checks.run();
+		if (forecast.isPossible() && forecast.monitor().isPresent()) {
+			for (String other : draft.unames(others)) {
+				step.requires(ServicesRemain.asForecast(forecast, other));
+			}
+		}
+		step.add(Marks.clear(node, Marks.STANDBY));
+	}
+
+	/** Whether a node that joins has anything to catch up on. */
+	public boolean hasCopies() {
+		return new DrbdCopies(forecast.draft()).isUsed() || hasReplicas();
+	}
+
+	private boolean hasReplicas() {
+		Set<String> drbd = DrbdCopies.agents(forecast.cib()).keySet();
+		return forecast.cib().configuration().all("primitive").filter(primitive -> !drbd.contains(primitive.id()))
+				.map(CibElement::topResource)
+				.anyMatch(top -> top.tag().equals("master") || top.pair("meta_attributes", "promotable").isPresent());
+	}
+
+	/** Waits for DRBD, and for databases that replicate by themselves. */
+	public void awaitCopies(StepBuilder step, String name) {
+		Draft draft = forecast.draft();
+		if (draft.isOffline()) {
+			draft.previous().ifPresent(old -> old.cluster().replication().resources().stream()
+					.filter(resource -> old.node(name).filter(resource::isOn).isPresent())
+					.forEach(resource -> step.add(AwaitSync.of(List.of(name), resource))));
+		} else if (new DrbdCopies(draft).isUsed()) {
+			step.add(new AwaitCopies(name, draft.members().stream().filter(other -> !other.equals(name)).toList(),
+					expectedCopies(draft.uname(name)))).note("Waits until DRBD is in sync.");
+		}
+		if (hasReplicas()) {
+			step.requires(new ReplicasAreReady(draft.uname(name)));
+		}
+		step.run(List.of(name), CibPush.SETTLE);
+	}
+
+	private Set<String> expectedCopies(String uname) {
+		Map<String, CibElement> ids = forecast.cib().configuration().byId();
+		return DrbdCopies.agents(forecast.cib()).entrySet().stream().filter(agent -> {
+			String clone = ids.get(agent.getKey()).topResource().id();
+			return !CibEdits.isBanned(forecast.cib(), clone, uname) && forecast.monitor().stream()
+					.flatMap(monitor -> monitor.report().bans().stream()).noneMatch(ban -> !ban.promotedOnly()
+							&& ban.resource().equals(clone) && ban.node().equals(uname));
+		}).map(Map.Entry::getValue).collect(Collectors.toSet());
+	}
+
+	/** Adds what Pacemaker does once a node has joined and is in sync. */
+	public void forecastReturn(StepBuilder step, String name) throws IOException {
+		Draft draft = forecast.draft();
+		String uname = draft.uname(name);
+		boolean isAway = draft.node(name).hasMark(Marks.STANDBY)
+				|| draft.state().quorateMonitor().filter(monitor -> !monitor.online().contains(uname)).isPresent();
+		if (isAway || !new DrbdCopies(draft).faults().isEmpty()) {
+			forecast.note(cib -> CibEdits.withNodeInSync(cib, uname));
+		}
+		// An instance starts without a promotion score, and earns at most that of the one which has taken over.
+		Map<String, String> scores = new HashMap<>(CibEdits.promotionScores(forecast.cib(), uname::equals));
+		CibEdits.promotionScores(forecast.cib(), other -> !other.equals(uname)).forEach((score, best) -> {
+			if (scores.containsKey(score) ? Integer.parseInt(scores.get(score)) > Integer.parseInt(best) : isAway) {
+				scores.put(score, best);
+			}
+		});
+		Impact.of(forecast, cib -> CibEdits.withPromotionScores(cib, uname, Map.of()), "--node-up", uname)
+				.ifPresent(impact -> step.causes(impact.noticed()));
+		if (!scores.isEmpty()) {
+			Impact.of(forecast, cib -> CibEdits.withPromotionScores(cib, uname, scores))
+					.ifPresent(impact -> step.causes(impact.noticed()));
+		}
+	}
+}

@@ -1,0 +1,57 @@
+package org.clusterwright.apply.act;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.Scripts;
+import org.clusterwright.apply.step.Action;
+import org.clusterwright.apply.step.Site;
+import org.clusterwright.core.document.DocumentBuilder;
+
+/**
+ * Runs commands that begin with a move or ban, and deletes its constraint however they end.
+ *
+ * @param others can delete it if the node is lost
+ */
+public record TemporaryConstraint(String node, List<String> commands, String id, List<String> others)
+		implements Action {
+	/** A little longer than the wait for the cluster. */
+	public static final Duration LIFETIME = Duration.ofMinutes(35);
+
+	@Override
+	public void perform(Site site) throws IOException {
+		String delete = commandLines().getLast();
+		commandLines().forEach(line -> site.log(node + "# " + line));
+		try {
+			site.run(node, "work() {\n" + String.join(" &&\n", commands) + "\n}\nfinish() {\n" + delete + "\n}\n"
+					+ Scripts.resource(TemporaryConstraint.class, "finish.sh"));
+		} catch (Refusal failed) {
+			throw failed;
+		} catch (IOException cut) {
+			Thread.interrupted();
+			site.log("Deleting the constraint " + id);
+			// Only a user who cancels wants the service left wherever it is.
+			site.shells().onAny(Stream.concat(others.stream(), Stream.of(node)).toList(),
+					cut instanceof InterruptedIOException ? delete : CibPush.SETTLE + "\n" + delete, LIFETIME);
+			throw cut;
+		}
+	}
+
+	@Override
+	public List<String> nodes() {
+		return List.of(node);
+	}
+
+	@Override
+	public List<String> commandLines() {
+		return Stream.concat(commands.stream(), Stream.of(CibCommand.deleteConstraint(id).line)).toList();
+	}
+
+	@Override
+	public void describe(DocumentBuilder out) {
+		out.run(Action.on(nodes()), String.join("\n", commandLines()));
+	}
+}

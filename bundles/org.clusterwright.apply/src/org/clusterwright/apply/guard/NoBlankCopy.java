@@ -1,0 +1,56 @@
+package org.clusterwright.apply.guard;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.state.ClusterState;
+import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.NodeStorage;
+import org.clusterwright.apply.step.Precondition;
+
+/**
+ * Pacemaker attaches whatever disk DRBD's files name. None of a node's may be blank under external metadata that
+ * describes data. Unlike {@link CopyDisk}, this needs no design.
+ */
+public record NoBlankCopy(String node) implements Precondition {
+	/** A line of backing_disks in disk-content.sh. */
+	private record Backing(String resource, String position, String path, String content, String metadata) {
+		boolean isSameVolume(Backing other) {
+			return resource.equals(other.resource) && position.equals(other.position);
+		}
+	}
+
+	@Override
+	public String text() {
+		return node + " has no blank disk with the DRBD metadata of an old one";
+	}
+
+	@Override
+	public RefusalCode code() {
+		return RefusalCode.STALE_COPY;
+	}
+
+	@Override
+	public Optional<String> violation(ClusterState state) {
+		List<Backing> blank = state.node(node).stream().flatMap(NoBlankCopy::disks)
+				.filter(disk -> disk.content.equals(NodeStorage.NONE) && !disk.metadata.equals("new")).toList();
+		// Raw data looks blank too, but then on every node.
+		return blank.stream().filter(disk -> state.nodes().stream().flatMap(NoBlankCopy::disks)
+				.anyMatch(other -> other.isSameVolume(disk) && !other.content.equals(NodeStorage.NONE))).findFirst()
+				.map(disk -> disk.path + " on " + node + " is blank, but DRBD would take it for the copy of "
+						+ disk.resource + " that its metadata describes. While another node runs " + disk.resource
+						+ ", fill it with \"clusterwright apply\", or as in the runbook's \"Replace a disk\".")
+				.or(() -> state.nodes().stream().filter(other -> other.name().equals(node) || !blank.isEmpty())
+						.flatMap(other -> other.answer(NodeStorage.BACKING).whyUnknown().stream()).findFirst()
+						.map(reason -> "DRBD's disks are not known: " + reason + "."));
+	}
+
+	/** Those that have metadata. */
+	private static Stream<Backing> disks(NodeState state) {
+		return state.answer(NodeStorage.BACKING).ifKnown().orElse("").lines().map(line -> line.split(" "))
+				.filter(words -> words.length == 5)
+				.map(words -> new Backing(words[0], words[1], words[2], words[3], words[4]));
+	}
+}

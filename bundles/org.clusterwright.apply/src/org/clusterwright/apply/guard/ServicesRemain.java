@@ -1,0 +1,63 @@
+package org.clusterwright.apply.guard;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+import org.clusterwright.apply.cib.CibEdits;
+import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.cib.ClusterMonitor;
+import org.clusterwright.apply.cib.ResourceChange;
+import org.clusterwright.apply.cib.Simulation;
+import org.clusterwright.apply.cib.WhyNot;
+import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.state.ClusterState;
+import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.model.text.WordList;
+
+/**
+ * Pacemaker would keep in service what runs on a node, if that were emptied now. A current copy is not enough for that:
+ * its agent must have noticed, and nothing may have failed on the other node.
+ *
+ * @param excused the resources of which the plan has said that they have no other node
+ */
+public record ServicesRemain(Shells shells, String uname, Set<String> excused) implements SimulatedCondition {
+	/** With those excused that have no other node after the steps so far. */
+	public static ServicesRemain asForecast(Forecast forecast, String uname) throws IOException {
+		Simulation.Outcome outcome = new ServicesRemain(forecast.shells(), uname, Set.of())
+				.emptied(forecast.draft().state(), forecast.cib());
+		return new ServicesRemain(forecast.shells(), uname,
+				forecast.monitor().orElseThrow().lostBy(outcome.monitor()).keySet());
+	}
+
+	@Override
+	public RefusalCode code() {
+		return RefusalCode.NO_TAKEOVER;
+	}
+
+	@Override
+	public String text() {
+		return "what runs on " + uname + " could fail over";
+	}
+
+	@Override
+	public Optional<String> fault(ClusterState state, ClusterMonitor monitor) throws IOException {
+		Simulation.Outcome outcome = emptied(state, state.cib().orElseThrow());
+		List<String> stranded = monitor.lostBy(outcome.monitor()).keySet().stream()
+				.filter(id -> !excused.contains(id)).toList();
+		return outcome.changes().stream().filter(change -> change.kind() == ResourceChange.Kind.FENCE).findFirst()
+				.map(change -> "Nothing moves until " + change.resource() + " has been fenced."
+						+ NodesAreOnline.SEE_STATUS)
+				.or(() -> stranded.isEmpty() ? Optional.empty()
+						: Optional.of("No other node could take over " + WordList.of(stranded) + "."
+								+ WhyNot.in(outcome.after(), uname).apply(stranded.getFirst())));
+	}
+
+	private Simulation.Outcome emptied(ClusterState state, CibElement cib) throws IOException {
+		return new Simulation(shells, state.speaker().orElseThrow().name(), UnaryOperator.identity())
+				.of(CibEdits.withStandby(cib, uname, true));
+	}
+}

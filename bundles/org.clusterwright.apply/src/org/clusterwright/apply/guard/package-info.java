@@ -1,0 +1,5 @@
+/**
+ * The questions that decide whether a dangerous act is safe, each answered once and from what the nodes say. The
+ * readers that they share with status are in {@code core.readers}.
+ */
+package org.clusterwright.apply.guard;

@@ -1,0 +1,40 @@
+package org.clusterwright.apply.nodes;
+
+import java.util.Locale;
+
+/** Why work is refused, for programs. docs/refusals.md explains each. */
+public enum RefusalCode {
+	UNSEEN,
+	UNREACHABLE,
+	WRONG_MACHINE,
+	UNKNOWN_NAME,
+	LOCKED,
+	READ_ONLY,
+	CONSENT,
+	CHANGED,
+	UNFINISHED,
+	NOT_RUNNING,
+	NOT_SETTLED,
+	HELD,
+	NODE_NOT_GONE,
+	NODE_NOT_OFF,
+	QUORUM_LOSS,
+	CANNOT_RETURN,
+	LAST_COPY,
+	STALE_COPY,
+	NOT_IN_SYNC,
+	NO_TAKEOVER,
+	STILL_ACTIVE,
+	NOT_IN_SERVICE,
+	FENCING,
+	STORAGE,
+	NOT_READY,
+	DESIGN,
+	UNSUPPORTED,
+	FAILED;
+
+	/** As in JSON. */
+	public String id() {
+		return name().toLowerCase(Locale.ROOT).replace('_', '-');
+	}
+}

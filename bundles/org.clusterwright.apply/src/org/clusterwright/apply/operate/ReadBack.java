@@ -1,0 +1,205 @@
+package org.clusterwright.apply.operate;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+import org.clusterwright.apply.act.CibPush;
+import org.clusterwright.apply.act.TemporaryConstraint;
+import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.nodes.NodeShell;
+import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.nodes.Sections;
+import org.clusterwright.apply.operate.ResourceList.Failure;
+import org.clusterwright.apply.operate.ResourceList.Resource;
+import org.clusterwright.apply.operate.ResourceList.State;
+import org.clusterwright.apply.run.Outcome;
+import org.clusterwright.apply.run.StepRun;
+import org.clusterwright.apply.state.JournalEntry;
+import org.clusterwright.formats.Passwords;
+
+/** Waits for the cluster after an action, and compares what it has become with what was asked. */
+final class ReadBack implements StepRun.Verification {
+	private static final Duration LONG = TemporaryConstraint.LIFETIME;
+	private static final Duration SHORT = Duration.ofSeconds(40);
+
+	private final ActionDraft draft;
+	private final Optional<SplitBrain> splitBrain;
+	private final Consumer<String> log;
+	private final List<String> found = new ArrayList<>();
+	private final List<String> problems = new ArrayList<>();
+	private final Optional<String> constraint;
+	private Optional<ResourceList> last = Optional.empty();
+	private boolean hasLooked;
+
+	ReadBack(ActionDraft draft, Optional<SplitBrain> splitBrain, Consumer<String> log) {
+		this.draft = draft;
+		this.splitBrain = splitBrain;
+		this.log = log;
+		constraint = draft.actions().stream().filter(TemporaryConstraint.class::isInstance)
+				.map(action -> ((TemporaryConstraint) action).id()).findFirst();
+	}
+
+	@Override
+	public void run() throws IOException {
+		look();
+		if (!problems.isEmpty()) {
+			throw new Refusal(RefusalCode.FAILED, problems.getFirst());
+		}
+	}
+
+	/** The user needs to know how the cluster is also after a command has failed. */
+	ActionResult result(Outcome outcome) {
+		try {
+			if (outcome.entry().outcome().equals(JournalEntry.CANCELLED)) {
+				problems.add("Canceled. What the cluster has begun goes on, and nothing is undone.");
+				last = constraint.isPresent() ? read() : last;
+				checkConstraint(last);
+			} else if (!hasLooked) {
+				problems.add(Passwords.masked(outcome.failure().orElseThrow()));
+				if (outcome.code().orElseThrow() != RefusalCode.LOCKED) {
+					look();
+				}
+			}
+		} catch (IOException e) {
+			problems.add("The result is unknown: " + e.getMessage() + ".");
+		}
+		return new ActionResult(List.copyOf(found), List.copyOf(problems), last,
+				outcome.code().orElse(RefusalCode.FAILED));
+	}
+
+	private void look() throws IOException {
+		if (!draft.speakers().isEmpty()) {
+			last = settle();
+			if (last.isPresent() && splitBrain.isEmpty()) {
+				judge(last.get());
+			}
+		}
+		if (splitBrain.isPresent()) {
+			splitBrain.get().readBack(found, problems);
+		}
+		hasLooked = true;
+	}
+
+	private Optional<ResourceList> settle() throws IOException {
+		log.accept("Waiting until the cluster has settled");
+		boolean hasCib = draft.list().hasCib();
+		if (hasCib) {
+			await();
+		}
+		Optional<ResourceList> after = read();
+		// clustat has no command that waits. Pacemaker answers a cleanup before it has forgotten the failures, and is
+		// idle while an agent chooses the next primary.
+		long start = draft.shells.nanoTime();
+		while (after.filter(list -> draft.shells.nanoTime() - start < grace(list).toNanos()).isPresent()) {
+			draft.shells.pause(Duration.ofSeconds(1));
+			if (hasCib) {
+				await();
+			}
+			after = read();
+		}
+		if (after.isEmpty()) {
+			problems.add("The result is unknown, because no node says how the cluster is.");
+		}
+		checkConstraint(after);
+		return after;
+	}
+
+	private boolean goalsHold(ResourceList list) {
+		return draft.goals.values().stream().allMatch(goal -> goal.test(list));
+	}
+
+	/** How long a cluster in this state is given to become what was asked. */
+	private Duration grace(ResourceList list) {
+		if (problems.isEmpty() && draft.predicted.stream().flatMap(predicted -> predicted.services().stream())
+				.filter(service -> !service.promoted().isEmpty())
+				.flatMap(service -> list.resource(service.id()).stream())
+				.anyMatch(now -> now.state() == State.RUNNING && now.promoted().isEmpty())) {
+			return Duration.ofSeconds(90);
+		}
+		if (goalsHold(list)) {
+			return Duration.ZERO;
+		}
+		if (list.hasCib()) {
+			return Duration.ofSeconds(draft.request.kind() == Request.Kind.CLEANUP ? 5 : 0);
+		}
+		return list.resources().stream().anyMatch(r -> r.state() == State.CHANGING) ? LONG
+				: draft.hasFollowers && problems.isEmpty() ? SHORT : Duration.ZERO;
+	}
+
+	private void await() throws InterruptedIOException {
+		if (draft.shells.onAny(draft.speakers(), CibPush.SETTLE, LONG).filter(NodeShell.Result::isOk).isEmpty()) {
+			problems.add("The cluster was not seen to settle.");
+		}
+	}
+
+	private boolean hasConstraint(ResourceList list) {
+		return list.resources().stream().flatMap(resource -> resource.constraints().stream())
+				.anyMatch(other -> constraint.equals(Optional.of(other.id())));
+	}
+
+	private void checkConstraint(Optional<ResourceList> after) {
+		if (constraint.isPresent() && after.filter(list -> !hasConstraint(list)).isPresent()) {
+			found.add("No constraint is left behind.");
+		} else if (constraint.isPresent()) {
+			problems.add("The constraint " + constraint.get() + " may still be there. Its node deletes it when the "
+					+ "cluster has settled, and it expires within " + LONG.toMinutes() + " minutes. If the list of "
+					+ "resources still shows it, clear it.");
+		}
+	}
+
+	private Optional<ResourceList> read() throws InterruptedIOException {
+		Sections sections = new Sections();
+		return draft.shells.onAny(draft.speakers(), sections.function() + ResourceList.SCRIPT, SHORT)
+				.flatMap(result -> ResourceList.of(sections.read(result.output()), draft.planned));
+	}
+
+	private void judge(ResourceList after) throws InterruptedIOException {
+		draft.goals.forEach((sentence, goal) -> {
+			if (goal.test(after)) {
+				found.add(sentence + ".");
+			} else {
+				problems.add("Expected, but not so: " + sentence + ".");
+			}
+		});
+		ResourceList before = draft.before();
+		Set<String> known = before.failures().stream().map(Failure::key).collect(Collectors.toSet());
+		after.failures().stream().filter(failure -> !known.contains(failure.key()))
+				.forEach(failure -> problems.add("The " + failure.text()
+						+ draft.state.withOwnFlag(". \"clusterwright logs FILE --events\" says why.")));
+		// A fencing clears the failure that led to it.
+		before.nodes().stream().filter(node -> node.isOnline()
+				&& after.node(node.name()).filter(now -> !now.isOnline()).isPresent())
+				.forEach(node -> problems.add(node.name()
+				+ " has left the cluster meanwhile, and may have been fenced. \"clusterwright logs FILE --events\" "
+				+ "says why."));
+		for (Resource now : after.services()) {
+			Optional<Resource> expected = draft.predicted.flatMap(list -> list.resource(now.id()));
+			String sentence = now.name() + " is " + now.placement();
+			if (expected.filter(r -> !r.placement().equals(now.placement())).isPresent()) {
+				// Agents set promotion scores as they run, which the simulator cannot know.
+				boolean isHarmless = now.state() == State.RUNNING && now.nodes().size() >= expected.get().nodes().size()
+						&& now.promoted().size() >= expected.get().promoted().size()
+						&& draft.request.kind() != Request.Kind.DISABLE;
+				(isHarmless ? found : problems).add(sentence + "; predicted was " + expected.get().placement() + "."
+						+ (isHarmless ? "" : why(now)));
+			} else if (before.resource(now.id()).filter(r -> r.placement().equals(now.placement())).isEmpty()
+					|| draft.changes.stream().anyMatch(change -> change.service().equals(now.name()))) {
+				found.add(sentence + ".");
+			}
+		}
+	}
+
+	private String why(Resource resource) throws InterruptedIOException {
+		return draft.shells.onAny(draft.speakers(), "cibadmin --query", SHORT)
+				.flatMap(result -> CibElement.parse(result.output()))
+				.map(cib -> " " + draft.why(cib, resource, Optional.empty())).orElse("");
+	}
+}

@@ -1,0 +1,54 @@
+package org.clusterwright.apply.step;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+import org.clusterwright.formats.ShellWords;
+import org.clusterwright.model.values.Size;
+
+/** Shell commands and wording that the layers of storage share. */
+public final class ShellLines {
+	private ShellLines() {
+	}
+
+	public static String script(String step, Collection<String> operands) {
+		return "sh " + ShellWords.quote("steps/" + step)
+				+ operands.stream().map(operand -> " " + ShellWords.quote(operand)).collect(Collectors.joining());
+	}
+
+	/** A step script that asks once before it writes. It has checked by then that its devices are blank. */
+	public static String confirmed(String step, String... operands) {
+		return "echo yes | " + script(step, List.of(operands));
+	}
+
+	/** Fails with the message unless the test succeeds. */
+	public static String require(String test, String message) {
+		return test + " || { echo " + ShellWords.quote(message) + " >&2; exit 1; }";
+	}
+
+	public static List<String> onlyIf(String test, List<String> commands) {
+		List<String> lines = new ArrayList<>(List.of("if " + test + "; then"));
+		commands.forEach(command -> lines.add("  " + command));
+		lines.add("fi");
+		return lines;
+	}
+
+	/** Turns a title such as "Grow the volume" into "growing the volume". */
+	public static String asPhrase(String title) {
+		String[] parts = title.split(" ", 2);
+		return (parts[0].equals("Put") ? "putt" : parts[0].toLowerCase(Locale.ROOT).replaceFirst("e$", "")) + "ing "
+				+ parts[1];
+	}
+
+	/** For people, with at most two decimals. */
+	public static String size(long bytes) {
+		long unit = bytes >= Size.GIB ? Size.GIB : Size.MIB;
+		return BigDecimal.valueOf(bytes).divide(BigDecimal.valueOf(unit), 2, RoundingMode.HALF_UP).stripTrailingZeros()
+				.toPlainString() + (unit == Size.GIB ? " GiB" : " MiB");
+	}
+}
