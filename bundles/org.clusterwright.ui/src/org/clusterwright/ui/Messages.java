@@ -125,6 +125,7 @@ public final class Messages extends NLS {
 	public static String export_noNodes;
 	public static String export_node;
 	public static String export_nodeIncomplete;
+	public static String export_managedOnly;
 	public static String export_nodes;
 	public static String export_packages;
 	public static String export_packagesHint;

@@ -66,7 +66,7 @@ record EarlierBundles(OpenDesign design, Shell shell) {
 				.filter(ready -> Long.valueOf(version).equals(ready.snapshot().root().orElseThrow().getVersion()))
 				.map(ready -> new BundleRequest(request.fileName(), ready.snapshot().design(), ready.plan(),
 						request.nodes(), request.format(), request.directory(), request.packages(), request.seal(),
-						request.signer(), BundleTime.of(System.getenv(), version)));
+						request.signer(), BundleTime.of(System.getenv(), version), request.managedOnly()));
 	}
 
 	/** Only an editor can change a design. */

@@ -86,7 +86,7 @@ public final class ExportWizard extends Wizard implements IExportWizard {
 			}
 			long version = ready.snapshot().effective().orElseThrow().version().value();
 			BundleRequest unsigned = new BundleRequest(ready.file().getName(), ready.snapshot().design(), ready.plan(), target.nodes(), target.format(), target.directory(), target.packages(),
-					secrets.seal(), BundleTime.of(System.getenv(), version));
+					secrets.seal(), BundleTime.of(System.getenv(), version)).withManagedOnly(target.isManagedOnly());
 			request = secrets.signature().signer().map(unsigned::signedBy).orElse(unsigned);
 		} catch (IOException | IllegalArgumentException e) {
 			secrets.setErrorMessage(e.getMessage());

@@ -37,6 +37,7 @@ final class TargetPage extends WizardPage {
 	private PathField directory;
 	private PathField packages;
 	private Table nodeTable;
+	private Button managedOnly;
 	private BundleFormat format;
 	private List<String> nodes = List.of();
 
@@ -62,6 +63,12 @@ final class TargetPage extends WizardPage {
 		packages.text().setMessage(Messages.export_packagesHint);
 		packages.text().setToolTipText(Messages.export_packagesTip);
 		packages.text().addListener(SWT.Modify, e -> check());
+		if (!design.snapshot().effective().orElseThrow().unmanaged().isEmpty()) {
+			managedOnly = new Button(page, SWT.CHECK);
+			managedOnly.setText(Messages.export_managedOnly);
+			managedOnly.setSelection(true);
+			GridDataFactory.swtDefaults().span(3, 1).applyTo(managedOnly);
+		}
 		setControl(page);
 		check();
 	}
@@ -117,6 +124,10 @@ final class TargetPage extends WizardPage {
 		setErrorMessage(problem.orElse(null));
 		setPageComplete(problem.isEmpty());
 		setMessage(nodes.isEmpty() ? null : Messages.export_someNodes, INFORMATION);
+	}
+
+	boolean isManagedOnly() {
+		return managedOnly != null && managedOnly.getSelection();
 	}
 
 	Path directory() {

@@ -101,7 +101,8 @@ final class HistoryPage extends ChangesPage {
 	private void fillEntries() {
 		entries.removeAll();
 		for (JournalEntry entry : shown == null ? List.<JournalEntry>of() : shown.reversed()) {
-			String number = entry.job().isEmpty() ? Integer.toString(entry.number()) : Messages.historyJob;
+			String number = entry.job().isEmpty() ? Integer.toString(entry.number())
+					: entry.isAction() ? Messages.historyAction : Messages.historyJob;
 			TableItem item = Widgets.row(entries, number, Widgets.localTime(entry.started()),
 					entry.who(), outcome(entry), what(entry));
 			item.setData(entry);

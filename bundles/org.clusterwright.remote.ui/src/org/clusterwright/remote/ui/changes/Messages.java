@@ -63,6 +63,7 @@ public final class Messages extends NLS {
 	public static String historyFailed;
 	public static String historyInvitation;
 	public static String historyJob;
+	public static String historyAction;
 	public static String historyJobBy;
 	public static String historyRollBackTip;
 	public static String historyRollback;
@@ -103,6 +104,7 @@ public final class Messages extends NLS {
 	public static String rehearsalSkipped;
 	public static String rehearsalTitle;
 	public static String runAdvice;
+	public static String runAdviceRollback;
 	public static String runCanceled;
 	public static String runCanceling;
 	public static String runDone;

@@ -170,7 +170,9 @@ final class ProgressPage extends ChangesPage {
 			lines.error(hasStarted ? Messages.runFailed : Messages.runRefused);
 		}
 		if (shown.outcome().map(outcome -> outcome.isResumable()).orElse(true)) {
-			lines.plain(hasStarted ? NLS.bind(Messages.runAdvice, shown.stepsDone(), total) : Messages.runNoStep);
+			String advice = shown.outcome().filter(outcome -> outcome.entry().rollback() > 0).isPresent()
+					? Messages.runAdviceRollback : Messages.runAdvice;
+			lines.plain(hasStarted ? NLS.bind(advice, shown.stepsDone(), total) : Messages.runNoStep);
 		}
 		if (!shown.endedByCancel()) {
 			lines.sentence(Obstacles.withButtons(shown.failure().orElseThrow()));

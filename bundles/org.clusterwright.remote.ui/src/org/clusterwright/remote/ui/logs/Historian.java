@@ -60,6 +60,6 @@ final class Historian {
 			}
 			to = lines.time(Math.min(next, lines.size() - 1));
 		}
-		return new Outage(story.about().name(), new Span(story.begin(), to), story.steps().get(Math.min(1, story.steps().size() - 1)).text());
+		return new Outage(story.about().name(), new Span(story.begin(), to), story.fate().text());
 	}
 }

@@ -258,8 +258,8 @@ final class ActionDialog extends Dialog {
 		next.obstacles().stream().map(Obstacles::withButtons).forEach(lines::error);
 		section(lines, Messages.headingCaution, next.warnings(), lines::warning);
 		section(lines, Messages.headingFacts, next.facts(), lines::plain);
-		section(lines, Messages.headingEffect, next.effects(), lines::plain);
-		section(lines, Messages.headingCommands, next.commandLines(), lines::code);
+		section(lines, Messages.headingEffect, next.outline(), lines::plain);
+		section(lines, Messages.headingCommands, next.distinctCommands(), lines::code);
 		String typeName = next.confirmsFencing() ? Messages.typeNameOff : next.destroysData() ? Messages.typeNameData
 				: next.startsAlone() ? Messages.typeNameAlone : Messages.typeNameOutage;
 		show(lines, !next.obstacles().isEmpty() ? Messages.refused : !next.canRun() ? Messages.nothingToDo

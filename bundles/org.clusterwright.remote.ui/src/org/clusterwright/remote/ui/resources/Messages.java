@@ -76,6 +76,7 @@ public final class Messages extends NLS {
 	public static String without;
 	public static String showLog;
 	public static String showInDesign;
+	public static String why;
 
 	static {
 		NLS.initializeMessages("org.clusterwright.remote.ui.resources.messages", Messages.class);

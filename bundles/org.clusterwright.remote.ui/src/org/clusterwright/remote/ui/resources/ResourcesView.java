@@ -23,6 +23,7 @@ import org.clusterwright.remote.ui.cluster.PlaceBadge;
 import org.clusterwright.remote.ui.cluster.ReadOnlyClusters;
 import org.clusterwright.remote.ui.console.GuestCommand;
 import org.clusterwright.remote.ui.resources.FollowedResources.Reading;
+import org.clusterwright.remote.ui.status.WhyDialog;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.core.commands.common.CommandException;
@@ -194,6 +195,7 @@ public final class ResourcesView extends ViewPart {
 			Stream.of(buttons.getChildren()).forEach(Control::dispose);
 			next.forEach(request -> Widgets.button(buttons, "resources." + request.kind().word(),
 					ActionLabels.of(request), () -> open(request)));
+			explainable().ifPresent(id -> Widgets.button(buttons, "resources.why", Messages.why, this::explain));
 			area.layout(true, true);
 		}
 	}
@@ -208,6 +210,7 @@ public final class ResourcesView extends ViewPart {
 		actions().forEach(request -> item(menu, ActionLabels.of(request), () -> open(request)));
 		tree.selected().ifPresent(row -> {
 			new MenuItem(menu, SWT.SEPARATOR);
+			explainable().ifPresent(id -> item(menu, Messages.why, this::explain));
 			item(menu, Messages.showLog, this::showLog);
 			place(row).ifPresent(place -> item(menu, Messages.showInDesign, () -> showInDesign(place)));
 		});
@@ -225,6 +228,19 @@ public final class ResourcesView extends ViewPart {
 		MenuItem item = new MenuItem(menu, SWT.PUSH);
 		item.setText(label);
 		item.addListener(SWT.Selection, e -> action.run());
+	}
+
+	/** The ID of the selected resource, if it is Pacemaker's. */
+	private Optional<String> explainable() {
+		return tree.selected().map(row -> row.key().split(" ", 2)).filter(key -> key[0].equals("resource")
+				&& resources != null && resources.reading().filter(last -> last.list().hasCib()).isPresent())
+				.map(key -> key[1]);
+	}
+
+	private void explain() {
+		explainable().flatMap(id -> ActiveDesign.in(getSite().getPage())
+				.map(design -> new WhyDialog(area.getShell(), design, id, this::open)))
+				.ifPresent(dialog -> area.getDisplay().asyncExec(dialog::open));
 	}
 
 	private void showLog() {

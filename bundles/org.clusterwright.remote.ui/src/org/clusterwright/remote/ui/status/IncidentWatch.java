@@ -68,7 +68,8 @@ final class IncidentWatch {
 			readsLeft--;
 			List<LiveNode> nodes = watch.cluster().nodes().stream().filter(LiveNode::isInDesign).toList();
 			Optional<Cluster> root = design.get();
-			CompletableFuture.supplyAsync(() -> RecentIncidents.read(nodes, answering(watch.status()), root),
+			CompletableFuture.supplyAsync(() -> RecentIncidents.read(nodes, answering(watch.status()), root,
+					watch.status()),
 					Thread.ofPlatform().daemon().name("reads recent logs")::start).exceptionally(bug -> {
 						ILog.of(IncidentWatch.class).error("the recent logs were not judged", bug);
 						return RecentIncidents.NONE;

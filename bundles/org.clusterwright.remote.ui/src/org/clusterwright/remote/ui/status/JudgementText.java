@@ -1,15 +1,15 @@
 package org.clusterwright.remote.ui.status;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.Concern;
 import org.clusterwright.core.status.FailoverObstacle;
-import org.clusterwright.core.status.FailoverOutlook.Reason;
-import org.clusterwright.core.status.FailoverOutlook.Reply;
-import org.clusterwright.core.status.Judgement;
+import org.clusterwright.core.status.StatusCause;
 import org.clusterwright.model.findings.Severity;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyleRange;
@@ -49,43 +49,25 @@ public final class JudgementText {
 		StringBuilder words = new StringBuilder();
 		List<StyleRange> styles = new ArrayList<>();
 		List<Integer> indented = new ArrayList<>();
-		List<Judgement> all = status.judgements().stream().filter(j -> !j.concern().isAboutApply())
-				.map(j -> j.concern() == Concern.NODE_DOWN ? withFencing(j, status, isFenced) : j).toList();
 		List<Integer> groups = new ArrayList<>();
+		// An apply puts the rest in context. A node that has not answered yet is no news while connecting.
+		List<String> work = status.judgements().stream().filter(j -> j.concern().isAboutApply())
+				.map(j -> j.concern().id()).toList();
 		int line = 0;
-		for (Judgement apply : status.judgements().stream().filter(j -> j.concern().isAboutApply()).toList()) {
-			styles.add(new StyleRange(words.length(), apply.says().length() + 2, color(apply.severity()), null,
+		for (StatusCause cause : status.causes().stream()
+				.sorted(Comparator.comparing(each -> !work.contains(each.code())))
+				.filter(each -> !status.judgements().isEmpty() || !each.code().equals(FailoverObstacle.NO_ANSWER.id()))
+				.toList()) {
+			styles.add(new StyleRange(words.length(), cause.says().length() + 2, color(cause.severity()), null,
 					SWT.BOLD));
-			words.append("\u25cf ").append(apply.says()).append('\n');
-			words.append(apply.means()).append(' ').append(apply.look()).append('\n');
-			indented.add(line + 1);
-			line += 2;
-			groups.add(line);
-		}
-		// The reasons for the headline come next. A node that has not answered yet is no news while connecting.
-		List<Reason> reasons = status.failover().reasons().stream()
-				.filter(r -> !all.isEmpty() || r.obstacle() != FailoverObstacle.NO_ANSWER).toList();
-		for (Reason reason : reasons) {
-			styles.add(new StyleRange(words.length(), reason.says().length() + 2,
-					color(reason.reply() == Reply.NO ? Severity.ERROR : Severity.WARNING), null, SWT.BOLD));
-			words.append("\u25b6 ").append(reason.says()).append('\n').append(reason.look()).append('\n');
-			indented.add(line + 1);
-			line += 2;
-			groups.add(line);
-		}
-		for (int i = 0; i < all.size(); i++) {
-			Judgement judgement = all.get(i);
-			if (i > 0 && !all.get(i - 1).isLike(judgement)) {
-				groups.add(line);
+			words.append("\u25cf ").append(cause.says()).append('\n');
+			for (String effect : cause.effects()) {
+				words.append("\u25b6 ").append(effect).append('\n');
+				indented.add(++line);
 			}
-			StyleRange head = new StyleRange(words.length(), judgement.says().length() + 2, color(judgement.severity()), null, SWT.BOLD);
-			styles.add(head);
-			words.append("\u25cf ").append(judgement.says()).append('\n');
-			line++;
-			if (i + 1 == all.size() || !all.get(i + 1).isLike(judgement)) {
-				indented.add(line++);
-				words.append(judgement.means()).append(' ').append(judgement.look()).append('\n');
-			}
+			words.append((cause.means() + " " + advice(cause, status, isFenced)).strip()).append('\n');
+			indented.add(++line);
+			groups.add(++line);
 		}
 		if (words.isEmpty()) {
 			boolean asked = status.isCertain();
@@ -110,11 +92,12 @@ public final class JudgementText {
 	}
 
 	/** Nobody needs to go and look at a node that the cluster is dealing with. */
-	private static Judgement withFencing(Judgement down, ClusterStatus status, Predicate<String> isFenced) {
+	private static String advice(StatusCause cause, ClusterStatus status, Predicate<String> isFenced) {
+		boolean isDown = cause.code().equals(Concern.NODE_DOWN.id());
 		boolean isPending = status.judgements().stream()
-				.anyMatch(j -> j.concern() == Concern.FENCING && j.name().equals(down.name()));
-		String look = isPending ? "" : isFenced.test(down.name()) ? Messages.judged_fenced : down.look();
-		return new Judgement(down.concern(), down.thing(), down.name(), down.node(), down.says(), down.means(), look);
+				.anyMatch(j -> j.concern() == Concern.FENCING && j.name().equals(cause.about()));
+		return isDown && isPending ? "" : isDown && isFenced.test(cause.about()) ? Messages.judged_fenced
+				: cause.look() + cause.command().map(" "::concat).orElse("");
 	}
 
 	private Palette palette() {

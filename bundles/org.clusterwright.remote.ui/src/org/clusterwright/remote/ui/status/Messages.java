@@ -56,6 +56,10 @@ public final class Messages extends NLS {
 	public static String test_what;
 	public static String test_writing;
 	public static String test_yourself;
+	public static String why_allNodes;
+	public static String why_nodeTip;
+	public static String why_title;
+	public static String why_unknown;
 
 	static {
 		NLS.initializeMessages("org.clusterwright.remote.ui.status.messages", Messages.class);

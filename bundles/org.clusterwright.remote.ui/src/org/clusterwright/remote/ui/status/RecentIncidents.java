@@ -12,11 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.clusterwright.core.incidents.Configuration;
+
 import org.clusterwright.core.incidents.Diagnosis;
-import org.clusterwright.core.incidents.LogEvidence;
 import org.clusterwright.core.incidents.Verdict;
-import org.clusterwright.core.incidents.Verdicts;
 import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.core.logs.EventRules;
 import org.clusterwright.core.logs.JournalText;
@@ -26,6 +24,10 @@ import org.clusterwright.core.logs.LogFilter;
 import org.clusterwright.core.logs.LogMoment;
 import org.clusterwright.core.logs.MergedLogs;
 import org.clusterwright.core.logs.VisibleText;
+import org.clusterwright.core.status.ClusterStatus;
+import org.clusterwright.evidence.incidents.Configuration;
+import org.clusterwright.evidence.incidents.Dossier;
+import org.clusterwright.evidence.incidents.LogEvidence;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.remote.LinkState;
@@ -53,7 +55,8 @@ record RecentIncidents(Diagnosis diagnosis, Map<String, LogEvent> nodeEvents, Op
 	private static final long TOGETHER_MILLIS = 120_000;
 
 	/** Waits for the nodes, but connects to none. @param answering the names of those that are worth asking */
-	static RecentIncidents read(List<LiveNode> nodes, List<String> answering, Optional<Cluster> design) {
+	static RecentIncidents read(List<LiveNode> nodes, List<String> answering, Optional<Cluster> design,
+			ClusterStatus status) {
 		Instant now = Instant.now();
 		List<LogFile> files = nodes.stream().map(node -> new LogFile(node.name(), now, LogMoment.of(now), node.name(),
 				() -> tail(node, answering))).toList();
@@ -77,7 +80,9 @@ record RecentIncidents(Diagnosis diagnosis, Map<String, LogEvent> nodeEvents, Op
 		// It names the services. Its settings are not shown here, so they need no place.
 		Optional<Configuration> configuration = design.map(Stacks::effective).flatMap(Stacks::resources)
 				.map(cib -> new Configuration(cib, Optional.empty(), origin -> ""));
-		return new RecentIncidents(Verdicts.of(evidence, configuration, Long.MIN_VALUE, Long.MAX_VALUE), nodeEvents,
+		Dossier dossier = new Dossier(evidence, configuration, Long.MIN_VALUE, Long.MAX_VALUE);
+		dossier.addStatus(status);
+		return new RecentIncidents(dossier.judge(Map.of()), nodeEvents,
 				begins.values().stream().max(Long::compare), until, unread);
 	}
 

@@ -195,7 +195,7 @@ public final class ElementTree implements Field {
 		return this;
 	}
 
-	void hideEmptyHint(boolean hidden) {
+	public void hideEmptyHint(boolean hidden) {
 		isHintHidden = hidden;
 		control().redraw();
 	}

@@ -74,6 +74,13 @@ public final class FormMessages extends NLS {
 	public static String fencing_methods;
 	public static String fencing_names;
 	public static String fencing_needs;
+	public static String fencing_sbdDisks;
+	public static String fencing_sbdWatchdog;
+	public static String fencing_sbdTimeout;
+	public static String fencing_sbdMsgwait;
+	public static String fencing_sbdDelay;
+	public static String fencing_sbdMode;
+	public static String fencing_sbdPacemaker;
 	public static String fencing_noDevices;
 	public static String fencing_noMethods;
 	public static String fencing_noNodes;

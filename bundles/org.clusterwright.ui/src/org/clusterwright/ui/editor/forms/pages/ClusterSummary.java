@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
+import org.clusterwright.core.diagram.ConstraintScene;
 import org.clusterwright.core.diagram.DiagramOptions;
 import org.clusterwright.core.diagram.NetworkScene;
 import org.clusterwright.core.diagram.Scene;
@@ -106,13 +107,20 @@ final class ClusterSummary {
 			// The snapshot's own effective values are for the UI thread.
 			Optional<EffectiveCluster> cluster = snapshot.root().map(Stacks::effective)
 					.filter(effective -> !effective.nodes().isEmpty());
-			List<Scene> scenes = cluster.map(c -> NetworkScene.arrangements(c, WITHOUT_NOTES)).orElse(List.of());
+			List<Scene> scenes = cluster.map(ClusterSummary::scenes).orElse(List.of());
 			publish(display, snapshot, () -> picture.show(scenes));
 			String text = cluster.filter(c -> error.isEmpty()).map(c -> Matrix.singles(c, monitor::isCanceled))
 					.map(Survival::of).map(ClusterSummary::describe).orElse(OverviewMessages.overview_noPrediction);
 			publish(display, snapshot, () -> setText(failures, text));
 		});
 		job.schedule(PAUSE_MILLIS);
+	}
+
+	/** An import of the CIB alone shows no network, but has its resources. */
+	private static List<Scene> scenes(EffectiveCluster cluster) {
+		return cluster.networks().all().isEmpty() && !cluster.services().all().isEmpty()
+				&& ConstraintScene.obstacle(cluster).isEmpty() ? List.of(ConstraintScene.of(cluster, WITHOUT_NOTES))
+						: NetworkScene.arrangements(cluster, WITHOUT_NOTES);
 	}
 
 	private void publish(Display display, ClusterSnapshot snapshot, Runnable change) {

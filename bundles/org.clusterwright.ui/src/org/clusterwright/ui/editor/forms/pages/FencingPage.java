@@ -27,6 +27,7 @@ import org.clusterwright.core.properties.FormArea;
 import org.clusterwright.core.properties.ParameterRow;
 import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.properties.ReferenceProperty;
+import org.clusterwright.core.properties.SettingProperty;
 import org.clusterwright.core.properties.WordProperty;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.model.catalog.FenceAgents;
@@ -68,6 +69,7 @@ public final class FencingPage extends DesignFormPage {
 	private ElementTree methods;
 	private FormSection call;
 	private FormSection callMore;
+	private FormSection sbd;
 	private CopyText calls;
 	private CopyText tests;
 
@@ -94,6 +96,8 @@ public final class FencingPage extends DesignFormPage {
 		device(section(right, FormMessages.fencing_device, devices::selected).about(devices));
 		new OptionTable(section(right, FormMessages.fencing_parameters, devices::selected).about(devices),
 				"parameters", 8, true, o -> o instanceof FenceDevice d ? deviceRows(d) : List.of());
+		sbd = section(left, "SBD");
+		sbd(sbd);
 		Composite below = continuation(body);
 		FormSection runs = section(below, FormMessages.fencing_runs).about(nodes);
 		runs.note(FormMessages.fencing_runsNote);
@@ -107,8 +111,11 @@ public final class FencingPage extends DesignFormPage {
 	protected void refreshed(FormState state) {
 		Optional<EffectiveNode> node = nodes.selectedElement().filter(Node.class::isInstance).flatMap(n -> state.effective().node((Node) n));
 		calls.show(node.map(n -> methods.selectedElement().map(e -> selected(state, n, e)).orElseGet(() -> FenceTexts.calls(state.effective(), n, Optional.empty()))).orElse(""));
+		methods.hideEmptyHint(node.filter(n -> state.effective().stack().hasConfiguredFencing(state.effective(), n))
+				.isPresent());
 		tests.show(node.map(n -> FenceTexts.tests(state.effective(), n)).orElse(""));
-		if (call.setShown(selectedCall().isPresent()) | callMore.setShown(selectedCall().isPresent())) {
+		if (call.setShown(selectedCall().isPresent()) | callMore.setShown(selectedCall().isPresent())
+				| sbd.setShown(sbd("timeout").isOffered(state.cluster()))) {
 			getManagedForm().reflow(true);
 		}
 	}
@@ -122,6 +129,20 @@ public final class FencingPage extends DesignFormPage {
 
 	private Optional<ElementPath> selectedCall() {
 		return methods.selectedElement().filter(FenceCall.class::isInstance).map(ElementPath::of);
+	}
+
+	private static void sbd(FormSection section) {
+		section.text("sbd-disks", FormMessages.fencing_sbdDisks, sbd("devices").about(Code.SBD_DISKS));
+		section.text("sbd-watchdog", FormMessages.fencing_sbdWatchdog, sbd("watchdog"));
+		section.text("sbd-timeout", FormMessages.fencing_sbdTimeout, sbd("timeout"));
+		section.text("sbd-msgwait", FormMessages.fencing_sbdMsgwait, sbd("msgwait"));
+		section.text("sbd-delay", FormMessages.fencing_sbdDelay, sbd("delay-start"));
+		section.choice("sbd-mode", FormMessages.fencing_sbdMode, sbd("start-mode"));
+		section.choice("sbd-pacemaker", FormMessages.fencing_sbdPacemaker, sbd("watch-pacemaker"));
+	}
+
+	private static SettingProperty sbd(String key) {
+		return SettingProperty.in("sbd", key).derivedBy((cluster, owner) -> cluster.stack().sbdParameter(cluster, key));
 	}
 
 	private static Property agent() {
@@ -195,7 +216,8 @@ public final class FencingPage extends DesignFormPage {
 
 	private void nodes(FormSection section) {
 		nodes = ElementTree.table(section, "nodes", 4, s -> Statements.all(s.cluster(), Node.class),
-				ElementColumn.shown(FormMessages.fencing_columnNode, 16, n -> String.valueOf(((Node) n).getName())), ElementColumn.shown(FormMessages.fencing_columnMethods, 24, FenceFacts::order));
+				ElementColumn.shown(FormMessages.fencing_columnNode, 16, n -> String.valueOf(((Node) n).getName())), ElementColumn.shown(FormMessages.fencing_columnMethods, 24,
+						n -> state().map(s -> FenceFacts.order(s.effective(), n)).orElse("")));
 		nodes.whenEmpty(FormMessages.fencing_noNodes);
 		nodes.tracing(n -> Statements.first((Node) n, FenceMethod.class));
 	}
