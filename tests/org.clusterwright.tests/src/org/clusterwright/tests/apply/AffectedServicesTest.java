@@ -54,7 +54,7 @@ class AffectedServicesTest {
 				List.of(new ResourceChange(ResourceChange.Kind.RESTART, service, service, false, host, host)), false,
 						false,
 				"", Map.of(), List.of(), List.of(), List.of(), List.of(), Consequences.NONE, "");
-		ChangePlan plan = new ChangePlan("any", List.of(step), List.of(), List.of(), List.of(), List.of());
+		ChangePlan plan = new ChangePlan("any", List.of(step));
 		return AffectedServices.of(plan, List.of(cluster)).over(reported).signs(StorageScene.of(cluster, false))
 				.entrySet().stream().map(each -> each.getKey().text() + ": " + each.getValue().getFirst().word())
 				.collect(Collectors.toSet());

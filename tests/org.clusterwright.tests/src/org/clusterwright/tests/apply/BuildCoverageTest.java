@@ -58,7 +58,7 @@ class BuildCoverageTest {
 			Map.entry("(corosync-qdevice-net-certutil -Q -n \\S+ \\S+) .*", "$1"),
 			Map.entry("test -f /root/.ssh/id_rsa \\|\\| ssh-keygen (.*)", "ssh-keygen -q $1"),
 			Map.entry("for name in .*; do ssh(-copy-id)? .*", "; do ssh-copy-id -i /root/.ssh/id_rsa.pub"),
-			Map.entry("pcs stonith sbd device setup device=(\\S+)", "sbd -d $1 create"),
+			Map.entry("pcs stonith sbd device setup device=(\\S+)", "sbd -d $1 -1 5 -2 2 -3 1 -4 10 create"),
 			Map.entry("pcs stonith sbd enable \\S+ device=(\\S+)", "SBD_DEVICE=\"$1\""),
 			Map.entry("pcs stonith sbd watchdog list", "/dev/watchdog"),
 			Map.entry("pcs stonith sbd status", "systemctl enable sbd"),

@@ -32,7 +32,7 @@ class ChangeSummaryTest {
 	private static final Design OLD = design(TEXT);
 
 	private static ChangePlan plan(Design old, Design next) {
-		return new ChangePlan("shop", List.of(), List.of(), List.of(), List.of(), List.of())
+		return new ChangePlan("shop", List.of())
 				.withReview(new Review(Reviewer.changes(old, next), List.of(), false, false));
 	}
 

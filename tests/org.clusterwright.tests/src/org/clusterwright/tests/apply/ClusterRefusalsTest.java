@@ -18,11 +18,11 @@ import java.util.Map;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.nodes.Fact;
 import org.clusterwright.apply.nodes.Refusal;
-import org.clusterwright.apply.plan.CorosyncSettings;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.ChangePlan;
+import org.clusterwright.apply.step.CorosyncSettings;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.BeforeAll;
@@ -116,7 +116,8 @@ class ClusterRefusalsTest {
 	@Test
 	void theVotesAreCountedAgainBeforeANodeStops() throws IOException {
 		Answers voting = healthy.with(".*", "quorum",
-				"Total votes:      3\nQuorum:           2\n         1          1    A,V,NMW one.example.com\n");
+				"Expected votes:   3\nTotal votes:      3\nQuorum:           2\n"
+				+ "         2          1 two.example.com\n         1          1    A,V,NMW one.example.com\n");
 		ChangePlan plan = voting.plan(JUMBO_FRAMES);
 		assertAccepted(plan);
 		assertHas(violations(plan, voting.replace("two", "quorum", "3", "2").state()), "would lose quorum");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Assumptions;
  * Plain SSH hosts that look like EL6 nodes. Each has a host name and an /etc, /var/lib and /usr/local of its own, and a
  * cman_tool that prints recorded output. Each service runs, unless /etc/cluster/NAME holds another state.
  */
-final class CmanHosts implements AutoCloseable {
+public final class CmanHosts implements AutoCloseable {
 	static final String SUDO_PASSWORD = "sudo's pass word";
 	private static final String SET_UP = """
 			set -e
@@ -79,7 +79,7 @@ final class CmanHosts implements AutoCloseable {
 	private final Path directory;
 	private final Map<String, Sshd> servers = new LinkedHashMap<>();
 
-	CmanHosts(Path directory, String... names) throws IOException, InterruptedException {
+	public CmanHosts(Path directory, String... names) throws IOException, InterruptedException {
 		this.directory = directory;
 		Tool.require("sudo");
 		Assumptions.assumeTrue(Tool.run(directory, "unshare", "--mount", "--uts", "true").exit() == 0,
@@ -113,12 +113,12 @@ final class CmanHosts implements AutoCloseable {
 				+ Files.writeString(directory.resolve("known_hosts"), known) + "\n");
 	}
 
-	Path config() {
+	public Path config() {
 		return directory.resolve("config");
 	}
 
 	/** The file with the version that cman runs. */
-	Path version() {
+	public Path version() {
 		return directory.resolve("running-version");
 	}
 

@@ -9,10 +9,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
+import org.clusterwright.apply.guard.AwaitSync;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Step;
-import org.clusterwright.apply.storage.AwaitSync;
 import org.clusterwright.core.readers.DrbdState;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;

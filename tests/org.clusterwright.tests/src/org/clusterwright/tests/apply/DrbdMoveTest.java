@@ -23,6 +23,7 @@ import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Review;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.core.runbook.Replacement;
 import org.clusterwright.core.write.SecretSource;
@@ -128,6 +129,8 @@ class DrbdMoveTest {
 	void onlyMetadataThatApplyHasCreatedIsUsed() {
 		String used = edited(TARGET, "1072676352 -", "1072676352 drbd");
 		assertTrue(live(SOURCE, used, Map.of()).refusals().contains("data-1 on node3 is not blank (drbd)"));
+		assertTrue(live(SOURCE, "metadata files/0 consistent\n" + used, Map.of("node3", "drbd-copy-files")).refusals()
+				.contains("is not blank (drbd)"));
 		UnaryOperator<String> installed = text -> text.replace("host node2", "host node3");
 		List<String> resumed = live(installed.apply(edited(SOURCE, "Connected role:Secondary", "StandAlone")),
 				installed.apply(used).replace("10.10.0.12", "10.10.0.13"), Map.of("node3", "drbd-copy-files")).titles();
@@ -192,8 +195,8 @@ class DrbdMoveTest {
 		ChangePlan grown = whole(StoragePlan.design(NFS).simulated(),
 				StoragePlan.design(edited(NFS, "size 1GiB", "size 2GiB")).simulated());
 		// A live practice cluster needs no step for it.
-		String summary = new ChangePlan("nfs", List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
-				grown.siteWork(), List.of(), false).summary();
+		String summary = new ChangePlan("nfs", List.of(), Map.of(), List.of(), List.of(), List.of(), List.of(),
+				grown.siteWork(), List.of(), false, Review.NONE).summary();
 		assertTrue(summary.contains("concerns only real nodes"), summary);
 	}
 

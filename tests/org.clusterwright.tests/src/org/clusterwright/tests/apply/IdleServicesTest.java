@@ -64,11 +64,13 @@ class IdleServicesTest {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "drbd-files, files_fs", "files_server-nfsserver, files_export-exportfs" })
-	void whatNeedsADisabledResourceIsOnlyWarnedOf(String disabled, String idle) throws IOException {
+	@CsvSource({ "drbd-files, files_fs, files must be with the promoted drbd-files-clone",
+			"files_server-nfsserver, files_export-exportfs, "
+					+ "files_export-exportfs comes after files_server-nfsserver in files" })
+	void whatNeedsADisabledResourceIsOnlyWarnedOf(String disabled, String idle, String link) throws IOException {
 		assertWarns(healthy.withCib(cib -> cib.configuration().byId().get(disabled)
 				.setPair("meta_attributes", "target-role", "Stopped")).settled().plan(),
-				idle + " of files does not run, perhaps because " + disabled + " is disabled");
+				idle + " of files does not run. Cause: " + link + "; " + disabled + " is disabled");
 	}
 
 	@Test
@@ -83,7 +85,7 @@ class IdleServicesTest {
 		assertAccepted(one.plan());
 		assertRefused(one.withCib(IdleServicesTest::takePromotionScores).settled().plan(), "is promoted on no node");
 		assertWarns(one.withCib(cib -> standby(cib, "1")).settled().plan(),
-				"files_fs of files does not run, perhaps because node1.example.com is in standby");
+				"files_fs of files does not run. Cause: node1.example.com is in standby");
 	}
 
 	@Test

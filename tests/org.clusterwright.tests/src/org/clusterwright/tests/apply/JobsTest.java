@@ -111,9 +111,9 @@ class JobsTest {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			UPDATE | ''    | storage   | disk:UpToDate        | disk:Inconsistent     | is not in sync on node
-			UPDATE | ''    | storage   | connection:Connected | connection:Connecting | is not in sync on node
-			UPDATE | ''    | storage   | exists -             | ''                    | DRBD on node1 cannot be read
+			UPDATE | ''    | storage   | disk:UpToDate        | disk:Inconsistent     | is not up to date on node
+			UPDATE | ''    | storage   | connection:Connected | connection:Connecting | is not connected on node
+			UPDATE | ''    | storage   | exists -             | ''                    | "drbd-state" failed on node1
 			UPDATE | ''    | monitor   | </pacemaker-result>  | ''                    | only on what it has seen
 			UPDATE | ''    | monitor   | with_quorum="true"   | with_quorum="false"   | not running with quorum
 			UPDATE | ''    | processes | pacemakerd           | ''                    | not running on node1
@@ -205,7 +205,10 @@ class JobsTest {
 	@CsvSource({ "8.4.11, 8.4.11, 0", "9.2.5, 9.2.14, 0", "8.4.11, '', 1", "9.2.5, 8.4.11, 1" })
 	void theNewestKernelNeedsTheSameDrbd(String loaded, String offered, int exit) throws IOException {
 		cluster.reply("modinfo", 1, "");
-		assertThrows(IOException.class, () -> cluster.perform(steps(Kind.REBOOT, "node2").get(2)));
+		Step reboot = steps(Kind.REBOOT, "node2").get(2);
+		assertFails("has started the cluster on node2 again", reboot);
+		cluster.answer("node2", "processes", "");
+		assertFails("a command failed on node2", reboot);
 		assertFalse(cluster.hasRun("systemctl --no-block reboot"));
 		Files.writeString(directory.resolve("version"), loaded + "\n");
 		Files.createFile(directory.resolve("vmlinuz-6.1.0-9-amd64"));

@@ -19,9 +19,9 @@ import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.nodes.Refusal;
-import org.clusterwright.apply.plan.CorosyncSettings;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.step.ChangePlan;
+import org.clusterwright.apply.step.CorosyncSettings;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Step;
@@ -83,7 +83,7 @@ class LivePlanTest {
 
 	@Test
 	void anUnchangedDesignHasNoStepsAndNeedsNoSecrets() throws IOException {
-		assertEquals(new ChangePlan("shop", List.of(), List.of(), List.of(), List.of(), List.of()), cluster.plan(DESIGN)
+		assertEquals(new ChangePlan("shop", List.of()), cluster.plan(DESIGN)
 				.plan());
 	}
 
@@ -179,7 +179,8 @@ class LivePlanTest {
 	void noNodeIsTakenOutIfThatCostsQuorum() throws IOException {
 		String text = edited(DESIGN, "cluster { addresses", "cluster { mtu 9000  addresses");
 		assertEquals(Effect.ONE_NODE_AT_A_TIME, cluster.plan(text).plan().effect());
-		String quorum = "Total votes:      2\nQuorum:           2\n         1          1 one.example.com (local)\n";
+		String quorum = "Expected votes:   2\nTotal votes:      2\nQuorum:           2\n"
+				+ "         2          1 two.example.com\n         1          1 one.example.com (local)\n";
 		cluster.answer("one", "quorum", quorum);
 		assertRefused(cluster.plan(text).plan(), "would lose quorum");
 	}

@@ -30,7 +30,7 @@ class OperateCommandTest {
 	@Test
 	void readOnlyHoldsForEveryCopyOfTheDesign() throws IOException {
 		run("operate", "a.cluster", "read-only", "on").assertExit(0);
-		String lift = "operate FILE read-only off --practice";
+		String lift = "operate " + home.resolve("b.cluster") + " read-only off --practice";
 		run("operate", "b.cluster", "standby", "node1", "--yes").assertExit(1).assertSays(lift);
 		run("apply", "b.cluster", "--yes").assertExit(1).assertSays(lift);
 		run("rollback", "b.cluster", "--yes").assertExit(1).assertSays(lift);

@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import org.clusterwright.apply.cib.ClusterMonitor;
+import org.clusterwright.apply.nodes.NoAnswer;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
@@ -67,15 +68,18 @@ final class OperatedCluster {
 				+ "mv \"$CIB_file.next\" \"$CIB_file\"");
 		program("drbdadm", "[ \"$1\" != cstate ] || exec echo SyncTarget\necho \"$NODE drbdadm $*\" >> calls");
 		program("clusvcadm", "echo \"$NODE clusvcadm $*\" >> calls");
-		actions = new ClusterActions(new Shells(node -> new Shell(node.name())), design, mark, Set.of(Skip.MACS));
+		Shells shells = new Shells(node -> new Shell(node.name()));
+		shells.useClock(new RecordedCluster("built", directory));
+		actions = new ClusterActions(shells, design, mark, Set.of(Skip.MACS));
 	}
 
 	void onWait(String commands) throws IOException {
-		program("crm_resource", "[ \"$1\" = --wait ] || exec /usr/sbin/crm_resource \"$@\"\n" + commands);
+		program("crm_resource", "[ \"$2\" = --wait ] || exec /usr/sbin/crm_resource \"$@\"\n" + commands);
 	}
 
 	void program(String name, String script) throws IOException {
-		Files.setPosixFilePermissions(Files.writeString(directory.resolve("bin/" + name), "#!/bin/sh\n" + script),
+		Files.setPosixFilePermissions(Files.writeString(directory.resolve("bin/" + name),
+				"#!/bin/sh\ncd '" + directory + "'\n" + script),
 				PosixFilePermissions.fromString("rwx------"));
 	}
 
@@ -122,7 +126,7 @@ final class OperatedCluster {
 		@Override
 		public Result run(String script, Duration patience, Consumer<String> lines) throws IOException {
 			if (down.contains(node)) {
-				throw new IOException("no route to " + node);
+				throw new NoAnswer("no route to " + node);
 			}
 			if (script.contains("section drbd-proc") || script.contains("section clustat")) {
 				return replay(script);
@@ -132,6 +136,10 @@ final class OperatedCluster {
 				String neutral = script.replace(own, NO_MARK);
 				Result known = remembered(neutral, neutral);
 				return new Result(known.exit(), known.output().replace(NO_MARK, own), known.errors());
+			}
+			// The nodes share one directory here, so only one keeps the history.
+			if (script.contains("/actions/") && !node.equals(design.nodeNames().getFirst())) {
+				return new Result(0, "", "");
 			}
 			Result result = execute(script.replace(Scripts.STATE, state.toString()));
 			if (cut != null && script.contains("task()")) {

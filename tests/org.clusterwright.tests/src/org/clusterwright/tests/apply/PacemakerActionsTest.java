@@ -19,6 +19,7 @@ import org.clusterwright.apply.operate.ActionPlan;
 import org.clusterwright.apply.operate.ActionResult;
 import org.clusterwright.apply.operate.Request.Kind;
 import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.BeforeAll;
@@ -74,6 +75,15 @@ class PacemakerActionsTest {
 	}
 
 	@Test
+	void anActionGoesIntoTheHistoryAndTakesNoLock() throws IOException {
+		done(Kind.MAINTENANCE_ON, "", "");
+		JournalEntry entry = JournalEntry.parse(Files.readString(cluster.state.resolve("actions/000001/entry.json")))
+				.orElseThrow();
+		assertEquals("maintenance on: done", entry.job() + ": " + entry.outcome());
+		assertFalse(Files.exists(cluster.state.resolve("released")) || Files.exists(cluster.state.resolve("jobs")));
+	}
+
+	@Test
 	void aBanStaysAndARestartIsPredicted() throws IOException {
 		assertSays("db is banned from node1", done(Kind.BAN, "db", "").found());
 		assertTrue(cluster.plan(Kind.BAN, "db", "node2").isOutage());
@@ -94,7 +104,7 @@ class PacemakerActionsTest {
 				<rule id="r" score="-INFINITY"><expression id="e" attribute="pingd" operation="not_defined"/></rule>
 				</rsc_location>'
 				for node in node1 node2; do crm_attribute -t status -N $node.example.com -n pingd -v 1; done
-				crm_resource --wait
+				crm_resource --quiet --wait
 				""").isOk());
 		ActionPlan disable = cluster.plan(Kind.DISABLE, "pings", "");
 		assertSays("This is an outage: db", disable.warnings());
@@ -134,7 +144,7 @@ class PacemakerActionsTest {
 	@Test
 	void aMoveNeverRemovesSomebodysBan() throws IOException {
 		cluster.shell("crm_resource --ban --resource db --node node2.example.com");
-		assertSays("It is banned from node2", cluster.plan(Kind.MOVE, "db", "node2").obstacles());
+		assertSays("a ban or move keeps db off node2", cluster.plan(Kind.MOVE, "db", "node2").obstacles());
 		done(Kind.CLEAR, "db", "");
 		assertNoConstraint();
 	}
@@ -156,7 +166,7 @@ class PacemakerActionsTest {
 	void standbyOfTheLastNodeIsAnOutage() throws IOException {
 		assertSays("db is running on node2", done(Kind.STANDBY, "", "node1").found());
 		assertTrue(cluster.plan(Kind.STANDBY, "", "node2").isOutage());
-		assertSays("node1 is online, standby", cluster.plan(Kind.MOVE, "db", "node1").obstacles());
+		assertSays("Cause: node1 is in standby", cluster.plan(Kind.MOVE, "db", "node1").obstacles());
 		assertFalse(done(Kind.UNSTANDBY, "", "node1").after().orElseThrow().node("node1").orElseThrow().isInStandby());
 	}
 

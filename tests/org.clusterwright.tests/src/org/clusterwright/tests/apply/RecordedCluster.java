@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.nodes.CommandFailure;
+import org.clusterwright.apply.nodes.NoAnswer;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.plan.ChangePlanner;
@@ -46,7 +47,7 @@ import org.clusterwright.tests.Tool;
  * The README's cluster on stock Debian 13, as its virtual machines answered. The answers go through the product's own
  * survey. Only Pacemaker's simulator runs; other scripts are noted, and succeed unless a test says otherwise.
  */
-final class RecordedCluster implements Shells.Login, Site {
+final class RecordedCluster implements Shells.Login, Site, Shells.Clock {
 	static final String TEXT = Designs.read("testdata/machines/recorded/survey/files.cluster");
 	static final Design DESIGN = SimulatedCluster.design(TEXT);
 	static final Design REBOOTING = changed("updelay 120s", "updelay 60s");
@@ -71,6 +72,7 @@ final class RecordedCluster implements Shells.Login, Site {
 	/** @param state a folder of testdata/machines/recorded/survey */
 	RecordedCluster(String state, Path directory) {
 		this.directory = directory;
+		shells().useClock(this);
 		become(state);
 		reply("echo action=metadata |", 0, "<action name=\"status\" />");
 	}
@@ -123,9 +125,18 @@ final class RecordedCluster implements Shells.Login, Site {
 		edit("node2", "monitor", "(online=\"false\".*)unclean=\"false\"", "$1unclean=\"true\"");
 	}
 
-	/** What a job asks of DRBD is a part of what a plan asks. */
+	/** What the guards ask of DRBD is a part of the answer about storage. */
 	String jobAnswers(String node, String mark) {
-		return "\n" + mark + " drbd-state\n" + sections(node).get("storage");
+		return "\n" + mark + " drbd-state\n" + drbdState(node);
+	}
+
+	/** Without the module, only DrbdState.COMMAND prints the last line of events2. */
+	private String drbdState(String node) {
+		String storage = sections(node).getOrDefault("storage", "");
+		if (!"0\n".equals(sections(node).get("status of storage"))) {
+			return "";
+		}
+		return storage.contains("exists ") ? storage : "exists -\n";
 	}
 
 	/** To be edited. */
@@ -193,6 +204,9 @@ final class RecordedCluster implements Shells.Login, Site {
 							+ output(node, mark.group()), "");
 		}
 		scripts.add(script);
+		if (script.contains("systemctl stop corosync")) {
+			answer(node, "processes", "");
+		}
 		return reactions.entrySet().stream().filter(reaction -> script.contains(reaction.getKey())).findFirst()
 				.map(reaction -> reaction.getValue().get())
 				.orElse(script.endsWith(DrbdState.COMMAND) ? new NodeShell.Result(0, sections(node).get("storage"), "")
@@ -219,7 +233,7 @@ final class RecordedCluster implements Shells.Login, Site {
 			@Override
 			public Result run(String script, Duration patience, Consumer<String> lines) throws IOException {
 				if (down.contains(node.name())) {
-					throw new IOException("no route");
+					throw new NoAnswer("no route");
 				}
 				return query(node.name(), script);
 			}

@@ -16,31 +16,30 @@ import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.SecondLane;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The plan file and the journal that release 14ae6c67 wrote still apply, and leave each password where it is. */
+/** The plan files and journals that the releases wrote still apply, and leave each password where it is. */
 @StartsPrograms
 @SecondLane
 class ReleasedPlanTest {
-	private static final Path RELEASED = Designs.root().resolve("testdata/released/14ae6c67");
 	private static final List<String> NODES = List.of("one", "two");
 
 	@TempDir
 	Path directory;
 	private CmanHosts hosts;
+	private Path released;
 	private Path design;
 
-	@BeforeEach
-	void unpack() throws IOException, InterruptedException {
+	private void unpack(String release) throws IOException, InterruptedException {
+		released = Designs.root().resolve("testdata/released").resolve(release);
 		hosts = new CmanHosts(directory, "one", "two");
 		NODES.forEach(node -> hosts.run(node,
-				"tar -C / -xpzf " + ShellQuote.single(RELEASED.resolve(node + ".tar.gz").toString())));
+				"tar -C / -xpzf " + ShellQuote.single(released.resolve(node + ".tar.gz").toString())));
 		Files.writeString(hosts.version(), "2");
-		design = Files.copy(RELEASED.resolve("shop.cluster"), directory.resolve("shop.cluster"));
+		design = Files.copy(released.resolve("shop.cluster"), directory.resolve("shop.cluster"));
 	}
 
 	@AfterEach
@@ -65,9 +64,10 @@ class ReleasedPlanTest {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = {"shop.cluster", "gone.cluster"})
-	void thePlanAppliesWithOrWithoutItsDesignFile(String name) throws IOException {
-		Path saved = RELEASED.resolve("shop.plan");
+	@CsvSource({"14ae6c67, shop.cluster", "14ae6c67, gone.cluster", "33ea0c2b, gone.cluster"})
+	void thePlanAppliesWithOrWithoutItsDesignFile(String release, String name) throws Exception {
+		unpack(release);
+		Path saved = released.resolve("shop.plan");
 		String text = edited(Files.readString(saved), SavedPlan.read(saved).orElseThrow().designFile(),
 				directory.resolve(name).toString());
 		run("apply", Files.writeString(directory.resolve("plan"), text), "--yes");
@@ -75,7 +75,8 @@ class ReleasedPlanTest {
 	}
 
 	@Test
-	void oldAndNewEntriesAreRolledBackTo() throws IOException {
+	void oldAndNewEntriesAreRolledBackTo() throws IOException, InterruptedException {
+		unpack("14ae6c67");
 		run("history", design, "--design", "1").assertSays("secret literal-password-2");
 		run("rollback", design, "--to", "1", "--yes");
 		assertConfigured("192.168.10.50");

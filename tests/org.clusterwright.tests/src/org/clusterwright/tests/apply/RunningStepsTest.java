@@ -72,12 +72,13 @@ class RunningStepsTest {
 	@CsvSource(delimiter = '|', textBlock = """
 			node2 | storage           | 0 disk:UpToDate              | 0 disk:Diskless | not up to date on node2
 			node2 | storage           | name:files                   | name:other      | down on node2
-			node1 | storage           | :Connected                   | :StandAlone     | not connected on node1
-			node2 | status of storage | 0                            | 1               | storage of node2 is not known
+			node1 | storage           | :Connected                   | :StandAlone     | StandAlone on node1
+			node2 | status of storage | 0                            | 1               | DRBD on node2 is not known
 			node2 | status of facts   | 0                            | 1               | node2 does not answer
 			node1 | monitor           | (id="2" online=")true        | $1false         | is not online
 			node1 | monitor           | (id="2" \\S+ standby=")false | $1true          | cannot take over
-			node1 | cib | <constraints> | $0<rsc_location id="drbd-fence-by-handler-a"/> | keeps the other nodes from
+			node1 | cib | <constraints> | $0<rsc_location id="drbd-fence-by-handler-a" rsc="drbd-files-clone" \
+			role="Promoted" node="node2.example.com" score="-INFINITY"/> | No other node could take over
 			""")
 	void noNodeIsEmptiedIfTheOtherCannotTakeOverNow(String node, String heading, String from, String to, String words)
 			throws IOException {
@@ -110,7 +111,7 @@ class RunningStepsTest {
 	@CsvSource(delimiter = '|', textBlock = """
 			is-system-running | node1 is not back 30 minutes after its reboot
 			members.*status   | it is not true after 300 s that corosync has 2 nodes
-			drbdsetup events2 | has not been syncing for 10 minutes
+			drbdsetup events2 | the state of DRBD on node2 is not known
 			""")
 	void aNodeThatDoesNotComeBackEndsTheApply(String command, String words) throws IOException {
 		cluster.reply(command, 1, "");
@@ -121,7 +122,7 @@ class RunningStepsTest {
 	void aNodeThatIsBackWithoutItsDiskIsNotInSync() throws IOException {
 		cluster.reply("drbdsetup events2", 0,
 				edited(cluster.sections("node1").get("storage"), " disk:UpToDate", " disk:Diskless"));
-		assertStops(restartOfNode1(), "Diskless, peer UpToDate");
+		assertStops(restartOfNode1(), "has not been syncing for 10 minutes (Diskless, peer UpToDate");
 	}
 
 	@ParameterizedTest

@@ -170,6 +170,9 @@ final class SimulatedCluster {
 			sections.putAll(system(design));
 			sections.putAll(more.getOrDefault(node.name(), Map.of()));
 			sections.values().removeIf(Objects::isNull);
+			if (sections.getOrDefault("storage", "").contains("exists ")) {
+				sections.put("drbd-state", sections.get("storage"));
+			}
 			nodes.add(new NodeState(node.name(), sections));
 		}
 		return new Draft.Inputs(next, Optional.of(design), new ClusterState(nodes, Map.of()), secrets, false, false);

@@ -10,8 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 import org.clusterwright.apply.nodes.Scripts;
+import org.clusterwright.apply.state.NodeStorage;
+import org.clusterwright.apply.storage.StorageSteps;
+import org.clusterwright.formats.setup.SoftwareSteps;
+import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.tests.StagedNode;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -35,6 +40,39 @@ class StorageCommandsTest {
 
 	private Tool.Result run(String script) {
 		return node.run("set -e\nPATH=$PATH:/usr/sbin\n" + script, "");
+	}
+
+	@Test
+	void theProbeReadsWhatDrbdmetaWrites() {
+		Tool.require("drbdmeta");
+		// Not every file system for temporary files has direct I/O.
+		String probe = NodeStorage.FUNCTIONS.replace(" iflag=direct", "")
+				+ Scripts.resource(StorageSteps.class, "probe.sh");
+		assertEquals("metadata r/0 new\nmetadata r/0 inconsistent\nmetadata r/0 consistent\nmetadata r/0 new\n"
+				+ "metadata r/1 new\n", run(probe + """
+				change() { drbdmeta --force - "$@" > /dev/null 2>&1; metadata r/0 image 1; }
+				blockdev() { stat -c %s "$2"; }
+				truncate -s 300M image
+				change v08 image 1 create-md
+				change v08 image 1 set-gi 10:0:0:0:0
+				change v08 image 1 set-gi 10:0:0:0:1
+				change v08 image 1 wipe-md
+				change v09 image 1 create-md 1
+				change v09 image 1 wipe-md
+				change v09 image internal create-md 1
+				metadata r/1 image internal
+				""").output());
+		assertEquals("expired mounted-old\n",
+				run(probe + "touch -d 2001-01-01 mounted-old; touch mounted-new; expired_marks .").output());
+	}
+
+	@Test
+	void packagesAreInstalledInTheLocaleOfTheLogin() {
+		node.with("LC_ALL", "C").with("LANG", "").program("dnf", "locale charmap");
+		for (List<String> commands : List.of(SoftwareSteps.updateUnattended(Distribution.EL9),
+				SoftwareSteps.installUnattended(Distribution.EL9, List.of("any")))) {
+			assertEquals("UTF-8\n", run(String.join("\n", commands)).output());
+		}
 	}
 
 	@Test

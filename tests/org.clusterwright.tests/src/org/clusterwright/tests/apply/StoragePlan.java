@@ -143,7 +143,14 @@ record StoragePlan(ChangePlan plan, StorageSteps steps, List<String> fullStop, L
 
 		@Override
 		public Shells shells() {
-			throw new UnsupportedOperationException();
+			return new Shells(node -> {
+				throw new UnsupportedOperationException();
+			});
+		}
+
+		@Override
+		public long nanoTime() {
+			return System.nanoTime();
 		}
 
 		@Override

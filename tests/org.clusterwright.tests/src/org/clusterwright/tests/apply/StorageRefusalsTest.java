@@ -205,6 +205,11 @@ class StorageRefusalsTest {
 		assertHas(live(FILES, byHand).refusals(), "/dev/drbd0 is mounted on node1, and apply unmounts nothing");
 		assertEquals("", StoragePlan.of(FILES, Optional.of(FILES), false, byHand, Map.of("node1", "mounted-dev-drbd0"))
 				.refusals());
+		for (String since : List.of("expired mounted-dev-drbd0\n$0", "in-use /dev/drbd0")) {
+			assertHas(StoragePlan.of(FILES, Optional.of(FILES), false,
+					node -> byHand.apply(node).replaceAll("(?m)^mounted .*", since),
+					Map.of("node1", "mounted-dev-drbd0")).refusals(), "apply unmounts nothing");
+		}
 		assertHas(live(design(GROUP), node -> ACTIVE + "in-use /dev/dm-1\n" + GROUP_SEEN).refusals(),
 				"/dev/g/v is mounted on a, and apply unmounts nothing");
 	}

@@ -35,17 +35,19 @@ class CommandReferenceTest {
 					+ "\\((?:json, )?\"(\\w+)\"");
 	private static final Set<String> OF_CRM_MON = Set.of("--inactive", "--one-shot");
 	/** For each heading of the JSON section, the classes that write its fields. */
-	private static final Map<String, List<String>> WRITERS = Map.of(
-			"The common object", List.of("cli/FindingReport"),
-			"JSON of export", List.of("cli/Export"),
-			"JSON of import", List.of("cli/ImportPrinter"),
-			"JSON of migrate", List.of("cli/Migrate"),
-			"JSON of status", List.of("cli/StatusPrinter", "cli/FailoverPrinter"),
-			"JSON of console", List.of("cli/Console"),
-			"JSON of practice status", List.of("cli/PracticePrinter"),
-			"JSON of prove", List.of("prove/ProofJson"),
-			"JSON of what-if", List.of("cli/WhatIfPrinter", "whatif/PredictionJson"),
-			"JSON of logs", List.of("cli/LogPrinter", "cli/VerdictPrinter"));
+	private static final Map<String, List<String>> WRITERS = Map.ofEntries(
+			Map.entry("The common object", List.of("cli/FindingReport")),
+			Map.entry("JSON of export", List.of("cli/Export")),
+			Map.entry("JSON of import", List.of("cli/ImportPrinter")),
+			Map.entry("JSON of migrate", List.of("cli/Migrate")),
+			Map.entry("JSON of status", List.of("cli/StatusPrinter", "cli/FailoverPrinter", "status/AliasJson",
+					"cli/StatusOverview")),
+			Map.entry("JSON of why", List.of("cli/Why")),
+			Map.entry("JSON of console", List.of("cli/Console")),
+			Map.entry("JSON of practice status", List.of("cli/PracticePrinter")),
+			Map.entry("JSON of prove", List.of("prove/ProofJson")),
+			Map.entry("JSON of what-if", List.of("cli/WhatIfPrinter", "whatif/PredictionJson")),
+			Map.entry("JSON of logs", List.of("cli/LogPrinter", "cli/VerdictPrinter")));
 
 	@Test
 	void pageIsTheHelp() throws IOException {

@@ -47,12 +47,18 @@ class StatusTest {
 			assertEquals(0, usual.exit(), usual.out() + usual.err());
 			assertTrue(usual.out().contains("2 of 2 nodes in the cluster, 4 of 4 guests running\nNo problem was found, but not everything was compared with the design.\nDrift: not checked"), usual.out());
 			assertTrue(usual.out().startsWith("If a node died now, would its services come back? Yes.\n"), usual.out());
+			CommandLine several = status(both, "missing.cluster");
+			assertEquals(2, several.exit());
+			assertTrue(several.out().matches("unknown +missing.cluster .*\nok .*d.cluster +failover: yes .*\n"),
+					several.out());
 			two.close();
 			one.says("2-fencing");
 			CommandLine fencing = status(both, "--json");
 			assertEquals(1, fencing.exit());
 			assertEquals(List.of("an-node02 is down", "an-node02 is being fenced", "r0 is frozen on an-node01", "r1 is frozen on an-node01", "r2 is frozen on an-node01", "storage_n02 went down with an-node02", "vm3 went down with an-node02", "vm4 went down with an-node02"), said(fencing).subList(0, 8));
 			assertEquals("no", JsonParser.parseString(fencing.out()).getAsJsonObject().getAsJsonObject("failover").get("answer").getAsString());
+			assertEquals(1, JsonParser.parseString(fencing.out()).getAsJsonObject().getAsJsonArray("causes").size(),
+					fencing.out());
 			one.says("3-moved");
 			CommandLine moved = status(both);
 			assertTrue(moved.out().contains("1 of 2 nodes in the cluster, 4 of 4 guests run") && moved.out().contains("vm1 vm2 vm3 vm4"), moved.out());

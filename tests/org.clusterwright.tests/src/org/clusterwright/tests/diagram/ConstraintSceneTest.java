@@ -157,4 +157,22 @@ class ConstraintSceneTest {
 	private static List<Link> links(Scene scene) {
 		return scene.shapes().stream().filter(Link.class::isInstance).map(Link.class::cast).toList();
 	}
+
+	@Test
+	void eachRuleHasItsLabelAndNoArrowIsTurnedAround() {
+		List<String> tags = scene(Designs.cluster("""
+				stack debian12
+				promotable base { primitive db ocf:pacemaker:Stateful }
+				primitive web Dummy
+				primitive vip Dummy
+				colocation web with base:Promoted
+				order base:promote then web:start symmetrical=false
+				order base:demote then web:stop symmetrical=false
+				order web then vip
+				colocation web with vip
+				location web rule "disks eq fast" score=300 rule "floor eq basement" score=-INFINITY
+				"""), DiagramOptions.ALL).boxes().stream().filter(Box::isTag).map(Box::text).toList();
+		assertTrue(tags.containsAll(List.of("with promoted", "after promote", "is followed by web",
+				"prefers if disks = fast (300)", "never if floor = basement")), tags::toString);
+	}
 }

@@ -35,7 +35,7 @@ class InstallChangesTest {
 
 	@BeforeAll
 	static void export() throws IOException {
-		Installation.export(Designs.read("examples/nfs.cluster"), exported);
+		Installation.export(Designs.read("examples/nfs.cluster").replace(" ring1", ""), exported);
 	}
 
 	@BeforeEach

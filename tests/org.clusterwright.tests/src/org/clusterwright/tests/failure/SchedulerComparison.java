@@ -76,8 +76,13 @@ public final class SchedulerComparison {
 		}
 		Path design = cache.resolve(file.getFileName() + ".cluster");
 		if (!Files.exists(design)) {
+			// Import leaves out holds and node attributes if a CIB has run, and the scheduler reckons with them.
+			Path authored = Files.writeString(cache.resolve(file.getFileName() + ".own.xml"), Files.readString(file)
+					.replaceAll("id=\"(cli-|drbd-fence-by)", "id=\"own-$1").replaceAll(
+							"name=\"(dc-version|cluster-infrastructure|have-watchdog|last-lrm-refresh)",
+							"name=\"was-$1"));
 			Files.writeString(design, new DesignImport(Designs.LANGUAGE)
-					.read(ImportSources.read(file.toString()), List.of("/source")).text());
+					.read(ImportSources.read(authored.toString()), List.of("/source")).text());
 		}
 		EffectiveCluster cluster = Stacks.effective(Designs.LANGUAGE.parse(Files.readString(design)).root().get());
 		return answers.keySet().stream().map(node -> compare(cluster, node, started, answers.get(node)))

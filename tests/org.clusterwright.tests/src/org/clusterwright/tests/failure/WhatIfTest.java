@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class WhatIfTest {
 	private static final String TUTORIAL = Designs.tutorial();
 	private static final String ON_EL9 = TUTORIAL.replace("stack rhcs3", "stack el9");
-	private static final String NFS = Designs.read("examples/nfs.cluster").replace("monitor-link yes", "");
+	private static final String NFS = Designs.read("examples/nfs.cluster").replace("monitor-link yes", "").replace(" ring1", "");
 	private static final String THREE = Designs.read("examples/three-nodes.cluster");
 	private static final String QNETD = Designs.read("examples/qnetd.cluster");
 	private static final String DRBD_QUORUM = Designs.read("examples/drbd-quorum.cluster");
@@ -244,12 +244,30 @@ class WhatIfTest {
 	@Test
 	void whatTheDesignDoesNotSayIsUnknown() {
 		assertEquals(Verdict.UNKNOWN, fail(with(TUTORIAL, " via switch2 port 4", ""), "switch1").verdict());
-		String unfed = with(TUTORIAL, "psu psu1 on pdu2 outlet 1", "");
+		// Without any supply, the outlet by which the node is fenced would tell.
+		String unfed = with(TUTORIAL, "psu psu1 on pdu2 outlet 1", "psu psu1");
 		assertEquals(Verdict.UNKNOWN, fail(unfed, "pdu1").verdict());
 		assertEquals(Verdict.UNKNOWN, fail(unfed, "an-node01", "an-node01/bmc").verdict());
 		assertEquals(Verdict.UNKNOWN, fail(with(TUTORIAL, "raid 5", "raid 10"), "an-node01/sda/1", "an-node01/sda/2").verdict());
 		EffectiveCluster nfs = Designs.effective(NFS);
 		assertEquals(Verdict.UNKNOWN, WhatIf.of(nfs).failure(Parts.of(nfs).undescribed()).verdict());
+	}
+
+	@Test
+	void aFenceDeviceWithOutletsIsAPdu() {
+		String design = """
+				cluster c {
+				    stack debian12
+				    network lan 10.0.1.0/24 on nic eth0 cluster
+				    node a id 1 { nic eth0 }
+				    node b id 2 { nic eth0 }
+				    primitive strip fence_apc_snmp { params ip=10.0.1.9 pcmk_host_map="a:1;b:2" }
+				    primitive web systemd:nginx
+				}
+				""";
+		assertEquals(Verdict.OUTAGE, fail(design, "strip").verdict());
+		assertEquals(Verdict.FAILOVER, fail(design, "a/power").verdict());
+		assertEquals(Verdict.BLOCKED, fail(design, "a", "strip/cable").verdict());
 	}
 
 	@Test

@@ -22,6 +22,9 @@ final class ConfigureFixCases {
 				ResultCase.with("configure corosync { without quorum, logging }\n"), "{ without logging }"));
 		cases.put("old", new FixCase("old-import", ResultCase.design("crm_feature_set 3.16.1\nSERVER"),
 				"primitive web systemd:httpd"));
+		cases.put("digest", new FixCase("parameter-digest", ResultCase.with(
+				"configure status { node_state a { lrm 1 { lrm_resource r { lrm_rsc_op o { "
+						+ "op-digest bd1de39df8f1eb812e3ecba531e04c3d } } } } }\n"), "cluster "));
 		return List.copyOf(cases.values());
 	}
 }

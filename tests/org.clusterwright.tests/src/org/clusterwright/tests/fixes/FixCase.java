@@ -362,6 +362,8 @@ record FixCase(String rule, String text, String expected) {
 		all.add(new FixCase("sbd-timeout", changed(Designs.read("examples/qnetd.cluster"), "stack debian12",
 				"stack debian12\n    pacemaker { option stonith-watchdog-timeout 10 }"),
 				"stonith-watchdog-timeout 70"));
+		all.add(new FixCase("fence-beyond-timeout", changed(Designs.read("testdata/machines/gfs2-primitives.cluster"),
+				"no-quorum-policy=freeze", "no-quorum-policy=freeze stonith-timeout=15"), "stonith-timeout=99s"));
 		all.add(new FixCase("postgresql-version", changed(Designs.read("examples/postgresql.cluster"), "debian12", "debian13"), "pgdata /var/lib/postgresql/17/main"));
 		all.add(new FixCase("data-stays-behind", changed(Designs.read("examples/postgresql.cluster"), "mountpoint /var/lib/postgresql", "mountpoint /srv/pg"), "pgdata /srv/pg/main"));
 		all.add(new FixCase("client-shut-out", changed(Designs.read("examples/nfs.cluster"), "clientspec 192.168.10.0/24", "clientspec 10.1.0.0/16"), "clients 192.168.10.0/24, 10.1.0.0/16"));

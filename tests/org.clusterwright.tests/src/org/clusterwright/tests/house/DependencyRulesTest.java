@@ -21,17 +21,19 @@ import org.junit.jupiter.api.Test;
 /** ARCHITECTURE.md, "Bundles": a new edge between bundles, or a workbench type below the workbench, fails here. */
 class DependencyRulesTest {
 	/** What each bundle may require. */
-	private static final Map<String, Set<String>> OURS = Map.of(
-			"model", Set.of(),
-			"dsl", Set.of("model"),
-			"dsl.ide", Set.of("dsl", "model"),
-			"formats", Set.of("model"),
-			"remote", Set.of("model"),
-			"core", Set.of("remote", "dsl.ide", "dsl", "formats", "model"),
-			"apply", Set.of("core", "remote", "dsl.ide", "dsl", "formats", "model"),
-			"ui", Set.of("core", "dsl.ide", "dsl", "formats", "model"),
-			"remote.ui", Set.of("ui", "apply", "remote", "core", "dsl.ide", "dsl", "formats", "model"),
-			"rcp", Set.of("remote.ui", "ui"));
+	private static final Map<String, Set<String>> OURS = Map.ofEntries(
+			Map.entry("model", Set.of()),
+			Map.entry("dsl", Set.of("model")),
+			Map.entry("dsl.ide", Set.of("dsl", "model")),
+			Map.entry("formats", Set.of("model")),
+			Map.entry("remote", Set.of("model")),
+			Map.entry("core", Set.of("remote", "dsl.ide", "dsl", "formats", "model")),
+			Map.entry("evidence", Set.of("core", "dsl.ide", "dsl", "formats", "model")),
+			Map.entry("apply", Set.of("evidence", "core", "remote", "dsl.ide", "dsl", "formats", "model")),
+			Map.entry("ui", Set.of("core", "dsl.ide", "dsl", "formats", "model")),
+			Map.entry("remote.ui", Set.of("ui", "apply", "evidence", "remote", "core", "dsl.ide", "dsl", "formats",
+					"model")),
+			Map.entry("rcp", Set.of("remote.ui", "ui")));
 	private static final Set<String> WITH_WORKBENCH = Set.of("ui", "remote.ui", "rcp");
 	private static final List<String> WORKBENCH = List.of("org.eclipse.swt", "org.eclipse.jface", "org.eclipse.ui", "org.eclipse.core.resources", "org.eclipse.core.runtime",
 			"org.eclipse.help", "org.eclipse.compare", "org.eclipse.e4");

@@ -44,12 +44,12 @@ class StackRoomsTest {
 			"core.logs.LogReader", "core.logs.OtherProblems", "core.status", "core.readers.Clustat", "core.runbook.RunbookStep",
 			"core.imports.ConnectedCluster", "core.imports.ReadMachine", "core.imports.SshSource", "formats.stacks.OtherSystem",
 			// They read the logs, status output and configuration of any stack.
-			"core.saved", "core.incidents.DaemonExit", "core.incidents.LossCause", "core.incidents.ResourceFailure",
+			"evidence.saved", "evidence.incidents.DaemonExit", "evidence.incidents.LossCause", "evidence.incidents.ResourceFailure",
 			"core.imports.ImportedFaults",
 			// What apply and drift do on rhcs3, and the facts by which they choose that.
 			"apply.plan.CmanHealth", "apply.plan.RgmanagerResource", "apply.plan.RgmanagerState", "apply.plan.RgmanagerSteps", "apply.plan.RgmanagerWatch",
 			"apply.plan.CmanSteps", "apply.drift.CmanDrift", "apply.state.ClusterSoftware",
-			"apply.operate.ClustatReader", "apply.operate.RgmanagerActions", "apply.job.CmanFencing",
+			"apply.operate.ClustatReader", "apply.operate.RgmanagerActions", "apply.act.CmanFencing",
 			// They offer the old algorithms of EL6's sshd.
 			"remote.Algorithms", "remote.ConnectFailure", "remote.ui.cluster", "remote.ui.connect.ClusterVisit", "core.live.ClusterLogin", "core.live.LoginChoices", "core.cli.NodeLogin", "core.cli.Ssh");
 	private static final Pattern PROGRAMS = Pattern.compile("(?i)(?<![a-z_])(cman|rgmanager|clvmd|ricci|modclusterd|chkconfig|el6)(?![a-z])|/etc/(rc\\.d/)?init\\.d|cluster\\.conf|obliterate-peer");
@@ -63,10 +63,10 @@ class StackRoomsTest {
 			// The exporter reads only Pacemaker.
 			"core.monitoring",
 			// The steps and the drift of a Pacemaker cluster.
-			"apply.plan.CorosyncSteps", "apply.plan.LiveCib", "apply.plan.Membership", "apply.plan.NodeOutages", "apply.plan.NodeSetup", "apply.plan.ResourceSteps",
+			"apply.plan.CorosyncSteps", "apply.step.LiveCib", "apply.plan.Membership", "apply.act.StartNodes", "apply.plan.NodeSetup", "apply.plan.ResourceSteps",
 			"formats.setup", "apply.plan.BuildObstacles", "apply.plan.BuildProbe",
-			"apply.plan.QuorumCertificates", "apply.plan.SbdSteps",
-			"apply.drift.Failover", "apply.job.RollingUpdate", "apply.job.Startup");
+			"apply.plan.QuorumCertificates", "apply.plan.SbdSteps", "apply.plan.SbdChange", "apply.plan.SbdComparison",
+			"apply.drift.Failover", "apply.drift.SbdAdoption", "apply.job.RollingUpdate");
 	/** Many enums have an OTHER, so that one counts only with its class. */
 	private static final String CONSTANT = "(?:StackName\\.|Distribution\\.|(?!OTHER))(?:" + String.join("|", StackName.all()).toUpperCase(Locale.ROOT) + ")\\b";
 	private static final String NAME = "(?:" + CONSTANT + "|\"(?:" + String.join("|", StackName.all()) + ")\"|Stacks\\.usual\\(\\)(?!\\.))";

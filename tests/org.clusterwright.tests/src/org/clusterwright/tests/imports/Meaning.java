@@ -34,6 +34,16 @@ final class Meaning {
 		}
 	}
 
+	/** The same for what a design takes of a CIB: not its status, nor what Pacemaker and operators have left in it. */
+	static Map<String, String> ofDesignedCib(String text) {
+		String names = "dc-version|cluster-infrastructure|have-watchdog|last-lrm-refresh"
+				+ (text.contains("dc-version") ? "|standby|maintenance|maintenance-mode|is-managed|stop-all-resources" : "");
+		return ofXml(text.replaceAll("(?s)<status>.*</status>", "<status/>")
+				.replaceAll("(?s)<rsc_location [^>]*id=\"cli-(?:ban|prefer)-[^>]*?(?:/>|>.*?</rsc_location>)", "")
+				.replaceAll("<nvpair [^>]*name=\"(?:" + names + ")\"[^>]*/>", "<gone/>")
+				.replaceAll("<(\\w+) [^>]*>(?:\\s*<gone/>)+\\s*</\\1>|<gone/>", ""));
+	}
+
 	private static void walk(Element element, String path, Map<String, String> found) {
 		for (int i = 0; i < element.getAttributes().getLength(); i++) {
 			found.put(path + "@" + element.getAttributes().item(i).getNodeName(), element.getAttributes().item(i).getNodeValue());

@@ -91,7 +91,7 @@ class OrdinaryClustersTest {
 				.filter(f -> f.isError() || f.code() == Code.CONFIG_HIDES || f.code() == Code.UNSAFE_PROPERTY)
 				.map(Finding::message).toList());
 		if (source.endsWith(".xml")) {
-			assertEquals(Meaning.ofXml(cib), Meaning.ofXml(generated(design)));
+			assertEquals(Meaning.ofDesignedCib(cib), Meaning.ofXml(generated(design)));
 		}
 	}
 

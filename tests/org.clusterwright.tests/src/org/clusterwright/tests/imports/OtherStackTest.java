@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import org.clusterwright.apply.plan.CorosyncSettings;
+import org.clusterwright.apply.step.CorosyncSettings;
 import org.clusterwright.core.imports.DesignImport;
 import org.clusterwright.core.imports.ImportedDesign;
 import org.clusterwright.core.migrate.Migration;
@@ -171,5 +171,15 @@ class OtherStackTest {
 		assertEquals(List.of("n1", "n2"), List.copyOf(settings.nodes().values()));
 		assertEquals(Set.of("nodelist.node.-1.ring1_addr"),
 				settings.keysThatDiffer(CorosyncSettings.parse(RINGS.replace("n1-b", "n1-c"))));
+	}
+
+	@Test
+	void nobodyIsToldToDeleteNetworkFilesThatNothingReplaces() {
+		List<FoundFile> files = new ArrayList<>(el7());
+		String path = "/etc/sysconfig/network-scripts/ifcfg-eth0";
+		files.add(new FoundFile(path, path, Optional.of("n1"), "DEVICE=eth0\nIPADDR=192.0.2.1\nPREFIX=24\n", false));
+		ImportedDesign design = new DesignImport(Designs.LANGUAGE).read(files, List.of());
+		assertTrue(design.text().contains("192.0.2.0/24"), design.text());
+		assertFalse(design.notes().toString().contains("delete those"));
 	}
 }

@@ -52,7 +52,7 @@ class PacemakerImportTest {
 
 	private static void assertComesBack(String text, ImportedDesign design) {
 		if (text.contains("<cib")) {
-			assertEquals(Meaning.ofXml(text), Meaning.ofXml(DesignImportTest.made(design, Cib.PATH.text()).orElseThrow()));
+			assertEquals(Meaning.ofDesignedCib(text), Meaning.ofXml(DesignImportTest.made(design, Cib.PATH.text()).orElseThrow()));
 		} else {
 			assertEquals(Meaning.ofSections(text, "\n"), Meaning.ofSections(DesignImportTest.made(design, CorosyncConf.PATH.text()).orElseThrow(), "\n"));
 		}

@@ -2,6 +2,7 @@ package org.clusterwright.tests.imports;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -293,5 +294,24 @@ class TextImportTest {
 			CibText.typicalLines(numbered, true);
 			xml(numbered);
 		}));
+	}
+
+	@Test
+	void aCommentAtTheEndOfALineIsNoParameter() {
+		for (String comment : List.of("=24 \\  # the office\n", "=24 # the office \\\n", "=24 # the office\n")) {
+			assertEquals(xml(SHOWN), xml(SHOWN.replace("=24 \\\n", comment)), comment);
+		}
+		assertEquals(xml(SHOWN), xml(SHOWN.replace("15s", "15s # often")));
+		assertNote(read(SHOWN.replace("cidr_net", "cidr_\nnet")), 4, Kind.MISSING, "a word without a value");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "pcs-0.9.169.txt", "pcs-0.10.8.txt", "pcs-0.11.9.txt" })
+	void aListingThatATerminalHasWrappedIsReadWhole(String file) {
+		String listing = Designs.read(LISTINGS + file);
+		for (int columns : List.of(72, 80, 100)) {
+			assertLinesMatch(List.of(xml(listing).split("<")),
+					List.of(xml(listing.replaceAll("(.{" + columns + "})(?=.)", "$1\n")).split("<")));
+		}
 	}
 }

@@ -26,7 +26,8 @@ class LanguageReferenceTest {
 		List<DynamicTest> tests = new ArrayList<>();
 		Matcher m = Pattern.compile("(?ms)^```(cluster|cluster-part)\n(.*?)^```$")
 				.matcher(Designs.read("docs/language.md") + Designs.read("docs/rgmanager.md")
-						+ Designs.read("docs/imported-designs.md") + Designs.read("docs/virtual.md"));
+						+ Designs.read("docs/imported-designs.md") + Designs.read("docs/virtual.md")
+						+ Designs.read("docs/sbd.md"));
 		while (m.find()) {
 			boolean whole = m.group(1).equals("cluster");
 			String text = whole ? m.group(2) : Designs.cluster(m.group(2));

@@ -19,6 +19,7 @@ class LogSecretsTest {
 				"+  /cib/configuration/resources/primitive[@id='f']/instance_attributes[@id='f-i']/nvpair[@id='f-i-password']:  @value=S3cr3t",
 				"COMMAND=/usr/sbin/crm_resource -r f --set-parameter password --parameter-value S3cr3t",
 				"pcs cluster auth an-node02 -u hacluster -p S3cr3t",
+				"ALTER USER app IDENTIFIED BY 'S3cr3t'",
 				"mysql -uroot -pS3cr3t db",
 				"iSCSITarget(target)[13664]: INFO: Parameter password is now 'S3cr3t'.",
 				"iSCSITarget(target)[13664]: INFO: Parameter mutual_password is now 'it's S3cr3t'.",

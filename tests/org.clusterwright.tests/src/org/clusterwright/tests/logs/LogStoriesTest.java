@@ -136,4 +136,14 @@ class LogStoriesTest {
 		assertTrue(EventElement.of(cluster, new LogEvent.Subject("node", "other")).isEmpty());
 		assertTrue(EventElement.of(cluster, new LogEvent.Subject("drbd", "drbd9")).isEmpty());
 	}
+
+	@Test
+	void aLostNodesFateIsItsFencingWhateverStartsBefore() throws Exception {
+		assertEquals("fencing took 32 s", timeline("""
+				Mar 22 10:56:55 db1 pacemaker-schedulerd[1739]:  warning: Scheduling Node db2 for STONITH
+				Mar 22 10:56:57 db1 pacemaker-controld[1740]:  notice: Result of start operation for pdu on db1: ok
+				Mar 22 10:57:27 db1 pacemaker-controld[1740]:  notice: Peer db2 was terminated (reboot) by db1 \
+				on behalf of pacemaker-controld.1740: OK
+				""").stories().getFirst().fate().text());
+	}
 }

@@ -22,15 +22,16 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.incidents.Diagnosis;
-import org.clusterwright.core.incidents.IndexedEvidence;
-import org.clusterwright.core.incidents.LogEvidence;
 import org.clusterwright.core.incidents.Verdict;
-import org.clusterwright.core.incidents.Verdicts;
 import org.clusterwright.core.logs.EventRules;
 import org.clusterwright.core.logs.LogFiles;
 import org.clusterwright.core.logs.LogIndex;
 import org.clusterwright.core.logs.MergedLogs;
+import org.clusterwright.evidence.incidents.IndexedEvidence;
+import org.clusterwright.evidence.incidents.LogEvidence;
+import org.clusterwright.evidence.incidents.Verdicts;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,7 +69,7 @@ class VerdictPropertiesTest {
 	}
 
 	/** The lines of each node. */
-	private static List<List<String>> logs(String folder) throws IOException {
+	static List<List<String>> logs(String folder) throws IOException {
 		try (Stream<Path> files = Files.list(Designs.root().resolve("testdata").resolve(folder))) {
 			return files.filter(file -> file.toString().matches(".*node[0-9]+\\.log")).sorted()
 					.map(file -> Designs.read(file.toString()).lines().filter(line -> line.startsWith("20")).toList())
@@ -77,6 +78,10 @@ class VerdictPropertiesTest {
 	}
 
 	private static Diagnosis judge(List<List<String>> logs, EventRules rules) throws IOException {
+		return Verdicts.of(evidence(logs, rules));
+	}
+
+	static LogEvidence evidence(List<List<String>> logs, EventRules rules) throws IOException {
 		LogEvidence evidence = new LogEvidence(rules, Long.MAX_VALUE);
 		try (LogFiles files = new LogFiles(VerdictPropertiesTest::unread)) {
 			logs.forEach(lines -> files.add("log",
@@ -87,7 +92,7 @@ class VerdictPropertiesTest {
 				}
 			}
 		}
-		return Verdicts.of(evidence);
+		return evidence;
 	}
 
 	private static void unread(String name, IOException failure) {
@@ -114,7 +119,7 @@ class VerdictPropertiesTest {
 		return LocalDateTime.parse(line.substring(0, STAMP));
 	}
 
-	private static String host(List<String> log) {
+	static String host(List<String> log) {
 		return log.getFirst().split(" ")[1];
 	}
 

@@ -40,8 +40,12 @@ class LoadStepTest {
 
 	@BeforeEach
 	void stage() throws IOException {
+		stage(Cases.design("an-clusterA.cluster"));
+	}
+
+	private void stage(String design) throws IOException {
 		Tool.require("cibadmin");
-		cluster = Designs.effective(Cases.design("an-clusterA.cluster"));
+		cluster = Designs.effective(design);
 		List<NativeFile> files = new Cib().generate(cluster);
 		Files.writeString(folder.resolve("cib.xml"), files.get(0).content().text());
 		Files.writeString(folder.resolve("load.sh"), files.get(1).content().text().replace("\nhere\n", "\n").replace(Cib.PATH.text(), "cib.xml"));
@@ -78,6 +82,16 @@ class LoadStepTest {
 		load(SECRETS, "").assertOk();
 		assertLoaded(CibTree.of(cluster));
 		assertEquals(PASSWORD, Tool.run(folder, "xmllint", "--xpath", "string(//nvpair[@name='password']/@value)", "live.xml").output().stripTrailing());
+	}
+
+	@Test
+	void aStatedLockManagerStartsBeforeTheVolumesExist() throws IOException {
+		stage(Designs.read("testdata/machines/gfs2-primitives.cluster"));
+		load("", "fencing").assertOk();
+		assertLoaded(CibTree.fencingOnly(cluster));
+		assertTrue(Files.readString(live).contains("controld") && !Files.readString(live).contains("Filesystem"));
+		load("", "").assertOk();
+		assertLoaded(CibTree.of(cluster));
 	}
 
 	@Test

@@ -64,6 +64,8 @@ class PacemakerRulesTest {
 			unsafe-property    | services | stack debian12     | $0 configure cib { without order-drbd-files-clone-files }
 			unsafe-property    | services | stack debian12     | $0 configure cib { clone drbd-files-clone { meta { promoted-max 2 } } }
 			unsafe-property    | services | start nfsclient    | start exportfs x { directory /srv/files/x fsid 1 } start exportfs y { directory /srv/files/y fsid 1 } $0
+			state-in-design    | services | stack debian12     | $0 property more: last-lrm-refresh=17
+			parameter-digest   | services | stack debian12     | $0 configure status { node_state a { lrm 1 { lrm_resource r { lrm_rsc_op o { op-digest bd1de39df8f1eb812e3ecba531e04c3d } } } } }
 			constraint-left-over | services | stack debian12   | $0 configure cib { location cli-prefer-db { rsc db node a.example.com score 1 } }
 			corosync-refuses   | services | stack debian12     | $0 votequorum { option two_node 1 }
 			agent-misused      | services | ocf:pacemaker:Dummy | ocf:heartbeat:IPadr2

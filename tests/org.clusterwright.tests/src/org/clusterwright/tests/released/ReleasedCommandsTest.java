@@ -36,8 +36,8 @@ class ReleasedCommandsTest {
 	Path directory;
 
 	static List<String> commands() throws IOException {
-		return Stream.concat(Released.lines("options.txt").stream(), Released.lines("14ae6c67/options.txt").stream())
-				.distinct().toList();
+		return Stream.of(Released.lines("options.txt"), Released.lines("14ae6c67/options.txt"),
+				Released.lines("33ea0c2b/options.txt")).flatMap(List::stream).distinct().toList();
 	}
 
 	static List<RecordedRun> runs() throws IOException {

@@ -134,6 +134,7 @@ public final class Sshd implements AutoCloseable {
 
 	@Override
 	public void close() {
-		process.destroy();
+		// Until the server has ended, its port still accepts connections.
+		process.destroyForcibly().onExit().join();
 	}
 }

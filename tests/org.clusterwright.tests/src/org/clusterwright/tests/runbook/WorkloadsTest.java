@@ -79,10 +79,19 @@ class WorkloadsTest {
 	}
 
 	@Test
+	void externalMetadataIsDiscardedBeforeItsNewDiskCanBeAttached() {
+		String runbook = Books.of("shop", Designs.read("testdata/machines/shop.cluster")).runbook().markdown();
+		assertInOrder(runbook, "drbdadm detach db", "wipe-md db/0", "Swap the disk", "drbdadm attach db",
+				"Give the new machine", "wipe-md db/0", "Start the cluster there");
+		assertInOrder(runbook, "operate FILE update", "modinfo -F version -k", "Only if it has");
+	}
+
+	@Test
 	void replicatedPostgresIsPromotedWithItsAddress() {
 		assertInOrder(file(DATABASE, CIB), "<clone id=\"db-clone\"", "name=\"promotable\"", "a.example.com b.example.com c.example.com", "role=\"Promoted\"", "name=\"promote\"",
 				"rsc=\"primary\" with-rsc=\"db-clone\" with-rsc-role=\"Promoted\"");
-		assertInOrder(DATABASE.runbook().markdown(), "Mounting hides", "chown postgres: /var/lib/postgresql", "initdb", "createuser --replication", "pg_basebackup -h a.example.com");
+		assertInOrder(DATABASE.runbook().markdown(), "Mounting hides", "chown postgres: /var/lib/postgresql",
+				"initdb --encoding=UTF8 --locale=C.UTF-8", "createuser --replication", "pg_basebackup -h a.example.com");
 	}
 
 	@Test

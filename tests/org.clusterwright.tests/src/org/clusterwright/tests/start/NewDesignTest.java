@@ -263,7 +263,7 @@ class NewDesignTest {
 		assertEquals(1, run("nfs size=big", file));
 		assertEquals(2, run("nfs sise=1TB", file));
 		assertFalse(Files.exists(file));
-		assertEquals(0, run("nfs --stack debian12 name=files", file));
+		assertEquals(0, run("nfs --stack debian12 name=files --protect", file));
 		assertEquals(2, run("apache", file));
 		assertEquals(review(Map.of("template", "nfs", "stack", "debian12", "name", "files")).text(), Files.readString(file));
 	}

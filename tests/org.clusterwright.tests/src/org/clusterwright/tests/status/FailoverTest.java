@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+
 import org.clusterwright.core.status.Answer;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.Concern;
@@ -15,6 +16,7 @@ import org.clusterwright.core.status.FailoverOutlook.Reply;
 import org.clusterwright.core.status.Judgement;
 import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.core.status.Probe;
+import org.clusterwright.core.status.StatusCause;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 
@@ -201,5 +203,12 @@ class FailoverTest {
 		Instant time = usual.time();
 		return new ClusterStatus(usual.design(), List.of(Recorded.node("an-node01", said), usual.nodes().get(1)), time,
 				false);
+	}
+
+	@Test
+	void aCutReplicationLinkIsOneCause() {
+		List<StatusCause> causes = new RecordedMachines("cut-replication", "cut", "node1", "node2").status().causes()
+				.stream().filter(cause -> !cause.code().equals("not-simulated")).toList();
+		assertEquals(List.of("bond-down"), causes.stream().map(StatusCause::code).toList(), causes::toString);
 	}
 }

@@ -110,7 +110,8 @@ class PlannedStepsTest {
 	void aCopyMoves() throws IOException {
 		Design moved = design(THREE.replace("node1, node2", "node1, node3").replace("member node2", "member node3"));
 		assertEquals(List.of("Stop the DRBD resource files on node2", "Give up the copy of files on node2",
-				"Start the DRBD resource files on node3", "Check the new copy of files on node3"),
+				"Create the metadata of files on node3", "Start the DRBD resource files on node3",
+				"Check the new copy of files on node3"),
 				disconnectingFiles(steps(design(THREE), moved)));
 	}
 

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.clusterwright.core.saved.SavedStatus.Problem;
-import org.clusterwright.core.saved.SavedStatus;
+import org.clusterwright.evidence.saved.SavedStatus.Problem;
+import org.clusterwright.evidence.saved.SavedStatus;
 import org.clusterwright.tests.Growth;
 import org.junit.jupiter.api.Test;
 

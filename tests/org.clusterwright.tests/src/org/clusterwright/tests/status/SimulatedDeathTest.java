@@ -10,13 +10,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.status.Answer;
 import org.clusterwright.core.status.FailoverOutlook;
 import org.clusterwright.core.status.FailoverOutlook.Reason;
 import org.clusterwright.core.status.FailoverOutlook.Reply;
 import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.core.status.Probe;
+import org.clusterwright.core.status.StatusCause;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -36,6 +39,8 @@ class SimulatedDeathTest {
 			"corosync-cmapctl", "exit 1", "journalctl", "");
 	private static final String STOPPED = "$0<meta_attributes id='m$1'>"
 			+ "<nvpair id='t$1' name='target-role' value='Stopped'/></meta_attributes>";
+
+	private PlannedCluster design = DESIGN;
 
 	@TempDir
 	Path directory;
@@ -67,7 +72,7 @@ class SimulatedDeathTest {
 			said.put(Probe.MEMBERS, new Answer(0, Designs.read("testdata/status/practice-quorum.txt")));
 		}
 		machines.answers.get("node1").put(Probe.FAILOVER, probe("failover"));
-		return machines.status(DESIGN).failover();
+		return machines.status(design).failover();
 	}
 
 	private List<String> reasons(String... edits) throws IOException {
@@ -99,6 +104,19 @@ class SimulatedDeathTest {
 	void aMoveThatOnlyPrefersANodeDoesNoHarm() throws IOException {
 		assertEquals(List.of(), reasons("<constraints>",
 				"$0<rsc_location id='cli-prefer-files' rsc='files' node='node1.example.com' score='INFINITY'/>"));
+	}
+
+	@Test
+	void aPinByAPermanentAttributeIsNoFault() throws IOException {
+		String[] pin = { "<node id=.1. [^>]*?(/>|(?s:>.*?</node>))", "<node id='1' uname='node1.example.com'>"
+				+ "<instance_attributes id='a'><nvpair id='b' name='dongle' value='yes'/></instance_attributes></node>",
+				"<constraints>", "$0<rsc_location id='pin' rsc='files'><rule id='pin-rule' score='-INFINITY'>"
+						+ "<expression id='e' attribute='dongle' operation='not_defined'/></rule></rsc_location>" };
+		assertNotEquals(List.of(), reasons(pin));
+		design = PlannedCluster.of(Designs.effective(Designs.read("examples/qnetd.cluster").replaceFirst(
+				"node node1[^{]*\\{",
+				"location pin: files rule \"not_defined dongle\" score=-INFINITY\n$0 attributes dongle=yes\n")));
+		assertEquals(List.of(), reasons(pin).stream().filter(reason -> reason.contains("dies, files")).toList());
 	}
 
 	@Test
@@ -139,5 +157,47 @@ class SimulatedDeathTest {
 		machines.answers.get("node2").put(Probe.ALERTS, probe("alerts"));
 		assertTrue(machines.status().judgements().stream().anyMatch(j -> j.says().endsWith("be sent from node2")
 				&& j.means().contains("/no/such agent is missing")));
+	}
+
+	@Test
+	void aStandbyIsOneCauseWithOneCommand() throws IOException {
+		outlook("<nvpair id=\"status-2-master", "<nvpair id='s' name='standby' value='on'/>$0");
+		StatusCause cause = onlyCause();
+		assertEquals("node2 is in standby", cause.says());
+		assertEquals(List.of("If node1 dies, files would stay down"), cause.effects());
+		assertEquals(Optional.of("clusterwright operate FILE unstandby node2"), cause.command());
+	}
+
+	@Test
+	void stoppedServicesAreEffectsOfTheFailureWhichIsQuoted() throws IOException {
+		outlook("(?s)<lrm_resource id=\"files_(?!fs).*?</lrm_resource>", "",
+				"(?s)(<lrm_resource id=\"files_fs\"[^>]*>).*?(</lrm_resource>)",
+				"$1<lrm_rsc_op id='x' operation='monitor' "
+						+ "interval='0' call-id='4' rc-code='5' op-status='0' transition-key='1:1:7:x' "
+						+ "exit-reason='No mkfs for hunter2'/>$2",
+				"(name=\"password\" value=\")[^\"]*", "$1hunter2");
+		StatusCause cause = onlyCause();
+		assertEquals("files_fs cannot run on node1 (probe: not installed): \"No mkfs for (hidden)\"", cause.says());
+		assertTrue(cause.effects().getFirst().startsWith("Not running: files"), cause::toString);
+		assertFalse(machines.answers.get("node1").get(Probe.FAILOVER).text().contains("hunter2"));
+	}
+
+	@Test
+	void anSbdThatHasLostItsDiskIsTheCauseOfANo() throws IOException {
+		String sbd = Designs.read("testdata/machines/recorded/survey/sbd/node1.txt").split("===== sbd")[1]
+				.split("=====")[0];
+		machines.answers.get("node1").put(Probe.FENCING, new Answer(0, sbd));
+		assertEquals(List.of(), reasons("fence_ipmilan", "fence_sbd"));
+		machines.change(Probe.FENCING, "sbd: watcher: /.*", "");
+		assertEquals("sbd-broken", onlyCause().code());
+		assertEquals(List.of("If node1 or node2 dies, it is not fenced safely"), onlyCause().effects());
+	}
+
+	/** The kernels' answers are of another cluster, and only node1 simulates. */
+	private StatusCause onlyCause() {
+		List<StatusCause> causes = machines.status(design).causes().stream()
+				.filter(cause -> !cause.code().matches("not-simulated|(bond|link)-missing|wrong-link")).toList();
+		assertEquals(1, causes.size(), causes::toString);
+		return causes.getFirst();
 	}
 }

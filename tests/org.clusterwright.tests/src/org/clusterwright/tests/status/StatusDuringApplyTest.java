@@ -166,4 +166,14 @@ class StatusDuringApplyTest {
 	void aLockIsReportedWithoutAReadableJournal(String entry) {
 		assertEquals("applying a change, the first checks", with(healthy(), RUNNING + entry).summary());
 	}
+
+	@Test
+	void aFullStopThatNobodyFinishesIsAnError() {
+		String work = "mark held\n" + at("Stop the cluster", Effect.FULL_STOP);
+		assertFalse(concerns(with(healthy(), work)).contains(Concern.LEFT_STOPPED));
+		RecordedMachines stopped = healthy().change(Probe.SERVICES, "stop-all-resources=\"false",
+				"stop-all-resources=\"true");
+		assertFalse(concerns(with(stopped, RUNNING + work)).contains(Concern.LEFT_STOPPED));
+		assertTrue(concerns(with(stopped, work)).contains(Concern.LEFT_STOPPED));
+	}
 }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
+import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.storage.StorageSteps;
 import org.clusterwright.formats.partitions.PartitionSteps;
 import org.clusterwright.tests.Designs;
@@ -224,7 +225,7 @@ class DiskSearchTest {
 		try (InputStream probe = StorageSteps.class.getResourceAsStream("probe.sh")) {
 			String script = new String(probe.readAllBytes(), StandardCharsets.UTF_8).replace("[ -b ", "[ -f ");
 			return Tool.run(directory, Map.of("PATH", directory.resolve("bin") + ":" + System.getenv("PATH")),
-					script + "disk " + disk + " 2>/dev/null\n", "sh").assertOk().output();
+					NodeStorage.FUNCTIONS + script + "disk " + disk + " 2>/dev/null\n", "sh").assertOk().output();
 		}
 	}
 

@@ -20,10 +20,17 @@ class DrbdStepsTest {
 			for resource; do :; done
 			state() { cat "$STATE/$1-$resource" 2>/dev/null || echo "$2"; }
 			set_() { echo "$2" > "$STATE/$1-$resource"; }
+			# The real one finds "some data" after wipe-md, and cancels without a terminal.
+			case "$*:$(state md none)" in
+			create-md*:wiped) exit 1 ;;
+			*"--force create-md"*) set_ md new ;;
+			*wipe-md*) set_ md wiped ;;
+			esac
 			case $1 in
 			dump) ;;
 			dump-md) [ "$(state md none)" != none ] || { echo "No valid meta data found" >&2; exit 1; } ;;
 			create-md) note drbdadm "$@"; [ "$resource" != "${BROKEN:-}" ] || exit 1; set_ md new ;;
+			role) state role Unconfigured ;;
 			dstate) state dstate Unconfigured ;;
 			cstate) state cstate Unconfigured ;;
 			attach) note drbdadm "$@"; [ "$(state dstate Unconfigured)" = Unconfigured ] || exit 10; set_ dstate "$(state disk Inconsistent)/DUnknown"; set_ cstate StandAlone ;;
@@ -87,7 +94,24 @@ class DrbdStepsTest {
 		assertEquals("", node.calls());
 		node.program("blkid", "exit 2");
 		node.run(step, "yes\n").assertOk();
-		assertEquals(CREATED, node.calls());
+		assertEquals(CREATED.replace("[create-md] [r0]", "[--] [--force] [create-md] [r0]"), node.calls());
+	}
+
+	@Test
+	void externalMetadataIsDiscardedOnlyForABlankDiskThatIsDetached() {
+		String design = Designs.tutorial().replace("on sda5\n", "on sda5 { meta-disk \"/dev/sdb1[0]\" }\n");
+		String step = StorageGoldenTest.file(design, "an-node01/.clusterwright/steps/" + Procedure.DRBD_METADATA);
+		node.run(step, "yes\n").assertOk();
+		node.run("cd $STATE; echo Secondary/Primary > role-r0; echo Diskless/UpToDate > dstate-r0", "");
+		node.run(step, "no\n");
+		assertEquals("", node.calls());
+		node.program("blkid", "echo TYPE=ext4").run(step, "yes\n").assertOk();
+		assertEquals("", node.calls());
+		node.program("blkid", "exit 2").run(step, "yes\n").assertOk();
+		assertEquals("drbdadm [--] [--force] [wipe-md] [r0]\ndrbdadm [--] [--force] [create-md] [r0]\n", node.calls());
+		node.run("echo UpToDate/UpToDate > $STATE/dstate-r0", "");
+		node.run(step, "yes\n").assertOk();
+		assertEquals("", node.calls());
 	}
 
 	@Test

@@ -67,8 +67,9 @@ class RoutedNetworkTest {
 				problems(with("service web { start ip 10.0.2.50/25 }")));
 		assertFalse(problems(with("failover-domain near restricted { member n2 }\n"
 				+ "service web in near { start ip 10.0.2.50/25 }")).toString().contains("floating-address"));
-		String agent = "start agent overlay { type ocf:heartbeat:gcp-vpc-move-route  option ip 172.16.0.5 }";
-		assertEquals(List.of(),
+		String agent = "start agent overlay { type ocf:heartbeat:gcp-vpc-move-route  option ip 172.16.0.5"
+				+ "  start-timeout 180s  stop-timeout 180s }";
+		assertEquals(List.of("cloud-token"),
 				problems(with("service web { " + agent + " start ip 172.16.0.5/32 { option \"nic\" ens3 } }")
 				.replace("el9", "debian12")));
 	}

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A workspace that release 1.0.0 left opens as it was left. */
+/** A workspace that a release left opens as it was left. */
 class ReleasedWorkspaceTest {
 	/** What the release showed when it was closed, after the script "leave" of {@link ProductScript}. */
 	private static final Map<String, String> LEFT = Map.of(
@@ -22,23 +22,32 @@ class ReleasedWorkspaceTest {
 			"caret", "Point {300, 4}",
 			"folded", "5032 ",
 			"wrap", "true",
-			"outline", "false",
 			"welcome", "false");
 
 	@TempDir
 	Path directory;
 
-	private void unpackWorkspace() throws IOException, InterruptedException {
-		Path archive = Path.of("../../testdata/released/workspace.tar.gz").toRealPath();
+	private void unpackWorkspace(String release, String projectName) throws IOException, InterruptedException {
+		Path archive = Path.of("../../testdata/released", release, "workspace.tar.gz").toRealPath();
 		ProcessBuilder tar = new ProcessBuilder("tar", "--no-same-owner", "-xzf", archive.toString());
 		assertEquals(0, tar.directory(directory.toFile()).redirectError(Redirect.INHERIT).start().waitFor());
-		Path project = directory.resolve("workspace/home/.project");
+		Path project = directory.resolve("workspace/" + projectName + "/.project");
 		Files.writeString(project, Files.readString(project).replace("@DIRECTORY@", directory.toString()));
 	}
 
 	@Test
 	void editorAndLayoutComeBackAndTheDesignCanBeSaved() throws IOException, InterruptedException {
-		unpackWorkspace();
+		unpackWorkspace("", "home");
+		assertComesBack(false);
+	}
+
+	@Test
+	void soTheyDoFromRelease33ea0c2b() throws IOException, InterruptedException {
+		unpackWorkspace("33ea0c2b", "left");
+		assertComesBack(true);
+	}
+
+	private void assertComesBack(boolean hasOutline) throws IOException, InterruptedException {
 		Path design = directory.resolve("an-clusterA.cluster");
 		String text = Files.readString(design);
 		Map<String, String> found;
@@ -47,6 +56,7 @@ class ReleasedWorkspaceTest {
 		}
 		assertFalse(found.containsKey("failure"), found::toString);
 		LEFT.forEach((key, value) -> assertEquals(value, found.get(key), key));
+		assertEquals(String.valueOf(hasOutline), found.get("outline"));
 		assertEquals("// more\n" + text, Files.readString(design));
 	}
 }

@@ -1,0 +1,134 @@
+package org.clusterwright.tests.states;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.StartsPrograms;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Gives every command in seeded states, and interrupts and repeats those that run. STATES sets the number of states,
+ * and STATES_SEED chooses others. TRIAL runs a single {@link Trial}, and prints what happens in it.
+ */
+@StartsPrograms
+class EveryStateTest {
+	private static final int STATES = Integer.parseInt(System.getenv().getOrDefault("STATES", "11"));
+	private static final long SEED = Long.parseLong(System.getenv().getOrDefault("STATES_SEED", "1"));
+
+	@TempDir
+	Path directory;
+	private PacemakerTools tools;
+	/** The trials that have failed, by command and violation. */
+	private final Map<String, List<String>> failures = new TreeMap<>();
+	private final Map<String, Map<Operator.Ending, Integer>> endings = new TreeMap<>();
+	private int interruptions;
+
+	@Test
+	void nothingHappensWithoutConsent() {
+		tools = new PacemakerTools(directory);
+		String single = System.getenv("TRIAL");
+		if (single != null) {
+			run(single).ifPresent(trial -> trial.cluster.trace.forEach(System.out::println));
+			assertNoFailure();
+			return;
+		}
+		Designs.read("testdata/states/trials.txt").lines().filter(line -> line.matches("\\w.*")).forEach(this::run);
+		Random random = new Random(SEED);
+		List<Fault> deck = new ArrayList<>();
+		for (int i = 0; i < STATES; i++) {
+			giveAllOrders(deal(deck, i < 11 ? 3 : 1 + i % 4, random), random);
+		}
+		endings.forEach((form, counts) -> System.out.println(form + ": " + counts));
+		System.out.println("interrupted and repeated: " + interruptions);
+		assertNoFailure();
+		// A product that refuses everything would pass so far. No layout can restart a node while it lacks one.
+		assertEquals(List.of(), Order.ALL.stream().filter(form -> !endings.getOrDefault(form, Map.of())
+				.containsKey(Operator.Ending.DONE) && !form.matches("(apply nodes|update|reboot NODE) --without"))
+				.toList(), "these have never run to their end");
+		assertTrue(interruptions >= STATES, "too few were interrupted");
+	}
+
+	/** Every fault has its turn before one comes again. */
+	private static List<Fault> deal(List<Fault> deck, int count, Random random) {
+		return Stream.generate(() -> {
+			if (deck.isEmpty()) {
+				deck.addAll(List.of(Fault.values()));
+			}
+			return deck.remove(random.nextInt(deck.size()));
+		}).limit(count).sorted().toList();
+	}
+
+	private void giveAllOrders(List<Fault> faults, Random random) {
+		Layout layout = any(Stream.of(Layout.values())
+				.filter(one -> faults.stream().allMatch(fault -> fault.fits(one))).toList(), random);
+		String state = Trial.word(layout) + faults.stream()
+				.map(fault -> ", " + Trial.word(fault) + " " + any(layout.nodes(), random))
+				.collect(Collectors.joining());
+		boolean lacksNode = false;
+		// These take longest, and have most of their steps in common.
+		List<String> slow = List.of("apply nodes", "apply nodes --skip", "apply cluster", "apply resource");
+		String chosen = any(slow, random);
+		for (String form : Order.ALL.stream().filter(one -> !slow.contains(one) || one.equals(chosen)).toList()) {
+			// So that a change to the product does not change the later states.
+			Random own = new Random(random.nextLong());
+			if (lacksNode || !form.contains("--without")) {
+				Optional<Trial> trial = run(state + " / " + form.replace("NODE", any(layout.nodes(), own)));
+				lacksNode |= trial.filter(one -> one.lacksNode).isPresent();
+				trial.filter(one -> one.ending == Operator.Ending.DONE && one.cluster.checker.violations.isEmpty()
+						&& !one.shells.changes.isEmpty() && own.nextInt(40) < one.shells.changes.size())
+						.ifPresent(one -> run(one.text + " / " + disturbance(one, own)));
+			}
+		}
+	}
+
+	private static String disturbance(Trial trial, Random random) {
+		Layout layout = trial.cluster.layout;
+		String kind = any(List.of("cancel", "kill", "fail", "meanwhile"), random);
+		return kind + " " + (!kind.equals("meanwhile") ? "" + (1 + random.nextInt(trial.shells.changes.size()))
+				: Trial.word(any(Stream.of(Fault.BANNED, Fault.OUTDATED, Fault.STANDBY, Fault.STOPPED, Fault.CRASHED,
+						Fault.DEAD_DEVICE).filter(fault -> fault.fits(layout)).toList(), random)) + " "
+						+ any(layout.nodes(), random));
+	}
+
+	private static <T> T any(List<T> choices, Random random) {
+		return choices.get(random.nextInt(choices.size()));
+	}
+
+	private Optional<Trial> run(String text) {
+		try {
+			Trial trial = new Trial(text, tools, directory);
+			endings.computeIfAbsent(trial.order.form(), form -> new TreeMap<>()).merge(trial.ending, 1, Integer::sum);
+			interruptions += trial.shells.wasInterrupted ? 1 : 0;
+			trial.cluster.checker.violations.forEach(violation -> fail(trial.order.verb() + ": " + violation, text));
+			return Optional.of(trial);
+		} catch (AssertionError | RuntimeException e) {
+			if (text.equals(System.getenv("TRIAL"))) {
+				throw e;
+			}
+			fail(e.toString(), text);
+			return Optional.empty();
+		}
+	}
+
+	private void fail(String what, String trial) {
+		failures.computeIfAbsent(what, key -> new ArrayList<>()).add(trial);
+	}
+
+	private void assertNoFailure() {
+		assertTrue(failures.isEmpty(), () -> "\n" + Texts.lines(failures.entrySet().stream().flatMap(kind -> Stream
+				.concat(Stream.of(kind.getKey()), kind.getValue().stream().limit(5)
+						.map(trial -> "    TRIAL='" + trial + "' releng/loop EveryStateTest")))));
+	}
+}

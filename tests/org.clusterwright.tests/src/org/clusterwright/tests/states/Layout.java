@@ -1,0 +1,117 @@
+package org.clusterwright.tests.states;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.clusterwright.apply.state.Design;
+import org.clusterwright.model.findings.Finding;
+import org.clusterwright.tests.Designs;
+
+/** A kind of cluster: a recorded one, with fewer resources, and with its way of voting and fencing. */
+enum Layout {
+	/** Two nodes with DRBD 8.4 and power fencing. */
+	TWO,
+	/** The same with a quorum device. */
+	DEVICE,
+	/** Two nodes without DRBD. Their design has a database that replicates itself. */
+	DATABASE,
+	/** Three nodes with DRBD 9 and power fencing. */
+	THREE,
+	/** Three nodes without DRBD, and with SBD on a watchdog alone. */
+	SBD;
+
+	private static final String RECORDED = "testdata/machines/recorded/";
+	private final Map<String, Design> designs = new HashMap<>();
+	private final Map<String, Map<String, String>> recordings = new HashMap<>();
+	private final Map<String, Map<String, String>> installed = new HashMap<>();
+
+	boolean isPair() {
+		return this != THREE && this != SBD;
+	}
+
+	boolean hasDrbd() {
+		return this != DATABASE && this != SBD;
+	}
+
+	List<String> nodes() {
+		return List.of("node1", "node2", "node3").subList(0, isPair() ? 2 : 3);
+	}
+
+	/** The name of its service, and of the DRBD resource below that. */
+	String service() {
+		return isPair() ? "files" : "db";
+	}
+
+	Design design() {
+		return design("unchanged");
+	}
+
+	/** @param change what an apply is to restart: a resource, each node in turn, or the whole cluster */
+	Design design(String change) {
+		return designs.computeIfAbsent(change, key -> {
+			var parsed = Designs.LANGUAGE.validate(switch (change) {
+			case "unchanged" -> text();
+			case "resource" -> text().replace("/run/app.state", "/run/other.state");
+			case "nodes" -> text().replace("gateway 192.168.10.1", "gateway 192.168.10.2");
+			case "cluster" -> text().replace("protect yes", "protect yes\ntotem { link-mode active }");
+			case "external" -> text().replace("port 7789", "port 7789  meta-disk /dev/nvme0n1p3");
+			case "tiebreaker" -> text().replace("port 7789", "port 7789  volume 1 on sdb2  peer node3 on none");
+			case "pair" -> text().replace("between node1, node2, node3", "between node1, node2")
+					.replaceAll("member node3 priority \\d+", "");
+			case "foreign" -> text().replaceFirst("stack \\w+", "stack other  manages resources");
+			case "ping" -> text().replace("protect yes", "protect yes\nprimitive p ocf:pacemaker:ping");
+			default -> throw new IllegalArgumentException(change);
+			});
+			return Design.of(parsed).orElseThrow(() -> new AssertionError(parsed.findings().stream()
+					.filter(Finding::isError).map(Finding::message).toList()));
+		});
+	}
+
+	private String text() {
+		String recorded = Designs.read(RECORDED + (isPair() ? "survey/files" : "drbd9/three-nodes/drbd-quorum")
+				+ ".cluster");
+		String app = "start Dummy app { id app  state \"/run/app.state\" }";
+		String text = recorded.replaceAll("(?s)resource app .*?\n {8}}|options \\{ quorum .*?}", "")
+				.replaceAll("(?s)(service \\w+ in prefer_node1) .*", "$1 {\n" + (!hasDrbd() ? app : "start drbd "
+						+ service() + " { " + app + " }") + "\n}\n}\n");
+		String storage = "(?s)disk sdb.*?\n {4}}";
+		return switch (this) {
+		case TWO, THREE -> text;
+		case DEVICE -> text.replace("votequorum { wait-for-all yes }", "qdevice { host 192.168.10.9 }");
+		case DATABASE -> text.replaceAll(storage, "promotable ledger-clone { primitive ledger ocf:heartbeat:pgsql }");
+		case SBD -> text.replaceAll(storage, "").replaceAll("method bmc .*|bmc 10.*", "")
+				.replaceAll("fence-device .*", "pacemaker { option stonith-watchdog-timeout 10 }");
+		};
+	}
+
+	/** What two applies have left on a node. */
+	Map<String, String> files(String node) {
+		return installed.computeIfAbsent(node, key -> {
+			Map<String, String> files = new HashMap<>();
+			design().files(node).forEach(file -> files.put(Design.target(file), withSecrets(file.content().text())));
+			for (int number : List.of(1, 2)) {
+				String entry = Machine.STATE + "/journal/00000" + number;
+				files.put(entry + "/design.cluster", (number == 1 ? design("nodes") : design()).textWithoutPasswords());
+				files.put(entry + "/entry.json", recorded(node).get("entry").replaceFirst("\"number\": \\d+",
+						"\"number\": " + number).replaceFirst("(?s)\"steps\": .*?\n  ]", "\"steps\": []"));
+			}
+			files.put(Machine.STATE + "/applied.cluster", design().textWithoutPasswords());
+			return files;
+		});
+	}
+
+	static String withSecrets(String file) {
+		return file.replace("@SECRET(bmc)@", "rack-Secret-1");
+	}
+
+	/** What the virtual machine has answered, by heading. */
+	Map<String, String> recorded(String node) {
+		return recordings.computeIfAbsent(node, key -> Stream
+				.of(Designs.read(RECORDED + (isPair() ? "survey/built/" : "drbd9/three-nodes/") + node + ".txt")
+						.split("\n===== "))
+				.skip(1).map(part -> part.split("\n", 2)).collect(Collectors.toMap(part -> part[0], part -> part[1])));
+	}
+}

@@ -1,0 +1,190 @@
+package org.clusterwright.tests.states;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+
+import org.clusterwright.apply.nodes.NoAnswer;
+import org.clusterwright.apply.nodes.NodeShell;
+import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.core.live.DesignNode;
+import org.clusterwright.core.readers.DrbdState;
+
+/** The product's connections to the model during one command, its clock, and the way in which it is interrupted. */
+final class ModelShells implements Shells.Login, Shells.Clock {
+	private static final String LOCK = Machine.STATE + "/lock";
+	private static final String RELEASED = Machine.STATE + "/released";
+
+	enum Interruption {
+		NONE,
+		/** The user presses Ctrl+C. */
+		CANCEL,
+		/** The product dies, and cleans up nothing. */
+		KILL,
+		/** The script fails: where it waits for Pacemaker, or else at its start. */
+		FAIL
+	}
+
+	/** The changing scripts so far. One that goes to several nodes at once counts once. */
+	final List<String> changes = new ArrayList<>();
+	final AtomicInteger closed = new AtomicInteger();
+	boolean wasInterrupted;
+	private final ModelCluster cluster;
+	private final Interruption interruption;
+	private final int at;
+	private final Set<Machine> receivers = new HashSet<>();
+	private String current = "";
+	private boolean isUnsettled;
+	private long nanos;
+	private int idlePauses;
+
+	/** @param at the changing script that is not run, counted from 1 */
+	ModelShells(ModelCluster cluster, Interruption interruption, int at) {
+		this.cluster = cluster;
+		this.interruption = interruption;
+		this.at = at;
+	}
+
+	@Override
+	public NodeShell open(DesignNode node) {
+		return new NodeShell() {
+			@Override
+			public Result run(String script, Duration patience, Consumer<String> lines) throws IOException {
+				return receive(cluster.node(node.name()), script);
+			}
+
+			@Override
+			public void close() {
+				closed.incrementAndGet();
+			}
+		};
+	}
+
+	@Override
+	public synchronized long nanoTime() {
+		return nanos;
+	}
+
+	/** While nothing happens, time goes ever faster, so that a wait in vain is short. */
+	@Override
+	public synchronized void pause(Duration time) {
+		settle();
+		idlePauses = cluster.pause() ? 0 : idlePauses + 1;
+		assertTrue(idlePauses < 5000, "the product waits forever");
+		nanos += Math.max(time.toNanos(), Duration.ofMinutes(Math.max(0, idlePauses - 3)).toNanos());
+	}
+
+	/** Put off until the next script, so that the order in which nodes get the same one does not matter. */
+	synchronized void settle() {
+		if (isUnsettled) {
+			isUnsettled = false;
+			cluster.settle();
+		}
+	}
+
+	private synchronized NodeShell.Result receive(Machine node, String script) throws IOException {
+		if (wasInterrupted && interruption == Interruption.KILL) {
+			throw new InterruptedIOException("killed");
+		} else if (!node.isOn || node.login == Machine.Login.SILENT) {
+			throw new NoAnswer("no route to host");
+		} else if (node.login == Machine.Login.SLOW) {
+			throw new IOException("the command did not end in time");
+		}
+		int task = script.indexOf("task() {\n");
+		if (task >= 0) {
+			String[] parts = script.substring(task + "task() {\n".length(), script.lastIndexOf("\n}\n"))
+					.replaceFirst("^:\n", "")
+					.split("(?s)^work\\(\\) \\{\n|\n}\nfinish\\(\\) \\{\n|\n}\n# shellcheck.*");
+			boolean isOk = change(node, parts[parts.length / 2]);
+			if (parts.length > 1) {
+				settle();
+				isUnsettled = new NodeCommands(cluster, node, parts[2]).run();
+			}
+			return result(isOk, "");
+		} else if (script.startsWith("systemctl ") || script.contains("cibadmin --delete")
+				&& !script.contains("CIB_file")) {
+			return result(change(node, script), "");
+		}
+		settle();
+		return answer(node, Texts.match("^! grep -qsx .*\ncd .*\n", script).replaceFirst(""));
+	}
+
+	private boolean change(Machine node, String script) throws IOException {
+		NodeCommands commands = new NodeCommands(cluster, node, script);
+		String first = commands.outline.lines().findFirst().orElse("");
+		if (!first.equals(current) || receivers.contains(node)) {
+			settle();
+			receivers.clear();
+			current = first;
+			changes.add(commands.outline);
+		}
+		receivers.add(node);
+		idlePauses = 0;
+		cluster.trace.add(node + "# " + (commands.outline.length() < 250 ? commands.outline.strip() : first + " ...")
+				.replace(Machine.STATE + "/", "").replace("\n", "; "));
+		if (interruption != Interruption.NONE && changes.size() == at) {
+			cluster.trace.add(interruption + " at " + at);
+			wasInterrupted = true;
+			if (interruption == Interruption.FAIL) {
+				Matcher wait = Texts.match("(?m)^crm_resource .*--wait", script);
+				isUnsettled = wait.find() && new NodeCommands(cluster, node, script.substring(0, wait.start())).run();
+				return false;
+			}
+			throw new InterruptedIOException("cancelled");
+		}
+		isUnsettled = !first.contains(Machine.STATE);
+		return commands.run();
+	}
+
+	private NodeShell.Result answer(Machine node, String script) {
+		if (script.equals("cibadmin --query")) {
+			return result(node.runsPacemaker, node.runsPacemaker ? CibText.live(cluster, node) : "");
+		} else if (script.contains("CIB_file=$work/")) {
+			return cluster.tools.predict(script);
+		} else if (script.startsWith("section_mark=")) {
+			return result(true, new NodeAnswers(cluster, node).to(script));
+		} else if (script.contains("read -r holder")) {
+			return lock(node, script);
+		} else if (script.equals(DrbdState.COMMAND)) {
+			return result(true, node.edited("drbd-state", new DrbdAnswers(cluster, node).events()));
+		} else if (script.startsWith("addresses=")) {
+			return result(true, node.edited("paths", Texts.lines(cluster.nodes.stream()
+					.filter(other -> script.contains(other.uname) && node.reaches(other))
+					.map(other -> "a ping to " + other.uname)) + (node.hasLink ? "" : "no link\n") + "end\n"));
+		} else if (script.startsWith("cat " + Machine.STATE)) {
+			String text = node.files.get(script.substring("cat ".length()));
+			return result(text != null, Objects.toString(text, ""));
+		} else if (script.contains("echo action=")) {
+			return result(script.contains("=metadata") || cluster.fenceDevicesWork && !node.isCutOff,
+					"<action name=\"status\" />");
+		}
+		return result(new NodeCommands(cluster, node, script).run(), "");
+	}
+
+	private static NodeShell.Result lock(Machine node, String script) {
+		String holder = node.files.getOrDefault(LOCK, "").split("\n")[0];
+		String taker = Texts.first("printf %s '([^']*)'", script);
+		if (!script.contains(holder)) {
+			return result(taker.isEmpty(), node.files.get(LOCK));
+		} else if (!taker.isEmpty()) {
+			node.files.put(LOCK, taker + "1798454334\n");
+		} else if (node.files.remove(LOCK) != null) {
+			node.files.merge(RELEASED, holder + "\n", String::concat);
+		}
+		return result(true, "");
+	}
+
+	private static NodeShell.Result result(boolean isOk, String output) {
+		return new NodeShell.Result(isOk ? 0 : 1, output, "");
+	}
+}

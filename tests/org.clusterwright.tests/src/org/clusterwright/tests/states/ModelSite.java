@@ -1,0 +1,132 @@
+package org.clusterwright.tests.states;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import org.clusterwright.apply.guard.DrbdCopy;
+import org.clusterwright.apply.nodes.CommandFailure;
+import org.clusterwright.apply.nodes.NodeShell;
+import org.clusterwright.apply.nodes.Refusal;
+import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.run.Journal;
+import org.clusterwright.apply.run.Preconditions;
+import org.clusterwright.apply.state.ClusterState;
+import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.Survey;
+import org.clusterwright.apply.step.FileChange;
+import org.clusterwright.apply.step.Precondition;
+import org.clusterwright.apply.step.Site;
+import org.clusterwright.core.live.DesignNode;
+import org.clusterwright.core.live.Place;
+
+/** Lets a single act run in the model, without a lock or a journal. */
+final class ModelSite implements Site {
+	final List<String> warnings = new ArrayList<>();
+	final ModelShells connections;
+	final ModelCluster cluster;
+	private final Shells shells;
+	/** For words in a script, what happens just before it. */
+	private final Map<String, String> events = new LinkedHashMap<>();
+	private List<String> answering;
+
+	ModelSite(ModelCluster cluster) {
+		this.cluster = cluster;
+		connections = new ModelShells(cluster, ModelShells.Interruption.NONE, 0);
+		shells = new Shells(connections);
+		shells.useClock(connections);
+	}
+
+	/** @param event a fault; or "fail", "conflict", "locked", "cancel" or "cut" for the script */
+	void before(String words, String event) {
+		events.put(words, event);
+	}
+
+	ClusterState survey() throws IOException {
+		Design design = cluster.layout.design();
+		ClusterState state = new Survey(shells, Place.SITE, node -> "ask storage\nask drbd-disks\n" + DrbdCopy.SCRIPT
+				+ Journal.JOB_QUESTIONS).of(design, DesignNode.of(design.cluster()), List.of());
+		if (answering == null) {
+			answering = state.nodes().stream().map(NodeState::name).toList();
+		}
+		return state;
+	}
+
+	/** As after a survey that has left out a node. */
+	Shells shellsWithout(String name) throws IOException {
+		return connect(connections, name);
+	}
+
+	/** Every script ends as if the user had pressed Ctrl+C. */
+	Shells canceledShells() throws IOException {
+		ModelShells dead = new ModelShells(cluster, ModelShells.Interruption.KILL, 0);
+		dead.wasInterrupted = true;
+		return connect(dead, "");
+	}
+
+	private Shells connect(ModelShells login, String leftOut) throws IOException {
+		Shells fresh = new Shells(login);
+		for (DesignNode node : DesignNode.of(cluster.layout.design().cluster())) {
+			if (!node.name().equals(leftOut)) {
+				fresh.add(node);
+			}
+		}
+		return fresh;
+	}
+
+	@Override
+	public synchronized void run(String node, String script) throws IOException {
+		for (String words : events.keySet().stream().filter(script::contains).toList()) {
+			switch (events.get(words)) {
+			case "fail" -> throw new CommandFailure(node, new NodeShell.Result(1, "", ""));
+			case "conflict" -> throw new CommandFailure(node, new NodeShell.Result(223, "", ""));
+			case "locked" -> throw new Refusal(RefusalCode.LOCKED, "an apply holds the lock");
+			case "cancel" -> {
+				Thread.currentThread().interrupt();
+				throw new InterruptedIOException("canceled");
+			}
+			case "cut" -> throw new IOException("the connection is lost");
+			default -> Trial.strike(cluster, events.remove(words));
+			}
+		}
+		NodeShell.Result result = query(node, "task() {\n" + script + "\n}\n");
+		if (!result.isOk()) {
+			throw new CommandFailure(node, result);
+		}
+	}
+
+	@Override
+	public NodeShell.Result query(String node, String script) throws IOException {
+		return shells.query(node, script);
+	}
+
+	@Override
+	public void require(List<Precondition> preconditions) throws IOException {
+		new Preconditions(answering, this::survey).require(this, preconditions);
+	}
+
+	@Override
+	public Shells shells() {
+		return shells;
+	}
+
+	@Override
+	public void log(String line) {
+		// The model notes the commands itself.
+	}
+
+	@Override
+	public void warn(String sentence) {
+		warnings.add(sentence);
+	}
+
+	@Override
+	public String secretsFor(List<FileChange> files) {
+		return "";
+	}
+}

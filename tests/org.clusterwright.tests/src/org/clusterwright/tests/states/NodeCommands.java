@@ -1,0 +1,224 @@
+package org.clusterwright.tests.states;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.stream.Stream;
+
+/** Carries out the commands of one script in the model. It fails the test on one that it does not know. */
+final class NodeCommands {
+	private static final String STATE = Machine.STATE;
+	private static final String OWN_FILE = "((?:" + STATE + "|/run)/[\\w./-]+)";
+	private static final String PRINT = "printf %s '";
+
+	private record Rule(String pattern, Predicate<Matcher> succeeds) {
+	}
+
+	/** The script, with TEXT0, TEXT1 and so on for the commands that print long texts. */
+	final String outline;
+	private final List<String> texts = new ArrayList<>();
+	private final List<Rule> rules = new ArrayList<>();
+	private final ModelCluster cluster;
+	private final Machine node;
+
+	NodeCommands(ModelCluster cluster, Machine node, String script) {
+		this.cluster = cluster;
+		this.node = node;
+		StringBuilder rest = new StringBuilder();
+		int from = 0;
+		for (int start = script.indexOf(PRINT); start >= 0; start = script.indexOf(PRINT, from)) {
+			int end = script.indexOf('\'', start + PRINT.length());
+			while (script.startsWith("'\\''", end)) {
+				end = script.indexOf('\'', end + 4);
+			}
+			rest.append(script, from, start).append("TEXT" + texts.size());
+			texts.add(script.substring(start + PRINT.length(), end).replace("'\\''", "'"));
+			from = end + 1;
+		}
+		outline = (rest + script.substring(from)).replace("\n[ $? = 0 ] || exit 1", "").strip() + "\n";
+		addFiles();
+		addDaemons();
+		addPacemaker();
+		addDrbd();
+	}
+
+	/** Returns whether all have succeeded. The caller lets the cluster react to the last one. */
+	boolean run() {
+		for (String rest = outline.stripLeading(); !rest.isEmpty();) {
+			String commands = rest;
+			Rule rule = rules.stream().filter(one -> Texts.match(one.pattern(), commands).lookingAt()).findFirst()
+					.orElseThrow(() -> new AssertionError("the model does not know the command " + commands));
+			Matcher match = Texts.match(rule.pattern(), rest);
+			if (!match.lookingAt() || !rule.succeeds().test(match)) {
+				return false;
+			}
+			rest = rest.substring(match.end()).stripLeading();
+			if (!rest.isEmpty() && !match.group().contains(STATE)) {
+				cluster.settle();
+			}
+		}
+		return true;
+	}
+
+	private void test(String pattern, Predicate<Matcher> succeeds) {
+		rules.add(new Rule("(?:" + pattern + ")(?: &&)?\n", succeeds));
+	}
+
+	private void on(String pattern, Consumer<Matcher> effect) {
+		test(pattern, match -> {
+			effect.accept(match);
+			return true;
+		});
+	}
+
+	private void ignore(String... patterns) {
+		test(String.join("|", patterns), match -> true);
+	}
+
+	private String text(String number) {
+		return texts.get(Integer.parseInt(number));
+	}
+
+	private void addFiles() {
+		on("(?:mkdir -p \\S+; )?: > " + OWN_FILE + "; sync.*", match -> node.files.put(match.group(1), ""));
+		on("rm -f " + OWN_FILE, match -> node.files.remove(match.group(1)));
+		on("mkdir -p .*\nTEXT(\\d+) \\| dd .*\nmv \\S+ " + OWN_FILE,
+				match -> node.files.put(match.group(2), text(match.group(1))));
+		on("cd /; rm -rf '" + STATE + "/bundle'\n\\((?s:.*?)\n\\)", upload -> Texts
+				.match("TEXT(\\d+) \\| put \\d+ '(.*/files/.*)'", upload.group()).results()
+				.forEach(file -> node.files.put(file.group(2), new String(Base64.getDecoder()
+						.decode(text(file.group(1))), StandardCharsets.UTF_8))));
+		on("for file in (.*); do\n.*/active(?s:.*?)\ndone", match -> Stream.of(match.group(1).split(" "))
+				.forEach(path -> node.files.putIfAbsent(STATE + "/active" + path, node.files.get(path))));
+		on("for file in (.*); do rm -f .*/active.*", match -> Stream.of(match.group(1).split(" "))
+				.forEach(path -> node.files.remove(STATE + "/active" + path)));
+		on("TEXT\\d+ \\| sh install.sh .*", match -> Texts.all("--only (\\S+)", match.group()).forEach(path -> node
+				.files.put(path, Layout.withSecrets(node.files.get(STATE + "/bundle/files" + path)))));
+		on("cd\neval 'update-packages'", match -> node.updates++);
+		ignore(":", "true", "sleep \\d+", "update-initramfs -u", "corosync -t.*", "for address in .* ping .*",
+				"timeout 5 logger -t clusterwright .*",
+				"modprobe drbd", "set -e; umask 077", "unset LC_ALL; export LANG=\\S+", "if (?s:.*)/built/.*",
+				"\\[ -e \\S+/revert.sh ](?s:.*?)systemctl daemon-reload.*",
+				"major=\\d\n(?s:.*)has DRBD \\$found\"");
+	}
+
+	private void addDaemons() {
+		on("systemctl start corosync( corosync-qdevice)?", match -> {
+			cluster.startCorosync(node);
+			node.runsDevice |= match.group(1) != null;
+		});
+		on("systemctl start pacemaker", match -> cluster.startPacemaker(node));
+		test("systemctl stop pacemaker", match -> {
+			node.isLeaving = node.runsPacemaker;
+			return !cluster.waitsForFencing(node);
+		});
+		test("systemctl stop corosync", match -> shutDown());
+		on("systemctl --no-block reboot", match -> {
+			if (!node.edits.containsKey("boot") && shutDown()) {
+				cluster.reset(node);
+				node.isOn &= !node.edits.containsKey("power");
+			}
+		});
+		test("\\[ ! -e " + OWN_FILE + " ] .*\nsystemctl is-system-running.*",
+				match -> !node.files.containsKey(match.group(1)));
+		test("\\[ \"\\$\\(corosync-cmapctl runtime.* -ge (\\d) ]",
+				match -> cluster.members(node).size() >= Integer.parseInt(match.group(1)));
+		on("corosync-cmapctl -s quorum.cancel_wait_for_all u8 1", match -> {
+			if (node.waitsForAll) {
+				cluster.checker.quorumIsOverridden(node);
+			}
+			node.waitsForAll = false;
+		});
+		test("corosync-quorumtool -s \\| grep -q '\\^Quorate: \\*Yes'( \\|\\| corosync-quorumtool -e .*Total.*)?",
+				match -> {
+					if (match.group(1) != null && !cluster.hasQuorum(node)) {
+						cluster.checker.quorumIsOverridden(node);
+						cluster.members(node).forEach(member -> member.expectedVotes = cluster.votes(node));
+					}
+					return cluster.hasQuorum(node);
+				});
+	}
+
+	/** systemd stops Pacemaker before corosync. */
+	private boolean shutDown() {
+		if (node.runsPacemaker) {
+			node.isLeaving = true;
+			cluster.settle();
+		}
+		if (!node.runsPacemaker) {
+			cluster.stopCorosync(node);
+		}
+		return !node.runsCorosync;
+	}
+
+	private void addPacemaker() {
+		test("crm_resource (--quiet )?--wait .*", match -> node.runsPacemaker && !cluster.waitsForFencing(node));
+		test("crm_mon .*crm_node -n.*", match -> node.runsPacemaker);
+		test("crm_attribute --node (\\S+) (?=.*--name standby).*--lifetime reboot.*", match -> {
+			Machine target = cluster.node(match.group(1));
+			if (cluster.partition(node).contains(target)) {
+				target.isInStandbyUntilRestart = match.group().contains("--update on");
+			}
+			return node.runsPacemaker;
+		});
+		on("crm_resource --cleanup(?: --resource (\\S+))?(?: --node (\\S+))?", match -> cluster.partition(node).stream()
+				.filter(other -> match.group(2) == null || other.uname.equals(match.group(2)))
+				.forEach(other -> other.failed.removeIf(id -> match.group(1) == null || match.group(1).contains(id))));
+		test("crm_resource --restart --resource (\\S+)", match -> {
+			String before = node.configuration;
+			cluster.edit(node, "crm_resource --resource " + match.group(1)
+					+ " --meta --set-parameter target-role --parameter-value Stopped");
+			cluster.settle();
+			cluster.configure(node, before);
+			return !cluster.waitsForFencing(node);
+		});
+		test("((?:crm_attribute|crm_resource --(?:ban|move|resource)|cibadmin --delete) [^;|&$`\n]*?)",
+				match -> cluster.edit(node, match.group(1)));
+		test("work=(?s:.*)TEXT(\\d+) > \"\\$work/after\"(?s:.*)cibadmin --replace .*\nfi", match -> {
+			cluster.configure(node, CibText.configurationOf(text(match.group(1))));
+			return node.runsPacemaker;
+		});
+		test("stonith_admin --reboot (\\S+)", match -> cluster.fence(node, cluster.node(match.group(1))));
+		on("stonith_admin --confirm (\\S+)", match -> {
+			cluster.checker.fencingIsConfirmed(node, cluster.node(match.group(1)));
+			cluster.takeForOff(cluster.partition(node), cluster.node(match.group(1)));
+		});
+	}
+
+	private void addDrbd() {
+		ReplicatedData data = cluster.drbd().orElse(null);
+		if (data == null) {
+			return;
+		}
+		ReplicatedData.Copy copy = data.on(node);
+		on("peer=(?s:.*)drbdadm resume-io .*\ndone", match -> cluster.checker.require(!data.isFrozen(node)
+				|| node.unclean.isEmpty(), "I/O is resumed while a node is not fenced"));
+		on("drbdadm disconnect \\S+", match -> copy.isStandAlone = true);
+		on("drbdadm connect \\S+", match -> copy.isStandAlone = copy.hasDiverged);
+		test("drbdadm secondary \\S+", match -> !node.isPromoted(data.id));
+		on("drbdadm connect --discard-my-data \\S+", match -> {
+			for (Machine other : cluster.nodes) {
+				data.on(other).isCurrent |= copy.isCurrent && data.on(other).hasDiverged;
+				data.on(other).hasDiverged &= !copy.isCurrent && other != node;
+				data.on(other).isStandAlone &= data.on(other).hasDiverged;
+			}
+			copy.isCurrent = false;
+		});
+		test("timeout 60 sh -c 'until drbdadm cstate .*", match -> !data.peers(node).isEmpty());
+		on("echo yes \\| sh steps/30-drbd-create-md.sh .*", match -> {
+			copy.isBlank = false;
+			copy.isCurrent = false;
+			copy.disk = data.isUp(node) ? copy.disk : ReplicatedData.INCONSISTENT;
+		});
+		test("drbdadm adjust \\S+", match -> {
+			copy.isStandAlone = copy.hasDiverged;
+			copy.disk = !copy.isBlank && copy.disk.equals(ReplicatedData.DISKLESS) ? ReplicatedData.INCONSISTENT
+					: copy.disk;
+			return !copy.isBlank;
+		});
+	}
+}

@@ -1,0 +1,140 @@
+package org.clusterwright.tests.states;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import org.clusterwright.apply.ClusterChanges;
+import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.operate.ActionPlan;
+import org.clusterwright.apply.operate.ActionResult;
+import org.clusterwright.apply.operate.ClusterActions;
+import org.clusterwright.apply.operate.ReadOnlyMark;
+import org.clusterwright.apply.operate.Request;
+import org.clusterwright.apply.run.Progress;
+import org.clusterwright.apply.run.Proposal;
+import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.state.JournalEntry;
+import org.clusterwright.apply.state.Skip;
+import org.clusterwright.apply.step.ChangePlan;
+import org.clusterwright.apply.step.Step;
+import org.clusterwright.core.live.Place;
+import org.clusterwright.core.write.SecretSource;
+import org.clusterwright.tests.Designs;
+
+/** Gives the product an order, and agrees to just what its plan asks for. */
+final class Operator {
+	enum Ending {
+		REFUSED, NOTHING_TO_DO, FAILED, DONE
+	}
+
+	/** Null until a plan has been accepted. */
+	Checker.Agreement agreement;
+	String warnings = "";
+	final List<String> without;
+	private final ModelCluster cluster;
+	private final Order order;
+	private final Path home;
+
+	Operator(ModelCluster cluster, Order order, Path home) {
+		this.cluster = cluster;
+		this.order = order;
+		this.home = home;
+		without = order.without(cluster);
+	}
+
+	/** @param meanwhile happens while the user reads the plan */
+	Ending give(ModelShells shells, Runnable meanwhile) {
+		cluster.trace.add("> " + order.text());
+		try (ClusterChanges changes = new ClusterChanges(Designs.LANGUAGE, shells, Place.SITE, Optional.empty())) {
+			changes.shells().useClock(shells);
+			return order.bringsDesign() ? apply(changes, meanwhile) : operate(changes.shells(), meanwhile);
+		} catch (IOException e) {
+			return ending(shells.changes.isEmpty() ? Ending.REFUSED : Ending.FAILED, e.getMessage());
+		} finally {
+			shells.settle();
+			cluster.checker.end();
+		}
+	}
+
+	private Ending ending(Ending ending, Object words) {
+		cluster.trace.add(ending + " " + words);
+		return ending;
+	}
+
+	private void agree(Checker.Agreement given, Runnable meanwhile) {
+		cluster.trace.add(given.toString());
+		meanwhile.run();
+		agreement = given;
+		cluster.checker.begin(given);
+	}
+
+	private Ending operate(Shells shells, Runnable meanwhile) throws IOException {
+		Design design = (cluster.hasOldDesign ? Layout.TWO : cluster.layout).design();
+		ClusterActions actions = new ClusterActions(shells, design,
+				new ReadOnlyMark(Map.of("HOME", home.toString()), design.name(), Place.SITE), Set.of());
+		ActionPlan plan = actions.plan(new Request(
+				Request.Kind.valueOf(order.verb().toUpperCase(Locale.ROOT).replace('-', '_')),
+				order.text().contains("service") ? cluster.layout.service() : "", order.node(),
+				order.verb().equals("update") ? "update-packages" : "", without));
+		warnings = plan.warnings().toString();
+		if (!plan.canRun()) {
+			return ending(plan.obstacles().isEmpty() ? Ending.NOTHING_TO_DO : Ending.REFUSED, plan.obstacles());
+		}
+		Set<String> stops = order.verb().matches("disable|restart") ? Set.of(ModelCluster.APP)
+				: order.text().equals("stop") && plan.isOutage() ? Set.copyOf(Checker.SERVICES) : Set.of();
+		agree(new Checker.Agreement(plan.isOutage(), plan.destroysData(), plan.startsAlone(), plan.confirmsFencing(),
+				stops, "" + plan.effects() + plan.warnings() + plan.job().map(ChangePlan::summary).orElse("")),
+				meanwhile);
+		ActionResult result = actions.run(plan, line -> { });
+		return ending(result.isOk() ? Ending.DONE : Ending.FAILED, result.problems());
+	}
+
+	private Ending apply(ClusterChanges changes, Runnable meanwhile) throws IOException {
+		changes.leaveOut(without);
+		changes.skip(order.text().contains("--skip") ? EnumSet.allOf(Skip.class) : Set.of());
+		Design design = cluster.layout.design(order.change());
+		int entry = 0;
+		if (order.verb().equals("rollback")) {
+			List<JournalEntry> history = changes.history(cluster.layout.design());
+			entry = ClusterChanges.entryBefore(history).orElseThrow().number();
+			design = changes.earlierDesign(cluster.layout.design(), history, entry);
+		}
+		Proposal proposal = changes.plan(design, SecretSource.NONE, entry);
+		ChangePlan plan = proposal.plan();
+		if (!plan.obstacles().isEmpty() || plan.steps().isEmpty()) {
+			return ending(plan.obstacles().isEmpty() ? Ending.NOTHING_TO_DO : Ending.REFUSED, plan.obstacles());
+		}
+		Set<ClusterChanges.Consent> asked = ClusterChanges.Consent.neededFor(plan);
+		boolean isOutage = asked.contains(ClusterChanges.Consent.OUTAGE);
+		Set<String> stops = Checker.SERVICES.stream().filter(service -> isOutage && order.change().equals("cluster")
+				|| asked.contains(ClusterChanges.Consent.DELETED_SERVICE)
+						&& plan.consequences().deletedServices().toString().contains(service))
+				.collect(Collectors.toSet());
+		agree(new Checker.Agreement(isOutage, asked.contains(ClusterChanges.Consent.DESTROYED_DATA), false, false,
+				stops, plan.summary() + plan.services() + plan.warnings()), meanwhile);
+		Optional<String> failure = changes.apply(proposal, asked, new Progress() {
+			@Override
+			public void stepStarted(int index, Step step) {
+				cluster.trace.add("step: " + step.title());
+			}
+
+			@Override
+			public void stepDone(int index, Step step) {
+				// The next line of the trace shows it.
+			}
+
+			@Override
+			public void log(String line) {
+				// The model notes the commands itself.
+			}
+		}).failure();
+		return ending(failure.isEmpty() ? Ending.DONE : Ending.FAILED, failure.orElse(""));
+	}
+}

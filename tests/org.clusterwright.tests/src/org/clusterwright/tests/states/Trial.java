@@ -1,0 +1,135 @@
+package org.clusterwright.tests.states;
+
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import org.clusterwright.tests.Designs;
+
+/**
+ * One order in one state. Its text has the state, the order and perhaps a disturbance, as in "two, standby node2 /
+ * update / kill 7". After "meanwhile" comes a fault that strikes between the plan and its run.
+ */
+final class Trial {
+	final String text;
+	final Order order;
+	final ModelCluster cluster;
+	final Operator.Ending ending;
+	final ModelShells shells;
+	final boolean lacksNode;
+	private final String[] state;
+	private final Operator operator;
+	private Outcomes outcomes;
+
+	Trial(String text, PacemakerTools tools, Path home) {
+		this.text = text;
+		String[] parts = (text.replace(" => done", "") + " / none 0").split(" / ");
+		state = parts[0].split(", ");
+		cluster = build(parts[0], tools);
+		cluster.trace.clear();
+		cluster.nodes.forEach(node -> cluster.trace.add(node + " runs " + node.running.keySet()));
+		lacksNode = !new Order("update --without").without(cluster).isEmpty();
+		order = new Order(parts[1]);
+		operator = new Operator(cluster, order, home);
+		outcomes = new Outcomes(cluster, order);
+		String[] disturbance = parts[2].split(" ", 2);
+		boolean isLate = disturbance[0].equals("meanwhile");
+		shells = isLate ? undisturbed() : new ModelShells(cluster,
+				ModelShells.Interruption.valueOf(constant(disturbance[0])), Integer.parseInt(disturbance[1]));
+		ending = operator.give(shells, () -> {
+			if (isLate) {
+				strike(cluster, disturbance[1]);
+				outcomes = new Outcomes(cluster, order);
+			}
+		});
+		cluster.checker.require(ending == Operator.Ending.DONE || !text.endsWith(" => done"), "it is not carried out");
+		if (order.text().equals("apply unchanged") && operator.agreement != null && hasOnly(".*-mark.*")) {
+			cluster.checker.require(!operator.agreement.outage(), "an old mark makes an outage of no change");
+		}
+		if (!shells.wasInterrupted || ending == Operator.Ending.DONE) {
+			judge(ending);
+			return;
+		}
+		int at = Integer.parseInt(disturbance[1]);
+		if (disturbance[0].equals("fail") && shells.changes.get(at - 1).contains("--wait")
+				&& !shells.changes.toString().contains("systemctl")) {
+			outcomes.noStandbyIsLeft();
+		}
+		resume();
+	}
+
+	static String word(Enum<?> constant) {
+		return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+	}
+
+	private static String constant(String word) {
+		return word.toUpperCase(Locale.ROOT).replace('-', '_');
+	}
+
+	private boolean hasOnly(String faults) {
+		return Stream.of(state).skip(1).allMatch(fault -> fault.matches(faults));
+	}
+
+	static ModelCluster build(String state, PacemakerTools tools) {
+		ModelCluster cluster = new ModelCluster(Layout.valueOf(constant(state.split(", ")[0])), tools);
+		Stream.of(state.split(", ")).skip(1).forEach(fault -> strike(cluster, fault));
+		return cluster;
+	}
+
+	/**
+	 * @param fault its word and its node. Other forms change only the answers: NODES~HEADING~PATTERN~REPLACEMENT
+	 *              edits one, and "cman STATE" and "sbd-disk" add recorded ones.
+	 */
+	static void strike(ModelCluster cluster, String fault) {
+		String[] edit = fault.replace("\\n", "\n").split("~", -1);
+		if (edit.length > 1) {
+			cluster.nodes.stream().filter(node -> node.name.matches(edit[0])).forEach(node -> node.edits.merge(edit[1],
+					answer -> Texts.match(edit[2], answer).replaceAll(edit[3]), Function::andThen));
+			return;
+		}
+		String[] words = (fault + " node1").split(" ");
+		if (words[0].equals("sbd-disk")) {
+			cluster.nodes.forEach(node -> node.edits.put("sbd", none -> Texts.first("(?s)===== sbd\n(.*?)=====",
+					Designs.read("testdata/machines/recorded/survey/sbd/node1.txt"))));
+			return;
+		}
+		if (words[0].equals("cman")) {
+			Map.of("cman", "cman_tool-status", "cman-nodes", "cman_tool-nodes", "fence-domain", "fence_tool-ls")
+					.forEach((heading, file) -> cluster.node(words[2]).edits.put(heading, none -> Designs
+							.read("testdata/rhcs3/states/" + words[1] + "/" + file + ".txt")
+							.replace("an-node0", "node").replace("alteeve", "example")));
+			return;
+		}
+		Fault.valueOf(constant(words[0])).strike(cluster, cluster.node(words[1]));
+	}
+
+	private ModelShells undisturbed() {
+		return new ModelShells(cluster, ModelShells.Interruption.NONE, 0);
+	}
+
+	private void resume() {
+		cluster.nodes.forEach(node -> node.files.remove(Machine.STATE + "/lock"));
+		Operator.Ending again = operator.give(undisturbed(), () -> { });
+		if (again == Operator.Ending.REFUSED && cluster.pause() | cluster.pause()) {
+			again = operator.give(undisturbed(), () -> { });
+		}
+		judge(again);
+		cluster.checker.require(again == Operator.Ending.DONE || again == Operator.Ending.NOTHING_TO_DO
+				|| !hasOnly("replica.*"), "the same command does not finish the work on a healthy cluster");
+	}
+
+	private void judge(Operator.Ending end) {
+		if (end == Operator.Ending.DONE || end == Operator.Ending.NOTHING_TO_DO) {
+			outcomes.successIsTrue(operator, end == Operator.Ending.DONE);
+		}
+		if (end == Operator.Ending.DONE || end == Operator.Ending.FAILED) {
+			// What comes back by itself does not stay down.
+			while (cluster.pause()) {
+				cluster.trace.add("a resync goes on");
+			}
+			outcomes.servicesAreBack(operator.agreement);
+		}
+	}
+}
