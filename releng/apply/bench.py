@@ -2,6 +2,7 @@
 import concurrent.futures
 import copy
 import os
+import pathlib
 import statistics
 import subprocess
 import time
@@ -16,31 +17,34 @@ PLAN_MIB = 256
 TOKEN_TO_RESTART = 0.25
 
 
-def measure(cluster: Cluster, *arguments: str) -> tuple[float, float]:
+def measure(*arguments: str | pathlib.Path, exits: tuple[int, ...] = (0,)) -> tuple[float, float]:
     """Seconds, and the peak of resident memory in MiB."""
     start = time.monotonic()
-    process = subprocess.Popen(cluster.command(*arguments, "--practice", cluster.file), stdin=subprocess.DEVNULL,
-                               stdout=subprocess.DEVNULL)
+    process = subprocess.Popen(Cluster.command(*arguments), stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL)
     _, status, usage = os.wait4(process.pid, 0)
     process.returncode = os.waitstatus_to_exitcode(status)
-    expect(process.returncode == 0, f"{arguments[0]}: exit code {process.returncode}")
+    expect(process.returncode in exits, f"{arguments[0]}: exit code {process.returncode}")
     return time.monotonic() - start, usage.ru_maxrss / 1024
 
 
-def unchanged_plan(cluster: Cluster) -> list[bool]:
+def plan_against_status(target: list[str | pathlib.Path], status_exits: tuple[int, ...] = (0,)) -> list[bool]:
     # The first runs make the caches.
-    rounds = [(measure(cluster, "status"), measure(cluster, "plan")) for _ in range(ROUNDS + 1)][1:]
+    rounds = [(measure("status", *target, exits=status_exits), measure("plan", *target)) for _ in range(ROUNDS + 1)][1:]
     status, plan = (statistics.median(each[column][0] for each in rounds) for column in (0, 1))
     memory = max(each[1][1] for each in rounds)
+    return [verdict(f"an unchanged plan takes {plan:.2f} s, status {status:.2f} s; ratio", plan / status,
+                    PLAN_TO_STATUS), verdict("peak memory in MiB", memory, PLAN_MIB)]
+
+
+def unchanged_plan(cluster: Cluster) -> list[bool]:
+    verdicts = plan_against_status(["--practice", cluster.file])
     mark = cluster.mark_logs()
-    measure(cluster, "plan")
+    measure("plan", "--practice", cluster.file)
     end = cluster.mark_logs()
     # Writing the second mark is a login too.
     connections = max(cluster.on(node, f"sed -n '/{mark}/,/{end}/p' /var/log/messages").count("Accepted publickey") - 1
                       for node in cluster.members())
-    return [verdict(f"an unchanged plan takes {plan:.2f} s, status {status:.2f} s; ratio", plan / status,
-                    PLAN_TO_STATUS),
-            verdict("connections for each node", connections, 1), verdict("peak memory in MiB", memory, PLAN_MIB)]
+    return [*verdicts, verdict("connections for each node", connections, 1)]
 
 
 def restart(cluster: Cluster) -> float:
@@ -63,7 +67,7 @@ def token_change(cluster: Cluster) -> list[bool]:
         design = copy.deepcopy(cluster.design)
         design.totem["token"] = token
         cluster.write(design)
-        times.append(measure(cluster, "apply", "--yes")[0])
+        times.append(measure("apply", "--yes", "--practice", cluster.file)[0])
         trial.expect_as_designed(cluster, design)
     stopped = len(cluster.interrupted_since(mark))
     change, whole = statistics.median(times), restart(cluster)

@@ -78,6 +78,15 @@ class Commands:
         return answer.output
 
 
+def boot(commands: Commands, design: pathlib.Path) -> str:
+    """Starts a practice cluster, and returns the path of its SSH configuration."""
+    answer = commands.run("practice", design, "up", exits=(0, 1, 2))
+    if "cannot run a practice cluster" in answer.text:
+        raise Unfit(answer.text)
+    expect(answer.exit == 0, "the cluster did not come up:\n" + answer.text)
+    return str(json.loads(commands.run("practice", design, "status", "--json", exits=(0, 1)).output)["sshConfig"])
+
+
 class Cluster(Commands):
     def __init__(self, design: Design, directory: pathlib.Path) -> None:
         super().__init__()
@@ -93,11 +102,7 @@ class Cluster(Commands):
         self.file.write_text(design.text())
 
     def up(self) -> None:
-        answer = self.run("practice", self.file, "up", exits=(0, 1, 2))
-        if "cannot run a practice cluster" in answer.text:
-            raise Unfit(answer.text)
-        expect(answer.exit == 0, "the cluster did not come up:\n" + answer.text)
-        self.ssh_config = self.hardware()["sshConfig"]
+        self.ssh_config = boot(self, self.file)
 
     def hardware(self) -> Any:
         return json.loads(self.run("practice", self.file, "status", "--json", exits=(0, 1)).output)

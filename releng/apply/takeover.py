@@ -111,7 +111,7 @@ class Takeover:
     def all_checks(self) -> None:
         found = self.built()
         with self.check("import"):
-            self.run("import", *self.sources(), "-o", self.design)
+            self.run("import", "--protect", *self.sources(), "-o", self.design)
         unchanged = self.design.exists() and self.expect_no_change(self.design, "after the import")
         with self.check("looking has changed nothing"):
             self.expect_same(found, self.state())

@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.clusterwright</groupId>
   <artifactId>org.clusterwright.lint</artifactId>
-  <version>1.2.0-SNAPSHOT</version>
+  <version>1.3.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <dependencies>
     <dependency>
@@ -17,6 +17,12 @@
       <groupId>org.eclipse.jdt</groupId>
       <artifactId>ecj</artifactId>
       <version>3.44.0</version>
+    </dependency>
+    <!-- Run only by releng/mutants. The compiler needs it to check the plugins in releng/mutation. -->
+    <dependency>
+      <groupId>org.pitest</groupId>
+      <artifactId>pitest-command-line</artifactId>
+      <version>1.30.2</version>
     </dependency>
   </dependencies>
 </project>

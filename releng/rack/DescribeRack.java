@@ -38,7 +38,7 @@ import org.clusterwright.model.values.Address;
  */
 public final class DescribeRack {
 	record Site(String name, String stack, List<String> packages, List<Network> networks, List<Node> nodes,
-			List<Device> pdus, List<Section> runbook, List<Device> arbiters) {
+			List<Device> pdus, List<Section> runbook, List<Device> arbiters, long watchdogSeconds) {
 	}
 
 	/** Networks with the same {@code link} share their cables. */
@@ -99,7 +99,8 @@ public final class DescribeRack {
 				cluster.packages().stream().map(RequiredPackage::name).toList(),
 				cluster.networks().all().stream().map(this::network).toList(),
 				cluster.nodes().stream().map(this::node).toList(), pdus, runbook(),
-				QuorumDevice.of(cluster).map(this::arbiter).stream().toList());
+				QuorumDevice.of(cluster).map(this::arbiter).stream().toList(),
+				cluster.stack().sbd(cluster).map(sbd -> sbd.watchdogSeconds()).orElse(0L));
 	}
 
 	private Device arbiter(QuorumDevice device) {

@@ -34,6 +34,15 @@ class Change:
                     machine.monitor("block_resize", device=f"disk{position}", size=size)
                     rack.note(f"the disk {drive.disk.name} of {node.name} has {size >> 20} MiB")
 
+    def check_watchdogs(self, rack: Rack) -> None:
+        """The kernel tells which timeout sbd really runs with."""
+        wanted = ["active", str(self.design.watchdog_seconds)]
+        for node in self.design.nodes if self.design.watchdog_seconds else []:
+            found = rack.consoles[node.name].run("cd /sys/class/watchdog/watchdog0 && cat state timeout").split()
+            if found != wanted:
+                raise Failure(f"the watchdog of {node.name} is {found}, instead of {wanted}")
+            rack.note(f"the watchdog of {node.name} has {found[1]} s, as designed")
+
     def check_sizes(self, cluster: Cluster) -> None:
         """Reads the sizes from the nodes, without the help of the program under test."""
         rack = cluster.rack

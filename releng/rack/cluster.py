@@ -75,6 +75,15 @@ class Cluster:
     def await_health(self, seconds: float = 900) -> None:
         self.rack.clock.wait_until(self.is_healthy, seconds, "all nodes are online, in sync and run everything")
 
+    def has_all_links(self) -> bool:
+        return not any("disconnected" in self.rack.consoles[node].run("corosync-cfgtool -s") for node in self.members)
+
+    def places(self) -> dict[str, list[str]]:
+        """Where each resource runs."""
+        if not (status := self.status(self.members[0])):
+            raise Failure(f"Pacemaker does not answer on {self.members[0]}")
+        return {resource: sorted(nodes) for resource, nodes in status.active.items()}
+
     def node_of(self, resource: str) -> str:
         for node in self.members:
             if (status := self.status(node)) and status.active.get(resource):

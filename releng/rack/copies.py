@@ -20,23 +20,27 @@ class Extent:
 
 
 def find_volumes(console: Console) -> dict[str, list[Extent]]:
-    script = """sync; for device in $(drbdadm sh-dev all); do
+    script = """sync; set -- $(drbdadm sh-ll-dev all); for device in $(drbdadm sh-dev all); do
         name=$(basename "$(readlink -f "$device")")
-        cd "/sys/block/$name" && echo "$name" $(cat size slaves/*/dev)
+        cd "/sys/block/$name" && echo "$name" $(cat size "slaves/$(basename "$(readlink -f "$1")")/dev")
+        shift
     done"""
     volumes = {}
     for line in console.run(script).splitlines():
         if len(words := line.split()) != 3:
-            raise Failure(f"the copies cannot be compared, because DRBD on {console.name} is not on one device: {line}")
+            raise Failure(f"the copies cannot be compared, because DRBD on {console.name} lacks its disk: {line}")
         volumes[words[0]] = find_extents(console, words[2], 0, int(words[1]))
     return volumes
 
 
 def find_extents(console: Console, device: str, start: int, sectors: int) -> list[Extent]:
-    """Follows partitions and logical volumes down to the disks. The device is given as MAJOR:MINOR."""
+    """Follows partitions, mirrors and logical volumes down to the disks. The device is given as MAJOR:MINOR."""
     table = console.run(f"""cd -P /sys/dev/block/{device}
         if [ -d dm ]; then dmsetup table "$(cat dm/name)"
         elif [ -f start ]; then echo 0 $(cat size) linear $(cat ../dev start)
+        elif grep -qsx raid1 md/level; then member=$(dirname $(grep -l in_sync md/dev-*/state | head -n 1))
+            echo 0 $(cat size) linear $(cat $member/block/dev $member/offset)
+        elif [ -d md ]; then cat md/level
         else tail -c +5 device/vpd_pg80; fi""").strip()
     if drive := next((drive for drive in console.machine.hardware.drives if drive.serial == table), None):
         return [Extent(drive, start, sectors)]
@@ -52,7 +56,7 @@ def map_range(table: str, start: int, sectors: int) -> list[tuple[str, int, int]
         if first < end:
             parts.append((words[3], int(words[4]) + first - offset, end - first))
     if sum(part[2] for part in parts) != sectors:
-        raise Failure(f"the copies cannot be compared, because DRBD is on no plain disk or linear volume: {table}")
+        raise Failure(f"the copies cannot be compared, because DRBD is on no disk, mirror or linear volume: {table}")
     return parts
 
 

@@ -123,6 +123,7 @@ class Design:
     bundles: dict[str, Path]
     guests: list[Guest]
     arbiters: list[Device] = field(default_factory=list)
+    watchdog_seconds: int = 0
 
     def of_type(self, pattern: str) -> list[Resource]:
         return [resource for resource in self.resources if re.fullmatch(pattern, resource.type)]
@@ -153,7 +154,7 @@ def load(file: Path, stack: str | None, folder: Path) -> Design:
     guests = [read_guest(resource, files) for resource in resources if resource.type == "VirtualDomain"]
     return Design(site["name"], site["stack"], site["packages"], [Network(**n) for n in site["networks"]], nodes,
                   [Device(**pdu) for pdu in site["pdus"]], [read_section(section) for section in site["runbook"]],
-                  resources, bundles, guests, [Device(**host) for host in site["arbiters"]])
+                  resources, bundles, guests, [Device(**host) for host in site["arbiters"]], site["watchdogSeconds"])
 
 
 def read_node(node: dict[str, Any]) -> Node:

@@ -19,6 +19,17 @@ dpkg -i 1.deb
   echo "SHA256: $(sha256sum < 2.deb | cut -c -64)"; } > Packages
 echo 'deb [trusted=yes] file:/srv/updates ./' > /etc/apt/sources.list.d/updates.list
 """
+# Takes the disk below the first DRBD resource from DRBD and RAID, and zeroes it. External metadata stays.
+SWAP_DISK = """set -e; disk=$(lsblk -ndpo PKNAME $(drbdadm sh-ll-dev all | head -n 1))
+for holder in /sys/block/${disk##*/}/*/holders/*; do
+    name=${holder##*/}; part=/dev/$(basename ${holder%/holders/*})
+    case $name in
+    drbd*) drbdsetup detach ${name#drbd} ;;
+    md*) mdadm /dev/$name --fail $part; sleep 2; mdadm /dev/$name --remove $part ;;
+    esac
+done
+udevadm settle; blkdiscard --force --zeroout $disk; udevadm settle; blockdev --rereadpt $disk; udevadm settle
+"""
 KERNEL_WITHOUT_MODULES = "/boot/vmlinuz-99.0.0"
 FAST_RESYNC = " disk { c-fill-target 1MiB  c-min-rate 20MiB/s }"
 # Without --verbose, it leaves out what has failed.
@@ -123,11 +134,12 @@ def dead_node(trial: Trial) -> None:
 def new_disk(trial: Trial) -> None:
     """The idle node's disk fails and is swapped for a blank one, which apply fills."""
     file = hasten_resync(trial)
-    trial.rack.consoles[trial.other].run(
-        'set -e; disks=$(lsblk -ndpo PKNAME $(drbdadm sh-ll-dev all) | sort -u); drbdadm detach all; '
-        'for disk in $disks; do blkdiscard --force --zeroout $disk; blockdev --rereadpt $disk; done; udevadm settle')
+    trial.rack.consoles[trial.other].run(SWAP_DISK, 600)
     trial.await_writes()
     trial.applier.converge(file, trial.rack.design, trial.folder)
+    trial.rack.clock.wait_until(
+        lambda: trial.rack.consoles[trial.other].attempt("! grep -svx 0 /sys/block/md*/md/degraded | grep .")[0] == 0,
+        300, "every RAID array is whole")
 
 
 def stop_start(trial: Trial) -> None:

@@ -135,8 +135,9 @@ class Machine:
     def processor(self) -> str:
         if has_kvm():
             return "host"
-        # QEMU emulates only AMD's support for virtual machines.
-        return "qemu64,+svm,+npt" if self.hardware.runs_guests else "Nehalem"
+        # QEMU emulates only AMD's support for virtual machines. Under QEMU 7.2, a kernel can crash with garbage in its
+        # flags right after cmpxchg16b, which Debian does not need.
+        return ("qemu64,+svm,+npt" if self.hardware.runs_guests else "Nehalem") + ",-cx16"
 
     def command(self) -> list[str]:
         hardware = self.hardware
@@ -150,9 +151,11 @@ class Machine:
         command += ["-device", "i6300esb"] if self.clock.stretch == 1 else []
         for position, drive in enumerate(hardware.drives[::-1] if self.disks_reversed else hardware.drives):
             command += drive.options(position)
+        # With a VLAN filter, QEMU 7.2's NIC drops all tagged frames once a snapshot has been restored.
         for nic in hardware.nics:
             command += ["-netdev", f"tap,id={tap(nic)},ifname={tap(nic)},script=no,downscript=no",
-                        "-device", f"virtio-net-pci,netdev={tap(nic)},mac={nic.mac},speed=1000,duplex=full,romfile="]
+                        "-device", f"virtio-net-pci,netdev={tap(nic)},mac={nic.mac},speed=1000,duplex=full,romfile=,"
+                        "ctrl_vlan=off"]
         return command + ["-netdev", f"user,id=console,restrict=on,hostfwd=tcp:127.0.0.1:{hardware.console_port}-:22",
                           "-device", f"virtio-net-pci,netdev=console,mac={CONSOLE_MAC},romfile="]
 

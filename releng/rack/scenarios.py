@@ -15,13 +15,23 @@ WATCH_SECONDS = 45
 def move(trial: Trial) -> None:
     """The service moves to the other node and back. Several move together, one way."""
     services = list(dict.fromkeys(address.group for address in trial.rack.design.of_type("IPaddr2") if address.group))
+    before = trial.cluster.places()
+    moved: set[str] = set()
+
+    def look() -> None:
+        trial.await_writes()
+        moved.update(name for name, nodes in trial.cluster.places().items() if nodes not in ([], before.get(name)))
+
     if len(services) > 1:
         for verb in ("--move", "--clear"):
             trial.rack.consoles[trial.active].run(" && ".join(
                 [*(shlex.join(["crm_resource", verb, "-r", name]) for name in services), "crm_resource --wait"]), 600)
-        trial.await_writes()
+            look()
+        for address in trial.rack.design.of_type("IPaddr2"):
+            jobs.expect(not address.group or address.id in moved, f"{address.group} has not moved")
     else:
-        trial.follow("Move a (service|running guest)", trial.active, after_each_line=trial.await_writes)
+        trial.follow("Move a (service|running guest)", trial.active, after_each_line=look)
+        jobs.expect(moved, "nothing has moved")
     trial.check_aftermath()
 
 
@@ -144,7 +154,13 @@ def change(trial: Trial) -> None:
         trial.cluster.expect(changed.design)
         trial.cluster.await_health()
         changed.check_sizes(trial.cluster)
+        changed.check_watchdogs(trial.rack)
+        if trial.workload.writes_on_nodes:
+            # A node that restarts has ended its writer, to unmount.
+            trial.workload.start(trial.cluster)
         trial.await_writes()
+        if changed.design.watchdog_seconds != trial.rack.design.watchdog_seconds:
+            trial.count_resets()
 
 
 SCENARIOS: dict[str, Callable[[Trial], None]] = {

@@ -80,6 +80,9 @@ class Trial:
         self.applier.write_secrets(self.rack.design)
         self.workload.start(self.cluster)
         self.await_writes(everywhere=True)
+        # A cluster that has just been restored has not noticed yet what it has lost.
+        self.rack.clock.wait_until(lambda: self.cluster.is_healthy() and self.cluster.has_all_links(), 60,
+                                   "the restored cluster is healthy, before anything is done to it")
         boots = guests.count_boots(self.cluster)
         scenario(self)
         self.cluster.await_health()
@@ -88,12 +91,15 @@ class Trial:
         self.evidence.restarted_guests = [guest for guest, count in guests.count_boots(self.cluster).items()
                                           if count != boots[guest]]
 
+    def count_resets(self) -> None:
+        """That is how SBD fences. For a scenario that reboots no node."""
+        self.rack.fenced += [node for node in self.rack.nodes
+                             if any(event.endswith(f" {node} resets itself") for event in self.rack.events)]
+
     def check_aftermath(self) -> None:
         """For a scenario that changes no design, and reboots no node."""
         self.cluster.await_health()
-        # That is how SBD fences.
-        self.rack.fenced += [node for node in self.rack.nodes
-                             if any(event.endswith(f" {node} resets itself") for event in self.rack.events)]
+        self.count_resets()
         if self.is_by_apply and not self.is_without_fencing:
             self.applier.insist("plan", self.applier.file, self.folder)
 
