@@ -12,12 +12,11 @@ import org.clusterwright.ui.help.HelpView;
 import org.clusterwright.ui.preview.GeneratedView;
 import org.clusterwright.ui.start.TourView;
 import org.clusterwright.ui.whatif.WhatIfView;
-import org.eclipse.ui.IFolderLayout;
 import org.eclipse.ui.IPageLayout;
 import org.eclipse.ui.IPerspectiveFactory;
 import org.eclipse.ui.IPlaceholderFolderLayout;
 
-/** The design in the middle, with its files in the editor itself, and its problems below. The view of the files has a place for those who open it. */
+/** The design with its files, at full height. {@link ProblemCount} opens its problems below it. */
 public final class ClusterPerspective implements IPerspectiveFactory {
 	public static final String ID = "org.clusterwright.rcp.cluster";
 	static final String ERROR_LOG = "org.eclipse.pde.runtime.LogView";
@@ -25,12 +24,11 @@ public final class ClusterPerspective implements IPerspectiveFactory {
 	@Override
 	public void createInitialLayout(IPageLayout layout) {
 		String editors = layout.getEditorArea();
-		layout.createFolder("left", IPageLayout.LEFT, 0.17f, editors).addView(DesignsView.ID);
+		layout.createFolder("left", IPageLayout.LEFT, 0.14f, editors).addView(DesignsView.ID);
 		layout.createPlaceholderFolder("outline", IPageLayout.BOTTOM, 0.55f, "left")
 				.addPlaceholder(IPageLayout.ID_OUTLINE);
-		IFolderLayout below = layout.createFolder("below", IPageLayout.BOTTOM, 0.83f, editors);
-		below.addView(IPageLayout.ID_PROBLEM_VIEW);
-		below.addView(DiagramView.ID);
+		IPlaceholderFolderLayout below = layout.createPlaceholderFolder("below", IPageLayout.BOTTOM, 0.78f, editors);
+		below.addPlaceholder(IPageLayout.ID_PROBLEM_VIEW);
 		below.addPlaceholder(WhatIfView.ID);
 		below.addPlaceholder(TourView.ID);
 		below.addPlaceholder(ClusterView.ID);
@@ -43,6 +41,7 @@ public final class ClusterPerspective implements IPerspectiveFactory {
 		below.addPlaceholder(ERROR_LOG);
 		IPlaceholderFolderLayout right = layout.createPlaceholderFolder("right", IPageLayout.RIGHT, 0.58f, editors);
 		right.addPlaceholder(GeneratedView.ID);
+		right.addPlaceholder(DiagramView.ID);
 		right.addPlaceholder(RunbookView.ID);
 		right.addPlaceholder(ResourcesView.ID);
 		right.addPlaceholder(ChangesView.ID);

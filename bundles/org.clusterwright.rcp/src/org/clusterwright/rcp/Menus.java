@@ -7,8 +7,10 @@ import org.clusterwright.ui.imports.ImportHandler;
 import org.eclipse.jface.action.GroupMarker;
 import org.eclipse.jface.action.ICoolBarManager;
 import org.eclipse.jface.action.IMenuManager;
+import org.eclipse.jface.action.IStatusLineManager;
 import org.eclipse.jface.action.MenuManager;
 import org.eclipse.jface.action.Separator;
+import org.eclipse.jface.action.StatusLineManager;
 import org.eclipse.jface.action.ToolBarContributionItem;
 import org.eclipse.jface.action.ToolBarManager;
 import org.eclipse.ui.IPerspectiveDescriptor;
@@ -184,6 +186,11 @@ final class Menus extends ActionBarAdvisor {
 		CommandContributionItemParameter item = new CommandContributionItemParameter(window, null, id, CommandContributionItem.STYLE_PUSH);
 		item.mnemonic = mnemonic;
 		return new CommandContributionItem(item);
+	}
+
+	@Override
+	protected void fillStatusLine(IStatusLineManager line) {
+		line.appendToGroup(StatusLineManager.BEGIN_GROUP, new ProblemCount(window));
 	}
 
 	@Override

@@ -17,6 +17,10 @@ public final class Messages extends NLS {
 	public static String start_cannotOpen;
 	public static String start_noFile;
 	public static String start_workspaceInUse;
+	public static String problems_tip;
+	public static String problems_errors;
+	public static String problems_warnings;
+	public static String problems_notes;
 
 	static {
 		initializeMessages("org.clusterwright.rcp.messages", Messages.class);

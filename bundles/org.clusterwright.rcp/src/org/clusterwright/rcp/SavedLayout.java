@@ -1,5 +1,6 @@
 package org.clusterwright.rcp;
 
+import java.util.List;
 import java.util.stream.Stream;
 import org.clusterwright.ui.browse.DesignsView;
 import org.clusterwright.ui.diagram.DiagramView;
@@ -10,6 +11,8 @@ import org.eclipse.e4.ui.model.application.ui.MUIElement;
 import org.eclipse.e4.ui.model.application.ui.advanced.MPerspective;
 import org.eclipse.e4.ui.model.application.ui.advanced.MPlaceholder;
 import org.eclipse.e4.ui.model.application.ui.basic.MPart;
+import org.eclipse.e4.ui.model.application.ui.basic.MPartStack;
+import org.eclipse.e4.ui.model.application.ui.basic.MStackElement;
 import org.eclipse.e4.ui.workbench.modeling.EModelService;
 import org.eclipse.ui.IPageLayout;
 import org.eclipse.ui.IWorkbench;
@@ -19,6 +22,7 @@ final class SavedLayout {
 	private static final String EXPLORER = "org.eclipse.ui.navigator.ProjectExplorer";
 	private static final String SHORTCUT = "persp.viewSC:";
 	private static final String UNGROUPED = "org.clusterwright.ungrouped";
+	private static final String FULL_HEIGHT = "org.clusterwright.fullHeight";
 
 	private SavedLayout() {
 	}
@@ -47,10 +51,30 @@ final class SavedLayout {
 		}
 		ungroupProblems(application, model);
 		relabel(workbench, application, model);
+		if (application.getPersistedState().put(FULL_HEIGHT, "true") == null) {
+			model.findElements(application, ClusterPerspective.ID, MPerspective.class)
+					.forEach(perspective -> closeBottomViews(perspective, model));
+		}
 		for (MPerspective perspective : model.findElements(application, ClusterPerspective.ID, MPerspective.class)) {
 			if (perspective.getTags().remove(SHORTCUT + EXPLORER)) {
 				perspective.getTags().add(SHORTCUT + DesignsView.ID);
 				perspective.getTags().remove(SHORTCUT + ClusterPerspective.ERROR_LOG);
+			}
+		}
+	}
+
+	/** Earlier versions opened Problems and Diagram below the editor. Any other views there are the user's choice. */
+	private static void closeBottomViews(MPerspective perspective, EModelService model) {
+		if (model.find("below", perspective) instanceof MPartStack below
+				&& model.find("right", perspective) instanceof MPartStack right) {
+			List<MStackElement> open = below.getChildren().stream().filter(MUIElement::isToBeRendered).toList();
+			List<String> ids = open.stream().map(MUIElement::getElementId).toList();
+			if (below.isVisible() && ids.equals(List.of(IPageLayout.ID_PROBLEM_VIEW, DiagramView.ID))
+					&& below.getSelectedElement() != open.getLast()) {
+				below.setSelectedElement(null);
+				open.forEach(view -> view.setToBeRendered(false));
+				below.setToBeRendered(false);
+				right.getChildren().add(open.getLast());
 			}
 		}
 	}

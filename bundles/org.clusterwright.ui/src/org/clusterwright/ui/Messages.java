@@ -476,6 +476,8 @@ public final class Messages extends NLS {
 	public static String rows_tip;
 	public static String rows_title;
 	public static String rows_window;
+	public static String generated_selected;
+	public static String generated_edited;
 
 	static {
 		initializeMessages("org.clusterwright.ui.messages", Messages.class);

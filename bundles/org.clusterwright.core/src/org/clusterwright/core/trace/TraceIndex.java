@@ -160,7 +160,7 @@ public final class TraceIndex {
 			TracedSpan span = files.get(file).content().spans().get((int) (hits[i] & 0xffffffffL) >>> 1);
 			int first = line(file, span.start());
 			int last = line(file, Math.max(span.start(), span.end() - 1));
-			gathering.add(files.get(file), first, last, (hits[i] & 1) == 0);
+			gathering.add(files.get(file), first, last, (hits[i] & 1) == 0, span.origin());
 		}
 		return gathering.finish();
 	}

@@ -2,7 +2,6 @@ package org.clusterwright.ui.preview;
 
 import java.util.List;
 import java.util.regex.Pattern;
-
 import org.clusterwright.ui.Messages;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -32,7 +31,7 @@ final class FindBar {
 	FindBar(Composite parent, IWorkbenchPartSite site, NativeText text) {
 		this.text = text;
 		bar = new Composite(parent, SWT.NONE);
-		bar.moveAbove(text.viewer().getControl());
+		bar.moveAbove(text.widget().getParent());
 		bar.setVisible(false);
 		GridDataFactory.fillDefaults().grab(true, false).exclude(true).applyTo(bar);
 		GridLayoutFactory.fillDefaults().numColumns(3).margins(3, 2).applyTo(bar);

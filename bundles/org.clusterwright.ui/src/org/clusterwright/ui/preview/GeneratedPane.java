@@ -9,7 +9,6 @@ import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.core.trace.GeneratedLines;
-import org.clusterwright.core.trace.TraceIndex;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.findings.Finding;
@@ -28,7 +27,6 @@ import org.eclipse.jface.text.source.SourceViewer;
 import org.eclipse.jface.text.source.SourceViewerConfiguration;
 import org.eclipse.jface.viewers.ISelectionProvider;
 import org.eclipse.swt.SWT;
-import org.eclipse.swt.custom.SashForm;
 import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Display;
@@ -52,13 +50,12 @@ public final class GeneratedPane {
 
 	private final Composite pane;
 	private final IWorkbenchPartSite site;
-	private final PaneHeader header;
+	private final FileChooser chooser;
 	private final MessageBar message;
-	private final SashForm files;
+	private final Composite files;
 	private final PaneTree tree;
 	private final NativeText text;
 	private final NativeEditing editing;
-	private final FileTitle title;
 	private final FileTools fileTools;
 	private final OriginBar why;
 	private final GeneratedLinesLookup lookup;
@@ -82,6 +79,8 @@ public final class GeneratedPane {
 	private boolean stale;
 	/** Whether the lines that the selection makes are being looked up in new files. */
 	private boolean awaitsMade;
+	/** Whether the footer explains the cursor of the file, and not the selection of the design. */
+	private boolean explainsCursor;
 	private FileBadges marks = FileBadges.NONE;
 
 	public GeneratedPane(Composite parent, IWorkbenchPartSite site) {
@@ -94,24 +93,19 @@ public final class GeneratedPane {
 		pane = new Composite(parent, SWT.NONE);
 		pane.setData("org.clusterwright.id", "generated.pane");
 		GridLayoutFactory.fillDefaults().spacing(0, 0).applyTo(pane);
-		header = new PaneHeader(pane, site, this);
 		message = new MessageBar(pane);
-		files = new SashForm(pane, SWT.VERTICAL);
+		files = new Composite(pane, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, true).applyTo(files);
-		tree = new PaneTree(files, this::showSelected);
-		Composite below = new Composite(files, SWT.NONE);
-		GridLayoutFactory.fillDefaults().spacing(0, 0).applyTo(below);
-		text = new NativeText(below);
+		GridLayoutFactory.fillDefaults().spacing(0, 0).applyTo(files);
+		chooser = new FileChooser(files, this, this::showSelected);
+		tree = chooser.tree();
+		text = new NativeText(files);
 		text.widget().setData(WIDGET, this);
-		GridDataFactory.fillDefaults().grab(true, true).applyTo(text.viewer().getControl());
-		fileTools = new FileTools(width, text, new FindBar(below, site, text));
-		title = new FileTitle(below, fileTools.actions());
-		EditBar bar = new EditBar(below);
-		why = new OriginBar(below, p -> design().ifPresent(e -> e.reveal(p)));
+		fileTools = new FileTools(width, text, new FindBar(files, site, text));
+		chooser.addTools(fileTools.actions());
+		EditBar bar = new EditBar(files);
+		why = new OriginBar(files, p -> design().ifPresent(e -> e.reveal(p)));
 		editing = new NativeEditing(this, bar, text);
-		files.setWeights(28, 72);
-		files.setSashWidth(4);
-		header.onWords(tree::filter);
 		PaneKeys.track(text.widget(), PaneKeys.TEXT, site);
 		PaneKeys.track(tree.control(), PaneKeys.TREE, site);
 		PaneKeys.onUserCaret(text.widget(), this::nativeMoved);
@@ -121,7 +115,11 @@ public final class GeneratedPane {
 				openOrigin();
 			}
 		});
-		text.widget().addCaretListener(e -> showWhy());
+		text.widget().addCaretListener(e -> {
+			if (explainsCursor || text.widget().isFocusControl()) {
+				explainCursor();
+			}
+		});
 		PaneMenu.addTo(tree.control(), site, PaneMenu.FILES, List.of());
 		PaneMenu.addTo(text.widget(), site, PaneMenu.TEXT, fileTools.actions());
 		pane.addListener(SWT.Resize, e -> fileTools.showWidth());
@@ -158,7 +156,7 @@ public final class GeneratedPane {
 	}
 
 	private void clearFilters() {
-		header.clearFilter();
+		chooser.header().clearFilter();
 		setOnlyMade(false);
 	}
 
@@ -172,7 +170,7 @@ public final class GeneratedPane {
 
 	/** Tools above the files; what is added must be followed by an update. */
 	public ToolBarManager tools() {
-		return header.tools();
+		return chooser.header().tools();
 	}
 
 	/** The viewer of the file's text. */
@@ -282,7 +280,6 @@ public final class GeneratedPane {
 	private void showFiles(ClusterSnapshot next) {
 		shown = next;
 		boolean visible = next != null;
-		header.setVisible(visible);
 		if (files.isVisible() != visible || ((GridData) files.getLayoutData()).exclude == visible) {
 			files.setVisible(visible);
 			((GridData) files.getLayoutData()).exclude = !visible;
@@ -310,16 +307,16 @@ public final class GeneratedPane {
 		tree.selected().ifPresent(f -> chosen = f);
 		selected = tree.selected().isPresent();
 		NativeFile file = shown().map(Shown::file).orElse(null);
-		title.show(file == null ? Messages.generated_titleNone : tree.contents().title(chosen));
+		chooser.refresh();
 		text.show(file, shown == null ? null : shown.trace().orElse(null), editing.isEdited(), editing::document);
 		editing.refresh();
 		fileTools.finder().refresh();
 		text.showChanges(file == null ? List.of() : marks.edit().in(chosen.ref()));
 		boolean other = before != null && !before.equals(chosen);
+		explainsCursor &= !other;
 		if (other || !awaitsMade) {
 			highlight(other);
 		}
-		showWhy();
 		Optional<Shown> now = shown();
 		shownListeners.forEach(l -> l.accept(now));
 	}
@@ -336,6 +333,7 @@ public final class GeneratedPane {
 	private void mark(FileBadges next) {
 		marks = next;
 		tree.mark(next);
+		chooser.refresh();
 	}
 
 	private void drafted() {
@@ -344,6 +342,7 @@ public final class GeneratedPane {
 
 	private void designMoved() {
 		if (!pane.isDisposed()) {
+			explainsCursor &= text.widget().isFocusControl();
 			Display display = pane.getDisplay();
 			display.timerExec(REST, rested);
 		}
@@ -375,15 +374,18 @@ public final class GeneratedPane {
 		if (reveal) {
 			text.revealHighlighted();
 		}
+		showWhy();
 	}
 
 	private void showWhy() {
-		Optional<TraceIndex> trace = shown == null ? Optional.empty() : shown.trace();
-		why.show(trace.flatMap(t -> text.originAtCaret().map(t::why)));
+		Optional<Origin> origin = explainsCursor || text.isEdited() ? text.originAtCaret()
+				: shown().flatMap(s -> marks.made().firstOrigin(s.file()));
+		why.show(shown().flatMap(s -> s.snapshot().trace()).flatMap(trace -> origin.map(trace::why)));
 	}
 
 	/** The user moved the caret of the native text: what is written in the design is selected there, the focus stays here. */
 	private void nativeMoved() {
+		explainCursor();
 		if (!fileTools.isWide() && text.originAtCaret().orElse(null) instanceof Origin.Set origin) {
 			edited().ifPresent(e -> place(origin).ifPresent(p -> {
 				boolean here = text.widget().isFocusControl();
@@ -410,7 +412,7 @@ public final class GeneratedPane {
 		int caret = text.lineOfCaret();
 		Optional<GeneratedLines.Line> next = step > 0 ? lines.stream().filter(l -> l.number() > caret).findFirst() : lines.reversed().stream().filter(l -> l.number() < caret).findFirst();
 		if (next.isPresent()) {
-			text.goTo(next.get().number());
+			goTo(next.get().number());
 			return;
 		}
 		List<GeneratedEntry.File> having = tree.listed().stream().filter(f -> tree.contents().made(f) > 0).toList();
@@ -423,8 +425,18 @@ public final class GeneratedPane {
 		tree.select(file);
 		List<GeneratedLines.Line> there = text.highlighted();
 		if (!there.isEmpty()) {
-			text.goTo((step > 0 ? there.getFirst() : there.getLast()).number());
+			goTo((step > 0 ? there.getFirst() : there.getLast()).number());
 		}
+	}
+
+	private void goTo(int line) {
+		text.goTo(line);
+		explainCursor();
+	}
+
+	private void explainCursor() {
+		explainsCursor = true;
+		showWhy();
 	}
 
 	public boolean isOnlyMade() {
@@ -465,7 +477,7 @@ public final class GeneratedPane {
 
 	public void setFocus() {
 		if (files.isVisible()) {
-			tree.control().setFocus();
+			chooser.setFocus();
 		} else {
 			message.setFocus();
 		}

@@ -186,32 +186,44 @@ final class GeneratedTree extends LabelProvider implements ITreeContentProvider,
 		if (file.isEmpty()) {
 			return new StyledString(entry.path());
 		}
-		String path = switch (file.get()) {
-			case NativeFile.Whole whole -> whole.path().text();
-			case NativeFile.Patch patch -> patch.target().text();
-			case NativeFile.Step step -> step.name();
-		};
+		String path = displayPath(file.get());
 		int slash = path.lastIndexOf('/');
 		StyledString label = new StyledString(draftMark(entry) + path.substring(slash + 1));
 		int lines = made(entry);
 		if (lines > 0) {
-			label.append(" ").append(lines(lines), MADE);
+			label.append(" ").append(NLS.bind(Messages.generated_selected, lines(lines)), MADE);
 		}
 		FileRef ref = entry.ref();
-		int edited = marks.edit().in(ref).stream().mapToInt(c -> Math.max(c.leftEnd() - c.leftStart(), c.rightEnd() - c.rightStart())).sum();
-		if (edited > 0) {
-			label.append("  ±" + edited, StyledString.COUNTER_STYLER);
+		if (!marks.edit().in(ref).isEmpty()) {
+			label.append("  ·  " + Messages.generated_edited, StyledString.COUNTER_STYLER);
 		}
 		if (marks.nodes().of(ref) > 0) {
-			label.append("  " + NLS.bind(Messages.generated_unexpected, marks.nodes().of(ref)), StyledString.COUNTER_STYLER);
+			label.append("  ·  " + Messages.generated_unexpected, StyledString.COUNTER_STYLER);
 		}
-		marks.state(ref).ifPresent(s -> label.append(gap(lines) + text(s), s == ExportState.SAME ? StyledString.QUALIFIER_STYLER : DIFFERS));
+		marks.state(ref).ifPresent(s -> label.append("  ·  " + text(s),
+				s == ExportState.SAME ? StyledString.QUALIFIER_STYLER : DIFFERS));
 		String detail = switch (file.get()) {
 			case NativeFile.Whole whole -> "  " + path.substring(0, Math.max(1, slash));
 			case NativeFile.Patch patch -> "  " + path.substring(0, Math.max(1, slash)) + Messages.generated_patch;
 			case NativeFile.Step step -> Messages.generated_step;
 		};
 		return label.append(detail, StyledString.QUALIFIER_STYLER);
+	}
+
+	private static String displayPath(NativeFile file) {
+		return switch (file) {
+			case NativeFile.Whole whole -> whole.path().text();
+			case NativeFile.Patch patch -> patch.target().text();
+			case NativeFile.Step step -> step.name();
+		};
+	}
+
+	/** As {@link #title}, without the directory. */
+	String shortTitle(GeneratedEntry.File entry) {
+		String path = file(entry).map(GeneratedTree::displayPath).orElse(entry.path());
+		boolean isPatch = file(entry).orElse(null) instanceof NativeFile.Patch;
+		return draftMark(entry) + NLS.bind(isPatch ? Messages.generated_titlePatch : Messages.generated_title,
+				path.substring(path.lastIndexOf('/') + 1), entry.node());
 	}
 
 	/** The heading of a file's text. */

@@ -3,16 +3,16 @@ package org.clusterwright.ui.preview;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-
 import org.clusterwright.core.diff.LineDiff.Change;
 import org.clusterwright.core.trace.GeneratedLines;
 import org.clusterwright.core.trace.TraceIndex;
-import org.clusterwright.dsl.ide.Highlighting.Kind;
 import org.clusterwright.dsl.ide.Reason;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeSyntax;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.ui.Colours;
+import org.eclipse.jface.layout.GridDataFactory;
+import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.jface.text.BadLocationException;
@@ -22,16 +22,13 @@ import org.eclipse.jface.text.ITextHover;
 import org.eclipse.jface.text.Region;
 import org.eclipse.jface.text.TextPresentation;
 import org.eclipse.jface.text.presentation.IPresentationReconciler;
-import org.eclipse.jface.text.source.CompositeRuler;
 import org.eclipse.jface.text.source.ISourceViewer;
-import org.eclipse.jface.text.source.LineNumberRulerColumn;
 import org.eclipse.jface.text.source.SourceViewer;
 import org.eclipse.jface.text.source.SourceViewerConfiguration;
 import org.eclipse.jface.util.IPropertyChangeListener;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyleRange;
 import org.eclipse.swt.custom.StyledText;
-import org.eclipse.swt.graphics.Color;
 import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Event;
@@ -56,7 +53,7 @@ final class NativeText {
 			return null;
 		}
 	};
-	private final ChangeColumn changes = new ChangeColumn();
+	private final LineMargin margin;
 	/** For hovers, which run in the background. */
 	private volatile TraceIndex trace;
 	private volatile NativeFile shown;
@@ -65,17 +62,15 @@ final class NativeText {
 	private boolean old;
 	/** Whether {@link #show} is changing the document; it colors the text itself afterward. */
 	private boolean fetching;
-	/** The background of the rulers beside the text. */
-	private Color rulers;
 	/** Whether the text is not the generated one, so that the trace does not speak of it. */
 	private volatile boolean edited;
 
 	NativeText(Composite parent) {
-		CompositeRuler ruler = new CompositeRuler();
-		LineNumberRulerColumn numbers = new LineNumberRulerColumn();
-		ruler.addDecorator(0, changes);
-		ruler.addDecorator(1, numbers);
-		viewer = new SourceViewer(parent, ruler, SWT.V_SCROLL | SWT.H_SCROLL | SWT.MULTI | SWT.READ_ONLY | SWT.FULL_SELECTION);
+		Composite row = new Composite(parent, SWT.NONE);
+		GridDataFactory.fillDefaults().grab(true, true).applyTo(row);
+		GridLayoutFactory.fillDefaults().numColumns(2).spacing(0, 0).applyTo(row);
+		viewer = new SourceViewer(row, null,
+				SWT.V_SCROLL | SWT.H_SCROLL | SWT.MULTI | SWT.READ_ONLY | SWT.FULL_SELECTION);
 		viewer.configure(configuration);
 		viewer.setEditable(false);
 		viewer.setDocument(document);
@@ -84,31 +79,16 @@ final class NativeText {
 		text.setFont(JFaceResources.getTextFont());
 		text.setLeftMargin(6);
 		text.setData("org.clusterwright.id", "generated.text");
-		text.addLineBackgroundListener(e -> {
-			GeneratedLines.Line line = madeAt(document, e.lineOffset);
-			if (line != null) {
-				e.lineBackground = line.direct() ? PaneColours.made() : PaneColours.shared();
-			}
-		});
-		numbers.setFont(JFaceResources.getTextFont());
-		numbers.setForeground(Colours.of(Kind.COMMENT));
-		// The theme colours the text when it is shown and knows nothing of rulers.
-		text.addListener(SWT.Paint, e -> {
-			if (!text.getBackground().equals(rulers)) {
-				rulers = text.getBackground();
-				numbers.setBackground(rulers);
-				numbers.redraw();
-				changes.setBackground(rulers);
-			}
-		});
+		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(text);
+		margin = new LineMargin(text);
 		text.addListener(SWT.Paint, this::fade);
 		IPropertyChangeListener recolour = event -> {
 			if (Colours.isOurs(event.getProperty())) {
 				colour();
-				text.redraw();
+				margin.refresh();
 			} else if (event.getProperty().equals(JFaceResources.TEXT_FONT)) {
 				text.setFont(JFaceResources.getTextFont());
-				numbers.setFont(JFaceResources.getTextFont());
+				margin.refresh();
 				indentWrapped();
 			}
 		};
@@ -118,23 +98,6 @@ final class NativeText {
 			Colours.registry().removeListener(recolour);
 			JFaceResources.getFontRegistry().removeListener(recolour);
 		});
-	}
-
-	private GeneratedLines.Line madeAt(IDocument text, int offset) {
-		if (made.isEmpty()) {
-			return null;
-		}
-		try {
-			int number = text.getLineOfOffset(viewer.widgetOffset2ModelOffset(offset));
-			for (GeneratedLines.Line line : made) {
-				if (line.number() == number) {
-					return line;
-				}
-			}
-			return null;
-		} catch (BadLocationException e) {
-			return null;
-		}
 	}
 
 	StyledText widget() {
@@ -157,9 +120,9 @@ final class NativeText {
 		shown = file;
 		edited = draft;
 		if (!same) {
-			made = List.of();
+			highlight(List.of());
 			matches = List.of();
-			changes.show(List.of());
+			margin.showChanges(List.of());
 			indentWrapped();
 		}
 		String before = document.get();
@@ -191,8 +154,6 @@ final class NativeText {
 		int top = widget().getTopIndex();
 		widget().setWordWrap(wrap);
 		widget().setTopIndex(top);
-		((Composite) viewer.getControl()).layout();
-		viewer.getControl().redraw(0, 0, viewer.getControl().getSize().x, viewer.getControl().getSize().y, true);
 	}
 
 	/** The rest of a wrapped line starts to the right of most lines, so that it does not look like a new one. */
@@ -231,7 +192,7 @@ final class NativeText {
 		edited = next;
 		if (next) {
 			highlight(List.of());
-			changes.show(List.of());
+			margin.showChanges(List.of());
 		}
 		if (!fetching) {
 			colour();
@@ -243,7 +204,7 @@ final class NativeText {
 		List<GeneratedLines.Line> next = edited ? List.of() : lines;
 		if (!made.equals(next)) {
 			made = next;
-			widget().redraw();
+			margin.showSelection(next);
 		}
 	}
 
@@ -253,7 +214,7 @@ final class NativeText {
 
 	/** What the last edit changed, as bars beside the line numbers. */
 	void showChanges(List<Change> next) {
-		changes.show(edited ? List.of() : next);
+		margin.showChanges(edited ? List.of() : next);
 	}
 
 	/** Faded, because the design has moved on and has errors. */

@@ -2,6 +2,7 @@ package org.clusterwright.ui.preview;
 
 import org.clusterwright.ui.Colours;
 import org.eclipse.swt.graphics.Color;
+import org.eclipse.swt.graphics.RGB;
 
 /** The colours of lines: what the selection makes, what it has a share in, what the last edit changed. Defined in plugin.xml like those of words. */
 public final class PaneColours {
@@ -12,6 +13,11 @@ public final class PaneColours {
 
 	public static Color made() {
 		return Colours.registry().get(PREFIX + "made");
+	}
+
+	/** The hue of {@link #made}, strong enough for a thin bar on a light or a dark background. */
+	static Color selectionBar() {
+		return new Color(new RGB(made().getRGB().getHSB()[0], 1f, 0.85f));
 	}
 
 	static Color shared() {

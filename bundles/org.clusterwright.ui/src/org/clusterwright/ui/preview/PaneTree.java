@@ -173,6 +173,14 @@ final class PaneTree {
 		keepFileSelected();
 	}
 
+	/** Returns from a node's row, which has no text to show, to a file. */
+	void selectFile() {
+		if (selected().isEmpty()) {
+			tree.setSelection(StructuredSelection.EMPTY);
+			keepFileSelected();
+		}
+	}
+
 	/** Where the filter hides the selected file, selects the same file of another node, or else the first one listed. */
 	private void keepFileSelected() {
 		if (tree.getStructuredSelection().isEmpty()) {

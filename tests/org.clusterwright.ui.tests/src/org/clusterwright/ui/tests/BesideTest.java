@@ -42,6 +42,7 @@ import org.eclipse.swt.graphics.Image;
 import org.eclipse.swt.graphics.ImageData;
 import org.eclipse.swt.graphics.RGB;
 import org.eclipse.swt.widgets.Button;
+import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Label;
@@ -112,12 +113,12 @@ class BesideTest {
 		editor.source().viewer().setSelectedRange(at + words.length(), 0);
 	}
 
-	/** The lines of the shown file, of those that can be seen, that are painted in a colour. */
+	/** The lines of the shown file, of those that can be seen, whose margin has a colour. */
 	private static List<String> painted(String colour) {
 		StyledText text = text();
-		ImageData pixels = pixels();
+		ImageData pixels = pixels(Workbench.find(Control.class, "generated.margin"));
 		RGB wanted = JFaceResources.getColorRegistry().getRGB("org.clusterwright.ui.colour." + colour);
-		int x = pixels.width / 2 + 30;
+		int x = 5;
 		return IntStream.range(text.getTopIndex(), text.getLineCount()).filter(l -> text.getLinePixel(l) >= 0 && text.getLinePixel(l) + text.getLineHeight() < pixels.height)
 				.filter(l -> pixels.palette.getRGB(pixels.getPixel(x, text.getLinePixel(l) + 2)).equals(wanted)).mapToObj(text::getLine).toList();
 	}
@@ -218,6 +219,7 @@ class BesideTest {
 		caret("gateway 10.255.255");
 		until(() -> painted("made").equals(List.of("GATEWAY=\"10.255.255.254\"")), () -> "lit: " + painted("made") + labels());
 		until(() -> label("ifcfg-vbr2").startsWith("ifcfg-vbr2 2 lines"), "the tree does not say it");
+		until(() -> why().contains("line " + line("gateway 10.255.255")), BesideTest::why);
 		caret("network ifn \"Internet-Facing Network\" 10.255");
 		until(() -> painted("made").size() > 2, "the block lights up little");
 		caret("// Node N is .0.N");
@@ -339,10 +341,10 @@ class BesideTest {
 		assertEquals(top, text().getTopIndex());
 		assertEquals(selected, text().getSelectionText());
 		assertTrue(item == tree().getItem(0) && !item.isDisposed(), "the tree was built anew");
-		until(() -> label("cluster.conf").contains("±1"), () -> labels().toString());
-		assertFalse(label("hosts").contains("±"), label("hosts"));
+		until(() -> label("cluster.conf").contains("just edited"), () -> labels().toString());
+		assertFalse(label("hosts").contains("just edited"), label("hosts"));
 		editor.source().viewer().doOperation(ITextOperationTarget.UNDO);
-		until(() -> !label("cluster.conf").contains("±"), () -> "changed, though all is as it was saved: " + labels());
+		until(() -> !label("cluster.conf").contains("just edited"), () -> "changed, though all is as it was saved: " + labels());
 	}
 
 	@Test
@@ -425,8 +427,8 @@ class BesideTest {
 		editor = Workbench.open(Workbench.design("nodes", odd));
 		until(() -> pane().shown().isPresent(), "no file is shown");
 		FileRef eth5 = new FileRef("an-node01", "/etc/sysconfig/network-scripts/ifcfg-eth5");
-		until(() -> label("ifcfg-eth5").contains("≠1"), () -> labels().toString());
-		assertFalse(label("ifcfg-eth4").contains("≠"), label("ifcfg-eth4"));
+		until(() -> label("ifcfg-eth5").contains("differs between nodes"), () -> labels().toString());
+		assertFalse(label("ifcfg-eth4").contains("differs"), label("ifcfg-eth4"));
 		show(eth5);
 		run("org.clusterwright.ui.compareNodes");
 		NativeCompareInput input = compared();
@@ -456,15 +458,14 @@ class BesideTest {
 
 	/** How dark the darkest letter on the screen is, from 0 for black to 255. */
 	private static int darkest() {
-		ImageData pixels = pixels();
+		ImageData pixels = pixels(text());
 		int[] upperHalf = new int[pixels.width * (pixels.height / 2)];
 		pixels.getPixels(0, 0, upperHalf.length, upperHalf, 0);
 		return IntStream.range(0, upperHalf.length).filter(i -> i % pixels.width > 20 && i % pixels.width < pixels.width - 30)
 				.map(i -> pixels.palette.getRGB(upperHalf[i]).green).min().orElseThrow();
 	}
 
-	private static ImageData pixels() {
-		StyledText text = text();
+	private static ImageData pixels(Control text) {
 		until(() -> text.getSize().x > 0 && text.getSize().y > 0, "the file was never laid out");
 		// Asked in a loop, the repaints would otherwise starve the asyncExec that brings the colours.
 		Workbench.settle();

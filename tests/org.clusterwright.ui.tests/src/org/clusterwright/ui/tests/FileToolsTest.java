@@ -1,6 +1,7 @@
 package org.clusterwright.ui.tests;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import org.clusterwright.ui.preview.GeneratedPane;
 import org.clusterwright.ui.preview.NativeColouring;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyledText;
+import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Menu;
@@ -79,8 +81,8 @@ class FileToolsTest {
 		filter.setText("node02 ifcfg vbr");
 		assertEquals(List.of("an-node02", "ifcfg-vbr0", "ifcfg-vbr2"),
 				labels().stream().map(l -> l.split(" ")[0]).toList());
-		Label title = Workbench.find(Label.class, "generated.title");
-		assertEquals("/etc/sysconfig/network-scripts/ifcfg-vbr0 on an-node02", title.getText());
+		Button title = Workbench.find(Button.class, "generated.chooser");
+		assertEquals("/etc/sysconfig/network-scripts/ifcfg-vbr0 on an-node02", title.getToolTipText());
 		assertTrue(text().getText().contains("DEVICE=\"vbr0\""), text().getText());
 		assertTrue(tree().getSelection()[0].getText().startsWith("ifcfg-vbr0"));
 		filter.setText("no such words");
@@ -88,10 +90,29 @@ class FileToolsTest {
 		assertEquals("", text().getText());
 		filter.setText("");
 		assertTrue(labels().size() > 20, labels().toString());
-		assertEquals("/etc/sysconfig/network-scripts/ifcfg-vbr0 on an-node02", title.getText());
+		assertEquals("/etc/sysconfig/network-scripts/ifcfg-vbr0 on an-node02", title.getToolTipText());
 		filter.setText("hosts");
 		show(CLUSTER);
 		assertEquals("", filter.getText());
+		escapeGoesBackAndEnterChooses(filter);
+	}
+
+	private void escapeGoesBackAndEnterChooses(Text filter) {
+		for (int key : new int[] {SWT.TRAVERSE_ESCAPE, SWT.TRAVERSE_RETURN}) {
+			openList();
+			filter.setText("node01 ifcfg-vbr2");
+			Event event = new Event();
+			event.detail = key;
+			filter.notifyListeners(SWT.Traverse, event);
+			assertEquals(Optional.of(key == SWT.TRAVERSE_ESCAPE ? CLUSTER : BRIDGE), pane().chosen());
+			assertFalse(tree().isVisible());
+			assertEquals("", filter.getText());
+		}
+	}
+
+	private static void openList() {
+		Workbench.find(Button.class, "generated.chooser").notifyListeners(SWT.Selection, new Event());
+		assertTrue(tree().isVisible());
 	}
 
 	@Test
@@ -101,6 +122,7 @@ class FileToolsTest {
 		String before = source.getText();
 		source.setSelection(0, 20);
 		Text filter = Workbench.find(Text.class, "generated.filter");
+		openList();
 		filter.setText("abc");
 		filter.setFocus();
 		filter.selectAll();

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.plan.FileRef;
 import org.clusterwright.ui.diagram.PicturePage;
@@ -18,6 +17,7 @@ import org.clusterwright.ui.problems.DesignBuilder;
 import org.eclipse.core.resources.IMarker;
 import org.eclipse.jface.text.Region;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
@@ -35,6 +35,7 @@ class FirstSightTest {
 	@AfterEach
 	void closeDesign() {
 		Workbench.closeEditors();
+		Workbench.page().hideView(Workbench.page().findViewReference(IPageLayout.ID_PROBLEM_VIEW));
 	}
 
 	@Test
@@ -52,6 +53,9 @@ class FirstSightTest {
 						+ control.getSize().y;
 				assertTrue(bottom <= form.getSize().y, id + " ends at " + bottom + " of " + form.getSize());
 			}
+			StyledText file = Workbench.pane(editor).viewer().getTextWidget();
+			Workbench.await(() -> file.getClientArea().height >= 30 * file.getLineHeight(),
+					() -> "the file has " + file.getSize());
 			editor.setActivePage(PicturePage.ID);
 			Workbench.await(() -> Pictures.look().isPresent(), "no diagram");
 			Pictures.choose("NETWORK");

@@ -66,14 +66,14 @@ class GeneratedViewTest {
 		Workbench.forgetDesign();
 		assertTrue(message().isVisible());
 		assertTrue(message().getText().startsWith("Open a .cluster design"), message().getText());
-		assertFalse(tree().isVisible());
+		assertFalse(text().isVisible());
 	}
 
 	@Test
 	void theFilesOfEveryNodeAreListed() throws Exception {
 		DesignEditor editor = Workbench.open(Workbench.tutorial("generated"));
 		Plan plan = planned(editor);
-		assertTrue(Workbench.until(() -> tree().isVisible() && tree().getItemCount() == plan.trees().size()), "no nodes");
+		assertTrue(Workbench.until(() -> text().isVisible() && tree().getItemCount() == plan.trees().size()), "no nodes");
 		assertFalse(message().isVisible());
 		assertEquals(List.of("an-node01", "an-node02"), Arrays.stream(tree().getItems()).map(TreeItem::getText).toList());
 		TreeItem first = tree().getItem(0);
@@ -123,11 +123,11 @@ class GeneratedViewTest {
 	void errorsAreNamedWithALinkAndTheLastFilesStay() throws Exception {
 		DesignEditor editor = Workbench.open(Workbench.tutorial("generated"));
 		planned(editor);
-		assertTrue(Workbench.until(() -> tree().isVisible()), "no files");
+		assertTrue(Workbench.until(() -> text().isVisible()), "no files");
 		IDocument document = editor.source().document();
 		document.replace(document.get().indexOf("bond0 bridge"), 5, "nowhere");
 		assertTrue(Workbench.until(() -> message().isVisible() && message().getText().contains("nowhere")), () -> message().getText());
-		assertTrue(tree().isVisible());
+		assertTrue(text().isVisible());
 		message().notifyListeners(SWT.Selection, new Event());
 		assertEquals("nowhere", editor.source().viewer().getTextWidget().getSelectionText());
 		document.replace(document.get().indexOf("nowhere"), 7, "bond0");

@@ -15,6 +15,7 @@ import org.eclipse.jface.viewers.Viewer;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.graphics.Image;
 import org.eclipse.swt.widgets.Event;
+import org.eclipse.swt.widgets.Link;
 import org.eclipse.swt.widgets.Menu;
 import org.eclipse.swt.widgets.MenuItem;
 import org.eclipse.swt.widgets.Tree;
@@ -44,21 +45,30 @@ class PerspectiveTest {
 		Workbench.page().resetPerspective();
 		assertNull(Workbench.page().findViewReference(IPageLayout.ID_OUTLINE), "two trees of one design");
 		assertEquals(ClusterPerspective.ID, Workbench.page().getPerspective().getId());
-		for (String view : List.of(DesignsView.ID, IPageLayout.ID_PROBLEM_VIEW)) {
-			assertNotNull(Workbench.page().findView(view), view);
+		assertNotNull(Workbench.page().findView(DesignsView.ID));
+		for (String view : List.of(DiagramView.ID, IPageLayout.ID_PROBLEM_VIEW)) {
+			assertNull(Workbench.page().findViewReference(view), view);
 		}
-		assertNotNull(Workbench.page().findViewReference(DiagramView.ID), "the picture has no tab");
-		assertTrue(Workbench.page().isPartVisible(Workbench.page().findView(IPageLayout.ID_PROBLEM_VIEW)), "the picture is over the problems");
 	}
 
 	@Test
 	void problemsAreNeitherHiddenInGroupsNorCut() throws Exception {
 		Workbench.open(Workbench.tutorial("groups"));
-		IViewPart problems = Workbench.page().showView(IPageLayout.ID_PROBLEM_VIEW);
+		Workbench.await(() -> count().getText().matches("<a>.*\\d notes?</a>"), () -> count().getText());
+		assertNull(Workbench.page().findView(IPageLayout.ID_PROBLEM_VIEW), "it opened by itself");
+		count().notifyListeners(SWT.Selection, new Event());
+		Workbench.await(() -> Workbench.page().findView(IPageLayout.ID_PROBLEM_VIEW) != null, "not opened");
+		IViewPart problems = Workbench.page().findView(IPageLayout.ID_PROBLEM_VIEW);
 		Tree tree = (Tree) ((Viewer) problems.getSite().getSelectionProvider()).getControl();
 		assertTrue(Workbench.until(() -> tree.getItemCount() > 1 && !tree.getItem(0).getText().isBlank()), "empty");
 		assertTrue(Arrays.stream(tree.getItems()).allMatch(i -> i.getItemCount() == 0), "grouped");
 		assertTrue(Workbench.until(() -> Arrays.stream(tree.getItems()).anyMatch(i -> i.getText().contains("\n"))), "not wrapped");
+		count().notifyListeners(SWT.Selection, new Event());
+		Workbench.await(() -> Workbench.page().findView(IPageLayout.ID_PROBLEM_VIEW) == null, "not closed");
+	}
+
+	private static Link count() {
+		return Workbench.find(Link.class, "problems.count");
 	}
 
 	@Test

@@ -33,7 +33,6 @@ import org.eclipse.swt.graphics.Rectangle;
 import org.eclipse.swt.widgets.Canvas;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Label;
-import org.eclipse.ui.IPageLayout;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -339,7 +338,7 @@ class PictureTest {
 		assertTrue(Workbench.until(() -> Pictures.look().isPresent()), "the view shows nothing");
 		Workbench.forgetDesign();
 		assertTrue(Workbench.until(() -> Workbench.find(Label.class, "diagram.empty").isVisible()), "the picture of a deleted design stays");
-		Workbench.page().showView(IPageLayout.ID_PROBLEM_VIEW);
+		Workbench.page().hideView(Workbench.page().findViewReference(DiagramView.ID));
 	}
 
 	@Test
