@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 import org.clusterwright.core.plan.FileRef;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.preview.GeneratedPane;
-import org.clusterwright.ui.preview.GeneratedView;
 import org.eclipse.jface.text.IDocument;
 import org.eclipse.jface.text.ITextOperationTarget;
 import org.eclipse.swt.SWT;
@@ -22,7 +21,6 @@ import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Link;
 import org.eclipse.swt.widgets.Shell;
-import org.eclipse.ui.PartInitException;
 import org.eclipse.ui.contexts.IContextService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,13 +42,7 @@ class NativeEditingTest {
 		editor = Workbench.open(Workbench.tutorial("native"));
 		design = editor.source().document();
 		original = design.get();
-		pane = GeneratedPane.of(editor).orElseGet(() -> {
-			try {
-				return GeneratedPane.of(Workbench.page().showView(GeneratedView.ID)).orElseThrow();
-			} catch (PartInitException e) {
-				throw new AssertionError(e);
-			}
-		});
+		pane = Workbench.pane(editor);
 		assertTrue(Workbench.until(() -> pane.plan().isPresent()), "no files");
 	}
 
