@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
-
 import org.antlr.runtime.ANTLRStringStream;
 import org.antlr.runtime.CommonToken;
 import org.antlr.runtime.Token;
@@ -114,6 +113,7 @@ public final class Highlighting {
 		String text = leaf.getText();
 		return switch (assignment.getFeature()) {
 			case "key" -> Kind.KEY;
+			case "kind", "link" -> NUMBER.matcher(text).matches() ? Kind.NUMBER : Kind.KEYWORD;
 			case "name" -> GrammarUtil.containingRule(assignment).getName().equals("Section") ? Kind.KEYWORD : Kind.NAME;
 			default -> text.startsWith("\"") || text.startsWith("'''") ? Kind.STRING : word(text);
 		};

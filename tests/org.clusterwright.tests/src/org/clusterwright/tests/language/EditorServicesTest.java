@@ -65,6 +65,15 @@ class EditorServicesTest {
 	}
 
 	@Test
+	void pacemakersStatementsStartWithKeywords() {
+		String text = "cluster c { clone k { group g { primitive p Dummy { params a=b } } } order k then g }";
+		List<Highlighting.Region> regions = Highlighting.semantic(Designs.LANGUAGE.parse(text), () -> false);
+		for (String word : List.of("clone", "group", "primitive", "params", "order", "then")) {
+			assertEquals(Kind.KEYWORD, kindOf(regions, text, word), word);
+		}
+	}
+
+	@Test
 	void parseTellsNamesReferencesAndParameters() {
 		String text = Designs.tutorial();
 		List<Highlighting.Region> regions = Highlighting.semantic(Designs.LANGUAGE.parse(text), () -> false);

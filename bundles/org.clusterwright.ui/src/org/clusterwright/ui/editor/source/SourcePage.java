@@ -47,6 +47,7 @@ import org.eclipse.jface.viewers.IStructuredSelection;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.CaretListener;
+import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Menu;
 import org.eclipse.swt.widgets.MenuItem;
@@ -448,6 +449,12 @@ public final class SourcePage extends TextEditor {
 	/** Selects a place of the text and shows it. */
 	public void reveal(Place place) {
 		selectAndReveal(place.offset(), place.length());
+		// The platform scrolls to the end of a long statement, which hides the keywords of every line.
+		StyledText text = viewer().getTextWidget();
+		int start = text.getHorizontalPixel() + text.getLocationAtOffset(text.getSelection().x).x;
+		if (start < text.getClientArea().width * 2 / 3) {
+			text.setHorizontalPixel(0);
+		}
 	}
 
 	@Override
