@@ -478,6 +478,8 @@ public final class Messages extends NLS {
 	public static String rows_window;
 	public static String generated_selected;
 	public static String generated_edited;
+	public static String export_enterMacs;
+	public static String export_showProblem;
 
 	static {
 		initializeMessages("org.clusterwright.ui.messages", Messages.class);

@@ -2,18 +2,21 @@ package org.clusterwright.ui.export;
 
 import java.util.List;
 import java.util.Optional;
-
 import org.clusterwright.core.export.BundleExport;
 import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.ActiveDesign;
+import org.clusterwright.ui.design.DesignFiles;
 import org.clusterwright.ui.design.OpenDesign;
 import org.clusterwright.ui.generate.ReadyDesign;
 import org.eclipse.core.commands.AbstractHandler;
 import org.eclipse.core.commands.ExecutionEvent;
+import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.jface.wizard.WizardDialog;
+import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.Shell;
 import org.eclipse.ui.handlers.HandlerUtil;
 
@@ -32,8 +35,15 @@ public final class ExportHandler extends AbstractHandler {
 			ParsedDesign parsed = ready.snapshot().design();
 			Optional<Finding> blocker = parsed.exportBlocker(List.of());
 			if (blocker.isPresent() && ready.plan().trees().stream().allMatch(tree -> parsed.exportBlocker(List.of(tree.name())).isPresent())) {
-				MessageDialog.openError(shell, Messages.export_window, BundleExport.whyIncomplete(parsed, List.of()).orElseThrow());
-				design.showProblem(blocker.get());
+				boolean macs = blocker.get().code() == Code.NIC_WITHOUT_MAC;
+				String why = BundleExport.whyIncomplete(parsed, List.of()).orElseThrow();
+				if (MessageDialog.open(MessageDialog.INFORMATION, shell, Messages.export_window, why, SWT.NONE,
+						macs ? Messages.export_enterMacs : Messages.export_showProblem,
+						IDialogConstants.CANCEL_LABEL) == 0) {
+					// A problem leads to its field only from a form.
+					design.edited().filter(edited -> macs).ifPresent(edited -> DesignFiles.showOverview(edited.part()));
+					design.showProblem(blocker.get());
+				}
 				return;
 			}
 			WizardDialog dialog = new WizardDialog(shell, ExportWizard.of(design, ready));

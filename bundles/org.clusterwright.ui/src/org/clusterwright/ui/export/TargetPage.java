@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.export.BundleExport;
+import org.clusterwright.core.plan.ManagedFiles;
 import org.clusterwright.core.plan.NodeTree;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.PathField;
@@ -67,8 +69,10 @@ final class TargetPage extends WizardPage {
 			managedOnly = new Button(page, SWT.CHECK);
 			managedOnly.setText(Messages.export_managedOnly);
 			managedOnly.setSelection(true);
+			managedOnly.addListener(SWT.Selection, e -> labelNodes());
 			GridDataFactory.swtDefaults().span(3, 1).applyTo(managedOnly);
 		}
+		labelNodes();
 		setControl(page);
 		check();
 	}
@@ -109,11 +113,20 @@ final class TargetPage extends WizardPage {
 		for (NodeTree tree : design.plan().trees()) {
 			TableItem item = new TableItem(nodeTable, SWT.NONE);
 			boolean complete = design.snapshot().design().exportBlocker(List.of(tree.name())).isEmpty();
-			item.setText(NLS.bind(complete ? Messages.export_node : Messages.export_nodeIncomplete, tree.name(), tree.files().size()));
 			item.setData(tree.name());
 			item.setChecked(complete);
 		}
 		nodeTable.addListener(SWT.Selection, e -> check());
+	}
+
+	private void labelNodes() {
+		EffectiveCluster cluster = design.snapshot().effective().orElseThrow();
+		for (int i = 0; i < nodeTable.getItemCount(); i++) {
+			NodeTree tree = design.plan().trees().get(i);
+			boolean complete = design.snapshot().design().exportBlocker(List.of(tree.name())).isEmpty();
+			nodeTable.getItem(i).setText(NLS.bind(complete ? Messages.export_node : Messages.export_nodeIncomplete,
+					tree.name(), (isManagedOnly() ? ManagedFiles.in(tree, cluster) : tree.files()).size()));
+		}
 	}
 
 	private void check() {
