@@ -67,7 +67,7 @@ final class FilesPage extends ImportPage {
 
 	private Optional<Severity> severity(ImportedFile file) {
 		return Optional.ofNullable(notes.get(file.file().name())).map(own -> own.stream()
-				.anyMatch(n -> n.kind() == ImportNote.Kind.LEFT_OUT || n.kind() == ImportNote.Kind.CONTRADICTED || n.kind() == ImportNote.Kind.TRUNCATED) ? Severity.WARNING : Severity.INFO);
+				.anyMatch(ImportModel::needsAttention) ? Severity.WARNING : Severity.INFO);
 	}
 
 	private void show(ImportedFile file) {

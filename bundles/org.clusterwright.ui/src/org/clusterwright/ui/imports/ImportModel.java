@@ -1,10 +1,16 @@
 package org.clusterwright.ui.imports;
 
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.clusterwright.core.imports.ImportedDesign;
 import org.clusterwright.core.imports.ImportedFile;
+import org.clusterwright.formats.NativePath;
+import org.clusterwright.formats.imports.ImportNote;
+import org.clusterwright.model.findings.Finding;
+import org.clusterwright.ui.design.DesignFolder;
 import org.clusterwright.ui.design.EditedDesign;
 
 /** What the pages of the wizard share. For the UI thread. */
@@ -24,6 +30,21 @@ final class ImportModel {
 
 	ImportedDesign design() {
 		return reading.design().orElseThrow();
+	}
+
+	Path suggestedFile() {
+		return DesignFolder.freeFile(NativePath.isSegment(reading.cluster()) ? reading.cluster() : "imported");
+	}
+
+	/** Whether there is a new design without errors that has all that the files say, so that it needs no review. */
+	boolean isClean() {
+		return !merging && reading.design().filter(design -> design.findings().stream().noneMatch(Finding::isError)
+				&& design.notes().stream().noneMatch(ImportModel::needsAttention)).isPresent();
+	}
+
+	static boolean needsAttention(ImportNote note) {
+		return Set.of(ImportNote.Kind.LEFT_OUT, ImportNote.Kind.CONTRADICTED, ImportNote.Kind.TRUNCATED)
+				.contains(note.kind());
 	}
 
 	/** By node, and within a node in the order in which they were read. */

@@ -80,11 +80,18 @@ public final class ImportWizard extends Wizard {
 
 	@Override
 	public boolean canFinish() {
-		return getContainer().getCurrentPage() == last() && last().isPageComplete();
+		IWizardPage current = getContainer().getCurrentPage();
+		return current != null && current.isPageComplete() && (current == last() || model.isClean());
 	}
 
 	@Override
 	public boolean performFinish() {
+		// Only the first page says where Finish saves the design.
+		IWizardPage current = getContainer().getCurrentPage();
+		if (current != last() && !(current instanceof SourcesPage && save.canBeSkipped())) {
+			getContainer().showPage(save);
+			return false;
+		}
 		try {
 			boolean finished = model.merging ? differences.finish() : save.finish(page);
 			if (finished) {
@@ -92,6 +99,7 @@ public final class ImportWizard extends Wizard {
 			}
 			return finished;
 		} catch (IOException e) {
+			getContainer().showPage(last());
 			last().setErrorMessage(NLS.bind(Messages.save_failed, IoMessages.of(e)));
 			return false;
 		} catch (CoreException e) {

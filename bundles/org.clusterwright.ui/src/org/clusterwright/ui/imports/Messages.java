@@ -94,6 +94,7 @@ public final class Messages extends NLS {
 	public static String sources_title;
 	public static String sources_unreadable;
 	public static String window;
+	public static String sources_clean;
 
 	static {
 		initializeMessages("org.clusterwright.ui.imports.messages", Messages.class);

@@ -68,7 +68,10 @@ final class NewFile {
 		if (file.exists()) {
 			return Optional.of(NLS.bind(Messages.save_exists, file));
 		}
-		return file.getParentFile().isDirectory() ? Optional.empty() : Optional.of(NLS.bind(Messages.save_noFolder, file.getParent()));
+		// The suggested folder is created with the design. Any other that is missing may be a typo.
+		boolean isSuggested = file.getParent().equals(new File(suggested).getParent());
+		return isSuggested || file.getParentFile().isDirectory() ? Optional.empty()
+				: Optional.of(NLS.bind(Messages.save_noFolder, file.getParent()));
 	}
 
 	void setEnabled(boolean enabled) {

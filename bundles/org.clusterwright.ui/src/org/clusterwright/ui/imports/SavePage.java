@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterwright.core.imports.ImportedDesign;
-import org.clusterwright.formats.NativePath;
+import org.clusterwright.core.start.NewDesign;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.CellText;
@@ -64,8 +64,8 @@ final class SavePage extends ImportPage {
 	@Override
 	void enter() {
 		ImportedDesign design = model.design();
-		String name = NativePath.isSegment(model.reading.cluster()) ? model.reading.cluster() : "imported";
-		target.suggest(NewFile.expanded("~/" + name).getPath(), EXTENSION);
+		String suggested = model.suggestedFile().toString();
+		target.suggest(suggested.substring(0, suggested.length() - EXTENSION.length()), EXTENSION);
 		passwords.offer(design.passwords(), target.file());
 		Set<String> masked = new LinkedHashSet<>(design.secrets().keySet());
 		masked.removeAll(design.passwords().keySet());
@@ -82,6 +82,13 @@ final class SavePage extends ImportPage {
 		target.setFocus();
 	}
 
+	/** Fills in the page without showing it; returns whether it has nothing to ask or to tell. */
+	boolean canBeSkipped() {
+		enter();
+		return isPageComplete() && model.design().passwords().isEmpty()
+				&& target.file().toPath().equals(model.suggestedFile());
+	}
+
 	private void validate() {
 		Optional<String> problem = target.file().getName().endsWith(EXTENSION) ? target.problem().or(passwords::problem) : Optional.of(Messages.save_extension);
 		setErrorMessage(problem.orElse(null));
@@ -94,9 +101,9 @@ final class SavePage extends ImportPage {
 		if (!isPageComplete()) {
 			return false;
 		}
-		Path file = Files.createFile(target.file().toPath());
+		Path file = target.file().toPath();
+		NewDesign.save(model.design().text(), file);
 		try {
-			Files.writeString(file, model.design().text());
 			passwords.save();
 		} catch (IOException e) {
 			Files.delete(file);

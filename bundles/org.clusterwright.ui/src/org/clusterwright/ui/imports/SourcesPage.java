@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.core.imports.ImportSources;
 import org.clusterwright.core.imports.ImportedDesign;
 import org.clusterwright.core.imports.ImportedFile;
@@ -150,7 +149,12 @@ final class SourcesPage extends ImportPage {
 
 	private void setMerging(boolean merging) {
 		model.merging = merging;
+		offerFinish();
 		getContainer().updateButtons();
+	}
+
+	private void offerFinish() {
+		setMessage(model.isClean() ? NLS.bind(Messages.sources_clean, model.suggestedFile()) : null);
 	}
 
 	@Override
@@ -273,7 +277,7 @@ final class SourcesPage extends ImportPage {
 		table.select(table.getItemCount() - 1);
 		say(summary, reading.design().isPresent() ? summary(reading) : reading.refusal().orElse(Messages.sources_empty));
 		say(doubts, reading.design().map(SourcesPage::doubts).orElse(""));
-		setMessage(null);
+		offerFinish();
 		setErrorMessage(reading.refusal().map(why -> NLS.bind(Messages.sources_refused, why)).orElse(null));
 		setPageComplete(reading.design().isPresent());
 		enable();

@@ -214,7 +214,7 @@ public final class WelcomePart extends IntroPart {
 		IWorkbenchPage page = window().getActivePage();
 		try {
 			close();
-			ExamplesWizard.open(Example.GUESTS, page);
+			ExamplesWizard.openInDesignFolder(Example.GUESTS, page);
 			DesignFiles.showOverview(page.getActiveEditor());
 			WelcomeActions.command("org.clusterwright.remote.ui.practice.start", Map.of(), page.getWorkbenchWindow());
 		} catch (CoreException e) {

@@ -2,16 +2,14 @@ package org.clusterwright.ui.wizards;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Matcher;
-
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.start.NewDesign;
-import org.clusterwright.ui.Preferences;
 import org.clusterwright.ui.design.DesignFiles;
+import org.clusterwright.ui.design.DesignFolder;
 import org.eclipse.core.runtime.CoreException;
 import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.jface.layout.GridDataFactory;
@@ -53,17 +51,8 @@ final class DesignLocation {
 		});
 	}
 
-	static Path usualFolder() {
-		return Preferences.designFolder().orElse(Path.of(System.getProperty("user.home")));
-	}
-
-	/** In a folder of its own, since the generated files go next to it. */
 	void suggest(String name) {
-		String stem = name.strip().replaceAll("[^A-Za-z0-9_-]", "-");
-		Path free = usualFolder().resolve(stem).resolve(stem + EXTENSION);
-		for (int i = 2; Files.exists(free); i++) {
-			free = usualFolder().resolve(stem + "-" + i).resolve(stem + EXTENSION);
-		}
+		Path free = DesignFolder.freeFile(name);
 		if (text.getText().equals(suggested) && !suggested.equals(free.toString())) {
 			suggested = free.toString();
 			text.setText(suggested);

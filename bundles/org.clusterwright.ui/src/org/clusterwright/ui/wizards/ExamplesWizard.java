@@ -1,15 +1,21 @@
 package org.clusterwright.ui.wizards;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
-
+import org.clusterwright.core.files.IoMessages;
+import org.clusterwright.core.start.NewDesign;
 import org.clusterwright.ui.design.DesignFiles;
+import org.clusterwright.ui.design.DesignFolder;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.resources.IProject;
 import org.eclipse.core.resources.IResource;
 import org.eclipse.core.resources.ResourcesPlugin;
 import org.eclipse.core.runtime.CoreException;
 import org.eclipse.core.runtime.IProgressMonitor;
+import org.eclipse.core.runtime.Status;
 import org.eclipse.jface.viewers.IStructuredSelection;
 import org.eclipse.jface.wizard.Wizard;
 import org.eclipse.ui.INewWizard;
@@ -44,6 +50,24 @@ public final class ExamplesWizard extends Wizard implements INewWizard {
 	/** Writes an example into a file that is not there yet. */
 	public static void write(Example example, IFile file, IProgressMonitor monitor) throws CoreException {
 		file.create(example.text().getBytes(StandardCharsets.UTF_8), IResource.NONE, monitor);
+	}
+
+	/** Opens an example beside the user's other designs. A copy from before is reused, also one in the workspace. */
+	public static void openInDesignFolder(Example example, IWorkbenchPage workbenchPage) throws CoreException {
+		IFile earlier = ResourcesPlugin.getWorkspace().getRoot().getProject(example.id()).getFile(example.fileName());
+		if (earlier.exists() && !earlier.isLinked()) {
+			open(example, workbenchPage);
+			return;
+		}
+		Path file = DesignFolder.usual().resolve(example.id() + "-example").resolve(example.fileName());
+		try {
+			if (!Files.exists(file)) {
+				NewDesign.save(example.text(), file);
+			}
+		} catch (IOException e) {
+			throw new CoreException(Status.error(IoMessages.of(e), e));
+		}
+		DesignFiles.open(file, workbenchPage);
 	}
 
 	/** Opens an example without asking: in its project, which is made where it is not there yet, or was closed. */

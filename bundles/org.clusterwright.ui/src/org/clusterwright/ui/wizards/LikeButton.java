@@ -6,11 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-
 import org.clusterwright.core.start.SimilarDesign;
 import org.clusterwright.dsl.ide.TextLimits;
 import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.design.DesignFiles;
+import org.clusterwright.ui.design.DesignFolder;
 import org.eclipse.core.runtime.Status;
 import org.eclipse.core.runtime.jobs.Job;
 import org.eclipse.jface.dialogs.MessageDialog;
@@ -33,7 +33,7 @@ final class LikeButton {
 		button.addListener(SWT.Selection, e -> {
 			FileDialog dialog = new FileDialog(button.getShell(), SWT.OPEN);
 			dialog.setFilterExtensions(new String[] { "*." + DesignFiles.EXTENSION });
-			dialog.setFilterPath(DesignLocation.usualFolder().toString());
+			dialog.setFilterPath(DesignFolder.usual().toString());
 			Optional.ofNullable(dialog.open()).map(Path::of).ifPresent(file -> load(file, button, model));
 		});
 	}

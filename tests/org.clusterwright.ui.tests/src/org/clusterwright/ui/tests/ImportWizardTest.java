@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
-
+import org.clusterwright.ui.Preferences;
 import org.clusterwright.ui.WrappedCells;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.clusterwright.ui.imports.ImportHandler;
@@ -138,6 +138,25 @@ class ImportWizardTest {
 		assertTrue(caretLine(design).contains("post-join-delay 45s"), caretLine(design));
 		design.setCaretOffset(design.getText().indexOf("node n2"));
 		assertTrue(caretLine(original).contains("name=\"n2\""), caretLine(original));
+	}
+
+	@Test
+	void cleanTextIsFinishedOnTheFirstPage() throws Exception {
+		Preferences.node().put(Preferences.DESIGN_FOLDER, folder.toString());
+		try {
+			open(Files.writeString(folder.resolve("kiosk.crm"), """
+					node 1: a
+					node 2: b
+					primitive fence stonith:fence_xvm params pcmk_host_list="a b"
+					primitive web ocf:heartbeat:Dummy
+					property cib-bootstrap-options: cluster-name=kiosk
+					""").toString());
+			press("Finish");
+			Workbench.await(wizard::isDisposed, "the wizard stays open");
+			assertTrue(Files.readString(folder.resolve("kiosk/kiosk.cluster")).contains("primitive web"));
+		} finally {
+			Preferences.node().remove(Preferences.DESIGN_FOLDER);
+		}
 	}
 
 	@Test

@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-
 import org.clusterwright.core.help.Guide;
 import org.clusterwright.core.plan.FileRef;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.DesignServices;
+import org.clusterwright.ui.Preferences;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.EditedDesign;
 import org.clusterwright.ui.editor.DesignEditor;
@@ -292,11 +292,14 @@ class StartTest {
 				return practiced.add(ActiveDesign.meant(Workbench.page()).orElseThrow().name());
 			}
 		});
+		Preferences.node().put(Preferences.DESIGN_FOLDER, folder.toString());
 		try {
 			Workbench.find(Link.class, "welcome.practice").notifyListeners(SWT.Selection, new Event());
 		} finally {
 			handlers.deactivateHandler(standIn);
+			Preferences.node().remove(Preferences.DESIGN_FOLDER);
 		}
+		assertTrue(Files.exists(folder.resolve("guests-example/guests.cluster")));
 		assertEquals(List.of("guests.cluster"), practiced);
 		assertEquals("guests.cluster", Workbench.page().getActiveEditor().getTitle());
 		assertEquals(null, PlatformUI.getWorkbench().getIntroManager().getIntro());
