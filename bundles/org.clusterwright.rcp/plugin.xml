@@ -41,6 +41,11 @@
     <activityPatternBinding activityId="org.clusterwright.rcp.ide" pattern=".*\.preferencePages\.(Workspace|BuildOrder|FileStates|LinkedResources)"/>
     <activityPatternBinding activityId="org.clusterwright.rcp.ide" pattern=".*\.(GenericTextEditor|SearchPreferencePage|toMultiSelection)"/>
     <activityPatternBinding activityId="org.clusterwright.rcp.ide" pattern="org\.eclipse\.ui\.editors/org\.eclipse\.ui\.edit\.text\.(delimiter|goto).*"/>
+    <activityPatternBinding activityId="org.clusterwright.rcp.ide" pattern=".*\.ConsolePreferencePage"/>
+  </extension>
+  <!-- The console's hidden page names this parent from the debugger, which we do not ship. The platform logs its absence. -->
+  <extension point="org.eclipse.ui.preferencePages">
+    <page id="org.eclipse.debug.ui.ConsolePreferencePage" name="Console" class="org.eclipse.ui.internal.dialogs.EmptyPreferencePage"/>
   </extension>
 
   <!-- ===== the Problems view follows the active design ===== -->

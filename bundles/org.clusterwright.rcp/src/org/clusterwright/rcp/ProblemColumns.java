@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.clusterwright.ui.CellText;
+import org.eclipse.e4.ui.model.application.ui.basic.MPart;
 import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.jface.viewers.CellLabelProvider;
 import org.eclipse.jface.viewers.TreeViewer;
@@ -12,6 +13,10 @@ import org.eclipse.jface.viewers.ViewerCell;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.graphics.Font;
 import org.eclipse.swt.graphics.GC;
+import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Control;
+import org.eclipse.swt.widgets.Display;
+import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeColumn;
 import org.eclipse.swt.widgets.TreeItem;
@@ -19,6 +24,7 @@ import org.eclipse.ui.IPageLayout;
 import org.eclipse.ui.IPartListener2;
 import org.eclipse.ui.IViewPart;
 import org.eclipse.ui.IWorkbenchPage;
+import org.eclipse.ui.IWorkbenchPartConstants;
 import org.eclipse.ui.IWorkbenchPartReference;
 import org.eclipse.ui.IWorkbenchWindow;
 
@@ -45,6 +51,17 @@ final class ProblemColumns implements IPartListener2 {
 	public void partOpened(IWorkbenchPartReference part) {
 		if (part.getId().equals(IPageLayout.ID_PROBLEM_VIEW) && part.getPart(false) instanceof IViewPart view) {
 			follow(view);
+			Display.getCurrent().asyncExec(() -> announceEditor(view));
+		}
+	}
+
+	/** The view lists the problems of the editor that it last saw become active, so at first it would list none. */
+	private static void announceEditor(IViewPart view) {
+		IWorkbenchPage page = view.getSite().getPage();
+		if (page != null && page.getActivePart() == view && page.getActiveEditor() != null
+				&& page.isEditorAreaVisible()) {
+			page.activate(page.getActiveEditor());
+			page.activate(view);
 		}
 	}
 
@@ -58,6 +75,23 @@ final class ProblemColumns implements IPartListener2 {
 		Runnable fit = () -> widenMessage(viewer);
 		tree.addListener(SWT.Resize, e -> tree.getDisplay().timerExec(RESIZE_MILLIS, fit));
 		tree.getDisplay().asyncExec(fit);
+		view.addPropertyListener((source, property) -> {
+			if (property == IWorkbenchPartConstants.PROP_CONTENT_DESCRIPTION && !tree.isDisposed()) {
+				MPart part = view.getSite().getService(MPart.class);
+				tree.getDisplay().asyncExec(() -> correctSingular(part));
+			}
+		});
+	}
+
+	/** The platform's line above the problems has no singular. */
+	private static void correctSingular(MPart part) {
+		if (part.getWidget() instanceof Composite view && !view.isDisposed()) {
+			for (Control child : view.getChildren()) {
+				if (child instanceof Label label) {
+					label.setText(label.getText().replaceFirst("\\b1 items", "1 item"));
+				}
+			}
+		}
 	}
 
 	/** The platform cuts the message short to make room for the file, its path and the marker type; the view lists one design only. */

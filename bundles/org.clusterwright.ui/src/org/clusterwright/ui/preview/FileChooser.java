@@ -121,7 +121,9 @@ final class FileChooser {
 		if (!label.equals(button.getText())) {
 			button.setText(label);
 		}
-		button.setToolTipText(file.map(tree.contents()::title).orElse("").replace("&", "&&"));
+		// The tip would cover the filter.
+		button.setToolTipText(file.filter(f -> !list.getVisible()).map(tree.contents()::title)
+				.map(title -> title.replace("&", "&&")).orElse(null));
 	}
 
 	void setFocus() {
@@ -134,6 +136,7 @@ final class FileChooser {
 			list.setVisible(true);
 			placeList();
 			list.moveAbove(null);
+			refresh();
 			tree.control().showSelection();
 			list.getDisplay().addFilter(SWT.FocusIn, outside);
 			list.getDisplay().addFilter(SWT.MouseDown, outside);
@@ -166,6 +169,7 @@ final class FileChooser {
 		list.setVisible(false);
 		header.clearFilter();
 		tree.selectFile();
+		refresh();
 	}
 
 	private void stopWatching() {

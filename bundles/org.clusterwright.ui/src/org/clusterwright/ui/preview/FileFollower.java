@@ -3,9 +3,11 @@ package org.clusterwright.ui.preview;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.stream.Stream;
-
+import org.clusterwright.core.plan.ManagedFiles;
 import org.clusterwright.core.trace.GeneratedLines;
 import org.clusterwright.formats.NativeFile;
+import org.clusterwright.model.catalog.ManagedPart;
+import org.clusterwright.model.design.Network;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
@@ -48,12 +50,19 @@ final class FileFollower {
 								.thenComparing(file -> made.lines(files.file(file).orElseThrow()).stream()
 										.anyMatch(GeneratedLines.Line::direct))
 								.thenComparing(file -> !(files.file(file).orElseThrow() instanceof NativeFile.Step))
+								.thenComparing(file -> setsUpSelectedNetwork(files.file(file).orElseThrow(), made))
 								.thenComparing(file -> weight(files, file)).thenComparing(shown::equals))
 						.filter(best -> !best.equals(shown)))
 				.ifPresent(best -> {
 					isChosen = false;
 					tree.select(best);
 				});
+	}
+
+	/** A network's addresses can fill more of the files that use it, such as DRBD's, than of its own. */
+	private static boolean setsUpSelectedNetwork(NativeFile file, GeneratedLines made) {
+		return ManagedFiles.partOf(file) == ManagedPart.NETWORK
+				&& made.firstOrigin(file).filter(origin -> origin.element() instanceof Network).isPresent();
 	}
 
 	/** The lines times their share of the file. By lines alone, the CIB would win over a DRBD resource's own file. */
