@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.clusterwright.model.findings.Severity;
 
 /**
@@ -13,7 +12,9 @@ import org.clusterwright.model.findings.Severity;
  * @param survived    services keep running, or come back by themselves; a node's failures come first
  * @param notSurvived worst first
  * @param uncertain   a race decides, or something that the design does not say
+ * @deprecated use {@link FailureSummary}
  */
+@Deprecated
 public record Survival(String survived, String notSurvived, String uncertain) {
 	private static final int MOST_NAMED = 2;
 

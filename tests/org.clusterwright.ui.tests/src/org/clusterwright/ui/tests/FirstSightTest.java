@@ -94,7 +94,8 @@ class FirstSightTest {
 		GeneratedPane pane = Workbench.shownBeside(editor);
 		editor.source().viewer().getTextWidget().notifyListeners(SWT.KeyDown, new Event());
 		for (List<String> pair : List.of(List.of("service files", "/cib.xml"), List.of("resource files", "/files.res"),
-				List.of("method bmc", "/cib.xml"), List.of("bond bond0", "interfaces"))) {
+				List.of("network storage", "interfaces"), List.of("method bmc", "/cib.xml"),
+				List.of("bond bond0", "interfaces"))) {
 			editor.selectedRegion().orElseThrow().set(new Region(text.indexOf(pair.getFirst()), 0));
 			Workbench.await(() -> pane.chosen().orElseThrow().path().contains(pair.getLast()),
 					() -> pair + " shows " + pane.chosen());
@@ -105,15 +106,13 @@ class FirstSightTest {
 	void missingMacsAreOneProblemWithOnePlace() throws Exception {
 		DesignEditor editor = FormWalk.open(Workbench.tutorialText().replaceAll(" mac [0-9A-Fa-f:]{17}", ""));
 		FormWalk.show(editor, "overview");
-		assertTrue(Workbench.find(Link.class, "overview.failures").getText().startsWith("Survives: "));
+		assertEquals("Enter MAC Addresses", Workbench.find(Button.class, "overview.next").getText());
 		Idle.await();
 		IMarker[] markers = editor.file().orElseThrow().findMarkers(DesignBuilder.MARKER, true, 0);
 		assertEquals(List.of("Export is blocked: 12 NICs need a MAC address, or a predictable name such as eno1"),
 				Stream.of(markers).map(marker -> marker.getAttribute(IMarker.MESSAGE, ""))
 						.filter(message -> message.contains("MAC")).toList());
-		Event click = new Event();
-		click.text = "problem";
-		Workbench.find(Link.class, "overview.next").notifyListeners(SWT.Selection, click);
+		Workbench.find(Button.class, "overview.next").notifyListeners(SWT.Selection, new Event());
 		Tree macs = Workbench.find(Tree.class, "network.macs");
 		Idle.await();
 		Control cell = macs.getDisplay().getFocusControl();
@@ -128,6 +127,18 @@ class FirstSightTest {
 		Idle.await();
 		assertEquals("52:54:00:aa:00:01", macs.getItem(0).getText(2));
 		assertEquals(macs, macs.getDisplay().getFocusControl().getParent());
+	}
+
+	@Test
+	void overviewFixesAFailureInOneStep() throws Exception {
+		String text = Files.readString(Path.of(System.getProperty("clusterwright.root"), "examples/postgresql.cluster"))
+				.replace(" ring1", "");
+		DesignEditor editor = FormWalk.open(text);
+		FormWalk.show(editor, "overview");
+		Workbench.find(Link.class, "overview.fix").notifyListeners(SWT.Selection, new Event());
+		Workbench.await(() -> !editor.document().get().equals(text), "no edit");
+		editor.undo();
+		Workbench.await(() -> editor.document().get().equals(text), "not undone");
 	}
 
 	@Test

@@ -88,6 +88,18 @@ public final class OverviewMessages extends NLS {
 	public static String overview_next;
 	public static String overview_nextError;
 	public static String overview_nextMacs;
+	public static String overview_moreFailures;
+	public static String overview_fix;
+	public static String overview_show;
+	public static String overview_showError;
+	public static String overview_nextPlan;
+	public static String overview_plan;
+	public static String overview_enterMacs;
+	public static String overview_export;
+	public static String overview_runbook;
+	public static String overview_nextInstall;
+	public static String overview_nextAgain;
+	public static String overview_nextPackages;
 
 	static {
 		initializeMessages("org.clusterwright.ui.editor.forms.pages.messages", OverviewMessages.class);

@@ -1,0 +1,108 @@
+package org.clusterwright.core.whatif;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.clusterwright.core.whatif.FailureSummary.Fix;
+import org.clusterwright.dsl.ide.ClusterEditor;
+import org.clusterwright.dsl.ide.ClusterLanguage;
+import org.clusterwright.dsl.ide.EditResult;
+import org.clusterwright.dsl.ide.ElementPath;
+import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.dsl.ide.Replacement;
+import org.clusterwright.dsl.ide.fixes.QuickFixes;
+import org.clusterwright.model.design.Network;
+import org.clusterwright.model.design.NetworkRole;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNetwork;
+import org.clusterwright.model.failure.Part;
+import org.clusterwright.model.failure.Wiring;
+import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.findings.Finding;
+import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.stack.Stacks;
+
+/**
+ * Finds an edit that makes a design survive a failure, by trying it and predicting again. An edit that brings a new
+ * error or warning, or makes another failure worse, is no fix.
+ */
+final class FailureFixes {
+	/** Problems that decide a failure's outcome, and whose quick fixes need no facts about the hardware. */
+	private static final Set<Code> CAUSES = Set.of(Code.FENCE_RACE, Code.TWO_NODE_LOST);
+
+	private record Candidate(String title, Supplier<EditResult> edit) {
+	}
+
+	private record Trial(Fix fix, Map<List<Part>, Severity> outcomes) {
+	}
+
+	private final ClusterLanguage language;
+	private final ParsedDesign design;
+	private final Map<List<Part>, Severity> before;
+	private final BooleanSupplier canceled;
+	private final Map<String, Optional<Trial>> tried = new HashMap<>();
+
+	FailureFixes(ClusterLanguage language, ParsedDesign design, Matrix matrix, BooleanSupplier canceled) {
+		this.language = language;
+		this.design = design;
+		this.canceled = canceled;
+		before = outcomes(matrix);
+	}
+
+	Optional<Fix> find(EffectiveCluster cluster, Matrix.Row row) {
+		return Stream.concat(quickFixes(), secondLinks(cluster, row)).takeWhile(c -> !canceled.getAsBoolean())
+				.flatMap(candidate -> tried.computeIfAbsent(candidate.title(), t -> attempt(candidate)).stream())
+				.filter(trial -> row.cases().stream().allMatch(parts -> trial.outcomes().get(parts) == Severity.INFO))
+				.map(Trial::fix).findFirst();
+	}
+
+	private Stream<Candidate> quickFixes() {
+		return Stream.concat(design.findings().stream(), design.silenced().stream())
+				.filter(finding -> CAUSES.contains(finding.code()))
+				.flatMap(finding -> QuickFixes.of(design, finding).stream().limit(1))
+				.map(fix -> new Candidate(fix.title(), () -> new QuickFixes(language).edit(design.text(), fix)));
+	}
+
+	private Stream<Candidate> secondLinks(EffectiveCluster cluster, Matrix.Row row) {
+		List<EffectiveNetwork> rings = Wiring.of(cluster).rings();
+		if (rings.size() != 1 || row.cases().getFirst().getFirst().design() != rings.getFirst().design()) {
+			return Stream.empty();
+		}
+		return cluster.networks().all().stream().map(EffectiveNetwork::design)
+				.filter(network -> network != rings.getFirst().design())
+				.map(network -> new Candidate("Add a second corosync link on " + network.getName(),
+						() -> new ClusterEditor(language).edit(design.text(), ElementPath.of(network), Network.class,
+								found -> found.getRoles().add(NetworkRole.RING1))));
+	}
+
+	private Optional<Trial> attempt(Candidate candidate) {
+		if (!(candidate.edit().get() instanceof EditResult.Edited edit)) {
+			return Optional.empty();
+		}
+		ParsedDesign edited = language.validate(Replacement.apply(design.text(), edit.replacements()));
+		if (!problems(design).containsAll(problems(edited))) {
+			return Optional.empty();
+		}
+		Map<List<Part>, Severity> after = outcomes(
+				Matrix.singles(Stacks.effective(edited.root().orElseThrow()), canceled));
+		boolean harms = before.entrySet().stream()
+				.anyMatch(old -> after.getOrDefault(old.getKey(), Severity.ERROR).compareTo(old.getValue()) < 0);
+		return harms ? Optional.empty() : Optional.of(new Trial(new Fix(candidate.title(), edit), after));
+	}
+
+	private static List<Code> problems(ParsedDesign of) {
+		return of.findings().stream().filter(finding -> finding.severity() != Severity.INFO).map(Finding::code)
+				.toList();
+	}
+
+	private static Map<List<Part>, Severity> outcomes(Matrix matrix) {
+		Map<List<Part>, Severity> outcomes = new HashMap<>();
+		matrix.rows().forEach(row -> row.cases().forEach(parts -> outcomes.put(parts, FailureSummary.severity(row))));
+		return outcomes;
+	}
+}

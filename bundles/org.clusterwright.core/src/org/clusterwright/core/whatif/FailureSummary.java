@@ -1,0 +1,77 @@
+package org.clusterwright.core.whatif;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterwright.dsl.ide.ClusterLanguage;
+import org.clusterwright.dsl.ide.EditResult;
+import org.clusterwright.dsl.ide.ElementPath;
+import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.model.design.Named;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.failure.Part;
+import org.clusterwright.model.failure.Verdict;
+import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.stack.Stacks;
+
+/**
+ * How many single failures a design survives, and what to do about the others.
+ *
+ * @param weaknesses one for each row of the matrix that is not survived or uncertain, worst first
+ */
+public record FailureSummary(int survived, int notSurvived, int uncertain, List<Weakness> weaknesses) {
+	/**
+	 * A failure that is not survived, or uncertain.
+	 *
+	 * @param words   what fails, as a clause
+	 * @param outcome the prediction's summary
+	 * @param advice  what would help, as a sentence
+	 * @param element where the advice is followed
+	 */
+	public record Weakness(Verdict verdict, List<Word> words, String outcome, String advice, ElementPath element,
+			Optional<Fix> fix) {
+		public String title() {
+			return words.stream().map(Word::text).collect(Collectors.joining(" "));
+		}
+	}
+
+	/** {@code isName} tells a name from the design, which can be any word, from the clause around it. */
+	public record Word(String text, boolean isName) {
+	}
+
+	/** An edit of the design's text after which the failure is predicted to be survived. */
+	public record Fix(String title, EditResult.Edited edit) {
+	}
+
+	/** For a design with nodes and without errors. Slow; the result is incomplete once canceled. */
+	public static FailureSummary of(ClusterLanguage language, ParsedDesign design, BooleanSupplier canceled) {
+		EffectiveCluster cluster = Stacks.effective(design.root().orElseThrow());
+		Matrix matrix = Matrix.singles(cluster, canceled);
+		FailureFixes fixes = new FailureFixes(language, design, matrix, canceled);
+		List<Weakness> weaknesses = matrix.rows().stream().filter(row -> severity(row) != Severity.INFO).map(row -> {
+			FailureAdvice advice = FailureAdvice.of(cluster, row);
+			return new Weakness(row.cells().verdict(), words(row), row.summary(), advice.text(),
+					ElementPath.of(advice.element()), fixes.find(cluster, row));
+		}).toList();
+		return new FailureSummary(count(matrix, Severity.INFO), count(matrix, Severity.ERROR),
+				count(matrix, Severity.WARNING), weaknesses);
+	}
+
+	static Severity severity(Matrix.Row row) {
+		return Forecast.severity(row.cells().verdict());
+	}
+
+	private static int count(Matrix matrix, Severity severity) {
+		return matrix.rows().stream().filter(row -> severity(row) == severity).mapToInt(row -> row.cases().size())
+				.sum();
+	}
+
+	private static List<Word> words(Matrix.Row row) {
+		Part part = row.cases().getFirst().getFirst();
+		List<String> names = Stream.concat(part.node().map(node -> node.name().value()).stream(),
+				Stream.ofNullable(part.design() instanceof Named named ? named.getName() : null)).toList();
+		return Stream.of(row.title().split(" ")).map(word -> new Word(word, names.contains(word))).toList();
+	}
+}
