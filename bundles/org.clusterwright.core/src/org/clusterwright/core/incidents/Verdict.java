@@ -113,7 +113,12 @@ public record Verdict(String kind, String what, Certainty certainty, String caus
 
 	/** When and what, and how sure its cause is. */
 	public String heading() {
-		return (time() == 0 ? "" : LogMoment.text(time()) + "  ") + what + " [" + certainty.text() + "]";
+		return title() + " [" + certainty.text() + "]";
+	}
+
+	/** When and what. */
+	public String title() {
+		return (time() == 0 ? "" : LogMoment.text(time()) + "  ") + what;
 	}
 
 	/** How often it happened, and what became of it. */

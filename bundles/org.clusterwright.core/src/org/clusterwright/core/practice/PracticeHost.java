@@ -62,7 +62,9 @@ public final class PracticeHost {
 					+ "a container must be privileged.";
 			case "cgroup2" -> "cgroup v2 is not mounted; the nodes' systemd needs it.";
 			case "delegation" -> "The nodes' systemd needs a cgroup that you may write to. Log in on the desktop or through SSH rather than with su, so that 'systemd-run --user' works. "
-					+ "Without systemd, give this shell one: sudo sh -c \"cd " + detail + " && mkdir -p $USER && chown -R $USER $USER && echo $$ > $USER/cgroup.procs\"";
+					+ "Without systemd, run this in a terminal, and start Clusterwright from there: "
+					+ "sudo sh -c \"cd " + detail
+					+ " && mkdir -p $USER && chown -R $USER $USER && echo $$ > $USER/cgroup.procs\"";
 			default -> finding;
 		};
 	}

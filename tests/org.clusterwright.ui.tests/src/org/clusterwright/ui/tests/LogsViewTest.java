@@ -154,7 +154,7 @@ class LogsViewTest {
 	void theVerdictFillsTheViewAndAQuoteLeadsToItsLineDespiteAFilter() throws Exception {
 		open();
 		Workbench.find(Text.class, "logs.filter").setText("publickey");
-		expect("1 lines");
+		expect("1 line");
 		key('v');
 		String quote = ONE.lines().toList().getLast();
 		StyledText story = verdict(quote);

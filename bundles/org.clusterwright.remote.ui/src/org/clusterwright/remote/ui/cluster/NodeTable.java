@@ -3,9 +3,9 @@ package org.clusterwright.remote.ui.cluster;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+
 import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.remote.LinkState;
-import org.eclipse.jface.layout.TableColumnLayout;
 import org.eclipse.jface.resource.ImageDescriptor;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.jface.resource.LocalResourceManager;
@@ -68,7 +68,7 @@ final class NodeTable {
 
 			@Override
 			public Image getImage(Object element) {
-				return icon ? images.create(icon(((LiveNode) element).state())) : null;
+				return icon ? images.create(icon((LiveNode) element)) : null;
 			}
 
 			@Override
@@ -79,8 +79,11 @@ final class NodeTable {
 		});
 	}
 
-	private static ImageDescriptor icon(LinkState state) {
-		return AbstractUIPlugin.imageDescriptorFromPlugin("org.clusterwright.remote.ui", "icons/" + (NodeText.isSilent(state) ? "state-lost" : ICONS.get(state.getClass())) + ".svg");
+	private static ImageDescriptor icon(LiveNode node) {
+		// The connection to a crashed practice node stays up for some seconds.
+		boolean isLost = NodeText.isSilent(node.state()) || NodeText.power(node).isPresent();
+		return AbstractUIPlugin.imageDescriptorFromPlugin("org.clusterwright.remote.ui",
+				"icons/" + (isLost ? "state-lost" : ICONS.get(node.state().getClass())) + ".svg");
 	}
 
 	/** Names that differ in their last character must be seen whole, however narrow the view is. */

@@ -287,7 +287,8 @@ final class LogsPanel extends Composite {
 		}
 		searched = searching;
 		String count = "%,d".formatted(now.size());
-		filter.setFound(searching ? NLS.bind(Messages.filter_searching, count, Math.round(logs.progress() * 100)) : NLS.bind(Messages.filter_lines, count), searching);
+		filter.setFound(searching ? NLS.bind(Messages.filter_searching, count, Math.round(logs.progress() * 100))
+				: now.size() == 1 ? Messages.filter_oneLine : NLS.bind(Messages.filter_lines, count), searching);
 		filter.setSources(tails().cluster(), logs.files());
 		showLanes();
 		explain();

@@ -25,6 +25,7 @@ public final class Messages extends NLS {
 	public static String filter_errors;
 	public static String filter_events;
 	public static String filter_lines;
+	public static String filter_oneLine;
 	public static String filter_pattern;
 	public static String filter_programs;
 	public static String filter_searching;

@@ -68,7 +68,8 @@ final class Paragraphs {
 			add(Style.SECTION, title);
 		}
 		for (Verdict verdict : verdicts.stream().limit(MOST).toList()) {
-			add(verdict.isOver() ? Style.TITLE : Style.TROUBLE, verdict.heading());
+			add(verdict.isOver() ? Style.TITLE : Style.TROUBLE,
+					verdict.certainty() == Verdict.Certainty.SHOWN ? verdict.title() : verdict.heading());
 			detail(Messages.story_cause, verdict.cause());
 			verdict.settings().forEach(setting -> detail(Messages.story_setting, setting));
 			detail(Messages.story_outcome, verdict.outcome());

@@ -1,6 +1,7 @@
 package org.clusterwright.remote.ui.practice;
 
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -126,15 +127,36 @@ public final class PracticeStart {
 		return StackName.of(answer);
 	}
 
-	/** Nothing is downloaded without asking. */
+	/** Nothing is downloaded without asking, and nobody is asked whose machine could not boot the image. */
 	private boolean mayBuildImage() {
 		Answer build = new Answer("practice.build", Messages.image_build);
 		try {
-			return !PracticeHost.needsImage() || ask(Messages.image_ask, build, CANCEL).equals(build.id());
+			return !PracticeHost.needsImage() || isHostFit() && ask(Messages.image_ask, build, CANCEL).equals(build.id());
 		} catch (IOException e) {
 			PracticeDialogs.failed(Messages.failed_start, IoMessages.of(e));
 			return false;
 		}
+	}
+
+	private boolean isHostFit() {
+		List<String> obstacles = new ArrayList<>();
+		try {
+			window.getWorkbench().getProgressService().busyCursorWhile(monitor -> {
+				try {
+					obstacles.addAll(PracticeHost.obstacles());
+				} catch (IOException e) {
+					obstacles.add(IoMessages.of(e));
+				}
+			});
+		} catch (InvocationTargetException e) {
+			throw new IllegalStateException(e.getCause());
+		} catch (InterruptedException e) {
+			return false;
+		}
+		if (!obstacles.isEmpty()) {
+			PracticeDialogs.failed(Messages.failed_start, String.join("\n", obstacles));
+		}
+		return obstacles.isEmpty();
 	}
 
 	private String ask(String message, Answer... answers) {
