@@ -91,26 +91,11 @@
       <command commandId="org.clusterwright.remote.ui.addHost" mnemonic="o"/>
     </menuContribution>
     <menuContribution locationURI="popup:org.clusterwright.remote.ui.cluster?after=open">
-      <command commandId="org.clusterwright.remote.ui.openTerminal" mnemonic="T"/>
-      <command commandId="org.clusterwright.remote.ui.openLog" mnemonic="L"/>
-      <command commandId="org.clusterwright.remote.ui.openStatus" mnemonic="S"/>
-    </menuContribution>
-    <menuContribution locationURI="popup:org.clusterwright.remote.ui.cluster?after=connect">
-      <command commandId="org.clusterwright.remote.ui.connect" mnemonic="C"/>
-      <command commandId="org.clusterwright.remote.ui.disconnect" mnemonic="D"/>
-    </menuContribution>
-    <menuContribution locationURI="popup:org.clusterwright.remote.ui.cluster?after=host">
-      <command commandId="org.clusterwright.remote.ui.hostSettings" mnemonic="H"/>
-      <command commandId="org.clusterwright.remote.ui.addHost" mnemonic="o"/>
-      <command commandId="org.clusterwright.remote.ui.removeHost" mnemonic="R"/>
+      <dynamic id="org.clusterwright.remote.ui.selectedNodes"
+          class="org.clusterwright.remote.ui.resources.SelectedNodesMenu"/>
     </menuContribution>
     <menuContribution locationURI="popup:org.clusterwright.ui.outline?endof=additions">
       <separator name="org.clusterwright.remote.ui.open" visible="true"/>
-      <command commandId="org.clusterwright.remote.ui.openTerminal" mnemonic="T"/>
-      <command commandId="org.clusterwright.remote.ui.openLog" mnemonic="L"/>
-      <command commandId="org.clusterwright.remote.ui.openStatus" mnemonic="S"/>
-    </menuContribution>
-    <menuContribution locationURI="popup:org.clusterwright.ui.picture?after=additions">
       <command commandId="org.clusterwright.remote.ui.openTerminal" mnemonic="T"/>
       <command commandId="org.clusterwright.remote.ui.openLog" mnemonic="L"/>
       <command commandId="org.clusterwright.remote.ui.openStatus" mnemonic="S"/>
@@ -142,12 +127,6 @@
     </menuContribution>
     <menuContribution locationURI="menu:org.clusterwright.ui.design?endof=additions">
       <command commandId="org.clusterwright.remote.ui.practice.start"/>
-    </menuContribution>
-    <menuContribution locationURI="popup:org.clusterwright.remote.ui.cluster?after=practice">
-      <dynamic id="org.clusterwright.remote.ui.practice.ofNode" class="org.clusterwright.remote.ui.cluster.PracticeMenu"/>
-    </menuContribution>
-    <menuContribution locationURI="popup:org.clusterwright.ui.picture?after=additions">
-      <dynamic id="org.clusterwright.remote.ui.practice.ofPicture" class="org.clusterwright.remote.ui.cluster.PracticeMenu"/>
     </menuContribution>
   </extension>
 
@@ -365,7 +344,7 @@
   <extension point="org.eclipse.ui.commands">
     <command id="org.clusterwright.remote.ui.showResources" name="%command.showResources"
         description="%command.showResources.description" categoryId="org.clusterwright.remote.ui.operate"
-        defaultHandler="org.clusterwright.remote.ui.resources.ShowResourcesHandler"/>
+        defaultHandler="org.clusterwright.remote.ui.status.ShowResourcesHandler"/>
   </extension>
   <extension point="org.eclipse.ui.commandImages">
     <image commandId="org.clusterwright.remote.ui.showResources" icon="icons/resources.svg"/>

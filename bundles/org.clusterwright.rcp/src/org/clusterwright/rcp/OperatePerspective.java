@@ -17,7 +17,10 @@ import org.eclipse.ui.IPageLayout;
 import org.eclipse.ui.IPerspectiveFactory;
 import org.eclipse.ui.IPlaceholderFolderLayout;
 
-/** The running cluster: on the left how it is, on the right its picture and terminals, and below them what the nodes log. The design is not edited here; an editor that is opened comes up all the same. */
+/**
+ * The running cluster: on the left how it is and what runs where, on the right its diagram, terminals, logs and
+ * changes, above the connections. The design is not edited here; an editor that is opened comes up all the same.
+ */
 public final class OperatePerspective implements IPerspectiveFactory {
 	public static final String ID = "org.clusterwright.rcp.operate";
 	/** Views of the running cluster. */
@@ -25,12 +28,9 @@ public final class OperatePerspective implements IPerspectiveFactory {
 	static final String LOGS = "org.clusterwright.remote.ui.logs";
 	/** The screen's height, in lines of text, that the Cluster view needs for its bars and two nodes. */
 	private static final int NODES_LINES = 10;
-	/** The screen's width, in line heights, that the Cluster and Status views need to keep their toolbars beside their tabs. */
-	private static final int LEFT_LINES = 19;
-	/** The screen's height, in lines of text, that the Logs view needs for its bars and a verdict. */
-	private static final int LOGS_LINES = 25;
-	/** The screen's height, in lines of text, from which a plan and the diagram can both be read, one below the other. */
-	private static final int CHANGES_BELOW_LINES = 75;
+	private static final float STATUS_SHARE = 0.45f;
+	/** The screen's height, in lines of text, from which a terminal has room below the logs or the diagram. */
+	private static final int TERMINALS_BELOW_LINES = 55;
 
 	@Override
 	public void createInitialLayout(IPageLayout layout) {
@@ -39,26 +39,27 @@ public final class OperatePerspective implements IPerspectiveFactory {
 		// With a large font on a small screen, the usual shares show one node.
 		Rectangle screen = Display.getCurrent().getPrimaryMonitor().getClientArea();
 		float line = lineHeight();
-		layout.createFolder("nodes", IPageLayout.LEFT, Math.clamp(LEFT_LINES * line / screen.width, 0.4f, 0.47f), editors).addView(ClusterView.ID);
-		IFolderLayout status = layout.createFolder("status", IPageLayout.BOTTOM, Math.clamp(NODES_LINES * line / screen.height, 0.31f, 0.45f), "nodes");
+		IFolderLayout status = layout.createFolder("status", IPageLayout.LEFT, STATUS_SHARE, editors);
 		status.addView(StatusView.ID);
-		status.addView(ResourcesView.ID);
+		status.addPlaceholder(ResourcesView.ID);
 		status.addView(RunbookView.ID);
 		status.addPlaceholder(WhatIfView.ID);
 		status.addPlaceholder(IPageLayout.ID_PROBLEM_VIEW);
-		// All of the picture is seen until a terminal opens.
-		IFolderLayout terminals = layout.createFolder("terminals", IPageLayout.TOP, Math.clamp(1 - LOGS_LINES * line / screen.height, 0.33f, 0.55f), editors);
-		terminals.addView(DiagramView.ID);
+		layout.createFolder("nodes", IPageLayout.BOTTOM,
+				1 - Math.clamp(NODES_LINES * line / screen.height, 0.2f, 0.45f), editors).addView(ClusterView.ID);
+		// Tabs, since the diagram, a plan and a verdict each need the height.
+		IFolderLayout work = layout.createFolder("work", IPageLayout.TOP, 0.5f, editors);
+		work.addView(DiagramView.ID);
+		work.addPlaceholder(LOGS);
+		work.addPlaceholder(LOGS + ":*");
+		work.addPlaceholder(ChangesView.ID);
+		work.addPlaceholder(HelpView.ID);
+		work.addPlaceholder(GuideView.ID);
+		IPlaceholderFolderLayout terminals = screen.height / line < TERMINALS_BELOW_LINES ? work
+				: layout.createPlaceholderFolder("terminals", IPageLayout.BOTTOM, 0.5f, editors);
 		terminals.addPlaceholder(TERMINALS);
 		terminals.addPlaceholder(TERMINALS + ":*");
-		terminals.addPlaceholder(HelpView.ID);
-		terminals.addPlaceholder(GuideView.ID);
-		IPlaceholderFolderLayout logs = layout.createPlaceholderFolder("logs", IPageLayout.BOTTOM, 0.5f, editors);
-		logs.addPlaceholder(LOGS);
-		logs.addPlaceholder(LOGS + ":*");
-		(screen.height / line >= CHANGES_BELOW_LINES ? logs : terminals).addPlaceholder(ChangesView.ID);
 		layout.addShowViewShortcut(ChangesView.ID);
-		layout.addShowViewShortcut(ResourcesView.ID);
 		for (String view : new String[] { ClusterView.ID, StatusView.ID, RunbookView.ID, TERMINALS, LOGS, DiagramView.ID, IPageLayout.ID_PROBLEM_VIEW, HelpView.ID, GuideView.ID, IPageLayout.ID_PROGRESS_VIEW }) {
 			layout.addShowViewShortcut(view);
 		}

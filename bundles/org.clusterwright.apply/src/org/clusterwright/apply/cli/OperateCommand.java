@@ -147,7 +147,7 @@ final class OperateCommand implements Command {
 				.findFirst().orElseThrow(() -> call.usageError(words.getFirst().equals("maintenance")
 						? "maintenance takes on or off" : "unknown action " + action));
 		List<String> names = words.subList(length, words.size());
-		boolean isForNode = kind == Kind.STANDBY || kind == Kind.UNSTANDBY || kind.isJob();
+		boolean isForNode = kind.isForNode();
 		boolean needsName = !Set.of(Kind.MAINTENANCE_ON, Kind.MAINTENANCE_OFF, Kind.CLEANUP, Kind.CHECK_FENCING,
 				Kind.UPDATE, Kind.STOP, Kind.START).contains(kind);
 		// An empty shell variable must not turn an action on one service into one on the whole cluster.

@@ -82,9 +82,12 @@ public final class AffectedServices {
 	}
 
 	Set<String> at(Box box) {
-		String name = box.kind() != Kind.DRBD ? box.text()
+		return services.getOrDefault(new Part(box.kind(), nameOf(box)), Set.of());
+	}
+
+	static String nameOf(Box box) {
+		return box.kind() != Kind.DRBD ? box.text()
 				: box.element().filter(Named.class::isInstance).map(named -> ((Named) named).getName()).orElse("");
-		return services.getOrDefault(new Part(box.kind(), name), Set.of());
 	}
 
 	/** Adds the marks to what the nodes report. Trouble that is there now is never covered. */

@@ -56,7 +56,7 @@ public final class ReadOnlyMark {
 	/** Why a change is refused, and how to lift that; empty unless the mark is set. */
 	public Optional<String> refusal() {
 		return Optional.of(place + " " + cluster + " is marked read-only. To lift that, turn off Read-Only in the "
-				+ "Resources view, or run: clusterwright operate FILE read-only off"
+				+ "Status view, or run: clusterwright operate FILE read-only off"
 				+ (place == Place.PRACTICE ? " --practice" : "")).filter(sentence -> isSet());
 	}
 

@@ -1,12 +1,13 @@
 package org.clusterwright.apply.operate;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.job.Job;
-import org.clusterwright.model.why.Blocker;
+import org.clusterwright.core.status.AdvisedAction;
 
 /**
  * What an operator asks for.
@@ -26,6 +27,11 @@ public record Request(Kind kind, String subject, String node, String command, Li
 			return Stream.of(Job.Kind.values()).anyMatch(job -> job.name().equals(name()));
 		}
 
+		/** Whether the name that is typed after it is a node's. */
+		public boolean isForNode() {
+			return this == STANDBY || this == UNSTANDBY || isJob();
+		}
+
 		/** As it is typed. */
 		public String word() {
 			return name().toLowerCase(Locale.ROOT).replace("maintenance_", "maintenance ").replace('_', '-');
@@ -36,11 +42,18 @@ public record Request(Kind kind, String subject, String node, String command, Li
 		this(kind, subject, node, "", List.of());
 	}
 
-	/** Empty if no action cures it. */
-	public static Optional<Request> curing(Blocker cause) {
-		return Stream.of(Kind.values()).flatMap(kind -> Stream.of(new Request(kind, "", ""),
-				new Request(kind, cause.resource(), ""), new Request(kind, "", cause.node())))
-				.filter(request -> request.words().equals(String.join(" ", cause.action()))).findFirst();
+	/** Empty unless it is an operator's action. Its options are left out: only the operator gives consent. */
+	public static Optional<Request> of(AdvisedAction advised) {
+		List<String> words = advised.words().stream().takeWhile(word -> !word.startsWith("--")).toList();
+		for (Kind kind : Kind.values()) {
+			List<String> own = List.of(kind.word().split(" "));
+			if (advised.verb().equals("operate") && Collections.indexOfSubList(words, own) == 0) {
+				String first = words.stream().skip(own.size()).findFirst().orElse("");
+				String second = words.stream().skip(own.size() + 1L).findFirst().orElse("");
+				return Optional.of(kind.isForNode() ? new Request(kind, "", first) : new Request(kind, first, second));
+			}
+		}
+		return Optional.empty();
 	}
 
 	Optional<Job> job() {

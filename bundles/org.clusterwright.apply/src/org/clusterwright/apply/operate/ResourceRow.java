@@ -107,9 +107,13 @@ public record ResourceRow(String key, String name, String state, String place, L
 		if (!constraints.isEmpty()) {
 			kinds.add(Kind.CLEAR);
 		}
-		return new ResourceRow("resource " + resource.id(), resource.name(), resource.stateText(), resource.places(),
+		return new ResourceRow(keyOf(resource), resource.name(), resource.stateText(), resource.places(),
 				notes, tone(resource, notes), kinds.stream().map(k -> new Request(k, resource.name(), "")).toList(),
 				resource.members().stream().map(member -> row(list, member, false)).toList());
+	}
+
+	static String keyOf(Resource resource) {
+		return "resource " + resource.id();
 	}
 
 	private static Tone tone(Resource resource, List<String> notes) {

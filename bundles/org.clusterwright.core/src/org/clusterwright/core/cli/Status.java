@@ -94,7 +94,7 @@ final class Status implements Verb {
 	}
 
 	private static int exit(ClusterStatus status, DriftVerdict drift, Streams streams) {
-		boolean isBlind = StatusReading.isBlind(status);
+		boolean isBlind = status.isBlind();
 		if (!isBlind && StatusPrinter.judgements(status, drift).stream().anyMatch(judgement -> judgement.severity() == Severity.ERROR)) {
 			return FINDINGS;
 		}

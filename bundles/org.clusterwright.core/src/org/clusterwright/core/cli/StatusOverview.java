@@ -18,10 +18,9 @@ import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.FailoverOutlook;
-import org.clusterwright.core.status.NodeState;
-import org.clusterwright.core.status.StatusCause;
+import org.clusterwright.core.status.StatusBrief;
+import org.clusterwright.core.status.StatusBrief.Grade;
 import org.clusterwright.dsl.ide.ClusterLanguage;
-import org.clusterwright.model.findings.Severity;
 
 import com.google.gson.stream.JsonWriter;
 
@@ -30,18 +29,14 @@ final class StatusOverview {
 	/** When no other cluster has finished for this long, the rest is told as far as it is known. */
 	private static final int LULL_SECONDS = 5;
 
-	/** The worst first. */
-	private enum Grade {
-		ERROR, UNKNOWN, WARNING, OK
-	}
-
-	private record Line(String operand, Grade grade, String text, Optional<ClusterStatus> status) {
-		static Line unread(String operand, String why) {
-			return new Line(operand, Grade.UNKNOWN, why.lines().findFirst().orElse(""), Optional.empty());
+	private record Line(String operand, Grade grade, FailoverOutlook.Reply failover, String text,
+			Optional<ClusterStatus> status) {
+		Line(String operand, StatusBrief brief, Optional<ClusterStatus> status) {
+			this(operand, brief.grade(), brief.failover(), brief.text(), status);
 		}
 
-		FailoverOutlook.Reply failover() {
-			return status.map(known -> known.failover().reply()).orElse(FailoverOutlook.Reply.UNKNOWN);
+		static Line unread(String operand, String why) {
+			return new Line(operand, StatusBrief.unread(why), Optional.empty());
 		}
 
 		String word() {
@@ -113,19 +108,12 @@ final class StatusOverview {
 
 	private Line unfinished(String operand) {
 		return Optional.ofNullable(open.get(operand)).map(StatusReading::now)
-				.filter(status -> !StatusReading.isBlind(status)).map(status -> line(operand, status))
+				.filter(status -> !status.isBlind()).map(status -> line(operand, status))
 				.orElseGet(() -> Line.unread(operand, "no answer yet; ask it alone, to wait longer"));
 	}
 
 	private static Line line(String operand, ClusterStatus status) {
-		List<StatusCause> causes = status.causes().stream().filter(cause -> cause.severity() != Severity.INFO).toList();
-		boolean isWaiting = status.nodes().stream()
-				.anyMatch(node -> !node.hasSaidAll() && node.contact() != NodeState.Contact.LOST);
-		Grade grade = StatusReading.isBlind(status) ? Grade.UNKNOWN
-				: status.worst().equals(Optional.of(Severity.ERROR)) ? Grade.ERROR
-				: status.isPartlyUnread() || isWaiting ? Grade.UNKNOWN : causes.isEmpty() ? Grade.OK : Grade.WARNING;
-		return new Line(operand, grade, causes.isEmpty() ? status.summary() : causes.getFirst().says()
-				+ (causes.size() > 1 ? " (and " + (causes.size() - 1) + " more)" : ""), Optional.of(status));
+		return new Line(operand, StatusBrief.of(status), Optional.of(status));
 	}
 
 	private int report(List<Line> lines) {

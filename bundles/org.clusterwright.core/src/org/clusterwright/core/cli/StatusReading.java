@@ -11,7 +11,6 @@ import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.NodeState;
 import org.clusterwright.core.status.NodeWatches;
 import org.clusterwright.core.status.PlannedCluster;
-import org.clusterwright.core.status.Probe;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 
 /** Asks the nodes of one design or address how they are, until it is closed. */
@@ -81,11 +80,6 @@ final class StatusReading implements AutoCloseable {
 			status = next();
 		}
 		return status;
-	}
-
-	static boolean isBlind(ClusterStatus status) {
-		return status.nodes().stream().noneMatch(
-				node -> node.answers() && (node.facts().knows(Probe.MEMBERS) || node.facts().knows(Probe.SERVICES)));
 	}
 
 	@Override

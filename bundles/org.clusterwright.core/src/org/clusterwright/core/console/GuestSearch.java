@@ -133,7 +133,7 @@ public final class GuestSearch {
 		// Without its definition, its name in libvirt was a guess.
 		boolean isCertain = others.isEmpty() || answers.stream().anyMatch(a -> !a.value("defined").isEmpty());
 		String advice = isManaged
-				? "Start it in the Resources view or with \"clusterwright operate\": enable it if it is disabled, "
+				? "Start it in the Status view or with \"clusterwright operate\": enable it if it is disabled, "
 						+ "or clean it up if it has failed."
 				: "No resource of that name was found either; check the name.";
 		return new ConsoleRefusal(guest + " is not running on any node" + (isCertain ? ". " : " under that name. ")

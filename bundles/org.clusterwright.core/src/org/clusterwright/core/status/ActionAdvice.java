@@ -50,13 +50,13 @@ public final class ActionAdvice {
 			case SERVICE_MISSING -> apply("To add it, run");
 			case NOT_MEMBER, NOT_RUNNING, TOO_OLD -> start(node);
 			case NO_QUORUM -> both(startAll(), hasQuorum() ? List.of()
-					: operate("Only if you know that the others are off, run", "start", "--alone"));
+					: lastResort(operate("Only if you know that the others are off, run", "start", "--alone")));
 			case FENCING -> confirmFenced(node);
 			case FENCING_STUCK -> both(operate("Once a device works, run", "fence", node), confirmFenced(node));
 			case FENCING_OFF, FENCING_FAILED, FENCING_PENDING -> operate(TEST, "check-fencing");
 			case FENCE_STOPPED -> fenceDevice(service);
 			case SPLIT_BRAIN -> operate("To compare the copies and recover, run", "split-brain", words.get("replica"));
-			case STANDALONE -> operate("If it is there, run", "split-brain", words.get("replica"));
+			case STANDALONE -> lastResort(operate("If it is there, run", "split-brain", words.get("replica")));
 			case FAILED -> both(operate(THAT, "disable", service), operate("Then run", "enable", service));
 			case RESOURCE_STOPPED -> both(status.monitor().stream().flatMap(monitor -> monitor.failCounts().stream())
 					.anyMatch(count -> count.resource().equals(service)) || !words.getOrDefault("failure", "").isEmpty()
@@ -69,7 +69,7 @@ public final class ActionAdvice {
 			case WRONG_NODE -> isMovable(service) ? operate("To move it, run", "move", service) : List.of();
 			case AWAY -> isMovable(service) ? operate(THAT, "move", service, words.get("planned")) : List.of();
 			case APPLY_SILENT, APPLY_UNFINISHED -> words.containsKey("rollback") && status.hasDesign()
-					? command("To finish it, run", "rollback FILE") : apply("To finish it, run");
+					? command("To finish it, run", "rollback") : apply("To finish it, run");
 			case JOB_SILENT, JOB_UNFINISHED -> resume(words.get("job").split(" "));
 			default -> List.of();
 		};
@@ -104,8 +104,7 @@ public final class ActionAdvice {
 	public List<AdvisedAction> of(Blocker cause) {
 		return switch (cause.kind()) {
 		case OFFLINE, SHUTDOWN_LOCK -> start(cause.node());
-		case PROMOTION_SCORE -> command("To read that log, run",
-				"logs " + (status.hasDesign() ? "FILE" : "ssh://HOST") + " --events");
+		case PROMOTION_SCORE -> command("To read that log, run", "logs", "--events");
 		default -> cause.action().isEmpty() ? List.of() : operate(THAT, cause.action().toArray(String[]::new));
 		};
 	}
@@ -113,15 +112,15 @@ public final class ActionAdvice {
 	private List<AdvisedAction> resume(String... job) {
 		return switch (job[0]) {
 			case "confirm-fenced" -> confirmFenced(job[job.length - 1]);
-			case "fence" -> operate("If the node still has to be fenced, run", job);
+			case "fence" -> lastResort(operate("If the node still has to be fenced, run", job));
 			default -> both(operate("To finish the job, run it again with the same options:", job),
 					job[0].equals("start") ? List.of() : operate("To give it up, run", "start"));
 		};
 	}
 
 	private List<AdvisedAction> confirmFenced(String node) {
-		return operate("If no device can fence " + VisibleText.of(node) + ", cut its power first. Only then run",
-				"confirm-fenced", node);
+		return lastResort(operate("If no device can fence " + VisibleText.of(node)
+				+ ", cut its power first. Only then run", "confirm-fenced", node));
 	}
 
 	/** One node can only be started into a cluster that runs. */
@@ -165,26 +164,33 @@ public final class ActionAdvice {
 	}
 
 	private List<AdvisedAction> refill(String lead) {
-		return isOffered(REFILL) && status.design().managesStorage() ? apply(lead) : List.of();
+		return isOffered(REFILL) && status.design().managesStorage() ? lastResort(apply(lead)) : List.of();
 	}
 
 	private List<AdvisedAction> apply(String lead) {
-		return status.hasDesign() ? command(lead, "apply FILE") : List.of();
+		return status.hasDesign() ? command(lead, "apply") : List.of();
 	}
 
 	private List<AdvisedAction> operate(String lead, String... words) {
 		if (!isOffered(words[0]) || NEED_QUORUM.contains(words[0]) && !hasQuorum()) {
 			return List.of();
 		}
-		// Names come from the nodes, and the command gets pasted into a shell.
-		return command(lead, "operate " + (status.hasDesign() ? "FILE " : "ssh://HOST ")
-				+ Stream.of(words).map(VisibleText::of).map(ShellWords::quote).collect(Collectors.joining(" ")));
+		return command(lead, "operate", words);
 	}
 
-	private List<AdvisedAction> command(String lead, String words) {
+	private List<AdvisedAction> command(String lead, String verb, String... words) {
+		// Names come from the nodes, and the command gets pasted into a shell.
+		String quoted = Stream.of(words).map(word -> " " + ShellWords.quote(VisibleText.of(word)))
+				.collect(Collectors.joining());
 		// Without the flag, advice for a practice cluster would act on the real one.
-		String command = "clusterwright " + words + (status.isPractice() ? " --practice" : "");
-		return isOtherStack ? List.of() : List.of(new AdvisedAction(command, lead + " \"" + command + "\"."));
+		String command = "clusterwright " + verb + (status.hasDesign() ? " FILE" : " ssh://HOST") + quoted
+				+ (status.isPractice() ? " --practice" : "");
+		return isOtherStack ? List.of() : List.of(
+				new AdvisedAction(command, lead + " \"" + command + "\".", lead, verb, List.of(words), false));
+	}
+
+	private static List<AdvisedAction> lastResort(List<AdvisedAction> actions) {
+		return actions.stream().map(AdvisedAction::asLastResort).toList();
 	}
 
 	private static List<AdvisedAction> both(List<AdvisedAction> first, List<AdvisedAction> second) {

@@ -149,6 +149,12 @@ public final class ClusterStatus {
 				|| failover.reply() == FailoverOutlook.Reply.UNKNOWN && failover.reasons().stream().anyMatch(r -> UNREAD.contains(r.obstacle()));
 	}
 
+	/** Whether no node has said anything about members or services. */
+	public boolean isBlind() {
+		return nodes.stream().noneMatch(
+				node -> node.answers() && (node.facts().knows(Probe.MEMBERS) || node.facts().knows(Probe.SERVICES)));
+	}
+
 	public boolean isPractice() {
 		return practice;
 	}
@@ -306,6 +312,12 @@ public final class ClusterStatus {
 	boolean isSame(ClusterStatus other) {
 		return judgements.equals(other.judgements) && causes.equals(other.causes) && failover.equals(other.failover) && fenceHistory().equals(other.fenceHistory())
 				&& services.equals(other.services) && design.equals(other.design) && StatusTable.of(this).equals(StatusTable.of(other));
+	}
+
+	/** Whether every node has just answered, and all runs as it did then. */
+	public boolean runsAsIn(ClusterStatus earlier) {
+		return isCertain() && knowsServices() && causes.equals(earlier.causes) && services.equals(earlier.services)
+				&& monitor().map(MonitorReport::source).equals(earlier.monitor().map(MonitorReport::source));
 	}
 
 	/** Whether any node is connected, or shall be. */

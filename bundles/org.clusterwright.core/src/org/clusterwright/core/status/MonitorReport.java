@@ -165,4 +165,8 @@ final class MonitorReport {
 				&& resource.active().anyMatch(member -> node.staleReplicas().contains(member.id)))
 				.map(CrmMon.Node::name).toList();
 	}
+
+	CrmMon source() {
+		return report;
+	}
 }

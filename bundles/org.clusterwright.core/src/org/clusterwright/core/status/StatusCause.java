@@ -19,25 +19,29 @@ import org.clusterwright.model.findings.Severity;
  * @param about   the name of the node, service or other thing; may be empty
  * @param look    what to do, in sentences that lead up to the command
  * @param command as {@link AdvisedAction#command}
+ * @param advice  what to do, without the sentences of the actions, for where those are buttons
  */
 public record StatusCause(Severity severity, String code, String about, String says, String means,
-		List<String> effects, String look, Optional<String> command) {
+		List<String> effects, String look, Optional<String> command, String advice, List<AdvisedAction> actions) {
 	private static final int MOST_EFFECTS = 6;
+	private static final String OTHER_TOOLS = "[^.]*\"pcs [^\"]*\" or \"crm [^\"]*\"\\.";
 
 	/** Where Clusterwright has the command, those of pcs and crm are left out. */
 	static StatusCause alone(Severity severity, String code, String about, String says, String means, String look,
 			List<AdvisedAction> actions) {
 		if (actions.isEmpty()) {
-			return new StatusCause(severity, code, about, says, means, List.of(), look, Optional.empty());
+			return new StatusCause(severity, code, about, says, means, List.of(), look, Optional.empty(), look,
+					actions);
 		}
 		AdvisedAction first = actions.getFirst();
-		String rest = look.replace(first.says(), "").replaceAll("[^.]*\"pcs [^\"]*\" or \"crm [^\"]*\"\\.", "");
+		String rest = look.replace(first.says(), "").replaceAll(OTHER_TOOLS, "");
+		String advice = actions.stream().map(AdvisedAction::says).reduce(rest, (text, own) -> text.replace(own, ""));
 		String lead = first.says().replace(" \"" + first.command() + "\".", ":").replaceFirst("^Or ", "Then ");
 		// "Then" must follow what comes first.
 		boolean isSequence = actions.size() > 1 && actions.get(1).says().startsWith("Then");
 		return new StatusCause(severity, code, about, says, means, List.of(),
 				isSequence ? look : (rest + " " + lead).replaceAll(" +", " ").strip(),
-				Optional.of(first.command()).filter(command -> !isSequence));
+				Optional.of(first.command()).filter(command -> !isSequence), advice.strip(), actions);
 	}
 
 	static List<StatusCause> of(List<Symptom> symptoms) {
@@ -71,7 +75,8 @@ public record StatusCause(Severity severity, String code, String about, String s
 				.forEach((label, texts) -> effects.addAll(label.isEmpty() ? effects.size() : 0,
 						label.isEmpty() ? texts : List.of(label + ": " + FailoverReasons.some(texts))));
 		return new StatusCause(group.stream().map(symptom -> symptom.alone().severity).min(Severity::compareTo)
-				.orElseThrow(), own.code, own.about, own.says, own.means, List.copyOf(effects), own.look, own.command);
+				.orElseThrow(), own.code, own.about, own.says, own.means, List.copyOf(effects), own.look, own.command,
+				own.advice, own.actions);
 	}
 
 	/** As many as are worth reading. */

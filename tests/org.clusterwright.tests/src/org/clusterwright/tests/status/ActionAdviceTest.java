@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+
+import org.clusterwright.apply.operate.Request;
 import org.clusterwright.core.cli.Main;
 import org.clusterwright.core.status.ActionAdvice;
 import org.clusterwright.core.status.AdvisedAction;
@@ -19,6 +21,7 @@ import org.clusterwright.core.status.Concern;
 import org.clusterwright.core.status.FailoverObstacle;
 import org.clusterwright.core.status.FailoverOutlook.Reason;
 import org.clusterwright.core.status.Probe;
+import org.clusterwright.core.status.StatusCause;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +63,26 @@ class ActionAdviceTest {
 		assertFalse(parses("clusterwright operate FILE unban files", home));
 		Stream.of(all(PACEMAKER, "files"), all(CMAN, "vm1")).flatMap(actions -> commands(actions).stream()).distinct()
 				.forEach(command -> assertTrue(parses(command, home), command));
+	}
+
+	@Test
+	void aButtonAsksForWhatTheCommandDoes() {
+		for (AdvisedAction action : all(PACEMAKER, "files")) {
+			assertEquals(action.verb().equals("operate"), Request.of(action).isPresent(), action.command());
+			Request.of(action).ifPresent(request -> assertEquals(action.command().replaceFirst(" --.*", ""),
+					String.join(" ", "clusterwright operate FILE", request.kind().word(), request.subject(),
+							request.node()).replaceAll(" +", " ").strip()));
+			assertTrue(action.isLastResort() || !action.words().contains("confirm-fenced"));
+		}
+		assertTrue(all(PACEMAKER, "a b").stream().flatMap(action -> Request.of(action).stream()).toList().containsAll(
+				List.of(new Request(Request.Kind.CLEANUP, "a b", ""), new Request(Request.Kind.FENCE, "", "node2"))));
+	}
+
+	@Test
+	void adviceBesideButtonsNamesNoCommand() {
+		StatusCause cause = healthy().stopped("node2").status().causes().getFirst();
+		assertEquals(List.of("start", "node2"), cause.actions().getFirst().words());
+		assertFalse(cause.advice().contains("clusterwright"), cause.advice());
 	}
 
 	@Test

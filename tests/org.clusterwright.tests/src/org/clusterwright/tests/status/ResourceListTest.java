@@ -1,6 +1,7 @@
 package org.clusterwright.tests.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
@@ -8,9 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
+import org.clusterwright.apply.desk.BoxRows;
 import org.clusterwright.apply.desk.RunningServices;
+import org.clusterwright.apply.operate.PlacedRow;
+import org.clusterwright.apply.operate.Request;
 import org.clusterwright.apply.operate.ResourceList;
 import org.clusterwright.apply.operate.ResourceList.State;
 import org.clusterwright.apply.operate.ResourceRow;
@@ -42,6 +47,56 @@ class ResourceListTest {
 				.filter(r -> r.name().equals("ipmi_an02")).findFirst().orElseThrow();
 		assertEquals(1, row.notes().size());
 		assertTrue(row.notes().getFirst().startsWith("start of ipmi_an02 failed on an-node01"), row.notes().getFirst());
+	}
+
+	private static List<PlacedRow> tree(String monitor) {
+		return PlacedRow.of(list(monitor), TUTORIAL);
+	}
+
+	private static List<String> places(List<PlacedRow> tree, String name) {
+		return tree.stream().flatMap(top -> top.children().stream()
+				.filter(row -> row.resource().isPresent() && row.name().equals(name))
+				.map(row -> top.name() + ": " + row.role())).toList();
+	}
+
+	@Test
+	void theTreeHasEachResourceAtItsNodesWithItsRole() {
+		String monitor = Designs.read("testdata/status/crm_mon.xml");
+		assertEquals(List.of("promoted", "unpromoted"),
+				places(tree(monitor.replaceFirst("(id=\"drbd-r0\"[^>]* role=\")\\w+", "$1Unpromoted")), "drbd-r0-clone")
+						.stream().map(place -> place.split(": ")[1]).sorted().toList());
+		assertEquals(List.of("an-node01: fence device"), places(tree(monitor), "pdu2"));
+		String broken = Designs.read("testdata/status/crm_mon-dead-bmc.xml");
+		List<PlacedRow> tree = tree(broken);
+		assertEquals(List.of("Not running: fence device"), places(tree, "ipmi_an02"));
+		list(broken).resources().forEach(resource -> assertEquals(Math.max(1, resource.nodes().size()),
+				places(tree, resource.name()).size(), resource.name()));
+	}
+
+	@Test
+	void theDailyActionsComeFirstAndABoxFindsItsResource() {
+		List<PlacedRow> tree = tree(Designs.read("testdata/status/crm_mon.xml"));
+		assertEquals(List.of("Put an-node01 in standby", "Fence an-node01"),
+				tree.get(1).mainActions().stream().map(Request::title).toList());
+		EffectiveCluster design = Designs.effective(Designs.tutorial().replace("stack rhcs3", "stack el9"));
+		PlannedCluster planned = PlannedCluster.of(design);
+		Scene scene = StorageScene.of(design, false);
+		List<String> titles = scene.boxes().stream()
+				.flatMap(box -> BoxRows.find(box, scene.node(box), design, planned, tree).stream())
+				.flatMap(row -> row.mainActions().stream()).map(Request::title).distinct().toList();
+		assertTrue(titles.containsAll(List.of("Move vm1", "Restart vm1", "Restart drbd-r0-clone")), titles::toString);
+	}
+
+	@Test
+	void theStatusTellsWhenTheListMayHaveChanged() {
+		Supplier<RecordedMachines> nodes = () -> new RecordedMachines("move", "end", "node1", "node2");
+		ClusterStatus before = nodes.get().status();
+		assertTrue(nodes.get().status().runsAsIn(before));
+		assertFalse(nodes.get().change(Probe.SERVICES, "role=\"(Unpromoted|Slave)\"", "role=\"Promoted\"").status()
+				.runsAsIn(before));
+		ClusterStatus unread = new ClusterStatus(before.design(),
+				List.of(before.nodes().getFirst(), NodeState.off("node2")), before.time(), false);
+		assertFalse(unread.runsAsIn(unread));
 	}
 
 	@Test

@@ -12,7 +12,7 @@ import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Text;
 
-/** Jobs in the dialog of the Resources view, which has to list the tutorial's cluster already. */
+/** Jobs in the dialog of the Status view, which has to list the tutorial's cluster already. */
 final class JobDialogChecks {
 	private JobDialogChecks() {
 	}
@@ -30,7 +30,7 @@ final class JobDialogChecks {
 			return 0;
 		});
 		Changes.of(cluster).use(nodes);
-		Clicks.select("resources.tree", "an-clusterA", "an-node02");
+		Clicks.select("resources.tree", "an-node02");
 		Clicks.press("resources.fence");
 		await("an-node01# fence_node -v an-node02.alteeve.com");
 		Text name = Workbench.find(Text.class, "action.name");

@@ -81,7 +81,7 @@ class LastIncidentTest {
 			nodes.replay("3-moved");
 			expect("after 19 s");
 			expect("Cannot read the log of an-node02");
-			expect("status.judgements", "The cluster has fenced it.");
+			OperateChecks.awaitCause("The cluster has fenced it.");
 			assertNull(Workbench.page().findView(LogsView.ID));
 			expect(CRASH).notifyListeners(SWT.Selection, new Event());
 			expect("logs.story", "an-node02 stopped answering and was fenced.");
@@ -94,7 +94,7 @@ class LastIncidentTest {
 			ReplayedNodes nodes = nodes(server);
 			logCrash(nodes);
 			LiveCluster site = connect("recovered");
-			expect("status.judgements", "No problem was found");
+			OperateChecks.awaitCause("No problem was found");
 			Link link = expect(CRASH);
 			Files.writeString(directory.resolve("an-node01.messages"), "");
 			nodes.replay("3-moved");

@@ -44,7 +44,6 @@ import org.eclipse.swt.widgets.Combo;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Display;
 import org.eclipse.swt.widgets.Event;
-import org.eclipse.swt.widgets.MenuItem;
 import org.eclipse.swt.widgets.Shell;
 import org.eclipse.swt.widgets.Text;
 import org.eclipse.ui.handlers.IHandlerService;
@@ -190,9 +189,7 @@ class PictureExportTest {
 	}
 
 	private static void menu(String label) {
-		// It is filled when it is opened.
-		Pictures.canvas().getMenu().notifyListeners(SWT.Show, new Event());
-		Arrays.stream(Pictures.canvas().getMenu().getItems()).filter(i -> i.getText().equals(label)).findFirst().map(MenuItem.class::cast).orElseThrow().notifyListeners(SWT.Selection, new Event());
+		MenuItems.choose(Pictures.canvas().getMenu(), "Copy or Export", label);
 		Workbench.settle();
 	}
 

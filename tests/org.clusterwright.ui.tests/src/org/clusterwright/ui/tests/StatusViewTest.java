@@ -5,15 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
-import java.util.stream.Stream;
 
 import org.clusterwright.core.live.LiveCluster;
+import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.rcp.ClusterPerspective;
 import org.clusterwright.rcp.OperatePerspective;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
 import org.clusterwright.remote.ui.logs.LogsView;
-import org.clusterwright.remote.ui.resources.ResourcesView;
 import org.clusterwright.remote.ui.status.StatusView;
+import org.clusterwright.ui.design.ActiveDesign;
+import org.clusterwright.ui.diagram.DiagramView;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyledText;
@@ -26,7 +27,6 @@ import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeItem;
 import org.eclipse.ui.IPerspectiveDescriptor;
-import org.eclipse.ui.IViewPart;
 import org.eclipse.ui.PlatformUI;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -57,7 +57,7 @@ class StatusViewTest {
 	}
 
 	private static String judged() {
-		return Workbench.look(StyledText.class, "status.judgements").map(StyledText::getText).orElse("");
+		return OperateChecks.causes();
 	}
 
 	private static String headline() {
@@ -77,6 +77,7 @@ class StatusViewTest {
 			Pictures.box("an-node02");
 			Workbench.await(() -> !Pictures.canvas().getHorizontalBar().isEnabled(),
 					"a node is cut off before connecting");
+			OperateChecks.assertDiagramMenusAreShort();
 			Workbench.find(Link.class, "status.empty").notifyListeners(SWT.Selection, new Event());
 			assertTrue(Workbench.until(() -> judged().equals("No problem was found in the running cluster.")), StatusViewTest::judged);
 			assertTrue(headline().contains("come back? Yes."), headline());
@@ -91,10 +92,12 @@ class StatusViewTest {
 			assertTrue(Workbench.until(() -> judged().contains("an-node02 is being fenced")), StatusViewTest::judged);
 			assertTrue(headline().endsWith("come back? No."), headline());
 			assertFalse(judged().contains("is it booting"), judged());
-			assertTrue(judged().contains("an-node02 has not been fenced yet"), judged());
+			OperateChecks.awaitCause("an-node02 has not been fenced yet");
+			Workbench.page().showView(DiagramView.ID);
 			assertTrue(Workbench.until(() -> Pictures.look().isPresent()));
 			assertTrue(Pictures.tool("live").isEnabled(), "the picture shows it too");
 			screenshot("status-fencing");
+			Workbench.page().showView(LogsView.ID);
 			nodes.replay("3-moved");
 			nodes.log("an-node01", "16:08:33", "fenced[12403]: fence an-node02.alteeve.com success");
 			nodes.log("an-node01", "16:08:36", "rgmanager[2280]: Service vm:vm3 started");
@@ -102,28 +105,59 @@ class StatusViewTest {
 			assertTrue(Workbench.until(() -> story.getText().matches("(?s)At the end.*\\nStill wrong\\nSep 15 16:08:17  an-node02 stopped answering and was fenced.*\\nan-node02 lost.*fencing took 14 s.*vm3 on an-node01.*")), story::getText);
 			Table table = Workbench.find(Table.class, "status.table");
 			assertTrue(Workbench.until(() -> table.getItem(1).getText(1).equals("vm1, vm2, vm3, vm4")), () -> table.getItem(1).getText(1));
+			Workbench.page().showView(DiagramView.ID);
 			assertTrue(Workbench.until(() -> !Pictures.canvas().getVerticalBar().isEnabled()), "the picture is cropped");
+			Workbench.page().showView(LogsView.ID);
 			Composite filter = Workbench.find(Control.class, "logs.filter").getParent();
-			assertEquals(filter.getClientArea(), filter.getClientArea().union(Workbench.find(Control.class, "logs.found").getBounds()));
+			Control found = Workbench.find(Control.class, "logs.found");
+			Workbench.await(() -> filter.getClientArea().equals(filter.getClientArea().union(found.getBounds())),
+					"the count of lines is cut off");
 			Workbench.await(() -> judged().contains("The cluster has fenced it."), "the fencing is not known");
 			screenshot("status-moved");
 			assertColumnsComeBack(Workbench.find(Table.class, "cluster.nodes"));
 		}
 	}
 
+	@Test
+	void eachClusterHasARowAndAdviceIsAButton() throws Exception {
+		try (NodeServer server = NodeServer.start(directory)) {
+			ReplayedNodes nodes = new ReplayedNodes(server, directory);
+			nodes.add("an-node01", "an-node01");
+			nodes.add("an-node02", "an-node02");
+			nodes.replay("4-back");
+			Workbench.closeEditors();
+			LiveClusters.all().forEach(LiveCluster::disconnect);
+			DesignEditor idle = Workbench.open(Workbench.tutorial("row-a"));
+			LiveCluster cluster = LiveClusters.of(Workbench.open(Workbench.tutorial("row-b"))).orElseThrow();
+			PlatformUI.getWorkbench().showPerspective(OperatePerspective.ID, Workbench.window());
+			cluster.connect();
+			OperateChecks.assertTheButtonOpensTheMoveBack(cluster);
+
+			Table rows = Workbench.find(Table.class, "status.clusters");
+			Workbench.await(() -> rows.isVisible() && rows.getItem(1).getText(2).equals("failover: no"), "no answer");
+			assertEquals("failover: unknown", rows.getItem(0).getText(2));
+			rows.setSelection(0);
+			rows.notifyListeners(SWT.Selection, new Event());
+			Workbench.await(Workbench.find(Link.class, "status.empty")::isVisible, "the other cluster is not shown");
+			assertEquals(idle, ActiveDesign.meant(Workbench.page()).orElseThrow());
+			assertFalse(LiveClusters.of(idle).orElseThrow().nodes().stream().anyMatch(LiveNode::isWanted));
+			assertFalse(Workbench.page().isEditorAreaVisible());
+			assertEquals(2, rows.getItemCount());
+		}
+	}
+
 	private static void assertResourcesAreListed(DesignEditor editor) throws Exception {
-		IViewPart view = Workbench.page().showView(ResourcesView.ID);
 		Tree tree = Workbench.find(Tree.class, "resources.tree");
 		Workbench.await(() -> tree.getItemCount() > 0, "no resources are listed");
-		TreeItem guest = Stream.of(tree.getItems()).filter(i -> i.getText().equals("vm3")).findFirst().orElseThrow();
-		assertEquals("running on an-node02", guest.getText(1) + " on " + guest.getText(2));
+		assertTrue(tree.isVisible());
+		TreeItem guest = Clicks.item("resources.tree", "an-node02", "vm3");
+		assertEquals("running guest", guest.getText(1) + " " + guest.getText(2));
 		assertTrue(Workbench.look(Button.class, "resources.move").isEmpty());
 		tree.setSelection(guest);
 		tree.notifyListeners(SWT.Selection, new Event());
 		Workbench.await(() -> Workbench.look(Button.class, "resources.move").isPresent(), "vm3 cannot be moved");
 		JobDialogChecks.assertFencingNeedsTheNameAndStopsAfterItsStep(LiveClusters.of(editor).orElseThrow());
-		Workbench.page().hideView(view);
-		Workbench.page().showView(StatusView.ID);
+		OperateChecks.assertEachThingHasOneMenu();
 	}
 
 	private static void assertColumnsComeBack(Table nodes) {

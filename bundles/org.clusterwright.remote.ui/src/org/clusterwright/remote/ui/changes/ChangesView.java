@@ -164,7 +164,7 @@ public final class ChangesView extends ViewPart {
 	}
 
 	/** Plans toward the design, as soon as that has been read. If other work runs, this only shows it. */
-	void plan() {
+	public void plan() {
 		ActiveDesign.in(getSite().getPage()).flatMap(OpenDesign::edited).ifPresent(EditedDesign::commitTyping);
 		Optional<String> text = designText();
 		isPlanWanted = changes != null && text.isEmpty();
@@ -188,7 +188,7 @@ public final class ChangesView extends ViewPart {
 		show(driftPage);
 	}
 
-	void showHistory() {
+	public void showHistory() {
 		show(historyPage);
 	}
 

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.core.live.Place;
@@ -12,6 +13,7 @@ import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.core.commands.AbstractHandler;
 import org.eclipse.core.commands.ExecutionEvent;
+import org.eclipse.core.commands.ExecutionException;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.runtime.IConfigurationElement;
 import org.eclipse.core.runtime.IExecutableExtension;
@@ -20,16 +22,16 @@ import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.jface.viewers.IStructuredSelection;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.FileDialog;
+import org.eclipse.swt.widgets.Shell;
 import org.eclipse.ui.ISources;
+import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.IWorkbenchWindow;
+import org.eclipse.ui.PartInitException;
 import org.eclipse.ui.WorkbenchException;
 import org.eclipse.ui.commands.ICommandService;
 import org.eclipse.ui.commands.IElementUpdater;
-import org.eclipse.ui.menus.UIElement;
-import org.eclipse.ui.PartInitException;
 import org.eclipse.ui.handlers.HandlerUtil;
-import org.eclipse.core.commands.ExecutionException;
-import org.eclipse.ui.IWorkbenchPage;
+import org.eclipse.ui.menus.UIElement;
 
 /** Connects and disconnects, one node or all. */
 public final class ClusterCommand extends AbstractHandler implements IExecutableExtension, IElementUpdater {
@@ -72,14 +74,8 @@ public final class ClusterCommand extends AbstractHandler implements IExecutable
 				HandlerUtil.getActiveShell(event).getDisplay().asyncExec(() -> cluster(event).ifPresent(LiveCluster::connect));
 			}
 			case DISCONNECT_ALL -> cluster(event).ifPresent(LiveCluster::disconnect);
-			case HOST -> {
-				Optional<LiveNode> node = LiveNodes.of(event).stream().findFirst();
-				if (node.filter(n -> n.cluster().place() == Place.PRACTICE).isPresent()) {
-					MessageDialog.openInformation(HandlerUtil.getActiveShell(event), Messages.practice_title, Messages.practice_noSettings);
-				} else {
-					node.ifPresent(n -> HostDialog.open(HandlerUtil.getActiveShell(event), n.cluster(), n));
-				}
-			}
+			case HOST -> LiveNodes.of(event).stream().findFirst()
+					.ifPresent(node -> editHost(HandlerUtil.getActiveShell(event), node));
 			case ADD_HOST -> cluster(event).ifPresent(c -> HostDialog.open(HandlerUtil.getActiveShell(event), c, null));
 			case REMOVE_HOST -> LiveNodes.of(event).stream().filter(n -> !n.isInDesign()).forEach(ClusterCommand::remove);
 			case SITE -> choose(event, s -> Optional.of(s.at(Place.SITE)));
@@ -105,7 +101,17 @@ public final class ClusterCommand extends AbstractHandler implements IExecutable
 		}
 	}
 
-	private static void remove(LiveNode host) {
+	/** Opens the settings of a node's connection. */
+	public static void editHost(Shell shell, LiveNode node) {
+		if (node.cluster().place() == Place.PRACTICE) {
+			MessageDialog.openInformation(shell, Messages.practice_title, Messages.practice_noSettings);
+		} else {
+			HostDialog.open(shell, node.cluster(), node);
+		}
+	}
+
+	/** Forgets a host that the user has added. */
+	public static void remove(LiveNode host) {
 		host.disconnect();
 		IFile design = LiveClusters.design(host.cluster());
 		LiveClusters.choose(design, ClusterSettings.of(design).without(host.name()));

@@ -18,7 +18,12 @@ import org.eclipse.ui.IWorkbenchPage;
 import org.eclipse.ui.PlatformUI;
 import org.eclipse.ui.actions.CompoundContributionItem;
 
-/** Breaks and heals what is selected in the Cluster view or a diagram. It is empty while the window shows the site, so that nothing here can be taken for the real cluster. */
+/**
+ * Breaks and heals what is selected in the Cluster view or a diagram. It is empty while the window shows the site.
+ *
+ * @deprecated the menu of a node or a part has these entries
+ */
+@Deprecated
 public final class PracticeMenu extends CompoundContributionItem {
 	@Override
 	protected IContributionItem[] getContributionItems() {

@@ -3,7 +3,7 @@ package org.clusterwright.remote.ui.connect;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.clusterwright.apply.operate.ResourceRow;
+import org.clusterwright.apply.operate.PlacedRow;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.StatusTable;
@@ -41,7 +41,7 @@ final class ClusterPanel {
 	private final CTabItem configurationTab;
 	private final StyledText configuration;
 	private final NodeColumns nodes;
-	private List<ResourceRow> rows = List.of();
+	private List<PlacedRow> rows = List.of();
 	private Optional<String> failure = Optional.empty();
 
 	ClusterPanel(Composite parent) {
@@ -113,7 +113,7 @@ final class ClusterPanel {
 	}
 
 	/** After a failure the last rows stay, with their states unknown. */
-	void show(List<ResourceRow> next, Optional<String> nextFailure) {
+	void show(List<PlacedRow> next, Optional<String> nextFailure) {
 		failure = nextFailure;
 		rows = failure.isEmpty() ? next : rows;
 		resources.show(rows, failure.isEmpty());
@@ -122,7 +122,7 @@ final class ClusterPanel {
 
 	private void showNote() {
 		List<String> lines = failure.map(why -> List.of(NLS.bind(Messages.resourcesUnknown, why)))
-				.or(() -> resources.selected().map(ResourceRow::notes)).orElse(List.of());
+				.or(() -> resources.selected().map(placed -> placed.row().notes())).orElse(List.of());
 		String text = lines.stream().limit(3).map(ConnectDialog::literal).collect(Collectors.joining("\n"));
 		if (!text.equals(note.getText())) {
 			note.setText(text);

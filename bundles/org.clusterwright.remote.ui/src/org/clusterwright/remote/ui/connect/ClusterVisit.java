@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.SshShell;
 import org.clusterwright.apply.operate.ResourcePoll;
-import org.clusterwright.apply.operate.ResourceRow;
+import org.clusterwright.apply.operate.PlacedRow;
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.imports.AddressLogin;
 import org.clusterwright.core.imports.ConnectedCluster;
@@ -52,7 +52,7 @@ final class ClusterVisit implements AutoCloseable {
 		void status(ClusterStatus status);
 
 		/** @param failure why there are no rows */
-		void resources(List<ResourceRow> rows, Optional<String> failure);
+		void resources(List<PlacedRow> rows, Optional<String> failure);
 	}
 
 	/**
@@ -171,7 +171,7 @@ final class ClusterVisit implements AutoCloseable {
 				if (up.isEmpty()) {
 					throw new IOException(Messages.noneConnected);
 				}
-				List<ResourceRow> rows = ResourceRow.of(poll.read(up, shells::get, planned), planned);
+				List<PlacedRow> rows = PlacedRow.of(poll.read(up, shells::get, planned), planned);
 				tell(() -> listener.resources(rows, Optional.empty()));
 			} catch (IOException e) {
 				tell(() -> listener.resources(List.of(), Optional.of(IoMessages.of(e))));

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.clusterwright.apply.operate.ResourceRow;
+import org.clusterwright.apply.operate.PlacedRow;
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.core.status.ClusterStatus;
@@ -221,7 +221,7 @@ final class ConnectDialog extends Dialog implements ClusterVisit.Listener {
 	}
 
 	@Override
-	public void resources(List<ResourceRow> rows, Optional<String> failure) {
+	public void resources(List<PlacedRow> rows, Optional<String> failure) {
 		panel.show(rows, failure);
 	}
 

@@ -1,6 +1,5 @@
 package org.clusterwright.remote.ui.resources;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -65,11 +64,11 @@ final class ActionChoices {
 	}
 
 	private void addNodes(ResourceList list, String label, String unnamed) {
-		List<String> names = new ArrayList<>(List.of(""));
-		list.nodes().stream().map(ResourceList.Node::name).forEach(names::add);
+		List<String> names = Stream.of(Stream.of(""), list.nodes().stream().map(ResourceList.Node::name),
+				Stream.of(request.node())).flatMap(some -> some).distinct().toList();
 		nodes = combo(label, "action.node", i -> choose(request.subject(), names.get(i)));
 		names.forEach(node -> nodes.add(node.isEmpty() ? unnamed : VisibleText.of(node)));
-		nodes.select(0);
+		nodes.select(names.indexOf(request.node()));
 	}
 
 	private void addReplicas(List<Replica> replicas) {
@@ -78,10 +77,11 @@ final class ActionChoices {
 			choose(replicas.get(i).name(), "");
 		});
 		replica.setItems(replicas.stream().map(Replica::name).toArray(String[]::new));
-		replica.select(0);
+		replica.select(replica.indexOf(request.subject()));
 		// No node is selected: only the user chooses the copy to discard.
 		nodes = combo(Messages.discardLabel, "action.node", i -> choose(request.subject(), nodes.getItem(i)));
-		nodes.setItems(replicas.getFirst().nodes().toArray(String[]::new));
+		nodes.setItems(replicas.stream().filter(each -> each.name().equals(request.subject()))
+				.flatMap(each -> each.nodes().stream()).toArray(String[]::new));
 	}
 
 	private void addCommand(Runnable typing) {

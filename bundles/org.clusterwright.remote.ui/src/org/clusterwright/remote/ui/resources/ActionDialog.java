@@ -132,7 +132,7 @@ final class ActionDialog extends Dialog {
 	protected void createButtonsForButtonBar(Composite parent) {
 		createButton(parent, BREAK_LOCK_ID, Messages.breakLock, false);
 		createButton(parent, IDialogConstants.RETRY_ID, Messages.retry, false);
-		createButton(parent, IDialogConstants.OK_ID, NLS.bind(Messages.run, Places.name(desk.place())), false)
+		createButton(parent, IDialogConstants.OK_ID, ActionLabels.verb(request), false)
 				.setData("org.clusterwright.id", "action.run");
 		createButton(parent, IDialogConstants.CANCEL_ID, IDialogConstants.CANCEL_LABEL, false);
 		predict();

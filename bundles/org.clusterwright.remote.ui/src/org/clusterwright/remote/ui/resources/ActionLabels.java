@@ -7,6 +7,13 @@ final class ActionLabels {
 	private ActionLabels() {
 	}
 
+	/** For the button that does it. It has no mnemonic, so the key that opened the dialog cannot run the action. */
+	static String verb(Request request) {
+		return request.kind() == Request.Kind.SPLIT_BRAIN ? Messages.verbSplitBrain
+				: request.kind() == Request.Kind.MAINTENANCE_ON ? Messages.verbMaintenanceOn
+				: of(request).replace("&", "").replace("...", "");
+	}
+
 	static String of(Request request) {
 		return switch (request.kind()) {
 		case MOVE -> Messages.actionMove;

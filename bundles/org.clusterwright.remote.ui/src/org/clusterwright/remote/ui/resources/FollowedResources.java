@@ -4,16 +4,21 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
+import org.clusterwright.apply.nodes.NodeShell;
+import org.clusterwright.apply.operate.PlacedRow;
+import org.clusterwright.apply.operate.Request;
 import org.clusterwright.apply.operate.ResourceList;
 import org.clusterwright.apply.operate.ResourcePoll;
-import org.clusterwright.apply.operate.ResourceRow;
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.core.live.LiveNode;
 import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.remote.LinkState;
@@ -21,32 +26,56 @@ import org.clusterwright.remote.ui.changes.Changes;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
 import org.clusterwright.remote.ui.practice.Practice;
 import org.eclipse.core.runtime.ILog;
+import org.eclipse.core.runtime.ListenerList;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.widgets.Display;
 
 /** The latest list of one cluster's resources, read over the connections that are up. For the UI thread. */
 final class FollowedResources {
+	/** All that can be done while the cluster is silent. */
+	static final Request START = new Request(Request.Kind.START, "", "");
 	private static final Duration STALE = Duration.ofSeconds(7);
+	/** Longer than the status takes to notice a change. */
+	private static final Duration SETTLED = Duration.ofSeconds(10);
+	private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 	private static final ResourceList NOTHING = new ResourceList(false, false, false, false, List.of(), List.of(),
 			List.of());
+	private static final Map<LiveCluster, FollowedResources> ALL = new HashMap<>();
 
-	record Reading(PlannedCluster design, ResourceList list, List<ResourceRow> rows, Instant time) {
+	record Reading(PlannedCluster design, ResourceList list, List<PlacedRow> rows, Instant time) {
+		static Reading empty(PlannedCluster design) {
+			return new Reading(design, NOTHING, List.of(), Instant.now());
+		}
 	}
 
 	private final LiveCluster cluster;
-	private final Runnable changed;
+	private final ListenerList<Runnable> listeners = new ListenerList<>();
 	private final Display display = Display.getCurrent();
 	private final ResourcePoll poll = new ResourcePoll();
 	private Optional<Reading> reading = Optional.empty();
 	private Optional<String> failure = Optional.empty();
 	private boolean isAsking;
+	private Instant askedAt = Instant.EPOCH;
+	private Instant changedAt = Instant.EPOCH;
+	private Optional<ClusterStatus> statusWhenAsked = Optional.empty();
 	/** These two belong to the thread that asks. */
 	private ClusterSnapshot plannedFrom;
 	private PlannedCluster planned;
 
-	FollowedResources(LiveCluster cluster, Runnable changed) {
+	private FollowedResources(LiveCluster cluster) {
 		this.cluster = cluster;
-		this.changed = changed;
+	}
+
+	static FollowedResources of(LiveCluster cluster) {
+		return ALL.computeIfAbsent(cluster, FollowedResources::new);
+	}
+
+	void addListener(Runnable changed) {
+		listeners.add(changed);
+	}
+
+	void removeListener(Runnable changed) {
+		listeners.remove(changed);
 	}
 
 	LiveCluster cluster() {
@@ -81,7 +110,14 @@ final class FollowedResources {
 		if (isAsking || nodes.isEmpty()) {
 			return;
 		}
+		Instant now = Instant.now();
+		if (isUnchanged(now)) {
+			reading = reading.map(last -> new Reading(last.design, last.list, last.rows, now));
+			return;
+		}
 		isAsking = true;
+		askedAt = now;
+		statusWhenAsked = FollowedStatus.known(cluster);
 		// A practice cluster has the design as it was booted, perhaps on another stack.
 		Optional<PlannedCluster> booted = LiveClusters.practice(cluster).flatMap(Practice::running)
 				.map(Practice.Phase.Running::planned);
@@ -92,10 +128,25 @@ final class FollowedResources {
 				display.asyncExec(() -> {
 					isAsking = false;
 					result.run();
-					changed.run();
+					listeners.forEach(Runnable::run);
 				});
 			}
 		});
+	}
+
+	/** The status watches the same programs, so a quiet cluster is spared a second question every few seconds. */
+	private boolean isUnchanged(Instant now) {
+		return failure.isEmpty() && askedAt.isAfter(changedAt.plus(SETTLED))
+				&& now.isBefore(askedAt.plus(LONGEST_PAUSE))
+				&& FollowedStatus.known(cluster).flatMap(status -> statusWhenAsked.map(status::runsAsIn)).orElse(false);
+	}
+
+	/** Asking a node that the user has disconnected meanwhile would connect it again. */
+	private NodeShell shell(String node, Changes changes) throws IOException {
+		if (cluster.node(node).filter(live -> live.watch().state() instanceof LinkState.Off).isPresent()) {
+			throw new IOException(Messages.notConnected);
+		}
+		return changes.watchingShell(node);
 	}
 
 	private PlannedCluster planned(ClusterSnapshot snapshot) {
@@ -110,15 +161,16 @@ final class FollowedResources {
 	private Runnable read(List<String> nodes, Changes changes, Supplier<PlannedCluster> designs) {
 		try {
 			PlannedCluster design = designs.get();
-			ResourceList list = poll.read(nodes, changes::watchingShell, design);
-			Reading next = new Reading(design, list, ResourceRow.of(list, design), Instant.now());
+			ResourceList list = poll.read(nodes, node -> shell(node, changes), design);
+			Reading next = new Reading(design, list, PlacedRow.of(list, design), Instant.now());
 			return () -> {
+				changedAt = reading.filter(last -> last.list.equals(list)).isPresent() ? changedAt : next.time;
 				reading = Optional.of(next);
 				failure = Optional.empty();
 			};
 		} catch (IOException e) {
 			// A cluster that was stopped all along has no list, and can still be started.
-			Reading empty = new Reading(designs.get(), NOTHING, List.of(), Instant.now());
+			Reading empty = Reading.empty(designs.get());
 			return () -> {
 				reading = Optional.of(reading.orElse(empty));
 				failure = Optional.of(String.valueOf(e.getMessage()));

@@ -3,11 +3,16 @@ package org.clusterwright.remote.ui.resources;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.clusterwright.apply.operate.ResourceRow;
+
+import org.clusterwright.apply.operate.PlacedRow;
+import org.clusterwright.apply.operate.ResourceRow.Tone;
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.core.logs.VisibleText;
 import org.clusterwright.remote.ui.changes.Widgets;
+import org.clusterwright.ui.Icons;
 import org.eclipse.jface.layout.GridDataFactory;
+import org.eclipse.jface.resource.JFaceResources;
+import org.eclipse.jface.resource.LocalResourceManager;
 import org.eclipse.jface.viewers.ColumnLabelProvider;
 import org.eclipse.jface.viewers.ColumnViewerToolTipSupport;
 import org.eclipse.jface.viewers.IElementComparer;
@@ -17,18 +22,21 @@ import org.eclipse.jface.viewers.TreeViewer;
 import org.eclipse.jface.viewers.TreeViewerColumn;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.graphics.Color;
+import org.eclipse.swt.graphics.Font;
+import org.eclipse.swt.graphics.Image;
 import org.eclipse.swt.graphics.RGB;
 import org.eclipse.swt.layout.FillLayout;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Tree;
 import org.eclipse.swt.widgets.TreeColumn;
 
-/** The rows of the list. What is selected and expanded stays so while the cluster changes. */
+/** What runs where, by node. What is selected and expanded stays so while the cluster changes. */
 public final class ResourceTree {
-	private static final int COLUMN_GAP = 12;
+	private static final int COLUMN_GAP = 24;
 
 	private final TreeViewer viewer;
-	private List<ResourceRow> rows = List.of();
+	private final LocalResourceManager images;
+	private List<PlacedRow> rows = List.of();
 	private boolean isCurrent = true;
 
 	public ResourceTree(Composite parent, Runnable selected) {
@@ -36,7 +44,6 @@ public final class ResourceTree {
 		GridDataFactory.fillDefaults().grab(true, true).hint(0, 0).applyTo(holder);
 		holder.setLayout(new FillLayout());
 		viewer = new TreeViewer(holder, SWT.SINGLE | SWT.FULL_SELECTION);
-		viewer.getTree().setHeaderVisible(true);
 		// An overlay scroll bar would hide that the last column goes on.
 		viewer.getTree().setScrollbarsMode(SWT.NONE);
 		Widgets.identify(viewer.getTree(), "resources.tree", Messages.list);
@@ -44,10 +51,11 @@ public final class ResourceTree {
 		viewer.setComparer(new ByKey());
 		viewer.setUseHashlookup(true);
 		ColumnViewerToolTipSupport.enableFor(viewer);
-		column(Messages.columnName, false, ResourceRow::name);
+		images = new LocalResourceManager(JFaceResources.getResources(), control());
+		column(Messages.columnName, false, PlacedRow::name);
 		column(Messages.columnState, true, row -> !isCurrent ? Messages.unknown
-				: row.state() + (row.notes().isEmpty() ? "" : " (!)"));
-		column(Messages.columnPlace, false, ResourceRow::place);
+				: row.state() + (row.row().notes().isEmpty() ? "" : " (!)"));
+		column(Messages.columnRole, false, PlacedRow::role);
 		viewer.setInput(this);
 		viewer.addSelectionChangedListener(e -> selected.run());
 		// The children are not there yet when the tree tells of it.
@@ -64,13 +72,25 @@ public final class ResourceTree {
 		}
 	}
 
-	private void column(String heading, boolean isState, Function<ResourceRow, String> text) {
+	private void column(String heading, boolean isState, Function<PlacedRow, String> text) {
+		boolean isName = control().getColumnCount() == 0;
 		TreeViewerColumn column = new TreeViewerColumn(viewer, SWT.LEFT);
 		column.getColumn().setText(heading);
 		column.setLabelProvider(new ColumnLabelProvider() {
 			@Override
 			public String getText(Object row) {
-				return VisibleText.of(text.apply((ResourceRow) row));
+				return VisibleText.of(text.apply((PlacedRow) row));
+			}
+
+			@Override
+			public Image getImage(Object row) {
+				return isName ? images.create(Icons.named(icon((PlacedRow) row))) : null;
+			}
+
+			@Override
+			public Font getFont(Object row) {
+				return isName && isTop((PlacedRow) row)
+						? JFaceResources.getFontRegistry().getBold(JFaceResources.DEFAULT_FONT) : null;
 			}
 
 			@Override
@@ -81,38 +101,60 @@ public final class ResourceTree {
 			@Override
 			public Color getForeground(Object row) {
 				return !isCurrent ? control().getDisplay().getSystemColor(SWT.COLOR_WIDGET_DISABLED_FOREGROUND)
-						: isState ? color(((ResourceRow) row).tone()) : null;
+						: isState ? color(((PlacedRow) row).tone()) : null;
 			}
 		});
 	}
 
-	private Color color(ResourceRow.Tone tone) {
+	private boolean isTop(PlacedRow row) {
+		return rows.stream().anyMatch(top -> top.key().equals(row.key()));
+	}
+
+	private static String icon(PlacedRow row) {
+		return switch (row.type()) {
+		case CLUSTER -> "cluster";
+		case NODE -> "node";
+		case HEADING -> "setting";
+		case GUEST -> "guest";
+		// The icon of a service is a green arrow, which would say that it runs.
+		case SERVICE -> row.tone() == Tone.GOOD ? "service" : "setting";
+		case REPLICATED -> "drbd";
+		case FENCE_DEVICE -> "fence";
+		};
+	}
+
+	private Color color(Tone tone) {
 		RGB ground = control().getBackground().getRGB();
 		Palette palette = ground.red + ground.green + ground.blue < 3 * 128 ? Palette.DARK : Palette.LIGHT;
-		int rgb = tone == ResourceRow.Tone.GOOD ? palette.good()
-				: tone == ResourceRow.Tone.BAD ? palette.alarm() : palette.caution();
-		return tone == ResourceRow.Tone.IDLE ? null : new Color(rgb >> 16 & 0xFF, rgb >> 8 & 0xFF, rgb & 0xFF);
+		int rgb = tone == Tone.GOOD ? palette.good()
+				: tone == Tone.BAD ? palette.alarm() : palette.caution();
+		return tone == Tone.IDLE ? null : new Color(rgb >> 16 & 0xFF, rgb >> 8 & 0xFF, rgb & 0xFF);
 	}
 
 	Tree control() {
 		return viewer.getTree();
 	}
 
-	public Optional<ResourceRow> selected() {
-		return Optional.ofNullable((ResourceRow) viewer.getStructuredSelection().getFirstElement());
+	public Optional<PlacedRow> selected() {
+		return Optional.ofNullable((PlacedRow) viewer.getStructuredSelection().getFirstElement());
 	}
 
-	public void show(List<ResourceRow> next, boolean isNextCurrent) {
+	public void show(List<PlacedRow> next, boolean isNextCurrent) {
 		if (next.equals(rows) && isCurrent == isNextCurrent) {
 			return;
 		}
-		boolean isFirst = rows.isEmpty() && !next.isEmpty();
+		List<String> filled = rows.stream().filter(top -> !top.children().isEmpty()).map(PlacedRow::key).toList();
+		Optional<String> thing = selected().map(row -> row.row().key());
 		rows = next;
 		isCurrent = isNextCurrent;
 		viewer.refresh();
-		if (isFirst) {
-			viewer.expandToLevel(rows.getFirst(), 1);
-			viewer.setSelection(new StructuredSelection(rows.getFirst()));
+		rows.stream().filter(top -> !filled.contains(top.key())).forEach(top -> viewer.expandToLevel(top, 1));
+		if (selected().isEmpty()) {
+			// The selection goes with a resource that has moved.
+			rows.stream().flatMap(top -> top.children().stream())
+					.filter(row -> thing.equals(Optional.of(row.row().key()))).findFirst()
+					.or(() -> rows.stream().findFirst())
+					.ifPresent(row -> viewer.setSelection(new StructuredSelection(row), false));
 		}
 		fitColumns();
 	}
@@ -125,7 +167,7 @@ public final class ResourceTree {
 
 		@Override
 		public Object[] getChildren(Object row) {
-			return ((ResourceRow) row).children().toArray();
+			return ((PlacedRow) row).children().toArray();
 		}
 
 		@Override
@@ -135,13 +177,13 @@ public final class ResourceTree {
 
 		@Override
 		public boolean hasChildren(Object row) {
-			return !((ResourceRow) row).children().isEmpty();
+			return !((PlacedRow) row).children().isEmpty();
 		}
 	}
 
 	private static final class ByKey implements IElementComparer {
 		private static Object key(Object element) {
-			return element instanceof ResourceRow row ? row.key() : element;
+			return element instanceof PlacedRow row ? row.key() : element;
 		}
 
 		@Override

@@ -1,2 +1,2 @@
-/** The Resources view: what runs where, and the dialog that predicts and runs an operator's action. */
+/** What runs where, and the dialog that predicts and runs an operator's action. */
 package org.clusterwright.remote.ui.resources;

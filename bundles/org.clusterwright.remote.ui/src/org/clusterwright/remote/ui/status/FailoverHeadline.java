@@ -6,7 +6,9 @@ import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyleRange;
 import org.eclipse.swt.custom.StyledText;
+import org.eclipse.swt.graphics.Color;
 import org.eclipse.swt.widgets.Composite;
+import org.eclipse.swt.widgets.Control;
 
 /** Says whether services would come back if a node died now, and the limits of a yes. */
 public final class FailoverHeadline {
@@ -27,14 +29,18 @@ public final class FailoverHeadline {
 		if (next.equals(text.getText())) {
 			return;
 		}
-		Palette palette = JudgementText.palette(text);
-		int color = switch (outlook.reply()) {
+		Color color = color(outlook.reply(), text);
+		text.setText(next);
+		text.setStyleRange(new StyleRange(0, outlook.headline().length(), color, null, SWT.BOLD));
+		text.requestLayout();
+	}
+
+	static Color color(FailoverOutlook.Reply reply, Control on) {
+		Palette palette = JudgementText.palette(on);
+		return JudgementText.color(switch (reply) {
 			case YES -> palette.good();
 			case NO -> palette.alarm();
 			case UNKNOWN -> palette.caution();
-		};
-		text.setText(next);
-		text.setStyleRange(new StyleRange(0, outlook.headline().length(), JudgementText.color(color), null, SWT.BOLD));
-		text.requestLayout();
+		});
 	}
 }

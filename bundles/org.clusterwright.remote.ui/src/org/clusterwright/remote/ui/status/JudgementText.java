@@ -2,106 +2,149 @@ package org.clusterwright.remote.ui.status;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 import org.clusterwright.core.diagram.Palette;
+import org.clusterwright.core.status.AdvisedAction;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.Concern;
 import org.clusterwright.core.status.FailoverObstacle;
 import org.clusterwright.core.status.StatusCause;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.remote.ui.resources.Operator;
+import org.clusterwright.remote.ui.status.CauseRow.Content;
+import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.swt.SWT;
-import org.eclipse.swt.custom.StyleRange;
-import org.eclipse.swt.custom.StyledText;
+import org.eclipse.swt.custom.ScrolledComposite;
 import org.eclipse.swt.graphics.Color;
 import org.eclipse.swt.graphics.RGB;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 
-/** What is wrong with the cluster, the worst first: in a coloured line, and below it what that means and what to do. Text that can be copied into a mail at night. */
+/** What is wrong with the cluster, the worst first, each cause in a line that unfolds. */
 public final class JudgementText {
-	private static final int INDENT = 18;
-	private static final int GAP = 8;
+	private record RowKey(String cause, List<AdvisedAction> actions) {
+	}
 
-	private final StyledText text;
-	private String shown = "";
+	private final ScrolledComposite scroller;
+	private final Composite list;
+	private final Runnable resized;
+	private final Map<RowKey, CauseRow> rows = new HashMap<>();
+	/** Which causes the user has folded or unfolded. */
+	private final Map<String, Boolean> isOpen = new HashMap<>();
+	private Optional<Operator> operator = Optional.empty();
+	private List<Content> shown = List.of();
 
 	public JudgementText(Composite parent) {
-		text = new StyledText(parent, SWT.MULTI | SWT.WRAP | SWT.READ_ONLY | SWT.V_SCROLL);
-		text.setMargins(8, 6, 8, 6);
-		text.setCaret(null);
-		// An overlay scroll bar would hide that the text goes on, and one that appears on a resize covers the ends of lines.
-		text.setScrollbarsMode(SWT.NONE);
-		text.setData("org.clusterwright.id", "status.judgements");
+		this(parent, () -> { });
 	}
 
-	StyledText control() {
-		return text;
+	/** @param resized is called when it may need another height */
+	JudgementText(Composite parent, Runnable resized) {
+		this.resized = resized;
+		scroller = new ScrolledComposite(parent, SWT.V_SCROLL);
+		// An overlay scroll bar would hide that the list goes on.
+		scroller.setScrollbarsMode(SWT.NONE);
+		scroller.setExpandHorizontal(true);
+		scroller.setExpandVertical(true);
+		scroller.setShowFocusedControl(true);
+		scroller.getVerticalBar().setIncrement(16);
+		list = new Composite(scroller, SWT.NONE);
+		list.setData("org.clusterwright.id", "status.judgements");
+		GridLayoutFactory.fillDefaults().margins(8, 4).spacing(0, 4).applyTo(list);
+		scroller.setContent(list);
+		scroller.addListener(SWT.Resize, e -> scroller.setMinHeight(height(scroller.getSize().x)));
 	}
 
+	Control control() {
+		return scroller;
+	}
+
+	/** What it needs to show all at this width, in pixels. */
+	int height(int width) {
+		return list.computeSize(Math.max(1, width - scroller.getVerticalBar().getSize().x), SWT.DEFAULT).y;
+	}
+
+	/** Without a design there are no actions, so advice is all text. */
 	public void show(ClusterStatus status) {
-		show(status, node -> false);
+		show(status, node -> false, Optional.empty());
 	}
 
 	/** @param isFenced whether that is why a node is down */
-	void show(ClusterStatus status, Predicate<String> isFenced) {
-		StringBuilder words = new StringBuilder();
-		List<StyleRange> styles = new ArrayList<>();
-		List<Integer> indented = new ArrayList<>();
-		List<Integer> groups = new ArrayList<>();
+	void show(ClusterStatus status, Predicate<String> isFenced, Optional<Operator> nextOperator) {
+		if (!nextOperator.equals(operator)) {
+			show(List.of());
+			operator = nextOperator;
+		}
 		// An apply puts the rest in context. A node that has not answered yet is no news while connecting.
 		List<String> work = status.judgements().stream().filter(j -> j.concern().isAboutApply())
 				.map(j -> j.concern().id()).toList();
-		int line = 0;
+		List<Content> next = new ArrayList<>();
+		Map<String, Integer> counts = new HashMap<>();
 		for (StatusCause cause : status.causes().stream()
 				.sorted(Comparator.comparing(each -> !work.contains(each.code())))
 				.filter(each -> !status.judgements().isEmpty() || !each.code().equals(FailoverObstacle.NO_ANSWER.id()))
 				.toList()) {
-			styles.add(new StyleRange(words.length(), cause.says().length() + 2, color(cause.severity()), null,
-					SWT.BOLD));
-			words.append("\u25cf ").append(cause.says()).append('\n');
-			for (String effect : cause.effects()) {
-				words.append("\u25b6 ").append(effect).append('\n');
-				indented.add(++line);
-			}
-			words.append((cause.means() + " " + advice(cause, status, isFenced)).strip()).append('\n');
-			indented.add(++line);
-			groups.add(++line);
+			String topic = cause.code() + " " + cause.about();
+			Optional<String> handled = handled(cause, status, isFenced);
+			String advice = handled.orElse(operator.isPresent() ? cause.advice()
+					: cause.look() + cause.command().map(" "::concat).orElse(""));
+			String effects = cause.effects().stream().map(effect -> "\u25b6 " + effect + "\n")
+					.collect(Collectors.joining());
+			next.add(new Content(topic + " " + counts.merge(topic, 1, Integer::sum), color(cause.severity()),
+					"\u25cf " + cause.says(), (effects + (cause.means() + " " + advice).strip()).strip(),
+					handled.isPresent() || operator.isEmpty() ? List.of() : cause.actions(),
+					operator.isEmpty() || next.isEmpty() && cause.severity() == Severity.ERROR));
 		}
-		if (words.isEmpty()) {
+		if (next.isEmpty()) {
 			boolean asked = status.isCertain();
-			String said = asked ? Messages.judged_fine : status.nodes().stream().anyMatch(status::isStale) ? Messages.judged_stale : Messages.judged_connecting;
-			styles.add(new StyleRange(0, said.length(), color(asked ? palette().good() : palette().faint()), null, SWT.BOLD));
-			words.append(said);
+			next.add(new Content("", asked ? palette().good() : palette().faint(), asked ? Messages.judged_fine
+					: status.nodes().stream().anyMatch(status::isStale) ? Messages.judged_stale
+					: Messages.judged_connecting, "", List.of(), false));
 		}
-		String next = words.toString();
-		if (next.equals(shown)) {
-			return;
+		if (!next.equals(shown)) {
+			show(next);
 		}
-		shown = next;
-		int top = text.getTopPixel();
-		text.setText(next);
-		text.setStyleRanges(styles.toArray(StyleRange[]::new));
-		for (int at : indented) {
-			text.setLineIndent(at, 1, INDENT);
-			text.setLineWrapIndent(at, 1, INDENT);
-		}
-		groups.forEach(g -> text.setLineVerticalIndent(g, GAP));
-		text.setTopPixel(top);
 	}
 
-	/** Nobody needs to go and look at a node that the cluster is dealing with. */
-	private static String advice(StatusCause cause, ClusterStatus status, Predicate<String> isFenced) {
-		boolean isDown = cause.code().equals(Concern.NODE_DOWN.id());
+	private void show(List<Content> next) {
+		shown = next;
+		isOpen.keySet().retainAll(next.stream().map(Content::key).toList());
+		Set<RowKey> gone = new HashSet<>(rows.keySet());
+		for (Content content : next) {
+			RowKey key = new RowKey(content.key(), content.actions());
+			gone.remove(key);
+			CauseRow row = rows.computeIfAbsent(key, same -> new CauseRow(list, content.actions(),
+					action -> operator.flatMap(present -> present.cure(action)), open -> {
+						isOpen.put(content.key(), open);
+						show(shown);
+					}));
+			row.moveBelow(null);
+			row.show(content, isOpen.getOrDefault(content.key(), content.isOpen()));
+		}
+		gone.forEach(key -> rows.remove(key).dispose());
+		scroller.setMinHeight(height(scroller.getSize().x));
+		list.layout(true, true);
+		resized.run();
+	}
+
+	/** What takes the place of the advice: nobody needs to go and look at a node that the cluster is dealing with. */
+	private static Optional<String> handled(StatusCause cause, ClusterStatus status, Predicate<String> isFenced) {
 		boolean isPending = status.judgements().stream()
 				.anyMatch(j -> j.concern() == Concern.FENCING && j.name().equals(cause.about()));
-		return isDown && isPending ? "" : isDown && isFenced.test(cause.about()) ? Messages.judged_fenced
-				: cause.look() + cause.command().map(" "::concat).orElse("");
+		return Optional.of(isPending ? "" : Messages.judged_fenced).filter(
+				any -> cause.code().equals(Concern.NODE_DOWN.id()) && (isPending || isFenced.test(cause.about())));
 	}
 
 	private Palette palette() {
-		return palette(text);
+		return palette(list);
 	}
 
 	static Palette palette(Control control) {
@@ -109,11 +152,11 @@ public final class JudgementText {
 		return ground.red + ground.green + ground.blue < 3 * 128 ? Palette.DARK : Palette.LIGHT;
 	}
 
-	private Color color(Severity severity) {
+	private int color(Severity severity) {
 		return switch (severity) {
-			case ERROR -> color(palette().alarm());
-			case WARNING -> color(palette().caution());
-			case INFO -> color(palette().faint());
+			case ERROR -> palette().alarm();
+			case WARNING -> palette().caution();
+			case INFO -> palette().faint();
 		};
 	}
 

@@ -6,6 +6,12 @@ import org.eclipse.osgi.util.NLS;
 public final class Messages extends NLS {
 	public static String age_now;
 	public static String age_old;
+	public static String cause_less;
+	public static String cause_more;
+	public static String clusters_failover;
+	public static String clusters_list;
+	public static String clusters_off;
+	public static String clusters_unasked;
 	public static String empty_connect;
 	public static String empty_design;
 	public static String empty_nodes;
@@ -25,6 +31,8 @@ public final class Messages extends NLS {
 	public static String judged_connecting;
 	public static String judged_fine;
 	public static String judged_stale;
+	public static String tab_nodes;
+	public static String tab_resources;
 	public static String table_thing;
 	public static String test_aim;
 	public static String test_begin;
@@ -56,10 +64,6 @@ public final class Messages extends NLS {
 	public static String test_what;
 	public static String test_writing;
 	public static String test_yourself;
-	public static String why_allNodes;
-	public static String why_nodeTip;
-	public static String why_title;
-	public static String why_unknown;
 
 	static {
 		NLS.initializeMessages("org.clusterwright.remote.ui.status.messages", Messages.class);

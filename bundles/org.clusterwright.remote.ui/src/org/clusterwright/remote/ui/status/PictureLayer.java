@@ -1,9 +1,13 @@
 package org.clusterwright.remote.ui.status;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+
 import org.clusterwright.apply.desk.RunningServices;
 import org.clusterwright.core.diagram.LiveState;
+import org.clusterwright.core.diagram.Scene;
+import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.core.status.ClusterWatch;
@@ -12,10 +16,17 @@ import org.clusterwright.core.whatif.BrokenParts;
 import org.clusterwright.remote.ui.changes.Changes;
 import org.clusterwright.remote.ui.cluster.LiveClusters;
 import org.clusterwright.remote.ui.practice.Practice;
+import org.clusterwright.remote.ui.resources.FollowedStatus;
+import org.clusterwright.remote.ui.resources.OperateMenu;
+import org.clusterwright.remote.ui.resources.Operator;
+import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.clusterwright.ui.diagram.LiveLayer;
+import org.eclipse.jface.action.IContributionItem;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.swt.widgets.Composite;
+import org.eclipse.ui.IWorkbenchWindow;
+import org.eclipse.ui.PlatformUI;
 
 /** Lays the running cluster over the pictures of its design while it is connected. */
 final class PictureLayer implements LiveLayer {
@@ -30,6 +41,15 @@ final class PictureLayer implements LiveLayer {
 			text.dispose();
 			overlay.follow(null);
 		};
+	}
+
+	@Override
+	public List<IContributionItem> menu(Scene scene, Optional<Box> selected) {
+		return Optional.ofNullable(PlatformUI.getWorkbench().getActiveWorkbenchWindow())
+				.map(IWorkbenchWindow::getActivePage)
+				.flatMap(page -> Operator.in(page)
+						.or(() -> ActiveDesign.meant(page).flatMap(design -> Operator.of(page, design))))
+				.map(operator -> OperateMenu.ofBox(operator, scene, selected)).orElse(List.of());
 	}
 
 	private static final class Overlay implements Runnable {
@@ -67,6 +87,7 @@ final class PictureLayer implements LiveLayer {
 				return;
 			}
 			text.show(watch);
+			Operator.refresh(design, watch.cluster());
 			LiveState running = new RunningServices(new StatusSigns(watch.status()), watch.status(),
 					design.session().flatMap(ClusterSession::lastReadable).flatMap(ClusterSnapshot::effective));
 			LiveState reported = Changes.of(watch.cluster()).mark(running, design);

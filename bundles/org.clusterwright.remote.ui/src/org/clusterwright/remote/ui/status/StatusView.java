@@ -6,6 +6,9 @@ import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.ClusterWatch;
 import org.clusterwright.core.status.StatusTable;
 import org.clusterwright.remote.ui.logs.LogsView;
+import org.clusterwright.remote.ui.resources.FollowedStatus;
+import org.clusterwright.remote.ui.resources.Operator;
+import org.clusterwright.remote.ui.resources.ResourcesPanel;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.core.runtime.ILog;
@@ -14,8 +17,10 @@ import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
-import org.eclipse.swt.custom.SashForm;
+import org.eclipse.swt.custom.CTabFolder;
+import org.eclipse.swt.custom.CTabItem;
 import org.eclipse.swt.custom.StackLayout;
+import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Link;
@@ -23,7 +28,7 @@ import org.eclipse.ui.PartInitException;
 import org.eclipse.ui.PlatformUI;
 import org.eclipse.ui.part.ViewPart;
 
-/** Where one looks first at night: how the running cluster of the window's design is, what is wrong, what that means and what to do; then the nodes side by side. */
+/** Where one looks first at night: whether the cluster would fail over, what is wrong, and what runs where. */
 public final class StatusView extends ViewPart {
 	public static final String ID = "org.clusterwright.remote.ui.status";
 	private static final int WIDE_CHARACTERS = 60;
@@ -37,7 +42,10 @@ public final class StatusView extends ViewPart {
 	/** Null while no cluster is connected. */
 	private IncidentWatch incidents;
 	private TestBar test;
-	private SashForm parts;
+	private ClusterRows clusters;
+	private Composite parts;
+	private CTabFolder tabs;
+	private ResourcesPanel resources;
 	private JudgementText judgements;
 	private NodeColumns nodes;
 	private FollowedStatus status;
@@ -47,7 +55,10 @@ public final class StatusView extends ViewPart {
 
 	@Override
 	public void createPartControl(Composite parent) {
+		GridLayoutFactory.fillDefaults().spacing(0, 0).applyTo(parent);
+		clusters = new ClusterRows(parent, this);
 		area = new Composite(parent, SWT.NONE);
+		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(area);
 		PlatformUI.getWorkbench().getHelpSystem().setHelp(area, ID);
 		area.setLayout(new StackLayout());
 		Composite middle = new Composite(area, SWT.NONE);
@@ -66,14 +77,36 @@ public final class StatusView extends ViewPart {
 		GridDataFactory.fillDefaults().grab(true, false).indent(8, 2).hint(1, SWT.DEFAULT).applyTo(incident);
 		incident.addListener(SWT.Selection, e -> showVerdict());
 		test = new TestBar(content);
-		parts = new SashForm(content, SWT.HORIZONTAL);
-		GridDataFactory.fillDefaults().grab(true, true).applyTo(parts);
-		judgements = new JudgementText(parts);
-		nodes = new NodeColumns(parts);
-		parts.setWeights(1, 1);
-		// Beside each other where it is wide, else below each other.
-		parts.addListener(SWT.Resize, e -> parts.setOrientation(isWide() ? SWT.HORIZONTAL : SWT.VERTICAL));
+		parts = new Composite(content, SWT.NONE);
+		GridDataFactory.fillDefaults().grab(true, true).hint(1, 1).applyTo(parts);
+		judgements = new JudgementText(parts, this::arrange);
+		tabs = new CTabFolder(parts, SWT.FLAT);
+		resources = new ResourcesPanel(tabs, this);
+		addTab(Messages.tab_resources, resources.control());
+		nodes = new NodeColumns(tabs);
+		addTab(Messages.tab_nodes, nodes.control());
+		tabs.setSelection(0);
+		parts.addListener(SWT.Resize, e -> arrange());
 		leave = ActiveDesign.follow(getSite().getPage(), this::follow);
+	}
+
+	private void addTab(String title, Control control) {
+		CTabItem tab = new CTabItem(tabs, SWT.NONE);
+		tab.setText(title);
+		tab.setControl(control);
+	}
+
+	/** Beside each other where it is wide. Otherwise the causes take the height that they need, up to half. */
+	private void arrange() {
+		Point size = parts.getSize();
+		if (isWide()) {
+			judgements.control().setBounds(0, 0, size.x / 2, size.y);
+			tabs.setBounds(size.x / 2, 0, size.x - size.x / 2, size.y);
+		} else {
+			int height = Math.min(judgements.height(size.x), size.y / 2);
+			judgements.control().setBounds(0, 0, size.x, height);
+			tabs.setBounds(0, height, size.x, size.y - height);
+		}
 	}
 
 	private boolean isWide() {
@@ -99,6 +132,7 @@ public final class StatusView extends ViewPart {
 		if (area.isDisposed()) {
 			return;
 		}
+		clusters.refresh();
 		test.follow(next);
 		ClusterStatus now = next == null ? null : next.status();
 		boolean known = now != null && now.isWatched() && !now.nodes().isEmpty();
@@ -110,7 +144,7 @@ public final class StatusView extends ViewPart {
 			showIncident(now);
 			line.show(next);
 			headline.show(now.failover());
-			judgements.show(now, incidents::isFenced);
+			judgements.show(now, incidents::isFenced, Operator.in(getSite().getPage()));
 			nodes.show(StatusTable.withCommas(now));
 		} else {
 			empty.setText(next == null ? Messages.empty_design : next.cluster().nodes().isEmpty() ? Messages.empty_nodes
@@ -121,6 +155,7 @@ public final class StatusView extends ViewPart {
 		if (((StackLayout) area.getLayout()).topControl != top) {
 			((StackLayout) area.getLayout()).topControl = top;
 			area.layout();
+			resources.refresh();
 		}
 	}
 
@@ -157,6 +192,11 @@ public final class StatusView extends ViewPart {
 		}
 	}
 
+	void showResources() {
+		tabs.setSelection(0);
+		resources.setFocus();
+	}
+
 	/** A test has begun. */
 	void showTest() {
 		test.follow(watch);
@@ -164,7 +204,7 @@ public final class StatusView extends ViewPart {
 
 	@Override
 	public void setFocus() {
-		(((StackLayout) area.getLayout()).topControl == content ? judgements.control() : empty).setFocus();
+		(((StackLayout) area.getLayout()).topControl == content ? tabs.getSelection().getControl() : empty).setFocus();
 	}
 
 	@Override

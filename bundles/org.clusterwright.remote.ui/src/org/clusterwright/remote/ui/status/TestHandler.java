@@ -3,12 +3,14 @@ package org.clusterwright.remote.ui.status;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+
 import org.clusterwright.core.export.Manuals;
 import org.clusterwright.core.runbook.PlannedTest;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.core.status.ClusterWatch;
 import org.clusterwright.remote.ui.cluster.ReadOnlyClusters;
+import org.clusterwright.remote.ui.resources.FollowedStatus;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.core.commands.AbstractHandler;

@@ -62,7 +62,7 @@ public final class TerminalsView extends ViewPart {
 	private final Runnable nodes = () -> parent.getDisplay().asyncExec(this::showEmpty);
 
 	/** The view of a window, which is opened where it is not. */
-	static TerminalsView shown(IWorkbenchPage page) {
+	public static TerminalsView shown(IWorkbenchPage page) {
 		try {
 			return (TerminalsView) page.showView(ID);
 		} catch (PartInitException e) {

@@ -1,11 +1,10 @@
-package org.clusterwright.remote.ui.status;
+package org.clusterwright.remote.ui.resources;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 
-import org.clusterwright.apply.operate.Request;
+import org.clusterwright.core.status.ActionAdvice;
 import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.ClusterWatch;
 import org.clusterwright.core.status.WhyText;
@@ -23,25 +22,24 @@ import org.eclipse.swt.widgets.Shell;
 import org.eclipse.swt.widgets.Text;
 
 /** Says why a resource is where it is, or nowhere, and offers the first cure. It follows the cluster. */
-public final class WhyDialog extends Dialog {
-	private record Shown(String text, Optional<Request> cure, List<String> nodes) {
+final class WhyDialog extends Dialog {
+	private record Shown(String text, Optional<Cure> cure, List<String> nodes) {
 	}
 
 	private final OpenDesign design;
 	private final String resource;
-	private final Consumer<Request> act;
+	private final Operator operator;
 	private Combo nodes;
 	private Text text;
 	private ClusterWatch watch;
-	private Optional<Request> cure = Optional.empty();
+	private Optional<Cure> cure = Optional.empty();
 	private int questions;
 
-	/** @param act opens the preview of an action */
-	public WhyDialog(Shell parent, OpenDesign design, String resource, Consumer<Request> act) {
+	WhyDialog(Shell parent, OpenDesign design, String resource, Operator operator) {
 		super(parent);
 		this.design = design;
 		this.resource = resource;
-		this.act = act;
+		this.operator = operator;
 		setBlockOnOpen(false);
 	}
 
@@ -52,17 +50,17 @@ public final class WhyDialog extends Dialog {
 
 	@Override
 	protected Control createDialogArea(Composite parent) {
-		getShell().setText(NLS.bind(Messages.why_title, resource));
+		getShell().setText(NLS.bind(Messages.whyTitle, resource));
 		Composite area = (Composite) super.createDialogArea(parent);
 		nodes = new Combo(area, SWT.READ_ONLY);
-		nodes.setItems(Messages.why_allNodes);
+		nodes.setItems(Messages.whyAllNodes);
 		nodes.select(0);
-		nodes.setToolTipText(Messages.why_nodeTip);
+		nodes.setToolTipText(Messages.whyNodeTip);
 		nodes.addListener(SWT.Selection, e -> ask(watch));
 		GridDataFactory.fillDefaults().applyTo(nodes);
 		text = new Text(area, SWT.MULTI | SWT.WRAP | SWT.READ_ONLY | SWT.V_SCROLL | SWT.BORDER);
 		text.setData("org.clusterwright.id", "why.text");
-		text.setText(Messages.judged_connecting);
+		text.setText(Messages.asking);
 		GridDataFactory.fillDefaults().grab(true, true)
 				.hint(convertWidthInCharsToPixels(90), convertHeightInCharsToPixels(16)).applyTo(text);
 		FollowedStatus status = new FollowedStatus(design, this::ask);
@@ -73,7 +71,7 @@ public final class WhyDialog extends Dialog {
 	@Override
 	protected void createButtonsForButtonBar(Composite parent) {
 		createButton(parent, IDialogConstants.OK_ID, "", false).setVisible(false);
-		createButton(parent, IDialogConstants.CANCEL_ID, IDialogConstants.CLOSE_LABEL, true);
+		createButton(parent, IDialogConstants.CANCEL_ID, IDialogConstants.CLOSE_LABEL, true).setFocus();
 	}
 
 	private void ask(ClusterWatch next) {
@@ -93,9 +91,10 @@ public final class WhyDialog extends Dialog {
 	private Shown answer(ClusterStatus status, Optional<String> node) {
 		return status.why(resource, node).map(why -> new Shown(
 				String.join("\n", WhyText.lines(why, cause -> Optional.empty())),
-				why.chains().stream().flatMap(chain -> Request.curing(chain.cause()).stream()).findFirst(),
+				why.chains().stream().flatMap(chain -> new ActionAdvice(status).of(chain.cause()).stream())
+						.flatMap(action -> operator.cure(action).stream()).findFirst(),
 				status.explainer().orElseThrow().nodes()))
-				.orElseGet(() -> new Shown(NLS.bind(Messages.why_unknown, WhyText.unanswered(status)),
+				.orElseGet(() -> new Shown(NLS.bind(Messages.whyUnknown, WhyText.unanswered(status)),
 						Optional.empty(), List.of()));
 	}
 
@@ -107,7 +106,7 @@ public final class WhyDialog extends Dialog {
 		cure = shown.cure;
 		Button button = getButton(IDialogConstants.OK_ID);
 		button.setVisible(cure.isPresent());
-		button.setText(cure.map(request -> request.title().replace("&", "&&") + "...").orElse(""));
+		button.setText(cure.map(found -> found.title().replace("&", "&&") + "...").orElse(""));
 		setButtonLayoutData(button);
 		button.requestLayout();
 	}
@@ -115,6 +114,6 @@ public final class WhyDialog extends Dialog {
 	@Override
 	protected void okPressed() {
 		super.okPressed();
-		cure.ifPresent(act);
+		cure.ifPresent(found -> found.open().run());
 	}
 }

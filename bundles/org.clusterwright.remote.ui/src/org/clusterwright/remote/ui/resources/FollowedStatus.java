@@ -1,13 +1,15 @@
-package org.clusterwright.remote.ui.status;
+package org.clusterwright.remote.ui.resources;
 
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+
 import org.clusterwright.core.live.LiveCluster;
 import org.clusterwright.core.session.ClusterSession;
 import org.clusterwright.core.session.ClusterSnapshot;
+import org.clusterwright.core.status.ClusterStatus;
 import org.clusterwright.core.status.ClusterWatch;
 import org.clusterwright.core.status.PlannedCluster;
 import org.clusterwright.model.stack.Stacks;
@@ -16,8 +18,8 @@ import org.clusterwright.remote.ui.practice.Practice;
 import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.swt.widgets.Display;
 
-/** Keeps somebody told of the state of a design's running cluster, at the place that the user has chosen. For the UI thread. */
-final class FollowedStatus {
+/** Tells of the state of a design's running cluster, at the place that the user has chosen. For the UI thread. */
+public final class FollowedStatus {
 	/** They stay when nobody looks: without a connection they do nothing. */
 	private static final Map<LiveCluster, ClusterWatch> ALL = new HashMap<>();
 
@@ -34,7 +36,7 @@ final class FollowedStatus {
 	private boolean ended;
 
 	/** @param show takes the state, now and whenever it is another; null where the design has no running cluster */
-	FollowedStatus(OpenDesign design, Consumer<ClusterWatch> show) {
+	public FollowedStatus(OpenDesign design, Consumer<ClusterWatch> show) {
 		this.design = design;
 		this.show = show;
 		LiveClusters.addListener(chosen);
@@ -43,8 +45,13 @@ final class FollowedStatus {
 	}
 
 	/** The state of a design's running cluster; absent where it has none. */
-	static Optional<ClusterWatch> watch(OpenDesign design) {
+	public static Optional<ClusterWatch> watch(OpenDesign design) {
 		return LiveClusters.of(design).map(c -> ALL.computeIfAbsent(c, ClusterWatch::new));
+	}
+
+	/** Empty if no view has shown that cluster yet. */
+	public static Optional<ClusterStatus> known(LiveCluster cluster) {
+		return Optional.ofNullable(ALL.get(cluster)).map(ClusterWatch::status);
 	}
 
 	private void follow(ClusterSession next) {
@@ -81,7 +88,8 @@ final class FollowedStatus {
 	private void plan(ClusterSnapshot snapshot) {
 		if (watch != null && snapshot.isReadable() && snapshot.root().isPresent()) {
 			// A practice cluster has the design as it was booted, perhaps on another stack.
-			Optional<PlannedCluster> booted = LiveClusters.practice(watch.cluster()).flatMap(Practice::running).map(Practice.Phase.Running::planned);
+			Optional<PlannedCluster> booted = LiveClusters.practice(watch.cluster()).flatMap(Practice::running)
+					.map(Practice.Phase.Running::planned);
 			watch.follow(() -> booted.orElseGet(() -> PlannedCluster.of(Stacks.effective(snapshot.root().get()))));
 		}
 	}
@@ -112,7 +120,7 @@ final class FollowedStatus {
 		}
 	}
 
-	void end() {
+	public void end() {
 		ended = true;
 		LiveClusters.removeListener(chosen);
 		design.removeSessionListener(sessions);
