@@ -131,7 +131,8 @@ public final class PracticeStart {
 	private boolean mayBuildImage() {
 		Answer build = new Answer("practice.build", Messages.image_build);
 		try {
-			return !PracticeHost.needsImage() || isHostFit() && ask(Messages.image_ask, build, CANCEL).equals(build.id());
+			return !PracticeHost.needsImage()
+					|| isHostFit() && ask(Messages.image_ask, build, CANCEL).equals(build.id());
 		} catch (IOException e) {
 			PracticeDialogs.failed(Messages.failed_start, IoMessages.of(e));
 			return false;
