@@ -134,6 +134,10 @@ final class ProblemCount extends ContributionItem implements IPartListener2 {
 				page.hideView(view);
 			} else {
 				page.showView(IPageLayout.ID_PROBLEM_VIEW);
+				// With the view active, the status line would lose the editor's fields, and this link would move.
+				if (page.isEditorAreaVisible()) {
+					page.activate(page.getActiveEditor());
+				}
 			}
 		} catch (PartInitException e) {
 			ILog.of(ProblemCount.class).log(e.getStatus());

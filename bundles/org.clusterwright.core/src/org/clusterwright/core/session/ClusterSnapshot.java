@@ -49,7 +49,8 @@ public record ClusterSnapshot(long stamp, ParsedDesign design, Optional<Effectiv
 	}
 
 	ClusterSnapshot showing(Predicate<Finding> shown) {
-		ParsedDesign filtered = new ParsedDesign(design.text(), root(), findings().stream().filter(shown).toList(), design.resource());
+		ParsedDesign filtered = new ParsedDesign(design.text(), root(), findings().stream().filter(shown).toList(),
+				design.resource(), design.silenced());
 		return new ClusterSnapshot(stamp, filtered, effective, planning, trace, change);
 	}
 }

@@ -24,8 +24,9 @@ record FailureAdvice(String text, EObject element) {
 			return new FailureAdvice(part.kind() == Part.Kind.PDU ? "Add the PDUs and the nodes' power supplies."
 					: "Add the switches, and say where each NIC is plugged in.", node.design());
 		}
-		// What the design only implies, such as the PDU of a fence device, has no form of its own.
-		EObject element = EcoreUtil.isAncestor(cluster.design(), part.design()) ? part.design() : node.design();
+		// Power is cabled in the node's form. What the design only implies has no form of its own.
+		boolean hasForm = part.kind() != Part.Kind.PDU && EcoreUtil.isAncestor(cluster.design(), part.design());
+		EObject element = hasForm ? part.design() : node.design();
 		Cells cells = row.cells();
 		if (cells.verdict() == Verdict.UNKNOWN) {
 			return new FailureAdvice(row.summary(), element);

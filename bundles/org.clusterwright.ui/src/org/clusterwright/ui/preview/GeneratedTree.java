@@ -218,12 +218,12 @@ final class GeneratedTree extends LabelProvider implements ITreeContentProvider,
 		};
 	}
 
-	/** As {@link #title}, without the directory. */
+	/** As {@link #title}, without the directory, unless only that tells what the file is: interfaces.d/shop. */
 	String shortTitle(GeneratedEntry.File entry) {
 		String path = file(entry).map(GeneratedTree::displayPath).orElse(entry.path());
 		boolean isPatch = file(entry).orElse(null) instanceof NativeFile.Patch;
 		return draftMark(entry) + NLS.bind(isPatch ? Messages.generated_titlePatch : Messages.generated_title,
-				path.substring(path.lastIndexOf('/') + 1), entry.node());
+				path.replaceFirst("^.*?/([^/]+\\.d/[^/.]+|[^/]+)$", "$1"), entry.node());
 	}
 
 	/** The heading of a file's text. */

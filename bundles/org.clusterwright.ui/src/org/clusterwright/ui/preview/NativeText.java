@@ -30,6 +30,7 @@ import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyleRange;
 import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.graphics.Point;
+import org.eclipse.swt.widgets.Canvas;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Event;
 
@@ -66,7 +67,8 @@ final class NativeText {
 	private volatile boolean edited;
 
 	NativeText(Composite parent) {
-		Composite row = new Composite(parent, SWT.NONE);
+		// The dark theme gives a text in a plain composite a gray on which the syntax colors are hard to read.
+		Composite row = new Canvas(parent, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, true).applyTo(row);
 		GridLayoutFactory.fillDefaults().numColumns(2).spacing(0, 0).applyTo(row);
 		viewer = new SourceViewer(row, null,

@@ -24,7 +24,7 @@ class FailureSummaryTest {
 
 	@Test
 	void aQuickFixIsOfferedOnlyWhereItHelps() {
-		String text = Designs.tutorial();
+		String text = Designs.read("examples/an-clusterA.cluster");
 		FailureSummary summary = summary(text);
 		assertEquals(List.of(5, 5), List.of(summary.notSurvived(), summary.uncertain()));
 		Weakness power = weakness(summary, "pdu2 fails");

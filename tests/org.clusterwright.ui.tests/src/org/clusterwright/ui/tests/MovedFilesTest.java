@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.Optional;
 import org.clusterwright.ui.editor.DesignEditor;
-import org.clusterwright.ui.preview.GeneratedPane;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.resources.IFolder;
 import org.eclipse.core.resources.IResource;
@@ -63,7 +62,7 @@ class MovedFilesTest {
 		assertTrue(Workbench.until(() -> editor.source().document().get().equals(before)), "what was typed is gone");
 		assertTrue(editor.isDirty());
 		assertTrue(Workbench.until(() -> coloured(editor)), "not coloured");
-		assertEquals(Optional.of(fileOf(editor)), GeneratedPane.of(editor).flatMap(GeneratedPane::designFile));
+		assertEquals(Optional.of(fileOf(editor)), Workbench.pane(editor).designFile());
 		editor.doSave(new NullProgressMonitor());
 		assertEquals(before, Files.readString(fileOf(editor).getLocation().toPath()));
 		assertFalse(editor.isDirty());
