@@ -4,9 +4,10 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.function.IntFunction;
+import org.clusterwright.core.diagram.DiagramOptions;
 import org.clusterwright.core.diagram.NetworkScene;
 import org.clusterwright.core.diagram.Palette;
-import org.clusterwright.core.diagram.StorageScene;
+import org.clusterwright.core.diagram.StorageDiagram;
 import org.clusterwright.core.diagram.SvgPicture;
 import org.clusterwright.core.plan.Plan;
 import org.clusterwright.core.plan.Planner;
@@ -95,7 +96,8 @@ public final class Bench {
 
 	private static int pictures(ParsedDesign design) {
 		EffectiveCluster cluster = Stacks.effective(design.root().orElseThrow());
-		return SvgPicture.of(StorageScene.of(cluster, false), Palette.LIGHT).length() + SvgPicture.of(NetworkScene.of(cluster), Palette.LIGHT).length();
+		return SvgPicture.of(StorageDiagram.of(cluster, DiagramOptions.ALL).scene(), Palette.LIGHT).length()
+				+ SvgPicture.of(NetworkScene.of(cluster), Palette.LIGHT).length();
 	}
 
 	private static int sha() {

@@ -19,6 +19,7 @@ import org.clusterwright.core.diagram.NetworkScene;
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.core.diagram.PngPicture;
 import org.clusterwright.core.diagram.Scene;
+import org.clusterwright.core.diagram.StorageDiagram;
 import org.clusterwright.core.diagram.StorageScene;
 import org.clusterwright.core.diagram.SvgPicture;
 import org.clusterwright.core.diagram.TextFigure;
@@ -108,7 +109,8 @@ final class Diagram implements Verb {
 		Scene scene = switch (kind) {
 			case "network" -> NetworkScene.of(cluster, options);
 			case "constraints" -> ConstraintScene.of(cluster, options);
-			default -> StorageScene.of(cluster, options);
+			default -> format.equals("txt") ? StorageScene.of(cluster, options)
+					: StorageDiagram.of(cluster, options).scene();
 		};
 		Palette palette = arguments.has("--dark") ? Palette.DARK : Palette.LIGHT;
 		byte[] picture = switch (format) {

@@ -23,6 +23,12 @@ final class NetworkBox {
 		this.lines = twoLines(network.label().value());
 	}
 
+	Labeled labeled() {
+		List<String> tip = new ArrayList<>(List.of("the network that DRBD replicates over"));
+		network.subnet().ifPresent(s -> tip.add(s.value().toString()));
+		return Labeled.of(Kind.NETWORK, network.design(), Mark.NONE, tip, lines.toArray(String[]::new));
+	}
+
 	/** Columns between the two nodes. */
 	int gap() {
 		return width() + 2 * LEAD;
@@ -35,8 +41,7 @@ final class NetworkBox {
 	/** @param column the first column of the gap */
 	List<Shape> shapes(int column, int bottom) {
 		int left = column + LEAD;
-		List<String> tip = new ArrayList<>(List.of("the network that DRBD replicates over"));
-		network.subnet().ifPresent(s -> tip.add(s.value().toString()));
+		List<String> tip = labeled().tip();
 		return List.of(Grid.area(left, bottom - 3, width(), 4, Kind.NETWORK, lines, Mark.NONE, Optional.of(network.design()), tip), link(column - 1, left, bottom), link(left + width() - 1, column + gap(), bottom));
 	}
 

@@ -73,7 +73,8 @@ public enum Palette {
 	private Paint box(Kind kind) {
 		return switch (kind) {
 			case NODE, FRAME -> this == LIGHT ? new Paint(0xF7F9FB, 0xB8C4CE, text) : new Paint(0x262B31, 0x4A5560, text);
-			case TITLE, NOTE -> new Paint(ground, ground, text);
+			case STACK -> new Paint(ground, this == LIGHT ? 0xC3CDD6 : 0x4A5560, text);
+			case TITLE, NOTE, LINE_LABEL -> new Paint(ground, ground, text);
 			case DISK, DEVICE -> tone(0x64748B);
 			case PARTITION -> tone(0x8A7A5C);
 			case MOUNT, SWAP, FILE_SYSTEM -> tone(0x2F855A);
@@ -106,10 +107,15 @@ public enum Palette {
 		return this == LIGHT ? 0x0B63D6 : 0xFFD166;
 	}
 
+	/** For the path from the selection to the disks. The dark selection color is too close to that of DRBD. */
+	public int path() {
+		return this == LIGHT ? selection() : 0x4DB8FF;
+	}
+
 	public int line(LinkKind kind) {
 		return switch (kind) {
 			case PART -> this == LIGHT ? 0x9AA5B1 : 0x616E7C;
-			case REPLICATION -> this == LIGHT ? 0xC05621 : 0xF6AD55;
+			case REPLICATION, BACKING -> this == LIGHT ? 0xC05621 : 0xF6AD55;
 			case CABLE -> this == LIGHT ? 0x2B6CB0 : 0x63B3ED;
 			case STANDBY_CABLE -> this == LIGHT ? 0x90B4D9 : 0x4A6F94;
 			case POWER -> this == LIGHT ? 0xB7791F : 0xECC94B;

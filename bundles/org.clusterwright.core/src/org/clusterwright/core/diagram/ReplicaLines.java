@@ -17,7 +17,10 @@ import org.eclipse.emf.ecore.EObject;
 /**
  * Joins the two copies of each DRBD resource in the storage diagram of a pair of nodes. The lines cross others, which
  * the text figure cannot show. Larger clusters have theirs below the nodes.
+ *
+ * @deprecated {@link StorageDiagram} has these lines
  */
+@Deprecated
 public final class ReplicaLines {
 	/** Clear of the line from the partition, which reaches the same side of the box. */
 	private static final int BELOW = 5;

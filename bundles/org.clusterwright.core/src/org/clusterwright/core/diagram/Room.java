@@ -12,11 +12,18 @@ public record Room(int width, int height, double fullSize) {
 	public static final double LEGIBLE = 0.8;
 	/** An earlier arrangement is kept unless a later one is larger by this factor. */
 	private static final double BETTER = 1.05;
+	/** A storage diagram grows up to this multiple of the full size. */
+	private static final double LARGEST = 1.6;
 
 	/** The zoom at which all of a scene fits, up to the full size. */
 	public double zoom(Scene scene) {
 		return Math.min(fullSize, Math.min((double) width / Math.max(1, scene.width()),
 				(double) height / Math.max(1, scene.height())));
+	}
+
+	/** The zoom at which a scene opens. A storage diagram grows beyond the full size to fill the room. */
+	public double fill(Scene scene) {
+		return (StorageDiagram.drew(scene) ? new Room(width, height, LARGEST * fullSize) : this).zoom(scene);
 	}
 
 	/** Whether all of a scene fits at a zoom at which its labels can be read. */

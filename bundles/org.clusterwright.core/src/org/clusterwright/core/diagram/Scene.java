@@ -21,7 +21,8 @@ public record Scene(String title, int width, int height, boolean onGrid, List<Sh
 	public Optional<Box> at(int x, int y) {
 		Box best = null;
 		for (Shape shape : shapes) {
-			if (shape instanceof Box box && box.kind() != Kind.FRAME && box.contains(x, y) && (best == null || area(box) <= area(best))) {
+			if (shape instanceof Box box && box.kind() != Kind.FRAME && box.kind() != Kind.STACK
+					&& box.contains(x, y) && (best == null || area(box) <= area(best))) {
 				best = box;
 			}
 		}
@@ -50,11 +51,18 @@ public record Scene(String title, int width, int height, boolean onGrid, List<Sh
 	public Optional<Box> next(Box from, int right, int down) {
 		Box best = null;
 		double least = Double.MAX_VALUE;
+		boolean isRagged = StorageDiagram.drew(this);
 		for (Box box : stops()) {
 			double acrossX = box.centerX() - from.centerX();
 			double acrossY = box.centerY() - from.centerY();
 			double along = right * acrossX + down * acrossY;
 			double aside = Math.abs(down * acrossX) + Math.abs(right * acrossY);
+			if (isRagged) {
+				// Its boxes line up by their edges, so whatever overlaps counts as straight ahead.
+				int both = down == 0 ? from.height() + box.height() : from.width() + box.width();
+				boolean isAhead = 2 * along >= (down == 0 ? from.width() + box.width() : from.height() + box.height());
+				aside = isAhead && 2 * aside < both ? aside / both : aside;
+			}
 			double distance = along + 3 * aside + (aside > 2 * along ? width + height : 0);
 			if (along > 0 && distance < least) {
 				least = distance;

@@ -20,7 +20,9 @@ public sealed interface Shape {
 		// The constraints diagram: the frame around a group or clone, resources, and the tags of constraints.
 		FRAME, GROUP, CLONE, PROMOTABLE, RESOURCE, ORDER, COLOCATION, SEPARATION, LOCATION,
 		// A network as a bar, an address that moves on it, and the part of a physical volume that a volume takes.
-		SUBNET, FLOATING_ADDRESS, EXTENTS
+		SUBNET, FLOATING_ADDRESS, EXTENTS,
+		// The ground of one stack in the storage diagram, and the name above a line between nodes.
+		STACK, LINE_LABEL
 	}
 
 	/** What is particular about a box: the thing normally is on another node (dotted), or it is a single point of failure. */
@@ -68,7 +70,7 @@ public sealed interface Shape {
 
 		/** Whether other boxes stand in it, so that it lies below the lines. */
 		public boolean isFrame() {
-			return kind == Kind.NODE || kind == Kind.FRAME;
+			return kind == Kind.NODE || kind == Kind.FRAME || kind == Kind.STACK;
 		}
 
 		/** Whether it is the small label of a constraint. */
@@ -86,7 +88,9 @@ public sealed interface Shape {
 	enum LinkKind {
 		PART, REPLICATION, CABLE, STANDBY_CABLE, POWER, FENCE,
 		// The arrows of the constraints diagram.
-		MANDATORY, OPTIONAL, APART
+		MANDATORY, OPTIONAL, APART,
+		// From a backing disk to its DRBD device.
+		BACKING
 	}
 
 	/** A line along right angles. It begins and ends inside the boxes that it joins. */

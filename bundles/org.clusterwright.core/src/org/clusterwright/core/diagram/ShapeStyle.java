@@ -38,7 +38,9 @@ public record ShapeStyle(int x, int y, int width, int height, int corner, double
 		return switch (box.kind()) {
 			case NODE -> new ShapeStyle(box.x(), box.y(), box.width(), box.height(), FRAME_CORNER, 1);
 			// The text figure draws them down to the frame's lower edge.
-			case PORT, NETWORK -> new ShapeStyle(box.x(), box.y() + INSET, box.width(), PORT_HEIGHT, CORNER + 1, edge);
+			case PORT, NETWORK -> box.height() < PORT_HEIGHT
+					? new ShapeStyle(box.x(), box.y(), box.width(), box.height(), CORNER, edge)
+					: new ShapeStyle(box.x(), box.y() + INSET, box.width(), PORT_HEIGHT, CORNER + 1, edge);
 			case PLUG -> plug(box, edge);
 			case ORDER, COLOCATION, SEPARATION, LOCATION ->
 				new ShapeStyle(box.x(), box.y(), box.width(), box.height(), box.height() / 2, edge);
@@ -65,7 +67,7 @@ public record ShapeStyle(int x, int y, int width, int height, int corner, double
 	}
 
 	public static boolean hasOutline(Box box) {
-		return box.kind() != Kind.TITLE && box.kind() != Kind.NOTE;
+		return box.kind() != Kind.TITLE && box.kind() != Kind.NOTE && box.kind() != Kind.LINE_LABEL;
 	}
 
 	public static Type type(Box box) {
@@ -104,7 +106,7 @@ public record ShapeStyle(int x, int y, int width, int height, int corner, double
 	}
 
 	public static double width(LinkKind kind) {
-		return kind == LinkKind.PART || hasArrow(kind) ? 1.25 : 2;
+		return kind == LinkKind.PART || hasArrow(kind) ? 1.25 : kind == LinkKind.BACKING ? 5 : 2;
 	}
 
 	public static boolean isDashed(LinkKind kind) {

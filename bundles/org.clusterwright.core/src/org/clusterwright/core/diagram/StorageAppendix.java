@@ -29,10 +29,11 @@ final class StorageAppendix {
 	private static final int APART = 48;
 
 	/** A part of a strip; {@code bytes} is 0 if unknown. */
-	private record Cell(Labeled box, long bytes) {
+	record Cell(Labeled box, long bytes) {
 	}
 
 	private final List<Box> boxes = new ArrayList<>();
+	private final List<List<Cell>> entries = new ArrayList<>();
 	private int row;
 
 	StorageAppendix(EffectiveCluster cluster, DiagramOptions options) {
@@ -54,7 +55,9 @@ final class StorageAppendix {
 	}
 
 	private void note(String text, EObject element) {
-		boxes.add(Labeled.note(text, element, Mark.NONE).area(0, row++, Grid.widthOf(text), 1));
+		Labeled note = Labeled.note(text, element, Mark.NONE);
+		entries.add(List.of(new Cell(note, 0)));
+		boxes.add(note.area(0, row++, Grid.widthOf(text), 1));
 	}
 
 	private static String label(EffectiveVolumeGroup group, EffectivePhysicalVolume volume) {
@@ -64,10 +67,13 @@ final class StorageAppendix {
 	private void group(EffectiveVolumeGroup group, VolumeExtents extents, int left) {
 		for (VolumeExtents.Device device : extents.devices()) {
 			String label = label(group, device.volume());
-			boxes.add(Labeled.of(Kind.PHYSICAL_VOLUME, device.volume().design(), Mark.NONE,
+			Labeled name = Labeled.of(Kind.PHYSICAL_VOLUME, device.volume().design(), Mark.NONE,
 					List.of("physical volume of " + group.name().value(),
-							device.bytes().map(Sizes::exact).orElse("size unknown")), label).onGrid(0, row + 1));
-			strip(cells(device, extents.unknown().isEmpty()), left);
+							device.bytes().map(Sizes::exact).orElse("size unknown")), label);
+			List<Cell> cells = cells(device, extents.unknown().isEmpty());
+			entries.add(Stream.concat(Stream.of(new Cell(name, 0)), cells.stream()).toList());
+			boxes.add(name.onGrid(0, row + 1));
+			strip(cells, left);
 		}
 		row += extents.unknown().isEmpty() ? 0 : 1;
 		extents.unknown().forEach((volume, why) -> note(volume.device().value() + ": place unknown, " + why,
@@ -81,7 +87,7 @@ final class StorageAppendix {
 			String where = "from " + Sizes.rounded(piece.start())
 					+ piece.bytes().map(bytes -> " to " + Sizes.rounded(piece.start() + bytes)).orElse("") + " of "
 					+ device.volume().device().value();
-			String size = piece.bytes().map(Sizes::rounded).orElse(volume.size().value().amount());
+			String size = piece.bytes().map(Sizes::rounded).orElseGet(() -> Sizes.requested(volume));
 			cells.add(new Cell(Labeled.of(Kind.EXTENTS, volume.design(), Mark.NONE,
 					List.of(volume.device().value(), where, "A volume that was resized or moved can lie elsewhere."),
 					volume.name().value() + " " + size), piece.bytes().orElse(0L)));
@@ -128,10 +134,16 @@ final class StorageAppendix {
 				column = 0;
 				row += 2;
 			}
+			entries.add(List.of(new Cell(item, 0)));
 			boxes.add(item.onGrid(column, row + 1));
 			column += item.columns() + 1;
 		}
 		row += 2;
+	}
+
+	/** Its contents without places. Each is a note, a single box, or a physical volume followed by its strip. */
+	List<List<Cell>> entries() {
+		return entries;
 	}
 
 	boolean isEmpty() {

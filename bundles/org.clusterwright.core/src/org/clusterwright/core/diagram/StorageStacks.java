@@ -2,7 +2,9 @@ package org.clusterwright.core.diagram;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.clusterwright.core.diagram.DiagramOptions.Layer;
@@ -21,6 +23,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectivePhysicalVolume;
+import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.NetworkMount;
@@ -45,6 +48,9 @@ final class StorageStacks {
 	private final EffectiveCluster cluster;
 	private final DiagramOptions options;
 	private final GuestHomes homes;
+	private final MountHomes mountHomes;
+	private final Map<EObject, EffectiveResource> volumeMounts;
+	private final Map<EObject, Long> volumeBytes = new HashMap<>();
 	private final List<ServiceFileSystem> fileSystems;
 
 	StorageStacks(EffectiveCluster cluster, DiagramOptions options) {
@@ -52,13 +58,19 @@ final class StorageStacks {
 		this.options = options;
 		this.homes = new GuestHomes(cluster);
 		this.fileSystems = ServiceFileSystem.all(cluster);
+		this.mountHomes = new MountHomes(cluster);
+		this.volumeMounts = MountHomes.ofVolumes(cluster);
+		cluster.volumes().groups().stream().filter(group -> options.sizes())
+				.flatMap(group -> VolumeExtents.of(cluster, group).devices().stream())
+				.flatMap(device -> device.pieces().stream()).forEach(piece -> piece.bytes()
+						.ifPresent(bytes -> volumeBytes.merge(piece.volume().design(), bytes, Long::sum)));
 	}
 
 	StorageStack of(EffectiveNode node) {
 		StorageLayout layout = cluster.partitions().of(node);
 		List<Group> groups = new ArrayList<>();
-		layout.disks().forEach(d -> groups.add(group(d)));
-		layout.arrays().forEach(a -> groups.add(group(a)));
+		layout.disks().forEach(d -> groups.add(group(node, d)));
+		layout.arrays().forEach(a -> groups.add(group(node, a)));
 		List<Chain> chains = chains(node);
 		for (Chain chain : chains) {
 			if (groups.stream().noneMatch(g -> g.device().path().equals(chain.source()) || g.slices().stream().anyMatch(s -> s.path().equals(chain.source())))) {
@@ -78,20 +90,22 @@ final class StorageStacks {
 		return new StorageStack(node, groups, chains);
 	}
 
-	private Group group(PlannedDisk disk) {
+	private Group group(EffectiveNode node, PlannedDisk disk) {
 		long members = disk.design() instanceof Disk d ? Statements.first(d, HardwareRaid.class).filter(r -> r.getMembers() != null).map(HardwareRaid::getMembers).orElse(1L) : 1L;
 		String raid = disk.design() instanceof Disk d ? Statements.first(d, HardwareRaid.class).map(r -> "hardware RAID " + r.getLevel()).orElse(disk.shared().value() ? "the same disk on all nodes" : "a single disk") : "";
 		List<Item> disks = new ArrayList<>();
 		for (long i = 1; i <= Math.min(members, 64); i++) {
 			disks.add(Item.of(Kind.DISK, (disk.shared().value() ? "shared " : "") + (members == 1 ? "disk" : "disk " + i), disk.design(), raid));
 		}
-		return new Group(disks, new Slice(device(disk, raid), disk.device(), mount(f -> f.device().value().equals(disk.device()))), slices(disk));
+		return new Group(disks, new Slice(device(disk, raid), disk.device(),
+				mount(node, f -> f.device().value().equals(disk.device()))), slices(node, disk));
 	}
 
-	private Group group(PlannedArray array) {
+	private Group group(EffectiveNode node, PlannedArray array) {
 		List<Item> members = array.members().stream().map(m -> Item.of(Kind.DISK, m.value(), array.design(), "member of " + array.device())).toList();
 		Optional<Item> use = systemUse(array.design(), array.design().getMountPoint(), array.design().isSwap());
-		return new Group(members, new Slice(device(array.disk(), "software RAID " + array.level().value()), array.device(), use), slices(array.disk()));
+		return new Group(members, new Slice(device(array.disk(), "software RAID " + array.level().value()), array.device(), use),
+				slices(node, array.disk()));
 	}
 
 	private Item device(PlannedDisk disk, String tip) {
@@ -99,12 +113,12 @@ final class StorageStacks {
 		return Item.of(Kind.DEVICE, sized(disk.device(), bytes), disk.design(), tip, bytes.map(b -> Sizes.exact(b) + ", " + disk.label().value() + " partition table").orElse(""));
 	}
 
-	private List<Slice> slices(PlannedDisk disk) {
+	private List<Slice> slices(EffectiveNode node, PlannedDisk disk) {
 		List<Slice> slices = new ArrayList<>();
 		for (PlannedPartition partition : disk.partitions()) {
 			boolean ofSystem = partition.design().isSwap() || partition.design().getMountPoint() != null;
 			if (partition.kind() != PartitionKind.EXTENDED && (!ofSystem || options.shows(Layer.SYSTEM))) {
-				slices.add(slice(disk, partition));
+				slices.add(slice(node, disk, partition));
 			}
 		}
 		free(disk).filter(f -> options.shows(Layer.SYSTEM))
@@ -112,7 +126,7 @@ final class StorageStacks {
 		return slices;
 	}
 
-	private Slice slice(PlannedDisk disk, PlannedPartition partition) {
+	private Slice slice(EffectiveNode node, PlannedDisk disk, PlannedPartition partition) {
 		Optional<Long> bytes = partition.isPlaced() ? Optional.of(partition.sectors() * disk.sectorSize().value()) : Optional.empty();
 		Partition design = partition.design();
 		List<String> tip = new ArrayList<>();
@@ -120,7 +134,8 @@ final class StorageStacks {
 		if (partition.isPlaced()) {
 			tip.add("sectors " + partition.start().get().value() + " to " + partition.end().get().value() + ", " + Sizes.exact(bytes.get()));
 		}
-		Optional<Item> use = systemUse(design, design.getMountPoint(), design.isSwap()).or(() -> mount(f -> f.device().value().equals(partition.device())));
+		Optional<Item> use = systemUse(design, design.getMountPoint(), design.isSwap())
+				.or(() -> mount(node, f -> f.device().value().equals(partition.device())));
 		return new Slice(new Item(Kind.PARTITION, sized(partition.device(), bytes), false, design, tip), partition.device(), use);
 	}
 
@@ -129,9 +144,16 @@ final class StorageStacks {
 				: swap ? Optional.of(Item.of(Kind.SWAP, "<swap>", design, "swap space")) : Optional.empty();
 	}
 
-	private Optional<Item> mount(Predicate<ServiceFileSystem> which) {
+	private Optional<Item> mount(EffectiveNode node, Predicate<ServiceFileSystem> which) {
 		return fileSystems.stream().filter(which).findFirst()
-				.map(f -> Item.of(Kind.MOUNT, f.mountPoint().value(), f.resource().design(), f.type().value() + ", mounted where its service runs"));
+				.map(f -> mount(node, f.mountPoint().value(), f.nodes(), f.resource().design(),
+						f.type().value() + ", mounted where its service runs"));
+	}
+
+	private Item mount(EffectiveNode node, String point, List<EffectiveNode> reaching, EObject element, String tip) {
+		return mountHomes.of(point, reaching)
+				.map(home -> new Item(Kind.MOUNT, point, home != node, element, List.of(tip, "on one node at a time")))
+				.orElseGet(() -> Item.of(Kind.MOUNT, point, element, tip));
 	}
 
 	/** Bytes outside all partitions, as far as everything is placed. */
@@ -216,10 +238,10 @@ final class StorageStacks {
 	/** The guest or file system directly on a DRBD device. */
 	private Optional<Item> user(EffectiveNode node, ReplicatedResource resource, ReplicaVolume volume) {
 		return cluster.guests().on(resource).filter(g -> options.shows(Layer.GUESTS)).map(g -> guest(node, g))
-				.or(() -> mount(f -> resource.volumeAt(f.device().value()).filter(v -> v == volume).isPresent()));
+				.or(() -> mount(node, f -> resource.volumeAt(f.device().value()).filter(v -> v == volume).isPresent()));
 	}
 
-	private Item lvm(EffectiveVolumeGroup group) {
+	Item lvm(EffectiveVolumeGroup group) {
 		if (group.clustered().value()) {
 			return Item.of(Kind.LVM, "Clustered LVM", group.design(), "shared through " + cluster.stack().programs().volumeLocks());
 		}
@@ -245,7 +267,10 @@ final class StorageStacks {
 		if (volume.gfs2().isEmpty()) {
 			volume.fileSystem().ifPresent(f -> users.add(Item.of(Kind.FILE_SYSTEM, f.value(), volume.design())));
 		}
-		volume.mount().filter(m -> m.nodes().contains(node)).ifPresent(m -> users.add(Item.of(Kind.MOUNT, m.point().value(), volume.design(), "mounted at " + m.point().value())));
+		volume.mount().filter(m -> m.nodes().contains(node)).ifPresent(m -> users.add(
+				mount(node, m.point().value(), m.nodes(), volume.design(), "mounted at " + m.point().value())));
+		Optional.ofNullable(volumeMounts.get(volume.design())).ifPresent(fs -> users.add(mount(node,
+				MountHomes.point(fs).orElseThrow(), volume.nodes(), fs.design(), "mounted where its service runs")));
 		for (EffectiveGuest guest : cluster.guests().all()) {
 			if (options.shows(Layer.GUESTS) && guest.disks().stream().anyMatch(d -> d.volume().filter(v -> v == volume).isPresent())) {
 				users.add(guest(node, guest));
@@ -261,7 +286,9 @@ final class StorageStacks {
 					}, () -> user(node, resource, v).ifPresent(users::add));
 				})));
 		String size = volume.size().value().option() + " " + volume.size().value().amount();
-		String label = options.sizes() ? volume.device().value() + " " + volume.size().value().amount() : volume.device().value();
+		String amount = Optional.ofNullable(volumeBytes.get(volume.design())).map(Sizes::rounded)
+				.orElseGet(() -> Sizes.requested(volume));
+		String label = options.sizes() ? volume.device().value() + " " + amount : volume.device().value();
 		return new Volume(Item.of(Kind.VOLUME, label, volume.design(), "logical volume", "lvcreate " + size), users, inner);
 	}
 

@@ -42,6 +42,7 @@ final class UnplacedStorage {
 			group.volumes().forEach(volume -> volume.mount().ifPresent(mount -> mounts.add(mount.point().value())));
 		}
 		ServiceFileSystem.all(cluster).forEach(system -> mounts.add(system.mountPoint().value()));
+		MountHomes.ofVolumes(cluster).values().forEach(resource -> MountHomes.point(resource).ifPresent(mounts::add));
 		NetworkMount.all(cluster).forEach(mount -> mounts.add(mount.point().value()));
 	}
 

@@ -13,9 +13,11 @@ import java.util.stream.Stream;
 import org.clusterwright.core.bundle.Bundle;
 import org.clusterwright.core.bundle.BundleEntry;
 import org.clusterwright.core.bundle.BundlePath;
+import org.clusterwright.core.diagram.DiagramOptions;
 import org.clusterwright.core.diagram.NetworkScene;
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.core.diagram.Scene;
+import org.clusterwright.core.diagram.StorageDiagram;
 import org.clusterwright.core.diagram.StorageScene;
 import org.clusterwright.core.diagram.SvgPicture;
 import org.clusterwright.core.diagram.TextFigure;
@@ -130,16 +132,20 @@ final class BundleContents {
 	/** On effective values of its own, since those are for one thread. */
 	private static List<BundleEntry> testPlanAndDiagrams(BundleRequest request) {
 		EffectiveCluster own = Stacks.effective(request.design().root().orElseThrow());
-		return Stream.of(pages("testplan", Manuals.testPlan(own, request.plan())), picture("diagram", StorageScene.of(own, true)),
-				picture("network", NetworkScene.of(own))).flatMap(List::stream).toList();
+		Scene storage = StorageDiagram.of(own, DiagramOptions.ALL.withSizes(true)).scene();
+		Scene network = NetworkScene.of(own);
+		return Stream.of(pages("testplan", Manuals.testPlan(own, request.plan())),
+				picture("diagram", StorageScene.of(own, true), storage),
+				picture("network", network, network)).flatMap(List::stream).toList();
 	}
 
 	private static List<BundleEntry> pages(String name, Document document) {
 		return List.of(BundleEntry.of(name + ".html", FILE, document.html()), BundleEntry.of(name + ".md", FILE, document.markdown()));
 	}
 
-	private static List<BundleEntry> picture(String name, Scene scene) {
-		return List.of(BundleEntry.of(name + ".txt", FILE, TextFigure.of(scene)), BundleEntry.of(name + ".svg", FILE, SvgPicture.of(scene, Palette.LIGHT)));
+	private static List<BundleEntry> picture(String name, Scene text, Scene scene) {
+		return List.of(BundleEntry.of(name + ".txt", FILE, TextFigure.of(text)),
+				BundleEntry.of(name + ".svg", FILE, SvgPicture.of(scene, Palette.LIGHT)));
 	}
 
 	/** What every node's bundle has. */

@@ -70,7 +70,9 @@ class LargeDiagramTest {
 		assertEquals(List.of(), FigureCheck.of(storage));
 		for (Scene scene : List.of(storage, NetworkScene.of(Designs.effective(MESH), options))) {
 			assertEquals(List.of("n2"), texts(scene, Kind.NODE));
-			Stream.of(Kind.GUEST, Kind.BMC, Kind.NOTE, Kind.MOUNT).forEach(kind -> assertEquals(List.of(), texts(scene, kind)));
+			Stream.of(Kind.GUEST, Kind.BMC, Kind.NOTE).forEach(kind -> assertEquals(List.of(), texts(scene, kind)));
+			// The system's mounts are hidden, and that of the service stays.
+			assertEquals(scene == storage ? List.of("/srv/home") : List.of(), texts(scene, Kind.MOUNT));
 		}
 	}
 }

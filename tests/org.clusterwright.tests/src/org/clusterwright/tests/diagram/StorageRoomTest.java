@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@SuppressWarnings("deprecation")
 class StorageRoomTest {
 	/** What a 1280x800 screen leaves for the diagram in Operate. */
 	private static final Room OPERATE = new Room(735, 560, 1);

@@ -77,7 +77,7 @@ class VolumeExtentsTest {
 	void onADeviceOfUnknownSizeOnlyTheOrderIsKnown() {
 		assertEquals(List.of("g on /dev/sdx", "a 1GiB", "unknown"),
 				appendix("volume-group g on /dev/sdx local { volume a 1GiB }"));
-		assertEquals(List.of("g on /dev/sdx", "a 1GiB", "b 100%FREE"),
+		assertEquals(List.of("g on /dev/sdx", "a 1GiB", "b (rest)"),
 				appendix("volume-group g on /dev/sdx local { volume a 1GiB  volume b rest }"));
 	}
 
