@@ -14,6 +14,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.ui.constraints.ConstraintCommands;
 import org.clusterwright.ui.constraints.ConstraintMessages;
 import org.clusterwright.ui.design.OpenDesign;
+import org.clusterwright.ui.editor.ShowInDesign;
 import org.eclipse.jface.action.Action;
 import org.eclipse.jface.action.ActionContributionItem;
 import org.eclipse.jface.action.IAction;
@@ -103,7 +104,8 @@ final class ConstraintBar extends Composite {
 
 	private Optional<ConstraintCommands> commands() {
 		return cluster().map(any -> design.get()).flatMap(OpenDesign::edited).map(
-				edited -> new ConstraintCommands(getShell(), edited, shown.get(), (element, at) -> edited.reveal(at)));
+				edited -> new ConstraintCommands(getShell(), edited, shown.get(),
+						(element, at) -> ShowInDesign.show(edited, at)));
 	}
 
 	private void refresh() {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 import org.clusterwright.core.diagram.ConstraintScene;
@@ -16,6 +17,7 @@ import org.clusterwright.core.diagram.Shape;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.ShapeStyle;
 import org.clusterwright.core.diagram.Sign;
+import org.clusterwright.core.diagram.StoragePaths;
 import org.clusterwright.core.whatif.PartBoxes;
 import org.clusterwright.ui.diagram.DiagramState.Viewport;
 import org.eclipse.swt.SWT;
@@ -51,6 +53,8 @@ final class DiagramCanvas extends Canvas {
 	private Map<Box, List<Sign>> signs = Map.of();
 	private Map<Box, Look> looks = Map.of();
 	private List<Box> selected = List.of();
+	private StoragePaths paths = StoragePaths.NONE;
+	private Set<Shape> path = Set.of();
 	private VisibleArea sight = VisibleArea.FULL;
 	private boolean paintsAhead;
 	/** Set until the user zooms or moves: the diagram then follows the size of the window. */
@@ -124,6 +128,7 @@ final class DiagramCanvas extends Canvas {
 	}
 
 	private void selectionChanged() {
+		path = paths.below(selected);
 		setData("org.clusterwright.spoken", spoken());
 		notifyListeners(SWT.Selection, new Event());
 		redraw();
@@ -131,8 +136,14 @@ final class DiagramCanvas extends Canvas {
 
 	/** Null shows nothing. */
 	void show(Scene next, Map<Box, List<Sign>> found) {
+		show(next, StoragePaths.NONE, found);
+	}
+
+	void show(Scene next, StoragePaths itsPaths, Map<Box, List<Sign>> found) {
+		paths = itsPaths;
 		boolean first = scene == null;
 		List<Box> marked = selected;
+		Scene earlier = scene;
 		scene = next;
 		showsAll &= next != null;
 		setData("org.clusterwright.scene", next);
@@ -141,7 +152,8 @@ final class DiagramCanvas extends Canvas {
 		surface.forget();
 		signs = Map.copyOf(found);
 		looks = Map.of();
-		selected = next == null ? List.of() : next.stops().stream().filter(b -> marked.stream().anyMatch(o -> o.kind() == b.kind() && o.text().equals(b.text()) && near(o, b))).toList();
+		selected = next == null ? List.of() : next.stops().stream().filter(b -> marked.stream().anyMatch(o -> o.kind() == b.kind() && o.text().equals(b.text()) && near(o, b)
+				&& earlier.node(o).equals(next.node(b)))).toList();
 		selectionChanged();
 		hovered = null;
 		setToolTipText(null);
@@ -233,7 +245,7 @@ final class DiagramCanvas extends Canvas {
 		return VisibleArea.room(getClientArea(), fullSize);
 	}
 
-	/** As large as all of it fits, and not larger than 100 %, or correspondingly more with a large desktop font. */
+	/** As large as all of it fits, up to what {@link Room#fill} allows. */
 	private void fit() {
 		fitted = true;
 		Rectangle area = getClientArea();
@@ -242,7 +254,7 @@ final class DiagramCanvas extends Canvas {
 		} else {
 			Room room = room();
 			double least = keepsLegible && !showsAll ? Room.LEGIBLE * room.fullSize() : VisibleArea.LEAST;
-			turnTo(VisibleArea.fromCorner(scene, area, Math.max(least, room.zoom(scene))));
+			turnTo(VisibleArea.fromCorner(scene, area, Math.max(least, room.fill(scene))));
 		}
 	}
 
@@ -300,7 +312,8 @@ final class DiagramCanvas extends Canvas {
 		if (scene == null) {
 			surface.paintNothing(event.gc, area, palette());
 		} else {
-			surface.paint(event.gc, area, scene, sight, palette(), new ScenePainter.Overlay(selected, signs, looks));
+			surface.paint(event.gc, area, scene, sight, palette(),
+					new ScenePainter.Overlay(selected, path, signs, looks));
 			event.gc.setFont(getFont());
 			setData("org.clusterwright.text", captions.paint(event.gc, sight, getClientArea(), palette()));
 			map.paint(event.gc, sight, getClientArea(), palette(), looks);

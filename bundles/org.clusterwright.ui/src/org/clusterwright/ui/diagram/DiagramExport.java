@@ -73,14 +73,15 @@ public final class DiagramExport {
 	}
 
 	private Optional<Scene> scene() {
-		return panel.wholeScene();
+		return panel.wholeScene(false);
 	}
 
 	void save() {
 		scene().ifPresent(scene -> {
+			Scene text = panel.wholeScene(true).orElseThrow();
 			ExportDialog dialog = new ExportDialog(panel.getShell(), scene.title(), proposed(scene, ".svg"));
 			if (dialog.open() == Window.OK) {
-				write(scene, dialog.target());
+				write(dialog.target().format().equals("txt") ? text : scene, dialog.target());
 			}
 		});
 	}
@@ -116,7 +117,7 @@ public final class DiagramExport {
 	}
 
 	void copy(String format) {
-		scene().ifPresent(scene -> {
+		panel.wholeScene(format.equals("txt")).ifPresent(scene -> {
 			Clipboard clipboard = new Clipboard(panel.getDisplay());
 			try {
 				byte[] bytes = bytes(scene, format, Palette.LIGHT);

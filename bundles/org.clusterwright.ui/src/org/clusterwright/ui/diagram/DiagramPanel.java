@@ -21,6 +21,7 @@ import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.EditedDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.clusterwright.ui.design.SelectedRegion;
+import org.clusterwright.ui.editor.ShowInDesign;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.runtime.ILog;
 import org.eclipse.core.runtime.jobs.Job;
@@ -123,7 +124,8 @@ public final class DiagramPanel extends Composite {
 		canvas.onFit(this::overlay);
 		canvas.addListener(SWT.Resize, e -> overlay());
 		ConstraintBar constraints = new ConstraintBar(this, () -> design, () -> kind == Kind.CONSTRAINTS ? shown : null);
-		canvas.onOpen(box -> placeOf(box).filter(p -> !constraints.edit(box)).ifPresent(p -> design.reveal(p)));
+		canvas.onOpen(box -> placeOf(box).filter(p -> !constraints.edit(box))
+				.ifPresent(p -> ShowInDesign.show(design, p)));
 		// A page stays where it is: the text is seen only when it is asked for.
 		canvas.onClick(box -> placeOf(box).ifPresent(p -> {
 			clicked = box;
@@ -271,7 +273,7 @@ public final class DiagramPanel extends Composite {
 				if (summarizes) {
 					canvas.show(null, Map.of());
 				}
-				canvas.show(drawn.scene(), drawn.signs());
+				canvas.show(drawn.scene(), drawn.paths(), drawn.signs());
 			}
 			canvas.overlay(over.map(s -> s.signs(drawn.scene())).orElse(drawn.signs()), over.map(s -> s.looks(drawn.scene())).orElse(Map.of()));
 		}
@@ -344,8 +346,8 @@ public final class DiagramPanel extends Composite {
 		return action;
 	}
 
-	Optional<Scene> wholeScene() {
-		return canvas.scene().map(s -> whole.exported());
+	Optional<Scene> wholeScene(boolean asText) {
+		return canvas.scene().map(s -> asText ? whole.text() : whole.scene());
 	}
 
 	DiagramCanvas canvas() {
@@ -450,7 +452,7 @@ public final class DiagramPanel extends Composite {
 					if (!isDisposed() && shown == snapshot && kind == what && options.equals(wanted)) {
 						whole = next;
 						drawn = arranged();
-						canvas.show(drawn.scene(), drawn.signs());
+						canvas.show(drawn.scene(), drawn.paths(), drawn.signs());
 						if (live != null || failures.state().isPresent()) {
 							overlay();
 						}

@@ -77,7 +77,8 @@ final class Legend extends Canvas {
 	private static List<Sample> storage() {
 		return List.of(box(Kind.DEVICE, Messages.legend_disk), box(Kind.PARTITION, Messages.legend_partition), box(Kind.MOUNT, Messages.legend_fileSystem), box(Kind.DRBD, Messages.legend_drbd),
 				box(Kind.BOND, Messages.legend_bond), box(Kind.VOLUME, Messages.legend_lvm), box(Kind.GUEST, Messages.legend_guest), new Sample.OfBox(Kind.GUEST, Mark.ELSEWHERE, Messages.legend_elsewhere),
-				box(Kind.FREE, Messages.legend_free), new Sample.OfLine(LinkKind.REPLICATION, Messages.legend_replication));
+				box(Kind.FREE, Messages.legend_free), new Sample.OfLine(LinkKind.BACKING, DiagramMessages.backing),
+				new Sample.OfLine(LinkKind.REPLICATION, Messages.legend_replication));
 	}
 
 	private static List<Sample> network() {

@@ -11,6 +11,7 @@ import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.Shape.Link;
+import org.clusterwright.core.diagram.StorageDiagram;
 import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.graphics.Rectangle;
 
@@ -64,12 +65,14 @@ final class PreparedScene {
 
 	private final Scene scene;
 	private final List<Item> items = new ArrayList<>();
+	private final boolean labelsGrow;
 	private final int columns;
 	private final int rows;
 	private final BitSet[] tiles;
 
 	private PreparedScene(Scene scene) {
 		this.scene = scene;
+		labelsGrow = !StorageDiagram.drew(scene);
 		// Cables run over the bars, so that they can be followed where those lie close together.
 		scene.shapes().stream().filter(s -> s instanceof Box b && (b.isFrame() || b.isBar())).forEach(s -> items.add(new Item(s)));
 		scene.shapes().stream().filter(Link.class::isInstance).forEach(s -> items.add(new Item(s)));
@@ -119,6 +122,11 @@ final class PreparedScene {
 	Box title(Box frame) {
 		return scene.boxes().stream().filter(b -> b.kind() == Shape.Kind.TITLE && frame.contains(b.x(), b.y()))
 				.findFirst().orElse(frame);
+	}
+
+	/** Whether its boxes have room for larger labels while it is zoomed out. */
+	boolean labelsGrow() {
+		return labelsGrow;
 	}
 
 	boolean isOf(Scene other) {

@@ -2,15 +2,18 @@ package org.clusterwright.ui.diagram;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.diagram.Look;
 import org.clusterwright.core.diagram.Look.Tone;
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.core.diagram.Scene;
+import org.clusterwright.core.diagram.Shape;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.diagram.Shape.Link;
@@ -40,8 +43,17 @@ import org.eclipse.swt.widgets.Display;
  */
 final class ScenePainter {
 	/** What lies over a scene: the boxes that are selected, the signs at boxes, and how boxes look while their real state is known. */
-	record Overlay(List<Box> selected, Map<Box, List<Sign>> signs, Map<Box, Look> looks) {
+	record Overlay(List<Box> selected, Set<Shape> path, Map<Box, List<Sign>> signs, Map<Box, Look> looks) {
 		static final Overlay NONE = new Overlay(List.of(), Map.of(), Map.of());
+
+		/** Without a path from what is selected down to the disks. */
+		Overlay(List<Box> selected, Map<Box, List<Sign>> signs, Map<Box, Look> looks) {
+			this(selected, Set.of(), signs, looks);
+		}
+
+		private boolean lights(Shape shape) {
+			return !path.isEmpty() && path.contains(shape);
+		}
 
 		private Palette.Paint paint(Box box, Palette palette) {
 			Look look = looks.get(box);
@@ -108,9 +120,10 @@ final class ScenePainter {
 						texts.add(new Text(item, overlay.paint(box, palette).text()));
 					}
 				}
-				case Link link -> link(gc, link, palette, zoom);
+				case Link link -> link(gc, link, palette, zoom, false);
 			}
 		});
+		pathLines(gc, palette, zoom, overlay);
 		if (!overlay.signs().isEmpty()) {
 			// Signs stick out of their boxes, and the next box would cover them.
 			prepared.forEachIn(clip, SIGN, item -> {
@@ -127,7 +140,11 @@ final class ScenePainter {
 		gc.setAntialias(SWT.ON);
 		gc.setTextAntialias(SWT.ON);
 		List<Text> texts = new ArrayList<>();
-		for (Box box : overlay.selected()) {
+		pathLines(gc, palette, zoom, overlay);
+		Set<Box> boxes = new LinkedHashSet<>(overlay.selected());
+		overlay.path().stream().filter(Box.class::isInstance).map(Box.class::cast).filter(ShapeStyle::hasOutline)
+				.forEach(boxes::add);
+		for (Box box : boxes) {
 			PreparedScene.Item item = PreparedScene.item(box);
 			box(gc, box, item, palette, zoom, overlay);
 			if (isWritten(item, zoom)) {
@@ -136,6 +153,12 @@ final class ScenePainter {
 			signs(gc, item, palette, zoom, overlay, texts);
 		}
 		texts(gc, texts, zoom);
+	}
+
+	/** Over the other lines, with which they share trunks. */
+	private void pathLines(GC gc, Palette palette, double zoom, Overlay overlay) {
+		overlay.path().stream().filter(Link.class::isInstance)
+				.forEach(line -> link(gc, (Link) line, palette, zoom, true));
 	}
 
 	/** Else there is a stroke. */
@@ -181,13 +204,14 @@ final class ScenePainter {
 				gc.fillRoundRectangle(look.x(), look.y(), look.width() * live.done() / 100, look.height(), corner, corner);
 				gc.setAlpha(255);
 			}
-			gc.setForeground(color(selected ? palette.selection() : paint.edge()));
-			gc.setLineWidth(selected ? 2 : box.kind() == Kind.NODE ? (int) Math.max(live == null ? 1 : 3, 1 / zoom) : live == null ? (int) look.edge() : 1);
-			if (dotted && !selected) {
+			boolean lit = selected || overlay.lights(box);
+			gc.setForeground(color(selected ? palette.selection() : lit ? palette.path() : paint.edge()));
+			gc.setLineWidth(lit ? 2 : box.kind() == Kind.NODE ? (int) Math.max(live == null ? 1 : 3, 1 / zoom) : live == null ? (int) look.edge() : 1);
+			if (dotted) {
 				gc.setLineDash(DOTS);
 			}
 			gc.drawRoundRectangle(look.x(), look.y(), look.width(), look.height(), corner, corner);
-			if (dotted && !selected) {
+			if (dotted) {
 				gc.setLineStyle(SWT.LINE_SOLID);
 			}
 		}
@@ -226,7 +250,8 @@ final class ScenePainter {
 		gc.setForeground(color(color));
 		List<String> lines = zoom < DETAILS_SEEN && isPort(box) ? item.lines().subList(0, 1) : item.lines();
 		org.eclipse.swt.graphics.Point[] sizes = item.extents(line -> extent(gc, type, line));
-		int size = grown(item, lines.size(), Stream.of(sizes).limit(lines.size()).mapToInt(s -> s.x).max().orElse(0), zoom);
+		int size = !prepared.labelsGrow() ? type.size() : grown(item, lines.size(),
+				Stream.of(sizes).limit(lines.size()).mapToInt(s -> s.x).max().orElse(0), zoom);
 		gc.setFont(font(new ShapeStyle.Type(size, type.isBold(), type.isLeft())));
 		for (int i = 0; i < lines.size(); i++) {
 			int x = type.isLeft() ? FINE * look.textLeft(box) : FINE * look.x() + (FINE * look.width() - sizes[i].x * size / type.size()) / 2;
@@ -315,10 +340,11 @@ final class ScenePainter {
 		texts.add(new Text(PreparedScene.item(plate), node ? palette.ground() : color));
 	}
 
-	private void link(GC gc, Link link, Palette palette, double zoom) {
+	private void link(GC gc, Link link, Palette palette, double zoom, boolean lit) {
 		List<Point> points = link.points();
-		gc.setForeground(color(palette.line(link.kind())));
-		gc.setLineWidth((int) Math.round(ShapeStyle.width(link.kind())));
+		Color color = color(lit ? palette.path() : palette.line(link.kind()));
+		gc.setForeground(color);
+		gc.setLineWidth(Math.max(lit ? 2 : 1, (int) Math.round(ShapeStyle.width(link.kind()))));
 		boolean dashed = ShapeStyle.isDashed(link.kind());
 		if (dashed) {
 			gc.setLineDash(DASHES);
@@ -335,11 +361,11 @@ final class ScenePainter {
 		}
 		List<Point> head = ShapeStyle.arrowhead(link);
 		if (!head.isEmpty()) {
-			gc.setBackground(color(palette.line(link.kind())));
+			gc.setBackground(color);
 			gc.fillPolygon(head.stream().flatMap(p -> Stream.of(p.x(), p.y())).mapToInt(Integer::intValue).toArray());
 		}
 		if (ShapeStyle.hasDots(link)) {
-			gc.setBackground(color(palette.line(link.kind())));
+			gc.setBackground(color);
 			gc.fillOval(points.get(0).x() - ShapeStyle.DOT, points.get(0).y() - ShapeStyle.DOT, 2 * ShapeStyle.DOT, 2 * ShapeStyle.DOT);
 		}
 	}

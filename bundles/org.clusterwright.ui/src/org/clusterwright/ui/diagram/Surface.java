@@ -75,7 +75,8 @@ final class Surface {
 		}
 		tiles.paint(gc, area, origin.x, origin.y, tiled.finer(), this::tile);
 		if (!above.isEmpty()) {
-			transformed(gc, origin, sight.zoom(), () -> painter.paintSelected(gc, palette, sight.zoom(), new ScenePainter.Overlay(above, overlay.signs(), overlay.looks())));
+			transformed(gc, origin, sight.zoom(), () -> painter.paintSelected(gc, palette, sight.zoom(),
+					new ScenePainter.Overlay(above, overlay.path(), overlay.signs(), overlay.looks())));
 		}
 	}
 

@@ -17,13 +17,16 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
+import org.clusterwright.core.diagram.DiagramOptions;
 import org.clusterwright.core.diagram.PagePlacement;
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.core.diagram.Scene;
+import org.clusterwright.core.diagram.StorageDiagram;
 import org.clusterwright.core.diagram.StorageScene;
 import org.clusterwright.core.diagram.SvgPicture;
 import org.clusterwright.core.diagram.TextFigure;
 import org.clusterwright.dsl.ide.ClusterLanguage;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.ui.diagram.DiagramExport;
 import org.clusterwright.ui.diagram.PicturePage;
@@ -72,7 +75,15 @@ class PictureExportTest {
 	}
 
 	private static Scene scene(DesignEditor editor) {
-		return StorageScene.of(Stacks.effective(new ClusterLanguage().validate(editor.source().document().get()).root().orElseThrow()), false);
+		return StorageDiagram.of(cluster(editor), DiagramOptions.ALL).scene();
+	}
+
+	private static String figure(DesignEditor editor) {
+		return TextFigure.of(StorageScene.of(cluster(editor), false));
+	}
+
+	private static EffectiveCluster cluster(DesignEditor editor) {
+		return Stacks.effective(new ClusterLanguage().validate(editor.source().document().get()).root().orElseThrow());
 	}
 
 	/** Acts on a shell with a title as soon as it is there; dialogs turn the event loop themselves. */
@@ -121,10 +132,11 @@ class PictureExportTest {
 
 	@Test
 	void eachFormatIsExportedForBothGrounds() throws Exception {
-		Scene scene = scene(open());
+		DesignEditor editor = open();
+		Scene scene = scene(editor);
 		assertEquals(SvgPicture.of(scene, Palette.LIGHT), Files.readString(export("light.svg", 0, 0)));
 		assertEquals(SvgPicture.of(scene, Palette.DARK), Files.readString(export("dark.svg", 0, 1)));
-		assertEquals(TextFigure.of(scene), Files.readString(export("figure.txt", 2, 0)));
+		assertEquals(figure(editor), Files.readString(export("figure.txt", 2, 0)));
 		for (Palette palette : Palette.values()) {
 			Path png = export(palette + ".png", 1, palette.ordinal());
 			ImageData data = new ImageData(new ByteArrayInputStream(Files.readAllBytes(png)));
@@ -195,14 +207,15 @@ class PictureExportTest {
 
 	@Test
 	void itIsCopiedAsSvgPictureAndText() throws Exception {
-		Scene scene = scene(open());
+		DesignEditor editor = open();
+		Scene scene = scene(editor);
 		Clipboard clipboard = new Clipboard(Display.getCurrent());
 		try {
 			menu("Copy as SVG");
 			assertEquals(SvgPicture.of(scene, Palette.LIGHT), clipboard.getContents(TextTransfer.getInstance()));
 			assertNull(clipboard.getContents(ImageTransfer.getInstance()));
 			menu("Copy as Text");
-			assertEquals(TextFigure.of(scene), clipboard.getContents(TextTransfer.getInstance()));
+			assertEquals(figure(editor), clipboard.getContents(TextTransfer.getInstance()));
 			menu("Copy as Image");
 			ImageData data = (ImageData) clipboard.getContents(ImageTransfer.getInstance());
 			assertEquals(2 * (scene.width() + 32), data.width);
@@ -271,7 +284,7 @@ class PictureExportTest {
 		DesignEditor editor = Workbench.open(Workbench.tutorial("comment"));
 		IDocument document = editor.source().document();
 		String before = document.get();
-		String figure = TextFigure.of(scene(editor));
+		String figure = figure(editor);
 		insert();
 		assertTrue(Workbench.until(() -> !document.get().equals(before)), "nothing was inserted");
 		assertTrue(document.get().endsWith("\n\n" + before));

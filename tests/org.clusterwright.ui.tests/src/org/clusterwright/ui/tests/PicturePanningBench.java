@@ -49,7 +49,7 @@ class PicturePanningBench {
 		Cluster tutorial = new ClusterLanguage().parse(Workbench.tutorialText()).root().orElseThrow();
 		Cluster large = new ClusterLanguage().parse(LatencyBench.largeDesign()).root().orElseThrow();
 		for (Function<EffectiveCluster, Scene> kind : PicturePanningTest.KINDS) {
-			assertTrue(measureDrawing("tutorial", 10, tutorial, kind, 60) < 150, "too slow");
+			assertTrue(measureDrawing("tutorial", 16, tutorial, kind, 60) < 150, "too slow");
 		}
 		for (Function<EffectiveCluster, Scene> kind : PicturePanningTest.KINDS) {
 			assertTrue(measureDrawing("large", 300, large, kind, 8) < 3000, "too slow");

@@ -9,9 +9,10 @@ import java.util.Locale;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.clusterwright.core.diagram.DiagramOptions;
 import org.clusterwright.core.diagram.NetworkScene;
 import org.clusterwright.core.diagram.Scene;
-import org.clusterwright.core.diagram.StorageScene;
+import org.clusterwright.core.diagram.StorageDiagram;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -34,8 +35,8 @@ import org.junit.jupiter.api.Test;
 
 /** Diagrams are painted while they are dragged. {@link PicturePanningBench} measures how long a frame takes. */
 class PicturePanningTest {
-	static final List<Function<EffectiveCluster, Scene>> KINDS = List.of(c -> StorageScene.of(c, false),
-			NetworkScene::of);
+	static final List<Function<EffectiveCluster, Scene>> KINDS = List.of(
+			c -> StorageDiagram.of(c, DiagramOptions.ALL).scene(), NetworkScene::of);
 	private static final int STEP = 12;
 
 	@AfterEach

@@ -10,14 +10,9 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
-import org.clusterwright.core.diagram.NetworkScene;
 import org.clusterwright.core.diagram.Room;
-import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape.Box;
-import org.clusterwright.core.diagram.StorageScene;
-import org.clusterwright.dsl.ide.ClusterLanguage;
-import org.clusterwright.model.effective.EffectiveCluster;
-import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.core.properties.FormArea;
 import org.clusterwright.ui.diagram.DiagramView;
 import org.clusterwright.ui.diagram.PicturePage;
 import org.clusterwright.ui.editor.DesignEditor;
@@ -55,6 +50,7 @@ class PictureTest {
 		Pictures.choose("STORAGE");
 		Pictures.check("sizes", false);
 		Pictures.check("legend", false);
+		Pictures.box("/dev/sda");
 		assertTrue(Workbench.until(() -> !canvas().getBounds().isEmpty() && colours() > 12), "nothing is painted");
 		Pictures.key('f');
 		return editor;
@@ -62,16 +58,6 @@ class PictureTest {
 
 	private static Canvas canvas() {
 		return Pictures.canvas();
-	}
-
-	/** What the editor's design looks like; the picture shows this. */
-	private static Scene scene(DesignEditor editor, boolean network) {
-		EffectiveCluster cluster = Stacks.effective(new ClusterLanguage().validate(editor.source().document().get()).root().orElseThrow());
-		return network ? NetworkScene.of(cluster) : StorageScene.of(cluster, false);
-	}
-
-	private static Box box(Scene scene, String label) {
-		return scene.stops().stream().filter(b -> b.text().equals(label)).findFirst().orElseThrow(() -> new AssertionError("no box " + label));
 	}
 
 	private static Point middle(Box box) {
@@ -123,13 +109,29 @@ class PictureTest {
 		key(SWT.HOME);
 		assertTrue(spoken().startsWith("an-node01"), spoken());
 		key(SWT.ARROW_DOWN);
-		assertTrue(spoken().startsWith("disk 1"), spoken());
-		key(SWT.ARROW_RIGHT);
 		assertTrue(spoken().startsWith("/dev/sda"), spoken());
+		key(SWT.ARROW_RIGHT);
+		assertTrue(spoken().startsWith("disk 1"), spoken());
+		key(SWT.ARROW_LEFT);
 		key(SWT.ARROW_DOWN);
-		assertTrue(spoken().startsWith("/dev/sda1"), spoken());
+		assertTrue(spoken().startsWith("sda1"), spoken());
 		key(SWT.CR);
-		assertTrue(Workbench.until(() -> editor.source().viewer().getTextWidget().getSelectionText().startsWith("partition 1")), () -> editor.source().viewer().getTextWidget().getSelectionText());
+		awaitForm(editor, FormArea.STORAGE, "partition 1");
+	}
+
+	private static void awaitForm(DesignEditor editor, FormArea area, String statement) {
+		Workbench.await(() -> editor.formPage().filter(page -> page.area() == area).isPresent()
+				&& editor.document().get().startsWith(statement, editor.selectedRegion().orElseThrow().caret()),
+				"no form shows " + statement);
+	}
+
+	/** Whether the line to a DRBD device of the first node has the color of the selection. */
+	private static boolean isLit(String device) {
+		Box box = Pictures.box(device);
+		Point at = Pictures.pixel(box.x() - 14, box.centerY());
+		ImageData data = shot();
+		RGB rgb = data.palette.getRGB(data.getPixel(at.x, at.y));
+		return rgb.blue > rgb.red + 50;
 	}
 
 	@Test
@@ -139,9 +141,9 @@ class PictureTest {
 		editor.source().selectAndReveal(document.get().indexOf("node an-node01"), 0);
 		assertTrue(Workbench.until(() -> spoken().startsWith("an-node01")), PictureTest::spoken);
 		editor.source().selectAndReveal(document.get().indexOf("volume lv_shared"), 0);
-		assertTrue(Workbench.until(() -> spoken().startsWith("/dev/shared-vg0/lv_shared")), PictureTest::spoken);
+		assertTrue(Workbench.until(() -> spoken().startsWith("lv_shared")), PictureTest::spoken);
 		document.replace(document.get().indexOf("lv_shared"), 9, "lv_common");
-		assertTrue(Workbench.until(() -> spoken().startsWith("/dev/shared-vg0/lv_common")), PictureTest::spoken);
+		assertTrue(Workbench.until(() -> spoken().startsWith("lv_common")), PictureTest::spoken);
 	}
 
 	@Test
@@ -162,11 +164,11 @@ class PictureTest {
 
 	@Test
 	void whatIsUnderTheMouseStaysThereWhileTheWheelZooms() throws Exception {
-		DesignEditor editor = open();
-		Box box = box(scene(editor, false), "/dev/sda6");
+		open();
+		Box box = Pictures.box("sda6");
 		key('0');
-		Pictures.mouse(SWT.MouseVerticalWheel, middle(box), 3);
-		Pictures.mouse(SWT.MouseVerticalWheel, middle(box), 3);
+		// A diagram that is smaller than the window stays in its middle.
+		IntStream.range(0, 6).forEach(i -> Pictures.mouse(SWT.MouseVerticalWheel, middle(box), 3));
 		Point before = middle(box);
 		for (int i = 0; i < 3; i++) {
 			Pictures.mouse(SWT.MouseVerticalWheel, before, 3);
@@ -196,22 +198,22 @@ class PictureTest {
 		assertEquals(zoom, Pictures.zoom());
 		assertEquals(place, Pictures.place());
 		editor.source().selectAndReveal(document.get().indexOf("volume lv_common"), 0);
-		assertTrue(Workbench.until(() -> spoken().startsWith("/dev/shared-vg0/lv_common")), PictureTest::spoken);
+		assertTrue(Workbench.until(() -> spoken().startsWith("lv_common")), PictureTest::spoken);
 	}
 
 	@Test
 	void aClickOpensTheElementAndTheCaretMarksItsBox() throws Exception {
 		DesignEditor editor = open();
-		Scene scene = scene(editor, false);
-		Point at = middle(box(scene, "vm2"));
+		Point at = middle(Pictures.box("vm2"));
 		Pictures.mouse(SWT.MouseMove, at, 0);
 		Pictures.mouse(SWT.MouseDown, at, 1);
 		Pictures.mouse(SWT.MouseUp, at, 1);
 		assertTrue(Workbench.until(() -> editor.source().viewer().getTextWidget().getSelectionText().startsWith("guest vm2")), () -> editor.source().viewer().getTextWidget().getSelectionText());
 		assertTrue(spoken().startsWith("vm2"), spoken());
 		assertEquals(PicturePage.ID, editor.getActivePageInstance().getId());
+		Workbench.await(() -> isLit("/dev/drbd1") && !isLit("/dev/drbd2"), "the path of vm2 is not lit");
 		Pictures.mouse(SWT.MouseDoubleClick, at, 2);
-		assertTrue(Workbench.until(() -> Pictures.look().isEmpty()), "the text is not opened");
+		awaitForm(editor, FormArea.SERVICES, "guest vm2");
 		assertNotNull(editor.setActivePage(PicturePage.ID));
 		editor.source().selectAndReveal(editor.source().document().get().indexOf("node an-node02"), 0);
 		assertTrue(Workbench.until(() -> spoken().startsWith("an-node02")), PictureTest::spoken);
@@ -219,8 +221,8 @@ class PictureTest {
 
 	@Test
 	void toolTipsSayMore() throws Exception {
-		DesignEditor editor = open();
-		Pictures.mouse(SWT.MouseMove, middle(box(scene(editor, false), "/dev/drbd1")), 0);
+		open();
+		Pictures.mouse(SWT.MouseMove, middle(Pictures.box("/dev/drbd1")), 0);
 		String tip = String.valueOf(canvas().getToolTipText());
 		assertTrue(tip.contains("DRBD resource r1") && tip.contains("replicated with an-node02") && tip.contains("10.10.0.1:"), tip);
 		Pictures.mouse(SWT.MouseMove, new Point(2, 2), 0);
@@ -278,25 +280,25 @@ class PictureTest {
 	void problemsAreShownAtTheirBoxes() throws Exception {
 		String text = Workbench.tutorialText();
 		DesignEditor editor = open(Workbench.design("picture", text));
-		Box box = box(scene(editor, false), "/dev/drbd1");
+		Box box = Pictures.box("/dev/drbd1");
 		key('0');
-		while (Pictures.zoom() < 2) {
+		while (Pictures.zoom() < 2.4) {
 			Pictures.mouse(SWT.MouseVerticalWheel, Pictures.pixel(box.x(), box.y()), 3);
 		}
-		ImageData before = shot();
+		Idle.awaitPaint(canvas());
+		int before = reds(shot(), Pictures.pixel(box.x(), box.y()));
 		IDocument document = editor.source().document();
 		document.replace(document.get().indexOf("on sda6"), 7, "on sda9");
 		assertTrue(Workbench.until(() -> editor.session().flatMap(s -> s.current()).filter(s -> s.findings().stream().anyMatch(f -> f.isError())).isPresent()));
-		Idle.await();
+		Pictures.box("/dev/sda9");
 		editor.source().selectAndReveal(document.get().indexOf("sda9"), 0);
 		Idle.await();
 		Idle.awaitPaint(canvas());
-		Scene now = scene(editor, false);
-		Box wrong = box(now, "/dev/drbd1");
+		Box wrong = Pictures.box("/dev/drbd1");
 		Point corner = Pictures.pixel(wrong.x(), wrong.y());
 		ImageData after = shot();
 		assertTrue(reds(after, corner) > 20, "no sign of an error at " + corner);
-		assertTrue(reds(before, Pictures.pixel(box.x(), box.y())) < 5, "a sign before there was an error");
+		assertTrue(before < 5, "a sign before there was an error");
 	}
 
 	/** Pixels of strong red around a place. */
