@@ -29,6 +29,15 @@ public final class PicturePage extends FormPage {
 		panel.follow(design);
 	}
 
+	/** A click on the tab leaves the focus elsewhere, and the arrow keys would not reach the diagram. */
+	@Override
+	public void setActive(boolean active) {
+		super.setActive(active);
+		if (active && getSite().getPage().getActivePart() == getEditor()) {
+			setFocus();
+		}
+	}
+
 	@Override
 	public void setFocus() {
 		if (panel != null) {

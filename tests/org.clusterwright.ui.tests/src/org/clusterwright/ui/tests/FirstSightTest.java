@@ -61,7 +61,7 @@ class FirstSightTest {
 			Pictures.choose("NETWORK");
 			Pictures.box("psu1");
 			Pictures.choose("STORAGE");
-			Pictures.box("r0");
+			Pictures.box("DRBD r0");
 			Scene scene = (Scene) Pictures.canvas().getData("org.clusterwright.scene");
 			assertTrue(Pictures.canvas().getClientArea().contains(Pictures.pixel(0, 0)));
 			assertTrue(Pictures.canvas().getClientArea().contains(Pictures.pixel(scene.width(), scene.height())));
