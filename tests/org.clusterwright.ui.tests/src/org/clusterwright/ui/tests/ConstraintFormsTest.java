@@ -9,6 +9,7 @@ import org.clusterwright.ui.WrappedCells;
 import org.clusterwright.ui.diagram.PicturePage;
 import org.clusterwright.ui.editor.DesignEditor;
 import org.eclipse.swt.SWT;
+import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Combo;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Shell;
@@ -99,7 +100,10 @@ class ConstraintFormsTest {
 
 		select("primitive web", "web");
 		Clicks.dialogs(choose("first", "db"), choose("kind", "Serialize"), Clicks.button("OK"));
-		Clicks.press("diagram.constraint.add");
+		// A Diagram view that an earlier test left open has the same button.
+		Workbench.all(Button.class, Pictures.canvas().getParent().getParent()).stream()
+				.filter(button -> "diagram.constraint.add".equals(button.getData("org.clusterwright.id")))
+				.findFirst().orElseThrow().notifyListeners(SWT.Selection, new Event());
 		awaitText(text -> text.contains("order db then web kind=Serialize"));
 	}
 
