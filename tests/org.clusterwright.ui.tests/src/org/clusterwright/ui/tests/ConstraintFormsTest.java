@@ -14,6 +14,7 @@ import org.eclipse.swt.widgets.Combo;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Shell;
 import org.eclipse.swt.widgets.Table;
+import org.eclipse.ui.commands.ICommandService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +41,13 @@ class ConstraintFormsTest {
 
 	private void awaitText(Predicate<String> wanted) {
 		Workbench.await(() -> wanted.test(editor.document().get()), editor.document()::get);
+	}
+
+	/** The command may still be disabled just after a dialog has closed. */
+	private static void undo() throws Exception {
+		String id = "org.eclipse.ui.edit.undo";
+		Workbench.await(Workbench.window().getService(ICommandService.class).getCommand(id)::isEnabled, "no undo");
+		Clicks.run(id);
 	}
 
 	private static Predicate<List<Shell>> choose(String field, String value) {
@@ -95,7 +103,7 @@ class ConstraintFormsTest {
 		Clicks.dialogs(Clicks.button("Remove"));
 		Pictures.key(SWT.DEL);
 		awaitText(text -> !text.contains("order"));
-		Clicks.run("org.eclipse.ui.edit.undo");
+		undo();
 		awaitText(DESIGN::equals);
 
 		select("primitive web", "web");
