@@ -104,7 +104,8 @@ final class StorageStacks {
 	private Group group(EffectiveNode node, PlannedArray array) {
 		List<Item> members = array.members().stream().map(m -> Item.of(Kind.DISK, m.value(), array.design(), "member of " + array.device())).toList();
 		Optional<Item> use = systemUse(array.design(), array.design().getMountPoint(), array.design().isSwap());
-		return new Group(members, new Slice(device(array.disk(), "software RAID " + array.level().value()), array.device(), use),
+		return new Group(members,
+				new Slice(device(array.disk(), "software RAID " + array.level().value()), array.device(), use),
 				slices(node, array.disk()));
 	}
 

@@ -152,8 +152,9 @@ final class DiagramCanvas extends Canvas {
 		surface.forget();
 		signs = Map.copyOf(found);
 		looks = Map.of();
-		selected = next == null ? List.of() : next.stops().stream().filter(b -> marked.stream().anyMatch(o -> o.kind() == b.kind() && o.text().equals(b.text()) && near(o, b)
-				&& earlier.node(o).equals(next.node(b)))).toList();
+		selected = next == null ? List.of() : next.stops().stream().filter(b -> marked.stream().anyMatch(
+				o -> o.kind() == b.kind() && o.text().equals(b.text()) && near(o, b)
+						&& earlier.node(o).equals(next.node(b)))).toList();
 		selectionChanged();
 		hovered = null;
 		setToolTipText(null);

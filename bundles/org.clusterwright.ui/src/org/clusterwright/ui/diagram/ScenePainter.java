@@ -206,7 +206,8 @@ final class ScenePainter {
 			}
 			boolean lit = selected || overlay.lights(box);
 			gc.setForeground(color(selected ? palette.selection() : lit ? palette.path() : paint.edge()));
-			gc.setLineWidth(lit ? 2 : box.kind() == Kind.NODE ? (int) Math.max(live == null ? 1 : 3, 1 / zoom) : live == null ? (int) look.edge() : 1);
+			gc.setLineWidth(lit ? 2 : box.kind() == Kind.NODE ? (int) Math.max(live == null ? 1 : 3, 1 / zoom)
+					: live == null ? (int) look.edge() : 1);
 			if (dotted) {
 				gc.setLineDash(DOTS);
 			}
