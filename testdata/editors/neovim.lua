@@ -1,4 +1,4 @@
--- Edits the open design with the keys of docs/editors.md, and prints what happens. For NeovimTest.
+-- Edits the open design with the keys of docs/design/editors.md, and prints what happens. For NeovimTest.
 local function say(...) io.stdout:write(table.concat({ ... }, " "), "\n") end
 local function await(what, condition) assert(vim.wait(150000, condition, 10), "timed out waiting for " .. what) end
 local function press(keys, mode)

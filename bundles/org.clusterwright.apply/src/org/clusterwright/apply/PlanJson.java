@@ -22,7 +22,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
-/** A plan as JSON, for {@code --json} and plan files. docs/commands.md has the fields. */
+/** A plan as JSON, for {@code --json} and plan files. docs/reference/commands.md has the fields. */
 public final class PlanJson {
 	private static final Gson GSON = new Gson();
 

@@ -49,7 +49,7 @@ final class OperateCommand implements Command {
 	public String details() {
 		return """
 				Without an action, lists the nodes, services and resources. An action shows its commands and their
-				predicted effect, asks, runs them, and reads the result back. See docs/actions.md.
+				predicted effect, asks, runs them, and reads the result back. See docs/run/maintenance.md.
 				With ssh://[user@]host[:port] in place of a design, it finds the other nodes from that one.
 				  move SERVICE [NODE]        move it, or migrate it live; no constraint stays behind (also: migrate)
 				  standby NODE               empty the node; unstandby NODE brings it back
@@ -62,7 +62,7 @@ final class OperateCommand implements Command {
 				  check-fencing [DEVICE]     ask the fence devices for their status; nothing is switched
 				  split-brain RESOURCE       show each copy of a DRBD resource; with --discard, recover
 				  read-only [on|off]         refuse actions, apply and rollback on this cluster, for this user
-				These jobs take the lock and go into the history. To resume one, run it again. See docs/jobs.md.
+				These jobs take the lock and go into the history. To resume one, run it again. See docs/run/jobs.md.
 				  update [NODE]              empty, update, reboot and bring back one node at a time
 				  reboot NODE                the same without the update
 				  stop [NODE]                stop the cluster there, or everywhere; start [NODE] starts it

@@ -2,7 +2,7 @@ package org.clusterwright.apply.nodes;
 
 import java.util.Locale;
 
-/** Why work is refused, for programs. docs/refusals.md explains each. */
+/** Why work is refused, for programs. docs/reference/refusals.md explains each. */
 public enum RefusalCode {
 	UNSEEN,
 	UNREACHABLE,

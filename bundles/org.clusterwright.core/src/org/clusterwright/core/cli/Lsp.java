@@ -38,7 +38,7 @@ final class Lsp implements Verb {
 	public String details() {
 		return """
 				Speaks the Language Server Protocol on standard input and output: problems, completion, hover,
-				definition, references, rename, formatting, quick fixes and an outline. See docs/editors.md.
+				definition, references, rename, formatting, quick fixes and an outline. See docs/design/editors.md.
 				  --stdio  changes nothing; some editors always add it
 				The exit code is 1 if the editor leaves without shutting the server down.
 				""";

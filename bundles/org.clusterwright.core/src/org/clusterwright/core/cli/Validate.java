@@ -46,7 +46,7 @@ final class Validate implements Verb {
 				Several designs are also checked against each other: cluster and host names, addresses, MACs, outlets, switch ports and fencing.
 				  --apart  the clusters are on separate sites: check each design separately
 				  --json   print the problems as one JSON object instead
-				  --sarif  print them as SARIF 2.1.0 instead, for code scanning; see docs/pipelines.md
+				  --sarif  print them as SARIF 2.1.0 instead, for code scanning; see docs/test/pipelines.md
 				""" + NodeLogin.ADDRESS_DETAILS + "Its line numbers are those of the design that \"import\" makes of it.\n" + NodeLogin.HOST_DETAILS;
 	}
 

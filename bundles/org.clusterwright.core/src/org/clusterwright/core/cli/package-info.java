@@ -1,4 +1,4 @@
 /**
- * The command line: {@code Main} chooses a {@code Verb}, one class per command. See docs/extending.md.
+ * The command line: {@code Main} chooses a {@code Verb}, one class per command. See docs/develop/extending.md.
  */
 package org.clusterwright.core.cli;

@@ -57,7 +57,7 @@ public final class PracticeHost {
 			case "ids" -> "You need 65536 subordinate user and group IDs. Choose a range that is free in /etc/subuid and /etc/subgid, for example: "
 					+ "sudo usermod --add-subuids 1000000-1065535 --add-subgids 1000000-1065535 $USER";
 			case "apparmor" -> "AppArmor restricts user namespaces, as it does since Ubuntu 23.10. Install Clusterwright from its .deb, which has a profile that allows them, "
-					+ "or add the profile from docs/practice.md.";
+					+ "or add the profile from docs/test/practice.md.";
 			case "namespaces" -> "User namespaces are not permitted (" + detail + "). Check the sysctls user.max_user_namespaces and kernel.unprivileged_userns_clone; "
 					+ "a container must be privileged.";
 			case "cgroup2" -> "cgroup v2 is not mounted; the nodes' systemd needs it.";

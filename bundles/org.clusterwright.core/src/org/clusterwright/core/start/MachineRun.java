@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.model.catalog.StackName;
 
-/** Templates that have served clients on machines. A test holds the list against docs/tested.md. */
+/** Templates that have served clients on machines. A test holds the list against docs/reference/tested.md. */
 record MachineRun(StackName stack, String storage, Set<Template> templates) {
 	private static final List<MachineRun> ALL = List.of(
 			new MachineRun(DEBIAN12, "DRBD 8.4",

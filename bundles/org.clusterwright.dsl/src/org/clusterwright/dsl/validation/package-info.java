@@ -1,6 +1,6 @@
 /**
  * The rules, a class for each theme.
  * <p>
- * docs/extending.md lists the steps for a new rule and its quick fix.
+ * docs/develop/extending.md lists the steps for a new rule and its quick fix.
  */
 package org.clusterwright.dsl.validation;

@@ -47,7 +47,7 @@ class DangerousCommandsTest {
 
 	@Test
 	void theManualExplainsEachRefusal() {
-		String page = Designs.read("docs/refusals.md");
+		String page = Designs.read("docs/reference/refusals.md");
 		assertEquals(List.of(), Stream.of(RefusalCode.values())
 				.filter(code -> !page.contains("| `" + code.id() + "` |")).toList());
 	}

@@ -23,7 +23,7 @@ import org.clusterwright.tests.Pages;
 import org.junit.jupiter.api.Test;
 
 /**
- * docs/commands.md is the output of "help", set into testdata/docs/commands.md. The flags and JSON fields on the
+ * docs/reference/commands.md is the output of "help", set into testdata/docs/commands.md. The flags and JSON fields on the
  * page are compared with those in the source.
  */
 class CommandReferenceTest {
@@ -51,7 +51,7 @@ class CommandReferenceTest {
 
 	@Test
 	void pageIsTheHelp() throws IOException {
-		Pages.assertPage("commands.md", page());
+		Pages.assertPage("reference/commands.md", page());
 	}
 
 	@Test

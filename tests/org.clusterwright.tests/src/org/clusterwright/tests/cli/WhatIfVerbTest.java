@@ -28,7 +28,7 @@ class WhatIfVerbTest {
 	@Test
 	void theManualShowsWhatIsPrinted() {
 		String printed = CommandLine.run("what-if", TUTORIAL, "an01/power").out();
-		assertTrue(Designs.read("docs/what-if.md").contains(printed.replaceAll("(?m)^(?=.)", "    ")), printed);
+		assertTrue(Designs.read("docs/test/what-if.md").contains(printed.replaceAll("(?m)^(?=.)", "    ")), printed);
 	}
 
 	@Test

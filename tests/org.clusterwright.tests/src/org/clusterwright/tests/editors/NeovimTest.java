@@ -17,7 +17,7 @@ import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Neovim, headless, with the set-up of docs/editors.md and the server in a process of its own. */
+/** Neovim, headless, with the set-up of docs/design/editors.md and the server in a process of its own. */
 @StartsPrograms
 class NeovimTest {
 	@TempDir
@@ -26,7 +26,7 @@ class NeovimTest {
 	@Test
 	void getsColorsAProblemACompletionAndARename() throws IOException {
 		Tool.require("nvim");
-		String setUp = Designs.read("docs/editors.md").split("```lua\n")[1].split("```")[0];
+		String setUp = Designs.read("docs/design/editors.md").split("```lua\n")[1].split("```")[0];
 		Files.writeString(Files.createDirectories(home.resolve("nvim")).resolve("init.lua"),
 				setUp.replace("/usr/share/clusterwright", Designs.root().toString()));
 		String java = FlatJava.command(List.of(), "org.clusterwright.core.cli.Main").stream().map(ShellQuote::single)

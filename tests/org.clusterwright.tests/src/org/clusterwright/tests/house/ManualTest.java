@@ -21,8 +21,8 @@ class ManualTest {
 	@Test
 	void theReadmeListsEveryPage() throws IOException {
 		String readme = Designs.read("README.md");
-		assertEquals(List.of(), pages().stream().map(page -> page.getFileName().toString())
-				.filter(name -> !readme.contains("](docs/" + name + ") |")).toList());
+		assertEquals(List.of(), pages().stream().map(page -> Designs.root().relativize(page).toString())
+				.filter(name -> !readme.contains("](" + name)).toList());
 	}
 
 	@Test
@@ -59,7 +59,7 @@ class ManualTest {
 	}
 
 	private static List<Path> pages() throws IOException {
-		try (Stream<Path> files = Files.list(Designs.root().resolve("docs"))) {
+		try (Stream<Path> files = Files.walk(Designs.root().resolve("docs"))) {
 			return files.filter(file -> file.toString().endsWith(".md")).sorted().toList();
 		}
 	}

@@ -25,9 +25,9 @@ class LanguageReferenceTest {
 	Stream<DynamicTest> examplesOfTheReferenceAreRight() {
 		List<DynamicTest> tests = new ArrayList<>();
 		Matcher m = Pattern.compile("(?ms)^```(cluster|cluster-part)\n(.*?)^```$")
-				.matcher(Designs.read("docs/language.md") + Designs.read("docs/rgmanager.md")
-						+ Designs.read("docs/imported-designs.md") + Designs.read("docs/virtual.md")
-						+ Designs.read("docs/sbd.md"));
+				.matcher(Designs.read("docs/reference/language.md") + Designs.read("docs/run/el6.md")
+						+ Designs.read("docs/start/imported-designs.md") + Designs.read("docs/design/networks.md")
+						+ Designs.read("docs/design/sbd.md"));
 		while (m.find()) {
 			boolean whole = m.group(1).equals("cluster");
 			String text = whole ? m.group(2) : Designs.cluster(m.group(2));

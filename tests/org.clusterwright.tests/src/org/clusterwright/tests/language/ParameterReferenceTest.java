@@ -22,7 +22,7 @@ import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Pages;
 import org.junit.jupiter.api.Test;
 
-/** docs/parameters.md is the catalogue, written out: rewritten with -Dgolden.update=true, compared otherwise. */
+/** docs/reference/parameters.md is the catalogue, written out: rewritten with -Dgolden.update=true, compared otherwise. */
 class ParameterReferenceTest {
 	private static final Catalog CATALOG = Stacks.usual().catalog();
 	/** The language's keywords, where the catalog has another name for a block. */
@@ -35,13 +35,13 @@ class ParameterReferenceTest {
 				# Parameters
 
 				The parameters of each block or section, set as `name value`. This page is generated from the catalog; the language itself
-				is in [language.md](language.md). Fence devices take the parameters of their agents; those of service resources are in [resources.md](resources.md).
+				is in [language.md](language.md). Fence devices take the parameters of their agents; those of service resources are in [resource-parameters.md](resource-parameters.md).
 				Where the stacks differ, a cell names them; *Pacemaker* stands for all stacks but `rhcs3`.
 				""");
 		Set<String> blocks = new TreeSet<>(Comparator.comparing(block -> TITLES.getOrDefault(block, block)));
 		Stream.of(StackName.values()).forEach(s -> blocks.addAll(Stacks.named(s).catalog().blocks()));
 		blocks.forEach(block -> page.append(table(TITLES.getOrDefault(block, block), catalog -> catalog.named(block))));
-		Pages.assertPage("parameters.md", page);
+		Pages.assertPage("reference/parameters.md", page);
 	}
 
 	@Test
@@ -57,7 +57,7 @@ class ParameterReferenceTest {
 		Stream.of(StackName.values()).forEach(s -> types.addAll(Stacks.named(s).catalog().resourceAgents().types()));
 		page.append(table("Every resource", catalog -> resourceParameters(catalog, "ip", true)));
 		types.forEach(type -> page.append(table(type, catalog -> resourceParameters(catalog, type, false))));
-		Pages.assertPage("resources.md", page);
+		Pages.assertPage("reference/resource-parameters.md", page);
 	}
 
 	private static List<SettingSpec> resourceParameters(Catalog catalog, String type, boolean common) {

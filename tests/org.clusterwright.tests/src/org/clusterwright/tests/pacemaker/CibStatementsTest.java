@@ -70,7 +70,7 @@ class CibStatementsTest {
 	@StartsPrograms
 	void pacemakerAcceptsTheManualsExamples(@TempDir Path directory) throws IOException {
 		Tool.require("crm_simulate");
-		String[] parts = Designs.read("docs/pacemaker.md").split("```");
+		String[] parts = Designs.read("docs/design/resources.md").split("```");
 		String design = design(parts[1] + parts[3] + parts[5]);
 		assertEquals(List.of(), errors(design));
 		Path file = Files.writeString(directory.resolve("cib.xml"), cib(design));

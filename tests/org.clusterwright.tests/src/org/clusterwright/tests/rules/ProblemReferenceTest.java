@@ -10,7 +10,7 @@ import org.clusterwright.model.findings.Explanations;
 import org.clusterwright.tests.Pages;
 import org.junit.jupiter.api.Test;
 
-/** docs/problems.md lists every problem code. */
+/** docs/reference/problems.md lists every problem code. */
 class ProblemReferenceTest {
 	private static final String HEAD = """
 			# Problem codes
@@ -59,7 +59,7 @@ class ProblemReferenceTest {
 		page.append(FAILOVER);
 		Stream.of(FailoverObstacle.values()).sorted(Comparator.comparing(FailoverObstacle::id))
 				.forEach(code -> page.append(row(code.id(), code.reply().id(), code.template())));
-		Pages.assertPage("problems.md", page);
+		Pages.assertPage("reference/problems.md", page);
 	}
 
 	private static String row(String code, String severity, String meaning) {
