@@ -35,7 +35,8 @@ def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog="releng/machines", description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter,
         epilog="scenarios:\n" + "".join(f"  {name:17}{play.__doc__}\n" for name, play in SCENARIOS.items())
-        + "\nExit codes: 0 all passed, 1 the build or a scenario failed, 2 usage or set-up. See docs/develop/machines.md.")
+        + "\nExit codes: 0 all passed, 1 the build or a scenario failed, 2 usage or set-up."
+        + "\nSee docs/develop/machines.md.")
     parser.add_argument("design", type=Path, metavar="DESIGN")
     parser.add_argument("scenarios", nargs="*", metavar="SCENARIO", help="default: all")
     parser.add_argument("--stack", choices=images.SUITES, help="instead of the design's")

@@ -43,7 +43,8 @@ def parse_arguments(system: System) -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog=f"releng/{system.name}-machine", description=system.description,
         formatter_class=argparse.RawDescriptionHelpFormatter,
-        epilog=f"parts:\n{parts}\nExit codes: 0 all passed, 1 a check failed, 2 usage or set-up. See docs/develop/machines.md.")
+        epilog=f"parts:\n{parts}\nExit codes: 0 all passed, 1 a check failed, 2 usage or set-up."
+        + "\nSee docs/develop/machines.md.")
     parser.add_argument("parts", nargs="*", metavar="PART", help="default: all")
     parser.add_argument("-o", dest="output", type=Path, metavar="DIR",
                         default=Path(os.environ["RACK_REPORTS"], time.strftime(f"{system.name}-%Y%m%d-%H%M%S")),

@@ -56,7 +56,7 @@ final class DriftCommand implements Command {
 		return """
 				Compares the nodes with each other, their files with the design, and what runs with both. Standby,
 				maintenance mode and bans are listed as kept, and are a problem if they leave a service nowhere to go.
-				It changes nothing on the nodes; "apply" puts them back. See docs/run/drift.md.
+				It changes nothing on the nodes; "apply" puts them back. See docs/run/change.md.
 				  --adopt        take the differences with these IDs into the design; without IDs, all where the
 				                 design has not changed too. It shows the edit and asks first.
 				  --yes          do not ask

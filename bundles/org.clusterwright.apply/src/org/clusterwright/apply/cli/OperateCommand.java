@@ -62,7 +62,7 @@ final class OperateCommand implements Command {
 				  check-fencing [DEVICE]     ask the fence devices for their status; nothing is switched
 				  split-brain RESOURCE       show each copy of a DRBD resource; with --discard, recover
 				  read-only [on|off]         refuse actions, apply and rollback on this cluster, for this user
-				These jobs take the lock and go into the history. To resume one, run it again. See docs/run/jobs.md.
+				These jobs take the lock and go into the history. To resume one, run it again.
 				  update [NODE]              empty, update, reboot and bring back one node at a time
 				  reboot NODE                the same without the update
 				  stop [NODE]                stop the cluster there, or everywhere; start [NODE] starts it

@@ -49,7 +49,7 @@ final class SupportCommand implements Command {
 	public String details() {
 		return """
 				The page has the verdicts and the timeline of "logs --events", the status, the drift, the design, the
-				generated files and those on the nodes. It changes nothing on the nodes. See docs/run/support.md.
+				generated files and those on the nodes. It changes nothing on the nodes. See docs/run/logs.md.
 				With ssh://[user@]host[:port] in place of a design, it finds the other nodes from that one.
 				With a SOURCE, no node is asked, and the design is optional. A SOURCE is a log, or anything that
 				"import" reads: a configuration file, the text of pcs or crmsh, a folder, a tar or zip archive.

@@ -70,7 +70,8 @@ final class Export implements Verb {
 		return """
 				Writes DIR/NODE.tar.gz for each node and DIR/CLUSTER.tar.gz with all of them: files, patches, step scripts, install.sh, verify.sh, rollback.sh, runbook, test plan,
 				diagrams, the design and checksums. Either all bundles are written or none. Only an earlier, unedited export of the same cluster is ever replaced.
-				Bundles are reproducible; SOURCE_DATE_EPOCH sets their timestamps. Prints the SHA-256 of each archive in sha256sum format. See docs/run/offline.md.
+				Bundles are reproducible; SOURCE_DATE_EPOCH sets their timestamps.
+				Prints the SHA-256 of each archive in sha256sum format. See docs/run/offline.md.
 				  -o DIR                 output directory; created if necessary
 				  --node N               export only this node; can be repeated
 				  --format FORMAT        tar.gz (default), dir for plain directories, rpm for packages that only unpack to /usr/share/clusterwright

@@ -11,7 +11,10 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.RequiredPackage;
 
-/** The text of MANIFEST, from which install.sh, verify.sh and rollback.sh know everything about a node. See docs/run/offline.md for its columns. */
+/**
+ * The text of MANIFEST, from which install.sh, verify.sh and rollback.sh know everything about a node. See
+ * docs/run/offline.md for its columns.
+ */
 final class Manifest {
 	static final String NAME = "MANIFEST";
 	private static final String NOTHING = "-";

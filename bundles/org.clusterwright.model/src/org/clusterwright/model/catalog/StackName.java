@@ -5,7 +5,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The names by which a design chooses its stack: {@code stack rhcs3}. docs/develop/adding-a-stack.md says how to add one. */
+/**
+ * The names by which a design chooses its stack: {@code stack rhcs3}. docs/develop/extending.md says how to add one.
+ */
 public enum StackName {
 	/** EL6 with cman, rgmanager and DRBD 8.3: the tutorial's stack, and that of a design that names none. */
 	RHCS3(StackFamily.RHCS),

@@ -23,8 +23,8 @@ import org.clusterwright.tests.Pages;
 import org.junit.jupiter.api.Test;
 
 /**
- * docs/reference/commands.md is the output of "help", set into testdata/docs/commands.md. The flags and JSON fields on the
- * page are compared with those in the source.
+ * docs/reference/commands.md is the output of "help", set into testdata/docs/commands.md. The flags and JSON fields
+ * on the page are compared with those in the source.
  */
 class CommandReferenceTest {
 	private static final String CORE = "bundles/org.clusterwright.core/src/org/clusterwright/core/";

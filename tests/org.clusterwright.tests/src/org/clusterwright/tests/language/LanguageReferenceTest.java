@@ -26,7 +26,7 @@ class LanguageReferenceTest {
 		List<DynamicTest> tests = new ArrayList<>();
 		Matcher m = Pattern.compile("(?ms)^```(cluster|cluster-part)\n(.*?)^```$")
 				.matcher(Designs.read("docs/reference/language.md") + Designs.read("docs/run/el6.md")
-						+ Designs.read("docs/start/imported-designs.md") + Designs.read("docs/design/networks.md")
+						+ Designs.read("docs/start/takeover.md") + Designs.read("docs/design/networks.md")
 						+ Designs.read("docs/design/sbd.md"));
 		while (m.find()) {
 			boolean whole = m.group(1).equals("cluster");

@@ -22,7 +22,9 @@ import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Pages;
 import org.junit.jupiter.api.Test;
 
-/** docs/reference/parameters.md is the catalogue, written out: rewritten with -Dgolden.update=true, compared otherwise. */
+/**
+ * docs/reference/parameters.md is the catalogue, written out: rewritten with -Dgolden.update=true, compared otherwise.
+ */
 class ParameterReferenceTest {
 	private static final Catalog CATALOG = Stacks.usual().catalog();
 	/** The language's keywords, where the catalog has another name for a block. */
@@ -35,7 +37,8 @@ class ParameterReferenceTest {
 				# Parameters
 
 				The parameters of each block or section, set as `name value`. This page is generated from the catalog; the language itself
-				is in [language.md](language.md). Fence devices take the parameters of their agents; those of service resources are in [resource-parameters.md](resource-parameters.md).
+				is in [language.md](language.md). Fence devices take the parameters of their agents; those of service
+				resources are in [resource-parameters.md](resource-parameters.md).
 				Where the stacks differ, a cell names them; *Pacemaker* stands for all stacks but `rhcs3`.
 				""");
 		Set<String> blocks = new TreeSet<>(Comparator.comparing(block -> TITLES.getOrDefault(block, block)));

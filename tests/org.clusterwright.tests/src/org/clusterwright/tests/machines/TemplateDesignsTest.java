@@ -64,7 +64,8 @@ class TemplateDesignsTest {
 	@ParameterizedTest
 	@EnumSource
 	void newWarnsExactlyWhereTheManualHasNoRun(Template template) {
-		List<String[]> table = Designs.read("docs/reference/tested.md").lines().dropWhile(line -> !line.startsWith("| Template"))
+		List<String[]> table = Designs.read("docs/reference/tested.md").lines()
+				.dropWhile(line -> !line.startsWith("| Template"))
 				.takeWhile(line -> line.startsWith("|")).map(line -> line.split("\\|")).toList();
 		String[] row = table.stream().filter(cells -> cells[1].contains("`" + template.id() + "`")).findFirst()
 				.orElseThrow();

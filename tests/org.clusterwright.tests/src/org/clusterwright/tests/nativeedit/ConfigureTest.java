@@ -67,7 +67,8 @@ class ConfigureTest {
 
 	@Test
 	void theDocumentedExampleIsValid() {
-		String example = Designs.read("docs/design/configure.md").split("```")[1].replaceFirst("configure", "");
+		String example = Designs.read("docs/design/resources.md").split("## Adding to the CIB")[1]
+				.split("```")[1].replaceFirst("configure", "");
 		assertEquals(List.of(), Designs.LANGUAGE.validate(with(example)).findings().stream().filter(Finding::isError).map(Finding::message).toList());
 	}
 

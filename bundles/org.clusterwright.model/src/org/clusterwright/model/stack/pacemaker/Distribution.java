@@ -7,7 +7,10 @@ import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.cib.AgentCatalog;
 import org.clusterwright.model.effective.DrbdDialect;
 
-/** The operating systems that the Pacemaker stack runs on, each described by its parts. docs/develop/adding-a-stack.md says how to add one. */
+/**
+ * The operating systems that the Pacemaker stack runs on, each described by its parts. docs/develop/extending.md says
+ * how to add one.
+ */
 public enum Distribution {
 	// Stack, vendor, release, Pacemaker, PostgreSQL, default DRBD, traits.
 	EL9(StackName.EL9, Vendor.EL, "9", "2.1.6", 13, DrbdDialect.V9),
