@@ -19,10 +19,11 @@ class ManualTest {
 	private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#\\s]*)(?:#([^)]+))?\\)");
 
 	@Test
-	void theReadmeListsEveryPage() throws IOException {
-		String readme = Designs.read("README.md");
-		assertEquals(List.of(), pages().stream().map(page -> Designs.root().relativize(page).toString())
-				.filter(name -> !readme.contains("](" + name)).toList());
+	void theIndexListsEveryPage() throws IOException {
+		String index = Designs.read("docs/README.md");
+		Path docs = Designs.root().resolve("docs");
+		assertEquals(List.of("README.md"), pages().stream().map(page -> docs.relativize(page).toString())
+				.filter(name -> !index.contains("](" + name + ")")).toList());
 	}
 
 	@Test
