@@ -145,6 +145,10 @@ final class NodeParts {
 		bond.ifPresent(b -> tip.add("link " + nic.link().map(link -> String.valueOf(link.value())).orElse("?") + " of "
 				+ b.name().value() + (!b.isActiveBackup() ? "" : index == 0 ? ", active" : ", backup")));
 		tip.add(plugged(nic.design()));
+		String device = cluster.nicNames().device(nic.design()).value();
+		if (!device.equals(nic.name().value())) {
+			tip.add(device + " on the node");
+		}
 		LinkKind kind = index > 0 && bond.filter(EffectiveBond::isActiveBackup).isPresent() ? LinkKind.STANDBY_CABLE
 				: LinkKind.CABLE;
 		Labeled box = Labeled.of(Kind.NIC, nic.design(), Mark.NONE, tip, nic.name().value(),

@@ -15,10 +15,12 @@ import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.DualPrimary;
+import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
@@ -56,6 +58,22 @@ public final class DrbdEdits {
 			resource.getHosts().addAll(nodes.subList(0, 2));
 		}
 		return Insertions.put(drbd, beside, resource);
+	}
+
+	/** Adds a resource on this very partition, for a service to promote on one node. */
+	public static DrbdResource addResource(Partition partition, String name) {
+		Cluster cluster = (Cluster) EcoreUtil.getRootContainer(partition);
+		EffectiveCluster effective = Stacks.effective(cluster);
+		String device = StorageFacts.planned(effective, partition.eContainer())
+				.flatMap(disk -> StorageFacts.partition(effective, partition).map(disk::plainDevice))
+				.orElseThrow(() -> new RefusedEdit("Disk: " + ((Named) partition.eContainer()).getName()
+				+ " cannot be partitioned."));
+		Set<String> taken = NextFree.names(cluster, DesignPackage.Literals.DRBD_RESOURCE);
+		DrbdResource replica = addResource(cluster, Optional.empty());
+		replica.setName(taken.contains(name) ? NextFree.name(name, taken) : name);
+		replica.setDisk(device.replaceFirst("^/dev/", ""));
+		endDualPrimary(replica);
+		return replica;
 	}
 
 	/** Gives a disk that was added for the resource its one partition. */

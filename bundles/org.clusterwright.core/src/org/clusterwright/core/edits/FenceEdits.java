@@ -21,6 +21,7 @@ import org.clusterwright.model.design.Unfence;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.Hypervisors;
 import org.clusterwright.model.effective.Settings;
@@ -43,7 +44,7 @@ public final class FenceEdits {
 	public static FenceDevice addDevice(Cluster cluster, String agent, Optional<EObject> beside) {
 		FenceDevice device = MAKE.createFenceDevice();
 		String stem = agent.replaceFirst("^fence_", "");
-		boolean perNode = MANAGEMENT.stream().anyMatch(stem::startsWith);
+		boolean perNode = isOfBmc(cluster, agent);
 		Optional<Pdu> pdu = perNode || !isPdu(agent) ? Optional.empty() : freePdu(cluster);
 		String wanted = pdu.map(Pdu::getName).orElse(perNode && stem.startsWith("ipmi") ? "ipmi" : stem);
 		var taken = NextFree.names(cluster, DesignPackage.Literals.FENCE_DEVICE);
@@ -60,8 +61,16 @@ public final class FenceEdits {
 		return Insertions.put(cluster, beside, device);
 	}
 
+	/** Whether each node has its own device of this agent. */
+	public static boolean isOfBmc(Cluster cluster, String agent) {
+		return MANAGEMENT.stream().anyMatch(agent.replaceFirst("^fence_", "")::startsWith)
+				|| AgentNeeds.facts(agent, "through").isEmpty()
+						&& Stacks.catalog(cluster).fenceAgents().of(agent).filter(FenceAgent::isOfOneMachine)
+						.isPresent();
+	}
+
 	private static boolean isPdu(String agent) {
-		return agent.matches("fence_(apc|wti|eaton|raritan|tripplite|eps|emerson|ifmib|netio|alom|rackswitch|baytech|racksaver).*");
+		return AgentNeeds.fencesThrough(agent, "outlet");
 	}
 
 	private static Optional<Pdu> freePdu(Cluster cluster) {
@@ -77,9 +86,15 @@ public final class FenceEdits {
 		List<FenceDevice> foreign = onOtherHypervisors(node);
 		Optional<FenceDevice> next = devices.stream().filter(d -> !called.contains(d) && !foreign.contains(d)).findFirst();
 		if (next.isEmpty() && !foreign.isEmpty()) {
-			throw new RefusedEdit("No other device can fence " + node.getName() + ". Add one under Fence devices first, such as fence_sbd.");
+			throw new RefusedEdit("No other device can fence " + node.getName()
+					+ ". Add a fence device first, such as fence_sbd.");
 		}
-		next = next.or(() -> devices.stream().findFirst());
+		return addMethod(node, beside, next.or(() -> devices.stream().findFirst()));
+	}
+
+	/** Adds a method that calls this device, if one is given. */
+	public static FenceMethod addMethod(Node node, Optional<EObject> beside, Optional<FenceDevice> next) {
+		List<FenceMethod> methods = Statements.all(node, FenceMethod.class);
 		FenceMethod method = MAKE.createFenceMethod();
 		var taken = methods.stream().map(FenceMethod::getName).collect(Collectors.toSet());
 		String wanted = next.map(FenceDevice::getName).orElse("method1");

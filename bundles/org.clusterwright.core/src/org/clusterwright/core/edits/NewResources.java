@@ -90,7 +90,8 @@ final class NewResources {
 		return cluster.replication().resources().stream().filter(r -> !cluster.replication().isDualPrimary(r) && guestDisks.stream().noneMatch(d -> d.getResource() == r.design()))
 				.map(r -> r.name().value()).filter(name -> !started.contains(name)).findFirst()
 				.or(() -> unusedDualPrimary(started))
-				.orElseThrow(() -> new RefusedEdit("There is no unused DRBD resource. Add a disk on the Storage page and a resource on the DRBD page first, or use Add Service with Disk."));
+				.orElseThrow(() -> new RefusedEdit("There is no unused DRBD resource. Add a disk on the Storage page "
+				+ "and a resource on the DRBD page first, or use Add > Volume."));
 	}
 
 	/** Takes a resource that is dual-primary only because all are, and that nothing uses yet. A service promotes it on one node. */

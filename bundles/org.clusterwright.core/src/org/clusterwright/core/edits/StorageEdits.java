@@ -8,23 +8,29 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.facts.DiskBarLayout;
+import org.clusterwright.core.facts.SizeTexts;
 import org.clusterwright.core.facts.StorageFacts;
-import org.clusterwright.model.edit.Insertions;
-import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Disk;
+import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.PartitionKind;
 import org.clusterwright.model.design.RaidArray;
 import org.clusterwright.model.design.RestAmount;
+import org.clusterwright.model.design.SizeAmount;
+import org.clusterwright.model.edit.Insertions;
+import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.PlannedDisk;
+import org.clusterwright.model.effective.PlannedPartition;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.StableName;
 import org.clusterwright.model.effective.Statements;
@@ -128,6 +134,53 @@ public final class StorageEdits {
 		}
 		place(disk, made, extended && !gpt);
 		return Insertions.put(disk, made);
+	}
+
+	/** Adds a partition of a size. If another takes the rest of the disk, that one gives up as much at its end. */
+	public static Partition addPartition(Block disk, Size size) {
+		inherited(disk).forEach(p -> disk.getStatements().add(EcoreUtil.copy(p)));
+		Optional<Partition> giving = giving(disk);
+		giving.ifPresent(partition -> shrink(partition, size));
+		Partition made = addPartition(disk);
+		if (made.getKind() == PartitionKind.EXTENDED) {
+			made = addPartition(disk);
+		}
+		// The rest stays the rest, since a real disk is seldom exactly as large as its label says.
+		if (giving.isEmpty()) {
+			bytes(made).filter(free -> free < size.bytes()).ifPresent(free -> {
+				throw new RefusedEdit(((Named) disk).getName() + " has only " + SizeTexts.of(free) + " free.");
+			});
+			made.setAmount(amount(size));
+		}
+		return made;
+	}
+
+	/** The partition that takes the rest of a disk, and so has to make room for another. */
+	public static Optional<Partition> giving(Block disk) {
+		return taker(disk, true).or(() -> taker(disk, false));
+	}
+
+	private static void shrink(Partition partition, Size by) {
+		long bytes = bytes(partition).orElseThrow(() -> new RefusedEdit("Enter the size of the disk first."));
+		// Alignment and a logical partition's table each take up to a MiB.
+		long left = (bytes - by.bytes()) / Size.MIB - 2;
+		if (left <= 0) {
+			throw new RefusedEdit("Partition " + partition.getNumber() + " has only " + SizeTexts.of(bytes) + ".");
+		}
+		partition.setAmount(amount(Size.ofBytes(left * Size.MIB)));
+	}
+
+	private static Optional<Long> bytes(Partition partition) {
+		EffectiveCluster cluster = Stacks.effective((Cluster) EcoreUtil.getRootContainer(partition));
+		return StorageFacts.planned(cluster, partition.eContainer()).flatMap(disk -> StorageFacts
+				.partition(cluster, partition).filter(PlannedPartition::isPlaced)
+				.map(placed -> placed.sectors() * disk.sectorSize().value()));
+	}
+
+	static SizeAmount amount(Size size) {
+		SizeAmount amount = MAKE.createSizeAmount();
+		amount.setSize(size);
+		return amount;
 	}
 
 	private static boolean isTooLargeForMsdos(Disk disk) {

@@ -5,12 +5,9 @@ import java.util.Optional;
 import java.util.Set;
 
 import org.clusterwright.model.design.Block;
-import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
-import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.Statements;
-import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** Places new storage so that it starts before the servers, exports and addresses of its service, and NFS before the addresses. Nothing else is moved. */
@@ -26,7 +23,8 @@ final class StorageFirst {
 
 	/** A file system or volume group that is added to a service belongs on the storage there that carries nothing yet. */
 	static Block parent(Block chosen, String type) {
-		return chosen instanceof Service service ? started(service).stream().filter(r -> carries(r, type) && Statements.first(r, ServiceResource.class).isEmpty())
+		return chosen instanceof Service service ? ServiceList.of(service).stream().filter(r -> carries(r, type)
+				&& Statements.first(r, ServiceResource.class).isEmpty())
 				.map(Block.class::cast).findFirst().orElse(chosen) : chosen;
 	}
 
@@ -52,13 +50,15 @@ final class StorageFirst {
 
 	/** Clients get errors from an address that is up before the exports. An export still follows its server. */
 	private static Optional<ServiceResource> addressBefore(ServiceResource added) {
-		return started(NewResources.service(added)).stream().takeWhile(r -> r != added).toList().reversed().stream()
+		return ServiceList.of(NewResources.service(added)).stream().takeWhile(r -> r != added).toList().reversed()
+				.stream()
 				.takeWhile(r -> !NFS.contains(r.getType()) && !LAYERS.contains(r.getType()))
 				.filter(r -> r.getType().equals("ip")).reduce((later, earlier) -> earlier);
 	}
 
 	private static Optional<ServiceResource> serverBefore(ServiceResource added) {
-		return started(NewResources.service(added)).stream().takeWhile(r -> r != added).filter(StorageFirst::isServer).findFirst();
+		return ServiceList.of(NewResources.service(added)).stream().takeWhile(r -> r != added)
+				.filter(StorageFirst::isServer).findFirst();
 	}
 
 	private static boolean isServer(ServiceResource resource) {
@@ -69,9 +69,9 @@ final class StorageFirst {
 		return isServer(resource) || Statements.all(resource, ServiceResource.class).stream().anyMatch(StorageFirst::leadsToServer);
 	}
 
-	private static List<ServiceResource> started(Service service) {
-		return Stacks.effective((Cluster) service.eContainer()).services().instances(service).stream().limit(1).flatMap(s -> s.inStartOrder().stream())
-				.map(EffectiveResource::design).map(ServiceResource.class::cast).toList();
+	/** Whether a new resource of this type has a place of its own. */
+	static boolean places(String type) {
+		return LAYERS.contains(type) || NFS.contains(type) || type.matches("nfsexport|nfsclient");
 	}
 
 	private static void moveBefore(ServiceResource resource, ServiceResource other) {

@@ -60,7 +60,7 @@ public record ConfiguredResources(List<String> names, EObject first) {
 	}
 
 	public String sentence() {
-		return "Under Resources on the Services page: " + (names.size() <= MOST_NAMES ? WordList.of(names)
+		return "On the Services page: " + (names.size() <= MOST_NAMES ? WordList.of(names)
 				: String.join(", ", names.subList(0, MOST_NAMES)) + " and " + (names.size() - MOST_NAMES) + " more")
 				+ ".";
 	}

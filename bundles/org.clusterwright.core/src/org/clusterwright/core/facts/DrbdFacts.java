@@ -4,6 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.Node;
@@ -17,6 +20,7 @@ import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.ReplicaDisk;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Replication;
+import org.clusterwright.model.effective.Settings;
 import org.eclipse.emf.ecore.EObject;
 
 /** What follows for DRBD, for fields that only show it. */
@@ -63,6 +67,14 @@ public final class DrbdFacts {
 	/** The port of a resource. */
 	public static Optional<Effective<Long>> port(EffectiveCluster cluster, EObject design) {
 		return resource(cluster, design).flatMap(r -> r.hosts().stream().findFirst()).map(h -> h.port());
+	}
+
+	/** Each node's port, if they differ from the one that the resource's own field shows; otherwise empty. */
+	public static String differingPorts(EffectiveCluster cluster, EObject design) {
+		List<String> ports = resource(cluster, design).stream().flatMap(one -> one.hosts().stream())
+				.map(host -> String.valueOf(host.port().value())).toList();
+		Optional<String> own = Settings.text((Block) design, "port").map(Effective::value);
+		return Stream.concat(own.stream(), ports.stream()).distinct().count() > 1 ? String.join(", ", ports) : "";
 	}
 
 	/** What programs can use: the smallest of the hosts'. */

@@ -1,6 +1,8 @@
 package org.clusterwright.core.properties;
 
+import org.clusterwright.core.facts.AgentFacts;
 import org.clusterwright.model.design.Bonds;
+import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.ConstraintStatement;
 import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.Drbd;
@@ -45,7 +47,7 @@ public enum FormArea {
 				case ResourceDefinition d -> SERVICES;
 				case Service s -> SERVICES;
 				case VmService v -> SERVICES;
-				case ResourceStatement s -> SERVICES;
+				case ResourceStatement s -> isFenceDevice(s) && s.eContainer() instanceof Cluster ? FENCING : SERVICES;
 				case ConstraintStatement s -> SERVICES;
 				case Node n -> NETWORK;
 				case Network n -> NETWORK;
@@ -60,5 +62,10 @@ public enum FormArea {
 			}
 		}
 		return OVERVIEW;
+	}
+
+	/** Whether it is a fence device in Pacemaker's words. */
+	public static boolean isFenceDevice(ResourceStatement resource) {
+		return AgentFacts.fullName(String.valueOf(resource.getAgent())).startsWith("stonith:");
 	}
 }

@@ -1,5 +1,6 @@
 package org.clusterwright.core.properties;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -7,9 +8,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.edits.OperationSlot;
 import org.clusterwright.model.catalog.ResourceAgents.ResourceAgent;
 import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.ResourceDefinition;
+import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -18,6 +24,7 @@ import org.clusterwright.model.effective.Services;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
+import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** The parameters of a resource as rows of a table. Those that it needs come first and are shown even while they are empty. */
 public final class ResourceRows {
@@ -25,7 +32,41 @@ public final class ResourceRows {
 	private static final Map<String, List<String>> USUAL = Map.of("fs", List.of("device", "fstype", "options"), "netfs", List.of("fstype", "options"),
 			"exportfs", List.of("fsid", "options"), "ip", List.of("monitor-link", "host-name"), "nfsserver", List.of("nfs-shared-infodir"), "pgsql", List.of("pgdata"), "mysql", List.of("datadir"));
 
+	private static final String OPERATION = "(start|stop|monitor)-(timeout|interval)";
+
 	private ResourceRows() {
+	}
+
+	/** The rows of whatever runs an agent, however the design spells it. The agent is first. */
+	public static List<ParameterRow> all(EffectiveCluster cluster, Block resource) {
+		if (resource instanceof ResourceStatement stated) {
+			return CibRows.of(cluster, stated);
+		}
+		List<ParameterRow> rows = new ArrayList<>();
+		if (resource instanceof FenceDevice device) {
+			rows.add(agent(FeatureProperty.of(Literals.FENCE_DEVICE__AGENT).about(Code.NO_FENCE_AGENT),
+					cluster.catalog().fenceAgents().names()));
+			rows.addAll(ParameterRow.of(device));
+			rows.addAll(CibRows.of(cluster, device));
+		} else {
+			rows.add(agent(FeatureProperty.required(resource instanceof ServiceResource
+					? Literals.SERVICE_RESOURCE__TYPE : Literals.RESOURCE_DEFINITION__TYPE), cluster.catalog()
+					.resourceAgents().types()));
+			rows.addAll(of(cluster, resource));
+		}
+		return rows;
+	}
+
+	private static ParameterRow agent(FeatureProperty feature, Set<String> choices) {
+		return new ParameterRow("", "agent", new WordProperty(feature, owner -> List.copyOf(choices)), true);
+	}
+
+	/** Those that a service's resource needs and does not have yet. */
+	public static List<ParameterRow> missing(Block resource) {
+		EffectiveCluster cluster = Stacks.effective((Cluster) EcoreUtil.getRootContainer(resource));
+		return of(cluster, resource).stream().filter(row -> !row.property().codes().isEmpty()
+				|| row.key().equals("device") && row.common() && row.property().effective(cluster, resource).isEmpty())
+				.toList();
 	}
 
 	/** @param resource a resource of a service, or a shared one */
@@ -38,14 +79,16 @@ public final class ResourceRows {
 				.map(key -> {
 					SettingProperty property = property(key);
 					boolean missing = required.contains(key) && property.effective(cluster, resource).isEmpty();
-					return new ParameterRow("", key, missing ? property.about(Code.RESOURCE_INCOMPLETE) : property, first.contains(key));
+					return new ParameterRow("", key, missing ? property.about(Code.RESOURCE_INCOMPLETE) : property,
+							first.contains(key) || key.matches(OPERATION));
 				});
 		return (type.equals("agent") ? Stream.concat(own, AgentOptionProperty.rows(cluster, resource)) : own).toList();
 	}
 
 	private static SettingProperty property(String key) {
 		SettingProperty plain = SettingProperty.of(key);
-		return plain.derivedBy((c, o) -> plain.written(o).isPresent() ? plain.effective(c, o) : derived(c, o, key).or(() -> plain.effective(c, o)));
+		return plain.derivedBy((c, o) -> plain.written(o).isPresent() ? plain.effective(c, o) : derived(c, o, key)
+				.or(() -> operation(c, o, key)).or(() -> plain.effective(c, o)));
 	}
 
 	/** From the resource's name, its place or its shared definition. */
@@ -53,5 +96,16 @@ public final class ResourceRows {
 		Services services = cluster.services();
 		return Stream.concat(services.shared().stream(), services.all().stream().flatMap(s -> s.all().stream())).filter(r -> r.design() == resource).findFirst()
 				.flatMap(r -> services.definition(r).parameter(key)).map(Parameter::value);
+	}
+
+	/** What the CIB gets, as the form of a stated resource shows it. */
+	private static Optional<Effective<String>> operation(EffectiveCluster cluster, EObject resource, String key) {
+		if (!key.matches(OPERATION)) {
+			return Optional.empty();
+		}
+		OperationSlot slot = new OperationSlot(key.split("-")[0], 0, key.split("-")[1]);
+		return Stacks.resources(cluster).flatMap(graph -> graph.resources().stream()
+				.filter(one -> one.isPrimitive() && one.element().origin().element() == resource).findFirst()
+				.flatMap(one -> slot.value(graph, one.element())));
 	}
 }

@@ -3,15 +3,26 @@ package org.clusterwright.core.properties;
 import java.util.Locale;
 import java.util.Optional;
 
+import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.edit.TypedText;
 import org.clusterwright.model.values.Size;
 
 /** Sizes as they are typed into a form. */
-final class SizeInput {
+public final class SizeInput {
 
 	private SizeInput() {
+	}
+
+	/** @throws RefusedEdit unless it is a size of at least a MiB */
+	public static Size ofStorage(String text) {
+		try {
+			return Optional.of(parse(text)).filter(size -> size.bytes() >= Size.MIB)
+					.orElseThrow(() -> new RefusedEdit("Size: Enter at least 1 MiB."));
+		} catch (IllegalArgumentException e) {
+			throw new RefusedEdit("Size: " + e.getMessage());
+		}
 	}
 
 	static Size parse(String text) {

@@ -1,21 +1,18 @@
 package org.clusterwright.core.start;
 
 import java.util.Optional;
-import java.util.Set;
 
 import org.clusterwright.core.edits.DrbdEdits;
 import org.clusterwright.core.edits.ServiceEdits;
 import org.clusterwright.core.edits.StorageEdits;
-import org.clusterwright.core.facts.StorageFacts;
 import org.clusterwright.core.properties.DiskSizeProperty;
+import org.clusterwright.core.properties.Entered;
 import org.clusterwright.core.properties.FeatureProperty;
-import org.clusterwright.core.properties.Property;
 import org.clusterwright.core.properties.SettingProperty;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
-import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.Named;
@@ -25,11 +22,9 @@ import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Effective;
-import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
-import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /**
@@ -73,11 +68,11 @@ public record DiskService(String name, String disk, String size, String mountPoi
 		rename("Name", service, name);
 		ServiceResource drbd = ServiceEdits.addDrbd(service, addReplica(cluster));
 		ServiceResource last = ServiceEdits.addChild(Optional.of(drbd), "fs");
-		write("Mount point", last, SettingProperty.of("mountpoint"), mountPoint);
+		Entered.write("Mount point", last, SettingProperty.of("mountpoint"), mountPoint);
 		if (!mountPoint.startsWith("/")) {
 			throw new RefusedEdit("Mount point: Enter a path that starts with a slash.");
 		}
-		write("File system", last, SettingProperty.of("fstype"), fileSystem);
+		Entered.write("File system", last, SettingProperty.of("fstype"), fileSystem);
 		// Otherwise one open file keeps the service from stopping, and gets the node fenced.
 		Parameters.set(last, "force-unmount", "yes");
 		if (!address.isEmpty()) {
@@ -94,22 +89,14 @@ public record DiskService(String name, String disk, String size, String mountPoi
 	private DrbdResource addReplica(Cluster cluster) {
 		Disk made = StorageEdits.addDisk(cluster, Optional.empty());
 		rename("Disk", made, disk.replaceFirst("^/dev/", ""));
-		write("Size", made, new DiskSizeProperty(), size);
-		StorageEdits.addPartition(made);
-		PlannedDisk planned = StorageFacts.planned(Stacks.effective(cluster), made)
-				.orElseThrow(() -> new RefusedEdit("Disk: " + disk + " cannot be partitioned."));
-		Set<String> taken = NextFree.names(cluster, Literals.DRBD_RESOURCE);
-		DrbdResource replica = DrbdEdits.addResource(cluster, Optional.empty());
-		replica.setName(taken.contains(name) ? NextFree.name(name, taken) : name);
-		replica.setDisk(planned.plainDevice(planned.partitions().getFirst()).replaceFirst("^/dev/", ""));
-		DrbdEdits.endDualPrimary(replica);
-		return replica;
+		Entered.write("Size", made, new DiskSizeProperty(), size);
+		return DrbdEdits.addResource(StorageEdits.addPartition(made), name);
 	}
 
 	private static ServiceResource start(Block parent, String type, String label, String name) {
 		ServiceResource made = MAKE.createServiceResource();
 		made.setType(type);
-		check(label, Insertions.put(parent, made), FeatureProperty.name(), name);
+		Entered.check(label, Insertions.put(parent, made), FeatureProperty.name(), name);
 		made.setName(name);
 		return made;
 	}
@@ -120,19 +107,7 @@ public record DiskService(String name, String disk, String size, String mountPoi
 		if (NextFree.names(element, element.eClass()).contains(name)) {
 			throw new RefusedEdit(label + ": The design already has " + name + ". Enter another name.");
 		}
-		check(label, element, FeatureProperty.name(), name);
+		Entered.check(label, element, FeatureProperty.name(), name);
 		element.setName(name);
-	}
-
-	private static void write(String label, EObject element, Property property, String text) {
-		check(label, element, property, text);
-		property.write(element, text);
-	}
-
-	private static void check(String label, EObject element, Property property, String text) {
-		Optional<String> complaint = text.isEmpty() ? Optional.of("Enter a value.") : property.complaint(element, text);
-		if (complaint.isPresent()) {
-			throw new RefusedEdit(label + ": " + complaint.get());
-		}
 	}
 }

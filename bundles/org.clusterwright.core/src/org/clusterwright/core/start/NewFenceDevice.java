@@ -1,0 +1,157 @@
+package org.clusterwright.core.start;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import org.clusterwright.core.edits.CibResourceEdits;
+import org.clusterwright.core.edits.FenceEdits;
+import org.clusterwright.core.properties.CallParameterProperty;
+import org.clusterwright.core.properties.ChildProperty;
+import org.clusterwright.core.properties.Entered;
+import org.clusterwright.core.properties.FeatureProperty;
+import org.clusterwright.core.properties.Property;
+import org.clusterwright.core.properties.SettingProperty;
+import org.clusterwright.dsl.ide.RefusedEdit;
+import org.clusterwright.model.catalog.FenceAgent;
+import org.clusterwright.model.catalog.FenceWords;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.FenceDevice;
+import org.clusterwright.model.design.FenceMethod;
+import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.Pdu;
+import org.clusterwright.model.design.Psu;
+import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.effective.AgentNeeds;
+import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.stack.Stacks;
+
+/** A fence device with what its agent requires, which becomes the last method of each node that it reaches. */
+public final class NewFenceDevice {
+	/** A value to ask for. Its label is also its key. */
+	public record Input(String label, String suggested, String hint) {
+	}
+
+	private static final String NAME = "Name";
+	private static final String ADDRESS = "Address";
+	private static final String UNREACHED = "Empty if it cannot fence this node";
+	private static final Property BMC_ADDRESS = new ChildProperty(Literals.BMC,
+			FeatureProperty.required(Literals.BMC__ADDRESS), true);
+	private static final Map<String, String> KINDS = Map.of("outlet", "PDU (switched power strip)", "hypervisor",
+			"Hypervisor of virtual nodes", "cloud", "Cloud", "sbd", "SBD: a shared disk and a watchdog", "keys",
+			"Reservations on a shared disk", "nothing", "Waits only; it switches nothing off");
+
+	private final Cluster design;
+	private final FenceAgent agent;
+	private final FenceDevice device;
+	private final List<Node> nodes;
+
+	/** Adds the bare device to the design. */
+	public NewFenceDevice(Cluster design, String agent) {
+		this.design = design;
+		this.agent = Stacks.catalog(design).fenceAgents().of(agent).orElseThrow(() -> new RefusedEdit(agent
+				+ " is not a known fence agent."));
+		device = FenceEdits.addDevice(design, agent, Optional.empty());
+		nodes = Statements.all(design, Node.class);
+	}
+
+	/** What each of the stack's agents is for. */
+	public static Map<String, String> agents(Cluster design) {
+		Map<String, String> agents = new LinkedHashMap<>();
+		for (String name : Stacks.catalog(design).fenceAgents().names()) {
+			agents.put(name, AgentNeeds.facts(name, "through").stream().filter(KINDS::containsKey).map(KINDS::get)
+					.findFirst()
+					.orElseGet(() -> FenceEdits.isOfBmc(design, name) ? "BMC of each node" : ""));
+		}
+		return agents;
+	}
+
+	public List<Input> inputs() {
+		List<Input> inputs = new ArrayList<>();
+		for (String key : required()) {
+			Optional<String> known = agent.words().isAddress(key) ? Optional.ofNullable(device.getPdu())
+					.map(Pdu::getAddress).map(String::valueOf) : SettingProperty.of(key).written(device);
+			inputs.add(new Input(label(key), known.orElse(""), ""));
+		}
+		for (Node node : nodes) {
+			if (device.isPerNode()) {
+				if (BMC_ADDRESS.written(node).isEmpty()) {
+					inputs.add(new Input(label(node), "", ""));
+				}
+			} else if (agent.needsPort()) {
+				inputs.add(new Input(label(node), outlet(node), UNREACHED));
+			}
+		}
+		inputs.add(new Input(NAME, device.getName(), ""));
+		return inputs;
+	}
+
+	/** Only a cabled outlet is suggested: a guessed one would switch off another machine. */
+	private String outlet(Node node) {
+		return Statements.all(node, Psu.class).stream().filter(psu -> psu.getPdu() != null
+				&& psu.getPdu() == device.getPdu())
+				.map(psu -> Objects.toString(psu.getOutlet(), "")).findFirst().orElse("");
+	}
+
+	/** The address is first. */
+	private List<String> required() {
+		FenceWords words = agent.words();
+		Stream<String> needed = agent.needs().stream().filter(any -> any.stream().noneMatch(words::isPlug))
+				.map(any -> any.contains(words.password()) ? words.password() : any.getFirst());
+		return Stream.concat(needed, Statements.all(device, Setting.class).stream().map(Setting::getKey)).distinct()
+				.filter(key -> !device.isPerNode() || !words.isAddress(key))
+				.sorted(Comparator.comparing(key -> !words.isAddress(key))).toList();
+	}
+
+	private String label(String key) {
+		return agent.words().isAddress(key) ? ADDRESS : key;
+	}
+
+	private String label(Node node) {
+		return (device.isPerNode() ? "BMC address of " : AgentNeeds.fencesThrough(agent.name(), "outlet")
+				? "Outlet of " : "Plug or machine of ") + node.getName();
+	}
+
+	/** @param values those that are not empty, by the labels of {@link #inputs} */
+	public FenceDevice complete(Map<String, String> values) {
+		Entered.write(NAME, device, FeatureProperty.name(), values.getOrDefault(NAME, ""));
+		device.setPdu(Statements.all(design, Pdu.class).stream().filter(pdu -> String.valueOf(pdu.getAddress())
+				.equals(values.get(ADDRESS))).findFirst().orElse(null));
+		for (String key : required()) {
+			String text = values.getOrDefault(label(key), "");
+			CibResourceEdits.passwordComplaint(key, text).ifPresent(reason -> {
+				throw new RefusedEdit(reason);
+			});
+			if (device.getPdu() == null || !agent.words().isAddress(key)) {
+				Entered.write(label(key), device, SettingProperty.of(key), text);
+			}
+		}
+		boolean hasPlugs = !device.isPerNode() && agent.needsPort();
+		List<Node> reached = nodes.stream().filter(node -> !hasPlugs || values.containsKey(label(node))).toList();
+		if (reached.isEmpty() && !nodes.isEmpty()) {
+			throw new RefusedEdit(label(nodes.getFirst()) + ": Enter one for at least one node.");
+		}
+		Set<String> taken = new HashSet<>();
+		for (Node node : reached) {
+			FenceMethod method = FenceEdits.addMethod(node, Optional.empty(), Optional.of(device));
+			String own = values.get(label(node));
+			if (own != null && !taken.add(own)) {
+				throw new RefusedEdit(label(node) + ": Another node has " + own + ". Fencing would hit the wrong one.");
+			} else if (hasPlugs) {
+				Entered.write(label(node), method.getStatements().getFirst(), CallParameterProperty.of(agent.words()
+						.plug()), own);
+			} else if (device.isPerNode() && BMC_ADDRESS.written(node).isEmpty()) {
+				Entered.write(label(node), node, BMC_ADDRESS, Objects.toString(own, ""));
+			}
+		}
+		return device;
+	}
+}
