@@ -30,6 +30,11 @@ public interface OpenDesign {
 	/** Shows a place of the text in an editor, which is opened where there is none. */
 	void reveal(Place place);
 
+	/** Shows the form of what is written at a place, or the text if no form has it. */
+	default void showForm(Place place) {
+		reveal(place);
+	}
+
 	/** Shows where a problem is fixed: its field while a form is in front, else its place in the text. */
 	default void showProblem(Finding problem) {
 		reveal(problem.place());

@@ -155,6 +155,11 @@ public final class WatchedDesign implements OpenDesign, AutoCloseable {
 	}
 
 	@Override
+	public void showForm(Place place) {
+		open().ifPresent(e -> e.showForm(place));
+	}
+
+	@Override
 	public void close() {
 		closed = true;
 		file.getWorkspace().removeResourceChangeListener(moves);

@@ -14,7 +14,6 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.ui.constraints.ConstraintCommands;
 import org.clusterwright.ui.constraints.ConstraintMessages;
 import org.clusterwright.ui.design.OpenDesign;
-import org.clusterwright.ui.editor.ShowInDesign;
 import org.eclipse.jface.action.Action;
 import org.eclipse.jface.action.ActionContributionItem;
 import org.eclipse.jface.action.IAction;
@@ -105,7 +104,7 @@ final class ConstraintBar extends Composite {
 	private Optional<ConstraintCommands> commands() {
 		return cluster().map(any -> design.get()).flatMap(OpenDesign::edited).map(
 				edited -> new ConstraintCommands(getShell(), edited, shown.get(),
-						(element, at) -> ShowInDesign.show(edited, at)));
+						(element, at) -> edited.showForm(at)));
 	}
 
 	private void refresh() {

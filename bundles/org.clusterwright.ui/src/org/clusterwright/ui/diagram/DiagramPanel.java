@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+
 import org.clusterwright.core.diagram.DiagramOptions;
 import org.clusterwright.core.diagram.LiveState;
 import org.clusterwright.core.diagram.Scene;
@@ -21,7 +22,6 @@ import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.EditedDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.clusterwright.ui.design.SelectedRegion;
-import org.clusterwright.ui.editor.ShowInDesign;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.runtime.ILog;
 import org.eclipse.core.runtime.jobs.Job;
@@ -125,7 +125,7 @@ public final class DiagramPanel extends Composite {
 		canvas.addListener(SWT.Resize, e -> overlay());
 		ConstraintBar constraints = new ConstraintBar(this, () -> design, () -> kind == Kind.CONSTRAINTS ? shown : null);
 		canvas.onOpen(box -> placeOf(box).filter(p -> !constraints.edit(box))
-				.ifPresent(p -> ShowInDesign.show(design, p)));
+				.ifPresent(p -> design.showForm(p)));
 		// A page stays where it is: the text is seen only when it is asked for.
 		canvas.onClick(box -> placeOf(box).ifPresent(p -> {
 			clicked = box;

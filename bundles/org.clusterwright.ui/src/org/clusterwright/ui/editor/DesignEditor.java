@@ -328,10 +328,16 @@ public final class DesignEditor extends FormEditor implements FormHost, PaneHost
 	public void select(EObject element, Place place) {
 		if (getSelectedPage() == source) {
 			source.reveal(place);
-		} else if (formPage().isPresent()) {
+		} else {
 			navigation().select(element);
 			selectedRegion.set(new Region(place.offset(), place.length()));
 		}
+	}
+
+	@Override
+	public void showForm(Place place) {
+		beside.setWide(false);
+		navigation().showForm(place);
 	}
 
 	@Override

@@ -7,15 +7,20 @@ import java.util.function.Predicate;
 
 import org.clusterwright.core.properties.FormArea;
 import org.clusterwright.core.properties.PlacedFindings;
+import org.clusterwright.core.session.ClusterSnapshot;
 import org.clusterwright.core.session.TypedValues;
 import org.clusterwright.dsl.ide.ElementPath;
+import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.model.findings.Finding;
+import org.clusterwright.model.findings.Place;
+import org.clusterwright.ui.design.SnapshotFeed;
 import org.clusterwright.ui.editor.forms.DesignFormPage;
 import org.clusterwright.ui.editor.forms.FormState;
 import org.clusterwright.ui.editor.forms.ProblemField;
 import org.clusterwright.ui.editor.forms.pages.NodesPage;
 import org.eclipse.core.resources.IMarker;
 import org.eclipse.emf.ecore.EObject;
+import org.eclipse.ui.IWorkbenchPage;
 
 /** Turns an editor to the form page that shows an element, a typed value or a problem. */
 record FormNavigation(DesignEditor editor, List<Object> pages) {
@@ -26,6 +31,38 @@ record FormNavigation(DesignEditor editor, List<Object> pages) {
 			page.select(path);
 			page.scrollTo(path);
 		});
+	}
+
+	/** Opens the form of what is written at a place. Whoever works in the source stays there. */
+	void showForm(Place place) {
+		IWorkbenchPage page = editor.getSite().getPage();
+		boolean isInSource = page.getActivePart() == editor && editor.getSelectedPage() == editor.source();
+		SnapshotFeed.whenChecked(editor, snapshot -> elementAt(snapshot, place).filter(element -> !isInSource)
+				.ifPresentOrElse(element -> showForm(element, place), () -> editor.reveal(place)));
+	}
+
+	private void showForm(EObject element, Place place) {
+		IWorkbenchPage page = editor.getSite().getPage();
+		page.setEditorAreaVisible(true);
+		page.getNavigationHistory().markLocation(editor);
+		open(form -> form.area() == FormArea.of(element));
+		editor.select(element, place);
+		page.getNavigationHistory().markLocation(editor);
+		page.activate(editor);
+		editor.setFocus();
+	}
+
+	private static Optional<EObject> elementAt(ClusterSnapshot snapshot, Place place) {
+		return snapshot.root().filter(root -> snapshot.isReadable())
+				.map(root -> innermost(root, place, snapshot.design().text()))
+				.filter(element -> FormArea.of(element) != FormArea.OVERVIEW);
+	}
+
+	private static EObject innermost(EObject parent, Place place, String text) {
+		return parent.eContents().stream()
+				.filter(child -> ElementsInText.place(child, text).filter(own -> own.offset() <= place.offset()
+						&& place.offset() + place.length() <= own.offset() + own.length()).isPresent())
+				.findFirst().map(child -> innermost(child, place, text)).orElse(parent);
 	}
 
 	void addNode() {

@@ -403,7 +403,8 @@ public final class GeneratedPane {
 
 	/** Goes to where the design says what is at the caret of the native text, or what that follows from. */
 	public void openOrigin() {
-		text.originAtCaret().flatMap(this::place).ifPresentOrElse(p -> design.reveal(p), () -> pane.getDisplay().beep());
+		text.originAtCaret().flatMap(this::place).ifPresentOrElse(p -> design.showForm(p), () -> pane.getDisplay()
+				.beep());
 	}
 
 	/** Goes to the next line that the selection of the design makes, in this file or the next that has any. */

@@ -72,7 +72,8 @@ public final class WhatIfView extends ViewPart {
 		DesignBar bar = new DesignBar(parent);
 		SashForm sash = new SashForm(parent, SWT.HORIZONTAL);
 		GridDataFactory.fillDefaults().grab(true, true).applyTo(sash);
-		matrix = new MatrixTree(sash, parts -> scenario.fail(parts, scenario.isColdStart()), part -> Optional.ofNullable(survey.places().get(part)).ifPresent(design::reveal));
+		matrix = new MatrixTree(sash, parts -> scenario.fail(parts, scenario.isColdStart()),
+				part -> Optional.ofNullable(survey.places().get(part)).ifPresent(design::showForm));
 		timeline = new TimelineText(sash, step -> Optional.ofNullable(scenario).ifPresent(s -> s.show(step)), place -> design.reveal(place));
 		sash.setWeights(58, 42);
 		sash.addListener(SWT.Resize, e -> sash.setOrientation(sash.getSize().x > 3 * sash.getSize().y / 2 ? SWT.HORIZONTAL : SWT.VERTICAL));

@@ -129,6 +129,6 @@ public record Operator(IWorkbenchPage page, OpenDesign design, LiveCluster clust
 	void showInDesign(Place place) {
 		page.setPerspective(PlatformUI.getWorkbench().getPerspectiveRegistry()
 				.findPerspectiveWithId("org.clusterwright.rcp.cluster"));
-		design.reveal(place);
+		design.showForm(place);
 	}
 }
